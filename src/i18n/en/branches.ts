@@ -9,7 +9,7 @@ export const enBranches = {
   remove: (name: string) => `Delete “${name}”`,
   deleted: (name: string) => `“${name}” has been deleted.`,
   restore: 'Undo',
-  note: 'Acting at an earlier point starts a new branch. The old one is kept.',
+  note: 'If you go back and act, a new branch starts. The old one is kept.',
   /** The comparison of two branches. */
   compare: {
     title: 'Two branches at the same time',

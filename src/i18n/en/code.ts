@@ -31,7 +31,7 @@ export const enCode: CodeWords = {
     },
     'request-vote': {
       name: 'RequestVote, receiver',
-      why: 'Each server has one vote per term, so two candidates cannot win the same term. A candidate’s log must be at least as up to date as the voter’s, so a leader has every committed entry.',
+      why: 'Each server has one vote per term, so two candidates cannot win the same term. Voters reject candidates whose logs are behind their own, so only a node with every committed entry can win.',
     },
     'vote-reply': {
       name: 'RequestVote, reply',
@@ -47,7 +47,7 @@ export const enCode: CodeWords = {
     },
     'append-entries': {
       name: 'AppendEntries, receiver',
-      why: 'Checking the previous entry is enough: if index and term match there, everything before it matches too. A follower deletes entries only if they conflict: a delayed request may lack newer entries that it must keep.',
+      why: 'Checking the previous entry is enough: if index and term match there, everything before it matches too. A follower deletes entries only if there is a conflict. Otherwise, a delayed request could erase newer entries.',
     },
     'append-reply': {
       name: 'AppendEntries, reply',
@@ -67,7 +67,7 @@ export const enCode: CodeWords = {
     },
     'pre-vote': {
       name: 'Pre-vote',
-      why: 'A node that was cut off keeps timing out. A pre-vote does not raise the node’s term, so the node cannot depose a healthy leader on its return.',
+      why: 'A node that was cut off keeps timing out. A pre-vote does not raise the node’s term, so the node cannot depose a healthy leader when it returns.',
     },
     'check-quorum': {
       name: 'CheckQuorum',
@@ -83,7 +83,7 @@ export const enCode: CodeWords = {
     },
     snapshots: {
       name: 'Snapshots',
-      why: 'Applied entries are only needed for the state that they produce. Each server saves that state and deletes the entries, without asking the leader.',
+      why: 'Once entries are applied, only the resulting state matters. Each server saves that state and deletes the entries, without asking the leader.',
     },
     'install-snapshot': {
       name: 'InstallSnapshot, receiver',
@@ -95,11 +95,11 @@ export const enCode: CodeWords = {
     },
     members: {
       name: 'Membership changes',
-      why: 'Servers learn of a change at different times, so every old majority must overlap with every new one. Implementations differ: etcd switches configurations when it applies the entry, and hashicorp/raft does not vote for non-members.',
+      why: 'Servers learn of a change at different times, so every old majority must overlap with every new one. Implementations differ: etcd uses a configuration only once it is applied, and hashicorp/raft does not vote for non-members.',
     },
     learners: {
       name: 'Learners',
-      why: 'A new voter can raise the number of copies needed while its own log is still empty. So it first catches up as a learner.',
+      why: 'A new voter can enlarge the majority before it has any entries. So a new server first catches up as a learner.',
     },
   },
 };

@@ -7,7 +7,7 @@ export const enDifferences: DifferenceWords = {
     without: {
       name: 'Without a no-op',
       title: 'Without a no-op, x = 1 stays uncommitted',
-      why: 'S3 takes over and has the entry, but can only commit it along with one from its own term.',
+      why: 'S3 takes over and has the entry, but cannot commit it without an entry from its own term.',
     },
     with: {
       name: 'With a no-op',
@@ -33,7 +33,7 @@ export const enDifferences: DifferenceWords = {
     without: {
       name: 'Without pre-vote',
       title: 'Without pre-vote, a healthy leader is deposed',
-      why: 'S1 comes back in term 6, so S3 must step down. S2 then wins term 8.',
+      why: 'S1 returns in term 6, so the leader, S3, steps down. S2 then wins term 8.',
     },
     with: {
       name: 'With pre-vote',
@@ -90,7 +90,7 @@ export const enDifferences: DifferenceWords = {
     with: {
       name: 'With lease reads',
       title: 'With lease reads, each read is answered at once',
-      why: 'A majority replied recently, so no other node can lead yet, provided the clocks are accurate.',
+      why: 'A majority replied recently. If the clocks are accurate, no other node can be leader yet.',
     },
   },
   snapshots: {
@@ -98,7 +98,7 @@ export const enDifferences: DifferenceWords = {
     without: {
       name: 'Without snapshots',
       title: 'Without snapshots, the logs only grow',
-      why: 'Every node keeps 14 entries just for x, and S3 needs all 14 to catch up.',
+      why: 'Every node keeps 14 entries for one key. S3 needs all 14 to catch up.',
     },
     with: {
       name: 'With snapshots',
@@ -147,7 +147,7 @@ export const enDifferences: DifferenceWords = {
       why: 'S4 also needs votes from 2 of the 3 old members, and gets none.',
     },
     products:
-      'Here, as in the paper, a configuration takes effect as soon as it is in a node’s log. etcd waits until it is applied.',
+      'Here, as in the paper, a node uses a configuration as soon as it stores the entry. etcd waits until it is applied.',
   },
   'single-server': {
     setup: 'S1 can’t reach S2 or S3, and is asked to add both S4 and S5. Then a client writes.',

@@ -17,7 +17,7 @@ export const enFacts = english<PaperFactSaying>()({
   'new-term-alone': 'So it starts a new term and votes for itself.',
   'new-term': 'So it starts a new term, votes for itself and asks the others for their votes.',
   'asks-again': '{node} asks {from} again for a vote in term {term}.',
-  'no-answer-yet': '{node} has no result yet.',
+  'no-answer-yet': '{node} is still waiting for a reply.',
 
   // Votes
   'votes-for': '{node} votes for {candidate} in term {term}.',
@@ -36,7 +36,7 @@ export const enFacts = english<PaperFactSaying>()({
   'log-behind': '{node} denies {candidate} its vote: its own log is more up to date.',
   'logs-ended': 'When {candidate} asked, its log {theirs}; {node}’s log {own}.',
   'later-log':
-    'The log that ends in the later term wins; if the terms are equal, the longer log wins.',
+    'The log that ends in the later term wins. If the terms are equal, the longer log wins.',
   'was-empty': 'was empty',
   ended: 'ended at index {index} in term {term}',
   'hears-refusal':
@@ -58,7 +58,7 @@ export const enFacts = english<PaperFactSaying>()({
   'is-leader': '{leader} sent it an AppendEntries for this term, which only a leader does.',
   'ignores-late-reply': '{node} ignores {from}’s late reply to a request from term {requestTerm}.',
   'reply-of-older-term':
-    'It is in term {currentTerm} now, so replies to requests from earlier terms don’t count.',
+    'It is now in term {currentTerm}, and replies to requests from earlier terms don’t count.',
   'no-longer-needs-vote': '{node} no longer needs {from}’s vote: its election is over.',
   'late-vote': 'This late reply changes nothing.',
 
@@ -95,13 +95,13 @@ export const enFacts = english<PaperFactSaying>()({
     'The leader appends the client’s command to its own log first, then sends it to the others.',
   appends: 'The leader appends the client’s command to its own log.',
   'waits-for-all':
-    'It holds the entry back: the other nodes have not yet acknowledged earlier entries.',
+    'It delays sending the entry: the others have not yet acknowledged earlier entries.',
   'waits-for-some':
     'It delays sending the entry to {left} {left|node that has|nodes that have} not yet acknowledged earlier entries.',
   'hears-from': '{node} hears from {follower}.',
   'match-grows': '{node} now counts {follower} as having everything up to index {matchIndex}.',
   'follower-said-so':
-    '{follower} confirmed it. Such replies tell {node} which entries a majority has.',
+    '{follower} confirmed this. From such replies, {node} learns what a majority has.',
   'next-index-lowered': '{node} lowers nextIndex[{follower}] from {before} to {nextIndex}.',
   'refused-from': '{follower} rejected entries from {before} on,',
   'gets-from': 'so it now gets them from {nextIndex} on.',
@@ -161,11 +161,11 @@ export const enFacts = english<PaperFactSaying>()({
   'new-timers-follow': 'This applies to timers set from now on.',
   'one-timer-set': 'Only {nodes}’s election timer is running; it is set to run out at {at} ms.',
   'timers-meet': 'The election timers of {nodes} are set to run out together, at {at} ms.',
-  'unless-reset': 'That will happen unless one of them is reset first.',
+  'unless-reset': 'They will, unless one of them is reset first.',
   'one-timer-drawn': 'Only {nodes}’s election timer is running; it gets a new timeout.',
   'timers-spread': 'The election timers of {nodes} are set to run out one after the other.',
   'first-may-win':
-    'So the first node can win before the second starts an election: that is what random timeouts are for.',
+    'So one node can win before the next starts an election. Random timeouts serve the same purpose.',
 
   // Links and messages
   'you-cut-link': 'You cut the link {link}.',
@@ -215,7 +215,7 @@ export const enFacts = english<PaperFactSaying>()({
   'client-asks': 'A client sends {command} to {node}.',
   'passes-on': '{node} forwards {command} to {leader}.',
   'only-leader-takes':
-    'Only a leader takes commands, so a follower forwards them to its last known leader.',
+    'Only a leader accepts commands, so a follower forwards them to its last known leader.',
   'answers-value': '{node} replies to the client: 200, index {index}, value {result}.',
   'answers-no-value': '{node} replies to the client: 200, index {index}, no value.',
   'client-finds-nothing': 'The client cannot reach {node}.',
@@ -265,6 +265,6 @@ export const enFacts = english<PaperFactSaying>()({
   'no-election-timers': 'No election timer is running.',
   'node-in-two-groups': '{node} is in two groups.',
   'unreadable-line': 'That line of Figure 2 does not exist, or the edit cannot be read.',
-  'capability-off': 'This cluster does not have that capability.',
+  'capability-off': 'This cluster does not have that feature.',
   'no-such-mistake': 'There is no bug with that name.',
 });

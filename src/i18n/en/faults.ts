@@ -39,7 +39,7 @@ export const enFaults = {
     beat: 'Heartbeat now',
     beatNote: 'Send a heartbeat without waiting for the timer.',
     askAgain: 'Ask again now',
-    askAgainNote: 'It sends a new request to every node that has not replied.',
+    askAgainNote: 'Resend the request to every node that has not replied.',
     clock: 'Clock speed',
     rate: (rate: number) => `${RATES[rate] ?? rate}×`,
     clockAt: (rate: number) => `clock ${RATES[rate] ?? rate}×`,

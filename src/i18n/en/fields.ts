@@ -6,27 +6,27 @@ export const enFields: FieldWords = {
   meanings: {
     currentTerm: 'The latest term this node has seen. It never goes down.',
     votedFor:
-      'The candidate this node voted for in the current term. A node has one vote per term, and saves the term and its vote before it replies or asks for votes.',
+      'The candidate this node voted for in the current term. A node has one vote per term. It saves its term and vote before it replies or asks for votes.',
     log: 'The entries, starting at index 1. Each holds a command and the term in which a leader received it.',
     commitIndex:
-      'The highest index that this node knows to be committed. At startup it is 0, or the snapshot’s last index, and it only goes up from there.',
+      'The highest index that this node knows to be committed. It starts at 0, or at the snapshot’s last index, and only goes up from there.',
     lastApplied:
-      'The highest index whose command this node has applied to its state machine. After a restart it applies its log again, from its snapshot if it has one.',
+      'The highest index whose command this node has applied to its state machine. After a restart, the node loads its snapshot, if any, and reapplies its log.',
     nextIndex:
       'For each follower, the index of the next entry the leader will send. It starts just after the leader’s last entry, and each rejection lowers it.',
     matchIndex:
       'For each follower, the index up to which its log is known to match the leader’s. The leader uses it to count copies.',
     electionTimeout:
-      'How long a node waits for a leader, or for a majority, before it starts an election. It is random, and should be far shorter than the time between crashes.',
+      'How long a node waits to hear from a leader, or to win, before it starts a new election. It is random, and should be far shorter than the time between crashes.',
     heartbeat:
       'How long a leader waits before sending AppendEntries again, with or without entries. These messages keep the others from starting an election.',
     machine:
       'The keys and values that result from applying the committed commands in log order. Two nodes that have applied the same entries have the same state.',
 
-    term: 'The sender’s term. A receiver in a lower term normally adopts it and becomes a follower; one in a higher term rejects the request.',
+    term: 'The sender’s term. A receiver in a lower term normally adopts it and becomes a follower. A receiver in a higher term rejects the request.',
     candidateId: 'The candidate requesting the vote.',
     lastLogIndex:
-      'The index of the candidate’s last entry. If the last terms are equal, the longer log is more up to date.',
+      'The index of the candidate’s last entry. If two logs end in the same term, the longer is more up to date.',
     lastLogTerm:
       'The term of the candidate’s last entry. The log that ends in the later term is more up to date.',
     voteGranted: 'Whether the candidate gets this vote.',
@@ -38,10 +38,10 @@ export const enFields: FieldWords = {
     entries:
       'The entries to store. Several can be sent at once to save time; a heartbeat has none.',
     leaderCommit:
-      'The leader’s commitIndex. The receiver commits up to that index, but only as far as this request shows that their logs match.',
+      'The leader’s commitIndex. The receiver commits up to that index, but not past the last entry that this request confirms.',
     success: 'True if the receiver had an entry from term prevLogTerm at prevLogIndex.',
     vouched:
-      'The last index this request confirmed: prevLogIndex + the number of entries. The leader could work it out for itself; the reply includes it for your benefit.',
+      'The last index this request confirmed: prevLogIndex + the number of entries. The leader could work this out; it is included only to help you.',
     command: 'The command for the state machine.',
     index: 'The position of the command’s entry in the log.',
     result: 'The state machine’s result when the entry was applied.',
@@ -52,7 +52,7 @@ export const enFields: FieldWords = {
     conflictIndex: 'The first index of that term in the receiver’s log.',
     lastIncludedIndex: 'The snapshot replaces all entries up to and including this index.',
     lastIncludedTerm:
-      'The term of the entry at lastIncludedIndex. The consistency check for the next entry needs it.',
+      'The term of the entry at lastIncludedIndex. It is needed for the next entry’s consistency check.',
     lastConfig: 'The members as of lastIncludedIndex; null if they have never changed.',
     data: 'The state that the replaced entries produced: keys, values and client sessions.',
     sequence: 'The client’s number for this command. A retry reuses that number.',

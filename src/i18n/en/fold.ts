@@ -15,7 +15,7 @@ export const enFold = {
   noValues: 'No values.',
   unknown: 'This run does not say what the snapshot holds.',
   unfollowed: (index: number) =>
-    `etcd’s values may differ: this table cannot follow ranges, transactions or leases, as in entry ${index}.`,
+    `etcd’s values may differ: this table cannot track ranges, transactions or leases (see entry ${index}).`,
   more: (count: number) => `and ${count} more`,
   members: 'members',
   session: (client: string) => `${client}’s last number`,

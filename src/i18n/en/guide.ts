@@ -87,7 +87,7 @@ export const enGuide = {
       noOp: 'No-op: an entry with no command, appended by a new leader. §8',
       preVote: 'Pre-vote, dashed: before starting a new term, a node asks who would vote for it.',
       crown:
-        'The leader’s crown slowly empties while it waits for replies. Replies from a majority refill the crown.',
+        'The crown slowly empties while the leader waits for replies. It refills when a majority replies.',
       timeoutNow: 'TimeoutNow: the leader tells its successor to start an election now.',
       snapshot:
         'Snapshot: replaces the first entries of a log with the values that they produced. §7',
@@ -114,7 +114,7 @@ export const enGuide = {
     timers: {
       title: 'Two timers',
       election:
-        'Election timeout: an arc that shrinks towards the tick. When it is gone, the node starts an election. §5.2',
+        'Election timeout: an arc that shrinks towards the mark. When it is gone, the node starts an election. §5.2',
       heartbeat: 'Heartbeat: ten beads, each a tenth of the interval. Only a leader has them. §5.2',
     },
     messages: {
@@ -138,7 +138,7 @@ export const enGuide = {
     },
     ballots: {
       title: 'Ballots',
-      note: 'A ballot below a candidate shows who cast it; any other ballot shows who it is for.',
+      note: 'A ballot below a candidate names the voter. Any other ballot names the candidate.',
       pending: 'requested',
       granted: 'on its way',
       counted: 'counted',
@@ -162,7 +162,7 @@ export const enGuide = {
     },
     time: {
       title: 'Timeline and space-time',
-      note: 'Each node has a lane. Its colour shows the term, its thickness the role.',
+      note: 'Each node has a lane. Colour shows the term, and thickness the role.',
       marks: {
         request: 'client’s request',
         commit: 'commit',

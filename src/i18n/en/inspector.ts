@@ -30,9 +30,9 @@ export const enInspector = {
   noOp: {
     title: 'No-op',
     open: (index: number) =>
-      `It knows of commits only up to index ${index}. It learns of any later ones once it commits an entry from its own term.`,
+      `It knows of commits only up to index ${index}. To learn of any later ones, it must commit an entry from its own term.`,
     done: (index: number) =>
-      `It knows that entries up to index ${index} are committed, including one from its own term.`,
+      `It knows that entries up to ${index} are committed, including one from its own term.`,
   },
   preVote: {
     title: 'Pre-vote',

@@ -54,7 +54,7 @@ const named = (entry: Entry | null) =>
 
 /** A change without a known reason has two possible explanations. */
 const UNEXPLAINED =
-  'Either the lock was released in between and nothing was logged, or something changed the state without holding the lock.';
+  'Either the lock was released in between and a step went unlogged, or the state was changed without the lock.';
 
 const what: DivergenceWords = {
   'promise-broken': ({ harm: one }, _, where) => harm(one, where),
@@ -103,7 +103,7 @@ const what: DivergenceWords = {
   'candidate-goes-on': ({ leader, term }, node) =>
     `${node} hears from ${leader}, which leads term ${term}, but remains a candidate in that term. It must become a follower.`,
   'timer-restarted': ({ by, term }, node) =>
-    `${node} resets its election timer for a request from ${by} in term ${term}, although it rejects the request. So a server that cannot win keeps others from starting an election.`,
+    `${node} resets its election timer for a request from ${by} in term ${term}, although it rejects the request. This lets a server that cannot win delay other servers’ elections.`,
   'timer-not-restarted': ({ why }, node) =>
     ({
       vote: `${node} votes but does not reset its election timer. It may soon run against the candidate it just voted for.`,
@@ -111,7 +111,7 @@ const what: DivergenceWords = {
       'stepped-down': `${node} steps down with an election timer that ran out while it was leader. So it starts an election at once, instead of following the new leader.`,
     })[why],
   'entries-lost': ({ from, to }, node) =>
-    `${node} deletes ${entries(from, to)}, although the request does not conflict with ${from === to ? 'it' : 'them'}. A follower deletes an entry only if the leader’s entry at the same index has a different term; then it also deletes all later entries.`,
+    `${node} deletes ${entries(from, to)}, although the request does not conflict with ${from === to ? 'it' : 'them'}. A follower may delete entries only from the first index at which the leader’s entry has a different term.`,
   'conflict-kept': ({ index, ownTerm, conflict }, node) =>
     `${node} keeps its entry ${index} from term ${ownTerm}, although ${index === conflict ? 'the leader has a different one there' : `its log differs from the leader’s from index ${conflict} on`}.`,
   'entries-unstored': ({ index, last }, node) =>
@@ -125,13 +125,13 @@ const what: DivergenceWords = {
   'command-taken': ({ index }, node) =>
     `${node} is not the leader, but stores a client’s command at index ${index}.`,
   'snapshot-deletes': ({ index, from, to }, node) =>
-    `${node} installs a snapshot up to index ${index} and loses ${entries(from, to)}. It already had everything in that snapshot, so it must keep what follows.`,
+    `${node} installs a snapshot up to index ${index} and loses ${entries(from, to)}. It already had everything in that snapshot, so it must keep the later entries.`,
   'snapshot-keeps': ({ index }, node) =>
-    `${node} installs a snapshot up to index ${index} and keeps its later entries. But its own entry ${index} had a different term from the snapshot’s last entry, so it should have discarded its whole log.`,
+    `${node} installs a snapshot up to index ${index} and keeps its later entries. But its entry ${index} and the snapshot’s last entry had different terms, so it should have discarded its whole log.`,
   'snapshot-uncommitted': ({ index, commitIndex }, node) =>
     `${node} takes a snapshot up to index ${index}, but its commitIndex is ${commitIndex}. A snapshot must contain only committed entries.`,
   'committed-beyond': ({ to, allowed }, node) =>
-    `${node} sets commitIndex to ${to}. But the messages it received show only that entries up to ${allowed} match the leader’s and are committed.`,
+    `${node} sets commitIndex to ${to}. But the messages it received justify committing only the entries up to ${allowed}.`,
   'committed-by-few': ({ index, copies, needed }, node) =>
     `${node} commits entry ${index}, but only ${copies === 1 ? 'one server is' : `${copies} servers are`} known to have it; ${needed} are needed.`,
   'committed-old-term': ({ index, entryTerm, term }, node) =>
@@ -142,7 +142,7 @@ const what: DivergenceWords = {
     `${node} has applied its entries up to ${lastApplied}, but only those up to ${commitIndex} are committed.`,
   'matched-beyond': ({ follower, matchIndex, proven, late }, node) =>
     late === null
-      ? `${node} sets matchIndex for ${follower} to ${matchIndex}, but ${follower} only confirmed entries up to ${proven}: prevLogIndex plus the number of entries in the request.`
+      ? `${node} sets matchIndex for ${follower} to ${matchIndex}, but ${follower} only confirmed entries up to ${proven} (prevLogIndex plus the number of entries in the request).`
       : `${node} sets matchIndex for ${follower} to ${matchIndex} because of a reply from term ${late}, which is over. In the current term, ${follower} has only confirmed entries up to ${proven}.`,
   'matched-short': ({ follower, matchIndex, confirmed }, node) =>
     `${follower} keeps confirming all entries up to ${confirmed}, but ${node} leaves that follower’s matchIndex at ${matchIndex}. So those entries may never be committed.`,
@@ -151,9 +151,9 @@ const what: DivergenceWords = {
   'refused-needlessly': ({ leader, prevLogIndex }, node) =>
     `${node} keeps rejecting ${leader}’s requests, although its log matches at index ${prevLogIndex}.`,
   'vote-withheld': ({ candidate, term }, node) =>
-    `${node} denies ${candidate} its vote, although it already voted for that candidate in term ${term}. If the first reply was lost, that vote never counts.`,
+    `${node} denies ${candidate} its vote, although it already voted for that candidate in term ${term}. If its first reply was lost, the candidate never gets that vote.`,
   'match-lowered': ({ follower, from, to }, node) =>
-    `${node} lowers matchIndex for ${follower} from ${from} to ${to}. Within a term, it must never decrease: a late reply does not mean that ${follower} has lost entries.`,
+    `${node} lowers matchIndex for ${follower} from ${from} to ${to}. Within a term, matchIndex must never decrease. A late reply does not mean that ${follower} has lost entries.`,
   'office-misstated': ({ path, term }, node) =>
     path === '/append_entries'
       ? `${node} sends an AppendEntries for term ${term}, but was never elected in that term.`

@@ -55,11 +55,11 @@ export const enLab: LabWords = {
   },
   what: {
     'one-timer':
-      'The election timeout and the heartbeat share one timer, so the leader also waits a random 150 to 300 ms between heartbeats. Now and then a follower’s timer runs out first, despite a healthy leader.',
+      'The election timeout and the heartbeat share one timer, so the leader also waits a random 150 to 300 ms between heartbeats. Now and then a follower times out before the next heartbeat.',
     'log-from-zero':
       'In their replies, followers count entries from 0, but the leader counts from 1. To the leader, each reply confirms one entry too few, so the last entry is never committed.',
     'reply-term-ignored':
-      'The code checks the term in requests, but not in replies. An old leader that gets a reply from term 2 keeps leading term 1.',
+      'The code checks the term in requests, but not in replies. So the leader of term 1 keeps leading after a reply from term 2.',
     'reply-success-ignored':
       'Any reply from a follower counts as a yes. The leader counts copies that do not exist.',
     'no-bounds-check':
@@ -69,7 +69,7 @@ export const enLab: LabWords = {
     'vote-forgotten':
       'The vote is kept only in memory. A voter that crashes and restarts in the same term can vote again.',
     'term-forgotten':
-      'The term and the vote are kept only in memory. After a crash, a node restarts in term 0, catches up to the current term, and can vote again in that term.',
+      'The term and the vote are kept only in memory. A crashed node restarts in term 0. Once it learns the current term, it can vote in that term again.',
     'half-is-majority':
       'The code treats exactly half of the nodes as a majority. With four nodes, two pairs can each elect a leader.',
     'no-up-to-date-check':
@@ -83,7 +83,7 @@ export const enLab: LabWords = {
     'votes-counted-twice':
       'The candidate counts yes replies, not distinct voters. A reply that arrives twice counts twice.',
     'vote-freed-on-yielding':
-      'A candidate that steps down for the leader of its own term also clears its vote, so it can vote twice in that term. On its own, this does not produce a second leader, because the nodes that elected the leader keep their votes.',
+      'When a candidate steps down for the leader of its term, it clears its vote and can vote again in that term. This bug alone does not produce a second leader: the nodes that elected the first one keep their votes.',
     'candidate-keeps-term':
       'A candidate starts an election without incrementing its term. It votes for itself even if it has already voted in that term, so one term can have two leaders.',
     'timeouts-not-random':
@@ -91,25 +91,25 @@ export const enLab: LabWords = {
     'heartbeats-do-not-count':
       'Only an AppendEntries with entries resets the election timer. When clients are quiet, followers keep starting elections despite a healthy leader.',
     'old-terms-restart-timer':
-      'An AppendEntries from an older term is rejected but still resets the election timer. A stale leader can thus keep the others from electing a new one.',
+      'An AppendEntries from an older term is rejected but still resets the election timer. So a stale leader can keep the others from electing a new one.',
     'refusals-restart-timer':
-      'A voter resets its election timer on every RequestVote, even if it denies the vote. So a candidate that cannot win holds up those that could.',
+      'A voter resets its election timer on every RequestVote, even if it denies the vote. So a candidate that cannot win delays the nodes that could.',
     'log-forgotten':
-      'The log is kept only in memory. A crash can destroy one of only two copies of a committed entry. Once restarted, the crashed node can help elect a leader that lacks the entry.',
+      'The log is kept only in memory. Suppose only two nodes have a committed entry. If one of them restarts, it can help elect a leader that lacks the entry.',
     'log-cut-on-stepping-down':
-      'A leader that steps down deletes entries it has not committed itself. But an earlier leader may have committed them, so a committed entry can lose a copy.',
+      'A leader that steps down deletes entries it has not committed itself. If an earlier leader committed them, copies of committed entries are lost.',
     'heartbeats-unchecked':
-      'Heartbeats have no entries, so this code skips the consistency check for them. The leader’s commitIndex then makes a follower commit its own conflicting entries.',
+      'Heartbeats have no entries, so this code skips the consistency check for them. A follower with conflicting entries then commits them, up to the leader’s commitIndex.',
     'always-truncates':
-      'Everything after prevLogIndex is deleted before new entries are stored, even without a conflict. A late, shorter request makes a follower delete entries that the leader has already counted.',
+      'Before storing new entries, a follower deletes everything after prevLogIndex, even without a conflict. So a late, shorter request erases copies that the leader has already counted.',
     'tail-kept':
       'A conflicting entry is replaced, but the entries after it stay. The log then mixes two leaders’ entries in an order that no leader ever had.',
     'appends-blindly':
       'Entries are always appended, even if the log already has them. If a request is resent, the follower stores them twice.',
     'commits-old-terms':
-      'A leader commits an entry from an older term as soon as a majority has it. A node whose last entry is from a later term can still win and overwrite it, as in Figure 8 of the paper.',
+      'A leader commits an entry from an older term as soon as a majority has it. But a node whose log ends in a later term can still win and overwrite that entry, as in Figure 8 of the paper.',
     'commits-own-tail':
-      '“Index of last new entry” is taken to mean the last entry in the follower’s own log. So an empty heartbeat can make the follower commit entries that the leader never confirmed.',
+      'The follower takes Figure 2’s “index of last new entry” to mean the end of its own log. So an empty heartbeat can make it commit entries that the leader never confirmed.',
     'commits-blindly':
       'The follower copies the leader’s commitIndex without checking its own log. So an empty heartbeat makes it commit, and try to apply, entries it does not have.',
     'late-acks-counted':
@@ -117,31 +117,31 @@ export const enLab: LabWords = {
     'match-is-last-index':
       'A successful reply is taken to confirm everything now in the leader’s log. But the request carried only the entries that existed when it was sent.',
     'match-not-reset':
-      'A re-elected leader keeps the matchIndex from its last time as leader. Its followers’ entries may have been overwritten in the meantime.',
+      'A re-elected leader keeps its old matchIndex values. But its followers’ entries may have been overwritten since it was last leader.',
     'no-op-of-old-term':
-      'A new leader labels its no-op with the previous entry’s term instead of the current term. That older term’s leader may have put a different entry at the same index.',
+      'A new leader labels its no-op with the previous entry’s term instead of the current term. But the leader of that older term may have put another entry at the same index.',
     'no-op-not-understood':
       'The state machine tries to parse the empty entry as a command, and crashes. The entry stays in the log, so restarting does not help.',
     'hint-is-own-end':
-      'A follower answers every mismatch with the length of its log, and the leader resumes from the next index. If the last entry conflicts, the leader tries the same index forever.',
+      'A follower answers every mismatch with the length of its log, and the leader resumes from the next index. If the follower’s last entry conflicts, the leader tries the same index forever.',
     'late-hint-believed':
-      'A rejection arrives after the follower has caught up, but the leader still follows its hint. nextIndex falls below matchIndex, and entries are sent all over again.',
+      'A rejection arrives after the follower has caught up, but the leader still acts on it. nextIndex falls below matchIndex, and entries are sent all over again.',
     'pre-vote-is-vote':
       'A yes to the pre-vote arrives after the real election has started, and counts as a vote. But its sender has promised nothing, and can still vote for another candidate.',
     'pre-vote-term-ignored':
-      'When a pre-vote reply carries a higher term, the node does not adopt it. If one node has the longer log and another the higher term, they turn each other down forever.',
+      'When a pre-vote reply carries a higher term, the node does not adopt it. If one node has the longer log and another the higher term, they reject each other’s pre-votes forever.',
     'pre-vote-restarts-timer':
-      'A node resets its election timer when it says yes to a pre-vote. A node that keeps asking but hears no replies then stops all the others from starting an election.',
+      'A node resets its election timer when it says yes to a pre-vote. So if one node keeps asking and never hears the replies, no other node starts an election.',
     'sticky-without-check':
-      'Followers ignore candidates as long as they hear from a leader, but the leader never checks that its followers reply. A leader that gets no replies commits nothing and cannot be replaced.',
+      'Followers ignore candidates while they hear from a leader, but the leader never checks that they reply. If the replies are lost, it commits nothing, yet cannot be replaced.',
     'sticky-adopts-term':
       'A follower in contact with a leader rejects a candidate, but still adopts the candidate’s term. Its next reply carries that term to the healthy leader, which steps down.',
     'leader-counts-late-answers':
       'The leader records the time a reply arrives, not the time it sent the request. A slow reply can convince a replaced leader that it still leads. With leases, it then returns stale data.',
     'transfer-to-laggard':
-      'The leader sends TimeoutNow before the target has all the entries. The target deposes the leader with a new term, but is too far behind to win.',
+      'The leader sends TimeoutNow before the target has all the entries. The target deposes the leader by starting a new term, but is too far behind to win.',
     'commands-during-transfer':
-      'The leader keeps accepting commands during a leadership transfer. The target’s log is out of date by the time it asks for votes, so the cluster waits for an election timeout after all.',
+      'The leader keeps accepting commands during a leadership transfer. By the time the target asks for votes, its log is too far behind to win. The cluster has to wait for an election timeout.',
     'transfer-never-ends':
       'A transfer has no time limit. If the target is down, the leader rejects commands forever, while its heartbeats prevent an election.',
     'reads-unconfirmed':
@@ -151,7 +151,7 @@ export const enLab: LabWords = {
     'lease-trusts-clock':
       'The lease lasts a whole election timeout, with no margin for clock drift. A leader with a slightly slow clock still answers reads after its successor has committed a write.',
     'lease-outlives-transfer':
-      'A lease relies on nobody being elected until an election timeout has passed, but TimeoutNow skips that wait. The old leader keeps using its lease and returns stale data.',
+      'A lease assumes that no new leader is elected within an election timeout. TimeoutNow skips that wait, but the old leader keeps using its lease and returns stale data.',
     'lease-forgotten':
       'A restarted follower has forgotten that it just heard from a leader, and votes at once. A new leader is elected while the old one’s lease is still running.',
     'old-snapshot-installed':
@@ -165,7 +165,7 @@ export const enLab: LabWords = {
     'sessions-not-in-snapshot':
       'The snapshot holds the data but not the sessions. A node that loads the snapshot executes a retried command that the others skip.',
     'learner-counted':
-      'Learners count towards the majority as if they were voters. So a new learner can raise the number of copies needed while its own log is still empty.',
+      'Learners count towards the majority as if they were voters. So adding a learner with an empty log can raise the number of copies needed to commit.',
     'learner-refuses-vote':
       'A node that thinks it is a learner denies every vote. But it may have been promoted without knowing it, and the cluster may need its vote to elect a leader.',
     'learner-stands':
@@ -173,7 +173,7 @@ export const enLab: LabWords = {
     'no-joint':
       'The leader switches straight from the old members to the new ones. Nodes hear of the change at different times, so an old and a new majority can each elect a leader, as in Figure 10 of the paper.',
     'one-majority':
-      'During a change, the old and new members count as one big cluster. A majority of that cluster need not include a majority of the old members, who can elect a leader on their own.',
+      'During a change, the old and new members count as one big cluster. A majority of that cluster may leave out most of the old members, who can then elect their own leader.',
     'removed-leader-counts-itself':
       'A leader that is no longer a member still counts its own copy. It can commit entries that are not on a majority of the members.',
     'single-without-no-op':
@@ -182,7 +182,7 @@ export const enLab: LabWords = {
       'The leader starts a change before the previous one is committed. Together, the changes add or remove two servers, so the old and new majorities need not overlap.',
   },
   needs: 'Needs',
-  restarts: 'Adding this bug starts a new cluster with the required capabilities.',
+  restarts: 'Adding this bug starts a new cluster with the features it needs.',
   breaks: 'What breaks',
   harms: {
     panic: 'A node crashes because of its own bug',

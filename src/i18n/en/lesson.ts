@@ -48,7 +48,7 @@ export const enLesson = {
   make: {
     open: 'Turn this run into a lesson',
     intro:
-      'Your lesson keeps everything you did in this run. Go to a moment on the timeline, then describe what the student should see, do or answer at that point. Your lesson stays in this tab; to keep or share it, make a link or a file.',
+      'Your lesson keeps everything you did in this run. Pick a moment on the timeline, then describe what the student should see, do or answer there. Your lesson exists only in this tab. To keep or share it, make a link or a file.',
     title: 'Title',
     watch: 'What it is about',
     mark: 'Bookmark this moment',
@@ -147,7 +147,7 @@ export const enLesson = {
     restarted: (count: number) => `after starting over ${times(count)}`,
     question: (number: number) => `Question ${number}:`,
     answer: (number: number) => `Answer ${number}`,
-    otherTask: 'the tasks differ: open your challenge first to see whose is right',
+    otherTask: 'the tasks differ: open your challenge first to compare them',
     notYours: 'not the task in your challenge',
     answers: (who: string) => `${who}’s answers`,
     wrong: 'wrong',

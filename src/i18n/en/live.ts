@@ -3,7 +3,7 @@ export const enLive = {
   dialog: {
     title: 'Attach to real nodes',
     intro:
-      'The same node code also runs as real processes that talk over HTTP. npm run cluster starts three of them and prints a link to this page, which then shows what they do.',
+      'The same node code also runs as real processes that talk over HTTP. Run “npm run cluster” to start three of them, then open the link it prints to watch them here.',
     label: 'Addresses',
     note: 'One address is enough: each node knows the others.',
     asks: 'These addresses come from a link and are not on this computer. The page connects to them only if you click “Attach”.',
@@ -39,23 +39,23 @@ export const enLive = {
     intro:
       'Its members run on this computer, unmodified. The page reads the messages between them, and their logs on disk.',
     unsure:
-      'etcd does not reveal its exact election timeouts, so the page shows the range in which each one will expire.',
+      'etcd does not reveal its exact election timeouts, so the page shows when each timer could expire, as a range.',
     again: 'Play the same faults in the simulation',
     againTitle: 'The same faults, simulated',
     againNote: 'The simulation opens in a new tab, and this one stays attached.',
     againWatch: (leaders: string) =>
       `These simulated nodes use etcd’s timer settings. After their first election, they get the same requests and faults as the real etcd, at the same intervals. ${leaders}`,
     sameLeaders:
-      'Where needed, an election timer expires early, so that the same node is the leader at each fault.',
+      'Where needed, an election timer expires early, so that the leader at each fault is the same as in etcd.',
     otherLeader: (id: string, ms: string) =>
-      `When the fault occurred at ${ms} ms, ${id} was the leader in the real etcd. Here it is not, so the two runs differ from then on.`,
+      `When the fault occurred at ${ms} ms, ${id} was the leader in the real etcd. In the simulation it is not, so the runs diverge there.`,
     write: 'Write with etcdctl',
     copy: 'Copy',
     copied: 'Copied. Paste it into a terminal, and watch the entry appear in all logs.',
     writeNote: 'Anything written with etcdctl appears here too.',
     add: 'Add a member',
     addNote:
-      'The new member is started for you. “member promote” and “member remove” work too. In etcd, a change takes effect once its entry is applied; in the paper, as soon as it is stored.',
+      'The new member is started for you. “member promote” and “member remove” work too. In etcd, a change takes effect once its entry is applied. In the paper, storing it is enough.',
     snapshots: 'Snapshots',
     snapshotsNote:
       'To see snapshots, pass --snapshot-count 10 at startup. After a snapshot, a member still keeps up to 5,000 of the old entries until it restarts. So a lagging follower often gets entries instead of InstallSnapshot.',
@@ -70,7 +70,7 @@ export const enLive = {
     title: 'Not possible',
     dismiss: 'Dismiss',
     'in-the-past':
-      'For the real processes, this moment is in the past. You can look at it, but not change it. Click “Live” to make changes.',
+      'You are looking at the past, which cannot be changed for real processes. Click “Live” to make changes.',
     'only-simulated':
       'This doesn’t work with real processes. Click “Detach” to return to the simulation.',
     'no-leader':
@@ -81,11 +81,11 @@ export const enLive = {
     refused: (id: string) => `${id} rejected the request, so nothing was changed.`,
     unfinished: (id: string) =>
       `${id} did not complete the action in time. It may still take effect.`,
-    'capability-off': 'These nodes were started without that capability (--capabilities).',
+    'capability-off': 'These nodes were started without that feature (--capabilities).',
     'no-tab':
       'Your browser did not open a new tab. Allow pop-ups and storage for this page, then try again.',
     mixed: (a: string, b: string) =>
-      `${a} and ${b} run with different capabilities. Start all nodes with the same --capabilities.`,
+      `${a} and ${b} run with different features. Start all nodes with the same --capabilities.`,
     'no-answer': (id: string) => `${id} cannot be reached, so nothing was done.`,
   },
   actions: {

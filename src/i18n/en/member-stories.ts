@@ -8,7 +8,7 @@ export const enMemberStories = {
   },
   'remove-the-dead': {
     title: 'Removing crashed nodes',
-    about: 'Two of three are down. Can the last one remove them?',
+    about: 'Two of three are down. Can the third remove them?',
     watch:
       'S1 tries to become the only member. But that change needs a majority of the old members, too. Neither the change nor x = 1 is committed until S2 is back.',
   },
@@ -16,7 +16,7 @@ export const enMemberStories = {
     title: 'A change is undone',
     about: 'Must a configuration be committed to take effect?',
     watch:
-      'S1 is cut off and adds S4. It immediately counts four members, while S2 and S3 count three. They elect S3, which overwrites the uncommitted entry. S1 then reverts to three members.',
+      'S1 is cut off and adds S4. It immediately counts four members, while S2 and S3 count three. They elect S3, which overwrites the uncommitted change. S1 then reverts to three members.',
     products:
       'etcd differs from the paper here: a configuration takes effect only once it is applied, so it is never undone.',
   },
@@ -24,13 +24,13 @@ export const enMemberStories = {
     title: 'Two majorities',
     about: 'During a change, are three of five nodes enough?',
     watch:
-      'S1 replaces S2 and S3 with S4 and S5. Three of five nodes have x = 1, but only one of them is an old member. The write is committed only when S2 and S3 can be reached again. After the change, those two are shut down.',
+      'S1 replaces S2 and S3 with S4 and S5. Three of five nodes have x = 1, but only one of them is an old member. The write is committed only when S2 and S3 can be reached again. Both are shut down after the change.',
   },
   'learner-votes': {
     title: 'A learner votes',
     about: 'S3 has been promoted, but doesn’t know it.',
     watch:
-      'S1 promotes S3 and crashes. The entry has reached only S2, which now needs S3’s vote. S3 still thinks it is a learner, but votes anyway. Otherwise, the two remaining voters could not elect a leader.',
+      'S1 promotes S3 and crashes. The promotion has reached only S2, which needs S3’s vote. S3 still thinks it is a learner, but votes anyway. Otherwise, the two remaining voters could not elect a leader.',
   },
   'stranger-vote': {
     title: 'A vote for a stranger',
@@ -44,13 +44,13 @@ export const enMemberStories = {
     title: 'Two leaders, one change each',
     about: 'Are single-server changes always safe?',
     watch:
-      'S1 is cut off and removes S2. S2 is elected, removes S1, and commits that change with S3’s help. Then S1 wins with S4’s vote, but lacks the committed entry. The fix: a new leader must commit an entry from its own term before changing the membership.',
+      'S1 is cut off and removes S2. S2 is elected, removes S1, and commits that change with S3’s help. Then S1 is elected with S4’s vote, but lacks that committed change. The fix: a new leader must commit an entry from its own term before changing the membership.',
   },
   'add-first': {
     title: 'Replacing a crashed node',
     about: 'Adding the new node first can stall the cluster.',
     watch:
-      'S3 has crashed, and S4 is added but fails to start. Two of four is not a majority, so nothing is committed. Remove the crashed node first: then S1 and S2 remain a majority at every step.',
+      'S3 has crashed, and S4 is added but fails to start. Two of four is not a majority, so nothing is committed. If you remove the crashed node first, S1 and S2 are a majority at every step.',
   },
   'remove-first': {
     title: 'Replacing a healthy node',

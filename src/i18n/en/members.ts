@@ -35,7 +35,7 @@ export const enMembers = {
   noTimer: 'no timer',
   entries: (has: number, of: number) => `${has} of ${of} ${of === 1 ? 'entry' : 'entries'}`,
   three: {
-    title: 'Three steps, so the two sets never decide separately',
+    title: 'Three steps keep the two sets from deciding separately',
     direct: 'Straight from the old set to the new one',
     /** Servers can be at different steps. */
     now: (leader?: string) => (leader === undefined ? 'now' : `${leader} is here`),
@@ -79,10 +79,10 @@ export const enMembers = {
     silent: (leader: string, ids: Ids) => `${leader} cannot get a reply from ${or(ids)}.`,
     cannot: 'It cannot start now.',
     noLeader: 'Only a running leader can change the membership.',
-    otherWay: 'This is only for comparison. To use this method, switch it on in the run’s setup.',
+    otherWay: 'This method is for comparison. To use it, switch it on in the run’s setup.',
     underWay: 'The change is in progress.',
     done: 'The change is committed.',
-    removed: 'A removed server may never be told, so it may keep starting elections. Shut it down.',
+    removed: 'Shut down removed servers: they may never be told, and may keep starting elections.',
     start: 'Start the change',
     first: 'Start the first change',
     next: 'Start the next change',
@@ -93,7 +93,7 @@ export const enMembers = {
     spare: 'Add a server',
     restart: 'Start a larger cluster',
     restarts:
-      'This run would go differently with one more server, so you need to start a new cluster.',
+      'One more server would change this run’s history, so you need to start a new cluster.',
     products:
       'The simulation always follows the paper: a server uses a configuration as soon as it stores the entry, and can vote for any candidate. A real etcd waits until the entry is applied, and hashicorp/raft denies its vote to servers that it does not know.',
   },
@@ -116,14 +116,14 @@ export const enMembers = {
     spare: (ids: Ids) => `You could even leave out ${or(ids)}.`,
     doubt: (count: number, all: number) => `Is ${count} of ${all} always enough?`,
     apart:
-      'That is a majority of all voters combined, but each set is counted separately. Try these groups.',
+      'That is a majority of all voters, but the old and new sets are counted separately. Try these groups.',
     examples: { enough: 'enough', few: 'too few', open: '?' },
     all: 'Show all answers',
     show: 'Try it in the run',
     goOn: 'Go on',
     again: 'Bet again',
     tried: (ids: Ids) =>
-      `The run was rewound to when the entry was added, leaving only ${and(ids)} on the leader’s side of the network.`,
+      `The run was rewound to when the entry was added. Only ${and(ids)} stayed on the leader’s side of the network.`,
     outcomes: {
       open: (id: string, index: number) => `${id} has not committed entry ${index} yet.`,
       committed: (id: string, index: number) => `${id} has committed entry ${index}.`,

@@ -24,7 +24,7 @@ const asked = english<AskSaying>()({
   'asked-for-vote':
     '{from} (log: {log}) asks {node} for its vote in term {term}. What does {node} reply?',
   'asked-for-support':
-    '{from} (log: {log}) asks {node} whether it would vote for it in term {term}. What does {node} reply?',
+    '{from} (log: {log}) asks {node} for a pre-vote for term {term}. What does {node} reply?',
   'got-support': '{to}, in term {term}, would vote for {node} in a new term. What does {node} do?',
   'got-no-support': '{to}, in term {term}, would not vote for {node}. What does {node} do?',
   'got-vote': '{to} replies to {node}: voteGranted true, term {term}. What does {node} do?',
@@ -55,7 +55,7 @@ const refuted = english<AgainstSaying>()({
   'own-term': 'The entry at index {index} is from {node}’s own term, {term}.',
   'no-higher': 'The reply’s term, {term}, is not higher than {node}’s own, {own}.',
   ...refutations,
-  too: 'That is also true, but another rule is checked first.',
+  too: 'That reason also holds, but another rule is checked first.',
   ...logs,
 });
 
@@ -128,11 +128,11 @@ export const enPredict = {
   because: {
     ...reasons,
     waits:
-      'It does not have a majority of all voters yet. If that does not change before its election timer runs out, it tries again in the next term (§5.2).',
+      'It does not have a majority of all voters yet. If it still has none when its election timer runs out, it tries again in the next term (§5.2).',
     'too-few':
-      'It counts itself and the followers that have confirmed the entry. A majority must have it (§5.3).',
+      'The leader and the followers that have confirmed the entry must form a majority (§5.3).',
     'earlier-term':
-      'An entry from an earlier term can still be overwritten, even when a majority has it, as Figure 8 shows. It is committed together with the first entry from the leader’s own term (§5.4.2).',
+      'An entry from an earlier term can be overwritten even when a majority has it (Figure 8). Such an entry is committed together with the first entry from the leader’s own term (§5.4.2).',
   } as Readonly<Partial<Record<Outcome, string>>>,
 };
 

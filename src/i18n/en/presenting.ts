@@ -35,7 +35,7 @@ export const enPresenting = {
     skip: (letter: string) => `Skip to (${letter})`,
     playOn: 'Or press Space: the run plays to that bookmark and pauses.',
     alone:
-      'The projector window is loading or was closed. This window will resume once the projector window is open.',
+      'The projector window is loading or was closed. These controls will work again once it is open.',
     order: 'This class',
   },
   end: 'End of class',

@@ -9,7 +9,7 @@ const jsonMistakes: Readonly<Record<JsonMistake, string>> = {
   'extra-comma': 'there is one comma too many. Delete it.',
   'missing-comma': 'a comma is missing before this point.',
   quotes: 'this quotation mark must be a straight one: ".',
-  'full-width': 'this mark is full-width. Type it with an English keyboard.',
+  'full-width': 'this is a full-width mark. Retype it with an English keyboard.',
   space: 'this is not a normal space. Delete it and type a space.',
   comment: 'comments are not allowed in this file. Delete this one.',
   unfinished: 'the file ends too early. A bracket or quotation mark is not closed.',
@@ -57,7 +57,7 @@ export const enProblems = {
     packed: 'This gzip file is damaged and cannot be unpacked.',
     damaged: 'This looks like a trace, but none of its lines can be read.',
     unanswered:
-      'Every reply in this trace is empty. Either requests are recorded before they are handled, or no handler fills in its reply.',
+      'Every reply in this trace is empty. Either each call is recorded before its handler runs, or no handler fills in its reply.',
   },
   tooManyServers: ({ count, most, wrong, line }: TooManyServers) =>
     `This run has ${count} servers, but the page can draw at most ${most}. It was still checked: ${
@@ -69,7 +69,7 @@ export const enProblems = {
   noRoom:
     'This browser has no room left to keep this run, so a reload would lose it. To keep it, save it as a file under “Share”.',
   outgrown:
-    'This run has become too long to keep. A reload would lose it, and if you saved it, you could not open the file.',
+    'This run has become too long to keep. A reload would lose it, and a saved file would be too long to open.',
   notFetched: (address: string) =>
     `Nothing could be loaded from ${address}. Either it does not exist, or that site does not let other pages read it. If it exists, download the file and open it here.`,
   wrong: (path: string, needed: string) => `${path}: ${needed} is needed here.`,
@@ -86,7 +86,7 @@ export const enProblems = {
     nearest === null ? path : `${path} (did you mean "${nearest}"?)`,
   andMore: (count: string) => `and ${count} more`,
   differs: (time: string, events: string, saved: string) =>
-    `This run no longer plays exactly as it did when saved (the number of events up to ${time} ms was ${saved}, and is now ${events}).`,
+    `This run no longer plays exactly as it did when saved. The number of events up to ${time} ms was ${saved}, and is now ${events}.`,
   /** An edited line of Figure 2; `place` counts its characters from 1. */
   line: (path: string, place: number, slip: string) => `${path}, character ${place}: ${slip}`,
   slips: enSlips,

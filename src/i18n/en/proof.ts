@@ -104,11 +104,11 @@ const reasons = english<ArgumentSaying>()({
   'majorities-share': 'Any two majorities of {size} nodes share a node.',
   'voted-twice': 'Here both majorities include {nodes}, so {nodes} must have voted twice.',
   'counted-late':
-    'Here both majorities include {nodes}, but only one of the two votes was cast in this term. The other came from an earlier term.',
+    'Here both majorities include {nodes}, but one of those votes was left over from an earlier term.',
   'too-few-voters':
     'But {node} had votes from only {voters} of {size} nodes, which is not a majority.',
   'voters-have-it':
-    'Every committed entry is on a majority of the nodes, and it takes a majority to elect a leader. The two majorities share a node, and that node never votes for a candidate whose log is behind its own.',
+    'Every committed entry is on a majority of the nodes, and it takes a majority to elect a leader. So at least one voter has the entry, and it never votes for a candidate whose log is behind its own.',
   'too-few-copies':
     'Here {node} committed the entry when only {copies} of {size} nodes had it. That is not a majority.',
   'old-term':
@@ -118,17 +118,17 @@ const reasons = english<ArgumentSaying>()({
   'previous-matches':
     'A term has at most one leader, which puts one entry at each index and never moves it. A follower stores an entry only if the previous one matches the leader’s, so everything before it matches too.',
   'applies-confirmed':
-    'A follower applies only entries that a request confirms: those up to prevLogIndex, where the logs were compared, and those in the request itself.',
+    'A follower applies only entries that an AppendEntries has confirmed. A request confirms the log up to prevLogIndex, plus the entries it carries.',
   'reads-are-confirmed':
     'A leader that has committed an entry from its own term knows of every write committed earlier. If a majority still follows it after a read arrives, no newer leader can have completed a write before that read.',
   'sessions-are-state':
-    'Each client’s last sequence number is part of the replicated state, on every server and in every snapshot. So any server that applies a retry recognises it.',
+    'Each client’s last sequence number is part of the replicated state, on every server and in every snapshot. So every server recognises a retried command.',
   'majorities-overlap':
     'Raft changes the membership in steps, so any two majorities that could make decisions at the same time share a node.',
   miscounted:
-    'Here {node} won an election or committed an entry without the majorities required by its own configuration.',
+    'Here {node} won an election or committed an entry without the majorities that its configuration requires.',
   'other-voters':
-    'Here the voters changed in a way that correct Raft rules out, so the majorities that supported {nodes} were not guaranteed to overlap.',
+    'Here the voters changed in a way that correct Raft forbids. So the majorities that supported {nodes} did not have to overlap.',
   'state-follows':
     'The state must depend only on the entries. So a snapshot holds the whole state as of its last index, sessions included, and a restarted server loads it.',
   'by-lease':
@@ -136,7 +136,7 @@ const reasons = english<ArgumentSaying>()({
   unconfirmed: 'Here {node} answered before a majority had confirmed its leadership.',
   'read-early': 'Here {node} accepted the read before it had committed an entry from its own term.',
   'accepts-from-none':
-    'A leader never accepts entries from another node. Only after it steps down can its entries be overwritten, and only by a later leader.',
+    'A leader never accepts entries from another node. Its entries can be overwritten only after it steps down, and only by a later leader.',
 });
 
 export const enProof: ProofWords = {
@@ -149,7 +149,7 @@ export const enProof: ProofWords = {
   memoryOnly: 'The bug: everything is kept only in memory',
   noMistake: 'The code has no bug. Raft guarantees this property only if no node loses its disk.',
   noMistakeWithLeases:
-    'The code has no bug. But leases rely on clocks and timers, and Raft relies on disks that keep their data.',
+    'The code has no bug. But leases are safe only with reliable clocks and timers, and Raft only if no disk loses data.',
   edited: 'Your change to Figure 2',
   mend: 'Fix it and run again',
   goTo: (ms) => `Go to ${ms} ms`,

@@ -3,7 +3,7 @@ export const enRecorded = {
   /** What to watch in the recordings that come with the page. */
   watch: {
     'real-etcd':
-      'Three real etcd members elect a leader, which is then killed. Watch how the other two replace it: a member first asks for pre-votes, and only then starts an election.',
+      'Three real etcd members elect a leader, which is then killed. Watch the other two choose a new leader. A member asks for pre-votes before it starts an election.',
   },
   verdict: {
     title: 'Compared with the paper',

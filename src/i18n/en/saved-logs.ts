@@ -36,7 +36,7 @@ export const enSavedLogs: SavedLogsWords = {
       .map(({ name, term, command }) => `${name} has “${command || 'no-op'}” from term ${term}`)
       .join(', ')}.`,
   broken:
-    'Raft cannot repair these logs: they hold different entries at the same index, and either both entries are committed or both are from the same term.',
+    'Raft cannot repair these logs. Two different entries at the same index are either both committed or both from the same term.',
   repairable:
     'This is normal after a change of leader: the leader overwrites entries that differ from its own.',
   lacks: (name, first, last) => `${name} lacks ${entries(first, last)}.`,

@@ -63,7 +63,7 @@ export const enScenarios = {
       title: 'Split vote',
       about: 'Four nodes, two candidates, two votes each.',
       watch:
-        'S1 and S2 start elections in the same term, and each gets two of four votes, so nobody can win term 1. New timeouts are random, so the timers no longer run out together: S4’s runs out first, and S4 wins term 2.',
+        'S1 and S2 start elections in the same term, and each gets two of four votes, so nobody can win term 1. The next timeouts are random, so the timers no longer run out together. S4 times out first and wins term 2.',
     },
     'two-candidates': {
       title: 'Two candidates',
@@ -75,19 +75,19 @@ export const enScenarios = {
       title: 'Stale candidate',
       about: 'A node that missed two entries asks for votes.',
       watch:
-        'S3 asks first. S1 and S2 deny it their votes, because their logs are more up to date (§5.4.1), but they adopt its higher term. The next candidate is one that has the entries.',
+        'S3 asks first. S1 and S2 deny it their votes, because their logs are more up to date (§5.4.1), but they adopt its higher term. The next candidate does have the entries.',
     },
     'leader-crash': {
       title: 'Leader crash',
       about: 'The leader is gone. Who takes over, and what happens to the log?',
       watch:
-        'The heartbeats stop, and S2’s timer runs out. S2 wins term 2 and has the entry that S3 committed. When S3 is back, it becomes a follower and gets everything it missed.',
+        'The heartbeats stop, and S2’s timer runs out. S2 wins term 2 and has the entry that S3, the old leader, committed. When S3 is back, it becomes a follower and gets everything it missed.',
     },
     'fast-clock': {
       title: 'Fast clock',
       about: 'One node’s timers run three times as fast.',
       watch:
-        'S2’s election timeout is now shorter than the heartbeat interval, so it starts an election despite a healthy leader. Once it leads, its heartbeats reach every other node in time.',
+        'S2’s election timeout is now shorter than the heartbeat interval, so it starts an election despite a healthy leader. Once S2 is the leader, its heartbeats reach the others in time.',
     },
     'single-node': {
       title: 'A cluster of one',
@@ -106,7 +106,7 @@ export const enScenarios = {
       title: 'One request',
       about: 'SET x = 5, from the client to three logs and back.',
       watch:
-        'The leader stores the entry and sends it to the others. With the first acknowledgement, a majority has it: the entry is committed, and the client gets its answer. The followers learn of the commit with the next heartbeat.',
+        'The leader stores the entry and sends it to the others. Once one follower confirms it, a majority has it. The entry is committed, and the client gets its answer. The followers learn of the commit with the next heartbeat.',
     },
     'follower-lags': {
       title: 'A follower catches up',
@@ -124,51 +124,51 @@ export const enScenarios = {
       title: 'A conflicting tail is overwritten',
       about: 'S1 has two entries that never reached a majority.',
       watch:
-        'S2 wins term 4. Its first message matches S3’s log, but not S1’s. S1 rejects it, S2 goes back one index, and S1 deletes its two entries from term 2. They were never committed.',
+        'S2 wins term 4. Its first message matches S3’s log, but not S1’s. S1 rejects it, so S2 goes back one index. S1 then deletes its two uncommitted entries from term 2.',
     },
     'late-and-short': {
       title: 'An overtaken message',
       about: 'An AppendEntries is overtaken by a longer one.',
       watch:
-        'The first message to S1 takes 140 ms. After 100 ms the leader resends the entry along with a new one, and this second message arrives first. When the first finally arrives, nothing conflicts, so S1 must not delete anything.',
+        'The first message to S1 takes 140 ms. After 100 ms the leader resends its entry along with a new one, and this message arrives first. The late message conflicts with nothing, so S1 must not delete anything.',
     },
     unanswered: {
       title: 'Crash before the reply',
       about: 'The client gets no answer, yet its entry survives.',
       watch:
-        'Both followers have SET x = 1 when the leader crashes, 1 ms before committing it. The client only sees its connection reset. S2 has the entry, wins, and commits it along with the next request.',
+        'Both followers have SET x = 1 when the leader crashes, 1 ms before committing it. The client sees only a broken connection. S2 is elected and commits the entry along with the next request.',
     },
     'figure-7': {
       title: 'Figure 7',
       about: 'The paper’s leader of term 8 and its six followers.',
       watch:
-        'S2 to S7 are (a) to (f) in the figure. They reject 1, 6, 0, 0, 5 and 7 requests respectively, until nextIndex is back where the logs match. The extra entries of (c) and (d) stay until a new entry conflicts with them.',
+        'S2 to S7 are (a) to (f) in the figure. They reject 1, 6, 0, 0, 5 and 7 requests respectively before the leader finds where the logs match. The extra entries of (c) and (d) stay until a new entry conflicts with them.',
     },
 
     'figure-8': {
       title: 'Figure 8',
       about: 'An entry on a majority is overwritten, yet no safety property is violated.',
       watch:
-        'In term 4, S1 gets SET x = 2, from term 2, onto three of five nodes. That does not commit it: the leader needs an entry from its own term (§5.4.2). Then S1 crashes, and S5 is elected and overwrites it.',
+        'SET x = 2 is from term 2. In term 4, S1 gets it onto three of five nodes, but cannot commit it without an entry from term 4 (§5.4.2). Then S1 crashes. S5 is elected and overwrites SET x = 2.',
     },
     'figure-8-saved': {
       title: 'Figure 8, safe ending',
       about: 'Before it crashes, the leader commits an entry from its own term.',
       watch:
-        'The same run, but S1 also replicates SET x = 4, from its own term. Both entries are committed together, and S5 can no longer win: S2 and S3 deny it their votes.',
+        'As in Figure 8, but S1 also replicates SET x = 4, from its own term. That commits SET x = 2 as well, and S5 can no longer win: S2 and S3 deny it their votes.',
     },
     'figure-8-mistake': {
       title: 'Figure 8, without the rule',
       about: 'Entries from old terms are committed by counting copies.',
       watch:
-        'Now S1 treats SET x = 2 as committed once three nodes have it. Then S5 wins without that entry: Leader Completeness is violated, and the run stops.',
+        'With this bug, S1 treats SET x = 2 as committed once three nodes have it. Then S5 wins without that entry: Leader Completeness is violated, and the run stops.',
     },
 
     'lost-heartbeats': {
       title: 'A lost heartbeat',
       about: '8% of all messages are lost. One lost heartbeat starts an election.',
       watch:
-        'A heartbeat comes every 100 ms, and a follower waits at least 150 ms. One heartbeat lost at 588 ms is enough for S1’s timer to run out. S1 then takes over from a healthy leader.',
+        'A heartbeat comes every 100 ms, and a follower waits at least 150 ms. At 588 ms, a single heartbeat is lost, and that lets S1’s timer run out. S1 then takes over from a healthy leader.',
     },
     'slow-network': {
       title: 'A network slower than the timeout',
@@ -180,13 +180,13 @@ export const enScenarios = {
       title: 'Partition and heal',
       about: 'Three nodes carry on; the other two cannot elect a leader.',
       watch:
-        'The leader keeps a majority and commits SET y = 2. S1 and S2 keep starting elections. When the links are back, their higher term makes the leader step down, but their logs keep them from winning.',
+        'The leader keeps a majority and commits SET y = 2. S1 and S2 keep starting elections. When the links are back, their higher term makes the leader step down, but they lack SET y = 2 and cannot win.',
     },
     'minority-leader': {
       title: 'Old leader in a minority',
       about: 'Two leaders, and a write that is never acknowledged.',
       watch:
-        'During the partition, S3 still leads term 1, with only S4 following, and stores SET x = 2 on two of five nodes. The majority elects S2. When the links are back, SET x = 2 is overwritten, and the client gets an error.',
+        'During the partition, S3 still leads term 1 but reaches only S4. So SET x = 2 is on just two of five nodes. The other three elect S2. When the links are back, SET x = 2 is overwritten, and the client gets an error.',
     },
     'even-split': {
       title: 'Two against two',
@@ -204,13 +204,13 @@ export const enScenarios = {
       title: 'A follower that cannot hear',
       about: 'It can still send, so it disrupts the others.',
       watch:
-        'No heartbeat reaches S1, so it starts an election, and its request makes S3 step down. The votes never reach S1, and each vote resets the voter’s timer, so nobody becomes leader. Once S1 can hear again, it is elected.',
+        'No heartbeat reaches S1, so it starts an election, and its request makes S3 step down. The votes never reach S1, so it cannot win. Each vote resets the voter’s timer, so no other node takes over. Once S1 can hear again, it is elected.',
     },
     'deaf-leader': {
       title: 'A leader that cannot hear',
       about: 'Its heartbeats prevent an election, but nothing is committed.',
       watch:
-        'S3’s messages get through, but the replies never reach it. No node starts an election, and no entry is committed until the links are back. A leader that checks whether a majority still replies would step down (CheckQuorum).',
+        'S3’s messages get through, but the replies never reach it. No node starts an election, and no entry is committed until the links are back. With CheckQuorum, S3 would notice the missing replies and step down.',
     },
     'partial-mesh': {
       title: 'Partial mesh',
@@ -220,9 +220,9 @@ export const enScenarios = {
     },
     'frozen-leader': {
       title: 'Frozen leader',
-      about: 'A leader freezes for a while, as it might during a long garbage collection.',
+      about: 'A leader freezes for a while, as in a long garbage-collection pause.',
       watch:
-        'S3 does not notice that time is passing. Meanwhile, S2 is elected and commits a write. S3 wakes up as the leader of term 1, then learns from its queued messages that term 2 has begun.',
+        'S3 does not notice that time is passing. Meanwhile, S2 is elected and commits a write. S3 wakes up thinking it is still the leader, until its queued messages show that term 2 has begun.',
     },
     storm: {
       title: 'Storm',
@@ -235,7 +235,7 @@ export const enScenarios = {
       title: 'No majority',
       about: 'Three of five are down: nothing is committed until one is back.',
       watch:
-        'The leader keeps leading and stores SET y = 2, but only two of five nodes have it. As soon as S4 is back and has it too, it is committed.',
+        'The leader keeps leading and stores SET y = 2, but only two of five nodes have it. The entry is committed once S4 is back and has it too.',
     },
     'restart-of-all': {
       title: 'All nodes restart',
@@ -247,7 +247,7 @@ export const enScenarios = {
       title: 'A wiped follower',
       about: 'A node loses entries that it has confirmed.',
       watch:
-        'S1 is back with an empty disk. It rejects requests, and after each rejection the leader goes back one index, even past entries that S1 once confirmed. Then S1 gets everything again. Until then, there is one fewer copy than the leader believes.',
+        'S1 is back with an empty disk. Each time it rejects a request, the leader goes back one index, even past entries that S1 once confirmed. Until S1 has the whole log again, there is one fewer copy than the leader believes.',
     },
     'wiped-voter': {
       title: 'A wiped voter',
@@ -259,14 +259,14 @@ export const enScenarios = {
       title: 'Two votes in one term',
       about: 'With nothing saved to disk, a restarted node votes again.',
       watch:
-        'S3 votes for S1, crashes, comes back with no memory of it, and votes for S2 in the same term. Now there are two leaders in one term. That is why votedFor must be on disk.',
+        'S3 votes for S1, crashes and forgets its vote. It restarts and votes for S2 in the same term. Now there are two leaders in one term. That is why votedFor must be on disk.',
     },
 
     'ask-anyone': {
       title: 'Ask anyone',
       about: 'What if a client asks a node that is not the leader?',
       watch:
-        'At 100 ms there is no leader, so the client’s request is rejected, with a reason. Later, S1 and S2 forward requests to the leader. GET x goes through the log too, so it reads a committed value.',
+        'At 100 ms there is no leader, so the client’s request is rejected with an error. Later, S1 and S2 forward requests to the leader. GET x goes through the log too, so it reads a committed value.',
     },
     retry: {
       title: 'A client retries',
@@ -292,7 +292,7 @@ export const enScenarios = {
     },
     'lost-write': {
       title: 'A lost write',
-      goal: 'Get a leader to store a request, then get its entry deleted.',
+      goal: 'Get a leader to store a request, then get that entry deleted.',
       hint: 'An entry is not safe until a majority has it. You need a leader in a minority, and another entry at the same index.',
     },
     'lost-and-found': {
@@ -328,7 +328,7 @@ export const enScenarios = {
     'two-answers': {
       title: 'Two entries at one index',
       goal: 'Here followers skip the consistency check for heartbeats. Break State Machine Safety.',
-      hint: 'Even an empty heartbeat carries leaderCommit. Get a leader with the committed entry to send a heartbeat to a node that has a different entry at that index.',
+      hint: 'Even an empty heartbeat carries leaderCommit. Get a leader to commit an entry, then to send a heartbeat to a node with a different entry at that index.',
     },
     'change-the-members': {
       title: 'Two leaders by changing the members',
@@ -411,7 +411,7 @@ export const enScenarios = {
       },
       c: {
         title: 'The first client retries, and x is 1 again: one write was executed twice.',
-        why: 'If each request had a number, the leader would recognise one it has already executed (§8).',
+        why: 'If requests were numbered, the leader would recognise the retry (§8).',
       },
     },
   } as Captions,
@@ -430,7 +430,7 @@ export const enScenarios = {
       `To lead, ${node} needs votes from ${needed} of ${voters.join(', ')}. It has ${count}.`,
     copies: ({ node, needed, voters, count }: Shortfall) =>
       `To commit the change, ${node} needs it on ${needed} of ${voters.join(', ')}. It knows of ${count}.`,
-    none: 'No node is waiting for the old or the new majority right now. Use the timeline to find a moment when a node is waiting.',
+    none: 'Right now, no node is waiting for the old or the new majority. Use the timeline to find a moment when one is.',
     back: 'Back to the direct switch',
   },
 

@@ -49,7 +49,7 @@ export const enSurvival = {
   again: 'Ask again',
   stop: 'Stop',
   what: 'The page looks for a run that breaks one of Raft’s safety properties.',
-  searching: 'Looking for a run that breaks it …',
+  searching: 'Looking for a run that breaks Raft …',
   shorter: 'Looking for a shorter run …',
   so: (count: number, nodes: number, runs: string) =>
     `Nothing so far. Tried all runs of up to ${steps(count)} with ${nodes} nodes, and ${runs} random ones.`,
@@ -75,7 +75,7 @@ export const enSurvival = {
   copy: 'Copy',
   copied: 'Copied',
   whatIsStep: 'What is a step?',
-  step: 'Something happens to one node. Some nodes hear about it and exchange messages until no more are in flight. Messages to the other nodes are lost. For some edits, the search also delays a message, duplicates one or cuts a step short. It tries these only in shorter runs or random ones. All clocks run at the same speed.',
+  step: 'A step starts with an event on one node. Some of the nodes then exchange messages until none are in flight. Messages to the rest are lost. For some edits, the search also delays a message, duplicates one or cuts a step short. It tries these faults only in shorter or random runs. All clocks run at the same speed.',
   cost: 'In 10 s with faults',
   costs: {
     committed: 'Entries committed',

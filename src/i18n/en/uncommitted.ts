@@ -6,7 +6,7 @@ export const enUncommitted = english<OwnSaying>()({
   uncommitted: '{command} is not committed yet.',
   withheld: '{command} is not committed yet, although a majority of the servers have it.',
   unaware: '{node} does not know yet that {command} is committed.',
-  'leader-tells': '{leader} has committed it, and uses AppendEntries to tell {node}.',
+  'leader-tells': '{leader} has committed it, and tells {node} via AppendEntries.',
   'nobody-tells': 'An earlier leader committed it, and there is no new leader yet.',
   'leader-needed': 'Only a leader can commit an entry, and there is no leader.',
   'other-entry': '{leader} leads term {term}, and its log has a different entry at index {index}.',

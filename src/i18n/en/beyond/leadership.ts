@@ -16,7 +16,7 @@ export const leadership = {
   'would-vote': '{node} would vote for {candidate} in term {term}.',
   'would-vote-because':
     'It has not heard from a leader recently, and has no objection to {candidate}’s log.',
-  'is-no-vote': 'That is not a vote yet: the voter’s term stays the same.',
+  'is-no-vote': 'This is only a pre-vote: the voter’s term stays the same.',
   'would-not-vote-term':
     '{node} would not vote for {candidate} in term {term}: it is already in term {currentTerm}.',
   'would-not-vote-leads': '{node} is the leader, so it would not vote for {candidate}.',
@@ -39,12 +39,12 @@ export const leadership = {
   // CheckQuorum
   'ignores-as-leader': '{node} is the leader, so it ignores {candidate}’s request for a vote.',
   'ignores-for-leader': '{node} ignores {candidate}’s request for a vote: {heard}.',
-  'cannot-depose': 'So this request cannot depose an active leader.',
+  'cannot-depose': 'This rule protects an active leader.',
   'steps-down-alone':
     '{node} steps down: in the last {within} ms, it confirmed contact with only {share}.',
   'could-not-commit':
     'Without a majority it cannot commit anything, so staying leader would only keep clients waiting.',
-  'adopts-term-wrong': 'It still adopts term {term}. Correct Raft would not.',
+  'adopts-term-wrong': 'It adopts term {term} anyway. Correct Raft would not.',
   'may-have-happened': 'The command may or may not take effect.',
   'answers-unknown': '{node} replies to the client: 503, outcome unknown.',
 
@@ -82,7 +82,7 @@ export const leadership = {
     'It trusts the clocks, and assumes that no new leader is elected during the lease.',
   'read-too-few-wrong': 'That is too few: correct Raft would wait for more replies.',
   'read-no-commit-in-term-wrong':
-    'Correct Raft would first have committed an entry from the leader’s own term.',
+    'In correct Raft, the leader first commits an entry from its own term.',
   'read-has-yielded-wrong':
     'It has told another node to take over: correct Raft would no longer trust its lease.',
   'read-expired-wrong': 'In correct Raft, the lease would have expired by now.',

@@ -7,7 +7,7 @@ export const members = {
   'says-yes': '{voter} says yes to {node}.',
   'says-no': '{voter} says no to {node}.',
   'yes-in-both':
-    '{node} counts {oldCount} of the old voters and needs {oldNeeded}; it counts {votes} of the new and needs {needed}.',
+    '{node} counts {oldCount} of the old voters (it needs {oldNeeded}) and {votes} of the new (it needs {needed}).',
   'lacks-old': '{node} has a majority of the new voters, but not of the old.',
   'lacks-new': '{node} has a majority of the old voters, but not of the new.',
   'wins-among': '{node} leads term {term}, counting {share}.',
@@ -17,7 +17,7 @@ export const members = {
   'one-majority-wrong': 'That is not a majority of each set: correct Raft would wait.',
   'denies-non-voter': '{node} denies {candidate} its vote, based on its own list of voters.',
   'non-voter-wrong':
-    'That list may be out of date, so the dissertation says to consider any candidate. The hashicorp/raft library does reject non-members.',
+    'That list may be out of date, so Ongaro’s dissertation says not to check it. The hashicorp/raft library does reject non-members.',
   'not-a-voter': '{node} is not a voter.',
 
   // Configurations
@@ -31,7 +31,7 @@ export const members = {
   'has-no-learners': '{node}’s configuration no longer has any learners.',
   'belongs-nowhere': '{node} no longer knows of any members.',
   'counts-at-once':
-    'In the paper, a configuration takes effect as soon as it is in the log; etcd waits until it is applied.',
+    'In the paper, a node uses a configuration as soon as it stores the entry. etcd waits until it is applied.',
   'counts-once-applied':
     'It has applied entry {index}, and etcd switches configurations at that point. In the paper, a node switches as soon as it stores the entry.',
   'configuration-deleted':
@@ -51,7 +51,7 @@ export const members = {
   'change-under-way': 'The previous change must be committed first, and that takes a majority.',
   'change-too-many': 'It can add or remove only one voter at a time.',
   'change-no-commit-in-term':
-    'It must first commit an entry from its own term, so that no earlier leader’s change is still pending.',
+    'An earlier leader’s change may be pending, so it must first commit an entry from its own term.',
 
   // Learners
   'promotes-once-caught-up':

@@ -1,6 +1,6 @@
 /** Texts about bugs, edited lines and real nodes. */
 export const otherRafts = {
-  'timer-reset-wrong': 'It still resets its election timer. Correct Raft would not.',
+  'timer-reset-wrong': 'It resets its election timer anyway. Correct Raft would not.',
   'voted-already-wrong':
     'It already voted for {votedFor} in this term: correct Raft would deny its vote.',
   'log-behind-wrong':
@@ -27,12 +27,12 @@ export const otherRafts = {
   'refused-wrong': 'But {follower} rejected the request: correct Raft would go back and try again.',
   'older-reply-wrong': 'The reply belongs to an earlier term: correct Raft would not count it.',
   'vouches-for-less-wrong':
-    'The reply only confirms entries up to index {vouched}: correct Raft would not count any beyond that.',
+    'The reply only confirms entries up to index {vouched}: correct Raft would not count later entries.',
   'earlier-term-wrong':
     'The entry is from an earlier term: correct Raft would wait for an entry from the leader’s own term.',
   'too-few-copies-wrong': 'That is not a majority: correct Raft would not commit it yet.',
   'commits-beyond-wrong':
-    'The leader’s commitIndex was {leaderCommit}, but its request only confirms the log up to index {vouched}: correct Raft would not commit beyond that.',
+    'The leader’s commitIndex was {leaderCommit}, but its request confirms the log only up to index {vouched}. Correct Raft would commit no further.',
 
   'no-line-edited': 'Every node follows Figure 2 again.',
   'line-edited': 'Every node now follows Figure 2 with one line changed.',

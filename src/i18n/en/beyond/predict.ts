@@ -18,8 +18,7 @@ export const questions = {
     '{leader}, the leader of term {term}, sends a snapshot up to index {lastIncludedIndex}. {node}’s commitIndex is {commitIndex}. What does {node} do?',
   session:
     '{node} is about to commit entry {index}: {command}, request {sequence} from {client}. What does its state machine do?',
-  change:
-    '{node} is asked to change the members so that only {voters} can vote. What does {node} do?',
+  change: '{node} is asked to change the set of voters to {voters}. What does {node} do?',
   configuration:
     '{node} receives a configuration at index {index}, and doesn’t know whether it is committed. When does {node} start to use it?',
   join: '{node} is asked to add {learners} to the voters. When does the majority change?',
@@ -95,16 +94,16 @@ export const outcomes = {
 };
 
 const both =
-  'Each set of voters needs its own majority. A server that is in both sets counts in both (§6).';
+  'The old and new voters each need a majority. A server in both sets counts in both (§6).';
 
 export const reasons = {
   'commits-nothing':
     'Earlier entries are committed once a majority has an entry from the leader’s own term (§8).',
   'keeps-leading': 'A leader needs contact with a majority, not with everyone (dissertation §6.2).',
   'read-waits':
-    'The leader must commit an entry from its own term, and a majority must reply to requests sent since the read arrived (dissertation §6.4).',
+    'The leader must have committed an entry from its own term. A majority must also reply to requests sent since the read arrived (dissertation §6.4).',
   executes:
-    'A command is executed unless the client’s session already has its number, or a higher one (dissertation §6.3).',
+    'A command is executed unless its sequence number, or a higher one, is already in the session (dissertation §6.3).',
   'not-a-voter': 'A learner’s copy never counts towards a majority (dissertation §4.2.1).',
   'too-few-voters':
     'It needs a majority of the voters in its latest configuration, committed or not (§6).',
@@ -125,7 +124,7 @@ export const refutations = {
   'only-single-server': 'That rule is for single-server changes, which this cluster doesn’t use.',
   'no-recent-leader': '{node} has no record of recent contact with a leader.',
   'only-higher-term': 'It ignores only requests that would raise its term.',
-  invited: 'That rule doesn’t apply when a leader has asked the candidate to take over.',
+  invited: 'A leader asked this candidate to take over, so that rule doesn’t apply.',
   'still-in-log': 'Entry {index} comes next, and it is still in {node}’s log.',
   'not-that-far': '{node}’s commitIndex has not reached {index}.',
   'nothing-after': '{node} has no entries after index {index}.',

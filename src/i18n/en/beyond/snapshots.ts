@@ -9,7 +9,7 @@ export const snapshots = {
   'compacts-alone': 'Each node takes its own snapshots.',
   'sends-snapshot': '{node} sends {follower} its snapshot, up to index {lastIncludedIndex}.',
   'entry-is-gone':
-    'The next entry for {follower} would be {nextIndex}, but {node}’s snapshot has replaced it.',
+    '{follower} is due to get entry {nextIndex}, but {node}’s snapshot has replaced that entry.',
   'sent-snapshot': '{leader} sent it an InstallSnapshot for this term, which only a leader does.',
   'snapshot-term-over': '{node} rejects {leader}’s snapshot: term {term} is over.',
   'ignores-snapshot':
@@ -22,7 +22,7 @@ export const snapshots = {
     '{node} wrongly replaces its log with a snapshot up to index {lastIncludedIndex}.',
   'keeps-newer': 'It had the snapshot’s last entry, so it keeps {kept} newer {kept|entry|entries}.',
   'replaces-log': 'The snapshot replaces its whole log.',
-  'takes-state': 'It takes its state from the snapshot, without applying those entries.',
+  'takes-state': 'It loads its state from the snapshot instead of applying entries.',
   'snapshot-old-wrong':
     'It had already committed those entries: correct Raft would ignore the snapshot.',
   'snapshot-tail-kept-wrong':
