@@ -6,7 +6,7 @@ export const zhCauses: CausesWords = {
   early: '还没有发生任何事件。',
   led: (steps, ms) =>
     steps === 0
-      ? '没有更早的原因：这个事件来自集群之外。'
+      ? '这个事件来自集群之外，没有更早的原因。'
       : steps === 1
         ? `有 1 个原因，发生在该事件前 ${ms} 毫秒。`
         : `共有 ${steps} 个原因，最早的在该事件前 ${ms} 毫秒。`,
@@ -37,12 +37,12 @@ export const zhCauses: CausesWords = {
     'election-over': '因为那一轮投票已经结束',
     'last-contact': '与领导者的最近一次联系（已知或假定）',
     contact: '与这个跟随者的最近一次联系',
-    'old-contact': '这次联系已过期：从发出请求算起，已满一个选举超时',
+    'old-contact': '这次联系已过期：请求发出至今已达到选举超时',
     support: '预投票中的一票支持',
     read: '所涉及的读请求',
     snapshot: '取代了该条目的快照',
     session: '客户端的序列号在这时记入会话',
-    'first-try': '这条命令第一次写入的条目，它已执行',
+    'first-try': '这条命令首次写入的条目（已执行）',
     configuration: '计算多数派所依据的配置',
     'catch-up': '学习者开始补齐日志',
     transfer: '领导者开始转移领导权',
@@ -53,7 +53,7 @@ export const zhCauses: CausesWords = {
   ends: {
     outside: '这个事件来自集群之外。',
     start: '各计时器首次启动。',
-    timer: '计时器从这里开始计时，与更早的事件无关。',
+    timer: '计时器从这里开始计时，不必再往前追溯。',
     routine: '更早的原因不再显示。',
     far: '更早的原因未知。',
   },

@@ -6,7 +6,7 @@ export const zhDifferences: DifferenceWords = {
     without: {
       name: '没有空操作条目',
       title: '没有空操作条目，x = 1 一直无法提交',
-      why: '新领导者 S3 也有这个条目，但要等本任期有条目提交，才能一并提交它。',
+      why: '新领导者 S3 存有这个条目，但只能把它和本任期的条目一起提交。',
     },
     with: {
       name: '有了空操作条目',
@@ -19,7 +19,7 @@ export const zhDifferences: DifferenceWords = {
     without: {
       name: '没有快速回退',
       title: '没有快速回退，领导者要回退十次',
-      why: 'S1 逐个索引往回试，修复 S3 的日志用了 210 毫秒。',
+      why: 'S1 每次回退一个索引，修复 S3 的日志用了 210 毫秒。',
     },
     with: {
       name: '有了快速回退',
@@ -37,7 +37,7 @@ export const zhDifferences: DifferenceWords = {
     with: {
       name: '有了预投票',
       title: '有了预投票，S3 一直是领导者',
-      why: 'S1 的预投票不是丢失就是被拒绝，所以它仍处于任期 1。',
+      why: 'S1 的预投票请求或丢失或被拒绝，所以它仍处于任期 1。',
     },
   },
   'check-quorum': {
@@ -89,7 +89,7 @@ export const zhDifferences: DifferenceWords = {
     with: {
       name: '有了租约读',
       title: '有了租约读，每次读取都立即得到应答',
-      why: '多数派刚刚应答过，所以暂时不会有别的节点当选，前提是各节点的时钟快慢相近。',
+      why: '只要各节点的时钟快慢相近，多数派应答后的一小段时间内就不会有别的节点当选。',
     },
   },
   snapshots: {
@@ -97,7 +97,7 @@ export const zhDifferences: DifferenceWords = {
     without: {
       name: '没有快照',
       title: '没有快照，日志只增不减',
-      why: '为了保存一个值，各节点要存 14 个条目，S3 也得全部补上。',
+      why: '只为保存一个值，各节点就要存 14 个条目，S3 也得全补上。',
     },
     with: {
       name: '有了快照',
@@ -110,12 +110,12 @@ export const zhDifferences: DifferenceWords = {
     without: {
       name: '没有客户端会话',
       title: '没有客户端会话，请求执行了两次',
-      why: '原请求的条目没有丢，重试又追加了一个。两个都被执行，x 是 2。',
+      why: '原来的条目没有丢，重试又追加了一个。两个条目都执行了，x 是 2。',
     },
     with: {
       name: '有了客户端会话',
       title: '有了客户端会话，请求只执行一次',
-      why: '两个条目都来自客户端的 1 号请求。第二个被跳过，x 是 1。',
+      why: '两个条目的序列号都是 1，所以第二个被跳过，x 是 1。',
     },
   },
   learners: {
@@ -133,7 +133,7 @@ export const zhDifferences: DifferenceWords = {
     products: 'etcd 不会自动把学习者提升为投票成员，要由运维人员执行 etcdctl member promote。',
   },
   'joint-consensus': {
-    setup: 'S1 联系不上 S2、S3，开始把这两个成员换成 S4、S5，随后宕机。',
+    setup: 'S1 联系不上 S2、S3。它开始用 S4、S5 替换这两个成员，随后宕机。',
     without: {
       name: '没有联合共识',
       title: '没有联合共识，任期 2 出现两个领导者',
@@ -142,12 +142,12 @@ export const zhDifferences: DifferenceWords = {
     with: {
       name: '有了联合共识',
       title: '有了联合共识，只有 S3 当选',
-      why: 'S4 要当选，还需要三个旧成员中的两个投票给它，却一票也没得到。',
+      why: 'S4 要当选，还需要两个旧成员的票，但三个旧成员都没投给它。',
     },
     products: '这里和论文一样，集群配置一写入节点的日志就生效。在 etcd 中，配置应用之后才生效。',
   },
   'single-server': {
-    setup: 'S1 联系不上 S2、S3，却被要求同时添加 S4 和 S5。随后客户端发来写请求。',
+    setup: 'S1 联系不上 S2、S3，这时要同时添加 S4 和 S5。随后客户端发来写请求。',
     without: {
       name: '没有单节点变更',
       title: '没有单节点变更，已确认的写入丢失',
@@ -158,6 +158,6 @@ export const zhDifferences: DifferenceWords = {
       title: '有了单节点变更，已提交的条目不会丢失',
       why: 'S1 拒绝一次添加两个节点。只添加 S4 时，四个节点里只有两个存有 x = 1，无法提交。',
     },
-    products: 'hashicorp/raft 总是用这种方式变更成员。',
+    products: 'hashicorp/raft 总是采用单节点变更。',
   },
 };

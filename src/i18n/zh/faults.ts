@@ -17,7 +17,7 @@ export const zhFaults: FaultWords = {
     noTimers: '没有正在运行的选举计时器。',
     weather: '随机故障',
     strengths: { off: '关', light: '少量', rough: '较多', storm: '大量' },
-    weatherNote: '故障由这次运行的种子决定。关闭随机故障后，链路全部恢复，宕机的节点重启。',
+    weatherNote: '故障由本次的随机种子决定。关闭随机故障后，链路全部恢复，宕机的节点重启。',
     hand: '手动',
     choose: '逐个选择事件',
     handNote: '时间停止，由你决定接下来发生什么。',
@@ -35,7 +35,7 @@ export const zhFaults: FaultWords = {
 
   node: {
     wipe: '清空磁盘',
-    wipeNote: '节点宕机，并丢失磁盘上的数据。Raft 的前提是这些数据不会丢失。',
+    wipeNote: '节点宕机，并丢失磁盘上的数据。Raft 不能容忍这种故障。',
     beat: '立即发送心跳',
     beatNote: '不等计时器到期就发送心跳。',
     askAgain: '立即再次请求投票',

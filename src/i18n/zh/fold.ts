@@ -4,7 +4,7 @@ export const zhFold: FoldWords = {
   name: '日志与键值',
   close: '回到集群',
   title: (node) => `${node} 日志的执行结果`,
-  idea: '快照保留这些值，丢弃对应的日志条目。',
+  idea: '快照保留这些值，丢弃产生它们的条目。',
   key: '键',
   snapshot: '快照',
   planned: '预览',
@@ -19,7 +19,7 @@ export const zhFold: FoldWords = {
   session: (client) => `${client} 的最新序列号`,
   sum: (entries, values) => `${entries} 个条目，${values} 个值。`,
   holds: '快照里还有：',
-  point: '把指针移到条目上，查看它写入的值。',
+  point: '把鼠标移到条目上，查看它写入的值。',
   entries: (node) => `${node} 的条目`,
   fate: {
     folded: (index, node) => `${node} 的快照取代了条目 ${index}。`,

@@ -22,9 +22,9 @@ export const zhGuide: GuideWords = {
   },
 
   help: {
-    intro: '节点 S1、S2……就在本页中运行 Raft 算法，通过模拟的 HTTP 网络通信。',
+    intro: 'S1、S2 等节点在浏览器里运行 Raft，通过模拟的 HTTP 网络通信。',
     covers:
-      '节点默认按 Raft 论文的图 2 运行，包括选举、日志复制和安全性（§5）。在菜单的“这次运行”中，还可以加入日志快速回退（§5.3）、成员变更（§6）、快照（§7）、空操作条目、客户端会话和不经过日志的读取（§8），以及 Ongaro 博士论文中的预投票、多数派检查（CheckQuorum）、领导权转移和学习者。',
+      '节点默认按 Raft 论文的图 2 运行，包括选举、日志复制和安全性（§5）。扩展可在菜单的“这次运行”中启用。日志快速回退（§5.3）、成员变更（§6）、快照（§7）、空操作条目、客户端会话和不写日志的读取（§8）出自这篇论文。预投票、多数派检查（CheckQuorum）、领导权转移和学习者出自 Ongaro 的博士论文。',
     principles: [
       ['颜色', '表示任期；只有红色和黄色另有含义。'],
       ['形状', '表示角色，或消息的种类。'],
@@ -55,7 +55,7 @@ export const zhGuide: GuideWords = {
       ['Home End', '运行的开头、末尾'],
       ['Q', '开启或关闭“跳过空闲时段”'],
       ['[ ]', '时间线：缩小、放大'],
-      ['W', '为什么会这样；再按一次看更早的原因，按住 Shift 看之后的结果'],
+      ['W', '查看原因；再按一次看更早的原因，按住 Shift 看之后的结果'],
       ['V', '切换集群视图和时空图'],
       ['− +', '减速，加速'],
       ['1–9', '选择节点'],
@@ -109,7 +109,7 @@ export const zhGuide: GuideWords = {
     timers: {
       title: '两个计时器',
       election: '选举超时：一段圆弧，向顶端的刻度收缩；圆弧消失时，节点发起选举。§5.2',
-      heartbeat: '心跳：十个圆点，每个代表心跳间隔的十分之一；只有领导者才有。§5.2',
+      heartbeat: '心跳：领导者才有的十个圆点，每个代表心跳间隔的十分之一。§5.2',
     },
     messages: {
       title: '消息',
@@ -132,7 +132,7 @@ export const zhGuide: GuideWords = {
     },
     ballots: {
       title: '选票',
-      note: '候选人下方的选票写着投票者的名字，其余选票写着候选人的名字。',
+      note: '候选人下方的选票标出谁投的票，别处的选票标出投给谁。',
       pending: '已请求',
       granted: '返回途中',
       counted: '已计入',
@@ -140,7 +140,7 @@ export const zhGuide: GuideWords = {
     },
     clients: {
       title: '客户端',
-      note: '客户端访问哪个节点，就显示在哪个节点旁边。客户端不属于任何任期，所以没有颜色。',
+      note: '客户端显示在它访问的节点旁边。客户端不属于任何任期，所以没有颜色。',
       waits: '等待中',
       done: '得到应答',
       refused: '被拒绝',
@@ -152,7 +152,7 @@ export const zhGuide: GuideWords = {
     },
     log: {
       title: '日志',
-      note: '每行下方的横线到 commitIndex 为止，菱形表示 lastApplied。跟随者那一行上方是领导者为它记录的 matchIndex 和 nextIndex。',
+      note: '每行下方的横线到 commitIndex 为止，菱形表示 lastApplied。每个跟随者的日志上方，标有领导者为它记录的 matchIndex 和 nextIndex。',
     },
     time: {
       title: '时间线与时空图',
@@ -165,7 +165,7 @@ export const zhGuide: GuideWords = {
         restart: '重启',
         cut: '链路切断',
       },
-      fuse: '时空图中的线：选举计时器的剩余时间；向上跳表示计时器重置。',
+      fuse: '时空图中的线：选举计时器的剩余时间，重置时向上跳。',
       branch: '这次运行的另一个分支',
     },
   },

@@ -12,7 +12,7 @@ const named = (entry: Entry | null) =>
   entry === null ? '空' : `任期 ${entry.term} 的 ${entry.command === '' ? '条目' : entry.command}`;
 
 /** A change without a known reason has two possible explanations. */
-const UNEXPLAINED = '要么中途释放过锁却没有记录，要么有代码没加锁就修改了状态。';
+const UNEXPLAINED = '要么代码中途释放过锁却没有记录，要么没加锁就修改了状态。';
 
 const what: DivergenceWords = {
   'promise-broken': ({ harm: one }, _, where) => harm(one, where),
@@ -24,7 +24,7 @@ const what: DivergenceWords = {
       case 'already-voted':
         return `${votes}，但它在这个任期已投给 ${f.votedFor}。`;
       case 'log-behind':
-        return `${votes}。${f.candidate} 的日志止于索引 ${f.lastLogIndex}（任期 ${f.lastLogTerm}），${node} 自己的止于索引 ${f.ownLastLogIndex}（任期 ${f.ownLastLogTerm}），后者较新。`;
+        return `${votes}。${f.candidate} 的日志止于索引 ${f.lastLogIndex}（任期 ${f.lastLogTerm}），而 ${node} 的日志较新，止于索引 ${f.ownLastLogIndex}（任期 ${f.ownLastLogTerm}）。`;
     }
   },
   'entries-accepted': ({ refusal: f }, node) => {
@@ -60,21 +60,21 @@ const what: DivergenceWords = {
   'candidate-goes-on': ({ leader, term }, node) =>
     `${node} 收到任期 ${term} 的领导者 ${leader} 的消息，却仍是这个任期的候选人。它应当转为跟随者。`,
   'timer-restarted': ({ by, term }, node) =>
-    `${node} 拒绝了 ${by} 在任期 ${term} 的请求，却仍重置了选举计时器。这样，不能当选的节点会一直妨碍其他节点发起选举。`,
+    `${node} 拒绝了 ${by} 在任期 ${term} 的请求，却仍重置了选举计时器。这样，无法当选的节点就可能一再推迟其他节点的选举。`,
   'timer-not-restarted': ({ why }, node) =>
     ({
       vote: `${node} 投出了票，却没有重置选举计时器。它可能很快就发起选举，与刚得到这一票的候选人竞争。`,
       leader: `${node} 收到领导者的消息，却没有重置选举计时器。即使领导者正常，它也可能发起选举。`,
-      'stepped-down': `${node} 退位了，但选举计时器在它任领导者期间就已到期。它会立刻发起选举，而不是成为新领导者的跟随者。`,
+      'stepped-down': `${node} 退位了，但它的选举计时器早在退位前就已到期。所以它会立刻发起选举，而不是跟随新领导者。`,
     })[why],
   'entries-lost': ({ from, to }, node) =>
-    `${node} 删除了${entries(from, to)}，但请求中没有与之冲突的条目。只有同一索引处的任期与领导者的不同，跟随者才删除该条目及其后的全部条目。`,
+    `${node} 删除了${entries(from, to)}，但请求中没有与之冲突的条目。只有某个条目与领导者在同一索引的条目任期不同，跟随者才能从该处起删除。`,
   'conflict-kept': ({ index, ownTerm, conflict }, node) =>
     `${node} 保留了索引 ${index} 处任期 ${ownTerm} 的条目，${index === conflict ? '而领导者在那里的条目不同' : `而它的日志从索引 ${conflict} 起就与领导者的不同`}。`,
   'entries-unstored': ({ index, last }, node) =>
     `${node} 应答“成功”，却没有存储${entries(index, last)}。`,
   'entries-foreign': ({ index, term }, node) =>
-    `${node} 在索引 ${index} 存储了任期 ${term} 的条目，但请求在该索引处要么是别的条目，要么没有条目。`,
+    `${node} 在索引 ${index} 存储了任期 ${term} 的条目，但请求在该索引处并没有这样的条目。`,
   'log-rewritten': ({ index, term }, node) =>
     `${node} 是任期 ${term} 的领导者，却改动了自己日志中索引 ${index} 处的条目。领导者只能追加条目。`,
   'entry-misdated': ({ index, entryTerm, term }, node) =>
@@ -83,33 +83,33 @@ const what: DivergenceWords = {
   'snapshot-deletes': ({ index, from, to }, node) =>
     `${node} 安装了到索引 ${index} 为止的快照，却丢失了${entries(from, to)}。它本来就存有快照中的全部内容，所以必须保留之后的条目。`,
   'snapshot-keeps': ({ index }, node) =>
-    `${node} 安装了到索引 ${index} 为止的快照，却保留了之后的条目。它原有的条目 ${index} 与快照的任期不符，所以必须丢弃整份日志。`,
+    `${node} 安装了到索引 ${index} 为止的快照，却保留了之后的条目。它原有的条目 ${index} 与快照末尾的任期不同，本应丢弃整份日志。`,
   'snapshot-uncommitted': ({ index, commitIndex }, node) =>
     `${node} 生成了到索引 ${index} 为止的快照，但它的 commitIndex 是 ${commitIndex}。快照只能包含已提交的条目。`,
   'committed-beyond': ({ to, allowed }, node) =>
-    `${node} 把 commitIndex 设为 ${to}。根据收到的消息，它只能确定索引 ${allowed} 及之前的条目与领导者的一致，并且已提交。`,
+    `${node} 把 commitIndex 设为 ${to}。但根据收到的消息，能确定与领导者一致且已提交的条目只到索引 ${allowed}。`,
   'committed-by-few': ({ index, copies, needed }, node) =>
     `${node} 提交了条目 ${index}，但只能确定 ${copies} 个节点存有该条目，而提交至少需要 ${needed} 个。`,
   'committed-old-term': ({ index, entryTerm, term }, node) =>
-    `${node} 是任期 ${term} 的领导者，仅凭副本数就提交了任期 ${entryTerm} 的条目 ${index}。这样的条目仍可能被覆盖（图 8）；要等后面有任期 ${term} 的条目提交，它才随之提交。`,
+    `${node} 是任期 ${term} 的领导者，仅凭副本数就提交了任期 ${entryTerm} 的条目 ${index}。这样的条目仍可能被覆盖（图 8），只能随后面任期 ${term} 的条目一起提交。`,
   'commit-lowered': ({ from, to }, node) =>
     `${node} 把 commitIndex 从 ${from} 退回 ${to}。条目一旦提交，就不会变回未提交。`,
   'applied-beyond': ({ lastApplied, commitIndex }, node) =>
     `${node} 已应用到索引 ${lastApplied}，却只提交到索引 ${commitIndex}。`,
   'matched-beyond': ({ follower, matchIndex, proven, late }, node) =>
     late === null
-      ? `${node} 把 ${follower} 的 matchIndex 设为 ${matchIndex}，而 ${follower} 只确认到索引 ${proven}，即请求的 prevLogIndex 加上其中的条目数。`
+      ? `${node} 把 ${follower} 的 matchIndex 设为 ${matchIndex}，而 ${follower} 只确认到索引 ${proven}（prevLogIndex 加上请求中的条目数）。`
       : `${node} 根据旧任期 ${late} 的应答，把 ${follower} 的 matchIndex 设为 ${matchIndex}。在当前任期，${follower} 只确认到索引 ${proven}。`,
   'matched-short': ({ follower, matchIndex, confirmed }, node) =>
-    `${follower} 多次确认索引 ${confirmed} 及之前的条目，${node} 为 ${follower} 记录的 matchIndex 却一直是 ${matchIndex}，因此这些条目可能永远不会提交。`,
+    `${follower} 多次确认索引 ${confirmed} 及之前的条目，${node} 为 ${follower} 记录的 matchIndex 却一直是 ${matchIndex}。因此，这些条目可能永远不会提交。`,
   'refused-again': ({ follower, prevLogIndex }, node) =>
     `${node} 被 ${follower} 拒绝后，仍然发送索引 ${prevLogIndex} 之后的条目。被拒绝后必须减小 nextIndex，否则 ${follower} 永远跟不上。`,
   'refused-needlessly': ({ leader, prevLogIndex }, node) =>
     `${node} 一再拒绝 ${leader} 的请求，但两者的日志在索引 ${prevLogIndex} 处其实匹配。`,
   'vote-withheld': ({ candidate, term }, node) =>
-    `${node} 拒绝了 ${candidate}，但它在任期 ${term} 已经投给了 ${candidate}。如果第一次的应答丢失，这张选票就永远不会计入。`,
+    `${node} 在任期 ${term} 已投票给 ${candidate}，现在却拒绝了 ${candidate}。如果第一次的应答丢失，这张选票就永远不会计入。`,
   'match-lowered': ({ follower, from, to }, node) =>
-    `${node} 把 ${follower} 的 matchIndex 从 ${from} 降到 ${to}。matchIndex 只增不减：应答迟到，不代表已确认的条目变少了。`,
+    `${node} 把 ${follower} 的 matchIndex 从 ${from} 降到 ${to}。同一任期内 matchIndex 只增不减，迟到的应答不代表条目变少了。`,
   'office-misstated': ({ path, term }, node) =>
     path === '/append_entries'
       ? `${node} 发送了任期 ${term} 的 AppendEntries，却从未当选这个任期的领导者。`
@@ -123,11 +123,11 @@ const what: DivergenceWords = {
   'commit-misstated': ({ leaderCommit, commitIndex }, node) =>
     `${node} 发送的 leaderCommit 是 ${leaderCommit}，而它自己的 commitIndex 是 ${commitIndex}。`,
   'term-forgotten': ({ was, is }, node) =>
-    `${node} 原来处于任期 ${was}，重启后却处于任期 ${is}。应答任何节点之前，currentTerm 必须已写入磁盘。`,
+    `${node} 原来处于任期 ${was}，重启后却处于任期 ${is}。节点必须先把 currentTerm 写入磁盘再应答。`,
   'vote-forgotten': ({ term, was, is }, node) =>
-    `${node} 在任期 ${term} 已投票给${was === node ? '自己' : ` ${was}`}，在同一任期重启后 votedFor 却是 ${voted(is)}。应答任何节点之前，votedFor 必须已写入磁盘。`,
+    `${node} 在任期 ${term} 已投票给${was === node ? '自己' : ` ${was}`}，在同一任期重启后 votedFor 却是 ${voted(is)}。节点必须先把 votedFor 写入磁盘再应答。`,
   'log-forgotten': ({ was, is }, node) =>
-    `${node} 的日志原有 ${was} 个条目，重启后${is === 0 ? '一个也没有' : `有 ${is} 个，且与原来不同`}。应答任何节点之前，日志必须已写入磁盘。`,
+    `${node} 的日志原有 ${was} 个条目，重启后${is === 0 ? '一个也没有' : `有 ${is} 个，且与原来不同`}。节点必须先把日志写入磁盘再应答。`,
 };
 
 function harm({ promise, nodes, term, index, entry, instead, step, earlier }: Harm, where: Where) {

@@ -27,8 +27,8 @@ export const zhLesson: LessonWords = {
   unknown: '我不知道',
   startOver: '重新开始',
   clear: '清除我的答案，重新开始',
-  tooEasy: '没有任何操作就达成了目标。如果这个挑战是你写的，请检查它的预期。',
-  unsaved: '这里无法保存你的答案，刷新页面后答案会丢失。',
+  tooEasy: '还没操作就达成了目标。如果这个挑战是你写的，请检查目标的设置。',
+  unsaved: '这里无法保存你的答案，刷新页面后就会丢失。',
   score: (right, of, isTest) =>
     `共 ${of} 题，${isTest ? '' : '本轮第一次作答就'}答对 ${right} 题。`,
   start: '开始',
@@ -39,7 +39,7 @@ export const zhLesson: LessonWords = {
   make: {
     open: '把这次运行做成课程',
     intro:
-      '课程会保留你在这次运行中的全部操作。在时间线上跳到某一刻，然后在这里写下学生那时该看什么、做什么、回答什么。课程只保存在这个标签页里；要发给别人或以后再用，请分享链接或存成文件。',
+      '课程会保留你在这次运行中的全部操作。请在时间线上选一个时刻，再写下学生这时该看什么、做什么、回答什么。课程只保存在这个标签页里。要发给别人或以后再用，请生成链接或存成文件。',
     title: '标题',
     watch: '内容简介',
     mark: '为这一刻加书签',
@@ -131,7 +131,7 @@ export const zhLesson: LessonWords = {
     restarted: (count) => `重新开始 ${count} 次后的成绩`,
     question: (number) => `问题 ${number}：`,
     answer: (number) => `选项 ${number}`,
-    otherTask: '各人的任务不一致：先打开你的挑战，就能看出谁的不对',
+    otherTask: '各人做的任务不同：先打开你的挑战，才能看出谁做错了题',
     notYours: '与你的挑战不是同一个任务',
     answers: (who) => `${who}的回答`,
     wrong: '错误',

@@ -4,10 +4,10 @@ export const zhLive: LiveWords = {
   dialog: {
     title: '连接真实节点',
     intro:
-      '同一份节点代码也可以作为独立进程运行，进程间通过 HTTP 通信。npm run cluster 会启动三个进程，并给出打开本页的链接。连接之后，本页显示的就是它们的运行情况。',
+      '同一份节点代码也可以作为独立进程运行，进程间通过 HTTP 通信。npm run cluster 会启动三个进程，并输出一个链接。打开链接，就能在本页看到它们的运行情况。',
     label: '地址',
     note: '填一个地址就够了：每个节点都知道其他节点的地址。',
-    asks: '这些地址来自你打开的链接，并非本机地址。只有点击“连接”，本页才会连接它们。',
+    asks: '这些地址来自你打开的链接，不在本机。你点击“连接”后，本页才会访问它们。',
     attach: '连接',
     looking: '正在寻找节点……',
     permission: '浏览器可能会询问是否允许本页访问这台设备或本地网络。请选择“允许”，以便连接节点。',
@@ -18,7 +18,7 @@ export const zhLive: LiveWords = {
     'bad-address': (text) => `“${text}”不是有效地址。请输入主机和端口，例如 127.0.0.1:7001。`,
     'too-many': (most) => `节点数超出上限，最多只能显示 ${most} 个。`,
     'nobody-answers': (origin) =>
-      `这个地址没有应答。节点在运行吗？它们允许本页访问吗（--cors ${origin}）？`,
+      `这个地址没有应答。请确认节点在运行，且允许本页访问（--cors ${origin}）。`,
     'not-allowed':
       '浏览器阻止了本页访问这些节点。请点击网址左侧的图标，允许访问这台设备和本地网络，然后重试。',
     'no-node': (address) => `${address} 有应答，但不是 Raft 节点。`,
@@ -42,8 +42,8 @@ export const zhLive: LiveWords = {
     againTitle: '模拟同样的故障',
     againNote: '模拟会在新标签页中打开，本页保持连接。',
     againWatch: (leaders) =>
-      `这些模拟节点使用 etcd 的计时器设置。第一次选举之后，它们会遇到与真实 etcd 相同的请求和故障，时间间隔也一样。${leaders}`,
-    sameLeaders: '必要时，选举计时器会提前到期，使每次故障发生时的领导者与真实 etcd 相同。',
+      `这些模拟节点使用 etcd 的计时器设置。第一次选举之后，真实 etcd 遇到的请求和故障会按原来的间隔重放。${leaders}`,
+    sameLeaders: '为了让每次故障时的领导者与真实 etcd 相同，选举计时器有时会提前到期。',
     otherLeader: (id, ms) =>
       `在 ${ms} 毫秒处发生故障时，真实 etcd 的领导者是 ${id}，这里却不是，所以两次运行从此不同。`,
     write: '用 etcdctl 写入',
@@ -55,7 +55,7 @@ export const zhLive: LiveWords = {
       '新成员会自动启动。也可以使用“member promote”和“member remove”。在 etcd 中，成员变更在条目应用之后才生效；在论文中，条目一存储就生效。',
     snapshots: '快照',
     snapshotsNote:
-      '启动时加上 --snapshot-count 10 就能看到快照。只要不重启，成员就会保留快照已涵盖的条目（最多 5000 个），所以落后的跟随者收到的往往是这些条目，而不是 InstallSnapshot。',
+      '启动时加上 --snapshot-count 10 就能看到快照。生成快照后，成员在重启前仍保留最多 5000 个旧条目。所以落后的跟随者往往收到这些条目，而不是 InstallSnapshot。',
   },
   share: {
     link: '这些节点的链接',

@@ -40,7 +40,7 @@ const asked = chinese<AskSaying>()({
 
 /** Why a prediction was wrong. */
 const refuted = chinese<AgainstSaying>()({
-  'still-in-term': '任期 {term} 没有过期：{node} 自己就在这个任期。',
+  'still-in-term': '任期 {term} 没有过期：{node} 仍处于这个任期。',
   'later-term': '任期 {term} 高于 {node} 自己的任期 {own}。',
   free: '{node} 在任期 {term} 还没有投过票。',
   same: '{node} 在任期 {term} 投过票，投的正是 {from}。',
@@ -78,7 +78,7 @@ export const zhPredict: PredictWords = {
     outcome === undefined
       ? `正确的 Raft 不会出现以上任何一种结果，但这里的代码有错误：${mistake}。`
       : `在正确的 Raft 中，结果是：“${outcome}”但这里的代码有错误：${mistake}。`,
-  rightByPaper: '如果是正确的 Raft，你就答对了；但这里的代码有错误，结果不同。',
+  rightByPaper: '按正确的 Raft，你答对了。但这里的代码有错误，所以结果不同。',
 
   ask: (question) => inWords(asked, askSaying(question)),
 
@@ -119,8 +119,8 @@ export const zhPredict: PredictWords = {
   because: {
     ...reasons,
     waits: '它的得票还没有过半。如果选举计时器到期时仍未过半，它就在下一个任期重新尝试（§5.2）。',
-    'too-few': '统计副本时，它只算自己和已确认该条目的跟随者，过半数才能提交（§5.3）。',
+    'too-few': '领导者只统计自己和已确认该条目的跟随者，过半数才能提交（§5.3）。',
     'earlier-term':
-      '更早任期的条目即使已复制到多数派，仍可能被覆盖，如图 8 所示。它要随领导者当前任期的条目一起提交（§5.4.2）。',
+      '更早任期的条目即使已复制到多数派，仍可能被覆盖，如图 8 所示。它只能随当前任期的条目一起提交（§5.4.2）。',
   },
 };

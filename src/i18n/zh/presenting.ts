@@ -9,7 +9,7 @@ export const zhPresenting: PresentingWords = {
     note: (time) => `你的操作在 ${time} 毫秒处产生了新分支。原来的运行和新分支都会保留。`,
   },
   plan: {
-    intro: '选择课程和场景，并排好顺序。链接会以演示模式打开第一项，之后用翻页笔逐项切换。',
+    intro: '选择课程和场景，并排好顺序。打开链接即从第一项开始演示，可用翻页笔逐项切换。',
     what: '课程或场景',
     lessons: '课程',
     add: '添加',

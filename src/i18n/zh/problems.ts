@@ -48,10 +48,11 @@ export const zhProblems: ProblemWords = {
   unreadable: {
     empty: '这个文件是空的。',
     unknown:
-      '无法识别这个文件的类型：它既不是这里保存的运行记录，也不是这里能读取的 Raft 记录。记录方法见“打开你自己的运行记录”旁边的指南。',
+      '无法识别这个文件：它不是本页保存的运行记录，也不是本页支持的其他记录格式。记录方法见“打开你自己的运行记录”旁边的指南。',
     packed: '这个 gzip 文件已损坏，无法解压。',
     damaged: '这看起来是 Raft 的记录，但没有一行能读取。',
-    unanswered: '这份记录中的应答全是空的：要么请求还没处理就写了记录，要么处理函数没有填写应答。',
+    unanswered:
+      '这份记录中的应答全是空的：要么程序还没处理请求就写了记录，要么处理函数没有填写应答。',
   },
   tooManyServers: ({ count, most, wrong, line }) =>
     `这次运行有 ${count} 台服务器，超过了页面能显示的 ${most} 台。不过检查已完成：${
@@ -61,7 +62,7 @@ export const zhProblems: ProblemWords = {
     }`,
   notKept: (files) => `${files}：刷新页面后，之前打开的内容未能保留。请重新打开。`,
   noRoom: '浏览器的存储空间已满，刷新页面会丢失这次运行。如需保留，请在“分享”中保存为文件。',
-  outgrown: '这次运行已经太长，无法保留：刷新页面后就会丢失，保存的文件也无法再打开。',
+  outgrown: '这次运行太长，刷新页面后就会丢失。即使存成文件，也无法再打开。',
   notFetched: (address) =>
     `无法从 ${address} 读取内容：也许文件不存在，也许该网站不允许其他页面读取。若是后者，请下载文件，再在这里打开。`,
   wrong: (path, needed) => `${path}：这里应为${needed}。`,

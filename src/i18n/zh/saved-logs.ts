@@ -17,7 +17,7 @@ export const zhSavedLogs: SavedLogsWords = {
       .join('，')}。`,
   broken:
     'Raft 无法修复这些日志：同一索引上有两个不同的条目，而且它们要么都已提交，要么属于同一任期。',
-  repairable: '领导者更替后，日志不一致是正常的：领导者会覆盖与自己的日志不一致的条目。',
+  repairable: '领导者更替后，日志不一致是正常的：领导者会用自己的条目覆盖不一致的部分。',
   lacks: (name, first, last) => `${name} 缺少${entries(first, last)}。`,
   otherClusters: '这些成员属于不同的集群。',
 };

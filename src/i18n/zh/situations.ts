@@ -15,7 +15,7 @@ export const zhSituations = chinese<PaperSituationSaying>()({
   'no-winner': '任期 {term} 没有候选人能当选：共 {nodes} 票，当选需要 {needed} 票',
   'one-left': '只有 {candidate} 还是候选人，而剩下的票已不够它当选。',
   'votes-split': '{candidates} 在同一任期发起选举，所以选票分裂。',
-  'next-timer': '选举计时器最先到期的节点，会发起新的选举。',
+  'next-timer': '选举计时器最先到期的节点会发起新的选举。',
 
   campaign: '{candidate} 在任期 {term} 请求投票',
   needs: '共 {nodes} 票，它需要 {needed} 票，包括自己的一票。',

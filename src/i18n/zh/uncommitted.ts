@@ -8,7 +8,7 @@ export const zhUncommitted = chinese<OwnSaying>()({
   'leader-tells': '{leader} 已经提交了它，并会通过 AppendEntries 告诉 {node}。',
   'nobody-tells': '它已由之前的领导者提交，而新的领导者还没有选出。',
   'leader-needed': '条目只能由领导者提交，而当前没有领导者。',
-  'other-entry': '{leader} 是任期 {term} 的领导者，它的日志在索引 {index} 处是另一个条目。',
+  'other-entry': '{leader} 是任期 {term} 的领导者，它在索引 {index} 处存的是另一个条目。',
   'no-entry': '{leader} 是任期 {term} 的领导者，它的日志在索引 {index} 处没有条目。',
   'in-snapshot': '{leader} 是任期 {term} 的领导者，它的快照已经包含索引 {index}。',
   'not-a-member': '{leader} 已经提交了它，但 {node} 不是成员，所以得不到通知。',
@@ -19,5 +19,5 @@ export const zhUncommitted = chinese<OwnSaying>()({
   copies: '领导者 {leader} 目前已确认 {copies} 份副本。',
   'committed-before': '它已由之前的领导者提交，但 {leader} 还无从得知。',
   'from-earlier-term':
-    '它属于任期 {entryTerm}：要等任期 {term} 的条目提交时，{leader} 才能把它一并提交。',
+    '它属于任期 {entryTerm}，所以 {leader} 只能把它和任期 {term} 的条目一起提交。',
 });

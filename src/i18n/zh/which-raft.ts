@@ -13,7 +13,7 @@ export const zhWhichRaft: WhichRaftWords = {
   notes: {
     minimal: () => '不安全：节点重启后会丢失全部状态。',
     'figure-2': () => '论文中的基础版 Raft，不含任何扩展。',
-    etcd: (count) => `图 2 加上 ${count} 项扩展，Kubernetes 的存储系统用的就是这种 Raft。`,
+    etcd: (count) => `图 2 加上 ${count} 项扩展，与 etcd（Kubernetes 的存储系统）一样。`,
     own: (count) => `图 2 加上 ${count} 项扩展。`,
   },
   inBar: (name) => `，${name}`,
@@ -21,7 +21,7 @@ export const zhWhichRaft: WhichRaftWords = {
   additions: (count) => `${count} 项扩展`,
   names: zhCapabilities,
   does: {
-    'no-op': '新领导者追加 no-op，之前的条目随它一并提交。',
+    'no-op': '新领导者追加空操作条目，连带提交旧条目。',
     'fast-backup': '修复日志时，领导者每次跳过一整个任期。',
     'pre-vote': '发起选举之前，节点先询问自己能否当选。',
     'check-quorum': '领导者收不到多数派的应答就退位。',

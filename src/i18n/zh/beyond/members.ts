@@ -14,10 +14,10 @@ export const members = {
   'commits-among': '{node} 提交到索引 {to}，计入了 {share}',
   'withholds-among': '{node} 不提交 {command}，尽管已计入 {share}',
   'both-majorities': '新旧两组都已过半数。',
-  'one-majority-wrong': '新旧两组中至少有一组没过半数：正确的 Raft 会继续等待。',
+  'one-majority-wrong': '新旧两组中至少有一组没过半数；正确的 Raft 会继续等待。',
   'denies-non-voter': '{node} 根据自己的投票成员名单拒绝 {candidate}',
   'non-voter-wrong':
-    '名单可能已经过时，所以博士论文中的 Raft 对投票请求一律照常处理；hashicorp/raft 则会拒绝名单之外的节点。',
+    '名单可能已过时，所以博士论文规定，候选人不在名单上也不能因此拒绝。hashicorp/raft 则会拒绝。',
   'not-a-voter': '{node} 不是投票成员',
 
   // Configurations
@@ -30,11 +30,11 @@ export const members = {
   'has-learners': '在 {node} 看来，学习者现在是 {learners}',
   'has-no-learners': '在 {node} 看来，集群里不再有学习者',
   'belongs-nowhere': '{node} 已不知道集群有哪些成员',
-  'counts-at-once': '按论文的规则，配置一写入日志就生效；在 etcd 中则是应用后才生效。',
+  'counts-at-once': '在论文中，配置一写入日志就生效；etcd 则要等条目应用后才生效。',
   'counts-once-applied':
-    '它应用了索引 {index} 的条目，etcd 在这时切换配置。按论文的规则，节点一存储这个条目就切换。',
+    '它应用了条目 {index}，而 etcd 正是在应用时切换配置。在论文中，节点一存储该条目就切换。',
   'configuration-deleted': '较新的配置已从日志中删除，所以之前的配置重新生效。',
-  'switches-directly-wrong': '它一步就变更了多个投票成员：正确的 Raft 不允许这样做。',
+  'switches-directly-wrong': '它一步就变更了多个投票成员；正确的 Raft 不允许这样做。',
   'steps-down-removed': '{node} 退位：它已不是投票成员',
   'led-until-committed': '它一直担任领导者，直到这次变更提交。',
   'refuses-change': '{node} 拒绝变更成员',
@@ -45,7 +45,7 @@ export const members = {
   'change-no-learners': '这个集群没有启用学习者。',
   'change-fixed-voters': '变更投票成员需要启用联合共识或单节点变更。',
   'change-transferring': '它正在转移领导权。',
-  'change-under-way': '上一次变更必须先提交，而提交需要多数派。',
+  'change-under-way': '上一次变更要先得到多数派确认并提交。',
   'change-too-many': '一次只能添加或移除一个投票成员。',
   'change-no-commit-in-term': '它必须先提交本任期的条目，确保之前的领导者没有留下未决的变更。',
 
@@ -53,7 +53,7 @@ export const members = {
   'promotes-once-caught-up': '学习者 {learners} 一补齐日志，{node} 就将其提升为投票成员',
   'learners-do-not-count': '学习者只复制日志，不应计入任何多数派。',
   'have-caught-up': '{learners} 已补齐日志，于是 {node} 变更投票成员',
-  'round-was-short': '最后一轮复制用时不到一个选举超时。',
+  'round-was-short': '最后一轮复制的用时短于选举超时。',
   'gives-up-change': '{node} 放弃这次变更，投票成员不变',
   'learners-silent': '它太久没有收到 {learners} 的应答。',
   'learners-too-slow': '复制了 {rounds} 轮，{learners} 仍没有补齐日志。',
@@ -76,6 +76,6 @@ export const members = {
   'said-no': '{ids} 拒绝了。',
   'no-yes-from': '{node} 还在询问 {ids}。',
   'removed-campaigns': '{node} 已不是投票成员，却还在争取当选',
-  'lacks-removal': '它的日志里没有这次变更，所以它不知道自己已被移除。',
+  'lacks-removal': '它的日志里没有移除它的条目，所以它还不知道自己已被移除。',
   'too-few-voters': '运行中的节点都无法当选',
 } as const;

@@ -2,11 +2,11 @@
 export const questions = {
   noOp: '{follower} 确认了 {node} 在索引 {index} 的空操作条目。{node} 的 commitIndex 是 {commitIndex}。{node} 会提交什么？',
   backup:
-    '{follower} 拒绝了 prevLogIndex 为 {prevLogIndex} 的请求：它的日志中，任期 {conflictTerm} 的条目从索引 {conflictIndex} 开始。{node} 会回退多少？',
+    '{follower} 拒绝了 prevLogIndex 为 {prevLogIndex} 的请求。它的日志中，任期 {conflictTerm} 的条目从索引 {conflictIndex} 开始。{node} 会回退多少？',
   'backup-short':
-    '{follower} 拒绝了 prevLogIndex 为 {prevLogIndex} 的请求：它的最后一个索引是 {lastLogIndex}。{node} 会回退多少？',
+    '{follower} 拒绝了 prevLogIndex 为 {prevLogIndex} 的请求，它的日志止于索引 {lastLogIndex}。{node} 会回退多少？',
   quorum:
-    '{node} 最近 {ms} 毫秒内发出的消息，{silent} 都没有应答。现在又该发心跳了。{node} 会怎么做？',
+    '{silent} 没有应答 {node} 最近 {ms} 毫秒内发出的任何消息。又到了发心跳的时间，{node} 会怎么做？',
   takeOver: '任期 {term} 的领导者 {leaderId} 让 {node} 接任。{node} 会怎么做？',
   read: '客户端的 {command} 到达领导者 {node}。{node} 会怎么做？',
   confirmation:
@@ -20,7 +20,7 @@ export const questions = {
   change: '{node} 收到成员变更请求，变更后的投票成员是 {voters}。{node} 会怎么做？',
   configuration:
     '{node} 收到索引 {index} 的集群配置，还不知道它是否已提交。{node} 什么时候开始采用它？',
-  join: '{node} 收到请求，要把 {learners} 加为投票成员。多数派什么时候改变？',
+  join: '{node} 要把 {learners} 加为投票成员。何时开始按新成员计算多数派？',
   learnerCopy: '学习者 {follower} 确认了索引 {index} 及之前的全部条目。{node} 会怎么做？',
   voterCopy: '投票成员 {follower} 确认了索引 {index} 及之前的全部条目。{node} 会怎么做？',
   jointCopy:
@@ -75,7 +75,7 @@ export const outcomes = {
   },
   configuration: { 'once-committed': '得知它已提交之后。', 'at-once': '立即采用。' },
   join: {
-    'counts-at-once': '立即改变，不管新成员的日志落后多少。',
+    'counts-at-once': '立即开始，不管新成员的日志落后多少。',
     'learns-first': '新成员的日志都补齐之后。',
   },
   learnerCopy: { commits: '计入这份副本并提交。', 'not-a-voter': '继续等投票成员确认。' },
@@ -90,28 +90,28 @@ export const reasons = {
   'commits-nothing': '领导者当前任期的条目复制到多数派后，更早的条目才随之提交（§8）。',
   'keeps-leading': '领导者只需与多数派保持联系，不必联系上每个节点（博士论文 §6.2）。',
   'read-waits':
-    '领导者必须提交过本任期的条目，而且读请求到达后发出的消息要得到多数派的应答（博士论文 §6.4）。',
-  executes: '除非客户端会话已记下相同或更大的序列号，否则命令就会执行（博士论文 §6.3）。',
+    '应答读请求有两个条件：领导者提交过本任期的条目；它在读请求到达后发出的消息得到了多数派的应答（博士论文 §6.4）。',
+  executes: '只要客户端会话里没有相同或更大的序列号，命令就会执行（博士论文 §6.3）。',
   'not-a-voter': '学习者的副本不计入任何多数派（博士论文 §4.2.1）。',
-  'too-few-voters': '领导者需要最新配置中过半数投票成员的确认，无论这个配置是否已提交（§6）。',
+  'too-few-voters': '无论最新配置是否已提交，领导者都需要其中过半数的投票成员确认（§6）。',
   'lacks-old': both,
   'lacks-new': both,
   'lacks-both': both,
 };
 
 export const refutations = {
-  'commits-in-order': '提交一个条目，就同时提交了它之前的全部条目。',
-  'no-election-timer': '领导者的选举计时器是停用的。',
+  'commits-in-order': '一个条目提交时，之前的条目全都随之提交。',
+  'no-election-timer': '领导者不运行选举计时器。',
   'needs-votes': '即使是指定的接任者，也必须赢得选举。',
-  'read-changes-nothing': '读请求不改变状态，在这里不必写入日志。',
+  'read-changes-nothing': '读请求不改变状态，这个集群不把它写入日志。',
   'has-own-commit': '{node} 已经提交过自己任期的条目。',
   'no-own-commit': '{node} 还没有提交过自己任期的条目。',
   'no-open-change': '据 {node} 所知，没有尚未完成的变更。',
   'small-change': '增减的投票成员不超过一个。',
-  'only-single-server': '这个集群没有采用单节点变更，所以这条规则不适用。',
-  'no-recent-leader': '按 {node} 的记录，它最近没有与领导者联系过。',
+  'only-single-server': '这是单节点变更的规则，这个集群没有采用。',
+  'no-recent-leader': '{node} 没有最近与领导者联系的记录。',
   'only-higher-term': '它只忽略会使自己任期增大的请求。',
-  invited: '这次选举是应领导者的要求发起的，不受这条规则限制。',
+  invited: '这次选举是领导者要求发起的，不适用这条规则。',
   'still-in-log': '接下来要发送条目 {index}，它还在 {node} 的日志里。',
   'not-that-far': '{node} 的 commitIndex 还不到 {index}。',
   'nothing-after': '{node} 在索引 {index} 之后没有条目。',

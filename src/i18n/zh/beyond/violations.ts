@@ -5,12 +5,12 @@ export const violations = {
   'rule-election-safety': '违反的规则：一个任期最多选出一个领导者。',
   'rewrote-log': '{a} 当领导者时删除或覆盖了自己日志中的条目',
   'rule-leader-append-only': '违反的规则：领导者从不覆盖或删除自己日志中的条目，只追加。',
-  'logs-differ': '{nodes} 的日志中有索引和任期都相同的条目，但该条目或之前的条目不一致',
+  'logs-differ': '{nodes} 的日志在同一索引处任期相同，到该处为止的条目却不全相同',
   'rule-log-matching':
-    '违反的规则：如果两份日志中有索引和任期都相同的条目，那么该条目及之前的全部条目都相同。',
+    '违反的规则：两份日志若在同一索引处任期相同，到该处为止的条目就必须全部相同。',
   'leads-without': '{b} 当选，却缺少 {a} 已提交的条目',
   'rule-leader-completeness':
-    '违反的规则：在某个任期提交的条目，必须存在于之后每个任期的领导者的日志中。',
+    '违反的规则：条目一旦在某个任期提交，之后各任期的领导者都必须存有它。',
   'applied-different': '{nodes} 在同一索引应用了不同的条目',
   'rule-state-machine-safety':
     '违反的规则：一个节点在某个索引应用了条目，其他节点就不能在该索引应用不同的条目。',
@@ -19,7 +19,7 @@ export const violations = {
   'key-is': '{key} = {value}',
   'key-unset': '“{key} 无值”',
   'stale-read': '读到了旧数据：{b} 返回 {wrong}，而不是 {right}',
-  'rule-fresh-reads': '违反的规则：写入一旦完成，之后发起的读取都必须能读到。',
+  'rule-fresh-reads': '违反的规则：写入一旦完成，之后发起的读取都必须能看到这次写入。',
   'executed-twice': '同一条命令执行了两次：索引 {first} 和索引 {index}',
   'rule-exactly-once': '违反的规则：带序列号的命令只执行一次，无论客户端重试多少次。',
   'states-differ': '应用到索引 {index} 时，{a} 上是 {right}，而 {b} 上现在是 {wrong}',
