@@ -1,6 +1,6 @@
 import { isJoint, isVoter } from '../raft/configuration.js';
 import { configurationOf, hasFixedMembers, type NodeId, type RaftNode } from '../raft/node.js';
-import { holdersOf, otherVotersOf } from '../raft/quorum.js';
+import { hasQuorum, holdersOf, otherVotersOf, votersOf } from '../raft/quorum.js';
 import type { Fact } from '../simulation/facts.js';
 import { serverOf, timing, type World } from '../simulation/world.js';
 import { countsOf, isShort } from './counts.js';
@@ -227,11 +227,17 @@ function onHeartbeat(world: World, was: RaftNode) {
     fact.rule === 'members'
   )
     return null;
-  const [, ms = 0] =
+  const [, longest = 0] =
     timing(seed, settings, 0, time, oddities.clocks[was.id] ?? 1).electionTimeouts ?? [];
+  const resigns = fact.kind === 'stepped-down';
+  const ms = resigns ? fact.within : longest;
   const overdue = (id: NodeId) => time - ms - Math.max(beyond.since, beyond.heardAt[id] ?? 0);
   const silent = otherVotersOf(was).filter((id) => overdue(id) >= 0);
-  if (fact.kind === 'stepped-down') return decided('quorum', 'resigns', fact, { silent, ms });
+  const heard = votersOf(was).flatMap((ids) => ids.filter((id) => !silent.includes(id)));
+  // etcd counts ticks instead of ms, so after a pause it can decide otherwise than the silence suggests.
+  if (hasQuorum(votersOf(was), heard) === resigns && oddities.mistakes[was.id] === undefined)
+    return null;
+  if (resigns) return decided('quorum', 'resigns', fact, { silent, ms });
   const isNews = silent.some((id) => overdue(id) < (heartbeatTimer?.duration ?? 0));
   return isNews ? decided('quorum', 'keeps-leading', fact, { silent, ms }) : null;
 }

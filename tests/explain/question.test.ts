@@ -24,6 +24,7 @@ import {
   type AppendExchange,
   type VoteExchange,
 } from '../../src/simulation/exchange.js';
+import type { Fact } from '../../src/simulation/facts.js';
 import { createWorld, serverOf, type World } from '../../src/simulation/world.js';
 import { lived, troubled } from '../support/random-runs.js';
 
@@ -290,6 +291,29 @@ describe('What is asked of an event', () => {
       decision in BEYOND_OUTCOMES ? [] : outcomes.map((outcome) => `${decision},${outcome}`),
     );
     expect(offered.filter((outcome) => !met.has(outcome))).toEqual([]);
+  });
+
+  describe('about a real leader that checks its contacts at other times', () => {
+    let [before, after] = [0, 1].map(() =>
+      createWorld(scenarioCalled('with-check-quorum').run.origin),
+    ) as [World, World];
+    while (questionOf(before, after)?.outcome !== 'resigns') after = advance((before = after));
+    const resigned = after.event.facts.find((fact) => fact.kind === 'stepped-down')!;
+    const askedAbout = (fact: Fact) =>
+      questionOf(before, { ...after, event: { ...after.event, facts: [fact] } });
+
+    it('is not asked if it still leads without a majority', () => {
+      const { node, term } = resigned;
+      expect(askedAbout({ kind: 'heartbeat-sent', rule: 'leaders-1', node, term })).toBeNull();
+    });
+
+    it('names the time after which it steps down', () => {
+      expect(askedAbout({ ...resigned, within: 150 })).toMatchObject({ given: { ms: 150 } });
+    });
+
+    it('is not asked if it steps down although a majority has replied in that time', () => {
+      expect(askedAbout({ ...resigned, within: 10_000 })).toBeNull();
+    });
   });
 
   it.each([
