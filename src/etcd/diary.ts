@@ -36,7 +36,8 @@ export class Diary {
   begin(step: Omit<Open, 'sends' | 'answers' | 'after'>): Open {
     const open = { ...step, sends: [], answers: [], after: null };
     this.#open.push(open);
-    setTimeout(() => this.#tell(open), ONE_STEP);
+    // If this program was held up, its timers fire before it reads the messages that have left meanwhile.
+    setTimeout(() => setImmediate(() => this.#tell(open)), ONE_STEP);
     return open;
   }
 

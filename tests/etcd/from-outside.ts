@@ -42,12 +42,15 @@ const behind = (scene: Scene) => {
  * Further ways in which a sentence is true of a real system. The checks in tests/truth rely on the simulation, where a
  * step and all its messages are one event.
  */
-export function fromOutside(worlds: readonly World[]): readonly Claim[] {
+export function fromOutside(
+  worlds: readonly World[],
+  stalls: readonly (readonly [from: number, to: number])[],
+): readonly Claim[] {
   const placeOf = (time: number) => firstWhere(0, worlds.length, (i) => worlds[i]!.time >= time);
   const around = ({ now }: Scene, before: number) =>
     worlds.slice(placeOf(now - before), placeOf(now + SOON));
 
-  /** True if the actor sends such a request at about this time, or a fault keeps it from being seen. */
+  /** True if the actor sends such a request at about this time, or a fault or a stall keeps it from being seen. */
   function sends(scene: Scene, to: string, fits: (sent: Exchange) => boolean): boolean {
     const { actor: from, now } = scene;
     const isIt = (one: Exchange) =>
@@ -57,7 +60,8 @@ export function fromOutside(worlds: readonly World[]): readonly Claim[] {
       [from, to].some((id) => serverOf(world, id)?.status !== 'up');
     return (
       around(scene, SOON).some(({ exchanges }) => exchanges.some(isIt)) ||
-      around(scene, RECONNECTS).some(isBroken)
+      around(scene, RECONNECTS).some(isBroken) ||
+      stalls.some(([from, to]) => from - SOON < now && now < to + SOON)
     );
   }
   const asksAll = (path: Exchange['path']) => (scene: Scene) =>

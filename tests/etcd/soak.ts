@@ -1,5 +1,7 @@
 /* oxlint-disable no-await-in-loop */
-import { writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { argv } from 'node:process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
@@ -14,7 +16,7 @@ import { WatchedCluster } from './watched-cluster.js';
 /*
  * `node scripts/program.mjs tests/etcd/soak.ts --seconds 600 --etcd PATH`: random faults against a real etcd under load,
  * with snapshots and changes of members. Checks that what the page shows agrees with etcd, accuses it of nothing, and is
- * true. `--keep FILE` saves the run.
+ * true. A run with findings is saved; `--keep FILE` saves any run.
  */
 
 const { values } = parseArgs({
@@ -85,6 +87,7 @@ async function disturb(): Promise<void> {
       () => member.fault('cut', null),
       () => member.fault('cut', peer),
       () => void member.order('client', { kind: 'transfer', to: peer }),
+      () => watched.stall(3000 * Math.random()),
       repair,
       repair,
       repair,
@@ -99,11 +102,15 @@ repair();
 await delay(15_000);
 const disagreements = await watched.disagreements();
 await watched.end();
-if (values.keep !== undefined) writeFileSync(values.keep, watched.saved.join(''));
 const { said, untrue } = untrueIn(watched);
 const problems = [...disagreements, ...watched.accusations(), ...untrue];
 console.log(
   `etcd ${program.version}: ${done.answered} of ${done.asked} requests answered, ${done.faults} faults and repairs, ${all.length - nodes} members added, ${watched.run.tip.world.events} events, ${said} sentences.`,
 );
 console.log(problems.length === 0 ? 'Nothing is wrong.' : problems.join('\n'));
+if (values.keep !== undefined || problems.length > 0) {
+  const file = values.keep ?? join(mkdtempSync(join(tmpdir(), 'raftarium-')), 'etcd.txt');
+  writeFileSync(file, watched.saved.join(''));
+  console.log(`The run is saved as ${file}.`);
+}
 process.exitCode = problems.length === 0 ? 0 : 1;

@@ -18,12 +18,12 @@ function either(...lists: readonly (readonly Claim[])[]): readonly Claim[] {
 }
 
 /** Checks the sentences that the page says about a watched etcd. */
-export function untrueIn({ run, heartbeats }: WatchedCluster): {
+export function untrueIn({ run, heartbeats, stalls }: WatchedCluster): {
   readonly said: number;
   readonly untrue: readonly string[];
 } {
   const worlds = Array.from({ length: run.tip.world.events + 1 }, (_, i) => run.at(0, i).world);
-  const others = fromOutside(worlds);
+  const others = fromOutside(worlds, stalls);
   const judges = surfaces.map(
     ({ claims, texts }) => new Judge(onTheWire(either(claims, others), heartbeats), texts),
   );

@@ -20,6 +20,8 @@ export async function installedEtcd(): Promise<Program | null> {
 
 /** Interval between updates in ms, as on the page. */
 const LISTEN_EVERY = 50;
+/** Time in ms between two updates that shows that the program stood still. */
+const STALLED = 500;
 
 export const SETTINGS = {
   ...defaultSettings,
@@ -47,12 +49,17 @@ export class WatchedCluster {
   readonly place: Place;
   /** The requests in the run that were heartbeats on the wire. */
   readonly heartbeats = new WeakSet<object>();
-  /** Their senders, receivers, times of arrival and indexes. Two messages can arrive at the same time. */
+  /** The periods of the run, in ms, in which this program stood still and saw no message. */
+  readonly stalls: (readonly [from: number, to: number])[] = [];
+  #listenedAt = performance.now();
+  /** The heartbeats' senders, receivers, times of arrival and indexes. Two messages can arrive at the same time. */
   readonly #beats = new Set<string>();
   /** Events that a page cannot read. */
   readonly #unread: string[] = [];
   readonly #timer = setInterval(() => this.#listen(), LISTEN_EVERY);
   readonly #seen = new Map<Member, number>();
+  /** Time in ms for which this program stands still after the next heartbeat. */
+  #stall = 0;
 
   private constructor(cluster: EtcdCluster, place: Place) {
     this.cluster = cluster;
@@ -61,8 +68,13 @@ export class WatchedCluster {
     const leaves = witness.leaves.bind(witness);
     witness.leaves = (message, arrives) => {
       const { type, from, to, commit } = message;
-      if (type === 'Heartbeat') this.#beats.add([from, to, arrives, commit].join());
-      return leaves(message, arrives);
+      const hasLeft = leaves(message, arrives);
+      if (type === 'Heartbeat') {
+        this.#beats.add([from, to, arrives, commit].join());
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, this.#stall);
+        this.#stall = 0;
+      }
+      return hasLeft;
     };
     const ids = cluster.members.map(({ account }) => account.id);
     this.run = new LiveRun(ids, SETTINGS, Infinity, 'figure-2');
@@ -86,6 +98,11 @@ export class WatchedCluster {
 
   send(id: NodeId, command: string): ReturnType<Member['command']> {
     return this.member(id).command('client', command, this.member(id).newExchange());
+  }
+
+  /** Blocks this program between two heartbeats of one round, as a busy machine does. etcd keeps running. */
+  stall(ms: number): void {
+    this.#stall = ms;
   }
 
   /** Does what `etcdctl member add` does. Returns false if etcd refuses. */
@@ -151,6 +168,9 @@ export class WatchedCluster {
 
   #listen(): void {
     const now = performance.now();
+    const gap = now - this.#listenedAt;
+    if (gap > STALLED) this.stalls.push([this.run.edge, this.run.edge + gap]);
+    this.#listenedAt = now;
     for (const member of this.cluster.members) {
       const { id, capabilities = [] } = member.settings;
       const seen = this.#seen.get(member) ?? 0;

@@ -81,6 +81,16 @@ describe('The witness of an etcd', () => {
     expect(stored).toMatchObject([{ from: 5, stored: 1 }]);
   });
 
+  it('keeps a round of heartbeats together if it was held up between them', () => {
+    pass({ type: 'Heartbeat' });
+    // After the hold-up, the timers fire first, and then the sockets are read.
+    setTimeout(() => pass({ type: 'Heartbeat', to: 'S3' }), 30);
+    vi.advanceTimersByTime(100);
+    const steps = account('S1').past.after(0, Infinity) ?? [];
+    const rounds = steps.filter(({ sends }) => sends.length > 0);
+    expect(rounds.map(({ sends }) => sends.map(({ to }) => to))).toEqual([['S2', 'S3']]);
+  });
+
   it('waits for the reply to a leader that is still there', () => {
     pass({});
     expect(factsAfter(1000)).toEqual([]);
