@@ -239,7 +239,7 @@ describe('A class', () => {
   );
 
   it.each([
-    ['figure-8', 'S5', /S5 is elected and overwrites it/],
+    ['figure-8', 'S5', /S5 is elected and overwrites SET x = 2/],
     ['even-split', 'S4', /Once it heals, S4 is elected/],
     ['deaf-follower', 'S1', /Once S1 can hear again, it is elected/],
     ['deaf-leader', 'S3', /until the links are back/],
