@@ -11,7 +11,7 @@ export const enCauses = {
       ? 'It has no earlier cause: it came from outside the cluster.'
       : steps === 1
         ? `It had 1 cause, ${ms} ms earlier.`
-        : `It had ${steps} causes, the earliest ${ms} ms before it.`,
+        : `It had ${steps} causes, going back ${ms} ms.`,
   stored: 'How it got there',
   walk: 'Previous cause',
   next: 'Next effect',
@@ -56,7 +56,7 @@ export const enCauses = {
   ends: {
     outside: 'This came from outside the cluster.',
     start: 'The timers are set for the first time.',
-    timer: 'The timer was set here, so nothing earlier matters.',
+    timer: 'The timer was set here. Earlier causes are not shown.',
     routine: 'Earlier causes are not shown.',
     far: 'Earlier causes are not known.',
   } satisfies Record<Ending, string>,

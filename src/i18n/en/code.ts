@@ -47,11 +47,11 @@ export const enCode: CodeWords = {
     },
     'append-entries': {
       name: 'AppendEntries, receiver',
-      why: 'Checking the previous entry is enough: if index and term match there, everything before it matches too. A follower deletes entries only if there is a conflict. Otherwise, a delayed request could erase newer entries.',
+      why: 'Checking the previous entry is enough: if index and term match there, everything before it matches too. A follower deletes entries only if there is a conflict. Without this rule, a delayed request could erase newer entries.',
     },
     'append-reply': {
       name: 'AppendEntries, reply',
-      why: 'A rejection means that the logs differ somewhere before the new entries. The leader backs up to where they match, then resends everything from there. It never changes entries in its own log.',
+      why: 'Unless it carries a higher term, a rejection means that the logs differ before the new entries. The leader backs up to where they match, then resends everything from there. It never changes entries in its own log.',
     },
     commit: {
       name: 'Commit by counting',
@@ -67,7 +67,7 @@ export const enCode: CodeWords = {
     },
     'pre-vote': {
       name: 'Pre-vote',
-      why: 'A node that was cut off keeps timing out. A pre-vote does not raise the node’s term, so the node cannot depose a healthy leader when it returns.',
+      why: 'A node that is cut off keeps timing out. A pre-vote does not raise the node’s term, so the node cannot depose a healthy leader when it returns.',
     },
     'check-quorum': {
       name: 'CheckQuorum',
@@ -95,11 +95,11 @@ export const enCode: CodeWords = {
     },
     members: {
       name: 'Membership changes',
-      why: 'Servers learn of a change at different times, so every old majority must overlap with every new one. Implementations differ: etcd uses a configuration only once it is applied, and hashicorp/raft does not vote for non-members.',
+      why: 'Servers learn of a change at different times, so the majorities of consecutive configurations must overlap. Implementations differ: etcd uses a configuration only once it is applied, and hashicorp/raft servers do not vote for non-members.',
     },
     learners: {
       name: 'Learners',
-      why: 'A new voter can enlarge the majority before it has any entries. So a new server first catches up as a learner.',
+      why: 'Adding a voter whose log is still empty can raise the number of copies needed to commit. So a new server first catches up as a learner.',
     },
   },
 };

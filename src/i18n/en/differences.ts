@@ -3,7 +3,7 @@ import type { DifferenceWords } from '../stories.js';
 /** The results that `tests/scenarios/differences.test.ts` checks against the runs. */
 export const enDifferences: DifferenceWords = {
   'no-op': {
-    setup: 'S1 replicates x = 1 and crashes before it can commit it. No client writes after that.',
+    setup: 'S1 replicates x = 1 and crashes before committing it. There are no further writes.',
     without: {
       name: 'Without a no-op',
       title: 'Without a no-op, x = 1 stays uncommitted',
@@ -147,14 +147,14 @@ export const enDifferences: DifferenceWords = {
       why: 'S4 also needs votes from 2 of the 3 old members, and gets none.',
     },
     products:
-      'Here, as in the paper, a node uses a configuration as soon as it stores the entry. etcd waits until it is applied.',
+      'Here, as in the paper, a node uses a configuration as soon as it stores the entry. In etcd, a node waits until the entry is applied.',
   },
   'single-server': {
     setup: 'S1 can’t reach S2 or S3, and is asked to add both S4 and S5. Then a client writes.',
     without: {
       name: 'Without single-server changes',
       title: 'Without single-server changes, a write is lost',
-      why: 'S1 commits x = 1 on 3 of 5 nodes. S3 lacks the entry, but 2 of the 3 old members elect it.',
+      why: 'S1 commits x = 1 on 3 of 5 nodes. S3 lacks the entry, but is elected by 2 of the 3 old members.',
     },
     with: {
       name: 'With single-server changes',

@@ -13,7 +13,7 @@ export const enFacts = english<PaperFactSaying>()({
   'no-majority-so-far': 'It has no majority so far.',
   'timer-ran-out': 'Its election timer ran out: nothing had reset it for {ms} ms.',
   'timer-ran-out-at-once': 'Its election timer ran out: nothing had reset it in time.',
-  'same-term': 'It stays in the same term: correct Raft would start a new one.',
+  'same-term': 'It stays in the same term, but correct Raft would start a new one.',
   'new-term-alone': 'So it starts a new term and votes for itself.',
   'new-term': 'So it starts a new term, votes for itself and asks the others for their votes.',
   'asks-again': '{node} asks {from} again for a vote in term {term}.',
@@ -21,7 +21,7 @@ export const enFacts = english<PaperFactSaying>()({
 
   // Votes
   'votes-for': '{node} votes for {candidate} in term {term}.',
-  'confirms-vote': '{node} again confirms its vote for {candidate} in term {term}.',
+  'confirms-vote': '{node} confirms its earlier vote for {candidate} in term {term}.',
   'vote-was-free':
     'It has no vote on record for this term, and {candidate}’s log is at least as up to date as its own.',
   'had-asked': '{candidate} had asked before.',
@@ -83,7 +83,7 @@ export const enFacts = english<PaperFactSaying>()({
   stores: '{node} stores {range}.',
   'nothing-to-compare': 'There is no earlier entry to compare: prevLogIndex is 0.',
   'entry-before-matches':
-    'Its entry at prevLogIndex {prevLogIndex} has the same term as the leader’s.',
+    'Its entry at prevLogIndex {prevLogIndex} has the same term as the leader’s entry there.',
   'one-index': 'entry {last}',
   indexes: 'entries {first} to {last}',
 
@@ -99,9 +99,9 @@ export const enFacts = english<PaperFactSaying>()({
   'waits-for-some':
     'It delays sending the entry to {left} {left|node that has|nodes that have} not yet acknowledged earlier entries.',
   'hears-from': '{node} hears from {follower}.',
-  'match-grows': '{node} now counts {follower} as having everything up to index {matchIndex}.',
+  'match-grows': '{node} now records that {follower} has every entry up to index {matchIndex}.',
   'follower-said-so':
-    '{follower} confirmed this. From such replies, {node} learns what a majority has.',
+    '{follower} confirmed this. These replies tell {node} which entries a majority has.',
   'next-index-lowered': '{node} lowers nextIndex[{follower}] from {before} to {nextIndex}.',
   'refused-from': '{follower} rejected entries from {before} on,',
   'gets-from': 'so it now gets them from {nextIndex} on.',
@@ -115,7 +115,7 @@ export const enFacts = english<PaperFactSaying>()({
   applied: 'so it is applied.',
   'commits-earlier': 'so {range} {count|is|are} committed with it, even if from an earlier term.',
   'does-not-commit':
-    '{node} does not commit {command}, although it counts {copies} {copies|copy|copies} in a cluster of {clusterSize} {clusterSize|node|nodes}.',
+    '{node} does not commit {command}, although by its count the entry is on {copies} of {clusterSize} {clusterSize|node|nodes}.',
   'from-earlier-term':
     'The entry is from term {term}, so {node} can commit it only along with one from its own term, {currentTerm}.',
   'learns-commit': '{node} learns that its leader has committed {range}.',
@@ -141,7 +141,7 @@ export const enFacts = english<PaperFactSaying>()({
   'you-wiped': 'You wiped {node}’s disk.',
   'is-wiped': '{node}’s disk is wiped.',
   'disk-gone': 'Its term, vote and log are gone.',
-  'not-survived': 'Raft is not designed to survive that.',
+  'not-survived': 'Raft assumes that a node never loses them.',
   'you-froze': 'You froze {node}.',
   'is-frozen': '{node} freezes.',
   'stands-still':
@@ -161,11 +161,11 @@ export const enFacts = english<PaperFactSaying>()({
   'new-timers-follow': 'This applies to timers set from now on.',
   'one-timer-set': 'Only {nodes}’s election timer is running; it is set to run out at {at} ms.',
   'timers-meet': 'The election timers of {nodes} are set to run out together, at {at} ms.',
-  'unless-reset': 'They will, unless one of them is reset first.',
+  'unless-reset': 'This holds unless one of them is reset first.',
   'one-timer-drawn': 'Only {nodes}’s election timer is running; it gets a new timeout.',
   'timers-spread': 'The election timers of {nodes} are set to run out one after the other.',
   'first-may-win':
-    'So one node can win before the next starts an election. Random timeouts serve the same purpose.',
+    'This gives one node a chance to win before the next times out. Random timeouts serve the same purpose.',
 
   // Links and messages
   'you-cut-link': 'You cut the link {link}.',

@@ -17,7 +17,7 @@ export const enFaults = {
     weather: 'Random faults',
     strengths: { off: 'Off', light: 'Light', rough: 'Rough', storm: 'Storm' },
     weatherNote:
-      'The run’s seed determines the faults. “Off” stops them, heals every link and restarts every node.',
+      'The run’s seed determines the faults. “Off” stops them, heals all links and restarts any crashed nodes.',
     hand: 'By hand',
     choose: 'Choose each event',
     handNote: 'Time stops, and you choose what happens next.',

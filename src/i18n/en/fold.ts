@@ -34,8 +34,8 @@ export const enFold = {
     left: (index: number, key: string, value: string | null) =>
       value === null ? `Entry ${index} deleted ${key}.` : `Entry ${index} set ${key} = ${value}.`,
     replaced: (index: number) => `Entry ${index} overwrote that value.`,
-    stays: 'Nothing has changed it since.',
-    staysUpTo: (index: number) => `It stayed unchanged up to entry ${index}.`,
+    stays: 'Nothing has changed that key since.',
+    staysUpTo: (index: number) => `That key stayed unchanged up to entry ${index}.`,
   },
   edge: (node: string) => `Edge of ${node}’s snapshot`,
   limit: (index: number) => `Drag the handle to extend the snapshot, up to lastApplied (${index})`,

@@ -138,7 +138,7 @@ export const enGuide = {
     },
     ballots: {
       title: 'Ballots',
-      note: 'A ballot below a candidate names the voter. Any other ballot names the candidate.',
+      note: 'A ballot below a candidate shows the voter’s name. Any other ballot shows the candidate’s name.',
       pending: 'requested',
       granted: 'on its way',
       counted: 'counted',
@@ -162,7 +162,7 @@ export const enGuide = {
     },
     time: {
       title: 'Timeline and space-time',
-      note: 'Each node has a lane. Colour shows the term, and thickness the role.',
+      note: 'Each node has a lane. Its colour shows the term, and its thickness shows the role.',
       marks: {
         request: 'client’s request',
         commit: 'commit',
@@ -171,7 +171,7 @@ export const enGuide = {
         restart: 'restart',
         cut: 'link cut',
       },
-      fuse: 'In the space-time diagram: the time left on an election timer. It jumps when the timer is reset.',
+      fuse: 'In the space-time diagram: the time left on an election timer. The line jumps up when the timer is reset.',
       branch: 'another branch of the run',
     },
   },

@@ -30,7 +30,7 @@ export const enInspector = {
   noOp: {
     title: 'No-op',
     open: (index: number) =>
-      `It knows of commits only up to index ${index}. To learn of any later ones, it must commit an entry from its own term.`,
+      `As far as it knows, the log is committed only up to index ${index}. To learn whether later entries are committed, it must commit an entry from its own term.`,
     done: (index: number) =>
       `It knows that entries up to ${index} are committed, including one from its own term.`,
   },
@@ -42,7 +42,7 @@ export const enInspector = {
   contact: {
     title: 'Contact with a majority',
     heard: (ids: readonly string[], ms: number) => `${ids.join(', ')}, within the last ${ms} ms.`,
-    never: 'No majority has replied yet.',
+    never: 'It has not heard from a majority yet.',
     lease: (ms: number) => (ms > 0 ? `Its lease lasts another ${ms} ms.` : 'It has no lease now.'),
   },
   transfer: {

@@ -103,11 +103,11 @@ const what: DivergenceWords = {
   'candidate-goes-on': ({ leader, term }, node) =>
     `${node} hears from ${leader}, which leads term ${term}, but remains a candidate in that term. It must become a follower.`,
   'timer-restarted': ({ by, term }, node) =>
-    `${node} resets its election timer for a request from ${by} in term ${term}, although it rejects the request. This lets a server that cannot win delay other servers’ elections.`,
+    `${node} resets its election timer for a request from ${by} in term ${term}, although it rejects the request. So a server that cannot win can keep the others from starting an election.`,
   'timer-not-restarted': ({ why }, node) =>
     ({
       vote: `${node} votes but does not reset its election timer. It may soon run against the candidate it just voted for.`,
-      leader: `${node} hears from its leader but does not reset its election timer. It may start an election despite a healthy leader.`,
+      leader: `${node} hears from its leader but does not reset its election timer. It may start an election even though the leader is healthy.`,
       'stepped-down': `${node} steps down with an election timer that ran out while it was leader. So it starts an election at once, instead of following the new leader.`,
     })[why],
   'entries-lost': ({ from, to }, node) =>
@@ -131,7 +131,7 @@ const what: DivergenceWords = {
   'snapshot-uncommitted': ({ index, commitIndex }, node) =>
     `${node} takes a snapshot up to index ${index}, but its commitIndex is ${commitIndex}. A snapshot must contain only committed entries.`,
   'committed-beyond': ({ to, allowed }, node) =>
-    `${node} sets commitIndex to ${to}. But the messages it received justify committing only the entries up to ${allowed}.`,
+    `${node} sets commitIndex to ${to}. But the messages it received allow it to commit only up to index ${allowed}.`,
   'committed-by-few': ({ index, copies, needed }, node) =>
     `${node} commits entry ${index}, but only ${copies === 1 ? 'one server is' : `${copies} servers are`} known to have it; ${needed} are needed.`,
   'committed-old-term': ({ index, entryTerm, term }, node) =>

@@ -73,9 +73,9 @@ export const enLab: LabWords = {
     'half-is-majority':
       'The code treats exactly half of the nodes as a majority. With four nodes, two pairs can each elect a leader.',
     'no-up-to-date-check':
-      'A voter does not compare logs. A node with an empty log can win, and committed entries are lost.',
+      'A voter does not compare logs. So a node with an empty log can win and overwrite committed entries.',
     'longer-log-wins':
-      'Only the length of the logs is compared. An old leader’s long log beats a shorter log that holds newer, committed entries.',
+      'Only the length of the logs is compared. So an old leader’s long log can beat a shorter log that holds newer, committed entries.',
     'later-term-wins':
       'A voter compares only the term of each log’s last entry. If two logs end in the same term, the shorter one can win, even if it lacks committed entries.',
     'late-votes-counted':
@@ -83,13 +83,13 @@ export const enLab: LabWords = {
     'votes-counted-twice':
       'The candidate counts yes replies, not distinct voters. A reply that arrives twice counts twice.',
     'vote-freed-on-yielding':
-      'When a candidate steps down for the leader of its term, it clears its vote and can vote again in that term. This bug alone does not produce a second leader: the nodes that elected the first one keep their votes.',
+      'When a candidate steps down because another node has won, it clears its vote and can vote again in the same term. This bug alone does not produce a second leader: the nodes that elected the first one keep their votes.',
     'candidate-keeps-term':
       'A candidate starts an election without incrementing its term. It votes for itself even if it has already voted in that term, so one term can have two leaders.',
     'timeouts-not-random':
       'Every election timeout is 150 ms. Nodes that time out together split the vote, time out together again, and so on.',
     'heartbeats-do-not-count':
-      'Only an AppendEntries with entries resets the election timer. When clients are quiet, followers keep starting elections despite a healthy leader.',
+      'Only an AppendEntries with entries resets the election timer. When clients are quiet, followers keep starting elections even though the leader is healthy.',
     'old-terms-restart-timer':
       'An AppendEntries from an older term is rejected but still resets the election timer. So a stale leader can keep the others from electing a new one.',
     'refusals-restart-timer':
@@ -101,7 +101,7 @@ export const enLab: LabWords = {
     'heartbeats-unchecked':
       'Heartbeats have no entries, so this code skips the consistency check for them. A follower with conflicting entries then commits them, up to the leader’s commitIndex.',
     'always-truncates':
-      'Before storing new entries, a follower deletes everything after prevLogIndex, even without a conflict. So a late, shorter request erases copies that the leader has already counted.',
+      'Before storing new entries, a follower deletes everything after prevLogIndex, even without a conflict. So a late, shorter request can erase copies that the leader has already counted.',
     'tail-kept':
       'A conflicting entry is replaced, but the entries after it stay. The log then mixes two leaders’ entries in an order that no leader ever had.',
     'appends-blindly':
@@ -111,9 +111,9 @@ export const enLab: LabWords = {
     'commits-own-tail':
       'The follower takes Figure 2’s “index of last new entry” to mean the end of its own log. So an empty heartbeat can make it commit entries that the leader never confirmed.',
     'commits-blindly':
-      'The follower copies the leader’s commitIndex without checking its own log. So an empty heartbeat makes it commit, and try to apply, entries it does not have.',
+      'The follower copies the leader’s commitIndex without checking its own log. So an empty heartbeat can make it commit and try to apply entries it does not have.',
     'late-acks-counted':
-      'An acknowledgement from an earlier term raises matchIndex. The entries it confirmed may have been overwritten since, even in the leader’s own log.',
+      'The leader raises matchIndex even for a reply from an earlier term. The confirmed entries may since have been overwritten, even in the leader’s own log.',
     'match-is-last-index':
       'A successful reply is taken to confirm everything now in the leader’s log. But the request carried only the entries that existed when it was sent.',
     'match-not-reset':
@@ -123,7 +123,7 @@ export const enLab: LabWords = {
     'no-op-not-understood':
       'The state machine tries to parse the empty entry as a command, and crashes. The entry stays in the log, so restarting does not help.',
     'hint-is-own-end':
-      'A follower answers every mismatch with the length of its log, and the leader resumes from the next index. If the follower’s last entry conflicts, the leader tries the same index forever.',
+      'On any mismatch, a follower replies with the length of its log, and the leader resumes from the next index. If the follower’s last entry conflicts, the leader tries the same index forever.',
     'late-hint-believed':
       'A rejection arrives after the follower has caught up, but the leader still acts on it. nextIndex falls below matchIndex, and entries are sent all over again.',
     'pre-vote-is-vote':
@@ -133,25 +133,25 @@ export const enLab: LabWords = {
     'pre-vote-restarts-timer':
       'A node resets its election timer when it says yes to a pre-vote. So if one node keeps asking and never hears the replies, no other node starts an election.',
     'sticky-without-check':
-      'Followers ignore candidates while they hear from a leader, but the leader never checks that they reply. If the replies are lost, it commits nothing, yet cannot be replaced.',
+      'Followers ignore candidates while they hear from a leader, but the leader never checks for replies. If its followers’ replies are lost, it can neither commit nor be replaced.',
     'sticky-adopts-term':
       'A follower in contact with a leader rejects a candidate, but still adopts the candidate’s term. Its next reply carries that term to the healthy leader, which steps down.',
     'leader-counts-late-answers':
-      'The leader records the time a reply arrives, not the time it sent the request. A slow reply can convince a replaced leader that it still leads. With leases, it then returns stale data.',
+      'The leader records the time a reply arrives, not the time it sent the request. A slow reply can convince a replaced leader that it still leads. With leases, it can then return stale data.',
     'transfer-to-laggard':
-      'The leader sends TimeoutNow before the target has all the entries. The target deposes the leader by starting a new term, but is too far behind to win.',
+      'The leader sends TimeoutNow before the target has all the entries. The target deposes the leader by starting a new term, but may be too far behind to win.',
     'commands-during-transfer':
-      'The leader keeps accepting commands during a leadership transfer. By the time the target asks for votes, its log is too far behind to win. The cluster has to wait for an election timeout.',
+      'The leader keeps accepting commands during a leadership transfer. By the time the target asks for votes, it may be too far behind to win. The cluster then has to wait for an election timeout.',
     'transfer-never-ends':
       'A transfer has no time limit. If the target is down, the leader rejects commands forever, while its heartbeats prevent an election.',
     'reads-unconfirmed':
-      'The leader answers reads from its own state without waiting for a majority. If it has been replaced and doesn’t know it yet, it returns stale data.',
+      'The leader answers reads from its own state without waiting for a majority. If it has been replaced and doesn’t know it yet, it can return stale data.',
     'reads-before-first-commit':
       'A new leader answers reads before its no-op is committed. It has every committed entry, but may not have applied the latest ones yet.',
     'lease-trusts-clock':
-      'The lease lasts a whole election timeout, with no margin for clock drift. A leader with a slightly slow clock still answers reads after its successor has committed a write.',
+      'The lease lasts a whole election timeout, with no margin for clock drift. A leader with a slightly slow clock may still answer reads after its successor has committed a write.',
     'lease-outlives-transfer':
-      'A lease assumes that no new leader is elected within an election timeout. TimeoutNow skips that wait, but the old leader keeps using its lease and returns stale data.',
+      'A lease assumes that followers wait an election timeout before electing a new leader. TimeoutNow skips that wait, but the old leader keeps using its lease and can return stale data.',
     'lease-forgotten':
       'A restarted follower has forgotten that it just heard from a leader, and votes at once. A new leader is elected while the old one’s lease is still running.',
     'old-snapshot-installed':
@@ -169,7 +169,7 @@ export const enLab: LabWords = {
     'learner-refuses-vote':
       'A node that thinks it is a learner denies every vote. But it may have been promoted without knowing it, and the cluster may need its vote to elect a leader.',
     'learner-stands':
-      'A learner that hears from no leader starts an election like any follower. Its higher term deposes a healthy leader.',
+      'A learner that hears from no leader starts an election like any follower. Its higher term can depose a healthy leader.',
     'no-joint':
       'The leader switches straight from the old members to the new ones. Nodes hear of the change at different times, so an old and a new majority can each elect a leader, as in Figure 10 of the paper.',
     'one-majority':
@@ -205,7 +205,7 @@ export const enLab: LabWords = {
   everywhere: 'all nodes',
   on: (node) => (node === null ? 'All nodes have this bug.' : `${node} has this bug.`),
   mend: 'Fix it and run again',
-  mendNote: 'Replays the same commands with correct Raft on a new branch.',
+  mendNote: 'Replays the same actions on a new branch, using correct Raft.',
   figures: {
     title: 'Measured just now, over ten seconds',
     figure: 'Figure',

@@ -32,7 +32,7 @@ export const enLesson = {
   startOver: 'Start over',
   clear: 'Clear my answers and start over',
   tooEasy:
-    'The goal was reached without any action. If you wrote this challenge, check its expectations.',
+    'The goal was reached without any action. If you wrote this challenge, check how its goal is defined.',
   unsaved: 'Your answers can’t be saved here, so reloading the page erases them.',
   score: (right: number, of: number, isTest: boolean) =>
     isTest
@@ -112,7 +112,7 @@ export const enLesson = {
     title: 'Submit your result',
     who: 'Your name',
     word: 'Code word from your teacher, if you have one',
-    first: 'Enter your name to get a line of text for your teacher.',
+    first: 'Enter your name to get a line of text to send to your teacher.',
     line: 'The line for your teacher',
     copy: 'Copy',
     copied: 'Copied. Now send it to your teacher.',
@@ -122,7 +122,7 @@ export const enLesson = {
   check: {
     title: 'Check a class’s results',
     lines: 'Paste all submitted lines here.',
-    none: 'There are no results in this text. Each result begins with R1.',
+    none: 'There are no results in this text. Each result begins with “R1.”',
     /** `start` is the beginning of the submitted line. */
     damaged: (at: number, who: string | null, start: string) =>
       `Line ${at}${who === null ? '' : `, from ${who},`} is damaged or incomplete (${start}…). Ask the student to resend it.`,

@@ -3,7 +3,7 @@ export const enLive = {
   dialog: {
     title: 'Attach to real nodes',
     intro:
-      'The same node code also runs as real processes that talk over HTTP. Run “npm run cluster” to start three of them, then open the link it prints to watch them here.',
+      'The nodes can also run as real processes, using the same code and talking over HTTP. Run “npm run cluster” to start three of them, then open the link it prints to watch them here.',
     label: 'Addresses',
     note: 'One address is enough: each node knows the others.',
     asks: 'These addresses come from a link and are not on this computer. The page connects to them only if you click “Attach”.',
@@ -46,16 +46,16 @@ export const enLive = {
     againWatch: (leaders: string) =>
       `These simulated nodes use etcd’s timer settings. After their first election, they get the same requests and faults as the real etcd, at the same intervals. ${leaders}`,
     sameLeaders:
-      'Where needed, an election timer expires early, so that the leader at each fault is the same as in etcd.',
+      'Where needed, an election timer expires early, so that the same node leads in both runs when each fault occurs.',
     otherLeader: (id: string, ms: string) =>
-      `When the fault occurred at ${ms} ms, ${id} was the leader in the real etcd. In the simulation it is not, so the runs diverge there.`,
+      `When the fault occurred at ${ms} ms, ${id} was the leader of the real etcd cluster. In the simulation it is not, so the runs diverge there.`,
     write: 'Write with etcdctl',
     copy: 'Copy',
     copied: 'Copied. Paste it into a terminal, and watch the entry appear in all logs.',
     writeNote: 'Anything written with etcdctl appears here too.',
     add: 'Add a member',
     addNote:
-      'The new member is started for you. “member promote” and “member remove” work too. In etcd, a change takes effect once its entry is applied. In the paper, storing it is enough.',
+      'The new member is started for you. “member promote” and “member remove” work too. In etcd, a change takes effect once its entry is applied. In the paper, it takes effect as soon as the entry is stored.',
     snapshots: 'Snapshots',
     snapshotsNote:
       'To see snapshots, pass --snapshot-count 10 at startup. After a snapshot, a member still keeps up to 5,000 of the old entries until it restarts. So a lagging follower often gets entries instead of InstallSnapshot.',
@@ -70,7 +70,7 @@ export const enLive = {
     title: 'Not possible',
     dismiss: 'Dismiss',
     'in-the-past':
-      'You are looking at the past, which cannot be changed for real processes. Click “Live” to make changes.',
+      'You are looking at the past, and real processes can’t be rewound. Click “Live” to make changes.',
     'only-simulated':
       'This doesn’t work with real processes. Click “Detach” to return to the simulation.',
     'no-leader':

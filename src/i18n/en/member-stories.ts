@@ -16,7 +16,7 @@ export const enMemberStories = {
     title: 'A change is undone',
     about: 'Must a configuration be committed to take effect?',
     watch:
-      'S1 is cut off and adds S4. It immediately counts four members, while S2 and S3 count three. They elect S3, which overwrites the uncommitted change. S1 then reverts to three members.',
+      'S1 is cut off and adds S4. Its configuration immediately has four members, while S2 and S3 still use the old one. They elect S3, which overwrites the uncommitted change. S1 then reverts to three members.',
     products:
       'etcd differs from the paper here: a configuration takes effect only once it is applied, so it is never undone.',
   },
@@ -36,7 +36,7 @@ export const enMemberStories = {
     title: 'A vote for a stranger',
     about: 'Does a node vote only for members that it knows?',
     watch:
-      'S1 adds S3 and crashes before S2 hears of it. S2 can’t win without S1, and S3 can’t win without S2. So S2 votes for S3, even though S3 is not in S2’s configuration.',
+      'S1 adds S3 and crashes before S2 hears of it. S2 can’t win without S1, and S3 can’t win without S2. S3 is not in S2’s configuration, but S2 votes for it anyway. Otherwise, no leader could be elected.',
     products:
       'hashicorp/raft differs from the paper here: it denies its vote to a candidate that is not in its configuration.',
   },
@@ -44,7 +44,7 @@ export const enMemberStories = {
     title: 'Two leaders, one change each',
     about: 'Are single-server changes always safe?',
     watch:
-      'S1 is cut off and removes S2. S2 is elected, removes S1, and commits that change with S3’s help. Then S1 is elected with S4’s vote, but lacks that committed change. The fix: a new leader must commit an entry from its own term before changing the membership.',
+      'S1 is cut off and removes S2. S2 is elected, removes S1, and commits that change with S3’s help. Because of a bug, S1 then wins with S4’s vote, although it lacks that committed change. The fix: a new leader must commit an entry from its own term before changing the membership.',
   },
   'add-first': {
     title: 'Replacing a crashed node',
@@ -62,6 +62,6 @@ export const enMemberStories = {
     title: 'A removed node keeps running',
     about: 'Does a removed node know that it should keep quiet?',
     watch:
-      'S3 never gets the entry that removes it. It gets no more heartbeats, so it keeps starting elections. It can’t win, but its higher terms depose the leader again and again. With CheckQuorum, the others would ignore it.',
+      'S3 never gets the entry that removes it. It gets no more heartbeats, so it keeps starting elections. It can’t win, but its higher terms depose the leader again and again. With CheckQuorum, the others would ignore its vote requests.',
   },
 };

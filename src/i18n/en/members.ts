@@ -59,7 +59,7 @@ export const enMembers = {
     learners: 'Choose learners',
     way: 'How to change',
     ways: { joint: 'Joint consensus', direct: 'Directly (unsafe)', single: 'One at a time' },
-    order: 'Remove unresponsive servers, then add new ones, then remove healthy ones.',
+    order: 'Remove unresponsive servers first, then add new ones. Remove healthy servers last.',
     phases: {
       copy: (ids: Ids) => [
         `${doing(ids, 'receives', 'receive')} the log`,
@@ -79,10 +79,10 @@ export const enMembers = {
     silent: (leader: string, ids: Ids) => `${leader} cannot get a reply from ${or(ids)}.`,
     cannot: 'It cannot start now.',
     noLeader: 'Only a running leader can change the membership.',
-    otherWay: 'This method is for comparison. To use it, switch it on in the run’s setup.',
+    otherWay: 'This method is shown only for comparison. To use it, switch it on in the run’s setup.',
     underWay: 'The change is in progress.',
     done: 'The change is committed.',
-    removed: 'Shut down removed servers: they may never be told, and may keep starting elections.',
+    removed: 'Shut down removed servers: they may not know they were removed and may keep starting elections.',
     start: 'Start the change',
     first: 'Start the first change',
     next: 'Start the next change',
@@ -93,9 +93,9 @@ export const enMembers = {
     spare: 'Add a server',
     restart: 'Start a larger cluster',
     restarts:
-      'One more server would change this run’s history, so you need to start a new cluster.',
+      'The simulator can’t add a server without changing this run’s history, so start a new cluster.',
     products:
-      'The simulation always follows the paper: a server uses a configuration as soon as it stores the entry, and can vote for any candidate. A real etcd waits until the entry is applied, and hashicorp/raft denies its vote to servers that it does not know.',
+      'The simulation always follows the paper: a server uses a configuration as soon as it stores the entry, and can vote for a candidate outside its configuration. A real etcd server waits until the entry is applied, and hashicorp/raft denies its vote to servers that it does not know.',
   },
   bet: {
     ask: (index: number) => `Select enough servers to commit entry ${index}.`,
@@ -128,10 +128,10 @@ export const enMembers = {
       open: (id: string, index: number) => `${id} has not committed entry ${index} yet.`,
       committed: (id: string, index: number) => `${id} has committed entry ${index}.`,
       helped: (id: string, index: number) =>
-        `${id} has committed entry ${index}, but servers that you did not choose now have it too.`,
+        `${id} has committed entry ${index}, but the entry has also reached servers that you did not choose.`,
       stuck: (id: string, index: number) =>
         `Every server that you chose has entry ${index}, but ${id} still cannot commit it.`,
-      deposed: (id: string) => `${id} no longer leads that term.`,
+      deposed: (id: string) => `${id} has lost leadership in the meantime.`,
     },
   },
 };

@@ -18,7 +18,7 @@ export const enPicture = {
     length: (seconds: string, size: string | null) =>
       `${seconds} s, ${size === null ? 'size …' : `about ${size} MB`}`,
     tooLong: (most: number) =>
-      `That would be longer than ${most} s. Choose a shorter part, or a higher speed.`,
+      `The clip would be longer than ${most} s. Choose a shorter range or a higher speed.`,
     from: 'Start here',
     to: 'End here',
     whole: 'Whole run',

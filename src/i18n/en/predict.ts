@@ -46,7 +46,7 @@ const refuted = english<AgainstSaying>()({
   free: '{node} has not voted in term {term} yet.',
   same: '{node} voted for this same candidate, {from}, in term {term}.',
   'up-to-date': '{from}’s log ({last}) is at least as up to date as {node}’s ({own}).',
-  'nothing-before': 'There is no entry before the first one, so none can be missing.',
+  'nothing-before': 'Here prevLogIndex is 0, so there is no previous entry to check.',
   matches: 'At index {index}, {node} has an entry from term {term}.',
   'no-conflict': '{node} has no entry that conflicts with the request.',
   votes: '{count} of {size} votes is a majority.',
@@ -107,7 +107,7 @@ export const enPredict = {
     election: {
       leads: 'It becomes leader.',
       waits: 'It stays a candidate.',
-      'steps-down': 'It gives up, because there is a higher term.',
+      'steps-down': 'It gives up, because it sees a higher term.',
     },
     commit: {
       commits: 'It commits.',
@@ -116,7 +116,7 @@ export const enPredict = {
     },
     refusal: {
       'tries-again': 'It lowers nextIndex and tries again.',
-      'steps-down': 'It steps down, because there is a higher term.',
+      'steps-down': 'It steps down, because it sees a higher term.',
     },
   } satisfies OutcomesOf<string>,
 
@@ -132,7 +132,7 @@ export const enPredict = {
     'too-few':
       'The leader and the followers that have confirmed the entry must form a majority (§5.3).',
     'earlier-term':
-      'An entry from an earlier term can be overwritten even when a majority has it (Figure 8). Such an entry is committed together with the first entry from the leader’s own term (§5.4.2).',
+      'An entry from an earlier term can be overwritten even when a majority has it (Figure 8). The leader can commit such an entry only together with one from its own term (§5.4.2).',
   } as Readonly<Partial<Record<Outcome, string>>>,
 };
 

@@ -34,7 +34,7 @@ export const enProblems = {
   opening: (percent: number) => `Opening a long run: ${percent}%`,
   stop: 'Stop',
   'not-a-run': 'This is not a Raftarium run.',
-  'no-version': 'This file has no valid version. Add "raftarium": 1 as its first field.',
+  'no-version': 'This file has no valid version number. Add "raftarium": 1 as its first field.',
   damaged: 'This run cannot be read: it is damaged or incomplete.',
   noJson: (line: number, column: number, mistake?: JsonMistake) =>
     `Line ${line}, column ${column}: ${
@@ -96,11 +96,11 @@ export const enProblems = {
     `${path}: a number from ${least} to ${most} is needed here.`,
   tooMany: {
     items: (path: string, count: string, most: string) =>
-      `${path}: ${count} items is too many; the limit is ${most}.`,
+      `${path}: too many items (${count}); the limit is ${most}.`,
     actions: (path: string, count: string, most: string) =>
-      `${path}: ${count} actions in total is too many; the limit is ${most}.`,
+      `${path}: too many actions (${count} in total); the limit is ${most}.`,
     characters: (path: string, count: string, most: string) =>
-      `${path}: ${count} characters is too many; the limit is ${most}.`,
+      `${path}: too many characters (${count}); the limit is ${most}.`,
   },
   expected: {
     object: 'an object, { … },',

@@ -108,7 +108,7 @@ const reasons = english<ArgumentSaying>()({
   'too-few-voters':
     'But {node} had votes from only {voters} of {size} nodes, which is not a majority.',
   'voters-have-it':
-    'Every committed entry is on a majority of the nodes, and it takes a majority to elect a leader. So at least one voter has the entry, and it never votes for a candidate whose log is behind its own.',
+    'Every committed entry is on a majority of the nodes, and it takes a majority to elect a leader. So any such majority includes a node with the entry, and that node never votes for a candidate whose log is behind its own.',
   'too-few-copies':
     'Here {node} committed the entry when only {copies} of {size} nodes had it. That is not a majority.',
   'old-term':
@@ -116,7 +116,7 @@ const reasons = english<ArgumentSaying>()({
   lost: 'Here {nodes} had the entry, but lost it before the vote.',
   'voted-behind': 'Here {nodes} had the entry, but voted for a candidate without it.',
   'previous-matches':
-    'A term has at most one leader, which puts one entry at each index and never moves it. A follower stores an entry only if the previous one matches the leader’s, so everything before it matches too.',
+    'A term has at most one leader, which creates at most one entry per index and never moves it. A follower stores an entry only if the previous one matches the leader’s, so everything before it matches too.',
   'applies-confirmed':
     'A follower applies only entries that an AppendEntries has confirmed. A request confirms the log up to prevLogIndex, plus the entries it carries.',
   'reads-are-confirmed':
@@ -128,11 +128,11 @@ const reasons = english<ArgumentSaying>()({
   miscounted:
     'Here {node} won an election or committed an entry without the majorities that its configuration requires.',
   'other-voters':
-    'Here the voters changed in a way that correct Raft forbids. So the majorities that supported {nodes} did not have to overlap.',
+    'Here the set of voters changed in a way that correct Raft forbids. So the majorities that supported {nodes} did not have to overlap.',
   'state-follows':
     'The state must depend only on the entries. So a snapshot holds the whole state as of its last index, sessions included, and a restarted server loads it.',
   'by-lease':
-    'Here {node} relied on its lease alone, which is safe only if no election starts early.',
+    'Here {node} relied on its lease alone, which is safe only if no new leader is elected before the lease expires.',
   unconfirmed: 'Here {node} answered before a majority had confirmed its leadership.',
   'read-early': 'Here {node} accepted the read before it had committed an entry from its own term.',
   'accepts-from-none':
@@ -149,7 +149,7 @@ export const enProof: ProofWords = {
   memoryOnly: 'The bug: everything is kept only in memory',
   noMistake: 'The code has no bug. Raft guarantees this property only if no node loses its disk.',
   noMistakeWithLeases:
-    'The code has no bug. But leases are safe only with reliable clocks and timers, and Raft only if no disk loses data.',
+    'The code has no bug. But leases are safe only with reliable clocks and timers, and Raft is safe only if no disk loses data.',
   edited: 'Your change to Figure 2',
   mend: 'Fix it and run again',
   goTo: (ms) => `Go to ${ms} ms`,

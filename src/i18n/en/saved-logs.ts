@@ -36,9 +36,9 @@ export const enSavedLogs: SavedLogsWords = {
       .map(({ name, term, command }) => `${name} has “${command || 'no-op'}” from term ${term}`)
       .join(', ')}.`,
   broken:
-    'Raft cannot repair these logs. Two different entries at the same index are either both committed or both from the same term.',
+    'Raft cannot repair these logs. They have two different entries at the same index, and those entries are either both committed or both from the same term.',
   repairable:
-    'This is normal after a change of leader: the leader overwrites entries that differ from its own.',
+    'This is normal after a change of leader: followers replace any entries that conflict with the leader’s.',
   lacks: (name, first, last) => `${name} lacks ${entries(first, last)}.`,
   otherClusters: 'These members belong to different clusters.',
 };

@@ -63,7 +63,7 @@ export const enScenarios = {
       title: 'Split vote',
       about: 'Four nodes, two candidates, two votes each.',
       watch:
-        'S1 and S2 start elections in the same term, and each gets two of four votes, so nobody can win term 1. The next timeouts are random, so the timers no longer run out together. S4 times out first and wins term 2.',
+        'S1 and S2 start elections in the same term, and each gets two of four votes, so nobody can win term 1. The next timeouts are random, so the timers are unlikely to run out together again. S4 times out first and wins term 2.',
     },
     'two-candidates': {
       title: 'Two candidates',
@@ -87,7 +87,7 @@ export const enScenarios = {
       title: 'Fast clock',
       about: 'One node’s timers run three times as fast.',
       watch:
-        'S2’s election timeout is now shorter than the heartbeat interval, so it starts an election despite a healthy leader. Once S2 is the leader, its heartbeats reach the others in time.',
+        'S2’s election timeout is now shorter than the heartbeat interval, so it starts an election even though the leader is healthy. Once S2 is the leader, its heartbeats reach the others in time.',
     },
     'single-node': {
       title: 'A cluster of one',
@@ -104,7 +104,7 @@ export const enScenarios = {
 
     replication: {
       title: 'One request',
-      about: 'SET x = 5, from the client to three logs and back.',
+      about: 'SET x = 5 reaches all three logs, and the client gets a reply.',
       watch:
         'The leader stores the entry and sends it to the others. Once one follower confirms it, a majority has it. The entry is committed, and the client gets its answer. The followers learn of the commit with the next heartbeat.',
     },
@@ -130,7 +130,7 @@ export const enScenarios = {
       title: 'An overtaken message',
       about: 'An AppendEntries is overtaken by a longer one.',
       watch:
-        'The first message to S1 takes 140 ms. After 100 ms the leader resends its entry along with a new one, and this message arrives first. The late message conflicts with nothing, so S1 must not delete anything.',
+        'The first message to S1 takes 140 ms. After 100 ms the leader resends the entry along with a new one, and this second message arrives first. The late message conflicts with nothing, so S1 must not delete anything.',
     },
     unanswered: {
       title: 'Crash before the reply',
@@ -147,7 +147,7 @@ export const enScenarios = {
 
     'figure-8': {
       title: 'Figure 8',
-      about: 'An entry on a majority is overwritten, yet no safety property is violated.',
+      about: 'An entry stored on a majority is overwritten, yet no safety property is violated.',
       watch:
         'SET x = 2 is from term 2. In term 4, S1 gets it onto three of five nodes, but cannot commit it without an entry from term 4 (§5.4.2). Then S1 crashes. S5 is elected and overwrites SET x = 2.',
     },
@@ -159,7 +159,7 @@ export const enScenarios = {
     },
     'figure-8-mistake': {
       title: 'Figure 8, without the rule',
-      about: 'Entries from old terms are committed by counting copies.',
+      about: 'A buggy leader commits an entry from an old term by counting copies.',
       watch:
         'With this bug, S1 treats SET x = 2 as committed once three nodes have it. Then S5 wins without that entry: Leader Completeness is violated, and the run stops.',
     },
@@ -192,7 +192,7 @@ export const enScenarios = {
       title: 'Two against two',
       about: 'Four nodes in two halves: neither has a majority.',
       watch:
-        'While the network is split, S3 leads but cannot commit, and S1 and S2 cannot elect a leader. Once it heals, S4 is elected. Four nodes need three for a majority, so they survive no more failures than three nodes do.',
+        'While the network is split, S3 leads but cannot commit, and S1 and S2 cannot elect a leader. Once the network heals, S4 is elected. With four nodes, a majority is three, so the cluster tolerates no more failures than with three nodes.',
     },
     'term-inflation': {
       title: 'Term inflation',
@@ -204,7 +204,7 @@ export const enScenarios = {
       title: 'A follower that cannot hear',
       about: 'It can still send, so it disrupts the others.',
       watch:
-        'No heartbeat reaches S1, so it starts an election, and its request makes S3 step down. The votes never reach S1, so it cannot win. Each vote resets the voter’s timer, so no other node takes over. Once S1 can hear again, it is elected.',
+        'No heartbeat reaches S1, so it starts an election, and its request makes S3 step down. The votes never reach S1, so it cannot win. Granting a vote resets a node’s timer, so no other node takes over. Once S1 can hear again, it is elected.',
     },
     'deaf-leader': {
       title: 'A leader that cannot hear',
@@ -216,7 +216,7 @@ export const enScenarios = {
       title: 'Partial mesh',
       about: 'S4 is connected only to S2, and S5 only to S3.',
       watch:
-        'No leader can reach both S4 and S5. A node that is left out cannot win, but its higher term makes the leader step down. Terms rise and leaders change, but nothing unsafe happens. At 3,000 ms all links work again.',
+        'No leader can reach both S4 and S5. A node that gets no heartbeats starts an election. It cannot win, but its higher term makes the leader step down. Terms rise and leaders change, but nothing unsafe happens. At 3,000 ms all links work again.',
     },
     'frozen-leader': {
       title: 'Frozen leader',
@@ -251,9 +251,9 @@ export const enScenarios = {
     },
     'wiped-voter': {
       title: 'A wiped voter',
-      about: 'A disk is lost, and a committed entry with it.',
+      about: 'A node loses its disk, and a committed entry is lost.',
       watch:
-        'SET x = 5 is committed on S3 and S2. Then S2 loses its disk, and S3 crashes. S2 has forgotten everything and votes for S1, which never had the entry. Raft is not designed to survive that.',
+        'SET x = 5 is committed: S3 and S2 have it. Then S2 loses its disk, and S3 crashes. S2 has forgotten everything and votes for S1, which never had the entry. Raft assumes that a node never loses what it has saved.',
     },
     'two-votes': {
       title: 'Two votes in one term',
@@ -293,7 +293,7 @@ export const enScenarios = {
     'lost-write': {
       title: 'A lost write',
       goal: 'Get a leader to store a request, then get that entry deleted.',
-      hint: 'An entry is not safe until a majority has it. You need a leader in a minority, and another entry at the same index.',
+      hint: 'An entry that only a minority has can be overwritten. Cut the leader off, and have a new leader store a different entry at that index.',
     },
     'lost-and-found': {
       title: 'Lost and found',
@@ -332,7 +332,7 @@ export const enScenarios = {
     },
     'change-the-members': {
       title: 'Two leaders by changing the members',
-      goal: 'Here the leader switches directly to the new members. Use a membership change to get two leaders in one term.',
+      goal: 'Here the leader switches directly to the new set of members. Use a membership change to get two leaders in one term.',
       hint: 'Let the change reach two new members, but keep it from two old ones. Then get each side to hold an election. If another property breaks first, keep going.',
     },
   } satisfies Readonly<Record<ChallengeName, Task>>,
@@ -390,14 +390,14 @@ export const enScenarios = {
       },
       e: {
         title: 'S1 has copied x = 4, from its own term, to a majority. That commits x = 2, too.',
-        why: 'S5 can no longer be elected: S2 and S3 have an entry from a later term.',
+        why: 'S5 can no longer be elected: S1, S2 and S3 have more up-to-date logs.',
       },
     },
     'figure-8-mistake': {
       ...figure8,
       c: {
         title: '3 of 5 nodes have x = 2, and S1 commits it.',
-        why: 'That is the bug: correct Raft would wait for an entry from S1’s own term, 4.',
+        why: 'That is the bug: correct Raft would wait until a majority has an entry from term 4.',
       },
     },
     retry: {
@@ -423,8 +423,8 @@ export const enScenarios = {
     replay: 'Play it with joint consensus',
     title: 'The same moves with joint consensus',
     missing: {
-      old: 'There is no majority in the old set.',
-      new: 'There is no majority in the new set.',
+      old: 'There is no majority yet among the old voters.',
+      new: 'There is no majority yet among the new voters.',
     },
     votes: ({ node, needed, voters, count }: Shortfall) =>
       `To lead, ${node} needs votes from ${needed} of ${voters.join(', ')}. It has ${count}.`,

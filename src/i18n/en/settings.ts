@@ -11,7 +11,7 @@ export const enSettings = {
   timersNote: 'Timers already running do not change; new ones use these values.',
   latencyNote: 'Latency is one-way. Messages already in flight are not affected.',
   heartbeatTooSlow:
-    'The heartbeat interval is not shorter than the election timeout: followers will start elections despite a healthy leader.',
+    'The heartbeat interval is not shorter than the minimum election timeout, so followers may start elections even if the leader is healthy.',
   limits: (min: number, max: number) => `${min} to ${max}`,
   reset: 'Restore the defaults',
 };

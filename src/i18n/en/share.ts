@@ -10,14 +10,14 @@ export const enShare = {
   copyFrame: 'Copy code',
   copiedFrame: 'Copied. Paste it into the HTML of your page.',
   frameNote:
-    'Use this code to embed the run in a course page or in slides. It opens paused at this point. To get large text for slides, copy the code in presenter mode.',
+    'Use this code to embed the run in a course page or in slides. It opens paused at this point. For large text on slides, switch to presenter mode before copying.',
   /** Shown in a frame, which may not be allowed to open a tab. */
   newTab: 'To open the whole page, copy this link and paste it into a new tab.',
   lesson: {
     note: 'The link opens this lesson at step 1, or wherever the recipient left off in their browser. It does not contain your answers.',
     copied: 'Copied. The link opens this lesson, but does not contain your answers.',
     frameNote:
-      'Use this code to embed the lesson in a course page or in slides. To get large text for slides, copy the code in presenter mode.',
+      'Use this code to embed the lesson in a course page or in slides. For large text on slides, switch to presenter mode before copying.',
   },
   /** The user's note, which is sent with the link. */
   say: 'Your note on this moment',
@@ -36,7 +36,7 @@ export const enShare = {
     'Open a recording of your own Raft, or a saved run. You can also drop it on the page, or paste it.',
   recorder: 'Download recorder for Go',
   recorderNote:
-    'Put the recorder next to your raft.go. It logs what your servers do to a file you can open here.',
+    'Put the recorder next to your raft.go. It saves your servers’ activity in a file you can open here.',
   guide: 'Download guide: how to record a run',
   guideNote:
     'It takes five minutes to get your failing test onto this page. The guide is a text file with code for Go, Rust, Java, Python and TypeScript.',

@@ -14,10 +14,10 @@ export const enSituations = english<PaperSituationSaying>()({
     '{up} up, {needed} needed: no leader can be elected, and nothing can be committed.',
 
   split: 'Split vote in term {term}: no candidate can get {needed} of {nodes} votes.',
-  'no-winner': 'No candidate can win term {term}: it takes {needed} of {nodes} votes.',
+  'no-winner': 'No candidate can win term {term}: winning takes {needed} of {nodes} votes.',
   'one-left': '{candidate} is the only candidate left, and too few votes remain for it to win.',
   'votes-split': '{candidates} started elections in the same term, so the votes were split.',
-  'next-timer': 'The next election timer to run out starts a new election.',
+  'next-timer': 'The next node to time out starts a new election.',
 
   campaign: '{candidate} asks for votes in term {term}.',
   needs: 'It needs {needed} of {nodes} votes, including its own.',
@@ -25,8 +25,8 @@ export const enSituations = english<PaperSituationSaying>()({
   'no-leader': 'There is no leader.',
 
   replicating: '{command} must be on {needed} of {nodes} nodes.',
-  'own-copy': 'So far the leader counts one copy, its own.',
-  copies: 'So far the leader counts {copies} copies.',
+  'own-copy': 'So far the leader knows of one copy, its own.',
+  copies: 'So far the leader knows of {copies} copies.',
   withheld: '{leader} cannot commit {command} yet, even though a majority of the servers have it.',
   'committed-before': 'An earlier leader committed it, but {leader} cannot know that yet.',
   'from-earlier-term':

@@ -31,7 +31,7 @@ const happens: Happenings = {
   silence: (node) => `The network is down until ${node}’s timer runs out.`,
   retry: (node) => `The client sends its last write again, to ${node}.`,
   read: (node) => `A client asks ${node} for x.`,
-  transfer: (node, { to }) => `${node} starts to hand over to ${to}.`,
+  transfer: (node, { to }) => `${node} starts transferring leadership to ${to}.`,
   compact: (node, { index }) => `${node} takes a snapshot up to index ${index}.`,
   reconfigure: (node, { members: { voters, learners } }) =>
     `${node} starts to change the members to ${and([...voters, ...learners.map((id) => `learner ${id}`)])}.`,
@@ -70,12 +70,12 @@ export const enSurvival = {
   questions: 'Six questions like this',
   ask: 'Ask your class',
   askNote:
-    'This link opens with your change but without the answer. Ask your students to find a run that breaks Raft, or to explain why none exists.',
+    'This link shows your change, but not the answer. Ask your students to find a run that breaks Raft, or to explain why none exists.',
   link: 'Link with this question',
   copy: 'Copy',
   copied: 'Copied',
   whatIsStep: 'What is a step?',
-  step: 'A step starts with an event on one node. Some of the nodes then exchange messages until none are in flight. Messages to the rest are lost. For some edits, the search also delays a message, duplicates one or cuts a step short. It tries these faults only in shorter or random runs. All clocks run at the same speed.',
+  step: 'A step starts with an event on one node. Some of the nodes then exchange messages until none are in flight. Messages to the other nodes are lost. For some edits, the search also delays a message, duplicates one or cuts a step short. It tries these faults only in the shorter runs and the random ones. All clocks run at the same speed.',
   cost: 'In 10 s with faults',
   costs: {
     committed: 'Entries committed',
@@ -85,8 +85,8 @@ export const enSurvival = {
   figure2: 'Original',
   edited: 'Edited',
   nothing: 'In ordinary use, your version commits nothing.',
-  alike: 'In ordinary use, your version performs about the same.',
-  worse: 'In ordinary use, your version performs worse.',
+  alike: 'In ordinary use, your version performs about as well as the original.',
+  worse: 'In ordinary use, your version performs worse than the original.',
 };
 
 export type SurvivalWords = typeof enSurvival;

@@ -48,7 +48,7 @@ const sequels = english<ExpectedSaying>()({
   'no-support': 'With this reply, {to} says that it would not vote for {from} in term {term}.',
   accepted: 'The reply accepts {from}’s request.',
   match: 'The reply confirms everything up to index {index}.',
-  'no-match': 'The reply rejects entries after index {index}.',
+  'no-match': 'The reply rejects the request, which starts after index {index}.',
   done: 'The reply is on its way.',
   nothing: 'As things stand, {from} will get no reply.',
   'not-committed': '{to} replies once it has committed and applied the entry.',

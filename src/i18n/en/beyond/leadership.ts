@@ -23,7 +23,7 @@ export const leadership = {
   'would-not-vote-hears': '{node} would not vote for {candidate}: {heard}.',
   'would-not-vote-log':
     '{node} would not vote for {candidate}: it considers its own log more up to date.',
-  'leader-is-active': 'A leader may still be active, so no election is needed.',
+  'leader-is-active': 'It opposes an election while a leader may still be active.',
   'counts-support': '{voter} would vote for {node}: that makes {votes} of the {needed} it needs.',
   'hears-no-support':
     '{voter} would not vote for {node}, which still has {votes} of the {needed} pre-votes it needs.',
@@ -39,7 +39,7 @@ export const leadership = {
   // CheckQuorum
   'ignores-as-leader': '{node} is the leader, so it ignores {candidate}’s request for a vote.',
   'ignores-for-leader': '{node} ignores {candidate}’s request for a vote: {heard}.',
-  'cannot-depose': 'This rule protects an active leader.',
+  'cannot-depose': 'This addition to Figure 2 protects an active leader.',
   'steps-down-alone':
     '{node} steps down: in the last {within} ms, it confirmed contact with only {share}.',
   'could-not-commit':
@@ -56,7 +56,7 @@ export const leadership = {
   'successor-lacks': '{to} still has to confirm {missing} {missing|entry|entries}.',
   'takes-no-commands': 'Meanwhile, {node} must not accept commands.',
   'tells-to-start': '{node} tells {to} to start an election now.',
-  'need-not-wait': 'So {to} does not wait for its election timer.',
+  'need-not-wait': 'That way, {to} need not wait for its election timer.',
   'was-asked-to-lead': 'The leader asked it to take over.',
   'ignores-transfer': '{node} ignores {leader}’s request to take over, sent in term {term}.',
   'is-in-other-term': '{node} is in term {currentTerm}.',
@@ -64,7 +64,7 @@ export const leadership = {
   'successor-behind-wrong': '{to} has not confirmed every entry: correct Raft would wait.',
   'stores-in-transfer-wrong':
     'It is handing over leadership: correct Raft would not accept commands now.',
-  'gives-up-transfer': '{node} aborts the transfer to {to} and accepts commands again.',
+  'gives-up-transfer': '{node} aborts the handover to {to} and accepts commands again.',
   'has-not-taken-over': 'After {ms} ms, it has seen no sign that {to} took over.',
   'takes-none-now': '{node} rejects commands: it is handing over to {successor}.',
   'answers-transferring': '{node} replies to the client: 503, a handover is in progress.',

@@ -7,17 +7,17 @@ export const members = {
   'says-yes': '{voter} says yes to {node}.',
   'says-no': '{voter} says no to {node}.',
   'yes-in-both':
-    '{node} counts {oldCount} of the old voters (it needs {oldNeeded}) and {votes} of the new (it needs {needed}).',
+    '{node} is backed by {oldCount} of the old voters (it needs {oldNeeded}) and {votes} of the new (it needs {needed}).',
   'lacks-old': '{node} has a majority of the new voters, but not of the old.',
   'lacks-new': '{node} has a majority of the old voters, but not of the new.',
   'wins-among': '{node} leads term {term}, counting {share}.',
-  'commits-among': '{node} commits up to index {to}, counting {share}.',
-  'withholds-among': '{node} does not commit {command}, although it counts {share}.',
+  'commits-among': '{node} commits up to index {to}: it counts copies on {share}.',
+  'withholds-among': '{node} does not commit {command}, although it counts copies on {share}.',
   'both-majorities': 'That is a majority of each set.',
   'one-majority-wrong': 'That is not a majority of each set: correct Raft would wait.',
-  'denies-non-voter': '{node} denies {candidate} its vote, based on its own list of voters.',
+  'denies-non-voter': '{node} checks its own list of voters and denies {candidate} its vote.',
   'non-voter-wrong':
-    'That list may be out of date, so Ongaro’s dissertation says not to check it. The hashicorp/raft library does reject non-members.',
+    'Ongaro’s dissertation says not to check that list, because it may be out of date. But hashicorp/raft does reject non-members.',
   'not-a-voter': '{node} is not a voter.',
 
   // Configurations
@@ -31,14 +31,14 @@ export const members = {
   'has-no-learners': '{node}’s configuration no longer has any learners.',
   'belongs-nowhere': '{node} no longer knows of any members.',
   'counts-at-once':
-    'In the paper, a node uses a configuration as soon as it stores the entry. etcd waits until it is applied.',
+    'In the paper, a node uses a configuration as soon as it stores the entry. etcd itself waits until the entry is applied.',
   'counts-once-applied':
     'It has applied entry {index}, and etcd switches configurations at that point. In the paper, a node switches as soon as it stores the entry.',
   'configuration-deleted':
     'Its newer configuration was deleted from its log, so the earlier one is back in effect.',
-  'switches-directly-wrong': 'Several voters change in one step: correct Raft never allows that.',
+  'switches-directly-wrong': 'Several voters change without joint consensus: correct Raft never allows that.',
   'steps-down-removed': '{node} steps down: it is no longer a voter.',
-  'led-until-committed': 'It stayed leader until that change was committed.',
+  'led-until-committed': 'It stayed leader until the new configuration was committed.',
   'refuses-change': '{node} refuses to change the membership.',
   'change-not-leader': 'Only a leader can do that.',
   'change-no-voters': 'A cluster needs at least one voter.',
@@ -47,11 +47,11 @@ export const members = {
   'change-no-learners': 'Learners are not switched on in this cluster.',
   'change-fixed-voters':
     'To change the voters, the cluster needs joint consensus or single-server changes.',
-  'change-transferring': 'It is handing over to another node.',
+  'change-transferring': 'It is handing over leadership to another node.',
   'change-under-way': 'The previous change must be committed first, and that takes a majority.',
   'change-too-many': 'It can add or remove only one voter at a time.',
   'change-no-commit-in-term':
-    'An earlier leader’s change may be pending, so it must first commit an entry from its own term.',
+    'It must first commit an entry from its own term, in case an earlier leader’s change is pending.',
 
   // Learners
   'promotes-once-caught-up':
@@ -70,7 +70,7 @@ export const members = {
   either: '{one} or {other}',
   'some-of': '{more} of {lacking}',
   'not-committed-yet': '{leader} cannot commit entry {index} yet.',
-  'confirmed-by': 'By its count, entry {index} is on {share}.',
+  'confirmed-by': 'By the leader’s count, entry {index} is on {share}.',
   'not-running': '{ids} {count|is|are} not running, so a majority is out of reach.',
   'not-counted': '{ids} {count|has|have} the entry too, but {count|is not a voter|are not voters}.',
   'waits-for-learners': '{leader} waits for {learners} to catch up.',
@@ -81,6 +81,6 @@ export const members = {
   'said-no': '{ids} said no.',
   'no-yes-from': '{node} is still asking {ids}.',
   'removed-campaigns': '{node} is no longer a voter, but keeps trying to get elected.',
-  'lacks-removal': 'It doesn’t know it was removed: its log lacks that entry.',
+  'lacks-removal': 'It doesn’t know it was removed: its log lacks the entry that says so.',
   'too-few-voters': 'No running node can be elected.',
 } as const;

@@ -2,9 +2,9 @@
 export const otherRafts = {
   'timer-reset-wrong': 'It resets its election timer anyway. Correct Raft would not.',
   'voted-already-wrong':
-    'It already voted for {votedFor} in this term: correct Raft would deny its vote.',
+    'It already voted for {votedFor} in this term: correct Raft would deny this vote.',
   'log-behind-wrong':
-    'Its own log is more up to date than {candidate}’s: correct Raft would deny its vote.',
+    'Its own log is more up to date than {candidate}’s: correct Raft would deny this vote.',
   'log-up-to-date-wrong': '{node} denies its vote to {candidate}, whose log is up to date.',
   'logs-ended-wrong':
     'When {candidate} asked, its log {theirs}; {node}’s log {own}. Correct Raft would vote for {candidate}.',
@@ -21,10 +21,10 @@ export const otherRafts = {
   'tail-kept-wrong':
     'There is a conflict: correct Raft would also delete every entry that follows.',
   'no-match-wrong':
-    'It does not have the leader’s entry at prevLogIndex {prevLogIndex}: correct Raft would reject this.',
+    'It does not have the leader’s entry at prevLogIndex {prevLogIndex}: correct Raft would reject this request.',
   'stored-already-wrong':
     'It appends entries that it already has: correct Raft appends only new ones.',
-  'refused-wrong': 'But {follower} rejected the request: correct Raft would go back and try again.',
+  'refused-wrong': 'But {follower} rejected the request: correct Raft would retry from an earlier index.',
   'older-reply-wrong': 'The reply belongs to an earlier term: correct Raft would not count it.',
   'vouches-for-less-wrong':
     'The reply only confirms entries up to index {vouched}: correct Raft would not count later entries.',
@@ -32,12 +32,12 @@ export const otherRafts = {
     'The entry is from an earlier term: correct Raft would wait for an entry from the leader’s own term.',
   'too-few-copies-wrong': 'That is not a majority: correct Raft would not commit it yet.',
   'commits-beyond-wrong':
-    'The leader’s commitIndex was {leaderCommit}, but its request confirms the log only up to index {vouched}. Correct Raft would commit no further.',
+    'The leader’s commitIndex was {leaderCommit}, but its request confirms the log only up to index {vouched}. Correct Raft would not commit past that index.',
 
   'no-line-edited': 'Every node follows Figure 2 again.',
   'line-edited': 'Every node now follows Figure 2 with one line changed.',
   'lines-edited': 'Every node now follows Figure 2 with {count} lines changed.',
-  'no-mistakes': 'No node has a bug anymore.',
+  'no-mistakes': 'The nodes no longer have any bugs.',
   'no-mistake-in': '{node} no longer has a bug.',
   'mistake-in-all': 'Every node now has a bug: {mistake}.',
   'mistake-in': '{node} now has a bug: {mistake}.',
@@ -51,7 +51,7 @@ export const otherRafts = {
   'begins-empty': 'It keeps everything in memory, so it starts with nothing.',
   'out-of-reach': '{node} cannot be reached.',
   'process-or-way-gone': 'Either its process or the connection is down.',
-  'shown-as-last-seen': 'You see its last known state.',
+  'shown-as-last-seen': 'Its last known state is shown.',
   'told-to': '{node} is told to {deed}.',
   'told-to-peer': '{node} is told to {deed} to {peer}.',
   pause: 'pause',

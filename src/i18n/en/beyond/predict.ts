@@ -21,7 +21,7 @@ export const questions = {
   change: '{node} is asked to change the set of voters to {voters}. What does {node} do?',
   configuration:
     '{node} receives a configuration at index {index}, and doesn’t know whether it is committed. When does {node} start to use it?',
-  join: '{node} is asked to add {learners} to the voters. When does the majority change?',
+  join: '{node} is asked to add {learners} to the voters. When does a new server start to count towards a majority?',
   learnerCopy:
     '{follower}, a learner, confirms everything up to index {index}. What does {node} do?',
   voterCopy: '{follower}, a voter, confirms everything up to index {index}. What does {node} do?',
@@ -33,9 +33,9 @@ export const questions = {
 } as const;
 
 const lacks = {
-  'lacks-old': 'It waits: it has a majority of the new voters, but not the old.',
-  'lacks-new': 'It waits: it has a majority of the old voters, but not the new.',
-  'lacks-both': 'It waits: it has no majority of either the old or the new voters.',
+  'lacks-old': 'It waits: it has a majority of the new voters, but not of the old.',
+  'lacks-new': 'It waits: it has a majority of the old voters, but not of the new.',
+  'lacks-both': 'It waits: it has a majority of neither the old nor the new voters.',
 };
 
 export const outcomes = {
@@ -58,7 +58,7 @@ export const outcomes = {
   read: {
     answers: 'It answers at once.',
     'confirms-first': 'It waits only for a majority to confirm that it leads.',
-    'commits-first': 'It also waits for its first commit in this term.',
+    'commits-first': 'It waits for a majority, and for a commit in its own term.',
     'logs-it': 'It appends the read to its log.',
   },
   confirmation: { answers: 'It answers the read.', 'read-waits': 'It keeps the read waiting.' },
@@ -94,16 +94,16 @@ export const outcomes = {
 };
 
 const both =
-  'The old and new voters each need a majority. A server in both sets counts in both (§6).';
+  'A decision needs a majority of the old voters and a majority of the new. A server in both sets counts towards both (§6).';
 
 export const reasons = {
   'commits-nothing':
-    'Earlier entries are committed once a majority has an entry from the leader’s own term (§8).',
+    'Earlier entries are committed once a majority has an entry from the leader’s own term (§5.4.2).',
   'keeps-leading': 'A leader needs contact with a majority, not with everyone (dissertation §6.2).',
   'read-waits':
     'The leader must have committed an entry from its own term. A majority must also reply to requests sent since the read arrived (dissertation §6.4).',
   executes:
-    'A command is executed unless its sequence number, or a higher one, is already in the session (dissertation §6.3).',
+    'A command is executed unless its sequence number, or a higher one, is already in the client’s session (dissertation §6.3).',
   'not-a-voter': 'A learner’s copy never counts towards a majority (dissertation §4.2.1).',
   'too-few-voters':
     'It needs a majority of the voters in its latest configuration, committed or not (§6).',
@@ -116,14 +116,14 @@ export const refutations = {
   'commits-in-order': 'Committing an entry always commits everything before it.',
   'no-election-timer': 'A leader has no election timer running.',
   'needs-votes': 'Even a chosen successor must win an election.',
-  'read-changes-nothing': 'A read changes nothing, so in this cluster it needs no log entry.',
+  'read-changes-nothing': 'A read changes nothing, and this cluster does not put reads in the log.',
   'has-own-commit': '{node} has already committed an entry from its own term.',
   'no-own-commit': '{node} has not committed an entry from its own term yet.',
   'no-open-change': 'As far as {node} knows, no change is in progress.',
-  'small-change': 'At most one voter is added or removed.',
+  'small-change': 'This change adds or removes at most one voter.',
   'only-single-server': 'That rule is for single-server changes, which this cluster doesn’t use.',
   'no-recent-leader': '{node} has no record of recent contact with a leader.',
-  'only-higher-term': 'It ignores only requests that would raise its term.',
+  'only-higher-term': 'That rule applies only to requests from a higher term.',
   invited: 'A leader asked this candidate to take over, so that rule doesn’t apply.',
   'still-in-log': 'Entry {index} comes next, and it is still in {node}’s log.',
   'not-that-far': '{node}’s commitIndex has not reached {index}.',
@@ -132,5 +132,5 @@ export const refutations = {
     '{node}’s entry {index} conflicts with the snapshot, so the later entries must be deleted too.',
   counts: '{node} can count {count} of {size} {size|voter|voters}.',
   'counts-both':
-    '{node} can count on {oldCount} of {oldSize} {oldSize|voter|voters} in the old set, and on {count} of {size} in the new set.',
+    '{node} can count {oldCount} of {oldSize} {oldSize|voter|voters} in the old set, and {count} of {size} in the new set.',
 } as const;

@@ -9,7 +9,7 @@ export const snapshots = {
   'compacts-alone': 'Each node takes its own snapshots.',
   'sends-snapshot': '{node} sends {follower} its snapshot, up to index {lastIncludedIndex}.',
   'entry-is-gone':
-    '{follower} is due to get entry {nextIndex}, but {node}’s snapshot has replaced that entry.',
+    'Entry {nextIndex} is the next to send to {follower}, but {node}’s snapshot has replaced it.',
   'sent-snapshot': '{leader} sent it an InstallSnapshot for this term, which only a leader does.',
   'snapshot-term-over': '{node} rejects {leader}’s snapshot: term {term} is over.',
   'ignores-snapshot':
@@ -32,7 +32,7 @@ export const snapshots = {
   'confirms-snapshot': '{follower} has acknowledged the snapshot.',
   'stores-nothing': '{node} finds nothing new in {leader}’s entries.',
   'snapshot-matches':
-    'Its snapshot ends at prevLogIndex {prevLogIndex}, and the term there matches the leader’s entry.',
+    'Its snapshot ends at prevLogIndex {prevLogIndex}, with the same term as the leader’s entry there.',
   'snapshot-covers':
     'Its snapshot covers everything up to index {snapshot}, so it compares only later entries.',
   'disk-with-snapshot':

@@ -6,7 +6,7 @@ export const violations = {
   'rewrote-log': '{a} rewrote its own log as leader.',
   'rule-leader-append-only':
     'Broken rule: a leader never overwrites or deletes entries in its log; it only appends.',
-  'logs-differ': '{nodes} had different logs despite a matching index and term.',
+  'logs-differ': '{nodes} had the same term at one index, but different logs up to that index.',
   'rule-log-matching':
     'Broken rule: if two logs have an entry with the same index and term, they are identical up to that entry.',
   'leads-without': '{b} leads without an entry that {a} committed.',
@@ -25,6 +25,6 @@ export const violations = {
   'executed-twice': 'One command was executed twice, at indexes {first} and {index}.',
   'rule-exactly-once':
     'Broken rule: a numbered command must be executed at most once, however often the client retries.',
-  'states-differ': 'After entry {index}, {a} had {right}, but {b} has {wrong}.',
+  'states-differ': 'With the log applied up to index {index}, {a} had {right}, but {b} has {wrong}.',
   'rule-same-state': 'Broken rule: the same entries must lead to the same state on every server.',
 } as const;
