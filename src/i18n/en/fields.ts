@@ -11,13 +11,13 @@ export const enFields: FieldWords = {
     commitIndex:
       'The highest index that this node knows to be committed. It starts at 0, or at the snapshot’s last index, and never goes down while the node is running.',
     lastApplied:
-      'The highest index whose command this node has applied to its state machine. After a restart, the node loads its snapshot, if any, and reapplies entries once it knows they are committed.',
+      'The index of the last entry that this node has applied to its state machine. After a restart, it reapplies entries once it learns that they are committed.',
     nextIndex:
       'For each follower, the index of the next entry the leader will send. It starts just after the leader’s last entry, and each rejection lowers it.',
     matchIndex:
       'For each follower, the index up to which its log is known to match the leader’s. The leader uses it to count copies.',
     electionTimeout:
-      'How long a follower waits to hear from a leader, or a candidate waits to win, before starting a new election. The timeout is random, and should be far shorter than the time between crashes.',
+      'How long a follower or candidate waits for a leader before starting an election. It is random, and should be far shorter than the time between crashes.',
     heartbeat:
       'How long a leader waits before sending AppendEntries again, with or without entries. These messages keep the others from starting an election.',
     machine:
@@ -39,7 +39,8 @@ export const enFields: FieldWords = {
       'The entries to store. Several can be sent at once to save time; a heartbeat has none.',
     leaderCommit:
       'The leader’s commitIndex. The receiver commits up to that index, but not past the last entry that this request confirms.',
-    success: 'True if the sender’s term was not out of date and the receiver had an entry from term prevLogTerm at prevLogIndex.',
+    success:
+      'True if the sender’s term was not out of date and the receiver had an entry from term prevLogTerm at prevLogIndex.',
     vouched:
       'The last index this request confirmed: prevLogIndex + the number of entries. The leader could work this out itself; it only makes the reply easier to read.',
     command: 'The command for the state machine.',
@@ -74,13 +75,15 @@ export const enFields: FieldWords = {
     'state-machine-safety':
       'If a server has applied an entry at an index, no other server will ever apply a different one there.',
     'fresh-reads': 'A read sees every write that was acknowledged before the read began.',
-    'exactly-once': 'A numbered command is executed at most once, no matter how often its client retries.',
+    'exactly-once':
+      'A numbered command is executed at most once, no matter how often its client retries.',
 
     'figure-2':
       'Raft as in Figure 2 of the paper. currentTerm, votedFor and log survive a restart.',
     'memory-only':
       'Unsafe: a node restarts with nothing, so it can vote twice in a term and forget committed entries.',
-    client: 'Where the request goes. A follower forwards the request if it knows who the leader is.',
+    client:
+      'Where the request goes. A follower forwards the request if it knows who the leader is.',
     nodes:
       'The number of servers. A majority must agree, so five servers survive two failures. Changing the number starts a new cluster; the old one stays in the history.',
     timeout:

@@ -79,10 +79,12 @@ export const enMembers = {
     silent: (leader: string, ids: Ids) => `${leader} cannot get a reply from ${or(ids)}.`,
     cannot: 'It cannot start now.',
     noLeader: 'Only a running leader can change the membership.',
-    otherWay: 'This method is shown only for comparison. To use it, switch it on in the run’s setup.',
+    otherWay:
+      'This method is shown only for comparison. To use it, switch it on in the run’s setup.',
     underWay: 'The change is in progress.',
     done: 'The change is committed.',
-    removed: 'Shut down removed servers: they may not know they were removed and may keep starting elections.',
+    removed:
+      'Shut down removed servers: they may not know they were removed and may keep starting elections.',
     start: 'Start the change',
     first: 'Start the first change',
     next: 'Start the next change',

@@ -53,7 +53,7 @@ export const zhCauses: CausesWords = {
   ends: {
     outside: '这个事件来自集群之外。',
     start: '各计时器首次启动。',
-    timer: '计时器从这里开始计时，不必再往前追溯。',
+    timer: '计时器从这里开始计时。更早的原因不再显示。',
     routine: '更早的原因不再显示。',
     far: '更早的原因未知。',
   },

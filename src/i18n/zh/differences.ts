@@ -24,7 +24,7 @@ export const zhDifferences: DifferenceWords = {
     with: {
       name: '有了快速回退',
       title: '有了快速回退，领导者只回退一次',
-      why: 'S3 告诉领导者任期 2 的条目从哪里开始，修复日志只用了 30 毫秒。',
+      why: 'S3 告诉领导者，任期 2 的条目从哪里开始。修复日志只用了 30 毫秒。',
     },
   },
   'pre-vote': {
@@ -37,7 +37,7 @@ export const zhDifferences: DifferenceWords = {
     with: {
       name: '有了预投票',
       title: '有了预投票，S3 一直是领导者',
-      why: 'S1 的预投票请求或丢失或被拒绝，所以它仍处于任期 1。',
+      why: 'S1 的预投票请求不是丢失就是被拒绝，所以它仍处于任期 1。',
     },
   },
   'check-quorum': {
@@ -123,7 +123,7 @@ export const zhDifferences: DifferenceWords = {
     without: {
       name: '没有学习者',
       title: '没有学习者，写入要等 225 毫秒',
-      why: 'S4 立即成为投票成员，四个节点里要有三个确认才能提交。S4 收到条目之前，什么也提交不了。',
+      why: 'S4 立即成为投票成员，四个节点里要有三个确认才能提交。S4 收到条目之前，集群无法提交。',
     },
     with: {
       name: '有了学习者',
@@ -147,7 +147,7 @@ export const zhDifferences: DifferenceWords = {
     products: '这里和论文一样，集群配置一写入节点的日志就生效。在 etcd 中，配置应用之后才生效。',
   },
   'single-server': {
-    setup: 'S1 联系不上 S2、S3，这时要同时添加 S4 和 S5。随后客户端发来写请求。',
+    setup: 'S1 联系不上 S2、S3，又被要求同时添加 S4 和 S5。随后客户端发来写请求。',
     without: {
       name: '没有单节点变更',
       title: '没有单节点变更，已确认的写入丢失',

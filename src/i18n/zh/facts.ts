@@ -21,7 +21,7 @@ export const zhFacts = chinese<PaperFactSaying>()({
   'vote-was-free': '它在这个任期没有投票记录，而且 {candidate} 的日志至少和它的一样新。',
   'had-asked': '{candidate} 之前已经请求过投票。',
   'timer-reset': '它重置选举计时器。',
-  'vote-term-over': '{node} 拒绝 {candidate}：任期 {term} 已过期',
+  'vote-term-over': '{node} 拒绝 {candidate}：任期 {term} 已过时',
   'is-in-term': '{node} 已处于任期 {currentTerm}。',
   'voted-for-itself': '{node} 拒绝 {candidate}：{node} 在任期 {term} 已投给自己',
   'voted-for-another': '{node} 拒绝 {candidate}：{node} 在任期 {term} 已投给 {votedFor}',
@@ -52,7 +52,7 @@ export const zhFacts = chinese<PaperFactSaying>()({
   'late-vote': '选举结束之后才到的应答不再起作用。',
 
   // Followers and their logs
-  'append-term-over': '{node} 拒绝 {leader} 的 AppendEntries：任期 {term} 已过期',
+  'append-term-over': '{node} 拒绝 {leader} 的 AppendEntries：任期 {term} 已过时',
   'says-its-term': '{node} 在应答中附上自己的任期 {currentTerm}。',
   'no-entry-there':
     '{node} 拒绝 {leader} 的 AppendEntries：它的日志在 prevLogIndex {prevLogIndex} 处没有条目',
@@ -81,8 +81,8 @@ export const zhFacts = chinese<PaperFactSaying>()({
   'appends-alone': '领导者把客户端的命令追加到自己的日志。',
   'appends-and-sends': '领导者先把客户端的命令追加到自己的日志，再发给其他节点。',
   appends: '领导者把客户端的命令追加到自己的日志。',
-  'waits-for-all': '其他节点还没确认之前的条目，所以新条目暂不发送。',
-  'waits-for-some': '有 {left} 个节点还没确认之前的条目，所以新条目暂不发过去。',
+  'waits-for-all': '其他节点尚未确认先前的条目，所以新条目暂不发送。',
+  'waits-for-some': '有 {left} 个节点尚未确认先前的条目，所以暂不向其发送新条目。',
   'hears-from': '{node} 收到 {follower} 的应答',
   'match-grows': '{node} 确认 {follower} 已有索引 {matchIndex} 及之前的全部条目',
   'follower-said-so': '{follower} 发来了确认，{node} 据此统计各条目的副本数。',
@@ -103,7 +103,7 @@ export const zhFacts = chinese<PaperFactSaying>()({
     '该条目属于任期 {term}。{node} 是任期 {currentTerm} 的领导者，只能把它和任期 {currentTerm} 的条目一起提交。',
   'learns-commit': '{node} 得知领导者已提交{range}',
   'leader-commit': '领导者的 commitIndex 是 {leaderCommit}，',
-  'applies-up-to': '所以 {node} 把日志应用到索引 {to}。',
+  'applies-up-to': '所以 {node} 应用日志，到索引 {to} 为止。',
   applies: '{node} 应用{range} 的条目',
 
   // Processes and their disks

@@ -132,7 +132,7 @@ export const zhGuide: GuideWords = {
     },
     ballots: {
       title: '选票',
-      note: '候选人下方的选票标出谁投的票，别处的选票标出投给谁。',
+      note: '候选人下方的选票上写着投票者的名字，别处的选票上写着候选人的名字。',
       pending: '已请求',
       granted: '返回途中',
       counted: '已计入',
@@ -165,7 +165,7 @@ export const zhGuide: GuideWords = {
         restart: '重启',
         cut: '链路切断',
       },
-      fuse: '时空图中的线：选举计时器的剩余时间，重置时向上跳。',
+      fuse: '时空图中的线：选举计时器的剩余时间。计时器重置时，这条线向上跳。',
       branch: '这次运行的另一个分支',
     },
   },

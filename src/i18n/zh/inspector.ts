@@ -31,7 +31,7 @@ export const zhInspector: InspectorWords = {
   noOp: {
     title: '空操作条目',
     open: (index) =>
-      `它只知道日志已提交到索引 ${index}。要等本任期有条目提交，它才能确定其余条目已提交。`,
+      `它只知道日志已提交到索引 ${index}。要等本任期有条目提交，它才能确定之后的条目是否已提交。`,
     done: (index) => `它知道日志已提交到索引 ${index}，其中有本任期的条目。`,
   },
   preVote: {

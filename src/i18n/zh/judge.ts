@@ -20,7 +20,7 @@ const what: DivergenceWords = {
     const votes = `${node} 在任期 ${f.term} 投票给 ${f.candidate}`;
     switch (f.reason) {
       case 'stale-term':
-        return `${votes}，而这个任期已过期：${node} 已在任期 ${f.currentTerm}。`;
+        return `${votes}，而这个任期已过时：${node} 已在任期 ${f.currentTerm}。`;
       case 'already-voted':
         return `${votes}，但它在这个任期已投给 ${f.votedFor}。`;
       case 'log-behind':
@@ -31,7 +31,7 @@ const what: DivergenceWords = {
     const says = `${node} 对 ${f.leader} 的 AppendEntries 应答“成功”`;
     switch (f.reason) {
       case 'stale-term':
-        return `${says}，但该请求来自已过期的任期 ${f.term}：${node} 已在任期 ${f.currentTerm}。`;
+        return `${says}，但该请求来自已过时的任期 ${f.term}：${node} 已在任期 ${f.currentTerm}。`;
       case 'no-entry':
         return `${says}，但该请求的 prevLogIndex 是 ${f.prevLogIndex}，而 ${node} 的日志止于索引 ${f.lastLogIndex}。`;
       case 'other-term':
@@ -83,15 +83,15 @@ const what: DivergenceWords = {
   'snapshot-deletes': ({ index, from, to }, node) =>
     `${node} 安装了到索引 ${index} 为止的快照，却丢失了${entries(from, to)}。它本来就存有快照中的全部内容，所以必须保留之后的条目。`,
   'snapshot-keeps': ({ index }, node) =>
-    `${node} 安装了到索引 ${index} 为止的快照，却保留了之后的条目。它原有的条目 ${index} 与快照末尾的任期不同，本应丢弃整份日志。`,
+    `${node} 安装了到索引 ${index} 为止的快照，却保留了之后的条目。它原有的条目 ${index} 与快照的最后一个条目任期不同，所以它本应丢弃整份日志。`,
   'snapshot-uncommitted': ({ index, commitIndex }, node) =>
     `${node} 生成了到索引 ${index} 为止的快照，但它的 commitIndex 是 ${commitIndex}。快照只能包含已提交的条目。`,
   'committed-beyond': ({ to, allowed }, node) =>
-    `${node} 把 commitIndex 设为 ${to}。但根据收到的消息，能确定与领导者一致且已提交的条目只到索引 ${allowed}。`,
+    `${node} 把 commitIndex 设为 ${to}。但根据收到的消息，它最多只能提交到索引 ${allowed}。`,
   'committed-by-few': ({ index, copies, needed }, node) =>
     `${node} 提交了条目 ${index}，但只能确定 ${copies} 个节点存有该条目，而提交至少需要 ${needed} 个。`,
   'committed-old-term': ({ index, entryTerm, term }, node) =>
-    `${node} 是任期 ${term} 的领导者，仅凭副本数就提交了任期 ${entryTerm} 的条目 ${index}。这样的条目仍可能被覆盖（图 8），只能随后面任期 ${term} 的条目一起提交。`,
+    `${node} 是任期 ${term} 的领导者，仅凭副本数就提交了任期 ${entryTerm} 的条目 ${index}。这样的条目仍可能被覆盖（图 8），正确的 Raft 要等任期 ${term} 的条目提交时，才把它一并提交。`,
   'commit-lowered': ({ from, to }, node) =>
     `${node} 把 commitIndex 从 ${from} 退回 ${to}。条目一旦提交，就不会变回未提交。`,
   'applied-beyond': ({ lastApplied, commitIndex }, node) =>
@@ -109,7 +109,7 @@ const what: DivergenceWords = {
   'vote-withheld': ({ candidate, term }, node) =>
     `${node} 在任期 ${term} 已投票给 ${candidate}，现在却拒绝了 ${candidate}。如果第一次的应答丢失，这张选票就永远不会计入。`,
   'match-lowered': ({ follower, from, to }, node) =>
-    `${node} 把 ${follower} 的 matchIndex 从 ${from} 降到 ${to}。同一任期内 matchIndex 只增不减，迟到的应答不代表条目变少了。`,
+    `${node} 把 ${follower} 的 matchIndex 从 ${from} 降到 ${to}。同一任期内 matchIndex 只增不减，收到迟到的应答，并不说明跟随者丢了条目。`,
   'office-misstated': ({ path, term }, node) =>
     path === '/append_entries'
       ? `${node} 发送了任期 ${term} 的 AppendEntries，却从未当选这个任期的领导者。`

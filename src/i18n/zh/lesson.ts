@@ -9,7 +9,7 @@ export const zhLesson: LessonWords = {
   yours: '你的答案不对',
   theRight: '正确答案是',
   correction: '正确答案：',
-  skipped: '已跳过这个问题。接下来的运行会给出答案。',
+  skipped: '已跳过这个问题。继续往下看就能知道答案。',
   did: (deed) => `已执行：${deed}`,
   field: '请在文本框中写下答案，然后按“对照”。',
   finished: '已完成。',
@@ -58,7 +58,7 @@ export const zhLesson: LessonWords = {
     reply: '对这个选项的反馈',
     do: '学生要做什么（按钮上的文字）',
     until: '到这一刻为止',
-    untilNote: '运行会播放到时间线上的当前时刻。',
+    untilNote: '这一步会播放到时间线上的当前时刻。',
     seen: '刚才看到了什么',
     remove: '删除',
     deeds: {
@@ -108,7 +108,7 @@ export const zhLesson: LessonWords = {
   check: {
     title: '查看全班的结果',
     lines: '把学生交来的结果都粘贴到这里，每人一行。',
-    none: '这段文字里没有结果。每份结果都以 R1. 开头。',
+    none: '这段文字里没有结果。每份结果都以“R1.”开头。',
     damaged: (at, who, start) =>
       `第 ${at} 行${who === null ? '' : `（${who}）`}已损坏或不完整（${start}…），请让学生重新发送。`,
     columns: ['姓名', '口令', '课程', '日期', '结果', '分钟'],

@@ -4,10 +4,10 @@ export const zhLive: LiveWords = {
   dialog: {
     title: '连接真实节点',
     intro:
-      '同一份节点代码也可以作为独立进程运行，进程间通过 HTTP 通信。npm run cluster 会启动三个进程，并输出一个链接。打开链接，就能在本页看到它们的运行情况。',
+      '节点也可以作为独立进程运行，代码不变，进程间通过 HTTP 通信。npm run cluster 会启动三个进程，并输出一个链接。打开链接，就能在本页看到它们的运行情况。',
     label: '地址',
     note: '填一个地址就够了：每个节点都知道其他节点的地址。',
-    asks: '这些地址来自你打开的链接，不在本机。你点击“连接”后，本页才会访问它们。',
+    asks: '这些地址来自你打开的链接，而且不是本机地址。你点击“连接”后，本页才会访问它们。',
     attach: '连接',
     looking: '正在寻找节点……',
     permission: '浏览器可能会询问是否允许本页访问这台设备或本地网络。请选择“允许”，以便连接节点。',
@@ -43,16 +43,16 @@ export const zhLive: LiveWords = {
     againNote: '模拟会在新标签页中打开，本页保持连接。',
     againWatch: (leaders) =>
       `这些模拟节点使用 etcd 的计时器设置。第一次选举之后，真实 etcd 遇到的请求和故障会按原来的间隔重放。${leaders}`,
-    sameLeaders: '为了让每次故障时的领导者与真实 etcd 相同，选举计时器有时会提前到期。',
+    sameLeaders: '模拟中的选举计时器有时会提前到期，好让每次发生故障时，两边的领导者是同一个节点。',
     otherLeader: (id, ms) =>
-      `在 ${ms} 毫秒处发生故障时，真实 etcd 的领导者是 ${id}，这里却不是，所以两次运行从此不同。`,
+      `故障发生在 ${ms} 毫秒时，当时真实 etcd 集群的领导者是 ${id}，模拟中却不是，所以两边的过程从此不同。`,
     write: '用 etcdctl 写入',
     copy: '复制',
     copied: '已复制。粘贴到终端里运行，新条目就会出现在所有日志中。',
     writeNote: '用 etcdctl 写入的内容也会显示在这里。',
     add: '添加成员',
     addNote:
-      '新成员会自动启动。也可以使用“member promote”和“member remove”。在 etcd 中，成员变更在条目应用之后才生效；在论文中，条目一存储就生效。',
+      '新成员会自动启动。也可以使用“member promote”和“member remove”。在 etcd 中，成员变更在条目应用之后才生效；在论文中，条目一写入日志，变更就生效。',
     snapshots: '快照',
     snapshotsNote:
       '启动时加上 --snapshot-count 10 就能看到快照。生成快照后，成员在重启前仍保留最多 5000 个旧条目。所以落后的跟随者往往收到这些条目，而不是 InstallSnapshot。',

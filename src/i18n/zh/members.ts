@@ -66,10 +66,10 @@ export const zhMembers: MemberWords = {
     silent: (leader, ids) => `${leader} 收不到 ${and(ids)} 的应答。`,
     cannot: '现在不能开始',
     noLeader: '只有正在运行的领导者才能变更成员。',
-    otherWay: '这里仅供对比。要使用这种方式，请在运行参数中开启。',
+    otherWay: '这种方式目前仅供对比。如需使用，请在运行参数中开启。',
     underWay: '变更正在进行',
     done: '变更已提交',
-    removed: '节点可能不知道自己已被移除，会不断发起选举。请关闭它。',
+    removed: '请关闭已移除的节点：它们可能不知道自己已被移除，因而不断发起选举。',
     start: '开始变更',
     first: '开始第一次变更',
     next: '开始下一次变更',
@@ -79,9 +79,9 @@ export const zhMembers: MemberWords = {
     bet: '开始并猜一猜',
     spare: '添加节点',
     restart: '启动更大的集群',
-    restarts: '多一个节点，运行过程就会不同，所以要启动新集群。',
+    restarts: '模拟器添加节点会改变这次运行的历史，所以要启动新集群。',
     products:
-      '模拟始终遵循论文：配置一写入日志就生效，节点可以投票给任何候选人。真实的 etcd 要等条目应用之后才切换配置；hashicorp/raft 不给它不认识的节点投票。',
+      '模拟始终遵循论文：配置一写入日志就生效，节点也可以投票给配置之外的候选人。etcd 本身则要等条目应用之后才切换配置；hashicorp/raft 不给它不认识的节点投票。',
   },
   bet: {
     ask: (index) => `条目 ${index} 存到哪些节点上就能提交？请点选`,
@@ -112,7 +112,7 @@ export const zhMembers: MemberWords = {
       committed: (id, index) => `${id} 已提交条目 ${index}。`,
       helped: (id, index) => `${id} 已提交条目 ${index}，不过有些你没选的节点也收到了它。`,
       stuck: (id, index) => `你选的节点都存有条目 ${index}，${id} 仍然不能提交。`,
-      deposed: (id) => `${id} 已不是那个任期的领导者。`,
+      deposed: (id) => `${id} 在此期间失去了领导权。`,
     },
   },
 };

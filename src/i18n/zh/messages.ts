@@ -34,8 +34,8 @@ export const zh: Messages = {
   newCluster: '新集群',
 
   missing: {
-    part: '页面的这一部分未能加载。运行不受影响。',
-    away: '无法连接到本页所在的网站。运行不受影响。',
+    part: '页面的这一部分未能加载。这次运行不受影响。',
+    away: '无法连接到本页所在的网站。这次运行不受影响。',
     again: '重试',
   },
 
@@ -207,7 +207,7 @@ export const zh: Messages = {
     timelineLabel: (ms, term, leader) =>
       `已运行 ${ms} 毫秒，任期 ${term}，${leader === '' ? '没有领导者' : `领导者 ${leader}`}`,
     leads: (term, leader) => `任期 ${term} · 领导者 ${leader}`,
-    hidden: '标签页隐藏期间，运行暂停了。',
+    hidden: '标签页在后台时，这次运行暂停了。',
     act: '操作',
   },
 

@@ -13,7 +13,7 @@ const logs = { empty: '为空', ending: '止于索引 {index}、任期 {term}' }
 
 const votes = {
   granted: '同意：投票给候选人。',
-  'stale-term': '拒绝：对方的任期已过期。',
+  'stale-term': '拒绝：对方的任期已过时。',
   'already-voted': '拒绝：它在这个任期已经投过票。',
   'log-behind': '拒绝：它还没有投票，但自己的日志比候选人的新。',
 };
@@ -40,12 +40,12 @@ const asked = chinese<AskSaying>()({
 
 /** Why a prediction was wrong. */
 const refuted = chinese<AgainstSaying>()({
-  'still-in-term': '任期 {term} 没有过期：{node} 仍处于这个任期。',
+  'still-in-term': '任期 {term} 没有过时：{node} 仍处于这个任期。',
   'later-term': '任期 {term} 高于 {node} 自己的任期 {own}。',
   free: '{node} 在任期 {term} 还没有投过票。',
   same: '{node} 在任期 {term} 投过票，投的正是 {from}。',
   'up-to-date': '{from} 的日志（{last}）至少和 {node} 的（{own}）一样新。',
-  'nothing-before': '第一个条目之前没有条目，所以无需检查。',
+  'nothing-before': '这里 prevLogIndex 是 0，前面没有条目需要检查。',
   matches: '{node} 在索引 {index} 有任期 {term} 的条目。',
   'no-conflict': '{node} 没有与请求冲突的条目。',
   votes: '共 {size} 票，得到 {count} 票，已过半数。',
@@ -95,13 +95,13 @@ export const zhPredict: PredictWords = {
     append: {
       accepted: '接受：与它的日志没有冲突。',
       replaced: '接受，并删除有冲突的条目。',
-      'stale-term': '拒绝：对方的任期已过期。',
+      'stale-term': '拒绝：对方的任期已过时。',
       'no-match': '拒绝：它的日志里没有前一个条目。',
     },
     election: {
       leads: '当选领导者。',
       waits: '仍是候选人。',
-      'steps-down': '不再是候选人：出现了更高的任期。',
+      'steps-down': '不再是候选人：它发现了更高的任期。',
     },
     commit: {
       commits: '提交。',
@@ -110,7 +110,7 @@ export const zhPredict: PredictWords = {
     },
     refusal: {
       'tries-again': '减小 nextIndex，再试一次。',
-      'steps-down': '退位：出现了更高的任期。',
+      'steps-down': '退位：它发现了更高的任期。',
     },
   },
 

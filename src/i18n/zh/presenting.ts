@@ -6,7 +6,7 @@ export const zhPresenting: PresentingWords = {
     aside: '这是新的分支',
     toRun: '回到原来的运行',
     toLesson: '回到课程',
-    note: (time) => `你的操作在 ${time} 毫秒处产生了新分支。原来的运行和新分支都会保留。`,
+    note: (time) => `你的操作在 ${time} 毫秒处产生了新分支。新旧两个分支都会保留。`,
   },
   plan: {
     intro: '选择课程和场景，并排好顺序。打开链接即从第一项开始演示，可用翻页笔逐项切换。',

@@ -15,12 +15,12 @@ const jsonMistakes: Readonly<Record<JsonMistake, string>> = {
 
 const faults: Readonly<Record<Fault, string>> = {
   'nothing-to-do': '在这段运行过程中，学生没有可执行的操作。',
-  'never-there': '运行始终达不到这一步的结束条件。',
+  'never-there': '这一步的结束条件始终没有满足。',
   'half-a-question': '问题和选项必须同时填写。',
   'one-answer': '一个问题至少要有两个选项。',
   'not-one-right': '必须有且只有一个正确选项。',
   'same-id': '各问题的 "id" 不能重复，同一问题各选项的 "id" 也不能重复。',
-  'no-reply': '每个选项都需要反馈。',
+  'no-reply': '每个选项都要附上反馈。',
   'only-says': '每一步都要有一个问题，或者一个要做的操作。',
   'not-in-all-languages': '有些文字缺少某种语言的版本。',
 };
@@ -74,7 +74,7 @@ export const zhProblems: ProblemWords = {
   ignoredName: (path, nearest) => (nearest === null ? path : `${path}（是否应为 "${nearest}"？）`),
   andMore: (count) => `另有 ${count} 项`,
   differs: (time, events, saved) =>
-    `这次运行与保存时不完全相同（到 ${time} 毫秒为止的事件数：现在 ${events}，保存时 ${saved}）。`,
+    `这次运行的过程与保存的记录不完全相同（到 ${time} 毫秒为止的事件数：现在 ${events}，保存时 ${saved}）。`,
   line: (path, place, slip) => `${path}，第 ${place} 个字符：${slip}`,
   slips: zhSlips,
   unknown: (path, nearest) =>

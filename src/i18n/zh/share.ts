@@ -34,6 +34,6 @@ export const zhShare: ShareWords = {
   recorderNote: '把记录器放到 raft.go 所在的目录。它会把服务器的每一步写入文件，供本页打开。',
   guide: '下载指南：怎样记录一次运行',
   guideNote:
-    '只需五分钟，就能在这里查看没通过的测试。指南是英文文本文件，附 Go、Rust、Java、Python 和 TypeScript 代码。',
+    '只需五分钟，就能把你没通过的测试导入本页查看。指南是英文文本文件，附 Go、Rust、Java、Python 和 TypeScript 代码。',
   back: '回到之前的运行',
 };

@@ -14,7 +14,7 @@ export const zhSituations = chinese<PaperSituationSaying>()({
   split: '任期 {term} 选票分裂：共 {nodes} 票，没有候选人能得到 {needed} 票',
   'no-winner': '任期 {term} 没有候选人能当选：共 {nodes} 票，当选需要 {needed} 票',
   'one-left': '只有 {candidate} 还是候选人，而剩下的票已不够它当选。',
-  'votes-split': '{candidates} 在同一任期发起选举，所以选票分裂。',
+  'votes-split': '{candidates} 在同一任期发起选举，结果选票分裂。',
   'next-timer': '选举计时器最先到期的节点会发起新的选举。',
 
   campaign: '{candidate} 在任期 {term} 请求投票',

@@ -28,7 +28,7 @@ export const zhWhichRaft: WhichRaftWords = {
     transfer: '直接转移领导权，不必等待选举超时。',
     'read-index': '读请求不写日志，但要等多数派确认。',
     'lease-reads': '读请求不必等待，但依赖时钟。',
-    snapshots: '删除旧条目，只保留执行后的状态。',
+    snapshots: '用状态机的快照取代旧条目。',
     sessions: '同一条命令发送两次，也只执行一次。',
     learners: '新节点先补齐日志，再成为投票成员。',
     'joint-consensus': '成员变更需要新旧两个多数派都同意。',

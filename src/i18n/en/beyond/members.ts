@@ -10,7 +10,7 @@ export const members = {
     '{node} is backed by {oldCount} of the old voters (it needs {oldNeeded}) and {votes} of the new (it needs {needed}).',
   'lacks-old': '{node} has a majority of the new voters, but not of the old.',
   'lacks-new': '{node} has a majority of the old voters, but not of the new.',
-  'wins-among': '{node} leads term {term}, counting {share}.',
+  'wins-among': '{node} leads term {term}, with votes from {share}.',
   'commits-among': '{node} commits up to index {to}: it counts copies on {share}.',
   'withholds-among': '{node} does not commit {command}, although it counts copies on {share}.',
   'both-majorities': 'That is a majority of each set.',
@@ -36,7 +36,8 @@ export const members = {
     'It has applied entry {index}, and etcd switches configurations at that point. In the paper, a node switches as soon as it stores the entry.',
   'configuration-deleted':
     'Its newer configuration was deleted from its log, so the earlier one is back in effect.',
-  'switches-directly-wrong': 'Several voters change without joint consensus: correct Raft never allows that.',
+  'switches-directly-wrong':
+    'Several voters change without joint consensus: correct Raft never allows that.',
   'steps-down-removed': '{node} steps down: it is no longer a voter.',
   'led-until-committed': 'It stayed leader until the new configuration was committed.',
   'refuses-change': '{node} refuses to change the membership.',

@@ -24,7 +24,8 @@ export const otherRafts = {
     'It does not have the leader’s entry at prevLogIndex {prevLogIndex}: correct Raft would reject this request.',
   'stored-already-wrong':
     'It appends entries that it already has: correct Raft appends only new ones.',
-  'refused-wrong': 'But {follower} rejected the request: correct Raft would retry from an earlier index.',
+  'refused-wrong':
+    'But {follower} rejected the request: correct Raft would retry from an earlier index.',
   'older-reply-wrong': 'The reply belongs to an earlier term: correct Raft would not count it.',
   'vouches-for-less-wrong':
     'The reply only confirms entries up to index {vouched}: correct Raft would not count later entries.',

@@ -25,6 +25,7 @@ export const violations = {
   'executed-twice': 'One command was executed twice, at indexes {first} and {index}.',
   'rule-exactly-once':
     'Broken rule: a numbered command must be executed at most once, however often the client retries.',
-  'states-differ': 'With the log applied up to index {index}, {a} had {right}, but {b} has {wrong}.',
+  'states-differ':
+    'With the log applied up to index {index}, {a} had {right}, but {b} has {wrong}.',
   'rule-same-state': 'Broken rule: the same entries must lead to the same state on every server.',
 } as const;

@@ -10,14 +10,14 @@ export const members = {
     '{node} 在旧配置中已得 {oldCount} 票，需要 {oldNeeded} 票；在新配置中已得 {votes} 票，需要 {needed} 票。',
   'lacks-old': '{node} 在新配置中得票过半，在旧配置中还没有',
   'lacks-new': '{node} 在旧配置中得票过半，在新配置中还没有',
-  'wins-among': '{node} 当选任期 {term} 的领导者，计入了 {share}',
-  'commits-among': '{node} 提交到索引 {to}，计入了 {share}',
-  'withholds-among': '{node} 不提交 {command}，尽管已计入 {share}',
+  'wins-among': '{node} 当选任期 {term} 的领导者：{share}投了赞成票',
+  'commits-among': '{node} 提交到索引 {to}：{share}已确认存有副本',
+  'withholds-among': '{node} 不提交 {command}，尽管 {share}已确认存有副本',
   'both-majorities': '新旧两组都已过半数。',
   'one-majority-wrong': '新旧两组中至少有一组没过半数；正确的 Raft 会继续等待。',
   'denies-non-voter': '{node} 根据自己的投票成员名单拒绝 {candidate}',
   'non-voter-wrong':
-    '名单可能已过时，所以博士论文规定，候选人不在名单上也不能因此拒绝。hashicorp/raft 则会拒绝。',
+    '名单可能已过时，所以 Ongaro 的博士论文要求投票时不查名单。但 hashicorp/raft 会拒绝非成员。',
   'not-a-voter': '{node} 不是投票成员',
 
   // Configurations
@@ -34,9 +34,9 @@ export const members = {
   'counts-once-applied':
     '它应用了条目 {index}，而 etcd 正是在应用时切换配置。在论文中，节点一存储该条目就切换。',
   'configuration-deleted': '较新的配置已从日志中删除，所以之前的配置重新生效。',
-  'switches-directly-wrong': '它一步就变更了多个投票成员；正确的 Raft 不允许这样做。',
+  'switches-directly-wrong': '它不经联合共识就变更了多个投票成员；正确的 Raft 不允许这样做。',
   'steps-down-removed': '{node} 退位：它已不是投票成员',
-  'led-until-committed': '它一直担任领导者，直到这次变更提交。',
+  'led-until-committed': '新配置提交之前，它一直担任领导者。',
   'refuses-change': '{node} 拒绝变更成员',
   'change-not-leader': '只有领导者才能变更成员。',
   'change-no-voters': '集群至少需要一个投票成员。',
@@ -47,7 +47,7 @@ export const members = {
   'change-transferring': '它正在转移领导权。',
   'change-under-way': '上一次变更要先得到多数派确认并提交。',
   'change-too-many': '一次只能添加或移除一个投票成员。',
-  'change-no-commit-in-term': '它必须先提交本任期的条目，确保之前的领导者没有留下未决的变更。',
+  'change-no-commit-in-term': '它必须先提交本任期的条目，以防之前的领导者留有未决的变更。',
 
   // Learners
   'promotes-once-caught-up': '学习者 {learners} 一补齐日志，{node} 就将其提升为投票成员',
@@ -76,6 +76,6 @@ export const members = {
   'said-no': '{ids} 拒绝了。',
   'no-yes-from': '{node} 还在询问 {ids}。',
   'removed-campaigns': '{node} 已不是投票成员，却还在争取当选',
-  'lacks-removal': '它的日志里没有移除它的条目，所以它还不知道自己已被移除。',
+  'lacks-removal': '它还不知道自己已被移除：日志里缺少记录这次变更的条目。',
   'too-few-voters': '运行中的节点都无法当选',
 } as const;

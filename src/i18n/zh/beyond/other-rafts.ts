@@ -9,7 +9,7 @@ export const otherRafts = {
   'counted-twice-wrong': '这张票已经计过一次；按论文的规则，每个投票者只计一次。',
   'old-vote-wrong': '这个应答属于任期 {requestTerm}；正确的 Raft 不会计入它。',
   'wins-wrong': '{node} 自认为得到 {votes} 票（共 {clusterSize} 票），当选任期 {term} 的领导者',
-  'late-vote-wrong': '最后一票是在更早的任期投出的；正确的 Raft 不会计入这一票。',
+  'late-vote-wrong': '刚计入的这一票来自更早的任期；正确的 Raft 不会计入它。',
   'too-few-votes-wrong': '得票没有过半数；按论文的规则，它不能当选。',
   'no-conflict-wrong': '领导者发来的条目与它的日志并不冲突；按论文的规则，什么也不该删。',
   'tail-kept-wrong': '条目有冲突；按论文的规则，冲突处之后的条目也应全部删除。',
@@ -22,7 +22,7 @@ export const otherRafts = {
   'earlier-term-wrong': '该条目属于更早的任期；按论文的规则，它只能随当前任期的条目一起提交。',
   'too-few-copies-wrong': '副本没有过半数；按论文的规则，条目还不能提交。',
   'commits-beyond-wrong':
-    '领导者的 commitIndex 是 {leaderCommit}，但请求只能证明日志到索引 {vouched} 一致；之后的条目不应提交。',
+    '领导者的 commitIndex 是 {leaderCommit}，但请求只确认到索引 {vouched}；正确的 Raft 不会提交其后的条目。',
 
   'no-line-edited': '所有节点都恢复按图 2 运行',
   'line-edited': '图 2 有一行被改动，所有节点现在都照此运行',

@@ -20,7 +20,7 @@ export const questions = {
   change: '{node} 收到成员变更请求，变更后的投票成员是 {voters}。{node} 会怎么做？',
   configuration:
     '{node} 收到索引 {index} 的集群配置，还不知道它是否已提交。{node} 什么时候开始采用它？',
-  join: '{node} 要把 {learners} 加为投票成员。何时开始按新成员计算多数派？',
+  join: '{node} 要把 {learners} 加为投票成员。新成员何时开始计入多数派？',
   learnerCopy: '学习者 {follower} 确认了索引 {index} 及之前的全部条目。{node} 会怎么做？',
   voterCopy: '投票成员 {follower} 确认了索引 {index} 及之前的全部条目。{node} 会怎么做？',
   jointCopy:
@@ -30,9 +30,9 @@ export const questions = {
 } as const;
 
 const lacks = {
-  'lacks-old': '等待：只有旧配置还没过半数。',
-  'lacks-new': '等待：只有新配置还没过半数。',
-  'lacks-both': '等待：新旧配置都还没过半数。',
+  'lacks-old': '等待：新配置中已过半数，旧配置中还没有。',
+  'lacks-new': '等待：旧配置中已过半数，新配置中还没有。',
+  'lacks-both': '等待：在新配置和旧配置中都还没过半数。',
 };
 
 export const outcomes = {
@@ -55,7 +55,7 @@ export const outcomes = {
   read: {
     answers: '立即应答。',
     'confirms-first': '只需等多数派确认它仍是领导者。',
-    'commits-first': '还要等本任期有条目提交。',
+    'commits-first': '等多数派确认，还要等本任期有条目提交。',
     'logs-it': '把读请求追加到日志。',
   },
   confirmation: { answers: '应答读请求。', 'read-waits': '让读请求继续等待。' },
@@ -64,7 +64,7 @@ export const outcomes = {
     'replaces-log': '安装快照，不保留任何条目。',
     'keeps-newer': '安装快照，并保留其后的条目。',
     ignores: '忽略：快照里没有新的内容。',
-    'stale-term': '拒绝：发送方的任期已过期。',
+    'stale-term': '拒绝：发送方的任期已过时。',
   },
   session: { executes: '执行这条命令。', skips: '跳过这条命令。' },
   change: {
@@ -84,16 +84,16 @@ export const outcomes = {
   jointVote: { leads: '当选领导者。', ...lacks },
 };
 
-const both = '新旧两组成员要分别过半数。同属两组的节点，在两边都计入（§6）。';
+const both = '选举和提交都要在新旧两组中分别过半数。同属两组的节点，在两边都计入（§6）。';
 
 export const reasons = {
-  'commits-nothing': '领导者当前任期的条目复制到多数派后，更早的条目才随之提交（§8）。',
+  'commits-nothing': '领导者当前任期的条目复制到多数派后，更早的条目才随之提交（§5.4.2）。',
   'keeps-leading': '领导者只需与多数派保持联系，不必联系上每个节点（博士论文 §6.2）。',
   'read-waits':
     '应答读请求有两个条件：领导者提交过本任期的条目；它在读请求到达后发出的消息得到了多数派的应答（博士论文 §6.4）。',
   executes: '只要客户端会话里没有相同或更大的序列号，命令就会执行（博士论文 §6.3）。',
   'not-a-voter': '学习者的副本不计入任何多数派（博士论文 §4.2.1）。',
-  'too-few-voters': '无论最新配置是否已提交，领导者都需要其中过半数的投票成员确认（§6）。',
+  'too-few-voters': '领导者需要最新配置中过半数的投票成员确认，无论该配置是否已提交（§6）。',
   'lacks-old': both,
   'lacks-new': both,
   'lacks-both': both,
@@ -103,14 +103,14 @@ export const refutations = {
   'commits-in-order': '一个条目提交时，之前的条目全都随之提交。',
   'no-election-timer': '领导者不运行选举计时器。',
   'needs-votes': '即使是指定的接任者，也必须赢得选举。',
-  'read-changes-nothing': '读请求不改变状态，这个集群不把它写入日志。',
+  'read-changes-nothing': '读请求不改变状态，而且这个集群不把读请求写入日志。',
   'has-own-commit': '{node} 已经提交过自己任期的条目。',
   'no-own-commit': '{node} 还没有提交过自己任期的条目。',
   'no-open-change': '据 {node} 所知，没有尚未完成的变更。',
-  'small-change': '增减的投票成员不超过一个。',
-  'only-single-server': '这是单节点变更的规则，这个集群没有采用。',
-  'no-recent-leader': '{node} 没有最近与领导者联系的记录。',
-  'only-higher-term': '它只忽略会使自己任期增大的请求。',
+  'small-change': '这次变更最多只增减一个投票成员。',
+  'only-single-server': '那条规则只适用于单节点变更，而这个集群没有采用这种方式。',
+  'no-recent-leader': '按 {node} 的记录，它最近没有收到领导者的消息。',
+  'only-higher-term': '那条规则只适用于来自更高任期的请求。',
   invited: '这次选举是领导者要求发起的，不适用这条规则。',
   'still-in-log': '接下来要发送条目 {index}，它还在 {node} 的日志里。',
   'not-that-far': '{node} 的 commitIndex 还不到 {index}。',

@@ -13,7 +13,7 @@ export const violations = {
     '违反的规则：条目一旦在某个任期提交，之后各任期的领导者都必须存有它。',
   'applied-different': '{nodes} 在同一索引应用了不同的条目',
   'rule-state-machine-safety':
-    '违反的规则：一个节点在某个索引应用了条目，其他节点就不能在该索引应用不同的条目。',
+    '违反的规则：一旦有节点应用了某个索引处的条目，其他节点就不能在该索引处应用不同的条目。',
 
   // Guarantees to clients
   'key-is': '{key} = {value}',
@@ -21,7 +21,7 @@ export const violations = {
   'stale-read': '读到了旧数据：{b} 返回 {wrong}，而不是 {right}',
   'rule-fresh-reads': '违反的规则：写入一旦完成，之后发起的读取都必须能看到这次写入。',
   'executed-twice': '同一条命令执行了两次：索引 {first} 和索引 {index}',
-  'rule-exactly-once': '违反的规则：带序列号的命令只执行一次，无论客户端重试多少次。',
+  'rule-exactly-once': '违反的规则：带序列号的命令最多执行一次，无论客户端重试多少次。',
   'states-differ': '应用到索引 {index} 时，{a} 上是 {right}，而 {b} 上现在是 {wrong}',
   'rule-same-state': '违反的规则：各节点应用相同的条目后，状态必须相同。',
 } as const;
