@@ -35,7 +35,7 @@ export const zhFields: FieldWords = {
     entries: '要存储的条目。一次可发送多个以节省时间；心跳不带条目。',
     leaderCommit: '领导者的 commitIndex。接收方据此提交条目，但不会超出这次请求所确认的范围。',
     success:
-      '发送方的任期没有过时，且接收方在 prevLogIndex 处有任期为 prevLogTerm 的条目时，为 true。',
+      '发送方的任期没有过时，且接收方在 prevLogIndex 处有任期为 prevLogTerm 的条目时，其值为真。',
     vouched:
       '这次请求所确认的最高索引，即 prevLogIndex 加上条目数。领导者自己就能算出，这里列出只为方便查看。',
     command: '客户端希望状态机执行的命令。',
