@@ -165,7 +165,7 @@ export const enFacts = english<PaperFactSaying>()({
   'one-timer-drawn': 'Only {nodes}’s election timer is running; it gets a new timeout.',
   'timers-spread': 'The election timers of {nodes} are set to run out one after the other.',
   'first-may-win':
-    'This gives one node a chance to win before the next times out. Random timeouts serve the same purpose.',
+    'This gives one node a chance to win before another one times out. Random timeouts serve the same purpose.',
 
   // Links and messages
   'you-cut-link': 'You cut the link {link}.',

@@ -79,7 +79,7 @@ export const enPredict = {
   byPaper: (outcome: string | undefined, mistake: string) =>
     outcome === undefined
       ? `Correct Raft would do none of these. Here the code has a bug: ${mistake}.`
-      : `Correct Raft: “${outcome}” Here the code has a bug: ${mistake}.`,
+      : `In correct Raft, the answer is “${outcome}” But this code has a bug: ${mistake}.`,
   rightByPaper: 'True of correct Raft, but not here.',
 
   /** The question about a message that is about to arrive. Its content is visible. */

@@ -85,7 +85,7 @@ export const zhGuide: GuideWords = {
       title: '这个集群在图 2 之外增加的内容',
       noOp: '空操作条目（no-op）：新领导者追加的条目，不含命令。§8',
       preVote: '预投票（虚线）：进入新任期之前，先问对方是否愿意投票。',
-      crown: '领导者等待应答时，王冠逐渐变空；多数派应答后，王冠重新填满。',
+      crown: '领导者等待应答时，王冠的填充色逐渐消退；多数派应答后恢复。',
       timeoutNow: 'TimeoutNow：领导者让接任者立即发起选举。',
       snapshot: '快照：取代日志开头的条目，只保留这些条目的执行结果。§7',
       install: 'InstallSnapshot：跟随者需要的条目已被删除时，领导者改为发送快照。§7',

@@ -42,7 +42,7 @@ export const zhProblems: ProblemWords = {
   newer: (version) =>
     `这份记录由较新版本的 Raftarium 保存（格式版本 ${version}），请用新版本打开。`,
   tooLarge: (most) => `内容过大，超过了 ${most} 的上限，无法打开。`,
-  tooLong: (events, most) => `这次运行有 ${events} 个事件，超过上限 ${most} 个，无法打开。`,
+  tooLong: (events, most) => `这次运行有 ${events} 个事件，超过了 ${most} 个的上限，无法打开。`,
   tooFar: (most) => `无法跳转到这一时刻：此前的事件数超过了 ${most} 个的上限。`,
   noTrace: (file, why) => `${file}：${why}`,
   unreadable: {

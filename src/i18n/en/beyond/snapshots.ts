@@ -28,7 +28,7 @@ export const snapshots = {
   'snapshot-tail-kept-wrong':
     'Its log conflicts with the snapshot: correct Raft would delete the later entries too.',
   'snapshot-tail-deleted-wrong':
-    'It had the snapshot’s last entry: correct Raft would keep the entries after it.',
+    'Its log had the snapshot’s last entry, so correct Raft would keep the later entries.',
   'confirms-snapshot': '{follower} has acknowledged the snapshot.',
   'stores-nothing': '{node} finds nothing new in {leader}’s entries.',
   'snapshot-matches':
