@@ -5,12 +5,18 @@ import type { Other } from './tests/browser/support/other-engines.js';
 
 const executablePath = findBrowser();
 
-/** Fewer processes and threads take less CPU time, and there is a browser for each core anyway. */
+/**
+ * Fewer processes and threads take less CPU time, and there is a browser for each core anyway. A test's page is closed
+ * before the optimizing compilers pay off.
+ */
 const FRUGAL = [
   '--renderer-process-limit=1',
   '--in-process-gpu',
-  '--js-flags=--single-threaded --no-flush-bytecode --min-semi-space-size=32',
+  '--js-flags=--single-threaded --no-maglev --no-opt --no-flush-bytecode --min-semi-space-size=32',
 ];
+
+/** `npm test` builds the page while its other checks run. */
+const BUILD = process.env['IS_BUILT'] === undefined ? 'npm run build --ignore-scripts && ' : '';
 
 export default defineConfig<object, { other: Other }>({
   testDir: 'tests/browser',
@@ -44,7 +50,7 @@ export default defineConfig<object, { other: Other }>({
   ],
   // The built page without the pictures of its runs, on the first free port from an unusual one on.
   webServer: {
-    command: 'npm run build --ignore-scripts && npm run preview -- --host localhost --port 47831',
+    command: `${BUILD}npm run preview -- --host localhost --port 47831`,
     env: { NO_COLOR: '1', FORCE_COLOR: '0' },
     // A busy machine takes its time to build.
     timeout: 300_000,

@@ -5,6 +5,7 @@ import { addresses } from './scripts/build/addresses.js';
 import { CHUNKS } from './scripts/build/chunks.js';
 import { firstPaint } from './scripts/build/first-paint.js';
 import { element } from './scripts/build/element.js';
+import { lastingAssets } from './scripts/build/lasting-assets.js';
 import { offline } from './scripts/build/offline.js';
 import { smallFonts } from './scripts/build/fonts.js';
 import { oneFile } from './scripts/build/one-file.js';
@@ -22,7 +23,7 @@ export default defineConfig(({ mode }) => ({
     stylesInPage,
     mode === 'file' && oneFile,
     policyInPage,
-    mode !== 'file' && [addresses, offline, element],
+    mode !== 'file' && [addresses, offline, element, lastingAssets],
   ],
   build: {
     // Whatever shows this page can preload modules.

@@ -13,10 +13,15 @@ const passes = async (/** @type {string} */ part) => {
   return status === 0;
 };
 
+/** All cores are busy, so less CPU time means less waiting: the checkers get one thread, and collect garbage rarely. */
+const FRUGAL = { GOMAXPROCS: '1', GOGC: '400' };
+env['NODE_OPTIONS'] = `--max-semi-space-size=64 ${env['NODE_OPTIONS'] ?? ''}`;
+
 /** Runs a check beside others, and keeps its output for later. */
 const check = async (/** @type {string} */ part) => {
   const child = spawn(`npm run ${part} 2>&1`, {
     shell: true,
+    env: { ...env, ...FRUGAL },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const [said, [status]] = await Promise.all([buffer(child.stdout), once(child, 'close')]);
@@ -25,11 +30,14 @@ const check = async (/** @type {string} */ part) => {
 
 // Tests with real processes mostly wait, and so does the installation of browsers.
 const browsers = once(spawn(execPath, ['scripts/browser.mjs'], { stdio: 'inherit' }), 'close');
-const checking = Promise.all([check('typecheck'), check('lint')]);
+const checking = Promise.all(
+  ['typecheck -- --singleThreaded', 'lint', 'build --ignore-scripts'].map(check),
+);
 const passesUnit = await passes('test:unit');
 const checks = await checking;
 for (const { said } of checks) stdout.write(said);
 await browsers;
+env['IS_BUILT'] = 'yes';
 const isWhole = passesUnit && checks.every((one) => one.passes) && (await passes('test:browser'));
 await import('./total.mjs');
 exit(isWhole ? 0 : 1);

@@ -12,9 +12,7 @@ test.describe.configure({ mode: 'default' });
 const LAPTOP = { width: 1366, height: 625 };
 const PHONE = { width: 390, height: 664 };
 
-test('An election: votes are asked for and given, and a majority makes the leader', async ({
-  visit,
-}) => {
+test('A leader is elected, commits a request, crashes and is replaced', async ({ visit }) => {
   const visitor = await visit(LAPTOP);
   await visitor.press('ArrowRight');
   await visitor.sees('h1', caption('starts-election', { node: 'S3', term: 1 }));
@@ -25,22 +23,14 @@ test('An election: votes are asked for and given, and a majority makes the leade
   await visitor.stepTo(caption('wins', { node: 'S3', term: 1, votes: 2, clusterSize: 3 }));
   await visitor.sees('[data-node=S3]', named('S3', 'leader', 1));
   await isTidy(visitor);
-});
 
-test('A request is written, stored, copied and answered', async ({ visit }) => {
-  const visitor = await visit(LAPTOP);
-  await visitor.stepTo(caption('wins', { node: 'S3', term: 1 }));
   await visitor.click('[aria-label="Client’s command"]');
   for (const key of ['x', '=', '7', 'Enter']) await visitor.press(key);
   await visitor.sees('h1', caption('stores-command', { node: 'S3', command: 'x=7', index: 1 }));
   await visitor.stepTo(caption('commits', { node: 'S3', to: 1, copies: 2, clusterSize: 3 }));
   await visitor.sees('.headline', answer(1, '7'));
   await isTidy(visitor);
-});
 
-test('A leader that crashes is replaced', async ({ visit }) => {
-  const visitor = await visit(LAPTOP);
-  await visitor.stepTo(caption('wins', { node: 'S3', term: 1 }));
   await visitor.click('[data-node=S3] .disc');
   await visitor.press('k');
   await visitor.sees('h1', caption('you-crashed', { node: 'S3' }));
