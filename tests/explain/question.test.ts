@@ -298,7 +298,9 @@ describe('What is asked of an event', () => {
       createWorld(scenarioCalled('with-check-quorum').run.origin),
     ) as [World, World];
     while (questionOf(before, after)?.outcome !== 'resigns') after = advance((before = after));
-    const resigned = after.event.facts.find((fact) => fact.kind === 'stepped-down')!;
+    const resigned = after.event.facts.find(
+      (fact) => fact.kind === 'stepped-down' && fact.rule === 'check-quorum',
+    )!;
     const askedAbout = (fact: Fact) =>
       questionOf(before, { ...after, event: { ...after.event, facts: [fact] } });
 
