@@ -2,7 +2,7 @@ import { passesAxe } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 test('a visitor changes a line of Figure 2 and sees how it breaks Raft', async ({ page }) => {
-  await page.goto('/');
+  await page.goto('/?play=no');
   await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('tab', { name: 'Code' }).click();
   await page.getByRole('button', { name: 'Change: if votedFor ∉ {null, candidateId}:' }).click();

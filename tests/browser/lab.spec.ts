@@ -34,142 +34,205 @@ async function show(app: Raftarium, mistake: string): Promise<void> {
   await expect(app.sentence).toContainText(words.page.safety.violatedAt(''));
 }
 
-test('M opens the lab, with every mistake under its heading; Escape closes it', async ({
-  app,
-  page,
-}) => {
+test('The lab lists the bugs, measures them, and puts them into a run', async ({ app, page }) => {
   await app.openPaused();
-  await page.keyboard.press('m');
-  const list = lab(page).getByRole('navigation', { name: words.lab.list });
-  await expect(list.getByRole('button')).toHaveCount(Object.keys(mistakes).length);
-  const first = list.getByRole('region', { name: words.lab.groups.first });
-  await expect(first.getByRole('button')).toHaveText([
-    nameOf('one-timer'),
-    nameOf('log-from-zero'),
-    nameOf('reply-term-ignored'),
-    nameOf('reply-success-ignored'),
-    nameOf('no-bounds-check'),
-  ]);
-  await page.keyboard.press('Escape');
-  await expect(lab(page)).toHaveCount(0);
-  await page.getByRole('button', { name: words.page.top.menu }).click();
-  await page.getByRole('button', { name: words.page.top.lab }).click();
-  await expect(lab(page)).toBeVisible();
-});
 
-test('A violation stops the run and shows its proof: evidence, the two majorities, and the lines', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  const chosen = await choose(page, nameOf('vote-forgotten'));
-  await expect(chosen).toContainText(
-    `${words.lab.breaks} ${words.page.safety.properties['election-safety']}`,
-  );
-  // Each line also has a visible label.
-  for (const [which, code] of [
-    ['wrong', 'null'],
-    ['right', 'votedFor'],
-  ] as const) {
-    const line = chosen.getByRole('listitem').filter({ hasText: new RegExp(`^${which}`) });
-    await expect(line).toContainText(code);
-    const label = await line.getByText(which).boundingBox();
-    expect(label?.width).toBeGreaterThan(20);
-  }
-  await chosen.getByRole('button', { name: words.lab.showIt }).click();
-
-  // It starts and stops by itself, at a higher speed than for viewers.
-  for (let i = 0; i < 4; i++) await page.keyboard.press('+');
-  await expect(app.headline).toHaveText(caption('two-leaders', { a: 'S1', b: 'S2', term: 1 }));
-  await expect(app.sentence).toContainText(
-    words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
-  );
-  await expect(app.sentence).toContainText('§5.2, Figure 3');
-  await expect(app.playButton).toBeVisible();
-  // Nothing covers the flag on the timeline that marks the stop.
-  await expect(page.locator('.playhead .veil')).toHaveAttribute('points', '');
-  expect(await app.time()).toBe(90);
-  await expect(mark(page)).toHaveText(nameOf('vote-forgotten'));
-  await app.sentence.getByRole('button', { name: words.page.headline.ask }).click();
-
-  const lines = proof(page)
-    .getByRole('listitem')
-    .filter({ has: page.getByRole('button') });
-  const wrong = words.proof.wrongStep;
-  await expect(lines).toHaveText([
-    /^0\D/,
-    /^30\D*S3.*S1/,
-    /^40\D*S1.*2.*3/,
-    new RegExp(`^45\\s*${wrong}.*S3`),
-    new RegExp(`^60\\s*${wrong}.*S3.*null`),
-    new RegExp(`^80\\s*${wrong}.*S3.*S2`),
-    new RegExp(
-      `^90\\s*S2.*2.*3.*${words.page.safety.violatedAt(words.page.safety.properties['election-safety'])}`,
-    ),
-  ]);
-  await expect(proof(page)).toContainText(
-    words.proof.why('election-safety', { kind: 'voted-twice', nodes: ['S3'] }, 3).text,
-  );
-  const majorities = app.cluster.getByRole('img', {
-    name: new RegExp(`${words.proof.majority('S1')}.*${words.proof.inBoth(['S3'])}`),
+  await test.step('M opens the lab, with every bug under its heading; Escape closes it', async () => {
+    await page.keyboard.press('m');
+    const list = lab(page).getByRole('navigation', { name: words.lab.list });
+    await expect(list.getByRole('button')).toHaveCount(Object.keys(mistakes).length);
+    const first = list.getByRole('region', { name: words.lab.groups.first });
+    await expect(first.getByRole('button')).toHaveText([
+      nameOf('one-timer'),
+      nameOf('log-from-zero'),
+      nameOf('reply-term-ignored'),
+      nameOf('reply-success-ignored'),
+      nameOf('no-bounds-check'),
+    ]);
+    await page.keyboard.press('Escape');
+    await expect(lab(page)).toHaveCount(0);
+    await page.getByRole('button', { name: words.page.top.menu }).click();
+    await page.getByRole('button', { name: words.page.top.lab }).click();
+    await expect(lab(page)).toBeVisible();
   });
-  await expect(majorities).toHaveCount(1);
-  await expect(app.votes).toContainText(words.log.votes.rivals);
 
-  // Each line is a link to its moment, and the proof stays until the user returns.
-  await lines.filter({ hasText: /^45\D/ }).getByRole('button').click();
-  expect(await app.time()).toBe(45);
-  await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
-  await expect(majorities).toHaveCount(0);
-  await expect(app.log).toContainText(words.page.safety.hold(5));
-  await proof(page)
-    .getByRole('button', { name: words.proof.goTo('90') })
-    .click();
-  await expect(majorities).toHaveCount(1);
+  await test.step('A liveness bug shows its symptom in figures, measured in the page', async () => {
+    const name = nameOf('heartbeats-do-not-count');
+    await lab(page).getByRole('button', { name, exact: true }).click();
+    const chosen = card(page, name);
+    await expect(chosen).toContainText(words.lab.figures.title);
+    const row = chosen.getByRole('row', { name: words.lab.figures.names.elections });
+    const [wrong, right] = await row.getByRole('cell').allInnerTexts();
+    expect(Number(wrong)).toBeGreaterThan(40);
+    expect(right).toBe('0');
+    await page.keyboard.press('Escape');
+    await expect(lab(page)).toHaveCount(0);
+  });
+
+  await test.step('A bug is put into one node of the user’s run, shown in red at the top, and removed', async () => {
+    await app.newRun(1);
+    const { leader } = await app.stepUntilLeader();
+    const chosen = await choose(page, nameOf('log-from-zero'));
+    await chosen.getByRole('combobox', { name: words.lab.where }).selectOption(leader);
+    await chosen.getByRole('button', { name: words.lab.putOn }).click();
+    await expect(mark(page)).toHaveText(like(nameOf('log-from-zero')));
+    await expect(mark(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
+    await app.openTab('events');
+    await expect(app.feed).toContainText(caption('mistake-in', { node: leader }));
+
+    // Confirmations are one too low, so the entry is stored everywhere but never committed.
+    await app.sendCommand('SET x = 5');
+    await app.advance(400);
+    await expect(app.entries('S1')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
+    await expect(app.entries('S2')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
+
+    await page.keyboard.press('m');
+    await expect(lab(page)).toContainText(words.lab.on(leader));
+    await lab(page).getByRole('button', { name: words.lab.takeOut }).click();
+    await expect(mark(page)).toHaveCount(0);
+    await app.advance(400);
+    await expect(app.entries(leader)).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'committed')));
+  });
+
+  await test.step('A node whose code throws goes down with its error, and the others keep running', async () => {
+    const chosen = await choose(page, nameOf('no-bounds-check'));
+    await chosen.getByRole('button', { name: words.lab.showIt }).click();
+    await app.pauseButton.click();
+    await page.evaluate('raftarium.seek(0)');
+    await app.advance(400);
+    await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
+    await app.openTab('events');
+    await expect(app.feed).toContainText(caption('panicked', { node: 'S3' }));
+    await app.select('S3');
+    await expect(app.panel).toContainText(words.inspector.panic);
+    await expect(app.panel).toContainText('no position 1 in a sequence of 0');
+    await expect(app.node('S1')).toHaveAccessibleName(like(named('S1', 'leader')));
+  });
 });
 
-test('A mistake is fixed and run again: the same commands beside the broken run, and nothing breaks', async ({
-  app,
-  page,
-}) => {
+test('A violation is proved, and the run is repeated without the bug', async ({ app, page }) => {
   await app.openPaused();
-  await show(app, nameOf('vote-forgotten'));
-  await app.sentence.getByRole('button', { name: words.proof.mend }).click();
 
-  await expect(app.sentence).not.toContainText(words.page.safety.violatedAt(''));
-  await app.openTab('causes');
-  const verdict = page.getByRole('status').filter({ hasText: words.proof.mended.title });
-  await expect(verdict).toContainText(words.proof.mended.holds('90'));
-  await expect(verdict).toContainText(words.proof.mended.instead('80'));
-  expect(await app.time()).toBe(90);
-  await expect(app.log).toContainText(words.page.safety.hold(5));
-  await expect(mark(page)).toHaveCount(0);
-  await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'candidate', 1));
+  await test.step('A violation stops the run and shows its proof: evidence, the two majorities, and the lines', async () => {
+    const chosen = await choose(page, nameOf('vote-forgotten'));
+    await expect(chosen).toContainText(
+      `${words.lab.breaks} ${words.page.safety.properties['election-safety']}`,
+    );
+    // Each line also has a visible label.
+    for (const [which, code] of [
+      ['wrong', 'null'],
+      ['right', 'votedFor'],
+    ] as const) {
+      const line = chosen.getByRole('listitem').filter({ hasText: new RegExp(`^${which}`) });
+      await expect(line).toContainText(code);
+      const label = await line.getByText(which).boundingBox();
+      expect(label?.width).toBeGreaterThan(20);
+    }
+    await chosen.getByRole('button', { name: words.lab.showIt }).click();
 
-  await verdict.getByRole('button', { name: words.proof.mended.compare }).click();
-  const compared = page.getByRole('dialog', { name: words.branches.compare.title });
-  await expect(compared.getByRole('columnheader')).toHaveText([
-    words.branches.compare.at('90'),
-    words.proof.mended.branch(words.page.mistakes['vote-forgotten']),
-    words.page.branches.first,
-  ]);
-  await expect(
-    compared.getByRole('row', { name: `S2 ${words.branches.compare.role}` }),
-  ).toContainText(words.branches.compare.roleIn(words.page.roles.leader, 1));
-  await page.keyboard.press('Escape');
+    // It starts and stops by itself, at a higher speed than for viewers.
+    for (let i = 0; i < 4; i++) await page.keyboard.press('+');
+    await expect(app.headline).toHaveText(caption('two-leaders', { a: 'S1', b: 'S2', term: 1 }));
+    await expect(app.sentence).toContainText(
+      words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+    );
+    await expect(app.sentence).toContainText('§5.2, Figure 3');
+    await expect(app.playButton).toBeVisible();
+    // Nothing covers the flag on the timeline that marks the stop.
+    await expect(page.locator('.playhead .veil')).toHaveAttribute('points', '');
+    expect(await app.time()).toBe(90);
+    await expect(mark(page)).toHaveText(nameOf('vote-forgotten'));
+    await app.sentence.getByRole('button', { name: words.page.headline.ask }).click();
 
-  await verdict.getByRole('button', { name: words.proof.mended.back }).click();
-  await expect(app.sentence).toContainText(
-    words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
-  );
+    const lines = proof(page)
+      .getByRole('listitem')
+      .filter({ has: page.getByRole('button') });
+    const wrong = words.proof.wrongStep;
+    await expect(lines).toHaveText([
+      /^0\D/,
+      /^30\D*S3.*S1/,
+      /^40\D*S1.*2.*3/,
+      new RegExp(`^45\\s*${wrong}.*S3`),
+      new RegExp(`^60\\s*${wrong}.*S3.*null`),
+      new RegExp(`^80\\s*${wrong}.*S3.*S2`),
+      new RegExp(
+        `^90\\s*S2.*2.*3.*${words.page.safety.violatedAt(words.page.safety.properties['election-safety'])}`,
+      ),
+    ]);
+    await expect(proof(page)).toContainText(
+      words.proof.why('election-safety', { kind: 'voted-twice', nodes: ['S3'] }, 3).text,
+    );
+    const majorities = app.cluster.getByRole('img', {
+      name: new RegExp(`${words.proof.majority('S1')}.*${words.proof.inBoth(['S3'])}`),
+    });
+    await expect(majorities).toHaveCount(1);
+    await expect(app.votes).toContainText(words.log.votes.rivals);
+
+    // Each line is a link to its moment, and the proof stays until the user returns.
+    await lines.filter({ hasText: /^45\D/ }).getByRole('button').click();
+    expect(await app.time()).toBe(45);
+    await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
+    await expect(majorities).toHaveCount(0);
+    await expect(app.log).toContainText(words.page.safety.hold(5));
+    await proof(page)
+      .getByRole('button', { name: words.proof.goTo('90') })
+      .click();
+    await expect(majorities).toHaveCount(1);
+  });
+
+  await test.step('The bug is fixed: the same commands run beside the broken run, and nothing breaks', async () => {
+    await expect(app.sentence).toContainText(words.page.safety.violatedAt(''));
+    await app.sentence.getByRole('button', { name: words.proof.mend }).click();
+
+    await expect(app.sentence).not.toContainText(words.page.safety.violatedAt(''));
+    await app.openTab('causes');
+    const verdict = page.getByRole('status').filter({ hasText: words.proof.mended.title });
+    await expect(verdict).toContainText(words.proof.mended.holds('90'));
+    await expect(verdict).toContainText(words.proof.mended.instead('80'));
+    expect(await app.time()).toBe(90);
+    await expect(app.log).toContainText(words.page.safety.hold(5));
+    await expect(mark(page)).toHaveCount(0);
+    await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'candidate', 1));
+
+    await verdict.getByRole('button', { name: words.proof.mended.compare }).click();
+    const compared = page.getByRole('dialog', { name: words.branches.compare.title });
+    await expect(compared.getByRole('columnheader')).toHaveText([
+      words.branches.compare.at('90'),
+      words.proof.mended.branch(words.page.mistakes['vote-forgotten']),
+      words.page.branches.first,
+    ]);
+    await expect(
+      compared.getByRole('row', { name: `S2 ${words.branches.compare.role}` }),
+    ).toContainText(words.branches.compare.roleIn(words.page.roles.leader, 1));
+    await page.keyboard.press('Escape');
+
+    await verdict.getByRole('button', { name: words.proof.mended.back }).click();
+    await expect(app.sentence).toContainText(
+      words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+    );
+  });
 });
 
-test('Nodes that keep nothing on disk are exchanged for those of Figure 2, and the same is done to them', async ({
-  app,
-  page,
-}) => {
+test('Figure 8 and nodes without a disk break safety', async ({ app, page }) => {
   await app.openPaused();
-  await page.evaluate(`
+
+  await test.step('Two conflicting entries are framed in the log: Figure 8', async () => {
+    await show(app, nameOf('commits-old-terms'));
+    await expect(app.sentence).toContainText(
+      words.page.safety.violatedAt(words.page.safety.properties['leader-completeness']),
+    );
+    await expect(app.row('S2')).toContainText('t1 ≠ t2');
+    await expect(app.row('S3')).not.toContainText('≠');
+    await app.openTab('causes');
+    await expect(proof(page)).toContainText(/S1.*x=1 t1.*2.*3/);
+    await expect(proof(page)).toContainText(
+      words.proof.why('leader-completeness', { kind: 'old-term', node: 'S1' }, 3).text,
+    );
+  });
+
+  await test.step('Nodes that keep nothing on disk are replaced by those of Figure 2, and the run is repeated', async () => {
+    await app.newRun(1);
+    await page.evaluate(`
     raftarium.dispatch({ do: 'cluster', nodes: 3, preset: 'memory-only' });
     raftarium.dispatch({ do: 'configure', settings: { latency: [10, 10] } });
     const acts = [
@@ -185,96 +248,22 @@ test('Nodes that keep nothing on disk are exchanged for those of Figure 2, and t
     }
     raftarium.advance(40);
   `);
-  await expect(app.sentence).toContainText(
-    words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
-  );
-  await app.sentence.getByRole('button', { name: words.proof.mend }).click();
-  await expect(app.sentence).not.toContainText(words.page.safety.violatedAt(''));
-  await app.openTab('causes');
-  const verdict = page.getByRole('status').filter({ hasText: words.proof.mended.title });
-  await expect(verdict).toContainText(
-    caption('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
-  );
-  expect(await page.evaluate('raftarium.world().preset')).toBe('figure-2');
-  await verdict.getByRole('button', { name: words.proof.mended.back }).click();
-  await expect(app.sentence).toContainText(
-    words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
-  );
-});
-
-test('Two entries that cannot both be are framed in the log: Figure 8', async ({ app, page }) => {
-  await app.openPaused();
-  await show(app, nameOf('commits-old-terms'));
-  await expect(app.sentence).toContainText(
-    words.page.safety.violatedAt(words.page.safety.properties['leader-completeness']),
-  );
-  await expect(app.row('S2')).toContainText('t1 ≠ t2');
-  await expect(app.row('S3')).not.toContainText('≠');
-  await app.openTab('causes');
-  await expect(proof(page)).toContainText(/S1.*x=1 t1.*2.*3/);
-  await expect(proof(page)).toContainText(
-    words.proof.why('leader-completeness', { kind: 'old-term', node: 'S1' }, 3).text,
-  );
-});
-
-test('A liveness mistake shows its symptom in figures, measured in the page', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  const chosen = await choose(page, nameOf('heartbeats-do-not-count'));
-  await expect(chosen).toContainText(words.lab.figures.title);
-  const row = chosen.getByRole('row', { name: words.lab.figures.names.elections });
-  const [wrong, right] = await row.getByRole('cell').allInnerTexts();
-  expect(Number(wrong)).toBeGreaterThan(40);
-  expect(right).toBe('0');
-});
-
-test('A mistake is put into one node of one’s own run, stands in red on top, and is taken out', async ({
-  app,
-  page,
-}) => {
-  await app.openQuietRun();
-  const { leader } = await app.stepUntilLeader();
-  const chosen = await choose(page, nameOf('log-from-zero'));
-  await chosen.getByRole('combobox', { name: words.lab.where }).selectOption(leader);
-  await chosen.getByRole('button', { name: words.lab.putOn }).click();
-  await expect(mark(page)).toHaveText(like(nameOf('log-from-zero')));
-  await expect(mark(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
-  await app.openTab('events');
-  await expect(app.feed).toContainText(caption('mistake-in', { node: leader }));
-
-  // Confirmations are one too low, so the entry is stored everywhere but never committed.
-  await app.sendCommand('SET x = 5');
-  await app.advance(400);
-  await expect(app.entries('S1')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
-  await expect(app.entries('S2')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
-
-  await page.keyboard.press('m');
-  await expect(lab(page)).toContainText(words.lab.on(leader));
-  await lab(page).getByRole('button', { name: words.lab.takeOut }).click();
-  await expect(mark(page)).toHaveCount(0);
-  await app.advance(400);
-  await expect(app.entries(leader)).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'committed')));
-});
-
-test('A node whose code throws goes down with its error, and the others go on', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  const chosen = await choose(page, nameOf('no-bounds-check'));
-  await chosen.getByRole('button', { name: words.lab.showIt }).click();
-  await app.pauseButton.click();
-  await page.evaluate('raftarium.seek(0)');
-  await app.advance(400);
-  await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
-  await app.openTab('events');
-  await expect(app.feed).toContainText(caption('panicked', { node: 'S3' }));
-  await app.select('S3');
-  await expect(app.panel).toContainText(words.inspector.panic);
-  await expect(app.panel).toContainText('no position 1 in a sequence of 0');
-  await expect(app.node('S1')).toHaveAccessibleName(like(named('S1', 'leader')));
+    await expect(app.sentence).toContainText(
+      words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+    );
+    await app.sentence.getByRole('button', { name: words.proof.mend }).click();
+    await expect(app.sentence).not.toContainText(words.page.safety.violatedAt(''));
+    await app.openTab('causes');
+    const verdict = page.getByRole('status').filter({ hasText: words.proof.mended.title });
+    await expect(verdict).toContainText(
+      caption('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
+    );
+    expect(await page.evaluate('raftarium.world().preset')).toBe('figure-2');
+    await verdict.getByRole('button', { name: words.proof.mended.back }).click();
+    await expect(app.sentence).toContainText(
+      words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+    );
+  });
 });
 
 const LOOKS = [

@@ -3,62 +3,63 @@ import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expect, test } from './support/test.js';
 
-test('A picture of a moment has all that is said there as text, in plain SVG, and nothing outside of it', async ({
-  app,
-  page,
-}) => {
-  await app.openQuietRun(7);
-  // An election is in progress.
-  await page.keyboard.press('e');
-  await app.advance(15);
-  const names = await app
-    .nodes()
-    .evaluateAll((nodes) =>
-      nodes.flatMap((node) =>
-        Array.from(node.querySelectorAll('text'), (text) => text.textContent),
-      ),
-    );
-  const headline = await app.headline.textContent();
-  await page.getByRole('button', { name: words.page.share.title }).click();
-  const svg = (await saved(page, words.picture.svg)).toString();
-  expect(svg).not.toMatch(/var\(|foreignObject|class=|NaN|undefined/);
-
-  // Opened separately, where the page's security policy does not apply.
-  await page.route('/picture.svg', (route) =>
-    route.fulfill({ body: svg, contentType: 'image/svg+xml' }),
-  );
-  await page.goto('/picture.svg');
-  const { texts, outside } = await page.evaluate(() => {
-    const picture = document.querySelector('svg') as SVGSVGElement;
-    const paper = picture.getBoundingClientRect();
-    const all = Array.from(picture.querySelectorAll('text, path'));
-    return {
-      texts: Array.from(picture.querySelectorAll('text'), (text) => text.textContent).join('\n'),
-      outside: all.filter((one) => {
-        const box = one.getBoundingClientRect();
-        const isWithin =
-          box.left >= paper.left - 1 &&
-          box.right <= paper.right + 1 &&
-          box.top >= paper.top - 1 &&
-          box.bottom <= paper.bottom + 1;
-        return !isWithin && one.closest('[clip-path]') === null;
-      }).length,
-    };
+test('A moment is saved as a picture', async ({ app, page }) => {
+  await test.step('A picture crosses out a duplicate, and does not cover it', async () => {
+    await app.open('/scenario/with-sessions/?play=no');
+    await app.advance(2000);
+    const duplicates = page.locator('.cell.skipped');
+    await expect(duplicates.first()).toBeVisible();
+    await page.getByRole('button', { name: words.page.share.title }).click();
+    const svg = (await saved(page, words.picture.svg)).toString();
+    // Each line is an outline with four corners.
+    expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toHaveLength(await duplicates.count());
+    await page.keyboard.press('Escape');
+    await expect(app.sheet()).toBeHidden();
   });
-  expect(names.length).toBeGreaterThan(5);
-  for (const name of [headline, ...names]) expect(texts).toContain(name);
-  expect(outside).toBe(0);
-});
 
-test('A picture crosses out a duplicate, and does not cover it', async ({ app, page }) => {
-  await app.open('/scenario/with-sessions/?play=no');
-  await app.advance(2000);
-  const duplicates = page.locator('.cell.skipped');
-  await expect(duplicates.first()).toBeVisible();
-  await page.getByRole('button', { name: words.page.share.title }).click();
-  const svg = (await saved(page, words.picture.svg)).toString();
-  // Each line is an outline with four corners.
-  expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toHaveLength(await duplicates.count());
+  await test.step('A picture has all the text of its moment, in plain SVG, and nothing outside its edges', async () => {
+    await app.newRun(7);
+    // An election is in progress.
+    await page.keyboard.press('e');
+    await app.advance(15);
+    const names = await app
+      .nodes()
+      .evaluateAll((nodes) =>
+        nodes.flatMap((node) =>
+          Array.from(node.querySelectorAll('text'), (text) => text.textContent),
+        ),
+      );
+    const headline = await app.headline.textContent();
+    await page.getByRole('button', { name: words.page.share.title }).click();
+    const svg = (await saved(page, words.picture.svg)).toString();
+    expect(svg).not.toMatch(/var\(|foreignObject|class=|NaN|undefined/);
+
+    // Opened separately, where the page's security policy does not apply.
+    await page.route('/picture.svg', (route) =>
+      route.fulfill({ body: svg, contentType: 'image/svg+xml' }),
+    );
+    await page.goto('/picture.svg');
+    const { texts, outside } = await page.evaluate(() => {
+      const picture = document.querySelector('svg') as SVGSVGElement;
+      const paper = picture.getBoundingClientRect();
+      const all = Array.from(picture.querySelectorAll('text, path'));
+      return {
+        texts: Array.from(picture.querySelectorAll('text'), (text) => text.textContent).join('\n'),
+        outside: all.filter((one) => {
+          const box = one.getBoundingClientRect();
+          const isWithin =
+            box.left >= paper.left - 1 &&
+            box.right <= paper.right + 1 &&
+            box.top >= paper.top - 1 &&
+            box.bottom <= paper.bottom + 1;
+          return !isWithin && one.closest('[clip-path]') === null;
+        }).length,
+      };
+    });
+    expect(names.length).toBeGreaterThan(5);
+    for (const name of [headline, ...names]) expect(texts).toContain(name);
+    expect(outside).toBe(0);
+  });
 });
 
 test('A clip is the same film on a slow machine', async ({ app, page }) => {
@@ -74,12 +75,14 @@ test('A clip is the same film on a slow machine', async ({ app, page }) => {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 3 });
   expect((await saved(page, words.picture.clip.make)).equals(film)).toBe(true);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   // 30 ms at 1/20 are 0.6 s with 20 frames per second, plus the first frame.
-  const pictures = await page.evaluate(async (data) => {
-    const decoder = new ImageDecoder({ data: new Uint8Array(data), type: 'image/gif' });
+  const pictures = await page.evaluate(async (base64) => {
+    const data = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
+    const decoder = new ImageDecoder({ data, type: 'image/gif' });
     await Promise.all([decoder.completed, decoder.tracks.ready]);
     return decoder.tracks.selectedTrack?.frameCount;
-  }, Array.from(film));
+  }, film.toString('base64'));
   expect(pictures).toBe(13);
 });
 

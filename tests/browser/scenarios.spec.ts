@@ -4,137 +4,242 @@ import { cell } from './support/names.js';
 import { passesAxe } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
-test.use({ viewport: { width: 1440, height: 900 } });
-
 /** The description of the run. */
 const card = (page: Page, title: string) => page.getByRole('region', { name: title, exact: true });
 
-test('A scenario chosen by its name opens where it begins, and its expectations are ticked off as they come', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  await app.openScenario(words.scenarios.stories.replication.title);
-  await expect(page.getByRole('banner')).toContainText(words.scenarios.stories.replication.title);
-  const about = card(page, words.scenarios.stories.replication.title);
-  expect(await app.time()).toBe(285);
-  await expect(
-    about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
-  ).toHaveCount(5);
-  await app.advance(55);
-  await expect(app.entry('S1', cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-  await expect(
-    about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
-  ).toHaveCount(4);
-  await app.advance(100);
-  await expect(
-    about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
-  ).toHaveCount(5);
+test.describe('In a large window', () => {
+  test.use({ viewport: { width: 1440, height: 900 } });
 
-  // On another branch, the card says that the scenario no longer applies.
-  await page.keyboard.press('Home');
-  await app.advance(10);
-  await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S3' })`);
-  await app.advance(350);
-  await expect(
-    about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.missed }),
-  ).not.toHaveCount(0);
-  await expect(about).toContainText(words.scenarios.card.ended('10'));
+  test('A scenario is opened from the list and from a file', async ({ app, page }) => {
+    await app.openPaused();
 
-  await about.getByRole('button', { name: words.scenarios.card.again }).click();
-  await expect(about).not.toContainText(words.scenarios.card.ended('10'));
-  await expect(
-    about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
-  ).toHaveCount(5);
-});
+    await test.step('A scenario from the list opens at its start, and its expectations are ticked off', async () => {
+      await app.openScenario(words.scenarios.stories.replication.title);
+      await expect(page.getByRole('banner')).toContainText(
+        words.scenarios.stories.replication.title,
+      );
+      const about = card(page, words.scenarios.stories.replication.title);
+      expect(await app.time()).toBe(285);
+      await expect(
+        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
+      ).toHaveCount(5);
+      await app.advance(55);
+      await expect(app.entry('S1', cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+      await expect(
+        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
+      ).toHaveCount(4);
+      await app.advance(100);
+      await expect(
+        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
+      ).toHaveCount(5);
 
-test('Who leaves a run of their own for a scenario can come back to it, as it was left', async ({
-  app,
-  page,
-}) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await app.openPaused();
-  const back = page.getByRole('button', { name: words.share.back });
-  await expect(back).toHaveCount(0);
-  await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' })`);
-  const seed = await page.evaluate('raftarium.world().seed');
-  await app.advance(200);
-  const list = await app.openList();
-  await list
-    .getByRole('button', { name: new RegExp(`^${words.scenarios.stories['slow-network'].title}`) })
-    .click();
-  await app.openRun();
-  await expect(back).toBeVisible();
-  await back.click();
-  expect(await app.time()).toBe(200);
-  expect(await page.evaluate('raftarium.world().seed')).toBe(seed);
-  await expect(page.locator('.node.down')).toHaveCount(1);
-  await expect(back).toHaveCount(0);
-});
+      // On another branch, the card says that the scenario no longer applies.
+      await page.keyboard.press('Home');
+      await app.advance(10);
+      await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S3' })`);
+      await app.advance(350);
+      await expect(
+        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.missed }),
+      ).not.toHaveCount(0);
+      await expect(about).toContainText(words.scenarios.card.ended('10'));
 
-test('What is expected says from when its times count, in ms, and can be read whole on a small screen', async ({
-  app,
-  page,
-}) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await app.openPaused();
-  const list = await app.openList();
-  // The longest description.
-  await list
-    .getByRole('button', { name: new RegExp(`^${words.scenarios.stories['figure-7'].title}`) })
-    .click();
-  const expected = card(page, words.scenarios.stories['figure-7'].title).getByRole('list', {
-    name: `${words.scenarios.card.expected} ${words.scenarios.card.since}`,
+      await about.getByRole('button', { name: words.scenarios.card.again }).click();
+      await expect(about).not.toContainText(words.scenarios.card.ended('10'));
+      await expect(
+        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
+      ).toHaveCount(5);
+      // The next part must bring up its own tab.
+      await app.openTab('events');
+    });
+
+    await test.step('A custom scenario opens from a file; each error in a file is reported with its location', async () => {
+      const mine = {
+        raftarium: 1,
+        seed: 1,
+        title: 'Mine',
+        watch: 'Look at S3.',
+        from: 200,
+        expect: [{ by: 250, leader: 'S3', term: 1 }],
+      };
+      const choose = async (scenario: unknown) => {
+        await page.getByRole('button', { name: words.page.share.title }).click();
+        await page.locator('input[type="file"]').setInputFiles({
+          name: 'mine.json',
+          mimeType: 'application/json',
+          buffer: Buffer.from(JSON.stringify(scenario)),
+        });
+      };
+      await choose(mine);
+      const about = card(page, 'Mine');
+      await expect(about).toContainText('Look at S3.');
+      expect(await app.time()).toBe(200);
+
+      await choose({
+        ...mine,
+        title: 'Wrong',
+        expect: [
+          { by: 250, leader: 'S12' },
+          { at: -3, splitVotes: 1 },
+        ],
+      });
+      const problem = page.getByRole('alert');
+      await expect(problem).toContainText('expect[0]');
+      await expect(problem).toContainText('expect[1]');
+      // Existing text stays.
+      await expect(about).toContainText('Look at S3.');
+      expect(await app.time()).toBe(200);
+    });
   });
-  const lines = expected.getByRole('listitem');
-  await expect(lines).toHaveCount(8);
-  await expect(lines.first()).toHaveText(
-    new RegExp(`^${words.scenarios.card.when.by('85')} .*${words.scenarios.card.is.open}$`),
-  );
-  await expect(lines.nth(1)).toHaveText(new RegExp(`^${words.scenarios.card.when.at('410')} S2`));
-  await expect(lines.first()).toBeInViewport({ ratio: 1 });
-  await expect(lines.last()).toBeInViewport({ ratio: 1 });
+
+  test('A solved challenge shows its number of steps, and the best result is remembered', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    const list = await app.openList();
+    await list.getByRole('button', { name: words.scenarios.challenges.title }).click();
+    const challenges = page.getByRole('dialog', { name: words.scenarios.challenges.title });
+    const { title, hint } = words.scenarios.tasks['two-leaders'];
+    const { best, done, fewest, known, soFar, steps } = words.scenarios.card;
+    const takeOn = challenges.getByRole('button', { name: words.scenarios.challenges.take(title) });
+    await takeOn.click();
+    await expect(challenges).toHaveCount(0);
+    const about = card(page, title);
+    await expect(about).toContainText(soFar(steps(0)));
+    await about.getByText(words.scenarios.card.hint).click();
+    await expect(about).toContainText(hint);
+
+    // A useless step counts too.
+    await app.sendCommand('SET x = 5');
+    await expect(about).toContainText(soFar(steps(1)));
+    await app.select('S3');
+    await app.acts.getByRole('button', { name: words.page.acts.names.cutOff }).click();
+    await app.openTab('challenge');
+    await expect(about).toContainText(soFar(steps(2)));
+    await app.advance(600);
+    await expect(about.locator('.done')).toHaveText(`${done(steps(2))} ${known(steps(1))}`);
+
+    await about.getByRole('button', { name: words.scenarios.card.again }).click();
+    await expect(about).toContainText(`${soFar(steps(0))} ${best(steps(2))}`);
+    await page.evaluate(`raftarium.dispatch({ do: 'partition', groups: [['S3']] })`);
+    await app.advance(600);
+    await expect(about.locator('.done')).toHaveText(`${done(steps(1))} ${fewest}`);
+    // At an earlier moment, it is not solved yet.
+    await page.keyboard.press('Home');
+    await expect(about).toContainText(best(steps(1)));
+
+    await about.getByRole('button', { name: words.scenarios.card.others }).click();
+    await expect(takeOn).toContainText(best(steps(1)).slice(0, -1));
+  });
+
+  test('Membership scenarios lead to the same run with a safeguard', async ({ app, page }) => {
+    await test.step('The moves that make two leaders are repeated with joint consensus, and the missing majority is named', async () => {
+      const { joint } = words.scenarios;
+      await app.open('/scenario/change-the-members/');
+      await expect(page.getByText(words.scenarios.tasks['change-the-members'].goal)).toBeVisible();
+      await page.evaluate(`
+    raftarium.dispatch({ do: 'partition', groups: [['S2', 'S3']] });
+    raftarium.dispatch({ do: 'reconfigure', voters: ['S1', 'S4', 'S5'], learners: [] });
+    raftarium.seek(80);
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+  `);
+      await app.advance(400);
+      await app.openTab('challenge');
+      await page.getByRole('button', { name: joint.replay }).click();
+      await expect(page.getByText(joint.missing.old)).toBeInViewport();
+      await expect(page.getByText(joint.missing.new)).toHaveCount(0);
+      await page.getByRole('button', { name: joint.back }).click();
+      await expect(page.getByRole('button', { name: joint.replay })).toBeVisible();
+    });
+
+    await test.step('The runs without and with a capability lead to each other', async () => {
+      const { stories, card: said } = words.scenarios;
+      const [harm, fix] = [stories['without-learners'], stories['with-learners']];
+      await app.openScenario(harm.title);
+      await page.evaluate('raftarium.pause()');
+      await page.getByRole('button', { name: said.compare(fix.title) }).click();
+      await expect(card(page, fix.title)).toContainText(fix.products!);
+      await page.getByRole('button', { name: said.compare(harm.title) }).click();
+      await expect(card(page, harm.title)).toContainText(harm.watch);
+    });
+  });
+
+  test.describe('In Chinese', () => {
+    test.use({ locale: 'zh-CN', contextOptions: { reducedMotion: 'reduce' } });
+
+    test('axe finds nothing wrong in the list, the challenges and the card', async ({
+      app,
+      page,
+    }) => {
+      await app.open();
+      const list = page.locator('.scenario-list');
+      const picker = page.locator('.to-scenarios');
+      await picker.click();
+      const scenarios = list.getByRole('listitem').getByRole('button');
+      await scenarios.first().waitFor();
+      await passesAxe(page, 'list', '.sheet');
+      await scenarios.first().click();
+      await page.locator('.subject').waitFor();
+      await passesAxe(page, 'card', '.subject');
+      await picker.click();
+      await list.getByRole('button').first().click();
+      const challenges = page.getByRole('dialog');
+      await challenges.getByRole('button').nth(1).waitFor();
+      await passesAxe(page, 'challenges', 'dialog');
+      await challenges.getByRole('button').nth(1).click();
+      await page.locator('.subject .subject-actions').last().waitFor();
+      await passesAxe(page, 'challenge', '.subject');
+    });
+  });
 });
 
-test('A challenge is noticed when it is done, in so many steps, and the fewest are remembered', async ({
+test('The user can return from a scenario, and its card fits a small screen', async ({
   app,
   page,
 }) => {
   await app.openPaused();
-  const list = await app.openList();
-  await list.getByRole('button', { name: words.scenarios.challenges.title }).click();
-  const challenges = page.getByRole('dialog', { name: words.scenarios.challenges.title });
-  const { title, hint } = words.scenarios.tasks['two-leaders'];
-  const { best, done, fewest, known, soFar, steps } = words.scenarios.card;
-  const takeOn = challenges.getByRole('button', { name: words.scenarios.challenges.take(title) });
-  await takeOn.click();
-  await expect(challenges).toHaveCount(0);
-  const about = card(page, title);
-  await expect(about).toContainText(soFar(steps(0)));
-  await about.getByText(words.scenarios.card.hint).click();
-  await expect(about).toContainText(hint);
 
-  // A useless step counts too.
-  await app.sendCommand('SET x = 5');
-  await expect(about).toContainText(soFar(steps(1)));
-  await app.select('S3');
-  await app.acts.getByRole('button', { name: words.page.acts.names.cutOff }).click();
-  await app.openTab('challenge');
-  await expect(about).toContainText(soFar(steps(2)));
-  await app.advance(600);
-  await expect(about.locator('.done')).toHaveText(`${done(steps(2))} ${known(steps(1))}`);
+  await test.step('A user who leaves their run for a scenario can return to it as they left it', async () => {
+    const back = page.getByRole('button', { name: words.share.back });
+    await expect(back).toHaveCount(0);
+    await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' })`);
+    const seed = await page.evaluate('raftarium.world().seed');
+    await app.advance(200);
+    const list = await app.openList();
+    await list
+      .getByRole('button', {
+        name: new RegExp(`^${words.scenarios.stories['slow-network'].title}`),
+      })
+      .click();
+    await app.openRun();
+    await expect(back).toBeVisible();
+    await back.click();
+    expect(await app.time()).toBe(200);
+    expect(await page.evaluate('raftarium.world().seed')).toBe(seed);
+    await expect(page.locator('.node.down')).toHaveCount(1);
+    await expect(back).toHaveCount(0);
+    // The next part must bring up its own tab.
+    await app.openTab('events');
+  });
 
-  await about.getByRole('button', { name: words.scenarios.card.again }).click();
-  await expect(about).toContainText(`${soFar(steps(0))} ${best(steps(2))}`);
-  await page.evaluate(`raftarium.dispatch({ do: 'partition', groups: [['S3']] })`);
-  await app.advance(600);
-  await expect(about.locator('.done')).toHaveText(`${done(steps(1))} ${fewest}`);
-  // At an earlier moment, it is not solved yet.
-  await page.keyboard.press('Home');
-  await expect(about).toContainText(best(steps(1)));
-
-  await about.getByRole('button', { name: words.scenarios.card.others }).click();
-  await expect(takeOn).toContainText(best(steps(1)).slice(0, -1));
+  await test.step('Expectations say when their times start, in ms, and are fully visible', async () => {
+    const list = await app.openList();
+    // The longest description.
+    await list
+      .getByRole('button', { name: new RegExp(`^${words.scenarios.stories['figure-7'].title}`) })
+      .click();
+    const expected = card(page, words.scenarios.stories['figure-7'].title).getByRole('list', {
+      name: `${words.scenarios.card.expected} ${words.scenarios.card.since}`,
+    });
+    const lines = expected.getByRole('listitem');
+    await expect(lines).toHaveCount(8);
+    await expect(lines.first()).toHaveText(
+      new RegExp(`^${words.scenarios.card.when.by('85')} .*${words.scenarios.card.is.open}$`),
+    );
+    await expect(lines.nth(1)).toHaveText(new RegExp(`^${words.scenarios.card.when.at('410')} S2`));
+    await expect(lines.first()).toBeInViewport({ ratio: 1 });
+    await expect(lines.last()).toBeInViewport({ ratio: 1 });
+  });
 });
 
 test('A challenge shows its goal, even where that hides the log', async ({ app, page }) => {
@@ -156,106 +261,4 @@ test('A challenge shows its goal, even where that hides the log', async ({ app, 
     buffer: Buffer.from(JSON.stringify({ ...own, seed: 1, expect: expected })),
   });
   await expect(page.getByText(own.challenge.goal)).toBeInViewport({ ratio: 1 });
-});
-
-test('A scenario of one’s own is opened from a file; each thing wrong in one is told with its place', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  const mine = {
-    raftarium: 1,
-    seed: 1,
-    title: 'Mine',
-    watch: 'Look at S3.',
-    from: 200,
-    expect: [{ by: 250, leader: 'S3', term: 1 }],
-  };
-  const choose = async (scenario: unknown) => {
-    await page.getByRole('button', { name: words.page.share.title }).click();
-    await page.locator('input[type="file"]').setInputFiles({
-      name: 'mine.json',
-      mimeType: 'application/json',
-      buffer: Buffer.from(JSON.stringify(scenario)),
-    });
-  };
-  await choose(mine);
-  const about = card(page, 'Mine');
-  await expect(about).toContainText('Look at S3.');
-  expect(await app.time()).toBe(200);
-
-  await choose({
-    ...mine,
-    title: 'Wrong',
-    expect: [
-      { by: 250, leader: 'S12' },
-      { at: -3, splitVotes: 1 },
-    ],
-  });
-  const problem = page.getByRole('alert');
-  await expect(problem).toContainText('expect[0]');
-  await expect(problem).toContainText('expect[1]');
-  // Existing text stays.
-  await expect(about).toContainText('Look at S3.');
-  expect(await app.time()).toBe(200);
-});
-
-test.describe('In Chinese', () => {
-  test.use({ locale: 'zh-CN', contextOptions: { reducedMotion: 'reduce' } });
-
-  test('axe finds nothing wrong in the list, the challenges and the card', async ({
-    app,
-    page,
-  }) => {
-    await app.open();
-    const list = page.locator('.scenario-list');
-    const picker = page.locator('.to-scenarios');
-    await picker.click();
-    const scenarios = list.getByRole('listitem').getByRole('button');
-    await scenarios.first().waitFor();
-    await passesAxe(page, 'list', '.sheet');
-    await scenarios.first().click();
-    await page.locator('.subject').waitFor();
-    await passesAxe(page, 'card', '.subject');
-    await picker.click();
-    await list.getByRole('button').first().click();
-    const challenges = page.getByRole('dialog');
-    await challenges.getByRole('button').nth(1).waitFor();
-    await passesAxe(page, 'challenges', 'dialog');
-    await challenges.getByRole('button').nth(1).click();
-    await page.locator('.subject .subject-actions').last().waitFor();
-    await passesAxe(page, 'challenge', '.subject');
-  });
-});
-
-test('The runs without and with a capability lead to each other', async ({ app, page }) => {
-  const { stories, card: said } = words.scenarios;
-  const [harm, fix] = [stories['without-learners'], stories['with-learners']];
-  await app.open('/scenario/without-learners/?play=no');
-  await page.getByRole('button', { name: said.compare(fix.title) }).click();
-  await expect(card(page, fix.title)).toContainText(fix.products!);
-  await page.getByRole('button', { name: said.compare(harm.title) }).click();
-  await expect(card(page, harm.title)).toContainText(harm.watch);
-});
-
-test('The moves that make two leaders are repeated with joint consensus, and the missing majority is named', async ({
-  app,
-  page,
-}) => {
-  const { joint } = words.scenarios;
-  await app.open('/scenario/change-the-members/');
-  await expect(page.getByText(words.scenarios.tasks['change-the-members'].goal)).toBeVisible();
-  await page.evaluate(`
-    raftarium.dispatch({ do: 'partition', groups: [['S2', 'S3']] });
-    raftarium.dispatch({ do: 'reconfigure', voters: ['S1', 'S4', 'S5'], learners: [] });
-    raftarium.seek(80);
-    raftarium.dispatch({ do: 'kill', node: 'S1' });
-  `);
-  await app.advance(400);
-  await app.openTab('challenge');
-  await page.getByRole('button', { name: joint.replay }).click();
-  await expect(page.getByText(joint.missing.old)).toBeInViewport();
-  await expect(page.getByText(joint.missing.new)).toHaveCount(0);
-  await page.getByRole('button', { name: joint.back }).click();
-  await expect(page.getByRole('button', { name: joint.replay })).toBeVisible();
 });
