@@ -93,43 +93,47 @@ test('An election, event by event: a candidate asks, each vote is counted, a maj
   }
 });
 
-test('The time shown is exact: every event comes when the timer or the message had said', async ({
-  app,
-}) => {
-  await app.openPaused();
-  const waiting = await app.cluster
-    .getByRole('listitem')
-    .filter({ hasText: like(words.page.stage.electionLeft(ANY)) })
-    .allInnerTexts();
-  const timers = waiting.map((text) => Number(/(\d+) ms/.exec(text)?.[1]));
-  expect(timers).toHaveLength(3);
-
-  // From time 0 to the first election, which is the shortest timer.
-  await app.step();
-  expect(await app.time()).toBe(Math.min(...timers));
-  await app.openTab('events');
-  await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)}`);
-
-  // Then from message to message.
-  for (let event = 0; event < 5; event++) {
-    const before = await app.time();
-    const flying = await app.inFlight().allInnerTexts();
-    const arrivals = flying.map((text) => Number(/(\d+) ms$/.exec(text)?.[1]));
-    await app.step();
-    expect(await app.time()).toBe(before + Math.min(...arrivals));
-  }
-});
-
-test('Stepping pauses a run that plays', async ({ app, page }) => {
+test('A step pauses the run and takes exactly the announced time', async ({ app, page }) => {
   await app.open('/');
-  await expect(app.pauseButton).toBeVisible();
-  const before = await app.headline.innerText();
-  await page.keyboard.press('ArrowRight');
-  await expect(app.playButton).toBeVisible();
-  await expect(app.headline).not.toHaveText(before);
 
-  await app.playButton.click();
-  await expect(app.pauseButton).toBeVisible();
-  await app.stepButton.click();
-  await expect(app.playButton).toBeVisible();
+  await test.step('Stepping pauses a playing run', async () => {
+    await expect(app.pauseButton).toBeVisible();
+    const before = await app.headline.innerText();
+    await page.keyboard.press('ArrowRight');
+    await expect(app.playButton).toBeVisible();
+    await expect(app.headline).not.toHaveText(before);
+
+    await app.playButton.click();
+    await expect(app.pauseButton).toBeVisible();
+    await app.stepButton.click();
+    await expect(app.playButton).toBeVisible();
+  });
+
+  await test.step('Every event happens when its timer or message said it would', async () => {
+    await app.newRun(1);
+    expect(await app.time()).toBe(0);
+    // The stage's text is fetched after the first picture.
+    await expect(app.cluster).toContainText(words.page.stage.noMessages);
+    const waiting = await app.cluster
+      .getByRole('listitem')
+      .filter({ hasText: like(words.page.stage.electionLeft(ANY)) })
+      .allInnerTexts();
+    const timers = waiting.map((text) => Number(/(\d+) ms/.exec(text)?.[1]));
+    expect(timers).toHaveLength(3);
+
+    // From time 0 to the first election, which is the shortest timer.
+    await app.step();
+    expect(await app.time()).toBe(Math.min(...timers));
+    await app.openTab('events');
+    await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)}`);
+
+    // Then from message to message.
+    for (let event = 0; event < 5; event++) {
+      const before = await app.time();
+      const flying = await app.inFlight().allInnerTexts();
+      const arrivals = flying.map((text) => Number(/(\d+) ms$/.exec(text)?.[1]));
+      await app.step();
+      expect(await app.time()).toBe(before + Math.min(...arrivals));
+    }
+  });
 });
