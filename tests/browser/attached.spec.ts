@@ -133,51 +133,52 @@ test.describe('The page attached to a real cluster', () => {
     await passesAxe(page, 'attached, in Chinese');
   });
 
-  test('shows a killed process as unreachable, as it comes back, and one never reached as unknown', async ({
-    app,
-    page,
-    real,
-  }) => {
+  test('shows nodes that are killed, paused and stopped', async ({ app, page, real }) => {
     await attach(page, real);
     const leader = await leaderOn(page);
-    await app.sendCommand('SET x = 5');
-    await expect(app.clients).toContainText(`SET x = 5: ${words.clients.done}`);
-    await real.end(leader, 'SIGKILL');
-    await expect(app.node(leader)).toHaveAccessibleName(like(named(ANY, 'unreachable', ANY)));
-    await expect(app.cluster).toContainText(words.page.stage.lastSeen);
-    const next = await leaderOn(page);
-    expect(next).not.toBe(leader);
-    await real.start(leader);
-    await expect(app.node(leader)).toHaveAccessibleName(like(named(ANY, 'follower', ANY)));
-    await app.openTab('events');
-    await expect(app.feed.getByRole('button', { name: caption('seen-restarted') })).toHaveCount(1);
-    await app.sendCommand('SET y = 6');
-    await expect(app.clients.last()).toContainText(`SET y = 6: ${words.clients.done}`);
-    // It started with an empty log, and has all entries again.
-    await expect(app.entries(leader)).toHaveCount(2);
 
-    await real.end(leader, 'SIGKILL');
-    await page.reload();
-    await leaderOn(page);
-    await expect(app.node(leader)).toHaveAccessibleName(named(leader, 'unreachable'));
-    // There may be no room for it beside the panel.
-    await page.keyboard.press('i');
-    await expect(app.cluster).toContainText(words.page.stage.neverSeen);
-  });
+    await test.step('A killed process is unreachable until it comes back', async () => {
+      await app.sendCommand('SET x = 5');
+      await expect(app.clients).toContainText(`SET x = 5: ${words.clients.done}`);
+      await real.end(leader, 'SIGKILL');
+      await expect(app.node(leader)).toHaveAccessibleName(like(named(ANY, 'unreachable', ANY)));
+      await expect(app.cluster).toContainText(words.page.stage.lastSeen);
+      const next = await leaderOn(page);
+      expect(next).not.toBe(leader);
+      await real.start(leader);
+      await expect(app.node(leader)).toHaveAccessibleName(like(named(ANY, 'follower', ANY)));
+      await app.openTab('events');
+      await expect(app.feed.getByRole('button', { name: caption('seen-restarted') })).toHaveCount(
+        1,
+      );
+      await app.sendCommand('SET y = 6');
+      await expect(app.clients.last()).toContainText(`SET y = 6: ${words.clients.done}`);
+      // It started with an empty log, and has all entries again.
+      await expect(app.entries(leader)).toHaveCount(2);
+    });
 
-  test('uses faults, and says what it cannot do', async ({ app, page, real }) => {
-    await attach(page, real);
-    const leader = await leaderOn(page);
-    const other = NODES.find((id) => id !== leader) ?? '';
-    await app.select(other);
-    await app.panel.getByRole('button', { name: words.page.transport.pause }).click();
-    await app.panel.getByRole('button', { name: words.live.actions.resume }).click();
-    await page.keyboard.press('t');
-    await expect(page.getByRole('alert')).toContainText(words.live.notices['only-simulated']);
-    await app.panel.getByRole('button', { name: words.live.actions.stop }).click();
-    await expect(app.node(other)).toHaveAccessibleName(like(words.page.roles.unreachable));
-    await page.keyboard.press('u');
-    await expect(page.getByRole('alert')).toContainText(words.live.notices['no-restart'](other));
+    await test.step('The page uses faults, and says what it cannot do', async () => {
+      // The former leader is now a follower.
+      await app.select(leader);
+      await app.panel.getByRole('button', { name: words.page.transport.pause }).click();
+      await app.panel.getByRole('button', { name: words.live.actions.resume }).click();
+      await page.keyboard.press('t');
+      await expect(page.getByRole('alert')).toContainText(words.live.notices['only-simulated']);
+      await app.panel.getByRole('button', { name: words.live.actions.stop }).click();
+      await expect(app.node(leader)).toHaveAccessibleName(like(words.page.roles.unreachable));
+      await page.keyboard.press('u');
+      await expect(page.getByRole('alert')).toContainText(words.live.notices['no-restart'](leader));
+    });
+
+    await test.step('A node that was never reached is unknown', async () => {
+      await real.end(leader, 'SIGKILL');
+      await page.reload();
+      await leaderOn(page);
+      await expect(app.node(leader)).toHaveAccessibleName(named(leader, 'unreachable'));
+      // There may be no room for it beside the panel.
+      await page.keyboard.press('i');
+      await expect(app.cluster).toContainText(words.page.stage.neverSeen);
+    });
   });
 });
 
@@ -224,60 +225,58 @@ test('A real cluster beyond Figure 2 takes a snapshot, gains a member, hands ove
 test.describe('Without --allow-faults', () => {
   test.use({ faults: false });
 
-  test('the controls say why they do nothing', async ({ app, page, real }) => {
-    await attach(page, real);
-    await leaderOn(page);
-    await app.select('S1');
-    const stop = app.panel.getByRole('button', { name: words.live.actions.stop });
-    await expect(stop).toBeDisabled();
-    await expect(stop).toHaveAttribute('title', words.live.actions.noFaults);
-    await page.keyboard.press('k');
-    await expect(page.getByRole('alert')).toContainText(words.live.notices['no-faults']('S1'));
-  });
-});
-
-test.describe('Attaching by hand', () => {
-  test('from the Share fields, with a sentence for what is wrong, and back to the run as it was', async ({
-    app,
-    page,
-    real,
-  }) => {
+  test('the page attaches by hand, offers no faults, and detaches', async ({ app, page, real }) => {
     await app.openQuietRun(7);
     await app.stepUntilLeader();
     const sentence = await app.headline.innerText();
     const time = await app.time();
-    await page.getByRole('button', { name: words.page.share.title }).click();
-    await page.getByRole('button', { name: words.live.dialog.more }).click();
-    const dialog = page.getByRole('dialog', { name: words.live.dialog.title });
-    const addresses = dialog.getByRole('textbox', { name: words.live.dialog.label });
-    const button = dialog.getByRole('button', { name: words.live.dialog.attach });
-    const mute = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
-    await once(mute, 'listening');
-    for (const [text, complaint] of [
-      ['', words.live.problems['no-address']],
-      ['nonsense', words.live.problems['bad-address']('nonsense')],
-      [
-        `127.0.0.1:${(mute.address() as AddressInfo).port}`,
-        like(words.live.problems['nobody-answers'](ANY)),
-      ],
-      [page.url().replace(/[?#].*$/, ''), like(words.live.problems['no-node'](ANY))],
-    ] as const) {
-      await addresses.fill(text);
+
+    await test.step('It attaches from the Share fields, and says what is wrong with an address', async () => {
+      await page.getByRole('button', { name: words.page.share.title }).click();
+      await page.getByRole('button', { name: words.live.dialog.more }).click();
+      const dialog = page.getByRole('dialog', { name: words.live.dialog.title });
+      const addresses = dialog.getByRole('textbox', { name: words.live.dialog.label });
+      const button = dialog.getByRole('button', { name: words.live.dialog.attach });
+      const mute = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+      await once(mute, 'listening');
+      for (const [text, complaint] of [
+        ['', words.live.problems['no-address']],
+        ['nonsense', words.live.problems['bad-address']('nonsense')],
+        [
+          `127.0.0.1:${(mute.address() as AddressInfo).port}`,
+          like(words.live.problems['nobody-answers'](ANY)),
+        ],
+        [page.url().replace(/[?#].*$/, ''), like(words.live.problems['no-node'](ANY))],
+      ] as const) {
+        await addresses.fill(text);
+        await button.click();
+        await expect(dialog.getByRole('status')).toContainText(complaint);
+      }
+      mute.close();
+      await passesAxe(page, 'attached');
+      await expect(app.headline).toHaveText(sentence);
+      await addresses.fill(new URL(real.places[0]?.url ?? '').host);
       await button.click();
-      await expect(dialog.getByRole('status')).toContainText(complaint);
-    }
-    mute.close();
-    await passesAxe(page, 'attached');
-    await expect(app.headline).toHaveText(sentence);
-    await addresses.fill(new URL(real.places[0]?.url ?? '').host);
-    await button.click();
-    await expect(dialog).toHaveCount(0);
-    await leaderOn(page);
-    expect(page.url()).toContain('#attach=');
-    await page.getByRole('button', { name: words.live.bar.detach }).click();
-    expect(await app.seed()).toBe(7);
-    await expect(app.headline).toHaveText(sentence);
-    expect(await app.time()).toBe(time);
-    expect(page.url()).not.toContain('#');
+      await expect(dialog).toHaveCount(0);
+      await leaderOn(page);
+      expect(page.url()).toContain('#attach=');
+    });
+
+    await test.step('The fault controls say why they do nothing', async () => {
+      await app.select('S1');
+      const stop = app.panel.getByRole('button', { name: words.live.actions.stop });
+      await expect(stop).toBeDisabled();
+      await expect(stop).toHaveAttribute('title', words.live.actions.noFaults);
+      await page.keyboard.press('k');
+      await expect(page.getByRole('alert')).toContainText(words.live.notices['no-faults']('S1'));
+    });
+
+    await test.step('Detaching returns to the run as it was', async () => {
+      await page.getByRole('button', { name: words.live.bar.detach }).click();
+      expect(await app.seed()).toBe(7);
+      await expect(app.headline).toHaveText(sentence);
+      expect(await app.time()).toBe(time);
+      expect(page.url()).not.toContain('#');
+    });
   });
 });

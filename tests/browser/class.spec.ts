@@ -33,7 +33,6 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
   for (const [who, said] of [
     ['Ann', 'At most one'],
     ['Bob', 'Two'],
-    ['Cleo', 'Two'],
   ] as const) {
     await app.open(`/?lesson=${baseURL}/own.json`);
     const lesson = page.locator('.lesson-card');
@@ -47,6 +46,9 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
     lines.push(await lesson.getByLabel(handIn.line).inputValue());
     await page.evaluate(() => localStorage.clear());
   }
+  // Only the name matters in the line that will be damaged.
+  await page.getByLabel(handIn.who).fill('Cleo');
+  lines.push(await page.getByLabel(handIn.line).inputValue());
   // In a small window, a sheet takes the place of the step, not of the cluster.
   const size = page.viewportSize()!;
   await page.setViewportSize({ width: 800, height: 580 });
@@ -101,6 +103,7 @@ test('A challenge can be submitted while its run plays on, even without a clipbo
   await expect(page.getByRole('alert')).toHaveText(words.share.byHand);
   await expect(page.getByLabel(handIn.line)).toBeFocused();
   const line = await page.getByLabel(handIn.line).inputValue();
+  await page.evaluate('raftarium.pause()');
   await page.locator('.to-lessons').press('Enter');
   await page.getByText(words.lesson.check.title).press('Enter');
   await page.getByLabel(words.lesson.check.lines).fill(line);

@@ -111,6 +111,7 @@ test('Three frames on one page are three runs, each as its address says', async 
   await Promise.all(frames.map((frame) => isOpen(frame)));
   const [plays, waits, log] = frames as [Frame, Frame, Frame];
   await expect.poll(() => timeIn(plays)).toBeGreaterThan(100);
+  await plays.evaluate('raftarium.pause()');
   expect(await timeIn(log)).toBe(0);
 
   await expect(waits.locator('html')).toHaveAttribute('lang', 'zh-CN');
@@ -144,7 +145,7 @@ test('A frame on the page’s own site neither takes its last run nor changes wh
   expect(await kept()).toBe(before);
 });
 
-test('Who asks for some parts gets no panel beside them, however wide the page is', async ({
+test('A page limited to some parts has no panel beside them, however wide it is', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1600, height: 900 });

@@ -5,6 +5,9 @@ import { boxOf } from './support/boxes.js';
 import { firstOrAll } from './support/looks.js';
 import { expect, test } from './support/test.js';
 
+/** The headline at time 0, without a greeting. */
+const START = 'Three nodes, no leader yet.';
+
 const LOOKS = [
   { viewport: { width: 390, height: 664 }, locale: 'zh-CN' },
   { viewport: { width: 1440, height: 900 }, locale: 'en' },
@@ -15,115 +18,150 @@ for (const { viewport, locale } of firstOrAll(LOOKS)) {
   test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
     test.use({ viewport, locale });
 
-    test('what a lesson asks and offers can be seen whole, and axe finds nothing wrong', async ({
-      page,
-    }) => {
-      await page.goto('/#lesson=one-two');
+    test('lessons fit the window, and axe finds nothing wrong', async ({ page }) => {
       const lesson = page.locator('.lesson-card');
-      for (const press of ['act', 'next', 'act', 'next']) {
-        await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
-        await lesson.locator('.primary').click();
-        await expect(lesson.locator('.seen')).toHaveCount(press === 'act' ? 1 : 0);
-      }
-      await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
-      await passesAxe(page, 'a question');
-      expect(await overflow(page)).toEqual([0, 0]);
-      await page.goto('/lesson/five-logs/');
-      await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
-      await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
-      await lesson.locator('.answers button').first().click();
-      await expect(lesson.locator('.told .right')).toBeVisible();
-      await expect(lesson.locator('.figure td').first()).toHaveText('t1');
-      if (viewport.width < 400) await expect(page.locator('.stage')).toBeHidden();
-      await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
-      // Stage, step and logs each have their own place.
-      await page.goto('/lesson/own-term/');
-      await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
-      expect((await boxOf(page.locator('.stage'))).width).toBeGreaterThan(viewport.width / 3);
-      await expect(page.locator('.log')).toBeVisible();
-    });
 
-    test('what an answer has led to can be seen, with the way on', async ({ page }) => {
-      await page.goto('/lesson/write/');
-      const lesson = page.locator('.lesson-card');
-      await lesson.locator('.primary').click();
-      for (const step of [2, 3]) {
-        await lesson.locator(':has(.seen) ~ footer .primary').click();
-        await expect(lesson.locator('header')).toContainText(` ${step} `);
-        await expect(lesson.locator('header')).toBeInViewport({ ratio: 1 });
-        await lesson.locator('.answers button').last().click();
-        await expect(lesson.locator('.seen')).toBeInViewport({ ratio: 1 });
-        if (viewport.width < 400)
-          await expect(lesson.locator('header > button')).toBeInViewport({ ratio: 1 });
+      await test.step('a lesson’s question and buttons are fully visible', async () => {
+        await page.goto('/#lesson=one-two');
+        for (const press of ['act', 'next', 'act', 'next']) {
+          await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+          await lesson.locator('.primary').click();
+          await expect(lesson.locator('.seen')).toHaveCount(press === 'act' ? 1 : 0);
+        }
+        await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
+        await passesAxe(page, 'a question');
+        expect(await overflow(page)).toEqual([0, 0]);
+        await turnTo(page, 'five-logs');
+        await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
+        await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
+        await lesson.locator('.answers button').first().click();
+        await expect(lesson.locator('.told .right')).toBeVisible();
+        await expect(lesson.locator('.figure td').first()).toHaveText('t1');
+        if (viewport.width < 400) await expect(page.locator('.stage')).toBeHidden();
+        await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
+        // Stage, step and logs each have their own place.
+        await turnTo(page, 'own-term');
         await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
-      }
+        expect((await boxOf(page.locator('.stage'))).width).toBeGreaterThan(viewport.width / 3);
+        await expect(page.locator('.log')).toBeVisible();
+      });
+
+      await test.step('the result of an answer is visible, and so is the next button', async () => {
+        await turnTo(page, 'write');
+        await lesson.locator('.primary').click();
+        for (const step of [2, 3]) {
+          await lesson.locator(':has(.seen) ~ footer .primary').click();
+          await expect(lesson.locator('header')).toContainText(` ${step} `);
+          await expect(lesson.locator('header')).toBeInViewport({ ratio: 1 });
+          await lesson.locator('.answers button').last().click();
+          await expect(lesson.locator('.seen')).toBeInViewport({ ratio: 1 });
+          if (viewport.width < 400)
+            await expect(lesson.locator('header > button')).toBeInViewport({ ratio: 1 });
+          await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+        }
+      });
     });
   });
 }
 
-test('The space bar leads through a lesson, but waits for each answer', async ({ page }) => {
-  await page.goto('/lesson/write/');
+test('A learner follows a lesson, takes a detour, and takes a test', async ({ page }) => {
   const lesson = page.locator('.lesson-card');
-  for (const [step, stops] of [
-    [1, ['.primary', '.seen']],
-    [2, ['.answers', '.seen']],
-    [3, ['.answers', '.seen']],
-    [4, ['.answers']],
-  ] as const) {
-    for (const stop of stops) {
-      await expect(lesson.locator(stop)).toBeVisible();
-      await expect(lesson.locator('header')).toContainText(`step ${step} of`);
-      await page.keyboard.press('Space');
-      if (stop !== '.answers') continue;
-      await expect(lesson.locator(stop)).toBeVisible();
-      await page.keyboard.press('1');
+
+  await test.step('The space bar leads through a lesson, but waits for each answer', async () => {
+    await page.goto('/lesson/write/');
+    for (const [step, stops] of [
+      [1, ['.primary', '.seen']],
+      [2, ['.answers', '.seen']],
+      [3, ['.answers', '.seen']],
+      [4, ['.answers']],
+    ] as const) {
+      for (const stop of stops) {
+        await expect(lesson.locator(stop)).toBeVisible();
+        await expect(lesson.locator('header')).toContainText(`step ${step} of`);
+        await page.keyboard.press('Space');
+        if (stop !== '.answers') continue;
+        await expect(lesson.locator(stop)).toBeVisible();
+        await page.keyboard.press('1');
+      }
     }
-  }
-});
+  });
 
-test('Whoever does something else than a lesson asks for sees time go on, and comes back to where it waits', async ({
-  page,
-}) => {
-  await page.goto('/lesson/leader-dies/');
-  await page.getByRole('button', { name: words.page.acts.crashLeader('S1') }).click();
-  await expect(page.getByRole('button', { name: words.page.transport.pause })).toBeVisible();
-  await page.getByRole('button', { name: words.lesson.comeBack }).click();
-  await expect(page.getByRole('button', { name: words.page.transport.play })).toBeVisible();
-  await expect(page.locator('.lesson-card .primary')).toHaveText('Ask S1 to write x = 2');
-});
+  await test.step('Time runs on during a detour, and the lesson waits where it was left', async () => {
+    await turnTo(page, 'leader-dies');
+    await page.getByRole('button', { name: words.page.acts.crashLeader('S1') }).click();
+    await expect(page.getByRole('button', { name: words.page.transport.pause })).toBeVisible();
+    await page.getByRole('button', { name: words.lesson.comeBack }).click();
+    await expect(page.getByRole('button', { name: words.page.transport.play })).toBeVisible();
+    await expect(page.locator('.lesson-card .primary')).toHaveText('Ask S1 to write x = 2');
+  });
 
-test('A test ends with what was wrong, why, and the lesson that helps', async ({ page }) => {
-  await page.goto('/#lesson=test-a');
-  const card = page.locator('.lesson-card');
-  for (let question = 1; question <= 14; question++) {
-    await expect(card.locator('header')).toContainText(`step ${question} of 14`);
-    await card.locator('.answers button').first().click();
-  }
-  const wrong = card.locator('.mistaken > li');
-  await expect(wrong.first()).toBeVisible();
-  await expect(card).toContainText(words.lesson.score(14 - (await wrong.count()), 14, true));
-  await expect(wrong.first().locator('.right')).toHaveCount(1);
-  await wrong.first().getByRole('button').click();
-  await expect(card).toHaveAccessibleName(titleOfLesson('five-logs'));
+  await test.step('A test ends with what was wrong, why, and the lesson that helps', async () => {
+    await turnTo(page, 'test-a');
+    for (let question = 1; question <= 14; question++) {
+      await expect(lesson.locator('header')).toContainText(`step ${question} of 14`);
+      await lesson.locator('.answers button').first().click();
+    }
+    const wrong = lesson.locator('.mistaken > li');
+    await expect(wrong.first()).toBeVisible();
+    await expect(lesson).toContainText(words.lesson.score(14 - (await wrong.count()), 14, true));
+    await expect(wrong.first().locator('.right')).toHaveCount(1);
+    await wrong.first().getByRole('button').click();
+    await expect(lesson).toHaveAccessibleName(titleOfLesson('five-logs'));
+  });
 });
 
 test.describe('A newcomer', () => {
-  test('reads what Raft is for and what happens now, until the first action', async ({
-    app,
-    page,
-  }) => {
-    await app.open('/');
-    await expect(app.headline).toHaveText(words.page.greeting.title);
-    await expect(app.sentence).toContainText(greeting('leads-all-have', { leader: 'S3' }));
-    await expect(
-      page.getByRole('banner').getByRole('button', { name: /^Scenarios/ }),
-    ).toBeVisible();
-    await app.acts.getByRole('button', { name: words.page.acts.crashLeader('S3') }).click();
-    await expect(app.node('S3')).toHaveAccessibleName(/Down/);
-    await expect(app.headline).not.toHaveText(words.page.greeting.title);
+  test('reads the greeting, then looks up the shapes in the help', async ({ app, page }) => {
+    await test.step('The greeting says what Raft is for and what is happening, until the first action', async () => {
+      await app.open('/');
+      await expect(app.headline).toHaveText(words.page.greeting.title);
+      await expect(app.sentence).toContainText(greeting('leads-all-have', { leader: 'S3' }));
+      await expect(
+        page.getByRole('banner').getByRole('button', { name: /^Scenarios/ }),
+      ).toBeVisible();
+      await app.acts.getByRole('button', { name: words.page.acts.crashLeader('S3') }).click();
+      await expect(app.node('S3')).toHaveAccessibleName(/Down/);
+      await expect(app.headline).not.toHaveText(words.page.greeting.title);
+    });
+
+    await test.step('The help shows every shape on one sheet: each kind of message, role, cell, ballot, lane and mark', async () => {
+      await page.evaluate('raftarium.pause()');
+      await page.keyboard.press('?');
+      const { help } = app;
+      for (const kind of [
+        words.guide.legend.messages.vote,
+        words.guide.legend.messages.denied,
+        words.guide.legend.messages.heartbeat,
+        words.guide.legend.messages.entry,
+        words.guide.legend.messages.stored,
+        words.guide.legend.messages.lost,
+        words.guide.legend.messages.cut,
+      ]) {
+        await expect(
+          help.getByRole('listitem').filter({ hasText: new RegExp(`${kind}$`) }),
+        ).not.toHaveCount(0);
+      }
+      for (const role of ['leader', 'candidate', 'follower', 'down']) {
+        await expect(help.locator(`.node.${role}`)).not.toHaveCount(0);
+      }
+      for (const cell of ['committed', 'stored', 'kept']) {
+        await expect(help.locator(`.cell.${cell}`)).not.toHaveCount(0);
+      }
+      await expect(help.locator('.slip')).toHaveCount(4);
+      // Four lanes and six marks, none of them blank.
+      const drawn = await help.locator('canvas').evaluateAll((swatches) =>
+        swatches.map((swatch) => {
+          const { width, height } = swatch as HTMLCanvasElement;
+          const context = new OffscreenCanvas(width, height).getContext('2d');
+          context?.drawImage(swatch as HTMLCanvasElement, 0, 0);
+          return context?.getImageData(0, 0, width, height).data.some((value) => value > 0);
+        }),
+      );
+      expect(drawn).toEqual(Array.from({ length: 10 }, () => true));
+    });
   });
 
-  test('can press a control before the scripts have come', async ({ app, page }) => {
+  test('can press a control before the scripts have loaded', async ({ app, page }) => {
     let isHeld = true;
     await page.route('**/assets/index-*.js', async (route) => {
       await expect.poll(() => isHeld).toBe(false);
@@ -137,13 +175,7 @@ test.describe('A newcomer', () => {
     await expect(app.nodes()).toHaveCount(3);
   });
 
-  test('is not greeted in a frame, nor where the address says how the run opens', async ({
-    app,
-    page,
-  }) => {
-    const start = 'Three nodes, no leader yet.';
-    await app.open();
-    await expect(app.headline).toHaveText(start);
+  test('is neither greeted nor invited in a frame', async ({ page }) => {
     await page.route('**/around.html', (route) =>
       route.fulfill({
         contentType: 'text/html',
@@ -152,16 +184,16 @@ test.describe('A newcomer', () => {
     );
     await page.goto('/around.html');
     const frame = page.frameLocator('iframe');
-    await expect(frame.getByRole('heading', { level: 1 })).toHaveText(start);
+    await expect(frame.getByRole('heading', { level: 1 })).toHaveText(START);
     await expect(frame.getByRole('button', { name: /^Scenarios/ })).toHaveCount(0);
+    await frame.getByRole('button', { name: words.page.transport.step }).waitFor();
+    await settled(page);
+    await expect(frame.getByRole('region', { name: words.guide.invitation.label })).toHaveCount(0);
   });
 });
 
 test.describe('The invitation', () => {
-  test('leads to the first lesson, which is taken up again after a reload', async ({
-    app,
-    page,
-  }) => {
+  test('leads to the first lesson, which continues after a reload', async ({ app, page }) => {
     await app.openPaused();
     await page.getByRole('button', { name: words.guide.invitation.take }).click();
     const lesson = page.getByRole('region', { name: titleOfLesson('one-two') });
@@ -172,8 +204,13 @@ test.describe('The invitation', () => {
     await expect(lesson).toContainText(words.lesson.step(2, 13));
   });
 
-  test('is there at the first visit; declined, it never comes again', async ({ app, page }) => {
+  test('appears on the first visit, and never again once declined', async ({ app, page }) => {
     await app.openPaused();
+
+    await test.step('There is no greeting if the address says how the run opens', async () => {
+      await expect(app.headline).toHaveText(START);
+    });
+
     const invitation = page.getByRole('region', { name: words.guide.invitation.label });
     await expect(invitation).toBeVisible();
     await invitation.getByRole('button', { name: words.guide.invitation.decline }).click();
@@ -183,60 +220,16 @@ test.describe('The invitation', () => {
     await settled(page);
     await expect(invitation).toHaveCount(0);
   });
-
-  test('is not there where the page is a part of another', async ({ page }) => {
-    await page.route('**/around.html', (route) =>
-      route.fulfill({
-        contentType: 'text/html',
-        body: '<iframe src="/" width="1300" height="800"></iframe>',
-      }),
-    );
-    await page.goto('/around.html');
-    const frame = page.frameLocator('iframe');
-    await frame.getByRole('button', { name: words.page.transport.step }).waitFor();
-    await settled(page);
-    await expect(frame.getByRole('region', { name: words.guide.invitation.label })).toHaveCount(0);
-  });
 });
 
-test('The help shows every shape on one sheet: each kind of message, role, cell, ballot, lane and mark', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  await page.keyboard.press('?');
-  const { help } = app;
-  for (const kind of [
-    words.guide.legend.messages.vote,
-    words.guide.legend.messages.denied,
-    words.guide.legend.messages.heartbeat,
-    words.guide.legend.messages.entry,
-    words.guide.legend.messages.stored,
-    words.guide.legend.messages.lost,
-    words.guide.legend.messages.cut,
-  ]) {
-    await expect(
-      help.getByRole('listitem').filter({ hasText: new RegExp(`${kind}$`) }),
-    ).not.toHaveCount(0);
-  }
-  for (const role of ['leader', 'candidate', 'follower', 'down']) {
-    await expect(help.locator(`.node.${role}`)).not.toHaveCount(0);
-  }
-  for (const cell of ['committed', 'stored', 'kept']) {
-    await expect(help.locator(`.cell.${cell}`)).not.toHaveCount(0);
-  }
-  await expect(help.locator('.slip')).toHaveCount(4);
-  // Four lanes and six marks, none of them blank.
-  const drawn = await help.locator('canvas').evaluateAll((swatches) =>
-    swatches.map((swatch) => {
-      const { width, height } = swatch as HTMLCanvasElement;
-      const context = new OffscreenCanvas(width, height).getContext('2d');
-      context?.drawImage(swatch as HTMLCanvasElement, 0, 0);
-      return context?.getImageData(0, 0, width, height).data.some((value) => value > 0);
-    }),
-  );
-  expect(drawn).toEqual(Array.from({ length: 10 }, () => true));
-});
+/** Opens another lesson without loading the page again. */
+async function turnTo(page: Page, lesson: string): Promise<void> {
+  const card = page.locator('.lesson-card');
+  const title = (await card.getAttribute('aria-label')) ?? '';
+  await page.waitForFunction(() => 'raftarium' in window);
+  await page.evaluate(`location.hash = 'lesson=${lesson}'`);
+  await expect(card).not.toHaveAttribute('aria-label', title);
+}
 
 /** Resolves when everything that waits for an idle page has loaded. */
 async function settled(page: Page): Promise<void> {

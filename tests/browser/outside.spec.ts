@@ -55,7 +55,7 @@ test('A part that cannot be fetched says so in its place; the run goes on, and i
   await expect(page.getByRole('dialog', { name: words.page.top.lab })).toBeVisible();
 });
 
-test('A link to nodes elsewhere connects to nobody before the person wants it, and no script but the page’s own runs', async ({
+test('A link to remote nodes connects only after the user agrees, and only the page’s own scripts run', async ({
   page,
 }) => {
   const asked: string[] = [];
@@ -63,7 +63,7 @@ test('A link to nodes elsewhere connects to nobody before the person wants it, a
     asked.push(route.request().url());
     return route.abort();
   });
-  await page.goto('/#attach=http://node.example:7001');
+  await page.goto('/?play=no#attach=http://node.example:7001');
   const dialog = page.getByRole('dialog', { name: words.live.dialog.title });
   await expect(dialog.getByRole('status')).toContainText(words.live.dialog.asks);
   expect(asked).toEqual([]);
