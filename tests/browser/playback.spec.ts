@@ -65,103 +65,104 @@ test.describe('Playback', () => {
     });
   });
 
-  test('The space bar plays and pauses', async ({ app, page }) => {
+  test('Keys play, pause and change the speed', async ({ app, page }) => {
     await app.openPaused();
-    await page.getByRole('button', { name: words.page.top.menu }).focus();
-    await page.evaluate(() => (document.activeElement as HTMLElement).blur());
-    await page.keyboard.press(' ');
-    await expect(app.pauseButton).toBeVisible();
-    await expect.poll(() => app.time()).toBeGreaterThan(0);
-    await page.keyboard.press(' ');
-    await expect(app.playButton).toBeVisible();
-    const paused = await app.time();
-    await app.drawn();
-    expect(await app.time()).toBe(paused);
+
+    await test.step('The space bar plays and pauses', async () => {
+      await page.getByRole('button', { name: words.page.top.menu }).focus();
+      await page.evaluate(() => (document.activeElement as HTMLElement).blur());
+      await page.keyboard.press(' ');
+      await expect(app.pauseButton).toBeVisible();
+      await expect.poll(() => app.time()).toBeGreaterThan(0);
+      await page.keyboard.press(' ');
+      await expect(app.playButton).toBeVisible();
+      const paused = await app.time();
+      await app.drawn();
+      expect(await app.time()).toBe(paused);
+    });
+
+    await test.step('+ and - change the speed up to its limits, and time runs faster', async () => {
+      await app.seek(0);
+      await expect(app.speed).toContainText('1/50×');
+      await page.keyboard.press('+');
+      await expect(app.speed).toContainText('1/20×');
+      await page.keyboard.press('-');
+      await page.keyboard.press('-');
+      await expect(app.speed).toContainText('1/100×');
+      await pressRepeatedly(page, '-', 20);
+      await expect(app.speed).toContainText('1/1000×');
+      await pressRepeatedly(page, '+', 20);
+      await expect(app.speed).toContainText(/(?<!\/)20×/);
+      await app.speed.click();
+      const sheet = app.sheet();
+      // After a pointer click, the keys of a clicker step the run.
+      await page.keyboard.press('Tab');
+      const slider = sheet.getByRole('slider', { name: words.page.transport.speed });
+      await slider.press('Home');
+      await expect(app.speed).toContainText('1/1000×');
+      await slider.press('ArrowRight');
+      await expect(app.speed).toContainText('1/500×');
+      expect(await app.time()).toBe(0);
+
+      // At 20×, the time visibly runs.
+      await slider.press('End');
+      await app.playButton.click();
+      await expect.poll(() => app.time()).toBeGreaterThan(5000);
+      await app.step();
+      await app.speed.click();
+      await expect(app.log).toContainText(words.page.safety.hold(5));
+    });
   });
 
-  test('Speed goes up by + and down by -, to either end, and time goes faster', async ({
-    app,
-    page,
-  }) => {
-    await app.openPaused();
-    await expect(app.speed).toContainText('1/50×');
-    await page.keyboard.press('+');
-    await expect(app.speed).toContainText('1/20×');
-    await page.keyboard.press('-');
-    await page.keyboard.press('-');
-    await expect(app.speed).toContainText('1/100×');
-    for (let i = 0; i < 20; i++) await page.keyboard.press('-');
-    await expect(app.speed).toContainText('1/1000×');
-    for (let i = 0; i < 20; i++) await page.keyboard.press('+');
-    await expect(app.speed).toContainText(/(?<!\/)20×/);
-    await app.speed.click();
-    const sheet = app.sheet();
-    // After a pointer click, the keys of a clicker step the run.
-    await page.keyboard.press('Tab');
-    const slider = sheet.getByRole('slider', { name: words.page.transport.speed });
-    await slider.press('Home');
-    await expect(app.speed).toContainText('1/1000×');
-    await slider.press('ArrowRight');
-    await expect(app.speed).toContainText('1/500×');
-    expect(await app.time()).toBe(0);
-
-    // At 20×, the time visibly runs.
-    await slider.press('End');
-    await app.playButton.click();
-    await expect.poll(() => app.time()).toBeGreaterThan(5000);
-    await app.step();
-    await app.speed.click();
-    await expect(app.log).toContainText(words.page.safety.hold(5));
-  });
-
-  test('While paused no animation frame is asked for', async ({ app, page }) => {
+  test('A paused run and a hidden tab request no animation frames', async ({ app, page }) => {
     await countFrames(page);
     await app.open('/');
-    await expect.poll(() => asked(page)).toBeGreaterThan(10);
-    await page.keyboard.press('ArrowRight');
-    await expect(app.playButton).toBeVisible();
-    await framesGoBy(page, 5);
-    const before = await asked(page);
-    await framesGoBy(page, 30);
-    expect(await asked(page)).toBe(before);
 
-    // One step needs one frame, not a loop.
-    await page.keyboard.press('ArrowRight');
-    await framesGoBy(page, 30);
-    expect((await asked(page)) - before).toBeGreaterThan(0);
-    expect((await asked(page)) - before).toBeLessThan(4);
+    await test.step('A paused run requests no frames', async () => {
+      await expect.poll(() => asked(page)).toBeGreaterThan(10);
+      await page.keyboard.press('ArrowRight');
+      await expect(app.playButton).toBeVisible();
+      await framesGoBy(page, 5);
+      const before = await asked(page);
+      await framesGoBy(page, 30);
+      expect(await asked(page)).toBe(before);
+
+      // One step needs one frame, not a loop.
+      await page.keyboard.press('ArrowRight');
+      await framesGoBy(page, 30);
+      expect((await asked(page)) - before).toBeGreaterThan(0);
+      expect((await asked(page)) - before).toBeLessThan(4);
+    });
+
+    await test.step('A hidden tab pauses, requests no frames, and says so when it is shown again', async () => {
+      // A paused run is not affected.
+      await setHidden(page, true);
+      await setHidden(page, false);
+      await expect(page.getByText(words.page.transport.hidden)).toHaveCount(0);
+
+      await page.evaluate(() => {
+        window.framesAsked = 0;
+      });
+      await app.playButton.click();
+      await expect.poll(() => asked(page)).toBeGreaterThan(10);
+      await setHidden(page, true);
+      await framesGoBy(page, 5);
+      const before = await asked(page);
+      await framesGoBy(page, 30);
+      expect(await asked(page)).toBe(before);
+
+      await setHidden(page, false);
+      await expect(app.sentence).toContainText(words.page.transport.hidden);
+      const paused = await app.time();
+      await framesGoBy(page, 10);
+      expect(await app.time()).toBe(paused);
+      await app.playButton.click();
+      await expect(app.sentence).not.toContainText(words.page.transport.hidden);
+      await expect.poll(() => app.time()).toBeGreaterThan(paused);
+    });
   });
 
-  test('A hidden tab pauses, asks for no frame, and says so when it is seen again', async ({
-    app,
-    page,
-  }) => {
-    await countFrames(page);
-    await app.openPaused();
-    // A paused run is not affected.
-    await setHidden(page, true);
-    await setHidden(page, false);
-    await expect(page.getByText(words.page.transport.hidden)).toHaveCount(0);
-
-    await app.playButton.click();
-    await expect.poll(() => asked(page)).toBeGreaterThan(10);
-    await setHidden(page, true);
-    await framesGoBy(page, 5);
-    const before = await asked(page);
-    await framesGoBy(page, 30);
-    expect(await asked(page)).toBe(before);
-
-    await setHidden(page, false);
-    await expect(app.sentence).toContainText(words.page.transport.hidden);
-    const paused = await app.time();
-    await framesGoBy(page, 10);
-    expect(await app.time()).toBe(paused);
-    await app.playButton.click();
-    await expect(app.sentence).not.toContainText(words.page.transport.hidden);
-    await expect.poll(() => app.time()).toBeGreaterThan(paused);
-  });
-
-  test('Who asks for less motion begins with a run that stands still', async ({ app, page }) => {
+  test('With reduced motion, the run starts paused', async ({ app, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await app.open('/');
     await expect(app.playButton).toBeVisible();
@@ -174,6 +175,17 @@ test.describe('Playback', () => {
     await expect.poll(() => app.time()).toBeGreaterThan(begin);
   });
 });
+
+/** Presses a key inside the page, which is faster than separate calls. */
+async function pressRepeatedly(page: Page, key: string, times: number): Promise<void> {
+  await page.evaluate(
+    (press) => {
+      for (let i = 0; i < press.times; i++)
+        document.dispatchEvent(new KeyboardEvent('keydown', { key: press.key }));
+    },
+    { key, times },
+  );
+}
 
 async function countFrames(page: Page): Promise<void> {
   await page.addInitScript(() => {
