@@ -56,6 +56,9 @@ export class Witness {
       if (!this.#leads(sender, message)) return true;
     }
     if (message.type === 'PreVote') this.#asks(sender, message);
+    // No leader supports a rival. The line in which etcd says that it has stepped down can be read later.
+    if (message.type === 'PreVoteResp' && !message.reject && message.term > sender.node.currentTerm)
+      this.stepsDown(sender);
     this.#request(sender, message, arrives);
     const covered = this.#calls.covered(message);
     for (const call of covered)

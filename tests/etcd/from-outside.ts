@@ -4,6 +4,7 @@ import type { Exchange } from '../../src/simulation/exchange.js';
 import { linkName, serverOf, type World } from '../../src/simulation/world.js';
 import { endedCalls } from '../truth/calls.js';
 import { claim as line, type Claim } from '../truth/claims.js';
+import { timerRan } from '../truth/events/elections.js';
 import { configurationIn, isBehind, isQuorum, termIn } from '../truth/paper.js';
 import { claim } from '../truth/said.js';
 import type { Scene } from '../truth/scene.js';
@@ -12,6 +13,9 @@ import type { Scene } from '../truth/scene.js';
 const SOON = 1000;
 /** Time in ms in which etcd opens its streams again after a fault. It drops messages until then. */
 const RECONNECTS = 3000;
+
+/** Time in ms by which the page may move a member's clock between two of its steps, so that causes come first. */
+const ALIGNED = 50;
 
 /** Times are rounded. */
 const isReset = ({ is, actor, now }: Scene) => {
@@ -154,6 +158,7 @@ export function fromOutside(
     }),
     claim('compacts-alone', ({ input }) => input === null),
 
+    claim('timer-ran-out', (scene, { ms }) => Math.abs(timerRan(scene, scene.it) - ms) <= ALIGNED),
     claim('timer-reset', isReset),
     line('election: reset election timer', isReset),
     line('request-vote: reset election timer', isReset),

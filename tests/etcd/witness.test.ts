@@ -91,6 +91,15 @@ describe('The witness of an etcd', () => {
     expect(rounds.map(({ sends }) => sends.map(({ to }) => to))).toEqual([['S2', 'S3']]);
   });
 
+  it('lets a leader step down before it supports a rival, even if its log line is late', () => {
+    pass({ type: 'Heartbeat', from: 'S2', to: 'S3' });
+    expect(account('S2').node.leadership).not.toBeNull();
+    pass({ type: 'PreVote', from: 'S3', to: 'S2', term: 3 });
+    pass({ type: 'PreVoteResp', from: 'S2', to: 'S3', term: 3 });
+    const kinds = factsAfter(100).map(({ kind }) => kind);
+    expect(kinds.slice(-2)).toEqual(['stepped-down', 'pre-vote-granted']);
+  });
+
   it('waits for the reply to a leader that is still there', () => {
     pass({});
     expect(factsAfter(1000)).toEqual([]);

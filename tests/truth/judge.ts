@@ -81,7 +81,7 @@ export class Judge {
   /** `leads: S1 leads term 2.` */
   #named(heard: Heard): string {
     if (typeof heard === 'string') return heard;
-    return `${heard.text}: ${this.#texts === null ? '' : inWords(this.#texts, heard)}`;
+    return `${heard.text}: ${this.#texts === null ? JSON.stringify(heard.values) : inWords(this.#texts, heard)}`;
   }
 
   #find(sentence: Heard) {

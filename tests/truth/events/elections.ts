@@ -70,7 +70,7 @@ type LogsCompared = Readonly<
 >;
 
 /** Time in ms since an election timer was set. */
-const timerRan = ({ was, now }: Scene, node: string) => {
+export const timerRan = ({ was, now }: Scene, node: string) => {
   const timer = was(node).electionTimer;
   return timer === null ? NaN : now - timer.deadline + timer.duration;
 };
