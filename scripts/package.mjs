@@ -23,15 +23,12 @@ await build({ logLevel: 'warn', build: { outDir: page } });
 // The package's own server answers these addresses.
 for (const kind of ['scenario', 'lesson']) rmSync(join(page, kind), { recursive: true });
 
-// Compressed together, the scripts take a quarter less than in npm's archive. The server unpacks them.
+// Compressed together, these files take a quarter less than in npm's archive. The server unpacks them.
 const assets = join(page, 'assets');
-const names = readdirSync(assets).filter((name) => name.endsWith('.js'));
-const scripts = names.map((name) => [name, readFileSync(join(assets, name), 'utf8')]);
+const names = readdirSync(assets).filter((name) => /\.(js|css|md)$/.test(name));
+const texts = names.map((name) => [name, readFileSync(join(assets, name), 'utf8')]);
 const params = { [constants.BROTLI_PARAM_QUALITY]: 11 };
-writeFileSync(
-  join(page, 'scripts.json.br'),
-  brotliCompressSync(JSON.stringify(scripts), { params }),
-);
+writeFileSync(join(page, 'assets.json.br'), brotliCompressSync(JSON.stringify(texts), { params }));
 for (const name of names) rmSync(join(assets, name));
 
 await build({

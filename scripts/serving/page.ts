@@ -4,6 +4,7 @@ import { brotliDecompressSync } from 'node:zlib';
 import { serve } from '@hono/node-server';
 import { serveStatic } from '@hono/node-server/serve-static';
 import { Hono } from 'hono';
+import { getMimeType } from 'hono/utils/mime';
 import { Complaint } from '../../src/http/options.js';
 import { lessons } from '../../src/scenarios/lessons.js';
 import { scenarioNames } from '../../src/scenarios/names.js';
@@ -40,11 +41,10 @@ function addressesOf(folder: string): Hono {
       c.html(lessonPage(page, (await fetchLesson()).default)),
     );
   }
-  const scripts = brotliDecompressSync(readFileSync(join(folder, 'scripts.json.br'))).toString();
-  for (const [name, code] of JSON.parse(scripts) as [string, string][]) {
-    app.get(`/assets/${name}`, (c) =>
-      c.body(code, 200, { 'Content-Type': 'text/javascript; charset=utf-8' }),
-    );
+  const assets = brotliDecompressSync(readFileSync(join(folder, 'assets.json.br'))).toString();
+  for (const [name, text] of JSON.parse(assets) as [string, string][]) {
+    const headers = { 'Content-Type': getMimeType(name) ?? 'text/plain; charset=utf-8' };
+    app.get(`/assets/${name}`, (c) => c.body(text, 200, headers));
   }
   app.use(serveStatic({ root: folder }));
   app.notFound((c) => c.html(file('404.html'), 404));
