@@ -79,13 +79,14 @@ test('Title and language of the document follow the language; language and theme
   await expect(app.headline).toHaveText(situation('three-nodes'));
 });
 
-test('At first the page follows the browser’s language and colours', async ({ browser }) => {
-  const context = await browser.newContext({ locale: 'zh-CN', colorScheme: 'dark' });
-  const page = await context.newPage();
-  await page.goto('/');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await context.close();
+test.describe('In a dark, Chinese browser', () => {
+  test.use({ locale: 'zh-CN', colorScheme: 'dark' });
+
+  test('the page starts in the browser’s language and colours', async ({ page }) => {
+    await page.goto('/');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  });
 });
 
 /** Steps to a situation that can be recognized in every language. */

@@ -28,10 +28,7 @@ for (const locale of ['en', 'zh-CN']) {
   });
 }
 
-test('Beside stage and log there is a place for whatever unfolds, and it fits there', async ({
-  app,
-  page,
-}) => {
+test('Every sheet fits beside the stage and the log', async ({ app, page }) => {
   await page.setViewportSize({ width: 1366, height: 625 });
   await app.openPaused();
   const sheet = page.locator('.sheet');
@@ -57,7 +54,7 @@ test('Beside stage and log there is a place for whatever unfolds, and it fits th
   expect(await sheet.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 });
 
-test('Who presents has the same page, which the last row can read; P and Escape lead back', async ({
+test('Presenter mode shows the same page, large enough for the back row, and can be left again', async ({
   app,
   page,
 }) => {
@@ -94,7 +91,7 @@ test('Who presents has the same page, which the last row can read; P and Escape 
 test.describe('For a finger', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('whatever is tapped is as large as its tip, in every tab and sheet; a story by touch', async ({
+  test('controls are as large as a fingertip in every tab and sheet, and a run works by touch', async ({
     app,
     page,
   }) => {
@@ -124,7 +121,7 @@ test.describe('For a finger', () => {
   });
 });
 
-test('Whoever hears the page is told one sentence for each step, either way, and how an election ends', async ({
+test('A screen reader gets one sentence for each step, forward or back, and hears how an election ends', async ({
   app,
   page,
 }) => {

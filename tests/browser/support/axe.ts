@@ -1,10 +1,12 @@
-import axe from 'axe-core';
+import { readFileSync } from 'node:fs';
+import type axe from 'axe-core';
 import { expect, type Page } from '@playwright/test';
 
 /** Runs axe on the page or a part of it, in both themes. Continues after a failure, so that all are reported. */
 export async function passesAxe(page: Page, what: string, part?: string): Promise<void> {
   // Loaded once per page, because that takes as long as running it.
-  if (!(await page.evaluate("'axe' in window"))) await page.evaluate(axe.source);
+  if (!(await page.evaluate("'axe' in window")))
+    await page.evaluate(readFileSync('node_modules/axe-core/axe.min.js', 'utf8'));
   const found = await page.evaluate(async (within) => {
     const look = async (rules?: string[]) => {
       // Text that is fading in has too little contrast.

@@ -25,18 +25,19 @@ export function smallTargets(page: Page, within = 'body'): Promise<readonly stri
           const there = document.elementFromPoint(x, y);
           return target.contains(there) || there?.closest('label')?.control === target;
         };
+        const side = least / stride;
+        // Most targets have such a square in their middle, which takes far fewer points to find.
+        const middle = Array.from({ length: side }, (_, i) => (i - (side - 1) / 2) * stride);
+        const [x, y] = [left + width / 2, top + height / 2];
+        if (middle.every((dx) => middle.every((dy) => reaches(x + dx, y + dy)))) return false;
         // Around the middle, because what reacts can be larger than what is drawn.
         const reachOf = (size: number) => Math.min(most, size + 2 * least);
         const [x0, y0] = [width, height]
           .map(reachOf)
-          .map((size, i) => (i === 0 ? left + width / 2 : top + height / 2) - size / 2) as [
-          number,
-          number,
-        ];
+          .map((size, i) => (i === 0 ? x : y) - size / 2) as [number, number];
         const [columns, rows] = [width, height].map((size) =>
           Math.ceil(reachOf(size) / stride),
         ) as [number, number];
-        const side = least / stride;
         // For each point, the largest square of points that ends there.
         let above: number[] = [];
         for (let row = 0; row <= rows; row++) {

@@ -30,21 +30,10 @@ export const test = base.extend<
   /** Tests that control the clock need a window of their own, because it affects the whole window. */
   windsClock: [false, { option: true }],
   context: async (
-    {
-      browser,
-      windsClock,
-      windowOf,
-      baseURL,
-      viewport,
-      locale,
-      colorScheme,
-      hasTouch,
-      isMobile,
-      contextOptions,
-    },
+    { browser, windsClock, windowOf, baseURL, locale, hasTouch, isMobile, contextOptions },
     provide,
   ) => {
-    const device = { baseURL, viewport, locale, colorScheme, hasTouch, isMobile };
+    const device = { baseURL, locale, hasTouch, isMobile, ...USUAL_LOOK };
     // Responses blocked by a test must not come from the browser's cache.
     const kind = JSON.stringify({ serviceWorkers: 'block', ...contextOptions, ...device });
     const context = await (windsClock ? openWindow(browser, kind) : windowOf(kind));
@@ -60,6 +49,12 @@ export const test = base.extend<
     if (stays?.url().endsWith(IDLE) === false) await stays.goto(IDLE);
     await stays?.evaluate(() => localStorage.clear());
     await context.clearPermissions();
+  },
+  page: async ({ context, viewport, colorScheme, contextOptions: { reducedMotion } }, provide) => {
+    const page = await context.newPage();
+    if (viewport !== null) await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme, reducedMotion: reducedMotion ?? null });
+    await provide(page);
   },
   /** Steps stop at every event, including heartbeats, unless a test changes that. */
   app: async ({ page }, provide) => {
@@ -88,6 +83,13 @@ export const test = base.extend<
     { auto: true },
   ],
 });
+
+/** Each page sets these for itself, so that tests which differ only in them share a window. */
+const USUAL_LOOK = {
+  viewport: { width: 1280, height: 720 },
+  colorScheme: 'light',
+  reducedMotion: 'no-preference',
+} as const satisfies BrowserContextOptions;
 
 /** A file of the page without any effect. */
 const IDLE = '/icon.svg';
