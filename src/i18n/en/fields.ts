@@ -11,13 +11,13 @@ export const enFields: FieldWords = {
     commitIndex:
       'The highest index that this node knows to be committed. It starts at 0, or at the snapshot’s last index, and never goes down while the node is running.',
     lastApplied:
-      'The index of the last entry that this node has applied to its state machine. After a restart, it reapplies entries once it learns that they are committed.',
+      'The index of the last entry that this node has applied to its state machine. After a restart, it loads its snapshot, if any, and reapplies entries it learns are committed.',
     nextIndex:
       'For each follower, the index of the next entry the leader will send. It starts just after the leader’s last entry, and each rejection lowers it.',
     matchIndex:
       'For each follower, the index up to which its log is known to match the leader’s. The leader uses it to count copies.',
     electionTimeout:
-      'How long a follower or candidate waits for a leader before starting an election. It is random, and should be far shorter than the time between crashes.',
+      'How long a node waits for a leader, or for a majority of votes, before starting an election. It is random, and should be far shorter than the time between crashes.',
     heartbeat:
       'How long a leader waits before sending AppendEntries again, with or without entries. These messages keep the others from starting an election.',
     machine:
@@ -42,7 +42,7 @@ export const enFields: FieldWords = {
     success:
       'True if the sender’s term was not out of date and the receiver had an entry from term prevLogTerm at prevLogIndex.',
     vouched:
-      'The last index this request confirmed: prevLogIndex + the number of entries. The leader could work this out itself; it only makes the reply easier to read.',
+      'The last index this request confirmed: prevLogIndex + the number of entries. The leader could work this out itself; the reply includes it only for readability.',
     command: 'The command for the state machine.',
     index: 'The position of the command’s entry in the log.',
     result: 'The state machine’s result when the entry was applied.',

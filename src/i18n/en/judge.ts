@@ -131,7 +131,7 @@ const what: DivergenceWords = {
   'snapshot-uncommitted': ({ index, commitIndex }, node) =>
     `${node} takes a snapshot up to index ${index}, but its commitIndex is ${commitIndex}. A snapshot must contain only committed entries.`,
   'committed-beyond': ({ to, allowed }, node) =>
-    `${node} sets commitIndex to ${to}. But the messages it received allow it to commit only up to index ${allowed}.`,
+    `${node} sets commitIndex to ${to}. But the messages it received show only that entries up to ${allowed} match the leader’s and are committed.`,
   'committed-by-few': ({ index, copies, needed }, node) =>
     `${node} commits entry ${index}, but only ${copies === 1 ? 'one server is' : `${copies} servers are`} known to have it; ${needed} are needed.`,
   'committed-old-term': ({ index, entryTerm, term }, node) =>

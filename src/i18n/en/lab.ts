@@ -83,7 +83,7 @@ export const enLab: LabWords = {
     'votes-counted-twice':
       'The candidate counts yes replies, not distinct voters. A reply that arrives twice counts twice.',
     'vote-freed-on-yielding':
-      'When a candidate steps down because another node has won, it clears its vote and can vote again in the same term. This bug alone does not produce a second leader: the nodes that elected the first one keep their votes.',
+      'When a candidate steps down because another node has won the same term, it clears its vote and can vote again in that term. This bug alone does not produce a second leader: the nodes that elected the first one keep their votes.',
     'candidate-keeps-term':
       'A candidate starts an election without incrementing its term. It votes for itself even if it has already voted in that term, so one term can have two leaders.',
     'timeouts-not-random':

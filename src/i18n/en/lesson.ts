@@ -147,7 +147,7 @@ export const enLesson = {
     restarted: (count: number) => `after starting over ${times(count)}`,
     question: (number: number) => `Question ${number}:`,
     answer: (number: number) => `Answer ${number}`,
-    otherTask: 'the tasks differ: open your challenge first to compare them',
+    otherTask: 'the tasks differ: open your challenge first to see whose is right',
     notYours: 'not the task in your challenge',
     answers: (who: string) => `${who}’s answers`,
     wrong: 'wrong',

@@ -44,7 +44,7 @@ export const enMemberStories = {
     title: 'Two leaders, one change each',
     about: 'Are single-server changes always safe?',
     watch:
-      'S1 is cut off and removes S2. S2 is elected, removes S1, and commits that change with S3’s help. Because of a bug, S1 then wins with S4’s vote, although it lacks that committed change. The fix: a new leader must commit an entry from its own term before changing the membership.',
+      'S1 is cut off and removes S2. S2 is elected, and a bug lets it remove S1 at once. It commits that change with S3’s help. S1 then wins with S4’s vote, although it lacks that committed change. The fix: a new leader must commit an entry from its own term before changing the membership.',
   },
   'add-first': {
     title: 'Replacing a crashed node',

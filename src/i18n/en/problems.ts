@@ -113,7 +113,7 @@ export const enProblems = {
     nothing: 'null, or nothing at all,',
     preset: '"figure-2" or "memory-only"',
     'way-to-read': '"log", "index", "lease" or "local"',
-    capability: 'the name of a capability, such as "pre-vote",',
+    capability: 'the name of a feature, such as "pre-vote",',
     compatible: 'either "joint-consensus" or "single-server", but not both,',
     members: 'a list of distinct nodes in this cluster, such as ["S1", "S2"],',
     client: 'the name of a client, such as "C1",',

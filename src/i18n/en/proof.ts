@@ -104,7 +104,7 @@ const reasons = english<ArgumentSaying>()({
   'majorities-share': 'Any two majorities of {size} nodes share a node.',
   'voted-twice': 'Here both majorities include {nodes}, so {nodes} must have voted twice.',
   'counted-late':
-    'Here both majorities include {nodes}, but one of those votes was left over from an earlier term.',
+    'Here both majorities include {nodes}, but one of the two votes from {nodes} was left over from an earlier term.',
   'too-few-voters':
     'But {node} had votes from only {voters} of {size} nodes, which is not a majority.',
   'voters-have-it':

@@ -13,7 +13,7 @@ export const zhFacts = chinese<PaperFactSaying>()({
   'new-term-alone': '于是它进入新任期，并投自己一票。',
   'new-term': '于是它进入新任期，先投自己一票，再请求其他节点投票。',
   'asks-again': '{node} 在任期 {term} 再次请求 {from} 投票',
-  'no-answer-yet': '{node} 还没得到投票结果。',
+  'no-answer-yet': '{node} 还在等待应答。',
 
   // Votes
   'votes-for': '{node} 在任期 {term} 投票给 {candidate}',

@@ -87,7 +87,7 @@ const what: DivergenceWords = {
   'snapshot-uncommitted': ({ index, commitIndex }, node) =>
     `${node} 生成了到索引 ${index} 为止的快照，但它的 commitIndex 是 ${commitIndex}。快照只能包含已提交的条目。`,
   'committed-beyond': ({ to, allowed }, node) =>
-    `${node} 把 commitIndex 设为 ${to}。但根据收到的消息，它最多只能提交到索引 ${allowed}。`,
+    `${node} 把 commitIndex 设为 ${to}。但收到的消息只能表明，到索引 ${allowed} 为止的条目与领导者的一致且已提交。`,
   'committed-by-few': ({ index, copies, needed }, node) =>
     `${node} 提交了条目 ${index}，但只能确定 ${copies} 个节点存有该条目，而提交至少需要 ${needed} 个。`,
   'committed-old-term': ({ index, entryTerm, term }, node) =>

@@ -131,7 +131,7 @@ export const zhLesson: LessonWords = {
     restarted: (count) => `重新开始 ${count} 次后的成绩`,
     question: (number) => `问题 ${number}：`,
     answer: (number) => `选项 ${number}`,
-    otherTask: '各人做的任务不同：先打开你的挑战，才能看出谁做错了题',
+    otherTask: '各人做的任务不同：先打开你的挑战，才能看出谁的任务不对',
     notYours: '与你的挑战不是同一个任务',
     answers: (who) => `${who}的回答`,
     wrong: '错误',

@@ -37,7 +37,7 @@ export const zhSurvival: SurvivalWords = {
   again: '重新查找',
   stop: '停止',
   what: '页面会尝试找出一个违反安全性质的运行过程。',
-  searching: '正在寻找违反安全性质的运行……',
+  searching: '正在寻找违反安全性质的运行过程……',
   shorter: '正在寻找更短的运行……',
   so: (count, nodes, runs) =>
     `已检查 ${nodes} 个节点在 ${count} 步以内所有可能的运行过程，另外随机运行了 ${runs} 次，暂未发现问题。`,

@@ -10,7 +10,7 @@ export const members = {
     '{node} is backed by {oldCount} of the old voters (it needs {oldNeeded}) and {votes} of the new (it needs {needed}).',
   'lacks-old': '{node} has a majority of the new voters, but not of the old.',
   'lacks-new': '{node} has a majority of the old voters, but not of the new.',
-  'wins-among': '{node} leads term {term}, with votes from {share}.',
+  'wins-among': '{node} leads term {term}: it counts votes from {share}.',
   'commits-among': '{node} commits up to index {to}: it counts copies on {share}.',
   'withholds-among': '{node} does not commit {command}, although it counts copies on {share}.',
   'both-majorities': 'That is a majority of each set.',
