@@ -11,13 +11,13 @@ export const enFields: FieldWords = {
     commitIndex:
       'The highest index that this node knows to be committed. It starts at 0, or at the snapshot’s last index, and never goes down while the node is running.',
     lastApplied:
-      'The index of the last entry that this node has applied to its state machine. After a restart, it loads its snapshot, if any, and reapplies entries it learns are committed.',
+      'The index of the last entry applied to this node’s state machine. After a restart, the node loads its snapshot, if any, then reapplies committed entries.',
     nextIndex:
       'For each follower, the index of the next entry the leader will send. It starts just after the leader’s last entry, and each rejection lowers it.',
     matchIndex:
       'For each follower, the index up to which its log is known to match the leader’s. The leader uses it to count copies.',
     electionTimeout:
-      'How long a node waits for a leader, or for a majority of votes, before starting an election. It is random, and should be far shorter than the time between crashes.',
+      'How long a follower waits for a leader, or a candidate for votes, before starting an election. It is random, and should be far below the time between crashes.',
     heartbeat:
       'How long a leader waits before sending AppendEntries again, with or without entries. These messages keep the others from starting an election.',
     machine:
