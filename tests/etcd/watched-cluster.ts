@@ -4,6 +4,7 @@ import type { Member } from '../../src/etcd/member.js';
 import { freeAddresses, prepare, type Place } from '../../src/etcd/places.js';
 import { findEtcd, type Program } from '../../src/etcd/program.js';
 import { now as clock } from '../../src/http/clock.js';
+import { DELAY } from '../../src/live/delay.js';
 import { LiveRun } from '../../src/live/live-run.js';
 import { readObservation } from '../../src/live/reading.js';
 import { configurationOf, type NodeId } from '../../src/raft/node.js';
@@ -49,9 +50,10 @@ export class WatchedCluster {
   readonly place: Place;
   /** The requests in the run that were heartbeats on the wire. */
   readonly heartbeats = new WeakSet<object>();
-  /** The periods of the run, in ms, in which this program stood still and saw no message. */
-  readonly stalls: (readonly [from: number, to: number])[] = [];
+  readonly #stalls: (readonly [from: number, to: number])[] = [];
   #listenedAt = performance.now();
+  /** This program's time at the run's time 0. The run is at least `DELAY` behind. */
+  #origin = Infinity;
   /** The heartbeats' senders, receivers, times of arrival and indexes. Two messages can arrive at the same time. */
   readonly #beats = new Set<string>();
   /** Events that a page cannot read. */
@@ -90,6 +92,11 @@ export class WatchedCluster {
     const usual = { timing, latency: [12, 18], snapshotCount: null, origins: [] } as const;
     const all = { program, place, say: () => undefined, ...usual, ...options };
     return new WatchedCluster(await EtcdCluster.start(all), place);
+  }
+
+  /** The periods of the run, in ms, in which this program stood still and saw no message. */
+  get stalls(): readonly (readonly [from: number, to: number])[] {
+    return this.#stalls.map(([from, to]) => [from - this.#origin, to - this.#origin]);
   }
 
   member(id: NodeId): Member {
@@ -168,8 +175,7 @@ export class WatchedCluster {
 
   #listen(): void {
     const now = performance.now();
-    const gap = now - this.#listenedAt;
-    if (gap > STALLED) this.stalls.push([this.run.edge, this.run.edge + gap]);
+    if (now > this.#listenedAt + STALLED) this.#stalls.push([this.#listenedAt, now]);
     this.#listenedAt = now;
     for (const member of this.cluster.members) {
       const { id, capabilities = [] } = member.settings;
@@ -192,5 +198,6 @@ export class WatchedCluster {
       this.#seen.set(member, news.at(-1)?.seq ?? seen);
     }
     this.run.grow(now);
+    if (this.run.edge > 0) this.#origin = Math.min(this.#origin, now - DELAY - this.run.edge);
   }
 }
