@@ -9,7 +9,10 @@ const amount = (value: Amount): string => {
 };
 const times = (what: string) => (value: Amount) =>
   typeof value === 'number' ? `${what} ${value} 次` : `${what}${amount(value)} 次`;
-const nodes = (on: On): string => (typeof on === 'number' ? ` ${on} 个节点` : ` ${on.join('、')} `);
+const nodes = (on: On): string => {
+  if (typeof on !== 'number') return ` ${on.join('、')} `;
+  return on === 1 ? '某个节点' : ` ${on} 个节点`;
+};
 
 export const zhClaims: ClaimWords = {
   never: (claim) => `不会出现：${claim}`,

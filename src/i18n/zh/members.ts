@@ -34,7 +34,7 @@ export const zhMembers: MemberWords = {
     decide: (ids) => `由 ${and(ids)} 决定`,
     agree: '两组都要同意',
   },
-  acts: { change: '变更成员', bet: '猜猜哪些节点就够了', shutDown: (id) => `关闭 ${id}` },
+  acts: { change: '变更成员', bet: '猜猜提交需要哪些节点', shutDown: (id) => `关闭 ${id}` },
   plan: {
     headline: (leaving, joining) =>
       [leaving.length > 0 && `${and(leaving)} 离开`, joining.length > 0 && `${and(joining)} 加入`]
