@@ -3,6 +3,7 @@ import { deedOfLesson, greeting, titleOfLesson, words } from '../support/words.j
 import { passesAxe } from './support/axe.js';
 import { boxOf } from './support/boxes.js';
 import { firstOrAll } from './support/looks.js';
+import { turnTo } from './support/lessons.js';
 import { expect, test } from './support/test.js';
 
 /** The headline at time 0, without a greeting. */
@@ -221,15 +222,6 @@ test.describe('The invitation', () => {
     await expect(invitation).toHaveCount(0);
   });
 });
-
-/** Opens another lesson without loading the page again. */
-async function turnTo(page: Page, lesson: string): Promise<void> {
-  const card = page.locator('.lesson-card');
-  const title = (await card.getAttribute('aria-label')) ?? '';
-  await page.waitForFunction(() => 'raftarium' in window);
-  await page.evaluate(`location.hash = 'lesson=${lesson}'`);
-  await expect(card).not.toHaveAttribute('aria-label', title);
-}
 
 /** Resolves when everything that waits for an idle page has loaded. */
 async function settled(page: Page): Promise<void> {

@@ -1,17 +1,8 @@
-import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
+import { turnTo } from './support/lessons.js';
 import { expect, test } from './support/test.js';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
-
-/** Opens another lesson without loading the page again. */
-async function turnTo(page: Page, lesson: string): Promise<void> {
-  const card = page.locator('.lesson-card');
-  const title = (await card.getAttribute('aria-label')) ?? '';
-  await page.waitForFunction(() => 'raftarium' in window);
-  await page.evaluate(`location.hash = 'lesson=${lesson}'`);
-  await expect(card).not.toHaveAttribute('aria-label', title);
-}
 
 test('Pause, the timeline and Back work on a phone', async ({ app, page }) => {
   await app.openPaused();
