@@ -49,8 +49,8 @@ export default defineConfig(({ mode }) => ({
     isolate: false,
     // They begin sooner than processes.
     pool: 'threads',
-    // One more than there are cores: tests with real processes mostly wait.
-    maxWorkers: availableParallelism() + 1,
+    // Each worker compiles all modules again. While tests wait for real processes, `npm test` runs its other checks.
+    maxWorkers: availableParallelism(),
     // Of a file's tests with processes of their own, so many run at once: they must not keep each other waiting.
     maxConcurrency: 2,
     // A busy machine takes its time; no test asserts how long something takes.

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
+import { constants, setPriority } from 'node:os';
 import { env, execPath, exit, stdout } from 'node:process';
 import { buffer } from 'node:stream/consumers';
 
@@ -17,13 +18,14 @@ const passes = async (/** @type {string} */ part) => {
 const FRUGAL = { GOMAXPROCS: '1', GOGC: '400' };
 env['NODE_OPTIONS'] = `--max-semi-space-size=64 ${env['NODE_OPTIONS'] ?? ''}`;
 
-/** Runs a check beside others, and keeps its output for later. */
+/** Runs a check in the time that the unit tests leave, and keeps its output for later. */
 const check = async (/** @type {string} */ part) => {
   const child = spawn(`npm run ${part} 2>&1`, {
     shell: true,
     env: { ...env, ...FRUGAL },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
+  if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
   const [said, [status]] = await Promise.all([buffer(child.stdout), once(child, 'close')]);
   return { said, passes: status === 0 };
 };
