@@ -4,6 +4,7 @@ import { findBrowser, findOthers, launchOptions } from './scripts/browser.mjs';
 import type { Other } from './tests/browser/support/other-engines.js';
 
 const executablePath = findBrowser();
+const others = findOthers().flatMap(({ name, path }) => (path === null ? [] : [{ name, path }]));
 
 /**
  * Fewer processes and threads take less CPU time, and there is a browser for each core anyway. A test's page is closed
@@ -41,12 +42,10 @@ export default defineConfig<object, { other: Other }>({
     actionTimeout: 30_000,
     trace: 'on-first-retry',
   },
-  // The stories that matter most are told in every engine that is here.
+  // The most important stories are repeated in the other engines, or in Chromium if there is no other.
   projects: [
-    { name: 'Chromium' },
-    ...findOthers().flatMap(({ name, path }) =>
-      path === null ? [] : [{ name, testMatch: 'engines.spec.ts', use: { other: { name, path } } }],
-    ),
+    { name: 'Chromium', testIgnore: others.length > 0 ? 'engines.spec.ts' : [] },
+    ...others.map((other) => ({ name: other.name, testMatch: 'engines.spec.ts', use: { other } })),
   ],
   // The built page without the pictures of its runs, on the first free port from an unusual one on.
   webServer: {

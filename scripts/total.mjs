@@ -67,7 +67,7 @@ const engines = browser.config.projects.map((/** @type {{ name: string }} */ { n
 if (engines.length > 0) {
   const others = findOthers().filter(({ name }) => !engines.includes(name));
   const missing = others.map(({ name, packages }) => ` For ${name}, install ${list(packages)}.`);
-  console.log(`\nThe stories for every engine ran in ${list(engines)}.${missing.join('')}`);
+  console.log(`\nBrowser tests ran in ${list(engines)}.${missing.join('')}`);
 }
 
 const ends = unit.testResults.map((/** @type {UnitFile} */ { endTime }) => endTime);
