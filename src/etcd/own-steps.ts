@@ -1,7 +1,7 @@
 import { hasTerm } from '../judge/logs.js';
 import { formatConfiguration } from '../raft/configuration.js';
 import { configurationOf, lastLogTerm, type RaftNode } from '../raft/node.js';
-import { hasQuorum, matchesIn, tallyOf, votersOf } from '../raft/quorum.js';
+import { hasQuorum, matchesIn, tallyOf, votersBut, votersOf } from '../raft/quorum.js';
 import { figure2 } from '../raft/rules.js';
 import type { Account } from './account.js';
 
@@ -80,10 +80,6 @@ export function stepsDown(account: Account): void {
 export function givesUp(account: Account): void {
   const { node } = account;
   if (node.candidacy === null) return;
-  const { refused } = node.candidacy;
-  const open = votersOf(node)
-    .flat()
-    .filter((id) => !refused.includes(id));
-  if (!hasQuorum(votersOf(node), open))
+  if (!hasQuorum(votersOf(node), votersBut(node, node.candidacy.refused)))
     account.take({ event: 'other', state: { role: 'follower' } });
 }

@@ -1,6 +1,6 @@
 import { isJoint, isVoter } from '../raft/configuration.js';
 import { configurationOf, hasFixedMembers, type NodeId, type RaftNode } from '../raft/node.js';
-import { hasQuorum, holdersOf, otherVotersOf, votersOf } from '../raft/quorum.js';
+import { hasQuorum, holdersOf, otherVotersOf, votersBut, votersOf } from '../raft/quorum.js';
 import type { Fact } from '../simulation/facts.js';
 import { serverOf, timing, type World } from '../simulation/world.js';
 import { countsOf, isShort } from './counts.js';
@@ -233,10 +233,9 @@ function onHeartbeat(world: World, was: RaftNode) {
   const ms = resigns ? fact.within : longest;
   const overdue = (id: NodeId) => time - ms - Math.max(beyond.since, beyond.heardAt[id] ?? 0);
   const silent = otherVotersOf(was).filter((id) => overdue(id) >= 0);
-  const heard = votersOf(was).flatMap((ids) => ids.filter((id) => !silent.includes(id)));
   // etcd counts ticks instead of ms, so after a pause it can decide otherwise than the silence suggests.
-  if (hasQuorum(votersOf(was), heard) === resigns && oddities.mistakes[was.id] === undefined)
-    return null;
+  const hasMajority = hasQuorum(votersOf(was), votersBut(was, silent));
+  if (hasMajority === resigns && oddities.mistakes[was.id] === undefined) return null;
   if (resigns) return decided('quorum', 'resigns', fact, { silent, ms });
   const isNews = silent.some((id) => overdue(id) < (heartbeatTimer?.duration ?? 0));
   return isNews ? decided('quorum', 'keeps-leading', fact, { silent, ms }) : null;

@@ -2,7 +2,7 @@ import { newVoters } from '../raft/configuration.js';
 import { inContact } from '../raft/check-quorum.js';
 import { isChanging } from '../raft/members.js';
 import { configurationOf, type NodeId, type RaftNode } from '../raft/node.js';
-import { holdersOf, votersOf } from '../raft/quorum.js';
+import { holdersOf, votersBut } from '../raft/quorum.js';
 import type { World } from '../simulation/world.js';
 import { countsOf, isShort } from './counts.js';
 import { termAtCommit } from './members/contact.js';
@@ -67,10 +67,7 @@ export function againstBeyond(
     }
     case 'quorum': {
       if (said === 'starts-election') return { kind: 'no-election-timer' };
-      const heard = votersOf(node)
-        .flat()
-        .filter((id) => !given.silent.includes(id));
-      return said === 'resigns' ? counted(node, heard) : null;
+      return said === 'resigns' ? counted(node, votersBut(node, given.silent)) : null;
     }
     case 'takeOver':
       return said === 'leads-at-once' ? { kind: 'needs-votes' } : null;

@@ -52,6 +52,10 @@ export function hasQuorum(
 const countIn = (set: readonly NodeId[], ids: readonly NodeId[]) =>
   ids.reduce((count, id) => (set.includes(id) ? count + 1 : count), 0);
 
+/** All of a node's voters but these, each once even if it is in both sets. */
+export const votersBut = (node: RaftNode, others: readonly NodeId[]): readonly NodeId[] =>
+  [...new Set(votersOf(node).flat())].filter((id) => !others.includes(id));
+
 /** Votes, copies or replies from one set of voters. */
 export interface Tally {
   readonly count: number;

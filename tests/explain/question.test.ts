@@ -13,7 +13,13 @@ import { refutationOf, type Refutation } from '../../src/explain/refutation.js';
 import { enPredict } from '../../src/i18n/en/predict.js';
 import { zhPredict } from '../../src/i18n/zh/predict.js';
 import type { AppendEntries, RequestVote } from '../../src/raft/messages.js';
-import { clusterSize, lastLogTerm, termAt, type RaftNode } from '../../src/raft/node.js';
+import {
+  clusterSize,
+  configurationOf,
+  lastLogTerm,
+  termAt,
+  type RaftNode,
+} from '../../src/raft/node.js';
 import { scenarioCalled } from '../../src/scenarios/library.js';
 import { scenarioNames } from '../../src/scenarios/names.js';
 import { play } from '../../src/scenarios/play.js';
@@ -293,11 +299,31 @@ describe('What is asked of an event', () => {
     expect(offered.filter((outcome) => !met.has(outcome))).toEqual([]);
   });
 
+  it('is about a leader that steps down alone in a joint configuration', () => {
+    let world = createWorld({
+      seed: 1,
+      nodes: 4,
+      members: ['S1', 'S2', 'S3'],
+      capabilities: ['no-op', 'check-quorum', 'joint-consensus'],
+      agenda: [
+        { at: 0, command: { do: 'time-out', node: 'S1' } },
+        { at: 120, command: { do: 'kill', node: 'S2' } },
+        { at: 120, command: { do: 'kill', node: 'S3' } },
+        { at: 120, command: { do: 'kill', node: 'S4' } },
+        { at: 121, command: { do: 'reconfigure', to: 'S1', voters: ['S1', 'S2', 'S4'] } },
+      ],
+    });
+    const outcomes: (Outcome | undefined)[] = [];
+    while (world.time < 1000) outcomes.push(questionOf(world, (world = advance(world)))?.outcome);
+    expect(configurationOf(serverOf(world, 'S1')!.node).voters).toHaveLength(2);
+    expect(outcomes).toContain('resigns');
+  });
+
   describe('about a real leader that checks its contacts at other times', () => {
-    let [before, after] = [0, 1].map(() =>
-      createWorld(scenarioCalled('with-check-quorum').run.origin),
-    ) as [World, World];
-    while (questionOf(before, after)?.outcome !== 'resigns') after = advance((before = after));
+    let before = createWorld(scenarioCalled('with-check-quorum').run.origin);
+    let after = advance(before);
+    while (after.time < 3000 && questionOf(before, after)?.outcome !== 'resigns')
+      after = advance((before = after));
     const resigned = after.event.facts.find(
       (fact) => fact.kind === 'stepped-down' && fact.rule === 'check-quorum',
     )!;
