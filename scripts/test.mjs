@@ -32,15 +32,13 @@ const check = async (/** @type {string} */ part) => {
 
 // Tests with real processes mostly wait, and so does the installation of browsers.
 const browsers = once(spawn(execPath, ['scripts/browser.mjs'], { stdio: 'inherit' }), 'close');
-// Listing the browser tests compiles them, which would later leave a core idle.
-const listed = browsers.then(() => check('test:browser -- --list --reporter list'));
 const checking = Promise.all(
   ['typecheck -- --singleThreaded', 'lint', 'build --ignore-scripts'].map(check),
 );
 const passesUnit = await passes('test:unit');
 const checks = await checking;
 for (const { said } of checks) stdout.write(said);
-await listed;
+await browsers;
 env['IS_BUILT'] = 'yes';
 const isWhole = passesUnit && checks.every((one) => one.passes) && (await passes('test:browser'));
 await import('./total.mjs');

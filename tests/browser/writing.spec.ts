@@ -25,11 +25,6 @@ for (const [where, address, width, height] of [
         const dialog = page.locator('dialog[open]');
         await expect(dialog.locator('svg').first()).toBeVisible();
         expect.soft(await spoiltWriting(page, 'dialog[open]'), `after ${key}`).toEqual([]);
-        // Text that is scrolled out of view is not checked. On a phone, the legend's log also scrolls sideways.
-        for (const section of width > height ? await dialog.locator('.legend section').all() : []) {
-          await section.evaluate((one) => one.scrollIntoView({ block: 'center' }));
-          expect.soft(await spoiltWriting(page, 'dialog[open] .legend'), 'the legend').toEqual([]);
-        }
         await page.keyboard.press('Escape');
         await expect(dialog).toBeHidden();
       }
@@ -72,4 +67,17 @@ test('The page is printed as it is on the screen, on one sheet', async ({ app, p
     );
   };
   await expect.poll(print).toEqual([[width, height]]);
+});
+
+test('All of the help can be read on a projector', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.open('/?present=yes');
+  await page.keyboard.press('?');
+  const legend = page.locator('dialog[open] .legend');
+  await expect(legend.locator('svg').first()).toBeVisible();
+  for (const section of await legend.locator('section').all()) {
+    // Text that is scrolled out of view is not checked.
+    await section.evaluate((one) => one.scrollIntoView({ block: 'center' }));
+    expect.soft(await spoiltWriting(page, 'dialog[open] .legend')).toEqual([]);
+  }
 });

@@ -240,7 +240,7 @@ describe('A class', () => {
 
   it.each([
     ['figure-8', 'S5', /S5 is elected and overwrites SET x = 2/],
-    ['even-split', 'S4', /heals, S4 is elected/],
+    ['even-split', 'S4', /Once the network heals, S4 is elected/],
     ['deaf-follower', 'S1', /Once S1 can hear again, it is elected/],
     ['deaf-leader', 'S3', /until the links are back/],
   ] as const)('sums up %s with the ending that is on the screen', async (name, leader, ending) => {
