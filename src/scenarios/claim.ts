@@ -1,5 +1,6 @@
 import type { Moment } from '../history/moment.js';
-import { isSplit, type Votes } from '../history/votes.js';
+import { isSplit } from '../history/split-vote.js';
+import type { Votes } from '../history/votes.js';
 import type { Voters } from '../raft/configuration.js';
 import { configurationOf, type Entry, type NodeId } from '../raft/node.js';
 import type { Property, Safety } from '../safety/safety.js';

@@ -17,7 +17,7 @@ import { contactOf } from '../../src/explain/members/contact.js';
 import { countingIn } from '../../src/explain/members/counting.js';
 import { planOf, type Way } from '../../src/explain/members/plan.js';
 import { begin, next, remember, type Moment } from '../../src/history/moment.js';
-import { isSplit } from '../../src/history/votes.js';
+import { isSplit } from '../../src/history/split-vote.js';
 import { complete, type CapabilityName } from '../../src/raft/capabilities.js';
 import { isChanging } from '../../src/raft/members.js';
 import { configurationOf } from '../../src/raft/node.js';

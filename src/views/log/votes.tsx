@@ -1,5 +1,6 @@
 import { Fragment } from 'react';
-import { countsOf, isSplit, type Ballot, type TermVotes } from '../../history/votes.js';
+import { countsOf, isSplit } from '../../history/split-vote.js';
+import type { Ballot, TermVotes } from '../../history/votes.js';
 import { logWords } from '../../i18n/topics/log.js';
 import { useIds, useMessages, useSlice, useWordsOf } from '../common/app-context.js';
 import { Slip } from '../common/icons.js';
