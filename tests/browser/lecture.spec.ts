@@ -1,6 +1,7 @@
 import { enUncommitted } from '../../src/i18n/en/uncommitted.js';
 import { inWords, say } from '../../src/i18n/texts.js';
 import { caption, words } from '../support/words.js';
+import { countMeasuring } from './support/measuring.js';
 import { cell } from './support/names.js';
 import { expect, test } from './support/test.js';
 
@@ -60,6 +61,11 @@ test('The lecturer’s window has the controls, and the projector only the run',
   const before = await app.headline.innerText();
   await desk.keyboard.press('PageDown');
   await expect(app.headline).not.toHaveText(before);
+
+  // The text size in this window follows the window's own size.
+  const measured = await countMeasuring(page);
+  await desk.setViewportSize({ width: 1700, height: 900 });
+  await expect.poll(measured).toBeGreaterThan(0);
 
   // A command starts a detour, and leaves the keys to the clicker.
   const left = await app.headline.innerText();

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { ANY, like } from '../support/like.js';
 import { words } from '../support/words.js';
+import { countMeasuring } from './support/measuring.js';
 import { named } from './support/names.js';
 import { expect, test } from './support/test.js';
 
@@ -79,6 +80,12 @@ test.describe('Playback', () => {
       const paused = await app.time();
       await app.drawn();
       expect(await app.time()).toBe(paused);
+    });
+
+    await test.step('Steps do not measure the text size, which would lay out the page once more', async () => {
+      const measured = await countMeasuring(page);
+      await app.stepUntilLeader();
+      expect(await measured()).toBeLessThan(3);
     });
 
     await test.step('+ and - change the speed up to its limits, and time runs faster', async () => {

@@ -13,17 +13,34 @@ export function useTextSize(): number {
   const subscribe = useCallback((onChange: () => void) => observe(root, onChange), [root]);
   return useSyncExternalStore(
     subscribe,
-    () => Number.parseFloat(getComputedStyle(root).fontSize),
+    () => sizeOf(root),
     () => LEAST,
   );
 }
 
+/** Sizes are remembered, because measuring one makes the browser lay out the whole page. */
+const measured = new WeakMap<HTMLElement, number>();
+
+function sizeOf(root: HTMLElement): number {
+  const size = measured.get(root) ?? Number.parseFloat(getComputedStyle(root).fontSize);
+  measured.set(root, size);
+  return size;
+}
+
 function observe(root: HTMLElement, onChange: () => void): () => void {
-  const observer = new MutationObserver(onChange);
+  const forget = () => {
+    measured.delete(root);
+    onChange();
+  };
+  // The lecturer's window is resized on its own.
+  const view = root.ownerDocument.defaultView;
+  const observer = new MutationObserver(forget);
   observer.observe(root, { attributeFilter: ['data-presenting', 'style'] });
-  window.addEventListener('resize', onChange);
+  view?.addEventListener('resize', forget);
+  // The size may have changed while nothing observed it.
+  forget();
   return () => {
     observer.disconnect();
-    window.removeEventListener('resize', onChange);
+    view?.removeEventListener('resize', forget);
   };
 }
