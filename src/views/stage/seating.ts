@@ -73,11 +73,12 @@ function seatsAround(
     ...ALONG.filter((at) => !door || Math.abs(at) <= AT_DOOR).map((at) => ({ x: side, y: at })),
     ...(door ? [] : ALONG.map((at) => ({ x: at, y: side }))),
   ]);
-  const turn = (to: Point) =>
+  const worthOf = (to: Point) =>
     (to.x * outwards.x + to.y * outwards.y) / Math.hypot(to.x, to.y) - 0.1 * Math.abs(to.x * to.y);
   return sides
-    .toSorted((a, b) => turn(b) - turn(a))
-    .map((to) => ({
+    .map((to) => ({ to, worth: worthOf(to) }))
+    .toSorted((a, b) => b.worth - a.worth)
+    .map(({ to }) => ({
       x: x + to.x * away.x - width / 2,
       y: y + to.y * away.y - height / 2,
       width,
