@@ -84,6 +84,18 @@ test.describe('Time travel', () => {
       await page.mouse.move(box.x + 60, box.y + 10);
       for (const ms of [40, 640, 300]) {
         await app.seek(ms);
+        await app.drawn();
+        await expect(playhead).toHaveAttribute('points', /\d/);
+      }
+      // It also follows if its layout changes before the next frame.
+      for (const [ms, factor] of [
+        [800, 1.1],
+        [300, 1],
+      ]) {
+        await page.evaluate(
+          `raftarium.seek(${ms}); document.documentElement.style.setProperty('--text', ${factor})`,
+        );
+        await app.drawn();
         await expect(playhead).toHaveAttribute('points', /\d/);
       }
       const whole = page.getByRole('button', { name: words.goTo.whole });

@@ -2,7 +2,7 @@ import { useLayoutEffect, type RefObject } from 'react';
 import type { Window } from '../../store/state.js';
 import { useApp } from '../common/app-context.js';
 import { whenChanged } from '../common/frames.js';
-import { windowAround } from '../timeline/window.js';
+import { useInView } from '../timeline/use-in-view.js';
 import { paceOf, type Layout } from './layout.js';
 import { BEYOND, stepOf, windowAt } from './window.js';
 
@@ -34,6 +34,7 @@ export function useMoving(
   onStep: (step: number) => void,
 ): void {
   const { frames, raftarium } = useApp();
+  const keepInView = useInView();
   useLayoutEffect(() => {
     const pace = paceOf(layout, drawn);
     const slide = (part: RefObject<HTMLElement | SVGElement | null>) =>
@@ -42,15 +43,10 @@ export function useMoving(
       });
     const [slideSheet, slideVeil, slidePlayhead] = [slide(sheet), slide(veil), slide(playhead)];
     const [slidePast, slideLanes] = [slide(past), slide(lanes)];
-    let last = raftarium.playhead().time;
     const drawnAt = performance.now();
     return frames.add(({ moment, time }) => {
-      const { branch, moment: published, playing, window } = raftarium.store.getState();
-      if (window !== null && time !== last) {
-        const around = windowAround(window, time);
-        if (around !== window) raftarium.look(around);
-      }
-      last = time;
+      const { branch, moment: published, playing } = raftarium.store.getState();
+      keepInView(time);
       // Only published moments can be drawn.
       const news = moment === published ? Infinity : published.world.time + BEYOND;
       const wanted = stepOf(Math.min(time, news), playing);
@@ -68,5 +64,18 @@ export function useMoving(
       slideVeil(now);
       slidePlayhead(now);
     });
-  }, [drawn, frames, layout, onStep, lanes, past, playhead, raftarium, sheet, step, veil]);
+  }, [
+    drawn,
+    frames,
+    keepInView,
+    layout,
+    onStep,
+    lanes,
+    past,
+    playhead,
+    raftarium,
+    sheet,
+    step,
+    veil,
+  ]);
 }

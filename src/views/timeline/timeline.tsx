@@ -14,7 +14,8 @@ import { layOut, middleOf, scaleFor } from './layout.js';
 import { painterFor } from './pen.js';
 import { coursesBeside } from './courses.js';
 import { markAt } from './spans.js';
-import { pan, windowAround, windowOf, zoom } from './window.js';
+import { useInView } from './use-in-view.js';
+import { pan, windowOf, zoom } from './window.js';
 import { fetched } from '../common/fetched.js';
 
 /** Fetched when the user first asks for causes. */
@@ -54,6 +55,7 @@ export function TimelineView() {
   const playhead = useRef<SVGPolygonElement>(null);
   const veil = useRef<SVGPolygonElement>(null);
   const pressed = useRef<{ readonly event: number; readonly x: number } | null>(null);
+  const keepInView = useInView();
   // One for each node that the run ever had, in any of its clusters.
   const ids = useSlice(
     ({ branch: { tip } }) =>
@@ -99,16 +101,10 @@ export function TimelineView() {
           : '',
       );
     });
-    let followed = raftarium.playhead().time;
     const glide: Draw = ({ time }) => {
       const state = raftarium.store.getState();
       const window = windowOf(chosen, Math.max(time, state.branch.tip.world.time));
-      // If the user looks at another part, that part stays visible until the playhead moves.
-      if (chosen !== null && time !== followed) {
-        const around = windowAround(window, time);
-        if (around !== window) raftarium.look(around);
-      }
-      followed = time;
+      keepInView(time);
       const x = Math.round(scaleOf(window)(time));
       writePlayhead(x);
       // A lesson must not reveal what comes next.
@@ -156,7 +152,7 @@ export function TimelineView() {
     return () => {
       for (const stop of stops) stop();
     };
-  }, [chosen, courses, frames, ids, layout, left, raftarium, size, words]);
+  }, [chosen, courses, frames, ids, keepInView, layout, left, raftarium, size, words]);
 
   /** The scale of the visible part, and a position in it, in px. */
   function placeOf(event: PointerEvent | WheelEvent) {
