@@ -47,8 +47,10 @@ export default defineConfig(({ mode }) => ({
     setupFiles: ['tests/support/seed.ts', 'src/raft/capabilities.ts'],
     // Modules are loaded once for all files of a worker: no test leaves anything behind in one.
     isolate: false,
-    // They begin sooner than processes.
-    pool: 'threads',
+    // Not threads: a process that one thread starts would briefly keep open the ports that another has just closed.
+    pool: 'forks',
+    // With its usual limit on inlining, V8's optimizing compiler takes a quarter of the tests' CPU time.
+    execArgv: ['--max-inlined-bytecode-size-cumulative=100'],
     // Each worker compiles all modules again. While tests wait for real processes, `npm test` runs its other checks.
     maxWorkers: availableParallelism(),
     // Of a file's tests with processes of their own, so many run at once: they must not keep each other waiting.
