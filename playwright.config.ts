@@ -6,15 +6,41 @@ import type { Other } from './tests/browser/support/other-engines.js';
 const executablePath = findBrowser();
 const others = findOthers().flatMap(({ name, path }) => (path === null ? [] : [{ name, path }]));
 
-/**
- * Fewer processes and threads take less CPU time, and there is a browser for each core anyway. A test's page is closed
- * before the optimizing compilers pay off.
- */
+const IS_CI = process.env['CI'] !== undefined;
+
+/** A test's page is closed before most optimized code pays off, and before its garbage fills the memory. */
+const SHORT_LIVED = [
+  '--single-threaded',
+  '--no-opt',
+  '--invocation-count-for-maglev=3000',
+  '--no-flush-bytecode',
+  '--no-incremental-marking',
+  '--min-semi-space-size=32',
+  '--initial-old-space-size=500',
+];
+
+/** Fewer processes and threads take less CPU time, and there is a browser for each core anyway. */
 const FRUGAL = [
   '--renderer-process-limit=1',
   '--in-process-gpu',
-  '--js-flags=--single-threaded --no-maglev --no-opt --no-flush-bytecode --min-semi-space-size=32',
+  '--disable-gpu',
+  '--disable-software-rasterizer',
+  `--js-flags=${SHORT_LIVED.join(' ')}`,
 ];
+
+/** Without memory for pixels, Chromium lays out the page and handles input as usual, but screenshots are blank. */
+const NO_PIXELS = '--force-gpu-mem-available-mb=0';
+
+const chromiumWith = (args: readonly string[]) => ({
+  launchOptions: {
+    ...launchOptions,
+    args: [...launchOptions.args, ...FRUGAL, ...args],
+    ...(executablePath !== null && { executablePath }),
+  },
+});
+
+/** The only tests that look at pixels. */
+const ENGINES = 'engines.spec.ts';
 
 /** `npm test` builds the page while its other checks run. */
 const BUILD = process.env['IS_BUILT'] === undefined ? 'npm run build --ignore-scripts && ' : '';
@@ -31,21 +57,19 @@ export default defineConfig<object, { other: Other }>({
   retries: 1,
   // Each test waits for frames part of the time.
   workers: availableParallelism() + 1,
-  forbidOnly: process.env['CI'] !== undefined,
+  forbidOnly: IS_CI,
   use: {
     baseURL: `http://localhost:${process.env['PREVIEW_PORT']}`,
-    launchOptions: {
-      ...launchOptions,
-      args: [...launchOptions.args, ...FRUGAL],
-      ...(executablePath !== null && { executablePath }),
-    },
+    ...chromiumWith([]),
     actionTimeout: 30_000,
     trace: 'on-first-retry',
   },
-  // The most important stories are repeated in the other engines, or in Chromium if there is no other.
   projects: [
-    { name: 'Chromium', testIgnore: others.length > 0 ? 'engines.spec.ts' : [] },
-    ...others.map((other) => ({ name: other.name, testMatch: 'engines.spec.ts', use: { other } })),
+    // The main stories run in the other engines, or in Chromium if there is none. Those start slowly, so they go first.
+    ...others.map((other) => ({ name: other.name, testMatch: ENGINES, use: { other } })),
+    ...(others.length === 0 ? [{ name: 'Chromium, with pixels', testMatch: ENGINES }] : []),
+    // Nobody watches the tests in CI.
+    { name: 'Chromium', testIgnore: ENGINES, use: chromiumWith(IS_CI ? [NO_PIXELS] : []) },
   ],
   // The built page without the pictures of its runs, on the first free port from an unusual one on.
   webServer: {
