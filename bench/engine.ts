@@ -1,4 +1,4 @@
-import { createWorld, type World } from '../src/simulation/world.js';
+import { createWorld, type World } from '../src/core/simulation/world.js';
 import { median, type Figure } from './figures.js';
 import {
   bare,

@@ -1,12 +1,12 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Moment } from '../src/history/moment.js';
-import { Run } from '../src/history/run.js';
-import { LEADER, type Command } from '../src/simulation/command.js';
-import { createWorld, nextEventAt } from '../src/simulation/world.js';
+import type { Moment } from '../src/core/history/moment.js';
+import { Run } from '../src/core/history/run.js';
+import { LEADER, type Command } from '../src/core/simulation/command.js';
+import { createWorld, nextEventAt } from '../src/core/simulation/world.js';
 import { en } from '../src/i18n/en/messages.js';
-import { draw } from '../src/views/timeline/drawing.js';
-import { layOut, scaleFor, spanOf } from '../src/views/timeline/layout.js';
+import { draw } from '../src/app/diagrams/timeline/drawing.js';
+import { layOut, scaleFor, spanOf } from '../src/app/diagrams/timeline/layout.js';
 import { cpuTime, median, type Figure } from './figures.js';
 import { blindContext } from './blind-context.js';
 import {

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { join } from 'node:path';
 import { buildPrograms } from '../scripts/processes.mjs';
-import { Cluster, freePlaces } from '../src/http/cluster.js';
+import { Cluster, freePlaces } from '../src/node/http/cluster.js';
 import { median, type Figure } from './figures.js';
 
 /**

@@ -1,9 +1,9 @@
-import { Run } from '../src/history/run.js';
-import { LEADER, type Command } from '../src/simulation/command.js';
-import { nextEventAt } from '../src/simulation/world.js';
-import { DEFAULT_SPEED } from '../src/store/speeds.js';
-import type { ScenarioDocument } from '../src/scenarios/document.js';
-import { toLink } from '../src/store/link.js';
+import { Run } from '../src/core/history/run.js';
+import { LEADER, type Command } from '../src/core/simulation/command.js';
+import { nextEventAt } from '../src/core/simulation/world.js';
+import { DEFAULT_SPEED } from '../src/app/store/speeds.js';
+import type { ScenarioDocument } from '../src/teaching/scenarios/document.js';
+import { toLink } from '../src/formats/link.js';
 import type { Figure } from './figures.js';
 
 /** Measures the length of a run's link, with a user command every 70 ms: requests, crashes, restarts, cut links. */

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { JSHandle, Page } from '@playwright/test';
-import type { ConsoleApi } from '../src/store/console.js';
+import type { ConsoleApi } from '../src/app/store/console.js';
 import { openTab, startBench, type Bench, type Tab } from './browser.js';
 import { median, type Figure } from './figures.js';
 

@@ -1,8 +1,8 @@
 import { deflateRawSync } from 'node:zlib';
-import { toScenario } from '../src/scenarios/document.js';
-import { draw, Purpose } from '../src/simulation/random.js';
-import type { ConsoleApi } from '../src/store/console.js';
-import { packing } from '../src/store/packed.js';
+import { toScenario } from '../src/teaching/scenarios/document.js';
+import { draw, Purpose } from '../src/core/simulation/random.js';
+import type { ConsoleApi } from '../src/app/store/console.js';
+import { packing } from '../src/formats/link-packing.js';
 import { openTab, startBench } from './browser.js';
 import type { Figure } from './figures.js';
 import { documentWith } from './link.js';

@@ -1,8 +1,8 @@
-import { createWorld, type World } from '../src/simulation/world.js';
+import { createWorld, type World } from '../src/core/simulation/world.js';
 import { preferences } from '../tests/support/preferences.js';
-import { createRaftarium } from '../src/store/store.js';
-import { openTraces } from '../src/store/traces.js';
-import { TraceWriter } from '../src/traces/writing.js';
+import { createRaftarium } from '../src/app/store/store.js';
+import { openTraces } from '../src/app/store/traces.js';
+import { TraceWriter } from '../src/external/traces/writing.js';
 import { cpuTime, median, type Figure } from './figures.js';
 import { bare, play, write70 } from './workload.js';
 

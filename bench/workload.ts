@@ -1,8 +1,8 @@
-import { observe, seenIn, type Safety } from '../src/safety/safety.js';
-import { advance } from '../src/simulation/advance.js';
-import { apply } from '../src/simulation/apply.js';
-import type { Timed } from '../src/simulation/command.js';
-import { nextEventAt, type World } from '../src/simulation/world.js';
+import { observe, seenIn, type Safety } from '../src/core/safety/safety.js';
+import { advance } from '../src/core/simulation/advance.js';
+import { apply } from '../src/core/simulation/apply.js';
+import type { Timed } from '../src/core/simulation/command.js';
+import { nextEventAt, type World } from '../src/core/simulation/world.js';
 import { cpuTime, median } from './figures.js';
 
 const ROUNDS = 25;

@@ -5,7 +5,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { argv, env, execPath, exit } from 'node:process';
 import { brotliCompressSync, constants } from 'node:zlib';
 
@@ -43,36 +43,34 @@ await build({
     minify: true,
     rolldownOptions: {
       input: {
-        raftarium: 'scripts/raftarium.ts',
-        judge: 'scripts/judge.ts',
-        scenario: 'scripts/scenario.ts',
-        survives: 'scripts/survives.ts',
-        node: 'src/http/programs/node.ts',
-        cluster: 'src/http/programs/cluster.ts',
-        demo: 'src/http/programs/demo.ts',
-        etcd: 'src/etcd/programs/etcd.ts',
-        'exports/raft': 'src/exports/raft.ts',
-        'exports/simulation': 'src/exports/simulation.ts',
-        'exports/judge': 'src/exports/judge.ts',
-        'exports/element': 'src/element/element.ts',
+        raftarium: 'src/node/cli/main.ts',
+        judge: 'src/node/cli/judge.ts',
+        scenario: 'src/node/cli/scenario.ts',
+        survives: 'src/node/cli/survives.ts',
+        node: 'src/node/cli/node.ts',
+        cluster: 'src/node/cli/cluster.ts',
+        demo: 'src/node/cli/demo.ts',
+        etcd: 'src/node/cli/etcd.ts',
+        'exports/raft': 'src/api/raft.ts',
+        'exports/simulation': 'src/api/simulation.ts',
+        'exports/judge': 'src/api/judge.ts',
+        'exports/element': 'src/api/element/element.ts',
       },
       output: { chunkFileNames: 'shared/[name]-[hash].js' },
     },
   },
 });
 
-const LAYERS = {
-  exports: ['node-state', 'node-input', 'raft', 'simulation', 'judge'],
-  element: ['element'],
-};
-const tsc = ['node_modules/typescript/bin/tsc', '-b'];
-for (const [layer, names] of Object.entries(LAYERS)) {
-  const { status } = spawnSync(execPath, [...tsc, `src/${layer}`], { stdio: 'inherit' });
-  if (status !== 0) exit(1);
-  for (const name of names) {
-    copyFileSync(
-      `node_modules/.cache/tsc/${layer}/${layer}/${name}.d.ts`,
-      join(FOLDER, 'exports', `${name}.d.ts`),
-    );
-  }
+const tsc = ['node_modules/typescript/bin/tsc', '-b', 'src/api'];
+if (spawnSync(execPath, tsc, { stdio: 'inherit' }).status !== 0) exit(1);
+for (const module of [
+  'node-state',
+  'node-input',
+  'raft',
+  'simulation',
+  'judge',
+  'element/element',
+]) {
+  const types = `node_modules/.cache/tsc/src/api/${module}.d.ts`;
+  copyFileSync(types, join(FOLDER, 'exports', basename(types)));
 }

@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
-import { dueAt } from '../src/scenarios/expectation.js';
-import { expectedOf, scenarioCalled } from '../src/scenarios/library.js';
-import { scenarioNames, type ScenarioName } from '../src/scenarios/names.js';
+import { dueAt } from '../src/teaching/scenarios/expectation.js';
+import { expectedOf, scenarioCalled } from '../src/teaching/scenarios/library.js';
+import { scenarioNames, type ScenarioName } from '../src/teaching/scenarios/names.js';
 import { findBrowser, launchOptions } from './browser.mjs';
 
 /*

@@ -1,4 +1,4 @@
-/** Builds the programs of src/http and runs one: `node scripts/processes.mjs cluster …`. */
+/** Builds the programs of src/node/http and runs one: `node scripts/processes.mjs cluster …`. */
 import { fork } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -10,10 +10,10 @@ import { build } from 'vite';
 
 const CACHE = 'node_modules/.cache/http';
 const PROGRAMS = {
-  node: 'src/http/programs/node.ts',
-  cluster: 'src/http/programs/cluster.ts',
-  demo: 'src/http/programs/demo.ts',
-  etcd: 'src/etcd/programs/etcd.ts',
+  node: 'src/node/cli/node.ts',
+  cluster: 'src/node/cli/cluster.ts',
+  demo: 'src/node/cli/demo.ts',
+  etcd: 'src/node/cli/etcd.ts',
 };
 
 /**

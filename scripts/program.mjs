@@ -1,5 +1,5 @@
 /**
- * Runs a TypeScript program: `node scripts/program.mjs scripts/judge.ts …`. Rebuilds it only if a source has changed.
+ * Runs a TypeScript program: `node scripts/program.mjs src/node/cli/judge.ts …`. Rebuilds it only if a source has changed.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, realpathSync, renameSync, rmSync, statSync } from 'node:fs';

@@ -2,23 +2,23 @@ import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { loadLanguage } from './i18n/languages.js';
-import { GREETING, opening } from './store/opening.js';
-import { readPreferences, writePreferences } from './store/preferences.js';
-import { createRaftarium, type Raftarium } from './store/store.js';
-import { strangeIn, wishesIn, type Part } from './store/wishes.js';
-import { createAnnouncer, type Announcer } from './views/common/announcer.js';
-import { AppProvider } from './views/common/app-context.js';
-import { Boundary, Missing } from './views/common/fetched.js';
-import { startFrames } from './views/common/frames.js';
-import { whenIdle } from './views/common/idle.js';
-import { isFramed } from './views/frame/framed.js';
-import { hasRun } from './views/share/address.js';
-import { keepKeys } from './views/page/early-keys.js';
-import { Page } from './views/page/page.js';
-import { isApart } from './views/panel/apart.js';
-import { wasPresenting } from './views/presenting/kept.js';
-import './views/styles/fonts.css';
-import './views/styles/index.css';
+import { GREETING, opening } from './app/store/default-run.js';
+import { readPreferences, writePreferences } from './app/store/preferences.js';
+import { createRaftarium, type Raftarium } from './app/store/store.js';
+import { strangeIn, wishesIn, type Part } from './app/store/url-options.js';
+import { createAnnouncer, type Announcer } from './app/ui/announcer.js';
+import { AppProvider } from './app/ui/app-context.js';
+import { Boundary, Missing } from './app/ui/lazy-component.js';
+import { startFrames } from './app/ui/frame-loop.js';
+import { whenIdle } from './app/ui/idle.js';
+import { isFramed } from './app/ui/is-embedded.js';
+import { hasRun } from './app/features/share/address.js';
+import { keepKeys } from './app/shell/early-keys.js';
+import { Page } from './app/shell/page.js';
+import { isApart } from './app/ui/has-side-panel.js';
+import { wasPresenting } from './app/features/presenter/kept.js';
+import './app/ui/styles/fonts.css';
+import './app/ui/styles/index.css';
 
 void open();
 
@@ -39,7 +39,7 @@ async function open(): Promise<void> {
       if (state.preferences !== before.preferences)
         writePreferences(state.preferences, before.preferences);
       if (state.presenting !== before.presenting)
-        void import('./views/presenting/keep.js').then((keep) =>
+        void import('./app/features/presenter/keep.js').then((keep) =>
           keep.keepPresenting(state.presenting),
         );
     });
@@ -74,7 +74,7 @@ async function open(): Promise<void> {
   // idle.
   whenIdle(
     () =>
-      void import('./views/page/at-rest.js').then(({ handOver }) =>
+      void import('./app/shell/idle-setup.js').then(({ handOver }) =>
         handOver(raftarium, announcer, pressKeys),
       ),
   );
@@ -82,7 +82,7 @@ async function open(): Promise<void> {
 
 /** Opens the run in the address or in the tab; false if there is none. */
 async function openRun(raftarium: Raftarium): Promise<boolean> {
-  return hasRun() && (await import('./views/share/open-address.js')).openLast(raftarium);
+  return hasRun() && (await import('./app/features/share/open-address.js')).openLast(raftarium);
 }
 
 /** Resolves when the run is there, so that no other appears first, or when it is clear that this takes a while. */

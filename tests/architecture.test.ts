@@ -99,7 +99,9 @@ describe('the layers', () => {
       new Set([...Object.keys(LAYERS), 'views', 'main.tsx']),
     );
     expect(imports.length).toBeGreaterThan(files.length);
-    expect(imports.map(named)).toContain('src/views/page/at-rest.ts imports src/store/console.ts');
+    expect(imports.map(named)).toContain(
+      'src/app/shell/idle-setup.ts imports src/app/store/console.ts',
+    );
   });
 
   it.each(Object.entries(LAYERS))('%s imports only: %j', (layer, allowed) => {

@@ -3,12 +3,12 @@ import { resolve } from 'node:path';
 import { argv, env } from 'node:process';
 import { parseArgs } from 'node:util';
 import * as fc from 'fast-check';
-import { complain, print } from '../src/http/printing.js';
-import { FIGURE_2_MISTAKES, type MistakeName } from '../src/mistakes/mistakes.js';
-import { CAPABILITIES, type CapabilityName } from '../src/raft/capabilities.js';
-import { areCapabilities } from '../src/simulation/world.js';
-import { toFile } from '../src/store/file.js';
-import { toLink } from '../src/store/link.js';
+import { complain, print } from '../src/node/http/printing.js';
+import { FIGURE_2_MISTAKES, type MistakeName } from '../src/core/edits/bugs.js';
+import { CAPABILITIES, type CapabilityName } from '../src/core/raft/capabilities.js';
+import { areCapabilities } from '../src/core/simulation/world.js';
+import { toFile } from '../src/formats/run-file.js';
+import { toLink } from '../src/formats/link.js';
 import {
   anyCapabilities,
   originOf,

@@ -2,10 +2,18 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
-import { titleOf } from '../../src/i18n/topics/scenarios.js';
-import { isChallenge, scenarioNames, type ScenarioName } from '../../src/scenarios/names.js';
+import {
+  ABOUT,
+  escaped,
+  introduced,
+  lessonPage,
+  scenarioPage,
+  twoFoldersDown,
+  type LessonFile,
+} from '../../src/node/cli/page-html.js';
+import { scenarioNames } from '../../src/teaching/scenarios/names.js';
 
-const LESSONS = 'src/scenarios/lessons';
+const LESSONS = 'src/teaching/scenarios/lessons';
 
 /**
  * Adds the page's own location, so that it finds its files whatever the address bar says. Also creates an addressable
@@ -61,48 +69,3 @@ export const addresses: Plugin = {
       });
   },
 };
-
-/** The page's description for search engines and link previews. */
-const ABOUT = /<meta\s+name="description"\s+content="([^"]*)"\s*\/>/;
-
-/** The page that opens a scenario, two folders down. */
-export function scenarioPage(page: string, name: ScenarioName): string {
-  const { stories, tasks } = enScenarios;
-  const title = escaped(`${titleOf(name, enScenarios)} · Raftarium`);
-  const about = escaped(isChallenge(name) ? tasks[name].goal : stories[name].about);
-  return twoFoldersDown(page, title, about);
-}
-
-/** The part of a lesson's file that its address needs. */
-type LessonFile = Readonly<Record<'title' | 'watch', { readonly en: string }>>;
-
-/** The page that opens a lesson. */
-export function lessonPage(page: string, { title, watch }: LessonFile): string {
-  return twoFoldersDown(page, escaped(`${title.en} · Raftarium`), escaped(watch.en));
-}
-
-function twoFoldersDown(page: string, title: string, about: string): string {
-  return introduced(page, title, about)
-    .replace('<base href="./"', '<base href="../../"')
-    .replace(/<title>.*<\/title>/, `<title>${title}</title>`);
-}
-
-/** The page with its title and description for link previews; both are HTML. */
-function introduced(page: string, title: string, about: string): string {
-  const said = [
-    ['name', 'description', about],
-    ['property', 'og:title', title],
-    ['property', 'og:description', about],
-    ['property', 'og:type', 'website'],
-  ] as const;
-  return page.replace(
-    ABOUT,
-    said
-      .map(([kind, key, content]) => `<meta ${kind}="${key}" content="${content}" />`)
-      .join('\n    '),
-  );
-}
-
-function escaped(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
-}

@@ -14,7 +14,7 @@ export const element: Plugin = {
       build: {
         write: false,
         copyPublicDir: false,
-        lib: { entry: 'src/element/element.ts', formats: ['iife'], name: 'raftariumElement' },
+        lib: { entry: 'src/api/element/element.ts', formats: ['iife'], name: 'raftariumElement' },
       },
     });
     const [chunk] = [output].flat().flatMap((one) => ('output' in one ? one.output : []));

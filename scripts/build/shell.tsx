@@ -1,13 +1,13 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { LANGUAGES, loadLanguage, type Language } from '../../src/i18n/languages.js';
-import { GREETING, opening } from '../../src/store/opening.js';
-import { createRaftarium } from '../../src/store/store.js';
-import { Actions } from '../../src/views/actions/actions.js';
-import { createAnnouncer } from '../../src/views/common/announcer.js';
-import { AppProvider } from '../../src/views/common/app-context.js';
-import { Bar, FootMenu } from '../../src/views/page/bar.js';
-import { Sentence } from '../../src/views/sentence/sentence.js';
-import { Transport } from '../../src/views/transport/transport.js';
+import { GREETING, opening } from '../../src/app/store/default-run.js';
+import { createRaftarium } from '../../src/app/store/store.js';
+import { Actions } from '../../src/app/features/actions/actions.js';
+import { createAnnouncer } from '../../src/app/ui/announcer.js';
+import { AppProvider } from '../../src/app/ui/app-context.js';
+import { Bar, FootMenu } from '../../src/app/shell/bar.js';
+import { Sentence } from '../../src/app/diagrams/headline/headline.js';
+import { Transport } from '../../src/app/features/playback/transport.js';
 
 /** Opening states: for a newcomer, or with a run that only the scripts can read. */
 const KINDS = ['first', 'other'] as const;

@@ -1,4 +1,4 @@
-import type { Command } from '../simulation/command.js';
+import type { Command } from '../core/simulation/command.js';
 
 /** The words on a button for each command. A missing one fails the type check. */
 export type Deeds = {

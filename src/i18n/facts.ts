@@ -1,15 +1,15 @@
-import type { Situation } from '../explain/situation.js';
-import type { Violation } from '../safety/safety.js';
-import type { Fact } from '../simulation/facts.js';
-import type { Beyond, BeyondKind } from './sayings/beyond/all.js';
-import { clients } from './sayings/clients.js';
-import { controls } from './sayings/controls.js';
-import { elections } from './sayings/elections.js';
+import type { Situation } from '../teaching/explain/situation.js';
+import type { Violation } from '../core/safety/safety.js';
+import type { Fact } from '../core/simulation/facts.js';
+import type { Beyond, BeyondKind } from './describe/capabilities/all.js';
+import { clients } from './describe/clients.js';
+import { controls } from './describe/controls.js';
+import { elections } from './describe/elections.js';
 
-import { network } from './sayings/network.js';
-import { processes } from './sayings/processes.js';
-import { replication } from './sayings/replication.js';
-import { situations } from './sayings/situations.js';
+import { network } from './describe/network.js';
+import { processes } from './describe/processes.js';
+import { replication } from './describe/replication.js';
+import { situations } from './describe/situations.js';
 import { told, type Saying, type SayingsOf, type Texts, type Told } from './texts.js';
 
 /** A title and its reasons for each kind of fact. A missing kind fails the type check. */

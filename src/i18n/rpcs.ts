@@ -1,4 +1,4 @@
-import type { RpcPath } from '../raft/messages.js';
+import type { RpcPath } from '../core/raft/messages.js';
 
 /** The names of the RPCs in the papers, in every language. */
 export const RPC_NAMES: Readonly<Record<RpcPath, string>> = {

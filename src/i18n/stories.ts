@@ -1,5 +1,5 @@
-import type { CapabilityName } from '../raft/capabilities.js';
-import type { Half, HalfName } from '../scenarios/names.js';
+import type { CapabilityName } from '../core/raft/capabilities.js';
+import type { Half, HalfName } from '../teaching/scenarios/names.js';
 
 /** The name of a scenario, a sentence for the list, and what to watch for. */
 export interface Story {

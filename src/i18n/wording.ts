@@ -1,4 +1,4 @@
-import type { Wording } from '../scenarios/steps.js';
+import type { Wording } from '../teaching/scenarios/steps.js';
 import type { Language } from './languages.js';
 
 /** A text from a file in a language, or in the first one that the file has. */

@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { Cluster } from '../../src/http/cluster.js';
+import { Cluster } from '../../src/node/http/cluster.js';
 import { enOperations } from '../../src/i18n/en/operations.js';
 import {
   clientOf,

@@ -1,7 +1,7 @@
-import type { Command } from '../../src/simulation/command.js';
-import { opening } from '../../src/store/opening.js';
-import { DEFAULT_SPEED, SPEEDS } from '../../src/store/speeds.js';
-import { createRaftarium } from '../../src/store/store.js';
+import type { Command } from '../../src/core/simulation/command.js';
+import { opening } from '../../src/app/store/default-run.js';
+import { DEFAULT_SPEED, SPEEDS } from '../../src/app/store/speeds.js';
+import { createRaftarium } from '../../src/app/store/store.js';
 import { preferences } from '../support/preferences.js';
 import { noteFrames, strayParts } from './support/frames.js';
 import { expect, test } from './support/test.js';

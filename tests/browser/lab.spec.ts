@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { mistakes, type MistakeName } from '../../src/mistakes/mistakes.js';
-import { asHeading } from '../../src/views/common/terms.js';
+import { mistakes, type MistakeName } from '../../src/core/edits/bugs.js';
+import { asHeading } from '../../src/app/ui/terms.js';
 import { languages } from '../support/languages.js';
 import { ANY, like } from '../support/like.js';
 import { caption, words } from '../support/words.js';

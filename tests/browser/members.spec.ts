@@ -1,4 +1,4 @@
-import type { Command } from '../../src/simulation/command.js';
+import type { Command } from '../../src/core/simulation/command.js';
 import { words } from '../support/words.js';
 import { passesAxe } from './support/axe.js';
 import type { Raftarium } from './support/raftarium.js';

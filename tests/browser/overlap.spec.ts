@@ -1,9 +1,13 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { readScenario } from '../../src/scenarios/document.js';
-import { challenges, scenarioNames, type ScenarioName } from '../../src/scenarios/names.js';
-import { play } from '../../src/scenarios/play.js';
-import type { World } from '../../src/simulation/world.js';
+import { readScenario } from '../../src/teaching/scenarios/document.js';
+import {
+  challenges,
+  scenarioNames,
+  type ScenarioName,
+} from '../../src/teaching/scenarios/names.js';
+import { play } from '../../src/teaching/scenarios/play.js';
+import type { World } from '../../src/core/simulation/world.js';
 import { IS_SOAK } from './support/looks.js';
 import { overlaps } from './support/overlap.js';
 import { expect, test } from './support/test.js';
@@ -89,7 +93,7 @@ const known = new Map<ScenarioName, readonly number[]>();
 function findBusiest(name: ScenarioName): readonly number[] {
   const folder = name in challenges ? 'challenges' : 'library';
   const scenario = readScenario(
-    JSON.parse(readFileSync(`src/scenarios/${folder}/${name}.json`, 'utf8')),
+    JSON.parse(readFileSync(`src/teaching/scenarios/${folder}/${name}.json`, 'utf8')),
   );
   if (!scenario.ok) throw new Error(`${name} cannot be read`);
   const worlds: World[] = [];

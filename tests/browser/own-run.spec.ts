@@ -5,7 +5,7 @@ import { words } from '../support/words.js';
 import { passesAxe } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
-const SAMPLE = 'tests/judge/samples/always-truncates.ndjson';
+const SAMPLE = 'tests/external/judge/samples/always-truncates.ndjson';
 
 /** Drops files on the page, or pastes text outside of fields. */
 async function give(

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { topics } from '../../src/scenarios/names.js';
+import { topics } from '../../src/teaching/scenarios/names.js';
 import { ANY, like } from '../support/like.js';
 import { caption, situation, words } from '../support/words.js';
 import { named } from './support/names.js';

@@ -1,18 +1,18 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { enBeyond } from '../../src/i18n/en/beyond/all.js';
-import { leadership } from '../../src/i18n/en/beyond/leadership.js';
-import { members } from '../../src/i18n/en/beyond/members.js';
-import { otherRafts } from '../../src/i18n/en/beyond/other-rafts.js';
-import { snapshots } from '../../src/i18n/en/beyond/snapshots.js';
-import { violations } from '../../src/i18n/en/beyond/violations.js';
+import { enBeyond } from '../../src/i18n/en/capabilities/all.js';
+import { leadership } from '../../src/i18n/en/capabilities/leadership.js';
+import { members } from '../../src/i18n/en/capabilities/members.js';
+import { otherRafts } from '../../src/i18n/en/capabilities/other-rafts.js';
+import { snapshots } from '../../src/i18n/en/capabilities/snapshots.js';
+import { violations } from '../../src/i18n/en/capabilities/violations.js';
 import { enCapabilities } from '../../src/i18n/en/capabilities.js';
 import { enFacts } from '../../src/i18n/en/facts.js';
 import { enMistakes } from '../../src/i18n/en/mistakes.js';
 import { enSituations } from '../../src/i18n/en/situations.js';
 
-const TEXTS = join('src/i18n/topics/beyond.ts');
+const TEXTS = join('src/i18n/catalogs/beyond.ts');
 
 /** The modules that have run by the time that a file runs. */
 function loadedWith(file: string, loaded = new Set<string>()): ReadonlySet<string> {
@@ -42,17 +42,17 @@ describe('The texts about capabilities, bugs and real nodes', () => {
   );
 
   it('are there before anything that needs them can happen', () => {
-    const bringing = ['src/store', 'src/views']
+    const bringing = ['src/app/store', 'src/app']
       .flatMap((folder) =>
         readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) =>
           join(folder, file),
         ),
       )
       .filter((file) => /\.tsx?$/.test(file) && BRINGS.test(readFileSync(file, 'utf8')));
-    expect(bringing).toContain(join('src/store/run-document.ts'));
+    expect(bringing).toContain(join('src/app/store/run-document.ts'));
     expect(
       bringing.filter((file) => !loadedWith(file).has(TEXTS)),
-      'import src/store/beyond.ts there',
+      'import src/app/store/beyond.ts there',
     ).toEqual([]);
   });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { tell } from '../../src/i18n/facts.js';
 import type { Language } from '../../src/i18n/languages.js';
-import type { Fact, Refusal } from '../../src/simulation/facts.js';
-import { defaultSettings } from '../../src/simulation/settings.js';
+import type { Fact, Refusal } from '../../src/core/simulation/facts.js';
+import { defaultSettings } from '../../src/core/simulation/settings.js';
 import { languages } from '../support/languages.js';
 
 type Kind = Fact['kind'];

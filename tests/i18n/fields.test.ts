@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { fieldWords, sourceOf } from '../../src/i18n/topics/fields.js';
+import { fieldWords, sourceOf } from '../../src/i18n/catalogs/fields.js';
 import { LANGUAGES, type Language } from '../../src/i18n/languages.js';
 import { SOURCES, type FieldId } from '../../src/i18n/sources.js';
-import { PROPERTIES } from '../../src/safety/safety.js';
-import { presets } from '../../src/simulation/settings.js';
+import { PROPERTIES } from '../../src/core/safety/safety.js';
+import { presets } from '../../src/core/simulation/settings.js';
 import { Run } from '../support/run.js';
 
 const FIELDS = Object.keys(SOURCES) as FieldId[];

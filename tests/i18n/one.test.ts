@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { situationOf } from '../../src/explain/situation.js';
+import { situationOf } from '../../src/teaching/explain/situation.js';
 import { en } from '../../src/i18n/en/messages.js';
 import { tell, tellSituation } from '../../src/i18n/facts.js';
 import { inWords, type Texts } from '../../src/i18n/texts.js';
-import type { Command } from '../../src/simulation/command.js';
+import type { Command } from '../../src/core/simulation/command.js';
 import { Run } from '../support/run.js';
 import { caption, words } from '../support/words.js';
 

@@ -1,11 +1,11 @@
-import type { RaftFact } from '../../src/raft/facts.js';
-import type { Input, RaftReply, RaftRequest } from '../../src/raft/messages.js';
-import type { NodeId, RaftNode } from '../../src/raft/node.js';
-import { figure2, type Rules } from '../../src/raft/rules.js';
-import { nothingSeen, observe, type Safety } from '../../src/safety/safety.js';
-import { serve } from '../../src/server/serve.js';
-import { crash, newServer, start, type Server } from '../../src/server/server.js';
-import { createWorld, type World } from '../../src/simulation/world.js';
+import type { RaftFact } from '../../src/core/raft/facts.js';
+import type { Input, RaftReply, RaftRequest } from '../../src/core/raft/messages.js';
+import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
+import { figure2, type Rules } from '../../src/core/raft/rules.js';
+import { nothingSeen, observe, type Safety } from '../../src/core/safety/safety.js';
+import { serve } from '../../src/core/server/serve.js';
+import { crash, newServer, start, type Server } from '../../src/core/server/server.js';
+import { createWorld, type World } from '../../src/core/simulation/world.js';
 
 /** A message in flight: a request, or the reply to it. */
 export interface Message {

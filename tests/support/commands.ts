@@ -1,4 +1,4 @@
-import type { Command } from '../../src/simulation/command.js';
+import type { Command } from '../../src/core/simulation/command.js';
 
 /** One example of each command. The type check asks for one when a command is added. */
 export const examples: { readonly [Do in Command['do']]: Extract<Command, { do: Do }> } = {

@@ -1,9 +1,9 @@
-import type { Moment } from '../../src/history/moment.js';
-import { Run } from '../../src/history/run.js';
-import { originOf } from '../../src/lab/directed.js';
-import { runs } from '../../src/lab/runs.js';
-import type { MistakeName } from '../../src/mistakes/mistakes.js';
-import type { Violation } from '../../src/safety/safety.js';
+import type { Moment } from '../../src/core/history/moment.js';
+import { Run } from '../../src/core/history/run.js';
+import { originOf } from '../../src/teaching/bug-lab/repro-builders.js';
+import { runs } from '../../src/teaching/bug-lab/repros.js';
+import type { MistakeName } from '../../src/core/edits/bugs.js';
+import type { Violation } from '../../src/core/safety/safety.js';
 
 /** Plays the run of a bug until a property breaks, or for this many ms if none does. */
 export function shown(

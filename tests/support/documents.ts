@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
-import type { RunDocument } from '../../src/history/document.js';
-import type { Moment } from '../../src/history/moment.js';
-import type { Problem, Read } from '../../src/history/reading.js';
-import { Run } from '../../src/history/run.js';
-import { problemSentence, problemWords } from '../../src/i18n/topics/problems.js';
-import { parseCommand } from '../../src/kv/command.js';
-import { AS_ETCD } from '../../src/raft/capabilities.js';
-import { LEADER, type Command, type Timed } from '../../src/simulation/command.js';
-import type { Settings } from '../../src/simulation/settings.js';
-import type { Origin } from '../../src/simulation/world.js';
+import type { RunDocument } from '../../src/core/history/run-file.js';
+import type { Moment } from '../../src/core/history/moment.js';
+import type { Problem, Read } from '../../src/core/history/schema.js';
+import { Run } from '../../src/core/history/run.js';
+import { problemSentence, problemWords } from '../../src/i18n/catalogs/problems.js';
+import { parseCommand } from '../../src/core/kv/command.js';
+import { AS_ETCD } from '../../src/core/raft/capabilities.js';
+import { LEADER, type Command, type Timed } from '../../src/core/simulation/command.js';
+import type { Settings } from '../../src/core/simulation/settings.js';
+import type { Origin } from '../../src/core/simulation/world.js';
 
 const is = fc.constant;
 

@@ -1,5 +1,5 @@
 import { get, type IncomingMessage } from 'node:http';
-import type { Observation } from '../../src/server/observation.js';
+import type { Observation } from '../../src/core/server/event-stream.js';
 
 export interface Reader {
   /** Events received so far. */

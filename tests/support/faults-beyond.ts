@@ -4,11 +4,11 @@ import {
   CAPABILITIES,
   complete,
   type CapabilityName,
-} from '../../src/raft/capabilities.js';
-import { newVoters } from '../../src/raft/configuration.js';
-import { configurationOf } from '../../src/raft/node.js';
-import { LEADER, type Command } from '../../src/simulation/command.js';
-import { leadersOf, type Origin, type World } from '../../src/simulation/world.js';
+} from '../../src/core/raft/capabilities.js';
+import { newVoters } from '../../src/core/raft/configuration.js';
+import { configurationOf } from '../../src/core/raft/node.js';
+import { LEADER, type Command } from '../../src/core/simulation/command.js';
+import { leadersOf, type Origin, type World } from '../../src/core/simulation/world.js';
 import { script, strike, type Script } from './faults.js';
 import { Run } from './run.js';
 

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
-import { membersOf } from '../../src/raft/configuration.js';
-import { configurationOf } from '../../src/raft/node.js';
-import type { Server } from '../../src/server/server.js';
-import { LEADER, type Command } from '../../src/simulation/command.js';
-import { CALL_TIMEOUT, isFlying } from '../../src/simulation/exchange.js';
-import { defaultSettings, type Range } from '../../src/simulation/settings.js';
-import { leaderOf, type World } from '../../src/simulation/world.js';
+import { membersOf } from '../../src/core/raft/configuration.js';
+import { configurationOf } from '../../src/core/raft/node.js';
+import type { Server } from '../../src/core/server/server.js';
+import { LEADER, type Command } from '../../src/core/simulation/command.js';
+import { CALL_TIMEOUT, isFlying } from '../../src/core/simulation/exchange.js';
+import { defaultSettings, type Range } from '../../src/core/simulation/settings.js';
+import { leaderOf, type World } from '../../src/core/simulation/world.js';
 import { Run } from './run.js';
 
 /** A fault or command. Nodes and messages are numbers, modulo the number available. */

@@ -1,4 +1,4 @@
-import type { Rules } from '../../src/raft/rules.js';
+import type { Rules } from '../../src/core/raft/rules.js';
 import { Cluster, followers } from './cluster.js';
 import { logOf } from './nodes.js';
 

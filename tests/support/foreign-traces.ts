@@ -1,11 +1,11 @@
-import type { AppendEntries } from '../../src/raft/messages.js';
+import type { AppendEntries } from '../../src/core/raft/messages.js';
 import {
   UNTOLD,
   type RecordedReply,
   type RecordedRequest,
   type State,
   type Step,
-} from '../../src/traces/trace.js';
+} from '../../src/external/traces/trace.js';
 
 /* Writes the steps of a simulated run as other programs would record them. */
 

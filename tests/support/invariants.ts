@@ -1,8 +1,8 @@
-import { Log } from '../../src/raft/log.js';
-import type { Entry, NodeId, RaftNode } from '../../src/raft/node.js';
-import { applyCommand, emptyMachine } from '../../src/kv/machine.js';
-import type { State } from '../../src/server/state.js';
-import type { World } from '../../src/simulation/world.js';
+import { Log } from '../../src/core/raft/log.js';
+import type { Entry, NodeId, RaftNode } from '../../src/core/raft/node.js';
+import { applyCommand, emptyMachine } from '../../src/core/kv/machine.js';
+import type { State } from '../../src/core/server/state.js';
+import type { World } from '../../src/core/simulation/world.js';
 
 /** A violation in a run. */
 class Broken extends Error {
@@ -15,7 +15,7 @@ function must(holds: boolean, what: string): void {
 
 /**
  * Watches a run of correct Raft, and throws at the first event that breaks an invariant. Shares no code with
- * `src/safety`, keeps its own history, and checks more details: single votes, copies, indexes and messages, where a bug
+ * `src/core/safety`, keeps its own history, and checks more details: single votes, copies, indexes and messages, where a bug
  * shows before it does harm.
  */
 export class Witness {

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../src/raft/node.js';
-import type { Observation } from '../../src/server/observation.js';
-import { serverOf, type World } from '../../src/simulation/world.js';
+import type { NodeId } from '../../src/core/raft/node.js';
+import type { Observation } from '../../src/core/server/event-stream.js';
+import { serverOf, type World } from '../../src/core/simulation/world.js';
 import type { Arrival } from './processes.js';
 
 /** A period in ms during which the page cannot reach a process. */

@@ -1,4 +1,4 @@
-import type { Origin } from '../../src/simulation/world.js';
+import type { Origin } from '../../src/core/simulation/world.js';
 import { Run } from './run.js';
 
 /** A cluster that S1 has just begun to lead. Each message takes 10 ms. */

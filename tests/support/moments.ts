@@ -1,8 +1,8 @@
-import { act, begin, next, type Moment } from '../../src/history/moment.js';
-import type { Mark, Timeline } from '../../src/history/timeline.js';
-import { MARKS, type MarkKind } from '../../src/history/traits.js';
-import type { Command } from '../../src/simulation/command.js';
-import { leaderOf, nextEventAt } from '../../src/simulation/world.js';
+import { act, begin, next, type Moment } from '../../src/core/history/moment.js';
+import type { Mark, Timeline } from '../../src/core/history/timeline.js';
+import { MARKS, type MarkKind } from '../../src/core/history/fact-traits.js';
+import type { Command } from '../../src/core/simulation/command.js';
+import { leaderOf, nextEventAt } from '../../src/core/simulation/world.js';
 
 /** Plays events until a condition holds; throws if it never does. */
 export function until(moment: Moment, holds: (moment: Moment) => boolean): Moment {

@@ -1,4 +1,4 @@
-import type { RaftFact } from '../../src/raft/facts.js';
+import type { RaftFact } from '../../src/core/raft/facts.js';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -6,12 +6,12 @@ import type {
   Input,
   RequestVote,
   RequestVoteReply,
-} from '../../src/raft/messages.js';
-import { emptyNode, type Entry, type RaftNode } from '../../src/raft/node.js';
-import { figure2, type Rules } from '../../src/raft/rules.js';
-import { Log } from '../../src/raft/log.js';
-import { step } from '../../src/raft/step.js';
-import type { Step } from '../../src/raft/turn.js';
+} from '../../src/core/raft/messages.js';
+import { emptyNode, type Entry, type RaftNode } from '../../src/core/raft/node.js';
+import { figure2, type Rules } from '../../src/core/raft/rules.js';
+import { Log } from '../../src/core/raft/log.js';
+import { step } from '../../src/core/raft/step.js';
+import type { Step } from '../../src/core/raft/step-context.js';
 
 /** Default time of the steps in these tests. */
 export const AT: At = { now: 1000, electionTimeout: 200, heartbeatInterval: 50 };

@@ -1,4 +1,4 @@
-import { readScenario, type ScenarioDocument } from '../../src/scenarios/document.js';
+import { readScenario, type ScenarioDocument } from '../../src/teaching/scenarios/document.js';
 
 /** A challenge from a file. Letting S2's election timer expire solves it. */
 export function ownChallenge(): ScenarioDocument {

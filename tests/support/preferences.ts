@@ -1,4 +1,4 @@
-import type { Preferences } from '../../src/store/preferences.js';
+import type { Preferences } from '../../src/app/store/preferences.js';
 
 /** The settings of a returning visitor. */
 export const preferences: Preferences = {

@@ -1,19 +1,19 @@
-import type { Heard } from '../../src/live/queue.js';
-import type { RaftFact } from '../../src/raft/facts.js';
-import type { NodeId } from '../../src/raft/node.js';
-import type { Answered, Observation, Observed, Sent } from '../../src/server/observation.js';
-import type { Server } from '../../src/server/server.js';
-import { advance } from '../../src/simulation/advance.js';
-import { apply } from '../../src/simulation/apply.js';
-import type { Command } from '../../src/simulation/command.js';
-import { CLIENT, type Exchange } from '../../src/simulation/exchange.js';
+import type { Heard } from '../../src/external/live/queue.js';
+import type { RaftFact } from '../../src/core/raft/facts.js';
+import type { NodeId } from '../../src/core/raft/node.js';
+import type { Answered, Observation, Observed, Sent } from '../../src/core/server/event-stream.js';
+import type { Server } from '../../src/core/server/server.js';
+import { advance } from '../../src/core/simulation/advance.js';
+import { apply } from '../../src/core/simulation/apply.js';
+import type { Command } from '../../src/core/simulation/command.js';
+import { CLIENT, type Exchange } from '../../src/core/simulation/exchange.js';
 import {
   createWorld,
   nextEventAt,
   serverOf,
   type Origin,
   type World,
-} from '../../src/simulation/world.js';
+} from '../../src/core/simulation/world.js';
 
 /** An event with the time at which the page receives it, in ms since the start of the run. */
 export interface Arrival {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
-import { Run } from '../../src/history/run.js';
-import { LEADER, type Command, type Timed } from '../../src/simulation/command.js';
-import type { Origin } from '../../src/simulation/world.js';
+import { Run } from '../../src/core/history/run.js';
+import { LEADER, type Command, type Timed } from '../../src/core/simulation/command.js';
+import type { Origin } from '../../src/core/simulation/world.js';
 
 const is = fc.constant;
 

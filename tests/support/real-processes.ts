@@ -9,10 +9,10 @@ import {
   placesFrom,
   until,
   type Place,
-} from '../../src/http/cluster.js';
-import { startNode } from '../../src/http/listening.js';
-import { readNodeOptions } from '../../src/http/options.js';
-import type { State } from '../../src/http/state.js';
+} from '../../src/node/http/cluster.js';
+import { startNode } from '../../src/node/http/listening.js';
+import { readNodeOptions } from '../../src/node/http/options.js';
+import type { State } from '../../src/node/http/state.js';
 
 /** Settings for which a delay of a second on a slow machine causes no election. */
 export const PATIENT = ['--heartbeat', '100', '--election', '1000-2000'] as const;

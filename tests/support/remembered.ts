@@ -1,6 +1,6 @@
-import type { Chronicle } from '../../src/history/chronicle.js';
-import type { Moment } from '../../src/history/moment.js';
-import type { Run } from '../../src/history/run.js';
+import type { Chronicle } from '../../src/core/history/run-source.js';
+import type { Moment } from '../../src/core/history/moment.js';
+import type { Run } from '../../src/core/history/run.js';
 
 /** The first branch of a run with all its moments, for tests that need many of them. */
 export class Remembered implements Chronicle {

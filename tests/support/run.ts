@@ -1,14 +1,14 @@
-import type { RunDocument } from '../../src/history/document.js';
-import { usual } from '../../src/history/fields.js';
-import type { Action } from '../../src/history/chronicle.js';
-import type { NodeId, RaftNode } from '../../src/raft/node.js';
-import { observe, seenIn, type Safety } from '../../src/safety/safety.js';
-import type { Server } from '../../src/server/server.js';
-import { advance } from '../../src/simulation/advance.js';
-import { apply } from '../../src/simulation/apply.js';
-import type { Command } from '../../src/simulation/command.js';
-import type { Exchange } from '../../src/simulation/exchange.js';
-import type { Fact } from '../../src/simulation/facts.js';
+import type { RunDocument } from '../../src/core/history/run-file.js';
+import { usual } from '../../src/core/history/run-schema.js';
+import type { Action } from '../../src/core/history/run-source.js';
+import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
+import { observe, seenIn, type Safety } from '../../src/core/safety/safety.js';
+import type { Server } from '../../src/core/server/server.js';
+import { advance } from '../../src/core/simulation/advance.js';
+import { apply } from '../../src/core/simulation/apply.js';
+import type { Command } from '../../src/core/simulation/command.js';
+import type { Exchange } from '../../src/core/simulation/exchange.js';
+import type { Fact } from '../../src/core/simulation/facts.js';
 import {
   createWorld,
   leaderOf,
@@ -16,7 +16,7 @@ import {
   serverOf,
   type Origin,
   type World,
-} from '../../src/simulation/world.js';
+} from '../../src/core/simulation/world.js';
 import { Witness } from './invariants.js';
 
 /** Sender and receiver of the current message: `S1 → S2`. */

@@ -1,5 +1,5 @@
-import type { ChallengeName } from '../../src/scenarios/names.js';
-import type { Command } from '../../src/simulation/command.js';
+import type { ChallengeName } from '../../src/teaching/scenarios/names.js';
+import type { Command } from '../../src/core/simulation/command.js';
 
 /** The commands that solve a challenge with their times in ms, and the time by which it is solved. */
 export interface Solution {

@@ -1,13 +1,13 @@
-import { divergesAt } from '../../src/explain/right-step.js';
-import type { Origin, World } from '../../src/simulation/world.js';
-import { createWorld, nextEventAt } from '../../src/simulation/world.js';
-import { advance } from '../../src/simulation/advance.js';
-import { judge, type Verdict } from '../../src/judge/judge.js';
-import { atOnce } from '../../src/raft/at-once.js';
-import { retell } from '../../src/recorded/retelling.js';
-import { readTrace, type TraceFile } from '../../src/traces/reading.js';
-import type { Trace } from '../../src/traces/trace.js';
-import { TraceWriter } from '../../src/traces/writing.js';
+import { divergesAt } from '../../src/teaching/explain/right-step.js';
+import type { Origin, World } from '../../src/core/simulation/world.js';
+import { createWorld, nextEventAt } from '../../src/core/simulation/world.js';
+import { advance } from '../../src/core/simulation/advance.js';
+import { judge, type Verdict } from '../../src/external/judge/judge.js';
+import { atOnce } from '../../src/core/util/run-to-end.js';
+import { retell } from '../../src/external/trace-replay/moment-builder.js';
+import { readTrace, type TraceFile } from '../../src/external/traces/reading.js';
+import type { Trace } from '../../src/external/traces/trace.js';
+import { TraceWriter } from '../../src/external/traces/writing.js';
 
 /** The worlds of a run up to a time in ms. */
 export function worldsOf(origin: Origin, until: number): readonly World[] {

@@ -1,8 +1,8 @@
-import type { Moment } from '../../src/history/moment.js';
-import { DELAY } from '../../src/live/delay.js';
-import { LiveRun } from '../../src/live/live-run.js';
-import type { NodeId } from '../../src/raft/node.js';
-import { defaultSettings } from '../../src/simulation/settings.js';
+import type { Moment } from '../../src/core/history/moment.js';
+import { DELAY } from '../../src/external/live/delay.js';
+import { LiveRun } from '../../src/external/live/live-run.js';
+import type { NodeId } from '../../src/core/raft/node.js';
+import { defaultSettings } from '../../src/core/simulation/settings.js';
 import type { Arrival } from './processes.js';
 
 const ALL: readonly NodeId[] = ['S1', 'S2', 'S3'];

@@ -32,9 +32,9 @@ import { enSpaceTime } from '../../src/i18n/en/space-time.js';
 import { enVerbs } from '../../src/i18n/en/verbs.js';
 import { enWhy } from '../../src/i18n/en/why.js';
 import type { FactSaying, SituationSaying, ViolationSaying } from '../../src/i18n/facts.js';
-import type { GreetingSaying } from '../../src/i18n/sayings/greeting.js';
+import type { GreetingSaying } from '../../src/i18n/describe/greeting.js';
 import { inWords, type Texts } from '../../src/i18n/texts.js';
-import '../../src/i18n/topics/beyond.js';
+import '../../src/i18n/catalogs/beyond.js';
 import { ANY, like } from './like.js';
 
 /**
@@ -94,7 +94,7 @@ interface LessonFile {
 }
 
 const lessonIn = (name: string) =>
-  JSON.parse(readFileSync(`src/scenarios/lessons/${name}.json`, 'utf8')) as LessonFile;
+  JSON.parse(readFileSync(`src/teaching/scenarios/lessons/${name}.json`, 'utf8')) as LessonFile;
 
 /** The English title of a lesson in the course. */
 export const titleOfLesson = (name: string): string => lessonIn(name).title.en;

@@ -1,5 +1,5 @@
-import { applyCommand } from '../../src/kv/machine.js';
-import type { World } from '../../src/simulation/world.js';
+import { applyCommand } from '../../src/core/kv/machine.js';
+import type { World } from '../../src/core/simulation/world.js';
 
 /** An entry that a node has applied, and its result. */
 export interface Applied {

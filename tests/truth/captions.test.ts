@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Replay } from '../../src/history/replay.js';
+import { Replay } from '../../src/core/history/replay.js';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
-import { scenarioCalled } from '../../src/scenarios/library.js';
-import type { ScenarioName } from '../../src/scenarios/names.js';
-import { leaderOf, type World } from '../../src/simulation/world.js';
+import { scenarioCalled } from '../../src/teaching/scenarios/library.js';
+import type { ScenarioName } from '../../src/teaching/scenarios/names.js';
+import { leaderOf, type World } from '../../src/core/simulation/world.js';
 
 /**
  * The statements of a caption about its run: the leader of each term, the nodes that have a value in their logs, and

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { trailOf, type Lead } from '../../src/explain/trail.js';
+import { trailOf, type Lead } from '../../src/teaching/explain/causal-chain.js';
 import { say, type Saying } from '../../src/i18n/texts.js';
 import { Remembered } from '../support/remembered.js';
 import { SEED } from '../support/seed.js';

@@ -1,7 +1,7 @@
-import type { Matter } from '../../src/explain/effect.js';
-import type { Ending } from '../../src/explain/trail.js';
+import type { Matter } from '../../src/teaching/explain/cause-search.js';
+import type { Ending } from '../../src/teaching/explain/causal-chain.js';
 import type { Saying } from '../../src/i18n/texts.js';
-import type { Exchange } from '../../src/simulation/exchange.js';
+import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { Claim } from './claims.js';
 import { timeoutsOf } from './events/leadership.js';
 import { configurationIn } from './paper.js';

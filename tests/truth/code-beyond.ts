@@ -1,4 +1,4 @@
-import type { ChangeRefusal } from '../../src/raft/facts-beyond.js';
+import type { ChangeRefusal } from '../../src/core/raft/capability-facts.js';
 import { appliedSince } from './applied.js';
 import { claim, type Claim } from './claims.js';
 import { step } from './code.js';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { evidenceOf } from '../../src/explain/evidence.js';
-import { flawOf } from '../../src/explain/flaw.js';
-import { proofOf } from '../../src/explain/proof.js';
-import { beyond } from '../../src/i18n/sayings/beyond/all.js';
-import { argumentSayings, stepSayings } from '../../src/i18n/sayings/proof.js';
-import { hasFixedMembers } from '../../src/raft/node.js';
-import '../../src/store/beyond.js';
+import { evidenceOf } from '../../src/teaching/explain/evidence.js';
+import { flawOf } from '../../src/teaching/explain/proof-gap.js';
+import { proofOf } from '../../src/teaching/explain/proof.js';
+import { beyond } from '../../src/i18n/describe/capabilities/all.js';
+import { argumentSayings, stepSayings } from '../../src/i18n/describe/proof.js';
+import { hasFixedMembers } from '../../src/core/raft/node.js';
+import '../../src/app/store/beyond.js';
 import { Remembered } from '../support/remembered.js';
 import { SEED } from '../support/seed.js';
 import { leadership } from './events/leadership.js';

@@ -1,6 +1,6 @@
 import type { ViolationSaying } from '../../src/i18n/facts.js';
-import type { ArgumentSaying, StepSaying } from '../../src/i18n/sayings/proof.js';
-import type { Log } from '../../src/raft/node.js';
+import type { ArgumentSaying, StepSaying } from '../../src/i18n/describe/proof.js';
+import type { Log } from '../../src/core/raft/node.js';
 import { endedCalls } from './calls.js';
 import type { Claim } from './claims.js';
 import { hasLost } from './events/processes.js';

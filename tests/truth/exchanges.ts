@@ -1,7 +1,7 @@
-import type { CheckSaying, ExpectedSaying } from '../../src/i18n/sayings/exchanges.js';
+import type { CheckSaying, ExpectedSaying } from '../../src/i18n/describe/exchanges.js';
 import type { Saying } from '../../src/i18n/texts.js';
-import { advance } from '../../src/simulation/advance.js';
-import type { World } from '../../src/simulation/world.js';
+import { advance } from '../../src/core/simulation/advance.js';
+import type { World } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { entryIn, isBehind, isSame, termIn } from './paper.js';
 import { claimOn } from './said.js';

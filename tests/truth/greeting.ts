@@ -1,4 +1,4 @@
-import type { GreetingSaying } from '../../src/i18n/sayings/greeting.js';
+import type { GreetingSaying } from '../../src/i18n/describe/greeting.js';
 import type { Claim } from './claims.js';
 import { majorityOf } from './paper.js';
 import { claimOn } from './said.js';

@@ -1,6 +1,6 @@
-import type { RpcPath } from '../../src/raft/messages.js';
-import type { ClientExchange, Exchange } from '../../src/simulation/exchange.js';
-import type { World } from '../../src/simulation/world.js';
+import type { RpcPath } from '../../src/core/raft/messages.js';
+import type { ClientExchange, Exchange } from '../../src/core/simulation/exchange.js';
+import type { World } from '../../src/core/simulation/world.js';
 
 type Raft = Exchange<RpcPath>;
 type Request<E> = E extends Exchange ? E & { readonly leg: 'request' } : never;

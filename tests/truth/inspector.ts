@@ -1,8 +1,8 @@
 import { enInspector } from '../../src/i18n/en/inspector.js';
-import type { RaftNode } from '../../src/raft/node.js';
-import { step } from '../../src/raft/step.js';
-import { rulesOf, serverOf, timing } from '../../src/simulation/world.js';
-import { readNote, snapshotNote, workOf } from '../../src/views/inspector/beyond-texts.js';
+import type { RaftNode } from '../../src/core/raft/node.js';
+import { step } from '../../src/core/raft/step.js';
+import { rulesOf, serverOf, timing } from '../../src/core/simulation/world.js';
+import { readNote, snapshotNote, workOf } from '../../src/app/features/inspector/beyond-texts.js';
 import { claim, sentencesOf, type Claim } from './claims.js';
 import { configurationIn, isQuorum, termIn } from './paper.js';
 import type { Scene } from './scene.js';

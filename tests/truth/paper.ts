@@ -1,5 +1,5 @@
-import type { Configuration } from '../../src/raft/configuration.js';
-import type { Entry, Log, RaftNode } from '../../src/raft/node.js';
+import type { Configuration } from '../../src/core/raft/configuration.js';
+import type { Entry, Log, RaftNode } from '../../src/core/raft/node.js';
 
 /*
  * Rules of the extended Raft paper, written again for these tests. Nothing here is shared with the rules of the nodes.

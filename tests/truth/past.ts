@@ -1,6 +1,6 @@
-import type { Machine } from '../../src/kv/machine.js';
-import type { Entry, Log, NodeId } from '../../src/raft/node.js';
-import type { World } from '../../src/simulation/world.js';
+import type { Machine } from '../../src/core/kv/machine.js';
+import type { Entry, Log, NodeId } from '../../src/core/raft/node.js';
+import type { World } from '../../src/core/simulation/world.js';
 import { appliedSince } from './applied.js';
 import { inputOf } from './input.js';
 

@@ -1,4 +1,4 @@
-import type { BeyondDecided } from '../../src/explain/question-beyond.js';
+import type { BeyondDecided } from '../../src/teaching/explain/capability-questions.js';
 import type { Saying } from '../../src/i18n/texts.js';
 import { appliedSince } from './applied.js';
 import type { Claim } from './claims.js';

@@ -1,9 +1,14 @@
-import type { Edits } from '../../src/edits/lines.js';
-import type { Entry } from '../../src/raft/node.js';
-import type { Disk } from '../../src/server/server.js';
-import { elected, originOf, type Act, type Directed } from '../../src/lab/directed.js';
-import type { MistakeName } from '../../src/mistakes/mistakes.js';
-import type { Origin } from '../../src/simulation/world.js';
+import type { Edits } from '../../src/core/edits/lines.js';
+import type { Entry } from '../../src/core/raft/node.js';
+import type { Disk } from '../../src/core/server/server.js';
+import {
+  elected,
+  originOf,
+  type Act,
+  type Directed,
+} from '../../src/teaching/bug-lab/repro-builders.js';
+import type { MistakeName } from '../../src/core/edits/bugs.js';
+import type { Origin } from '../../src/core/simulation/world.js';
 
 const log = (...terms: readonly number[]): readonly Entry[] =>
   terms.map((term, i) => ({ term, command: `SET x = ${i + 1}` }));

@@ -1,7 +1,12 @@
-import { OUTCOMES, questionOf, type Outcome, type Question } from '../../src/explain/question.js';
-import { refutationOf } from '../../src/explain/refutation.js';
+import {
+  OUTCOMES,
+  questionOf,
+  type Outcome,
+  type Question,
+} from '../../src/teaching/explain/question.js';
+import { refutationOf } from '../../src/teaching/explain/refutation.js';
 import { say, type Saying } from '../../src/i18n/texts.js';
-import { timing } from '../../src/simulation/world.js';
+import { timing } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { objections } from './events/members.js';
 import { offered } from './events/snapshots.js';

@@ -1,15 +1,20 @@
-import { Run } from '../../src/history/run.js';
-import { originOf } from '../../src/lab/directed.js';
-import { runs as directed } from '../../src/lab/runs.js';
-import { mistakes, type MistakeName } from '../../src/mistakes/mistakes.js';
-import { CAPABILITIES, type CapabilityName } from '../../src/raft/capabilities.js';
-import { scenarioCalled } from '../../src/scenarios/library.js';
-import { scenarioNames } from '../../src/scenarios/names.js';
-import { advance } from '../../src/simulation/advance.js';
-import { apply, obey } from '../../src/simulation/apply.js';
-import { LEADER, type Command } from '../../src/simulation/command.js';
-import { isFlying } from '../../src/simulation/exchange.js';
-import { createWorld, nextEventAt, type Origin, type World } from '../../src/simulation/world.js';
+import { Run } from '../../src/core/history/run.js';
+import { originOf } from '../../src/teaching/bug-lab/repro-builders.js';
+import { runs as directed } from '../../src/teaching/bug-lab/repros.js';
+import { mistakes, type MistakeName } from '../../src/core/edits/bugs.js';
+import { CAPABILITIES, type CapabilityName } from '../../src/core/raft/capabilities.js';
+import { scenarioCalled } from '../../src/teaching/scenarios/library.js';
+import { scenarioNames } from '../../src/teaching/scenarios/names.js';
+import { advance } from '../../src/core/simulation/advance.js';
+import { apply, obey } from '../../src/core/simulation/apply.js';
+import { LEADER, type Command } from '../../src/core/simulation/command.js';
+import { isFlying } from '../../src/core/simulation/exchange.js';
+import {
+  createWorld,
+  nextEventAt,
+  type Origin,
+  type World,
+} from '../../src/core/simulation/world.js';
 import { configurationIn } from './paper.js';
 import { purposes } from './purposes.js';
 

@@ -1,9 +1,9 @@
-import type { Configuration } from '../../src/raft/configuration.js';
-import type { RaftNode, NodeId } from '../../src/raft/node.js';
-import type { Server } from '../../src/server/server.js';
-import type { Command } from '../../src/simulation/command.js';
-import type { Exchange } from '../../src/simulation/exchange.js';
-import type { World } from '../../src/simulation/world.js';
+import type { Configuration } from '../../src/core/raft/configuration.js';
+import type { RaftNode, NodeId } from '../../src/core/raft/node.js';
+import type { Server } from '../../src/core/server/server.js';
+import type { Command } from '../../src/core/simulation/command.js';
+import type { Exchange } from '../../src/core/simulation/exchange.js';
+import type { World } from '../../src/core/simulation/world.js';
 import { leaderIn, newCall } from './calls.js';
 import { exchangeOf, inputOf, type Taken } from './input.js';
 import { appliedSince } from './applied.js';

@@ -1,5 +1,5 @@
-import type { share } from '../../src/i18n/sayings/beyond/parts.js';
-import type { Configuration } from '../../src/raft/configuration.js';
+import type { share } from '../../src/i18n/describe/capabilities/parts.js';
+import type { Configuration } from '../../src/core/raft/configuration.js';
 import { configurationIn, majorityOf, tallies } from './paper.js';
 import type { Scene } from './scene.js';
 

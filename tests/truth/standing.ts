@@ -1,6 +1,6 @@
 import type { SituationSaying } from '../../src/i18n/facts.js';
-import type { Log } from '../../src/raft/node.js';
-import type { Server } from '../../src/server/server.js';
+import type { Log } from '../../src/core/raft/node.js';
+import type { Server } from '../../src/core/server/server.js';
 import type { Claim } from './claims.js';
 import { isShort } from './events/replication.js';
 import { configurationIn, isQuorum, majorityOf } from './paper.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { isRoutine } from '../../src/history/news.js';
-import { traitOf } from '../../src/history/traits.js';
-import type { Fact } from '../../src/simulation/facts.js';
+import { isRoutine } from '../../src/core/history/fact-priority.js';
+import { traitOf } from '../../src/core/history/fact-traits.js';
+import type { Fact } from '../../src/core/simulation/facts.js';
 import { SEED } from '../support/seed.js';
 import { Judge } from './judge.js';
 import { report } from './report.js';

@@ -1,5 +1,5 @@
-import type { UncommittedSaying } from '../../src/i18n/sayings/uncommitted.js';
-import type { NodeId } from '../../src/raft/node.js';
+import type { UncommittedSaying } from '../../src/i18n/describe/uncommitted.js';
+import type { NodeId } from '../../src/core/raft/node.js';
 import type { Claim } from './claims.js';
 import { confirmed, isShort } from './events/replication.js';
 import { configurationIn, majorityOf, termIn } from './paper.js';

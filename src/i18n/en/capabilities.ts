@@ -1,4 +1,4 @@
-import type { CapabilityName } from '../../raft/capabilities.js';
+import type { CapabilityName } from '../../core/raft/capabilities.js';
 
 /** Capabilities beyond Figure 2, as parts of a sentence. */
 export const enCapabilities: Readonly<Record<CapabilityName, string>> = {

@@ -1,5 +1,5 @@
-import type { Matter } from '../../explain/effect.js';
-import type { Ending } from '../../explain/trail.js';
+import type { Matter } from '../../teaching/explain/cause-search.js';
+import type { Ending } from '../../teaching/explain/causal-chain.js';
 
 /** Loaded when the user asks for causes. */
 export const enCauses = {

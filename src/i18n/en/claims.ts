@@ -1,5 +1,5 @@
-import type { Amount, Count, On } from '../../scenarios/claim.js';
-import type { Standing } from '../../server/server.js';
+import type { Amount, Count, On } from '../../teaching/scenarios/claim.js';
+import type { Standing } from '../../core/server/server.js';
 
 /** An upper limit from here on counts as none. */
 export const MANY = 90;

@@ -1,4 +1,4 @@
-import type { ProcedureId } from '../../explain/pseudocode.js';
+import type { ProcedureId } from '../../teaching/explain/pseudocode.js';
 
 interface ProcedureWords {
   readonly name: string;

@@ -1,4 +1,4 @@
-import type { GreetingSaying } from '../sayings/greeting.js';
+import type { GreetingSaying } from '../describe/greeting.js';
 import { english } from './grammar.js';
 
 /** The description of a running cluster for newcomers, in English. */

@@ -1,8 +1,8 @@
-import type { Divergence, Weight } from '../../judge/finding.js';
-import type { Unjudged } from '../../judge/gaps.js';
-import type { Harm } from '../../judge/harm.js';
-import type { Entry } from '../../raft/node.js';
-import type { Detail, Place, SourceName, Step } from '../../traces/trace.js';
+import type { Divergence, Weight } from '../../external/judge/finding.js';
+import type { Unjudged } from '../../external/judge/gaps.js';
+import type { Harm } from '../../external/judge/violation.js';
+import type { Entry } from '../../core/raft/node.js';
+import type { Detail, Place, SourceName, Step } from '../../external/traces/trace.js';
 
 /** Formats a place in a file: `line 23`. */
 export type Where = (step: Step) => string;

@@ -1,7 +1,7 @@
-import type { Harm } from '../../lab/directed.js';
-import type { Figures } from '../../lab/figures.js';
-import type { GroupName } from '../../lab/runs.js';
-import type { MistakeName } from '../../mistakes/mistakes.js';
+import type { Harm } from '../../teaching/bug-lab/repro-builders.js';
+import type { Figures } from '../../teaching/bug-lab/metrics.js';
+import type { GroupName } from '../../teaching/bug-lab/repros.js';
+import type { MistakeName } from '../../core/edits/bugs.js';
 
 /** Loaded with the bug lab. */
 export interface LabWords {

@@ -1,4 +1,4 @@
-import type { MistakeName } from '../../mistakes/mistakes.js';
+import type { MistakeName } from '../../core/edits/bugs.js';
 import { shortRange } from '../short.js';
 import { addedTo } from '../texts.js';
 import { enFacts } from './facts.js';

@@ -1,4 +1,4 @@
-import type { MistakeName } from '../../mistakes/mistakes.js';
+import type { MistakeName } from '../../core/edits/bugs.js';
 
 /** The names of the bugs. */
 export const enMistakes: Readonly<Record<MistakeName, string>> = {

@@ -1,13 +1,13 @@
-import type { Outcome, OutcomesOf, Question } from '../../explain/question.js';
-import type { Refutation } from '../../explain/refutation.js';
+import type { Outcome, OutcomesOf, Question } from '../../teaching/explain/question.js';
+import type { Refutation } from '../../teaching/explain/refutation.js';
 import {
   againstSaying,
   askSaying,
   type AgainstSaying,
   type AskSaying,
-} from '../sayings/predict.js';
+} from '../describe/predict.js';
 import { inWords } from '../texts.js';
-import { outcomes, questions, reasons, refutations } from './beyond/predict.js';
+import { outcomes, questions, reasons, refutations } from './capabilities/predict.js';
 import { english } from './grammar.js';
 
 const votes = {

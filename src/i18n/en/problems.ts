@@ -1,5 +1,5 @@
-import type { JsonMistake, Problem } from '../../history/reading.js';
-import type { Fault } from '../../scenarios/faults.js';
+import type { JsonMistake, Problem } from '../../core/history/schema.js';
+import type { Fault } from '../../teaching/scenarios/validate-lesson.js';
 import { enSlips } from './slips.js';
 
 type TooManyServers = Extract<Problem, { readonly kind: 'too-many-servers' }>;

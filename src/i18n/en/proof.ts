@@ -1,13 +1,13 @@
-import type { Flaw } from '../../explain/flaw.js';
-import type { Step } from '../../explain/steps.js';
-import type { Entry } from '../../raft/node.js';
-import type { Property } from '../../safety/safety.js';
+import type { Flaw } from '../../teaching/explain/proof-gap.js';
+import type { Step } from '../../teaching/explain/steps.js';
+import type { Entry } from '../../core/raft/node.js';
+import type { Property } from '../../core/safety/safety.js';
 import {
   argumentSayings,
   stepSayings,
   type ArgumentSaying,
   type StepSaying,
-} from '../sayings/proof.js';
+} from '../describe/proof.js';
 import { shortCommand } from '../short.js';
 import { inWordsAll } from '../texts.js';
 import { english } from './grammar.js';

@@ -1,5 +1,5 @@
-import type { ChallengeName, ScenarioName } from '../../scenarios/names.js';
-import type { Shortfall } from '../../scenarios/shortfalls.js';
+import type { ChallengeName, ScenarioName } from '../../teaching/scenarios/names.js';
+import type { Shortfall } from '../../teaching/scenarios/missing-quorums.js';
 import type { Told } from '../texts.js';
 import { storiesOf, type Story } from '../stories.js';
 import { enDifferences } from './differences.js';

@@ -1,5 +1,5 @@
-import type { Reason } from '../../edits/slip.js';
-import type { Type } from '../../edits/types.js';
+import type { Reason } from '../../core/edits/expression-error.js';
+import type { Type } from '../../core/edits/types.js';
 
 /** What a type is called in the middle of a sentence. */
 const types: Readonly<Record<Type, string>> = {

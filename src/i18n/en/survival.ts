@@ -1,5 +1,5 @@
-import type { Deed } from '../../search/move.js';
-import type { Harm } from '../../search/state.js';
+import type { Deed } from '../../teaching/model-check/move.js';
+import type { Harm } from '../../teaching/model-check/state.js';
 
 /** A number of steps, with its noun. */
 const steps = (count: number) => (count === 1 ? '1 step' : `${count} steps`);

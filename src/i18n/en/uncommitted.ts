@@ -1,4 +1,4 @@
-import type { OwnSaying } from '../sayings/uncommitted.js';
+import type { OwnSaying } from '../describe/uncommitted.js';
 import { english } from './grammar.js';
 
 /** Why an entry is not committed. */

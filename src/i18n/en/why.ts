@@ -1,11 +1,11 @@
-import type { Check } from '../../explain/verdict.js';
-import type { Expected } from '../../explain/rpcs.js';
+import type { Check } from '../../teaching/explain/rpc-decision.js';
+import type { Expected } from '../../teaching/explain/rpcs.js';
 import {
   checkSaying,
   expectedSaying,
   type CheckSaying,
   type ExpectedSaying,
-} from '../sayings/exchanges.js';
+} from '../describe/exchanges.js';
 import { inWords } from '../texts.js';
 import { english } from './grammar.js';
 

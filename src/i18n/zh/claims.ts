@@ -1,4 +1,4 @@
-import type { Amount, On } from '../../scenarios/claim.js';
+import type { Amount, On } from '../../teaching/scenarios/claim.js';
 import { MANY, type ClaimWords } from '../en/claims.js';
 
 const amount = (value: Amount): string => {

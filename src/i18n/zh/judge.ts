@@ -1,6 +1,6 @@
-import type { Unjudged } from '../../judge/gaps.js';
-import type { Harm } from '../../judge/harm.js';
-import type { Entry } from '../../raft/node.js';
+import type { Unjudged } from '../../external/judge/gaps.js';
+import type { Harm } from '../../external/judge/violation.js';
+import type { Entry } from '../../core/raft/node.js';
 import type { DivergenceWords, JudgeWords, Where } from '../en/judge.js';
 
 const entries = (from: number, to: number) =>

@@ -1,4 +1,4 @@
-import type { MistakeName } from '../../mistakes/mistakes.js';
+import type { MistakeName } from '../../core/edits/bugs.js';
 
 export const zhMistakes: Readonly<Record<MistakeName, string>> = {
   'one-timer': '心跳与选举共用一个计时器',

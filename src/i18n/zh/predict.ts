@@ -4,9 +4,9 @@ import {
   askSaying,
   type AgainstSaying,
   type AskSaying,
-} from '../sayings/predict.js';
+} from '../describe/predict.js';
 import { inWords } from '../texts.js';
-import { outcomes, questions, reasons, refutations } from './beyond/predict.js';
+import { outcomes, questions, reasons, refutations } from './capabilities/predict.js';
 import { chinese } from './grammar.js';
 
 const logs = { empty: '为空', ending: '止于索引 {index}、任期 {term}' } as const;

@@ -1,5 +1,5 @@
-import type { JsonMistake } from '../../history/reading.js';
-import type { Fault } from '../../scenarios/faults.js';
+import type { JsonMistake } from '../../core/history/schema.js';
+import type { Fault } from '../../teaching/scenarios/validate-lesson.js';
 import type { ProblemWords } from '../en/problems.js';
 import { zhSlips } from './slips.js';
 

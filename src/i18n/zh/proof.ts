@@ -1,12 +1,12 @@
-import type { Entry } from '../../raft/node.js';
-import type { Property } from '../../safety/safety.js';
+import type { Entry } from '../../core/raft/node.js';
+import type { Property } from '../../core/safety/safety.js';
 import type { ProofWords } from '../en/proof.js';
 import {
   argumentSayings,
   stepSayings,
   type ArgumentSaying,
   type StepSaying,
-} from '../sayings/proof.js';
+} from '../describe/proof.js';
 import { shortCommand } from '../short.js';
 import { inWordsAll } from '../texts.js';
 import { chinese } from './grammar.js';

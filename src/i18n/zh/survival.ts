@@ -1,4 +1,4 @@
-import type { Harm } from '../../search/state.js';
+import type { Harm } from '../../teaching/model-check/state.js';
 import type { Happenings, SurvivalWords } from '../en/survival.js';
 
 const harms: Readonly<Record<Harm, string>> = {

@@ -1,4 +1,4 @@
-import type { OwnSaying } from '../sayings/uncommitted.js';
+import type { OwnSaying } from '../describe/uncommitted.js';
 import { chinese } from './grammar.js';
 
 export const zhUncommitted = chinese<OwnSaying>()({

@@ -4,7 +4,7 @@ import {
   expectedSaying,
   type CheckSaying,
   type ExpectedSaying,
-} from '../sayings/exchanges.js';
+} from '../describe/exchanges.js';
 import { inWords } from '../texts.js';
 import { chinese } from './grammar.js';
 

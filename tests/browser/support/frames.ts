@@ -1,15 +1,15 @@
-import type { Moment } from '../../../src/history/moment.js';
-import { headlineOf } from '../../../src/history/news.js';
-import type { Run } from '../../../src/history/run.js';
+import type { Moment } from '../../../src/core/history/moment.js';
+import { headlineOf } from '../../../src/core/history/fact-priority.js';
+import type { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/messages.js';
 import { tell } from '../../../src/i18n/facts.js';
-import { standingOf, type Server } from '../../../src/server/server.js';
-import type { Fact } from '../../../src/simulation/facts.js';
-import { differOnlyInMotion, REDRAW_EVERY } from '../../../src/store/redraws.js';
-import { quietSpeed } from '../../../src/store/speeds.js';
-import { formatMs, nodeLabel } from '../../../src/views/common/terms.js';
-import { sayingOf } from '../../../src/views/sentence/saying.js';
-import { msLeft, shownTimer } from '../../../src/views/stage/timers.js';
+import { standingOf, type Server } from '../../../src/core/server/server.js';
+import type { Fact } from '../../../src/core/simulation/facts.js';
+import { differOnlyInMotion, REDRAW_EVERY } from '../../../src/app/store/redraws.js';
+import { quietSpeed } from '../../../src/app/store/speeds.js';
+import { formatMs, nodeLabel } from '../../../src/app/ui/terms.js';
+import { sayingOf } from '../../../src/app/diagrams/headline/paused-headline.js';
+import { msLeft, shownTimer } from '../../../src/app/diagrams/stage/timers.js';
 
 /** The text of one frame: what each part of the page says. */
 export interface Frame {

@@ -1,5 +1,5 @@
-import type { CapabilityName } from '../../../src/raft/capabilities.js';
-import type { Refusal } from '../../../src/simulation/facts.js';
+import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
+import type { Refusal } from '../../../src/core/simulation/facts.js';
 import type { Claim } from '../claims.js';
 import { configurationIn } from '../paper.js';
 import { claim, done } from '../said.js';

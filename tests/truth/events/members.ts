@@ -1,4 +1,4 @@
-import type { ChangeRefusal } from '../../../src/raft/facts-beyond.js';
+import type { ChangeRefusal } from '../../../src/core/raft/capability-facts.js';
 import type { Claim } from '../claims.js';
 import {
   configurationIn,

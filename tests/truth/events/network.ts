@@ -1,5 +1,5 @@
-import type { Exchange } from '../../../src/simulation/exchange.js';
-import type { MessageRef } from '../../../src/simulation/facts.js';
+import type { Exchange } from '../../../src/core/simulation/exchange.js';
+import type { MessageRef } from '../../../src/core/simulation/facts.js';
 import type { Claim } from '../claims.js';
 import { claim, done } from '../said.js';
 import type { Scene } from '../scene.js';

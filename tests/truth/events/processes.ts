@@ -1,4 +1,4 @@
-import type { Lost } from '../../../src/server/server.js';
+import type { Lost } from '../../../src/core/server/server.js';
 import type { Claim } from '../claims.js';
 import { claim, done } from '../said.js';
 import type { Scene } from '../scene.js';

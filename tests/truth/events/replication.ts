@@ -1,4 +1,4 @@
-import type { Log } from '../../../src/raft/node.js';
+import type { Log } from '../../../src/core/raft/node.js';
 import type { Claim } from '../claims.js';
 import { agree, configurationIn, entryIn, isQuorum, isSame, tallies, termIn } from '../paper.js';
 import { claim } from '../said.js';

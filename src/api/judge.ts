@@ -1,0 +1,70 @@
+import { list, object, text, type Reader } from '../core/history/schema.js';
+import { problemWords } from '../i18n/catalogs/problems.js';
+import { findingSentence, judgeWords } from '../i18n/catalogs/judge.js';
+import { judge as judgeTrace } from '../external/judge/judge.js';
+import { readTrace } from '../external/traces/reading.js';
+import type { Place } from '../external/traces/trace.js';
+import { given } from './given.js';
+
+/** A recorded run, or the part of it that one server wrote. */
+export interface TraceFile {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** A step that Figure 2 does not allow, or would not take. */
+export interface WrongStep {
+  readonly file: string;
+  /** From 1. */
+  readonly line: number;
+  readonly node: string;
+  /** The rule in Figure 2, such as `request-vote-2`. */
+  readonly rule: string;
+  /** It can break a safety property, it only costs time, or it is allowed and unusual. */
+  readonly weight: 'promise' | 'time' | 'remark';
+  /** Which node did what, with the values that decide. */
+  readonly sentence: string;
+}
+
+export interface Report {
+  /** The number of recorded steps. */
+  readonly steps: number;
+  /** The number of lines that could not be read. */
+  readonly unread: number;
+  /** The wrong steps, in the order in which they happened. */
+  readonly wrong: readonly WrongStep[];
+}
+
+const anyText = text(Infinity);
+const someFiles = list(Infinity, object({ name: anyText, text: anyText }));
+const files: Reader<readonly TraceFile[]> = (value, path) => {
+  if (typeof value === 'string') return [{ name: path, text: value }];
+  if (Array.isArray(value) && value.length > 0) return someFiles(value, path);
+  throw new TypeError('judge takes the text of a recorded run, or a list of { name, text }.');
+};
+
+/**
+ * Compares each step of a recorded run with what Figure 2 would do. It reads the formats of docs/your-own-run.md, and takes
+ * the text of one file or several files of the same run. Throws a TypeError if a file holds no trace.
+ */
+export function judge(trace: string | readonly TraceFile[]): Report {
+  const read = given('trace', files, trace);
+  const reading = readTrace(read);
+  if (!reading.ok) {
+    const { file, why } = reading.problem;
+    throw new TypeError(`${file}: ${problemWords.en.unreadable[why]}`);
+  }
+  const { lines: steps, unread } = reading.trace;
+  const nameOf = ({ file }: Place) => read[file - 1]?.name ?? '';
+  const where = ({ place }: { readonly place: Place }) =>
+    judgeWords.en.place(place, read.length > 1 ? nameOf(place) : null);
+  const wrong = judgeTrace(reading.trace).findings.map((finding) => ({
+    file: nameOf(finding.step.place),
+    line: finding.step.place.line,
+    node: finding.step.node,
+    rule: finding.rule,
+    weight: finding.weight,
+    sentence: findingSentence(finding, 'en', where),
+  }));
+  return { steps, unread: unread.length, wrong };
+}

@@ -1,0 +1,88 @@
+import type { At, Input as StepInput } from '../core/raft/messages.js';
+import type { RaftNode } from '../core/raft/node.js';
+import { figure2 } from '../core/raft/rules.js';
+import { step } from '../core/raft/step.js';
+import { crash, newServer, start, type Server } from '../core/server/server.js';
+import { given } from './given.js';
+import { input as inputReader, nodeOptions, time as timeReader } from './node-arguments.js';
+import type { Input, NodeOptions, Reply, Send, Time } from './node-input.js';
+import type { Entry, NodeState } from './node-state.js';
+import { stateOf } from './state-of.js';
+
+export type * from './node-input.js';
+export type { Entry, NodeState };
+
+/** The results of one step. */
+export interface Step {
+  readonly node: Node;
+  /** Requests to send. */
+  readonly sends: readonly Send[];
+  /** The reply to a request, else null. */
+  readonly reply: Reply | null;
+  /** Entries to apply to the state machine, in order. */
+  readonly applied: readonly Entry[];
+}
+
+/** One Raft node. It never changes: each step returns the next one. */
+export interface Node {
+  readonly state: NodeState;
+  step(input: Input, time: Time): Step;
+  /** The node after a crash and a restart, with what Figure 2 keeps on disk. */
+  restart(time: Time): Node;
+}
+
+/** A node that has just been started as a follower. Like `step`, it throws a TypeError that names each wrong field. */
+export function createNode(options: NodeOptions, time: Time): Node {
+  const { id, peers, ...disk } = given('options', nodeOptions, options);
+  if (peers.includes(id)) throw new TypeError(`options.peers: ${id} cannot be its own peer.`);
+  return started(newServer(id, peers, disk), time);
+}
+
+function started(server: Server, time: Time): Node {
+  return wrap(start(server, at(time), figure2));
+}
+
+function wrap(server: Server): Node {
+  const { node } = server;
+  let state: NodeState | null = null;
+  return {
+    get state() {
+      return (state ??= stateOf(node));
+    },
+    step(input, time) {
+      const {
+        node: next,
+        sends,
+        reply,
+      } = step(node, inner(given('input', inputReader, input)), at(time), figure2);
+      return {
+        node: next === node ? this : wrap({ ...server, node: next }),
+        // Figure 2 only has the two RPCs that `Send` and `Reply` know.
+        sends: sends.map((send) => ({ ...send, sentAt: time.now }) as Send),
+        reply: reply as Reply | null,
+        applied: appliedSince(node, next),
+      };
+    },
+    restart: (time) => started(crash(server, figure2), time),
+  };
+}
+
+const HEARTBEAT_INTERVAL = 100;
+
+const at = (time: Time): At => ({
+  heartbeatInterval: HEARTBEAT_INTERVAL,
+  ...given('time', timeReader, time),
+});
+
+function appliedSince({ lastApplied }: RaftNode, next: RaftNode): readonly Entry[] {
+  return next.log
+    .slice(lastApplied + 1, next.lastApplied)
+    .map(({ term, command }) => ({ term, command }));
+}
+
+function inner(input: Input): StepInput {
+  if (input.kind === 'timeout') return { kind: 'deadline' };
+  if (input.kind !== 'reply') return input;
+  const { to: from, path, body: request, sentAt } = input.send;
+  return { kind: 'reply', from, path, request, sentAt, body: input.body } as StepInput;
+}

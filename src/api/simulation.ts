@@ -1,0 +1,189 @@
+import {
+  bounds,
+  capabilities,
+  commandIn,
+  settings,
+  withMembers,
+} from '../core/history/run-schema.js';
+import { number, object, usually, whole } from '../core/history/schema.js';
+import { configurationOf, termAt } from '../core/raft/node.js';
+import { advance } from '../core/simulation/advance.js';
+import { apply } from '../core/simulation/apply.js';
+import { isFlying, type Exchange } from '../core/simulation/exchange.js';
+import { limits } from '../core/simulation/settings.js';
+import {
+  createWorld as createEngineWorld,
+  leaderOf,
+  nextEventAt,
+  type World as EngineWorld,
+} from '../core/simulation/world.js';
+import type { Server } from '../core/server/server.js';
+import { exactly, given } from './given.js';
+import type { Entry, NodeState } from './node-state.js';
+import { stateOf } from './state-of.js';
+
+export type { Entry, NodeState };
+
+/** A range in ms, both ends included. */
+export type Range = readonly [min: number, max: number];
+
+/** Times in ms. */
+export interface Settings {
+  /** 100 by default. */
+  readonly heartbeatInterval?: number;
+  /** `[150, 300]` by default; each election timeout is drawn from it. */
+  readonly electionTimeout?: Range;
+  /** `[10, 25]` by default, one way. */
+  readonly latency?: Range;
+  /** The share of messages that get lost, 0 to 0.9. 0 by default. */
+  readonly loss?: number;
+  /** With snapshots: the number of applied entries after which a node takes one. 20 by default, 0 for never. */
+  readonly snapshotAfter?: number;
+}
+
+export interface WorldOptions {
+  /** The same seed and the same commands give the same run. */
+  readonly seed: number;
+  /** 1 to 9; 3 by default. */
+  readonly nodes?: number;
+  readonly settings?: Settings;
+  /** Additions to Figure 2, such as `pre-vote`; none by default. */
+  readonly capabilities?: readonly string[];
+  /** The first voters; all nodes by default. */
+  readonly members?: readonly string[];
+}
+
+/** One server: its node, its process, and the keys and values that it has applied. */
+export interface ServerState extends NodeState {
+  readonly status: 'up' | 'paused' | 'down';
+  readonly data: Readonly<Record<string, string>>;
+  /** The last entry that its snapshot replaces; both are 0 without one. */
+  readonly lastIncludedIndex: number;
+  readonly lastIncludedTerm: number;
+  /** The members that it goes by: one set of voters, or the old and the new one. */
+  readonly voters: readonly (readonly string[])[];
+  readonly learners: readonly string[];
+}
+
+/** A message on its way. */
+export interface Message {
+  readonly id: number;
+  /** A server, or `client`. */
+  readonly from: string;
+  readonly to: string;
+  readonly path:
+    | '/request_vote'
+    | '/append_entries'
+    | '/request'
+    | '/pre_vote'
+    | '/timeout_now'
+    | '/install_snapshot';
+  readonly kind: 'request' | 'reply';
+  /** The JSON body; null for a reply that only says that the call failed. */
+  readonly body: Readonly<Record<string, unknown>> | null;
+  /** In ms. */
+  readonly sentAt: number;
+  readonly arrivesAt: number;
+}
+
+/** A command as in a run file, for example `{ do: 'kill', node: 'S1' }`. */
+export interface Command {
+  readonly do: string;
+  readonly [field: string]: unknown;
+}
+
+/** A cluster with its network and its clock. It never changes: each call returns the next world. */
+export interface World {
+  /** In ms since the run began. */
+  readonly time: number;
+  /** The number of events so far. */
+  readonly events: number;
+  readonly servers: readonly ServerState[];
+  readonly messages: readonly Message[];
+  /** The leader with the highest term among the running servers, or null. */
+  readonly leader: string | null;
+  /** The world after its next event. */
+  step(): World;
+  /** The world after this many ms. */
+  advance(ms: number): World;
+  /** The world after a command. Throws a TypeError that says what is wrong with it. */
+  dispatch(command: Command): World;
+}
+
+const worldOptions = exactly(
+  withMembers(
+    object({
+      seed: whole(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+      nodes: usually(3, whole(...limits.nodes)),
+      settings: usually({}, settings),
+      capabilities: usually([], capabilities),
+    }),
+  ),
+);
+
+/** A cluster whose servers have just been started. Throws a TypeError that names each wrong option. */
+export function createWorld(options: WorldOptions): World {
+  const world = createEngineWorld(given('options', worldOptions, options));
+  return wrap(world, world.time);
+}
+
+/** `time` can be later than the last event. */
+function wrap(world: EngineWorld, time: number): World {
+  let servers: readonly ServerState[] | null = null;
+  let messages: readonly Message[] | null = null;
+  return {
+    time,
+    events: world.events,
+    get servers() {
+      return (servers ??= world.servers.map(serverState));
+    },
+    get messages() {
+      return (messages ??= world.exchanges.filter(isFlying).map(messageOf));
+    },
+    leader: leaderOf(world)?.id ?? null,
+    step() {
+      const next = advance(world);
+      return next === world ? this : wrap(next, next.time);
+    },
+    advance(ms) {
+      const until = time + given('ms', number(0, bounds.time), ms);
+      let next = world;
+      while (nextEventAt(next) <= until) next = advance(next);
+      return wrap(next, until);
+    },
+    dispatch(command) {
+      const read = given('command', commandIn(world.servers.length), command);
+      return wrap(apply(world, { at: time, command: read }), time);
+    },
+  };
+}
+
+function serverState({ node, status, machine }: Server): ServerState {
+  const { voters, learners } = configurationOf(node);
+  // Only real processes can be out of reach.
+  return {
+    ...stateOf(node),
+    status: status === 'unreachable' ? 'down' : status,
+    data: { ...machine },
+    lastIncludedIndex: node.log.start,
+    lastIncludedTerm: termAt(node.log, node.log.start),
+    voters: voters.map((set) => [...set]),
+    learners: [...learners],
+  };
+}
+
+function messageOf(exchange: Exchange): Message {
+  const { id, path, reply } = exchange;
+  const isReply = exchange.phase === 'reply' && reply !== null;
+  const { sentAt, arrivesAt } = isReply ? reply : exchange;
+  return {
+    id,
+    from: isReply ? exchange.to : exchange.from,
+    to: isReply ? exchange.from : exchange.to,
+    path,
+    kind: isReply ? 'reply' : 'request',
+    body: { ...(isReply ? reply.body : exchange.request) },
+    sentAt,
+    arrivesAt,
+  };
+}

@@ -1,0 +1,71 @@
+import { Suspense } from 'react';
+import { isAside } from '../../store/detour.js';
+import { letterAt, remarkAt } from '../../store/view-actions.js';
+import type { State } from '../../store/state.js';
+import { AttachedNotice } from '../../features/attached/lazy.js';
+import { useIsSeen, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
+import { fetched } from '../../ui/lazy-component.js';
+import { Greeting } from './greeting.js';
+import { Happening } from './happening.js';
+import type { SpeakerName } from './headline-overrides.js';
+
+/* Fetched when they are first needed. */
+const Speaker = fetched(async () => (await import('./headline-overrides.js')).Speaker);
+const WayHome = fetched(
+  async () => (await import('../../features/presenter/way-home.js')).WayHome,
+  null,
+);
+const MistakeMark = fetched(async () => (await import('./mistake-mark.js')).MistakeMark, null);
+
+/**
+ * The headline: what is happening now, and why. Anything more urgent replaces it for a while, so nothing ever covers
+ * anything else.
+ */
+export function Sentence() {
+  const { label } = useMessages().headline;
+  const name = useSlice(speakerAt);
+
+  const isSeen = useIsSeen();
+  return (
+    <section className={`sentence by-${name}`} aria-label={label}>
+      <Suspense fallback={<Happening />}>
+        {name === 'greeting' ? (
+          <Greeting />
+        ) : name === 'run' && !isSeen ? (
+          <Happening />
+        ) : (
+          <Speaker name={name} />
+        )}
+      </Suspense>
+      <Suspense>{useWatched() && <AttachedNotice />}</Suspense>
+      <Suspense>{useSlice(isAside) && <WayHome />}</Suspense>
+      <Suspense>{useSlice(isChanged) && <MistakeMark />}</Suspense>
+    </section>
+  );
+}
+
+/** Whether any node departs from correct Raft. */
+const isChanged = ({ moment: { world } }: State) =>
+  world.preset === 'memory-only' ||
+  Object.keys({ ...world.oddities.mistakes, ...world.edits }).length > 0;
+
+/** The most urgent message. */
+function speakerAt(state: State): SpeakerName | 'greeting' {
+  const { opening, problems, notes, moment, tool, lens, greets, explained } = state;
+  if (opening !== null) return 'opening';
+  if (problems.length > 0) return 'problems';
+  if (notes !== null) return 'notes';
+  if (remarkAt(state) !== null) return 'remark';
+  const sign = state.lecture?.signAt(state);
+  if (sign === 'end' || sign === 'point') return 'sign';
+  if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
+  if (tool?.name === 'cut' || tool?.name === 'partition') return 'tool';
+  const turn = tool?.predicting?.turn;
+  if (turn?.said === null && turn.at === moment) return 'question';
+  if (lens !== null) return 'sight';
+  if (explained?.entry?.events === moment.world.events) return 'entry';
+  if (moment.safety.violations.length > 0) return 'broken';
+  if (tool?.name === 'members') return 'members';
+  if (sign === 'title') return 'sign';
+  return greets ? 'greeting' : letterAt(state) === null ? 'run' : 'caption';
+}

@@ -1,0 +1,29 @@
+import { useEffect, useState } from 'react';
+import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
+import { sayingAt, type Saying } from './paused-headline.js';
+
+/** Minimum time between two looks for the next caption, in real ms. */
+const OFTEN = 150;
+
+/** The headline of the page. While the run plays, it changes only after it can be read (captions.ts). */
+export function useCaption(): Saying {
+  const words = useMessages();
+  const { raftarium, frames } = useApp();
+  const playing = useSlice((state) => state.playing);
+  const preferences = useSlice((state) => state.preferences);
+  // Until the first caption, the text of the pause stays.
+  const moment = useSlice(
+    (state) => state.moment,
+    (before, now) => before === now || raftarium.store.getState().playing,
+  );
+  const [captions, load] = useState<typeof import('./captions.js') | null>(null);
+  const [, say] = useState<Saying>();
+  useEffect(() => {
+    if (playing && captions === null) void import('./captions.js').then(load);
+    // The next one can be due while nothing happens.
+    return playing && captions !== null
+      ? frames.add(() => say(captions.captionOf(raftarium, words)), OFTEN)
+      : undefined;
+  }, [playing, captions, frames, raftarium, words]);
+  return captions?.captionOf(raftarium, words) ?? sayingAt({ moment, preferences }, words);
+}

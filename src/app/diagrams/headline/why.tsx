@@ -1,0 +1,19 @@
+import { useExplained } from '../../ui/use-explained.js';
+import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
+
+/** Asks for the causes of the event at the playhead. */
+export function Why() {
+  const words = useMessages();
+  const { raftarium } = useApp();
+  const offered = useSlice(
+    ({ playing, moment }) => !playing && moment.world.event.facts.length > 0,
+  );
+  const lit = useExplained() !== null;
+  if (!offered || lit) return null;
+  const ask = async () => (await import('../../features/causes/asking.js')).explainHere(raftarium);
+  return (
+    <button type="button" className="ask" onClick={() => void ask()}>
+      {words.headline.ask}
+    </button>
+  );
+}

@@ -1,0 +1,45 @@
+import type { Client } from '../../../core/history/clients.js';
+import type { ClientWords } from '../../../i18n/en/clients.js';
+import { parseCommand } from '../../../core/kv/command.js';
+
+/** A client's own name if it is short enough for its figure, or else a letter in order of arrival. */
+export function letterOf({ number, session }: Client): string {
+  if (session !== undefined && session.client.length <= 2) return session.client;
+  return String.fromCharCode('A'.charCodeAt(0) + (number % 26));
+}
+
+/** The value that a client has learned from a GET or an ADD; null if there is none. */
+export function valueOf({
+  command,
+  end,
+}: Client): readonly [key: string, value: string | null] | null {
+  const parsed = parseCommand(command);
+  if (end?.result === undefined || !parsed.ok) return null;
+  const { do: verb, key } = parsed.command;
+  return verb === 'GET' || (verb === 'ADD' && end.result !== null) ? [key, end.result] : null;
+}
+
+export function stateInWords(client: Client, time: number, words: ClientWords): string {
+  const { end, askedAt, tries } = client;
+  if (end === null) return words.waits(Math.max(0, Math.floor(time - askedAt)), tries);
+  const value = valueOf(client);
+  if (end.answer === 'done') return value === null ? words.done : words.value(...value);
+  if ('failure' in end.answer) return words[end.answer.failure];
+  const { error, leader } = end.answer;
+  return error === 'not-leader' ? words[error](leader) : words[error];
+}
+
+/** The news about a client that has no line for its state: its value, or its number; null if there is neither. */
+export function gistOf(client: Client): string | null {
+  const value = valueOf(client);
+  if (value !== null) return `${value[0]}=${value[1] ?? '∅'}`;
+  return client.session === undefined ? null : `#${client.session.sequence}`;
+}
+
+export type Look = 'waits' | 'done' | 'refused' | 'gone';
+
+export function lookOf({ end }: Client): Look {
+  if (end === null) return 'waits';
+  if (end.answer === 'done') return 'done';
+  return 'failure' in end.answer ? 'gone' : 'refused';
+}

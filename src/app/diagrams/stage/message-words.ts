@@ -1,0 +1,96 @@
+import type { Messages } from '../../../i18n/en/messages.js';
+import { shortCommand } from '../../../i18n/short.js';
+import type { CallPath, Calls, Exchange } from '../../../core/simulation/exchange.js';
+
+/** The two lines beside a message: its HTTP form and its meaning. */
+export interface Label {
+  readonly http: string;
+  readonly meaning: string;
+}
+
+type Words = Messages['messages'];
+
+interface Wording<Request, Reply> {
+  /** The meaning of the request and of its reply. */
+  readonly request: (words: Words, request: Request) => string;
+  readonly reply: (words: Words, reply: Reply, request: Request) => string;
+  /** The field of the reply that says yes or no. Without one, its status or its term does. */
+  readonly says?: keyof Reply & string;
+}
+
+/** The words for each call. */
+const wordings: {
+  readonly [Path in CallPath]: Wording<Calls[Path]['request'], Calls[Path]['reply']>;
+} = {
+  '/request_vote': {
+    request: (words, { term, lastLogIndex, lastLogTerm }) =>
+      words.vote(term, lastLogIndex, lastLogTerm),
+    reply: (words, { term }) => words.reply(term),
+    says: 'voteGranted',
+  },
+  '/append_entries': {
+    request: (words, { entries, term, prevLogIndex }) => {
+      const [first, ...more] = entries;
+      if (first === undefined) return words.heartbeat(term);
+      const what = shortCommand(first.command) + (more.length === 0 ? '' : ` +${more.length}`);
+      return words.entries(what, prevLogIndex);
+    },
+    reply: (words, { term, success, matchIndex }, request) => {
+      if (success)
+        return request.entries.length === 0 ? words.reply(term) : words.matches(matchIndex);
+      return term > request.term ? words.staleTerm(term) : words.noMatch(request.prevLogIndex);
+    },
+    says: 'success',
+  },
+  '/pre_vote': {
+    request: (words, { term, lastLogIndex, lastLogTerm }) =>
+      words.vote(term, lastLogIndex, lastLogTerm),
+    reply: (words, { term }) => words.reply(term),
+    says: 'voteGranted',
+  },
+  '/timeout_now': {
+    request: (words, { term }) => words.transfer(term),
+    reply: (words, { term }) => words.reply(term),
+  },
+  '/install_snapshot': {
+    request: (words, { lastIncludedIndex }) => words.snapshot(lastIncludedIndex),
+    reply: (words, { term }) => words.reply(term),
+  },
+  '/request': {
+    request: (words, { command }) => words.forwarded(shortCommand(command)),
+    reply: (words, _, { command }) => words.forwarded(shortCommand(command)),
+  },
+};
+
+export function labelOf<Path extends CallPath>(
+  exchange: Exchange<Path>,
+  { messages }: Messages,
+): Label {
+  const { path, phase, request, reply } = exchange;
+  const wording = wordings[path];
+  if (phase !== 'reply' || reply === null) {
+    return { http: `POST ${path}`, meaning: wording.request(messages, request) };
+  }
+  if (reply.failure !== null) {
+    const { refused, reset } = messages;
+    return { http: reply.failure === 'connection-refused' ? refused : reset, meaning: path };
+  }
+  const { status, body } = reply;
+  const { says } = wording;
+  const said = says === undefined ? '' : ` { ${says}: ${String(body[says])} }`;
+  return { http: `${status}${said}`, meaning: wording.reply(messages, body, request) };
+}
+
+/** True if the reply in flight is positive. */
+export function saysYes<Path extends CallPath>({ path, request, reply }: Exchange<Path>): boolean {
+  if (reply === null || reply.failure !== null) return false;
+  const { says } = wordings[path];
+  if (says !== undefined) return reply.body[says] === true;
+  const isStale = 'term' in request && 'term' in reply.body && reply.body.term > request.term;
+  return reply.status === 200 && !(path === '/install_snapshot' && isStale);
+}
+
+/** Sender and receiver of the message in flight. */
+export function endsOf({ phase, from, to }: Exchange): readonly [from: string, to: string] {
+  return phase === 'reply' ? [to, from] : [from, to];
+}

@@ -1,0 +1,39 @@
+import { proofOf } from '../../../teaching/explain/proof.js';
+import { shortCommand } from '../../../i18n/short.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import type { Violation } from '../../../core/safety/safety.js';
+import { serverOf } from '../../../core/simulation/world.js';
+import { useSlice } from '../../ui/app-context.js';
+import { useProofWords } from './words.js';
+import './entry-mark.css';
+
+interface Props {
+  readonly node: NodeId;
+  readonly violation: Violation;
+  /** Width of a column, in px. */
+  readonly cell: number;
+}
+
+/** Frames two entries that contradict each other, and shows the correct entry on the wrong one. */
+export function EntryMark({ node, violation, cell }: Props) {
+  const words = useProofWords();
+  const moment = useSlice((state) => state.moment);
+  const proof = proofOf(moment, violation);
+  if (proof?.kind !== 'entries' || (node !== proof.holder && node !== proof.other)) return null;
+  const { index, entry, instead, other } = proof;
+  const length = serverOf(moment.world, node)?.node.log.length ?? 0;
+  const label =
+    instead === null
+      ? words.missing(entry)
+      : entry.term === instead.term
+        ? `${shortCommand(entry.command)} ≠ ${shortCommand(instead.command)}`
+        : `t${entry.term} ≠ t${instead.term}`;
+  return (
+    <span className="conflict" style={{ left: (index - 1) * cell, width: cell }}>
+      {/* Drawn behind everything else in its row. */}
+      {node === other && (
+        <b style={{ left: (Math.max(length, index) - index + 1) * cell }}>{label}</b>
+      )}
+    </span>
+  );
+}

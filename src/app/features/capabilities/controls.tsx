@@ -1,0 +1,166 @@
+import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react';
+import { memo, useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Messages } from '../../../i18n/en/messages.js';
+import type { WhichRaftWords } from '../../../i18n/en/which-raft.js';
+import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
+import type { Announcer } from '../../ui/announcer.js';
+import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
+import { formatMs, termClass } from '../../ui/terms.js';
+import { sayingOf } from '../../diagrams/headline/paused-headline.js';
+import { stretchesIn } from '../../diagrams/space-time/lanes.js';
+import { Round } from '../playback/round.js';
+import { SIDES, type Duet, type Side } from './paired-runs.js';
+
+interface Props {
+  readonly duet: Duet;
+  readonly onClose: () => void;
+}
+
+/** The one clock of both runs, with the same buttons and keys as the page's own. */
+export function Controls({ duet, onClose }: Props) {
+  const messages = useMessages();
+  const { transport } = messages;
+  const words = useWordsOf(whichRaftWords);
+  const playing = useStore(duet.clock, (state) => state.playing);
+  const time = useStore(duet.clock, (state) => Math.floor(state.time));
+  useEffect(() => (playing ? keepTicking(duet) : undefined), [duet, playing]);
+  const presenting = useSlice((state) => state.presenting);
+  const { root, announcer } = useApp();
+  useEffect(() => tellSteps(duet, announcer, messages, words), [duet, announcer, messages, words]);
+  useEffect(() => takeKeys({ duet, onClose }, presenting, root), [duet, onClose, presenting, root]);
+  return (
+    <section className="transport of-difference" aria-label={transport.title}>
+      <div className="buttons">
+        <Round label={transport.back} onClick={() => duet.step(-1)}>
+          <ChevronLeft />
+        </Round>
+        <Round label={playing ? transport.pause : transport.play} onClick={() => duet.toggle()}>
+          {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
+        </Round>
+        <Round label={transport.step} onClick={() => duet.step(1)}>
+          <ChevronRight />
+        </Round>
+      </div>
+      <div className="clock">
+        <p role="timer" aria-label={transport.time}>
+          <b>{formatMs(time)}</b> ms
+        </p>
+      </div>
+      <div className="both-runs">
+        {SIDES.map((side) => (
+          <Leaders key={side} duet={duet} side={side} />
+        ))}
+        <input
+          type="range"
+          aria-label={words.twice}
+          aria-valuetext={`${time} ms`}
+          min={duet.from}
+          max={duet.to}
+          value={time}
+          onChange={(event) => duet.seek(event.target.valueAsNumber)}
+        />
+      </div>
+      <button type="button" className="foot-menu" aria-label={words.close} onClick={onClose}>
+        <X size="1.2em" aria-hidden="true" /> <span>{words.close}</span>
+      </button>
+    </section>
+  );
+}
+
+/** Announces the headlines of both runs wherever the user steps to. */
+function tellSteps(
+  duet: Duet,
+  announcer: Announcer,
+  messages: Messages,
+  words: WhichRaftWords,
+): () => void {
+  return duet.clock.subscribe(({ time, playing }, before) => {
+    // The comparison opens paused, and plays at once.
+    if (playing) announcer.say('', 'moment');
+    if (playing || before.playing) return;
+    const headlines = SIDES.map((side) => {
+      const { moment } = duet.halves[side].raftarium.playhead();
+      return words.inHalf[side](sayingOf(moment, messages).title);
+    });
+    announcer.say(messages.headline.at(formatMs(Math.floor(time)), headlines), 'moment');
+  });
+}
+
+/** A bar that has a term's colour while a node leads it. */
+const Leaders = memo(function Leaders({
+  duet,
+  side,
+}: {
+  readonly duet: Duet;
+  readonly side: Side;
+}) {
+  const percent = (ms: number) => `${(100 * ms) / (duet.to - duet.from)}%`;
+  const led = duet.halves[side].story.last.timeline.lanes
+    .flatMap((lane) => stretchesIn(lane, [duet.from, duet.to]))
+    .filter(({ role }) => role === 'leader')
+    .toSorted((a, b) => a.term - b.term);
+  return (
+    <>
+      <small aria-hidden="true">{useWordsOf(whichRaftWords).halves[side]}</small>
+      <span>
+        {led.map(({ from, to, term }) => (
+          <i
+            key={`${term} ${from}`}
+            className={termClass(term)}
+            style={{ left: percent(from - duet.from), width: percent(to - from) }}
+          />
+        ))}
+      </span>
+    </>
+  );
+});
+
+/** After a longer interruption than this, in real ms, the runs continue from where they were. */
+const LONGEST_FRAME = 100;
+
+/** True while a presenter has blacked out the screen. The runs wait, and the next key only brings them back. */
+const isBlack = () => document.querySelector('dialog.black') !== null;
+
+function keepTicking(duet: Duet): () => void {
+  let last: number | null = null;
+  let request = requestAnimationFrame(function frame(now) {
+    request = requestAnimationFrame(frame);
+    if (!isBlack()) duet.tick(Math.min(LONGEST_FRAME, now - (last ?? now)));
+    last = now;
+  });
+  return () => cancelAnimationFrame(request);
+}
+
+/** Takes the keys before the page does, so that none of them acts on the hidden run. The page keeps those for a black screen. */
+function takeKeys({ duet, onClose }: Props, presenting: boolean, root: Element): () => void {
+  const actions: Readonly<Record<string, () => void>> = {
+    ' ': () => duet.toggle(),
+    ArrowRight: () => duet.step(1),
+    PageDown: () => duet.step(1),
+    ArrowLeft: () => duet.step(-1),
+    PageUp: () => duet.step(-1),
+    Home: () => duet.seek(duet.from),
+    End: () => duet.seek(duet.to),
+    Escape: onClose,
+    // Some clickers send these keys. Without a lecture, they scroll.
+    ...(presenting && { ArrowDown: () => duet.step(1), ArrowUp: () => duet.step(-1) }),
+  };
+  function onKeyDown(event: KeyboardEvent): void {
+    const { key, target, ctrlKey, metaKey, altKey } = event;
+    const isAt = (selector: string) => (target as Partial<Element>).matches?.(selector) === true;
+    if (ctrlKey || metaKey || altKey || key === 'Tab' || isAt('select, [type="number"]')) return;
+    if (/^[b.]$/i.test(key) || isBlack() || event.defaultPrevented) return;
+    event.stopPropagation();
+    const act =
+      key === ' ' && isAt('button, summary, [type="checkbox"]') ? undefined : actions[key];
+    if (act === undefined) return;
+    event.preventDefault();
+    act();
+  }
+  const listening = new AbortController();
+  for (const one of [window, root.ownerDocument.defaultView]) {
+    one?.addEventListener('keydown', onKeyDown, { capture: true, signal: listening.signal });
+  }
+  return () => listening.abort();
+}

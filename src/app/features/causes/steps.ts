@@ -1,0 +1,19 @@
+import type { Trail } from '../../../teaching/explain/causal-chain.js';
+import type { NodeId } from '../../../core/raft/node.js';
+
+/** The number of a step. The earliest is 1. */
+export function numberOf({ steps }: Trail, event: number): number {
+  return steps.findIndex((step) => step.event === event) + 1;
+}
+
+export function nodesOf({ steps }: Pick<Trail, 'steps'>): readonly NodeId[] {
+  const nodes = steps.flatMap(({ facts }) =>
+    facts.flatMap((fact) => ('node' in fact && fact.node !== null ? fact.node : [])),
+  );
+  return [...new Set(nodes)];
+}
+
+/** Each step at each node that it involves. */
+export function placesOf({ steps }: Pick<Trail, 'steps'>) {
+  return steps.flatMap((step) => nodesOf({ steps: [step] }).map((node) => ({ step, node })));
+}

@@ -1,0 +1,28 @@
+import { useState } from 'react';
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import { curlOf } from './curl-of.js';
+import { useWhyWords } from './use-fate.js';
+
+/** Copies the command and confirms it. */
+export function CopyAsCurl({ exchange }: { readonly exchange: Exchange }) {
+  const words = useWhyWords();
+  const [outcome, setOutcome] = useState('');
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(curlOf(exchange));
+      setOutcome(words.copied);
+    } catch {
+      setOutcome(words.notCopied);
+    }
+  }
+  return (
+    <p className="curl">
+      <button type="button" onClick={() => void copy()}>
+        {words.curl}
+      </button>
+      <span className="note" role="status">
+        {outcome}
+      </span>
+    </p>
+  );
+}

@@ -1,0 +1,34 @@
+import { useLayoutEffect, useRef, type RefObject } from 'react';
+import { useApp } from '../../ui/app-context.js';
+import { spotOf, type Geometry } from '../../diagrams/stage/geometry.js';
+
+/** Like a change of role. */
+const MOTION = { duration: 240, easing: 'cubic-bezier(.2,0,0,1)' };
+
+/** Lets servers glide to their new places while the run plays or the user chooses. The ref is for a child of the stage. */
+export function useGlide(geometry: Geometry): RefObject<HTMLDivElement | null> {
+  const { store } = useApp().raftarium;
+  const child = useRef<HTMLDivElement>(null);
+  const last = useRef(geometry);
+  useLayoutEffect(() => {
+    const [before, stage] = [last.current, child.current?.parentElement];
+    last.current = geometry;
+    const { playing, tool } = store.getState();
+    const isResized = before.width !== geometry.width || before.height !== geometry.height;
+    if (!stage || before === geometry || isResized || !(playing || tool?.name === 'members'))
+      return;
+    if (window.matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+    for (const disc of stage.querySelectorAll<SVGElement>('[data-node]')) {
+      const [from, to] = [before, geometry].map((one) => spotOf(one, disc.dataset['node'] ?? ''));
+      if (!from || !to) continue;
+      disc.parentElement?.animate(
+        { transform: [`translate(${from.x - to.x}px,${from.y - to.y}px)`, 'none'] },
+        MOTION,
+      );
+    }
+    for (const rest of stage.querySelectorAll('.moving, .links, .member-labels')) {
+      rest.animate({ opacity: [0, 0, 1] }, MOTION.duration);
+    }
+  }, [geometry, store]);
+  return child;
+}

@@ -1,0 +1,116 @@
+import type { Known } from '../../../teaching/explain/knowledge-from-messages.js';
+import type { Sight } from '../../../teaching/explain/node-view.js';
+import { shortCommand } from '../../../i18n/short.js';
+import type { Entry } from '../../../core/raft/node.js';
+import { standingOf, type Server } from '../../../core/server/server.js';
+import { serverOf } from '../../../core/simulation/world.js';
+import { useMessages } from '../../ui/app-context.js';
+import { RoleIcon } from '../../ui/icons.js';
+import { Cell } from '../../diagrams/log/cell.js';
+import { CommitRule, Marks, range } from '../../diagrams/log/row.js';
+import { termClass } from '../../ui/terms.js';
+import { SnapshotBlock } from '../../diagrams/log/snapshot.js';
+import { inWords, useSightWords } from './words.js';
+import '../../diagrams/log/beyond.css';
+import './sight.css';
+
+interface Props {
+  readonly known: Known;
+  readonly sight: Sight;
+  /** The real state of the node. */
+  readonly server: Server;
+  /** The viewing node if it leads. It knows how far this follower's log matches. */
+  readonly leader: Server | null;
+  readonly first: number;
+  readonly last: number;
+  readonly cell: number;
+}
+
+/** Another node's log as far as it is known. Unknown entries are pale. */
+export function KnownRow({ known, sight, server, leader, first, last, cell }: Props) {
+  const messages = useMessages();
+  const words = useSightWords();
+  const { id } = server;
+  const seen = serverOf(sight.world, id) ?? server;
+  return (
+    <li
+      className={`log-row ${standingOf(seen)}`}
+      aria-label={words.row(id, inWords(known, words, messages) || words.never)}
+    >
+      <div className="log-name">
+        <RoleIcon role={standingOf(seen)} />
+        <b>{id}</b>
+      </div>
+      <div className="log-cells">
+        {range(first, last).map((index) => (
+          <span key={index} style={{ left: (index - 1) * cell, width: cell }}>
+            <KnownCell known={known} server={server} index={index} />
+          </span>
+        ))}
+        {known.log.start >= first && (
+          <SnapshotBlock log={known.log} x={(index) => index * cell} from={first - 1} />
+        )}
+        <CommitRule
+          commitIndex={Math.min(known.commitIndex ?? 0, known.log.length)}
+          lastApplied={0}
+          cell={cell}
+        />
+        {leader !== null && <Marks leader={leader} follower={id} cell={cell} />}
+      </div>
+      <div className="log-ends">{known.commitIndex ?? words.unknown}</div>
+    </li>
+  );
+}
+
+/** A known entry, a known position with an unknown entry, or an entry that the viewing node cannot know. */
+function KnownCell({
+  known: { log, reaches, commitIndex },
+  server,
+  index,
+}: Pick<Props, 'known' | 'server'> & { readonly index: number }) {
+  const words = useSightWords();
+  const { id, node } = server;
+  if (log.has(index)) {
+    return (
+      <Cell
+        node={id}
+        entry={log.at(index)}
+        index={index}
+        state={index <= (commitIndex ?? 0) ? 'committed' : 'stored'}
+      />
+    );
+  }
+  if (index <= log.start) return null;
+  if (reaches !== null && index <= reaches.index) {
+    return (
+      <span
+        className="cell unseen"
+        role="img"
+        aria-label={words.cell(index)}
+        title={words.cell(index)}
+      >
+        {words.unknown}
+      </span>
+    );
+  }
+  if (index <= node.log.start)
+    return (
+      <span className="cell stored pale" aria-hidden="true">
+        …
+      </span>
+    );
+  return index > node.log.length ? (
+    <i className="missing-dot" />
+  ) : (
+    <Pale entry={node.log.at(index)} />
+  );
+}
+
+function Pale({ entry }: { readonly entry: Entry }) {
+  return (
+    <span className={`cell stored pale ${termClass(entry.term)}`} aria-hidden="true">
+      <code>{shortCommand(entry.command)}</code>
+      <small>t{entry.term}</small>
+    </span>
+  );
+}

@@ -1,0 +1,11 @@
+import { rememberedSight } from '../../../teaching/explain/node-view.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import type { Raftarium } from '../../store/store.js';
+
+const see = rememberedSight();
+
+/** Shows the cluster through a node's eyes, or ends that view. */
+export function lookThrough(raftarium: Raftarium, node: NodeId): void {
+  const isOn = raftarium.store.getState().lens?.node === node;
+  raftarium.lookThrough(isOn ? null : { node, see });
+}

@@ -1,0 +1,56 @@
+import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import { Suspense, type ReactNode } from 'react';
+import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
+import { fetched } from '../../ui/lazy-component.js';
+import { TimelineView } from '../../diagrams/timeline/timeline.js';
+import { Clock } from './clock.js';
+import { Round } from './round.js';
+
+const WholeRun = fetched(
+  async () => (await import('../../diagrams/timeline/whole-run.js')).WholeRun,
+  null,
+);
+
+/**
+ * Play, pause, single steps, the time and the timeline. Together they fill the foot of the page. In a narrow foot,
+ * the timeline stands above the rest. Children are placed at the end.
+ */
+export function Transport({ children }: { readonly children?: ReactNode }) {
+  const words = useMessages().transport;
+  const { raftarium } = useApp();
+  const atStart = useSlice(
+    ({ moment, tool }) => moment.world.events === 0 && tool?.goBack === undefined,
+  );
+  // The space-time diagram has its own button.
+  const isZoomed = useSlice(({ window, view }) => window !== null && view !== 'space-time');
+  // A canvas keeps its colours, so each theme needs a new one.
+  const theme = useSlice((state) => state.preferences.theme);
+  return (
+    <section className="transport" aria-label={words.title}>
+      <div className="buttons">
+        <Round label={words.back} disabled={atStart} onClick={() => raftarium.stepOver(-1)}>
+          <ChevronLeft />
+        </Round>
+        <PlayButton />
+        <Round label={words.step} onClick={() => raftarium.stepOver(1)}>
+          <ChevronRight />
+        </Round>
+      </div>
+      <Clock />
+      <Suspense>{isZoomed && <WholeRun />}</Suspense>
+      <TimelineView key={theme} />
+      <div className="foot-menu">{children}</div>
+    </section>
+  );
+}
+
+function PlayButton() {
+  const words = useMessages().transport;
+  const { raftarium } = useApp();
+  const playing = useSlice((state) => state.playing);
+  return (
+    <Round label={playing ? words.pause : words.play} onClick={() => raftarium.toggle()}>
+      {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
+    </Round>
+  );
+}

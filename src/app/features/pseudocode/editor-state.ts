@@ -1,0 +1,42 @@
+import { useState } from 'react';
+import type { LineName } from '../../../core/edits/lines.js';
+import type { Procedure } from '../../../teaching/explain/pseudocode.js';
+import { useIsSeen, useSlice, useWatched } from '../../ui/app-context.js';
+import { PLACES } from './places.js';
+
+/** Where the pseudocode is being edited. A place is the id of a procedure and the text of one of its lines. */
+export interface Bench {
+  /** The lines that can be edited at each place. */
+  readonly names: ReadonlyMap<string, readonly LineName[]>;
+  readonly isEdited: (name: LineName) => boolean;
+  /** The place that shows all its fields. */
+  readonly open: string | null;
+  /** The place of the question; null if nothing is being edited. */
+  readonly current: string | null;
+  readonly turnTo: (place: string, isOpen: boolean) => void;
+}
+
+export function useBench(procedures: readonly Procedure[]): Bench {
+  const edits = useSlice((state) => state.moment.world.edits);
+  // The code of real nodes cannot be edited.
+  const isReal = [useWatched(), useIsSeen()].includes(true);
+  const [last, setLast] = useState({ place: '', isOpen: false });
+  const names = new Map(
+    (isReal ? [] : procedures).flatMap(({ id, lines }) =>
+      lines.map(({ text }): [string, readonly LineName[]] => [
+        `${id} ${text}`,
+        PLACES[id]?.[text] ?? [],
+      ]),
+    ),
+  );
+  const isEdited = (name: LineName) => Object.hasOwn(edits, name);
+  const open = last.isOpen && names.has(last.place) ? last.place : null;
+  const edited = [last.place, ...names.keys()].find((place) => names.get(place)?.some(isEdited));
+  return {
+    names,
+    isEdited,
+    open,
+    current: open ?? edited ?? null,
+    turnTo: (place, isOpen) => setLast({ place, isOpen }),
+  };
+}

@@ -1,0 +1,52 @@
+import { useRef, useState, type ReactNode } from 'react';
+import { Copy } from 'lucide-react';
+import { shareWords } from '../../../i18n/catalogs/share.js';
+import { useWordsOf } from '../../ui/app-context.js';
+import './copy-field.css';
+
+/** A text with a button that copies it. If the page has no access to the clipboard, the text can be copied by hand. */
+export function CopyField({
+  label,
+  value,
+  fresh,
+  onCopied,
+  children,
+}: {
+  readonly label: string;
+  readonly value: string;
+  /** Returns the current text at the moment of copying, or null if there is none anymore. */
+  readonly fresh: () => Promise<string | null>;
+  readonly onCopied: (copied: string) => void;
+  /** The label of the button. */
+  readonly children: ReactNode;
+}) {
+  const { byHand } = useWordsOf(shareWords);
+  const field = useRef<HTMLInputElement>(null);
+  const [isRefused, setRefused] = useState(false);
+  async function copy(): Promise<void> {
+    const now = await fresh();
+    if (now === null) return;
+    try {
+      await navigator.clipboard.writeText(now);
+      onCopied(now);
+    } catch {
+      field.current?.focus();
+      setRefused(true);
+    }
+  }
+  return (
+    <div className="copy-field">
+      <input
+        ref={field}
+        readOnly
+        value={value}
+        aria-label={label}
+        onFocus={(event) => event.target.select()}
+      />
+      <button type="button" onClick={() => void copy()}>
+        <Copy size={16} /> {children}
+      </button>
+      {isRefused && <p role="alert">{byHand}</p>}
+    </div>
+  );
+}

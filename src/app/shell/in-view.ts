@@ -1,0 +1,20 @@
+import { isInUse } from '../ui/is-embedded.js';
+
+/**
+ * Scrolls sections into view when they open at the lower edge of their region, and the text field in use when the
+ * keyboard of a phone takes half of the page.
+ */
+export function keepInView(): void {
+  // The toggle event does not bubble.
+  document.addEventListener('toggle', show, { capture: true });
+  window.visualViewport?.addEventListener('resize', () => {
+    const { activeElement } = document;
+    if (activeElement?.matches('input, textarea') === true)
+      activeElement.scrollIntoView({ block: 'nearest' });
+  });
+}
+
+function show({ target }: Event): void {
+  if (target instanceof HTMLDetailsElement && target.open && isInUse())
+    target.scrollIntoView({ block: 'nearest' });
+}

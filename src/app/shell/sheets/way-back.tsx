@@ -1,0 +1,20 @@
+import { Undo2 } from 'lucide-react';
+import { shareWords } from '../../../i18n/catalogs/share.js';
+import { useApp, useWordsOf } from '../../ui/app-context.js';
+
+/** Returns to the previous run as it was, and from there to this one. */
+export function WayBack() {
+  const { raftarium } = useApp();
+  const { back } = useWordsOf(shareWords);
+  return (
+    <button
+      type="button"
+      className="icon"
+      aria-label={back}
+      title={back}
+      onClick={() => raftarium.comeBack()}
+    >
+      <Undo2 size={18} aria-hidden="true" />
+    </button>
+  );
+}

@@ -1,0 +1,20 @@
+import { LEADER, type Timed } from '../../core/simulation/command.js';
+import type { Origin } from '../../core/simulation/world.js';
+
+const request = (at: number, command: string): Timed => ({
+  at,
+  command: { do: 'request', to: LEADER, command },
+});
+
+/** The run with which the page opens: an early election, then heartbeats and an occasional request. */
+export const opening: Origin = {
+  seed: 1,
+  nodes: 3,
+  agenda: [request(420, 'SET x = 1'), request(860, 'SET y = 2'), request(1320, 'SET x = 3')],
+};
+
+/**
+ * The time at which newcomers join that run, in ms: the leader has just sent a client's second request to the
+ * others, and the client is waiting.
+ */
+export const GREETING = 862;

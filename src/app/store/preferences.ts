@@ -1,0 +1,66 @@
+import type { Language } from '../../i18n/languages.js';
+
+export type Theme = 'light' | 'dark';
+
+/** The user's settings for the page, saved in the browser. */
+export interface Preferences {
+  readonly theme: Theme;
+  readonly language: Language;
+  /** The factor by which text is enlarged. */
+  readonly text: number;
+  /** True if the panel is open if it has its own column. */
+  readonly details: boolean;
+  readonly letterKeys: boolean;
+  /** True if time runs faster while no messages are in flight. */
+  readonly skipQuiet: boolean;
+  /** True if steps also stop at heartbeats and lost messages. */
+  readonly everyEvent: boolean;
+  /** True to offer the lessons. Closing the offer ends this. */
+  readonly newcomer: boolean;
+}
+
+const KEY = 'raftarium.preferences';
+
+/** The saved settings. Missing or invalid ones follow the browser. */
+export function readPreferences(): Preferences {
+  const stored = readStored();
+  const dark = window.matchMedia('(prefers-color-scheme: dark)').matches;
+  const { theme, language, text, details, letterKeys, skipQuiet, everyEvent, newcomer } = stored;
+  return {
+    theme: theme === 'light' || theme === 'dark' ? theme : dark ? 'dark' : 'light',
+    language:
+      language === 'en' || language === 'zh'
+        ? language
+        : navigator.language.startsWith('zh')
+          ? 'zh'
+          : 'en',
+    text: typeof text === 'number' && text >= 0.5 && text <= 3 ? text : 1,
+    details: details === true,
+    letterKeys: letterKeys !== false,
+    skipQuiet: skipQuiet !== false,
+    everyEvent: everyEvent === true,
+    newcomer: newcomer !== false,
+  };
+}
+
+function readStored(): Record<string, unknown> {
+  try {
+    const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
+    return typeof stored === 'object' && stored !== null ? { ...stored } : {};
+  } catch {
+    return {};
+  }
+}
+
+/** Saves changed settings. If the browser forbids storage, they last as long as the tab. */
+export function writePreferences(now: Preferences, before: Preferences): void {
+  const chosen = (Object.keys(now) as (keyof Preferences)[]).filter(
+    (key) => now[key] !== before[key],
+  );
+  const changes = Object.fromEntries(chosen.map((key) => [key, now[key]]));
+  try {
+    localStorage.setItem(KEY, JSON.stringify({ ...readStored(), ...changes }));
+  } catch {
+    // The settings still apply until the tab is closed.
+  }
+}

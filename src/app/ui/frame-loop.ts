@@ -1,0 +1,106 @@
+import type { Playhead } from '../store/playback.js';
+import { differOnlyInMotion, REDRAW_EVERY } from '../store/redraws.js';
+import type { Raftarium } from '../store/store.js';
+
+/** Draws moving parts at the playhead. Each function only writes to its own elements. */
+export type Draw = (playhead: Playhead) => void;
+
+export interface Frames {
+  /**
+   * Calls the function now and on every frame that changes something. While the run plays, `every` sets the minimum
+   * time between two calls, in real ms, unless the panels change. Returns a function that ends this.
+   */
+  add(draw: Draw, every?: number): () => void;
+}
+
+/** Minimum time between changes of a legible number, in ms. They change together with the panels. */
+export const READABLE = REDRAW_EVERY;
+
+/**
+ * Maximum time that one frame can advance, in real ms. After a longer interruption, the run continues from where it
+ * was.
+ */
+const LONGEST_FRAME = 100;
+/** Minimum time between frames with reduced motion, in ms. */
+const REDUCED_FRAME = 250;
+
+/**
+ * The page's only frame loop. While the run plays, it advances the run and draws. While the run is paused or the
+ * page is hidden, it requests no frames, and draws once after each change of the state.
+ */
+export function startFrames(raftarium: Raftarium): Frames {
+  const { store } = raftarium;
+  const drawings = new Set<Drawing>();
+  const reduced = window.matchMedia('(prefers-reduced-motion: reduce)');
+  let request = 0;
+  let last: number | null = null;
+  let shown = store.getState().moment;
+
+  function frame(now: number): void {
+    request = 0;
+    // Requested before any writing: later in the frame, browsers take far longer to grant it.
+    if (store.getState().playing) ask();
+    raftarium.tick(last === null ? 0 : Math.min(now - last, LONGEST_FRAME), now);
+    const { playing, moment } = store.getState();
+    last = playing ? now : null;
+    const at = raftarium.visible();
+    const isNew = !playing || !differOnlyInMotion(shown, moment);
+    shown = moment;
+    const least = reduced.matches ? REDUCED_FRAME : 1;
+    for (const drawing of drawings) {
+      // Functions with the same interval share their frames, so the browser only computes one layout.
+      const turn = Math.floor(now / Math.max(least, drawing.every));
+      if (!isNew && (turn === drawing.turn || at === drawing.at)) continue;
+      drawing.turn = turn;
+      drawing.at = at;
+      drawing.draw(at);
+    }
+  }
+
+  function ask(): void {
+    if (request === 0 && !document.hidden) request = requestAnimationFrame(frame);
+  }
+
+  store.subscribe(ask);
+  document.addEventListener('visibilitychange', () => {
+    if (document.hidden) raftarium.pauseUnseen();
+    else ask();
+  });
+  ask();
+
+  return {
+    add(draw, every = 0) {
+      const at = raftarium.visible();
+      const drawing = { draw, every, turn: -1, at };
+      drawings.add(drawing);
+      draw(at);
+      return () => drawings.delete(drawing);
+    },
+  };
+}
+
+interface Drawing {
+  readonly draw: Draw;
+  readonly every: number;
+  /** The number of the interval in which it was last called. */
+  turn: number;
+  /** What it has drawn. */
+  at: Playhead;
+}
+
+/** A text node for frequent updates. Only its data changes, so no nodes are created or removed. */
+export function textIn(element: Element): Text {
+  const text = document.createTextNode('');
+  element.replaceChildren(text);
+  return text;
+}
+
+/** Wraps a writer so that it only runs when its value has changed. */
+export function whenChanged<Value>(write: (value: Value) => void): (value: Value) => void {
+  let written: Value | undefined;
+  return (value) => {
+    if (value === written) return;
+    written = value;
+    write(value);
+  };
+}

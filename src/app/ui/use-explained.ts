@@ -1,0 +1,12 @@
+import type { Trail } from '../../teaching/explain/causal-chain.js';
+import type { State } from '../store/state.js';
+import { useSlice } from './app-context.js';
+
+/** The explained event's causes, if it is on the visible branch; otherwise null. */
+export function useExplained(): Trail | null {
+  return useSlice(explainedIn);
+}
+
+export function explainedIn({ explained, branch }: State): Trail | null {
+  return explained?.branch === branch.id ? explained : null;
+}

@@ -1,0 +1,17 @@
+import type { Point } from '../diagrams/stage/geometry.js';
+
+/** The factor between an element's layout size and its size on screen. Presenter mode enlarges the page. */
+export function zoomOf(element: Element): number {
+  // Older browsers report layout sizes.
+  return 'currentCSSZoom' in element ? element.currentCSSZoom : 1;
+}
+
+/** The pointer's position within an element, in px of its layout. */
+export function pointIn(
+  element: Element,
+  { clientX, clientY }: { readonly clientX: number; readonly clientY: number },
+): Point {
+  const { left, top } = element.getBoundingClientRect();
+  const zoom = zoomOf(element);
+  return { x: (clientX - left) / zoom, y: (clientY - top) / zoom };
+}

@@ -1,0 +1,28 @@
+import { compile } from './compile.js';
+import { format } from './format.js';
+import { lines, type LineName } from './lines.js';
+import { parse } from './parse.js';
+import { Wrong, type Slip } from './expression-error.js';
+import { MAX_LENGTH } from './tokens.js';
+
+/** An edited line in the paper's signs, or what is wrong with it. */
+export type ReadLine =
+  | { readonly ok: true; readonly text: string }
+  | { readonly ok: false; readonly slip: Slip };
+
+/** Reads what somebody typed for a line, on any keyboard. */
+export function readLine(name: LineName, typed: string): ReadLine {
+  try {
+    const tree = parse(typed);
+    const { type, scope } = lines[name];
+    compile(tree, scope, type);
+    const text = format(tree);
+    // Formatting adds spaces, which must not make the line too long to be read again.
+    return { ok: true, text: text.length > MAX_LENGTH ? typed : text };
+  } catch (error) {
+    if (error instanceof Wrong) return { ok: false, slip: error.slip };
+    throw error;
+  }
+}
+
+export const isLine = (name: string): name is LineName => Object.hasOwn(lines, name);

@@ -1,0 +1,71 @@
+import { Wrong } from './expression-error.js';
+
+export interface Token {
+  readonly kind: 'number' | 'name' | 'sign' | 'end';
+  /** In the paper's spelling. */
+  readonly text: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Longer expressions are refused. */
+export const MAX_LENGTH = 200;
+
+/** What a plain keyboard has instead of the paper's signs, and what programmers are used to. */
+const SPELLINGS: Readonly<Record<string, string>> = {
+  '>=': '≥',
+  '<=': '≤',
+  '!=': '≠',
+  '<>': '≠',
+  '==': '=',
+  '===': '=',
+  '!==': '≠',
+  '&&': 'and',
+  '∧': 'and',
+  '||': 'or',
+  '∨': 'or',
+  '!': 'not',
+  '¬': 'not',
+  in: '∈',
+  '−': '-',
+  '–': '-',
+  '·': '*',
+  '×': '*',
+  '÷': '/',
+  '（': '(',
+  '）': ')',
+  '，': ',',
+};
+
+const PARTS =
+  /(?<space>\s+)|(?<number>\d+(?:\.\d+)?)|(?<name>[A-Za-z_]\w*)|(?<sign>[!=]==?|[<>]=|<>|&&|\|\||[-+*/()[\]{}<>=!,.|≥≤≠∈∉⌊⌋⌈⌉∧∨¬−–·×÷（），])/uy;
+
+/** Splits an expression into words, numbers and signs. */
+export function tokensOf(text: string): readonly Token[] {
+  const all = { from: 0, to: text.length };
+  if (text.trim() === '') throw new Wrong(all, { kind: 'empty' });
+  if (text.length > MAX_LENGTH) throw new Wrong(all, { kind: 'too-long', most: MAX_LENGTH });
+  const tokens: Token[] = [];
+  let from = 0;
+  while (from < text.length) {
+    PARTS.lastIndex = from;
+    const groups = PARTS.exec(text)?.groups;
+    if (groups === undefined) {
+      const sign = String.fromCodePoint(text.codePointAt(from) ?? 0);
+      throw new Wrong({ from, to: from + sign.length }, { kind: 'strange', sign });
+    }
+    const to = PARTS.lastIndex;
+    const written = text.slice(from, to);
+    const spelling = Object.hasOwn(SPELLINGS, written) ? SPELLINGS[written] : undefined;
+    if (groups['space'] === undefined) {
+      const isName = groups['name'] !== undefined && !WORDS.has(spelling ?? written);
+      const kind = groups['number'] === undefined ? (isName ? 'name' : 'sign') : 'number';
+      tokens.push({ kind, text: spelling ?? written, from, to });
+    }
+    from = to;
+  }
+  return [...tokens, { kind: 'end', text: '', from: text.length, to: text.length }];
+}
+
+/** Words that join values, so they name none. */
+const WORDS: ReadonlySet<string> = new Set(['and', 'or', 'not', '∈']);

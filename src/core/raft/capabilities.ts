@@ -1,0 +1,146 @@
+import { extendWith } from './extension.js';
+import { termAt } from './node.js';
+import { procedures } from './capability-handlers.js';
+import { figure2, type Rules } from './rules.js';
+
+/**
+ * What real systems add to Figure 2, each as a set of rules. The engine asks the rules and never the capabilities.
+ *
+ * Links contain positions in this list, so it only grows at its end.
+ */
+export const CAPABILITIES = [
+  'no-op',
+  'fast-backup',
+  'pre-vote',
+  'check-quorum',
+  'transfer',
+  'read-index',
+  'lease-reads',
+  'snapshots',
+  'sessions',
+  'learners',
+  'joint-consensus',
+  'single-server',
+] as const;
+
+export type CapabilityName = (typeof CAPABILITIES)[number];
+
+/** The capabilities of etcd. It does not recognise retries, and reads without leases. */
+export const AS_ETCD: readonly CapabilityName[] = [
+  'no-op',
+  'fast-backup',
+  'pre-vote',
+  'check-quorum',
+  'transfer',
+  'read-index',
+  'snapshots',
+  'learners',
+  'joint-consensus',
+];
+
+interface Capability {
+  /** Capabilities without which this one does not work. */
+  readonly needs: readonly CapabilityName[];
+  /** Another way to do the same, which cannot be on together with this one. */
+  readonly excludes?: CapabilityName;
+  readonly rules: Partial<Rules>;
+}
+
+/** No rule belongs to two capabilities that can be on together. */
+export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
+  /** §8, D§6.4: a new leader appends an empty entry, which commits everything before it. */
+  'no-op': { needs: [], rules: { firstEntryTerm: (currentTerm) => currentTerm } },
+  /** §5.3, after Figure 7; D§4.2.1: a follower that refuses entries tells where its log differs. */
+  'fast-backup': {
+    needs: [],
+    rules: {
+      tellsLength: () => true,
+      tellsConflict: () => true,
+      // The follower has only entries of `conflictTerm` from `conflictIndex` on, so the logs can match there at most
+      // where the leader has one too.
+      nextAfterRefusal: (request, reply, log) => {
+        const { conflictTerm, conflictIndex = 1 } = reply;
+        let next = figure2.nextAfterRefusal(request, reply, log);
+        if (conflictTerm === undefined) return next;
+        const least = Math.max(conflictIndex, log.start);
+        while (next > least && termAt(log, next - 1) !== conflictTerm) next--;
+        return next;
+      },
+    },
+  },
+  /** D§9.6: a node asks whether it would win before it starts a new term. */
+  'pre-vote': { needs: [], rules: { asksFirst: () => true } },
+  /**
+   * D§6.2, D§4.2.3: a leader that no majority answers steps down, and a node that hears from a leader ignores other
+   * candidates. They belong together: nobody could depose a deaf leader otherwise.
+   */
+  'check-quorum': {
+    needs: [],
+    rules: { checksQuorum: () => true, ignoresCandidates: () => true },
+  },
+  /** D§3.10: a leader hands over to another node without an election timeout. */
+  transfer: { needs: [], rules: { transfers: () => true } },
+  /** D§6.4: a leader answers reads from its own state after a majority has confirmed that it still leads. */
+  'read-index': { needs: ['no-op'], rules: { readsByIndex: () => true } },
+  /** D§6.4.1: a leader answers reads at once as long as no other node can be elected. */
+  'lease-reads': {
+    needs: ['read-index', 'check-quorum'],
+    rules: { readsByLease: () => true, respectsForgottenLease: () => true },
+  },
+  /** §7: each node replaces applied entries with the state that they produced. */
+  snapshots: { needs: [], rules: { compacts: () => true } },
+  /** D§6.3: clients number their commands, and a repeated one is skipped. */
+  sessions: { needs: [], rules: { hasSessions: () => true } },
+  /** D§4.2.1: a new server gets entries before it counts in majorities. */
+  learners: { needs: [], rules: { hasLearners: () => true } },
+  /** §6: during a change of voters, every decision needs a majority of the old ones and one of the new ones. */
+  'joint-consensus': {
+    needs: ['no-op'],
+    excludes: 'single-server',
+    rules: { changesVoters: () => 'joint' },
+  },
+  /** D§4.1: voters are added and removed one at a time. */
+  'single-server': {
+    needs: ['no-op'],
+    excludes: 'joint-consensus',
+    rules: { changesVoters: () => 'single' },
+  },
+};
+
+/** False if one of the capabilities excludes another. */
+export function areCompatible(names: readonly CapabilityName[]): boolean {
+  return names.every((name) => !names.some((other) => capabilities[other].excludes === name));
+}
+
+/** The list in its usual order, with everything that its members need. */
+export function complete(names: readonly CapabilityName[]): readonly CapabilityName[] {
+  const wanted = new Set<CapabilityName>();
+  const want = (name: CapabilityName) => {
+    wanted.add(name);
+    for (const needed of capabilities[name].needs) want(needed);
+  };
+  for (const name of names) want(name);
+  return CAPABILITIES.filter((name) => wanted.has(name));
+}
+
+const made = new WeakMap<readonly CapabilityName[], Map<Rules, Rules>>();
+
+/** A set of rules with capabilities; the same object each time for the same list. */
+export function withCapabilities(rules: Rules, names: readonly CapabilityName[]): Rules {
+  if (names.length === 0) return rules;
+  const known = made.get(names) ?? new Map<Rules, Rules>();
+  made.set(names, known);
+  const extended =
+    known.get(rules) ??
+    Object.assign({ ...rules }, ...names.map((name) => capabilities[name].rules));
+  known.set(rules, extended as Rules);
+  return extended as Rules;
+}
+
+function resolve<Name extends string>(given: readonly Name[]): readonly Name[] | null {
+  const names = CAPABILITIES.filter((name) => given.some((one) => one === name));
+  const isValid = names.length === new Set(given).size && areCompatible(names);
+  return isValid ? (complete(names) as readonly Name[]) : null;
+}
+
+extendWith({ ...procedures, resolve, withCapabilities });

@@ -1,0 +1,249 @@
+import type { Configuration, NodeId } from './configuration.js';
+import type { Numbered } from './log.js';
+import type { Joint } from './quorum.js';
+import type { By } from './rule-ids.js';
+
+/** Reasons why a node does not start a change of members. */
+export type ChangeRefusal =
+  | 'not-leader'
+  | 'no-voters'
+  | 'named-twice'
+  | 'unchanged'
+  /** The cluster has no capability for learners, or none for changing its voters. */
+  | 'no-learners'
+  | 'fixed-voters'
+  | 'transferring'
+  | 'under-way'
+  /** Only with single-server changes. */
+  | 'too-many'
+  | 'no-commit-in-term';
+
+/** An InstallSnapshot at its receiver. */
+export interface Offered extends By<'snapshots'> {
+  readonly leader: NodeId;
+  readonly term: number;
+  readonly lastIncludedIndex: number;
+}
+
+/** Facts that only capabilities cause. */
+export type BeyondFact =
+  // Pre-vote (D§9.6): the term is the one that the node would start
+  | (By<'pre-vote'> & {
+      readonly kind: 'pre-vote-started';
+      readonly term: number;
+      readonly currentTerm: number;
+      /** Time in ms since its timer was last reset. */
+      readonly waited: number;
+      readonly asked: number;
+    })
+  | (By<'pre-vote'> & {
+      readonly kind: 'pre-vote-granted';
+      readonly candidate: NodeId;
+      readonly term: number;
+      /** Only with a buggy rule. */
+      readonly resetsTimer?: true;
+    })
+  | (By<'pre-vote'> & {
+      readonly kind: 'pre-vote-refused';
+      readonly reason: 'stale-term';
+      readonly candidate: NodeId;
+      readonly term: number;
+      readonly currentTerm: number;
+    })
+  | (By<'pre-vote'> & {
+      readonly kind: 'pre-vote-refused';
+      readonly reason: 'has-leader';
+      readonly candidate: NodeId;
+      readonly term: number;
+      readonly leader: NodeId | null;
+      readonly ago: number;
+    })
+  | (By<'pre-vote'> & {
+      readonly kind: 'pre-vote-refused';
+      readonly reason: 'log-behind';
+      readonly candidate: NodeId;
+      readonly term: number;
+      readonly lastLogIndex: number;
+      readonly lastLogTerm: number;
+      readonly ownLastLogIndex: number;
+      readonly ownLastLogTerm: number;
+    })
+  | (By<'pre-vote'> &
+      Joint & {
+        readonly kind: 'pre-vote-counted';
+        readonly voter: NodeId;
+        readonly granted: boolean;
+        readonly term: number;
+        readonly votes: number;
+        readonly needed: number;
+        /** With a buggy rule: the election has started, so the answer counts as a vote. */
+        readonly despite?: 'as-vote';
+      })
+  // The end of a leadership
+  | (By<'check-quorum'> &
+      Joint & {
+        readonly kind: 'stepped-down';
+        readonly term: number;
+        /** Number of nodes that were in contact, with the leader itself, within this time in ms. */
+        readonly heard: number;
+        readonly clusterSize: number;
+        readonly within: number;
+      })
+  | (By<'transfer'> & {
+      readonly kind: 'transfer-started';
+      readonly to: NodeId;
+      readonly term: number;
+      /** Number of entries that the other node lacks, as far as the leader knows. */
+      readonly missing: number;
+    })
+  | (By<'transfer'> & {
+      readonly kind: 'timeout-now-sent';
+      readonly to: NodeId;
+      readonly term: number;
+      /** With a buggy rule: the other node has not confirmed every entry. */
+      readonly despite?: 'behind';
+    })
+  | (By<'transfer'> & {
+      readonly kind: 'timeout-now-ignored';
+      readonly leader: NodeId;
+      readonly term: number;
+      readonly currentTerm: number;
+    })
+  | (By<'transfer'> & {
+      readonly kind: 'transfer-given-up';
+      readonly to: NodeId;
+      readonly waited: number;
+    })
+  // Reads without log entries (D§6.4)
+  | (By<'read-index'> & {
+      readonly kind: 'read-taken';
+      readonly command: string;
+      readonly readIndex: number;
+      readonly asked: number;
+    })
+  | (By<'read-index'> & {
+      /** The leader has not committed an entry of its own term, so it cannot know everything that is committed. */
+      readonly kind: 'read-waits';
+      readonly command: string;
+      readonly term: number;
+    })
+  | (By<'read-index'> &
+      Joint & {
+        readonly kind: 'read-confirmed';
+        readonly command: string;
+        readonly readIndex: number;
+        /** Number of nodes that have followed the leader since the read arrived, with the leader itself. */
+        readonly heard: number;
+        readonly clusterSize: number;
+        /** With a buggy rule: the condition that correct Raft would have waited for. */
+        readonly despite?: 'no-commit-in-term' | 'too-few';
+      })
+  | (By<'read-index'> & {
+      /** Answered from the node's own state, which may be stale, because the client asked for that. */
+      readonly kind: 'read-locally';
+      readonly command: string;
+      readonly lastApplied: number;
+    })
+  | (By<'lease-reads'> & {
+      readonly kind: 'read-by-lease';
+      readonly command: string;
+      readonly readIndex: number;
+      /** Time in ms until the lease ends. */
+      readonly left: number;
+      /** With a buggy rule: the reason for which correct Raft would not have used a lease. */
+      readonly despite?: 'no-commit-in-term' | 'has-yielded' | 'expired';
+    })
+  // Snapshots (§7)
+  | (By<'snapshots'> & {
+      readonly kind: 'snapshot-taken';
+      readonly lastIncludedIndex: number;
+      readonly lastIncludedTerm: number;
+      /** Number of entries that it deleted. */
+      readonly entries: number;
+    })
+  | (By<'snapshots'> & {
+      readonly kind: 'snapshot-sent';
+      readonly follower: NodeId;
+      /** The deleted entry that the leader would have sent next. */
+      readonly nextIndex: number;
+      readonly lastIncludedIndex: number;
+      readonly lastIncludedTerm: number;
+    })
+  | (Offered & {
+      readonly kind: 'snapshot-refused';
+      readonly currentTerm: number;
+    })
+  | (Offered & {
+      readonly kind: 'snapshot-ignored';
+      readonly commitIndex: number;
+    })
+  | (Offered & {
+      readonly kind: 'snapshot-installed';
+      readonly lastIncludedTerm: number;
+      /** Number of its entries that stay after the snapshot, and of all its others. */
+      readonly kept: number;
+      readonly discarded: number;
+      /** With a buggy rule: the snapshot had nothing new, or the entries after it were wrongly kept or deleted. */
+      readonly despite?: 'old' | 'tail-kept' | 'tail-deleted';
+    })
+  | (By<'snapshots'> & {
+      readonly kind: 'snapshot-acknowledged';
+      readonly follower: NodeId;
+      readonly matchIndex: number;
+      readonly before: number;
+    })
+  // Client sessions (D§6.3), reported by each server that applies the entry
+  | (By<'sessions'> &
+      Numbered & {
+        readonly kind: 'client-registered';
+        readonly index: number;
+      })
+  | (By<'sessions'> &
+      Numbered & {
+        readonly kind: 'duplicate-skipped';
+        readonly index: number;
+        readonly command: string;
+        /** The index at which this number was executed; null if the client's last executed number is another one. */
+        readonly first: number | null;
+      })
+  // Members (§6, D§4)
+  | (By<'members'> & {
+      readonly kind: 'configured';
+      /** A leader appends a configuration, and a follower receives one, or returns to an earlier one. */
+      readonly how:
+        | 'appended'
+        | 'received'
+        | 'fell-back'
+        /** Only in observed clusters: etcd has applied the entry, or a recording names new voters. */
+        | 'applied'
+        | 'reported';
+      /** The index of its entry or snapshot; 0 for the first configuration. */
+      readonly index: number;
+      readonly configuration: Configuration;
+      readonly before: Configuration;
+    })
+  | (By<'members'> & {
+      readonly kind: 'configuration-refused';
+      readonly reason: ChangeRefusal;
+    })
+  /** The leader has committed a configuration in which it is not a voter. */
+  | (By<'members'> & {
+      readonly kind: 'stepped-down';
+      readonly term: number;
+    })
+  | (By<'learners'> & {
+      readonly kind: 'catch-up-started';
+      readonly learners: readonly NodeId[];
+    })
+  | (By<'learners'> & {
+      readonly kind: 'caught-up';
+      readonly learners: readonly NodeId[];
+      readonly rounds: number;
+    })
+  /** The voters stay as they are, and these servers remain learners. */
+  | (By<'learners'> & {
+      readonly kind: 'catch-up-failed';
+      readonly reason: 'silent' | 'too-slow';
+      readonly learners: readonly NodeId[];
+      readonly rounds: number;
+    });

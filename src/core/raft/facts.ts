@@ -1,0 +1,270 @@
+import type { BeyondFact } from './capability-facts.js';
+import type { NodeId } from './node.js';
+import type { Joint } from './quorum.js';
+import type { By } from './rule-ids.js';
+
+export { RULES, type By, type RuleId } from './rule-ids.js';
+
+/** With a buggy rule, a refused request resets the election timer; correct Raft leaves it alone. */
+export interface Refused {
+  readonly resetsTimer?: true;
+}
+
+/**
+ * The results of a step, with the rule that decided each and the values it compared. All explanations come from these,
+ * so the algorithm exists only once. One `kind` for each variant (see `WorldFact`).
+ */
+export type RaftFact =
+  | BeyondFact
+  // Elections
+  | (By<'followers-2' | 'candidates-4' | 'pre-vote' | 'transfer'> & {
+      readonly kind: 'election-started';
+      readonly term: number;
+      /** Its term before the election. */
+      readonly before: number;
+      /** Time in ms since its timer was last reset. */
+      readonly waited: number;
+      /** Number of other nodes that it asks. */
+      readonly asked: number;
+    })
+  | (By<'retry-rpc'> & {
+      readonly kind: 'votes-requested-again';
+      readonly term: number;
+      readonly from: readonly NodeId[];
+      /** True if the node only asks whether they would vote for it. */
+      readonly isPreVote?: true;
+    })
+  | (By<'request-vote-2'> & {
+      readonly kind: 'vote-granted';
+      readonly candidate: NodeId;
+      readonly term: number;
+      /** Its earlier vote in this term; null if it had none. */
+      readonly votedFor: NodeId | null;
+      /** True if this resets its election timer. A leader has none. */
+      readonly restartsTimer: boolean;
+      /** With a buggy rule: the reason for which correct Raft would have refused. */
+      readonly despite?: 'already-voted' | 'log-behind';
+    })
+  | (By<'request-vote-1'> &
+      Refused & {
+        readonly kind: 'vote-refused';
+        readonly reason: 'stale-term';
+        readonly candidate: NodeId;
+        readonly term: number;
+        readonly currentTerm: number;
+      })
+  | (By<'request-vote-2'> &
+      Refused & {
+        readonly kind: 'vote-refused';
+        readonly reason: 'already-voted';
+        readonly candidate: NodeId;
+        readonly term: number;
+        readonly votedFor: NodeId;
+      })
+  | (By<'request-vote-2'> &
+      Refused & {
+        readonly kind: 'vote-refused';
+        readonly reason: 'log-behind';
+        readonly candidate: NodeId;
+        readonly term: number;
+        readonly lastLogIndex: number;
+        readonly lastLogTerm: number;
+        readonly ownLastLogIndex: number;
+        readonly ownLastLogTerm: number;
+        /** With a buggy rule: correct Raft would have accepted the candidate's log. */
+        readonly despite?: 'up-to-date';
+        /** With a buggy rule: the vote for another candidate that it overlooked. */
+        readonly votedFor?: NodeId;
+      })
+  | (By<'learners'> &
+      Refused & {
+        /** Only with a buggy rule: the node or the candidate is not a voter in the node's configuration. */
+        readonly kind: 'vote-refused';
+        readonly reason: 'not-a-voter';
+        readonly candidate: NodeId;
+        readonly term: number;
+      })
+  | (By<'check-quorum'> &
+      Refused & {
+        readonly kind: 'vote-refused';
+        readonly reason: 'has-leader';
+        readonly candidate: NodeId;
+        readonly term: number;
+        /** Null if it no longer knows which one. */
+        readonly leader: NodeId | null;
+        /** Time in ms since it heard from the leader; 0 if it leads itself. */
+        readonly ago: number;
+        /** With a buggy rule: it adopts the term all the same. */
+        readonly despite?: 'adopts-term';
+      })
+  | (By<'candidates-2'> &
+      Joint & {
+        readonly kind: 'vote-counted';
+        readonly voter: NodeId;
+        readonly granted: boolean;
+        readonly term: number;
+        readonly votes: number;
+        readonly needed: number;
+        /** True if this voter had already replied the same. */
+        readonly again: boolean;
+        /** With a buggy rule: the reply belongs to this earlier election, or its voter was already counted. */
+        readonly despite?: { readonly requestTerm: number } | 'twice';
+      })
+  | (By<'candidates-2'> &
+      Joint & {
+        readonly kind: 'became-leader';
+        readonly term: number;
+        /** 0 if unknown. */
+        readonly votes: number;
+        readonly clusterSize: number;
+        /** True if it keeps the matchIndex from its last time as leader; correct Raft starts at 0. */
+        readonly remembers: boolean;
+        /** With a buggy rule: there were too few votes, or the last one was from an earlier election. */
+        readonly despite?: 'too-few' | 'late-vote';
+      })
+  | (By<'all-servers-2'> & {
+      readonly kind: 'term-adopted';
+      readonly from: number;
+      readonly to: number;
+      /** The node's role before. A candidate or leader gives it up. */
+      readonly role: 'follower' | 'candidate' | 'leader';
+    })
+  | (By<'followers-1' | 'candidates-3'> & {
+      readonly kind: 'leader-recognised';
+      readonly leader: NodeId;
+      readonly term: number;
+      readonly bySnapshot?: true;
+    })
+  // Replication, the receiver
+  | (By<'append-entries-1'> &
+      Refused & {
+        readonly kind: 'append-refused';
+        readonly reason: 'stale-term';
+        readonly leader: NodeId;
+        readonly term: number;
+        readonly currentTerm: number;
+      })
+  | (By<'append-entries-2'> & {
+      readonly kind: 'append-refused';
+      readonly reason: 'no-entry' | 'other-term';
+      readonly leader: NodeId;
+      readonly term: number;
+      readonly prevLogIndex: number;
+      readonly prevLogTerm: number;
+      readonly lastLogIndex: number;
+      /** The term of the node's own entry at prevLogIndex; null if it has none. */
+      readonly ownTerm: number | null;
+      /** The first index in its log with that term, if it tells the leader (§5.3, end). */
+      readonly conflictIndex?: number;
+    })
+  | (By<'append-entries-3'> & {
+      readonly kind: 'entries-deleted';
+      readonly from: number;
+      readonly to: number;
+      readonly ownTerm: number;
+      /** The term of the leader's entry at `from`; null if the request contains none. */
+      readonly leaderTerm: number | null;
+      /** With a buggy rule: nothing conflicted, or entries after the conflict were kept. */
+      readonly despite?: 'no-conflict' | 'tail-kept';
+    })
+  | (By<'append-entries-2' | 'append-entries-4'> & {
+      readonly kind: 'append-accepted';
+      readonly leader: NodeId;
+      readonly term: number;
+      readonly prevLogIndex: number;
+      readonly entries: number;
+      /** The number of new entries in its log, and the index of the first. */
+      readonly stored: number;
+      readonly from: number;
+      /** Its lastIncludedIndex, if the snapshot has replaced the entry at prevLogIndex. */
+      readonly snapshot?: number;
+      /** For the heartbeat of another system, which has no prevLogIndex to compare. */
+      readonly uncompared?: true;
+      /** With a buggy rule: the log did not match at prevLogIndex, or already contained the entries. */
+      readonly despite?: 'no-match' | 'stored-already';
+    })
+  // Replication, the leader
+  | (By<'leaders-1'> & { readonly kind: 'heartbeat-sent'; readonly term: number })
+  | (By<'leaders-2' | 'no-op' | 'members'> & {
+      readonly kind: 'entry-stored';
+      readonly index: number;
+      readonly term: number;
+      readonly command: string;
+      /** The number of nodes that get it now. The others must first acknowledge earlier entries. */
+      readonly sent: number;
+      readonly others: number;
+      /** With a buggy rule: a no-op has another term, or the leader is handing over. */
+      readonly despite?: 'other-term' | 'transferring';
+    })
+  | (By<'leaders-3'> & {
+      readonly kind: 'append-acknowledged';
+      readonly follower: NodeId;
+      readonly matchIndex: number;
+      readonly before: number;
+      /** With a buggy rule: the reply was a rejection or from an earlier term, or it only confirms this index. */
+      readonly despite?: 'refused' | 'older-term' | { readonly vouched: number };
+    })
+  | (By<'leaders-3'> & {
+      readonly kind: 'next-index-lowered';
+      readonly follower: NodeId;
+      readonly nextIndex: number;
+      readonly before: number;
+      /** Its lastIncludedIndex, if the snapshot has replaced the entry at nextIndex. */
+      readonly snapshot?: number;
+    })
+  | (By<'leaders-4'> &
+      Joint & {
+        readonly kind: 'committed';
+        readonly from: number;
+        readonly to: number;
+        readonly copies: number;
+        readonly clusterSize: number;
+        /** With a buggy rule: the condition that correct Raft would have waited for. */
+        readonly despite?: 'too-few' | 'earlier-term';
+      })
+  | (By<'leaders-4'> &
+      Joint & {
+        /** A majority has an entry from an earlier term, which does not commit it (§5.4.2). */
+        readonly kind: 'commit-withheld';
+        readonly index: number;
+        readonly term: number;
+        readonly command: string;
+        readonly currentTerm: number;
+        readonly copies: number;
+        readonly clusterSize: number;
+      })
+  | (By<'append-entries-5'> & {
+      readonly kind: 'commit-learned';
+      readonly from: number;
+      readonly to: number;
+      readonly leaderCommit: number;
+      /** With a buggy rule: the last index that the request confirms. */
+      readonly despite?: { readonly vouched: number };
+    })
+  | (By<'all-servers-1'> & {
+      readonly kind: 'applied';
+      readonly from: number;
+      readonly to: number;
+    })
+  // Late or misdirected messages
+  | (By<'stale-reply'> & {
+      readonly kind: 'reply-ignored';
+      readonly reason: 'older-term' | 'election-over';
+      readonly from: NodeId;
+      readonly requestTerm: number;
+      readonly currentTerm: number;
+    })
+  | (By<'pre-vote'> & {
+      readonly kind: 'reply-ignored';
+      readonly reason: 'asked-already';
+      readonly from: NodeId;
+      readonly requestTerm: number;
+      readonly currentTerm: number;
+    })
+  | (By<'client-to-leader'> & {
+      readonly kind: 'not-leader';
+      readonly leader: NodeId | null;
+      readonly command: string;
+      /** Set if the node leads, but is handing over to this one. */
+      readonly successor?: NodeId;
+    });

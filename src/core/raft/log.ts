@@ -1,0 +1,149 @@
+import type { Configuration } from './configuration.js';
+import { Sequence } from '../util/persistent-list.js';
+
+/** A log entry: the term in which a leader received it, and a command that Raft does not interpret. */
+export interface Entry {
+  readonly term: number;
+  readonly command: string;
+  readonly session?: Numbered;
+  /** Set if the entry changes the members (§6). Its command then lists them. */
+  readonly configuration?: Configuration;
+}
+
+/** A client's name and its number for a command. A retry has the same ones (D§6.3). */
+export interface Numbered {
+  readonly client: string;
+  readonly sequence: number;
+}
+
+/** Replaces the first entries of a log, with the names of Figure 13. */
+export interface Snapshot {
+  readonly lastIncludedIndex: number;
+  readonly lastIncludedTerm: number;
+  /** The last configuration in those entries; null if they had none (D figure 5.3). */
+  readonly lastConfig: Configuration | null;
+  /** The state that those entries produced. Raft does not interpret it. */
+  readonly data: unknown;
+}
+
+/** A configuration in a log. That of a snapshot has the snapshot's last index. */
+export interface Configured {
+  readonly index: number;
+  readonly configuration: Configuration;
+  readonly previous: Configured | null;
+}
+
+export function sameEntry(a: Entry, b: Entry): boolean {
+  return (
+    a === b ||
+    (a.term === b.term &&
+      a.command === b.command &&
+      a.session?.client === b.session?.client &&
+      a.session?.sequence === b.session?.sequence)
+  );
+}
+
+/**
+ * An immutable log. Its first entry has index 1 (Figure 2), and entries keep their indexes when a snapshot replaces
+ * earlier ones (§7).
+ */
+export class Log implements Iterable<Entry> {
+  static readonly empty: Log = new Log(Sequence.empty, null, null);
+
+  readonly #entries: Sequence<Entry>;
+  // Declared for the reason given at `Turn`.
+  declare readonly snapshot: Snapshot | null;
+  /** The index before the first entry: 0, or the snapshot's lastIncludedIndex. */
+  declare readonly start: number;
+  /** The latest configuration, committed or not. It changes with the entries, so the two cannot disagree. */
+  declare readonly configured: Configured | null;
+  /** The last index, whether an entry or the snapshot has it. */
+  declare readonly length: number;
+
+  private constructor(
+    entries: Sequence<Entry>,
+    snapshot: Snapshot | null,
+    configured: Configured | null,
+  ) {
+    this.#entries = entries;
+    this.snapshot = snapshot;
+    this.configured = configured;
+    this.start = snapshot === null ? 0 : snapshot.lastIncludedIndex;
+    this.length = this.start + entries.length;
+  }
+
+  /** A log with these entries, which follow the snapshot if there is one. */
+  static of(entries: readonly Entry[], snapshot: Snapshot | null = null): Log {
+    const { lastIncludedIndex: index = 0, lastConfig: configuration = null } = snapshot ?? {};
+    const configured = entries.reduce<Configured | null>(
+      (previous, entry, i) => configuredAfter(previous, entry, index + i + 1),
+      configuration && { index, configuration, previous: null },
+    );
+    return new Log(Sequence.of(entries), snapshot, configured);
+  }
+
+  /** False for indexes in the snapshot and past the end. */
+  has(index: number): boolean {
+    return index > this.start && index <= this.length;
+  }
+
+  /** Throws a RangeError unless the log `has` the index. */
+  at(index: number): Entry {
+    return this.#entries.at(index - this.start);
+  }
+
+  last(): Entry | undefined {
+    return this.#entries.last();
+  }
+
+  /** The remaining entries from `from` to `to`, both included. */
+  slice(from: number, to: number = this.length): readonly Entry[] {
+    const { start } = this;
+    return this.#entries.slice(Math.max(1, from - start), Math.max(0, to - start));
+  }
+
+  append(entry: Entry): Log {
+    const configured = configuredAfter(this.configured, entry, this.length + 1);
+    return new Log(this.#entries.append(entry), this.snapshot, configured);
+  }
+
+  /** Deletes the entries after an index. The snapshot stays. */
+  truncate(length: number): Log {
+    const last = Math.max(length, this.start);
+    if (last >= this.length) return this;
+    let { configured } = this;
+    while (configured !== null && configured.index > last) configured = configured.previous;
+    return new Log(this.#entries.truncate(last - this.start), this.snapshot, configured);
+  }
+
+  /** Replaces one entry and keeps those after it, which only a buggy Raft does. */
+  with(index: number, entry: Entry): Log {
+    return Log.of(this.#entries.with(index - this.start, entry).slice(1), this.snapshot);
+  }
+
+  /** Replaces the entries that a snapshot covers. */
+  after(snapshot: Snapshot): Log {
+    return Log.of(this.slice(snapshot.lastIncludedIndex + 1), snapshot);
+  }
+
+  /** Checks if all entries of `earlier` are still here. Those in a snapshot count as present. */
+  extends(earlier: Log): boolean {
+    if (earlier.start === this.start) return this.#entries.extends(earlier.#entries);
+    if (earlier.length > this.length) return false;
+    const from = Math.max(earlier.start, this.start) + 1;
+    return earlier.slice(from).every((entry, i) => sameEntry(entry, this.at(from + i)));
+  }
+
+  /** The entries after the snapshot. */
+  [Symbol.iterator](): Iterator<Entry> {
+    return this.#entries[Symbol.iterator]();
+  }
+}
+
+function configuredAfter(
+  previous: Configured | null,
+  { configuration }: Entry,
+  index: number,
+): Configured | null {
+  return configuration === undefined ? previous : { index, configuration, previous };
+}

@@ -1,0 +1,105 @@
+import type { Edits } from '../edits/lines.js';
+import type { MistakeName } from '../edits/bugs.js';
+import type { CapabilityName } from '../raft/capabilities.js';
+import type { NodeId } from '../raft/node.js';
+import type { ClientRequest } from '../server/server.js';
+import type { PresetName, Range, Settings } from './settings.js';
+
+/** Stands for the current leader when a request is carried out. */
+export const LEADER = 'leader';
+
+/** Everything that a user can do to a run, as data. Times in ms. A request goes to a node by name, or to `LEADER`. */
+export type Command =
+  // Clients
+  /**
+   * A `foreign` command belongs to another state machine: it is stored unchanged, and this state machine ignores it.
+   */
+  | (ClientRequest & { readonly do: 'request'; readonly to: NodeId; readonly foreign?: true })
+  /** Sends `SET x = 1`, `SET x = 2`, … at this interval in ms; null stops it. */
+  | { readonly do: 'stream'; readonly to: NodeId; readonly every: number | null }
+  // Processes
+  /** Crashes the process. `loses` counts its newest entries that had not reached the disk. */
+  | { readonly do: 'kill'; readonly node: NodeId; readonly loses?: number }
+  | { readonly do: 'restart'; readonly node: NodeId }
+  /** Crashes the process and deletes its disk. */
+  | { readonly do: 'wipe'; readonly node: NodeId }
+  /** Suspends the process, as by SIGSTOP; its messages queue up. */
+  | { readonly do: 'freeze'; readonly node: NodeId }
+  | { readonly do: 'thaw'; readonly node: NodeId }
+  /** Makes the leader hand over to this node (D§3.10). */
+  | { readonly do: 'transfer'; readonly to: NodeId }
+  /** Makes the node replace its entries up to an index with a snapshot (§7). Default: lastApplied. */
+  | { readonly do: 'compact'; readonly node: NodeId; readonly index?: number }
+  /** Asks the leader, or the node `to`, to change the members (§6). With `catchUp: false`, new voters count at once. */
+  | {
+      readonly do: 'reconfigure';
+      readonly voters: readonly NodeId[];
+      readonly learners?: readonly NodeId[];
+      readonly catchUp?: boolean;
+      readonly to?: NodeId;
+    }
+  // Timers
+  | { readonly do: 'time-out'; readonly node: NodeId }
+  /** Ends the heartbeat interval: a leader sends heartbeats, a candidate asks again. */
+  | { readonly do: 'beat'; readonly node: NodeId }
+  /** Makes the node's clock run `rate` times as fast. Applies to timers set from now on. */
+  | { readonly do: 'clock'; readonly node: NodeId; readonly rate: number }
+  /** Makes all election timers expire together, at the time of the earliest. */
+  | { readonly do: 'meet' }
+  /** Makes the election timers expire one at a time, spread evenly over the allowed range. */
+  | { readonly do: 'spread' }
+  // Links
+  | ({ readonly do: 'cut' } & Link)
+  | ({ readonly do: 'heal' } & Link)
+  /** Nodes can only reach others in their group. Nodes that are not named form a group. */
+  | { readonly do: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
+  | { readonly do: 'heal-all' }
+  /** Sets a latency and loss for this link alone; null restores those of the network. */
+  | {
+      readonly do: 'link';
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly latency: Range | null;
+      readonly loss: number | null;
+    }
+  // Messages
+  | { readonly do: 'drop'; readonly exchange: number }
+  | { readonly do: 'delay'; readonly exchange: number; readonly by: number }
+  | { readonly do: 'duplicate'; readonly exchange: number }
+  /** Delivers the message now, before anything else happens. */
+  | { readonly do: 'deliver'; readonly exchange: number }
+  // The run
+  /** Replaces the cluster by new nodes with empty disks. Settings stay. */
+  | {
+      readonly do: 'cluster';
+      readonly nodes: number;
+      readonly preset: PresetName;
+      readonly capabilities?: readonly CapabilityName[];
+      readonly members?: readonly NodeId[];
+    }
+  | { readonly do: 'configure'; readonly settings: Partial<Settings> }
+  /** Causes random faults, more often as `strength` approaches 1. 0 ends them and repairs everything. */
+  | { readonly do: 'weather'; readonly strength: number }
+  /** Changes lines of Figure 2 for all nodes. Lines that are not named are as in the paper. */
+  | { readonly do: 'edit'; readonly edits: Edits }
+  /** Switches on a bug in one node, or in all (null). A null `mistake` fixes it. */
+  | {
+      readonly do: 'mistake';
+      readonly mistake: MistakeName | null;
+      readonly node: NodeId | null;
+    };
+
+/** A link in one direction, or in both. */
+export interface Link {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly both?: boolean;
+}
+
+export interface Timed {
+  readonly at: number;
+  readonly command: Command;
+}
+
+/** The source of a command: the user, the run's script, or the random faults. */
+export type Actor = 'you' | 'script' | 'weather';

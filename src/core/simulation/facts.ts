@@ -1,0 +1,176 @@
+import type { Edits } from '../edits/lines.js';
+import type { MistakeName } from '../edits/bugs.js';
+import type { CapabilityName } from '../raft/capabilities.js';
+import type { RaftFact } from '../raft/facts.js';
+import type { NodeId } from '../raft/node.js';
+import type { ClientReply, ClientRequest, Lost } from '../server/server.js';
+import type { Actor, Link } from './command.js';
+import type { Exchange, Failure, Loss } from './exchange.js';
+import type { PresetName, Range, Settings } from './settings.js';
+
+/** Names a message without keeping the whole exchange alive. */
+export interface MessageRef {
+  readonly exchange: number;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly path: Exchange['path'];
+  readonly leg: 'request' | 'reply';
+}
+
+/** Reasons why a command was not carried out. */
+export type Refusal =
+  | 'no-such-node'
+  | 'no-such-link'
+  | 'node-down'
+  | 'node-up'
+  | 'node-paused'
+  | 'node-not-paused'
+  | 'no-leader'
+  | 'leader-has-no-election-timer'
+  | 'no-heartbeat-timer'
+  | 'no-election-timers'
+  | 'not-a-command'
+  | 'no-such-message'
+  | 'wrong-setting'
+  | 'node-in-two-groups'
+  | 'no-such-mistake'
+  | 'unreadable-line'
+  | 'capability-off'
+  | 'leads-already'
+  | 'not-a-voter'
+  /** A snapshot was asked for, but would replace no entry, or one that is not applied. */
+  | 'nothing-to-compact'
+  | 'not-applied';
+
+/** Facts about a command say who gave it. */
+export interface Done {
+  readonly by: Actor;
+}
+
+/**
+ * Events around the nodes: processes, network, clients and the user.
+ *
+ * One `kind` for each variant. `'a' | 'b'` in a variant fails the type check wherever a fact is picked by its kind.
+ */
+export type WorldFact =
+  // Commands that were carried out
+  /** `loses` lists what is lost from its disk; a term and this number of entries remain. */
+  | (Done & {
+      readonly kind: 'killed';
+      readonly node: NodeId;
+      readonly loses: readonly Lost[];
+      readonly term: number;
+      readonly entries: number;
+      /** The lastIncludedIndex on its disk, if any. `entries` counts those that the snapshot covers too. */
+      readonly snapshot?: number;
+    })
+  | (Done & {
+      readonly kind: 'restarted';
+      readonly node: NodeId;
+      readonly entries: number;
+      readonly snapshot?: number;
+    })
+  | (Done & { readonly kind: 'wiped'; readonly node: NodeId })
+  | (Done & { readonly kind: 'frozen'; readonly node: NodeId })
+  /** `waiting` counts its queued messages. */
+  | (Done & { readonly kind: 'thawed'; readonly node: NodeId; readonly waiting: number })
+  | (Done & { readonly kind: 'timed-out-by-hand'; readonly node: NodeId })
+  | (Done & { readonly kind: 'beat-by-hand'; readonly node: NodeId })
+  | (Done & {
+      readonly kind: 'transfer-by-hand';
+      readonly node: NodeId;
+      readonly to: NodeId;
+    })
+  | (Done & { readonly kind: 'compact-by-hand'; readonly node: NodeId; readonly index: number })
+  | (Done & {
+      readonly kind: 'reconfigure-by-hand';
+      readonly node: NodeId;
+      readonly voters: readonly NodeId[];
+      readonly learners: readonly NodeId[];
+    })
+  | (Done & { readonly kind: 'clock-set'; readonly node: NodeId; readonly rate: number })
+  | (Done & { readonly kind: 'timers-met'; readonly at: number; readonly nodes: readonly NodeId[] })
+  | (Done & { readonly kind: 'timers-spread'; readonly nodes: readonly NodeId[] })
+  | (Done & { readonly kind: 'stream-set'; readonly to: NodeId; readonly every: number | null })
+  | (Done & {
+      readonly kind: 'cluster-begun';
+      readonly nodes: number;
+      readonly preset: PresetName;
+      /** Left out if there are none. */
+      readonly capabilities?: readonly CapabilityName[];
+    })
+  | (Done & { readonly kind: 'settings-changed'; readonly settings: Settings })
+  | (Done & { readonly kind: 'link-cut' } & Required<Link>)
+  | (Done & { readonly kind: 'link-healed' } & Required<Link>)
+  | (Done & { readonly kind: 'partitioned'; readonly groups: readonly (readonly NodeId[])[] })
+  | (Done & { readonly kind: 'network-healed' })
+  | (Done & {
+      readonly kind: 'link-set';
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly latency: Range | null;
+      readonly loss: number | null;
+    })
+  | (Done & { readonly kind: 'message-dropped' } & MessageRef)
+  | (Done & { readonly kind: 'message-delivered' } & MessageRef)
+  | (Done & { readonly kind: 'message-delayed'; readonly ms: number } & MessageRef)
+  | (Done & { readonly kind: 'message-duplicated' } & MessageRef)
+  | (Done & { readonly kind: 'weather-set'; readonly strength: number })
+  /** Without edits, Figure 2 is as in the paper again. */
+  | (Done & { readonly kind: 'lines-edited'; readonly edits: Edits })
+  | (Done & {
+      readonly kind: 'mistake-set';
+      readonly mistake: MistakeName | null;
+      readonly node: NodeId | null;
+    })
+  // Events that no command causes directly
+  | { readonly kind: 'panicked'; readonly node: NodeId; readonly message: string }
+  /** A message reached a frozen process and waits. */
+  | ({ readonly kind: 'message-held' } & MessageRef)
+  | ({ readonly kind: 'message-lost'; readonly loss: Loss } & MessageRef)
+  | ({ readonly kind: 'call-refused' } & MessageRef)
+  | ({ readonly kind: 'call-failed'; readonly failure: Failure } & MessageRef)
+  | (ClientRequest & {
+      readonly kind: 'client-asked';
+      readonly call: number;
+      readonly node: NodeId;
+    })
+  | {
+      readonly kind: 'client-forwarded';
+      readonly call: number;
+      readonly node: NodeId;
+      readonly leader: NodeId;
+      readonly command: string;
+    }
+  | {
+      readonly kind: 'client-answered';
+      readonly call: number;
+      readonly node: NodeId;
+      readonly command: string;
+      readonly answer: ClientReply | { readonly failure: Failure };
+    }
+  // Observations of real processes
+  | {
+      readonly kind: 'node-seen';
+      readonly node: NodeId;
+      readonly term: number;
+      readonly leads: boolean;
+      readonly entries: number;
+      /** First contact, contact after a break, or contact after a restart. */
+      readonly how: 'first' | 'again' | 'restarted';
+    }
+  | { readonly kind: 'node-out-of-reach'; readonly node: NodeId }
+  | {
+      readonly kind: 'fault-used';
+      readonly node: NodeId;
+      readonly fault: 'pause' | 'resume' | 'cut' | 'heal' | 'stop' | 'start';
+      /** The other end of the fault; null for all peers. */
+      readonly peer: NodeId | null;
+    }
+  | {
+      readonly kind: 'command-refused';
+      readonly reason: Refusal;
+      readonly node: NodeId | null;
+    };
+
+export type Fact = RaftFact | WorldFact;

@@ -1,0 +1,107 @@
+import {
+  countOf,
+  firstOf,
+  itemAt,
+  pagesOf,
+  push,
+  replaced,
+  same,
+  startAlike,
+  type Pages,
+} from './paged-array.js';
+
+/**
+ * A persistent sequence. Positions start at 1, like the paper's log indexes.
+ *
+ * Versions share a list with all items but their last. An item moves to the list when another is appended after it.
+ * The list is only copied if a different item already has that place, which means that a branch begins. So appending,
+ * truncating and replacing the last item take constant time, and an old version costs three words.
+ */
+export class Sequence<T> implements Iterable<T> {
+  static readonly empty: Sequence<never> = new Sequence<never>([], 0, undefined);
+
+  /** All items, or all but the last. */
+  readonly #items: Pages<T>;
+  readonly #last: T | undefined;
+  declare readonly length: number;
+
+  private constructor(items: Pages<T>, length: number, last: T | undefined) {
+    this.#items = items;
+    this.length = length;
+    this.#last = last;
+  }
+
+  static of<T>(items: readonly T[]): Sequence<T> {
+    return new Sequence(pagesOf(items), items.length, items.at(-1));
+  }
+
+  /** Positions from 1 to `length`. Throws a RangeError for others. */
+  at(position: number): T {
+    const { length } = this;
+    if (position < 1 || position > length) {
+      throw new RangeError(`no position ${position} in a sequence of ${length}`);
+    }
+    return (position === length ? this.#last : itemAt(this.#items, position - 1)) as T;
+  }
+
+  last(): T | undefined {
+    return this.#last;
+  }
+
+  append(item: T): Sequence<T> {
+    const { length } = this;
+    const items = this.#settled();
+    const isKnown = length < countOf(items) && same(itemAt(items, length), item);
+    return new Sequence(items, length + 1, isKnown ? itemAt(items, length) : item);
+  }
+
+  /** A list that also contains the last item. */
+  #settled(): Pages<T> {
+    if (this.length === 0) return [];
+    const index = this.length - 1;
+    const last = this.#last as T;
+    const isTaken = index < countOf(this.#items);
+    if (isTaken && same(itemAt(this.#items, index), last)) return this.#items;
+    const items = isTaken ? firstOf(this.#items, index) : this.#items;
+    push(items, index, last);
+    return items;
+  }
+
+  truncate(length: number): Sequence<T> {
+    if (length >= this.length) return this;
+    return length <= 0 ? Sequence.empty : new Sequence(this.#items, length, this.at(length));
+  }
+
+  /** Replaces an item. Copies the list, unless it is the last item. */
+  with(position: number, item: T): Sequence<T> {
+    this.at(position);
+    if (position === this.length) return new Sequence(this.#items, position, item);
+    const items = replaced(this.#items, this.length - 1, position - 1, item);
+    return new Sequence(items, this.length, this.#last);
+  }
+
+  /** Items from `from` to `to`, both included. */
+  slice(from: number, to: number = this.length): readonly T[] {
+    const last = Math.min(to, this.length);
+    const first = Math.max(1, from);
+    if (first > last) return NOTHING;
+    const items = [this.at(first)];
+    for (let position = first + 1; position <= last; position++) items.push(this.at(position));
+    return items;
+  }
+
+  /** Checks if all items of `earlier` are still here. Immediate if both share the list. */
+  extends(earlier: Sequence<T>): boolean {
+    const { length } = earlier;
+    if (length === 0 || earlier === this) return true;
+    if (length > this.length || !same(this.at(length), earlier.#last)) return false;
+    return earlier.#items === this.#items || startAlike(earlier.#items, this.#items, length - 1);
+  }
+
+  *[Symbol.iterator](): Iterator<T> {
+    for (let i = 0; i < this.length - 1; i++) yield itemAt(this.#items, i);
+    if (this.length > 0) yield this.#last as T;
+  }
+}
+
+const NOTHING: readonly never[] = [];

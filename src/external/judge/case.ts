@@ -1,0 +1,26 @@
+import type { RaftNode } from '../../core/raft/node.js';
+import type { Rules } from '../../core/raft/rules.js';
+import type { Detail, State, Step } from '../traces/trace.js';
+import type { Divergence } from './finding.js';
+import type { Known } from './known.js';
+
+/** A line of the file, with the step that correct Raft would have taken. */
+export interface Case {
+  readonly before: Known;
+  readonly step: Step;
+  /** The recorded state after the step. */
+  readonly is: State;
+  /** The node before it, */
+  readonly was: RaftNode;
+  /** after it with correct Raft, */
+  readonly should: RaftNode;
+  /** and after it as recorded. */
+  readonly now: RaftNode;
+  /** The details that the file records at all. */
+  readonly tells: ReadonlySet<Detail>;
+  /** Used to count votes and copies. */
+  readonly rules: Rules;
+}
+
+/** Compares one aspect with correct Raft; null if there is nothing to report. */
+export type Check = (one: Case) => Divergence | null;

@@ -1,0 +1,274 @@
+import { RULES, type RaftFact, type RuleId } from '../../core/raft/facts.js';
+import type { LastEntry } from '../../core/raft/rules.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { RecordedRequest, Step } from '../traces/trace.js';
+import type { Harm } from './violation.js';
+
+/** Severity, the worst first: a safety property can break, time is lost, or it is allowed but odd. */
+export const WEIGHTS = ['promise', 'time', 'remark'] as const;
+
+export type Weight = (typeof WEIGHTS)[number];
+
+/** A rule of Figure 2, or its box about persistent state. */
+export type JudgedRule = RuleId | 'persistent-state';
+
+/** A refusal by the rules of Figure 2. */
+type Refusal<Kind extends RaftFact['kind']> = Exclude<
+  Extract<RaftFact, { kind: Kind }>,
+  { rule: 'check-quorum' | 'learners' }
+>;
+
+/** A deviation from correct Raft, with the deciding values. */
+export type Divergence =
+  // Answers
+  /** It accepted a request that correct Raft would reject, for this reason. */
+  | { readonly kind: 'vote-given'; readonly refusal: Refusal<'vote-refused'> }
+  | { readonly kind: 'entries-accepted'; readonly refusal: Refusal<'append-refused'> }
+  /** It refused the candidate it had voted for. */
+  | { readonly kind: 'vote-withheld'; readonly candidate: NodeId; readonly term: number }
+  // Terms and votes
+  | { readonly kind: 'term-lowered'; readonly from: number; readonly to: number }
+  | { readonly kind: 'term-ignored'; readonly heard: number; readonly term: number }
+  | { readonly kind: 'role-kept'; readonly role: 'candidate' | 'leader'; readonly term: number }
+  | { readonly kind: 'vote-unnoted'; readonly candidate: NodeId; readonly votedFor: NodeId | null }
+  | {
+      readonly kind: 'vote-changed';
+      readonly term: number;
+      readonly from: NodeId;
+      readonly to: NodeId | null;
+    }
+  | { readonly kind: 'vote-kept'; readonly term: number; readonly votedFor: NodeId }
+  /** No message explains its new term, or the change to its log. */
+  | {
+      readonly kind: 'term-unexplained';
+      readonly before: number;
+      readonly since: Step;
+      readonly explained: number;
+      readonly term: number;
+    }
+  | { readonly kind: 'log-unexplained'; readonly index: number; readonly since: Step }
+  // Elections
+  | { readonly kind: 'term-reused'; readonly term: number }
+  | {
+      readonly kind: 'elected-by-few';
+      readonly term: number;
+      readonly votes: readonly NodeId[];
+      readonly needed: number;
+      /** The voter whose vote from an earlier term decided the election. */
+      readonly late: { readonly voter: NodeId; readonly term: number } | null;
+    }
+  | { readonly kind: 'candidate-goes-on'; readonly leader: NodeId; readonly term: number }
+  // Timers
+  | { readonly kind: 'timer-restarted'; readonly by: NodeId; readonly term: number }
+  | { readonly kind: 'timer-not-restarted'; readonly why: 'vote' | 'leader' | 'stepped-down' }
+  // Logs
+  | { readonly kind: 'entries-lost'; readonly from: number; readonly to: number }
+  | {
+      readonly kind: 'conflict-kept';
+      readonly index: number;
+      readonly ownTerm: number;
+      /** The first index at which the request says something else. */
+      readonly conflict: number;
+    }
+  | { readonly kind: 'entries-unstored'; readonly index: number; readonly last: number }
+  | { readonly kind: 'entries-foreign'; readonly index: number; readonly term: number }
+  | { readonly kind: 'log-rewritten'; readonly index: number; readonly term: number }
+  | {
+      readonly kind: 'entry-misdated';
+      readonly index: number;
+      readonly entryTerm: number;
+      readonly term: number;
+    }
+  | { readonly kind: 'command-taken'; readonly index: number }
+  // Snapshots, each with its last index
+  | {
+      readonly kind: 'snapshot-deletes';
+      readonly index: number;
+      readonly from: number;
+      readonly to: number;
+    }
+  | { readonly kind: 'snapshot-keeps'; readonly index: number }
+  | { readonly kind: 'snapshot-uncommitted'; readonly index: number; readonly commitIndex: number }
+  // Commitment
+  | { readonly kind: 'committed-beyond'; readonly to: number; readonly allowed: number }
+  | {
+      readonly kind: 'committed-by-few';
+      readonly index: number;
+      readonly copies: number;
+      readonly needed: number;
+    }
+  | {
+      readonly kind: 'committed-old-term';
+      readonly index: number;
+      readonly entryTerm: number;
+      readonly term: number;
+    }
+  | { readonly kind: 'commit-lowered'; readonly from: number; readonly to: number }
+  | { readonly kind: 'applied-beyond'; readonly lastApplied: number; readonly commitIndex: number }
+  // Leaders
+  | {
+      readonly kind: 'matched-beyond';
+      readonly follower: NodeId;
+      readonly matchIndex: number;
+      readonly proven: number;
+      /** The term of the request whose reply was too late to count; null if it was not late. */
+      readonly late: number | null;
+    }
+  | {
+      readonly kind: 'matched-short';
+      readonly follower: NodeId;
+      readonly matchIndex: number;
+      readonly confirmed: number;
+    }
+  | {
+      readonly kind: 'match-lowered';
+      readonly follower: NodeId;
+      readonly from: number;
+      readonly to: number;
+    }
+  /** It repeats the same request although it is rejected, */
+  | { readonly kind: 'refused-again'; readonly follower: NodeId; readonly prevLogIndex: number }
+  /** or it is rejected repeatedly although its request matches. */
+  | { readonly kind: 'refused-needlessly'; readonly leader: NodeId; readonly prevLogIndex: number }
+  // Sent messages
+  /** Only a leader sends AppendEntries, and only a candidate asks for votes. */
+  | {
+      readonly kind: 'office-misstated';
+      readonly path: RecordedRequest['path'];
+      readonly term: number;
+    }
+  /** Its requests repeatedly start after the entry that the follower needs next. */
+  | {
+      readonly kind: 'entries-skipped';
+      readonly follower: NodeId;
+      readonly prevLogIndex: number;
+      readonly nextIndex: number;
+    }
+  | { readonly kind: 'last-entry-misstated'; readonly said: LastEntry; readonly own: LastEntry }
+  | { readonly kind: 'entries-misstated'; readonly index: number; readonly term: number }
+  | {
+      readonly kind: 'commit-misstated';
+      readonly leaderCommit: number;
+      readonly commitIndex: number;
+    }
+  // Disks
+  | { readonly kind: 'term-forgotten'; readonly was: number; readonly is: number }
+  | {
+      readonly kind: 'vote-forgotten';
+      readonly term: number;
+      readonly was: NodeId;
+      readonly is: NodeId | null;
+    }
+  | { readonly kind: 'log-forgotten'; readonly was: number; readonly is: number }
+  // Broken properties that no single step explains
+  | { readonly kind: 'promise-broken'; readonly harm: Harm };
+
+/** A step that correct Raft would not have taken. */
+export interface Finding {
+  readonly step: Step;
+  readonly rule: JudgedRule;
+  /** The paper's sections about the rule. */
+  readonly sections: string;
+  readonly weight: Weight;
+  readonly what: Divergence;
+}
+
+/** Deviations that cannot break a safety property. */
+const LIGHTER: { readonly [Kind in Divergence['kind']]?: Weight } = {
+  'term-ignored': 'time',
+  'vote-kept': 'time',
+  'term-reused': 'time',
+  'candidate-goes-on': 'time',
+  'timer-restarted': 'time',
+  'timer-not-restarted': 'time',
+  'matched-short': 'time',
+  'refused-again': 'time',
+  'refused-needlessly': 'time',
+  'vote-withheld': 'time',
+  'match-lowered': 'time',
+  'entries-skipped': 'time',
+  'commit-lowered': 'remark',
+};
+
+/** The broken rule. For replies, the one by which correct Raft rejects the request. */
+function ruleOf(what: Divergence): JudgedRule {
+  switch (what.kind) {
+    case 'vote-given':
+    case 'entries-accepted':
+      return what.refusal.rule;
+    case 'elected-by-few':
+      return what.late === null ? 'candidates-2' : 'stale-reply';
+    case 'matched-beyond':
+      return what.late === null ? 'leaders-3' : 'stale-reply';
+    case 'promise-broken':
+      return KEEPS[what.harm.promise];
+    default:
+      return RULE_OF[what.kind];
+  }
+}
+
+/** The rule that mainly protects each property. */
+const KEEPS: Readonly<Record<Harm['promise'], JudgedRule>> = {
+  'election-safety': 'candidates-2',
+  'leader-append-only': 'leaders-2',
+  'log-matching': 'append-entries-2',
+  'leader-completeness': 'request-vote-2',
+  'state-machine-safety': 'all-servers-1',
+  'one-vote': 'request-vote-2',
+};
+
+type Varying =
+  | 'vote-given'
+  | 'entries-accepted'
+  | 'elected-by-few'
+  | 'matched-beyond'
+  | 'promise-broken';
+
+const RULE_OF: Readonly<Record<Exclude<Divergence['kind'], Varying>, JudgedRule>> = {
+  'term-lowered': 'all-servers-2',
+  'term-ignored': 'all-servers-2',
+  'role-kept': 'all-servers-2',
+  'vote-unnoted': 'request-vote-2',
+  'vote-changed': 'request-vote-2',
+  'vote-kept': 'all-servers-2',
+  'term-unexplained': 'all-servers-2',
+  'log-unexplained': 'append-entries-4',
+  'term-reused': 'followers-2',
+  'candidate-goes-on': 'candidates-3',
+  'timer-restarted': 'followers-2',
+  'timer-not-restarted': 'followers-2',
+  'entries-lost': 'append-entries-3',
+  'conflict-kept': 'append-entries-3',
+  'entries-unstored': 'append-entries-4',
+  'entries-foreign': 'append-entries-4',
+  'log-rewritten': 'leaders-2',
+  'entry-misdated': 'leaders-2',
+  'command-taken': 'client-to-leader',
+  'snapshot-deletes': 'snapshots',
+  'snapshot-keeps': 'snapshots',
+  'snapshot-uncommitted': 'snapshots',
+  'committed-beyond': 'append-entries-5',
+  'committed-by-few': 'leaders-4',
+  'committed-old-term': 'leaders-4',
+  'commit-lowered': 'append-entries-5',
+  'applied-beyond': 'all-servers-1',
+  'matched-short': 'leaders-3',
+  'refused-again': 'leaders-3',
+  'refused-needlessly': 'append-entries-2',
+  'vote-withheld': 'request-vote-2',
+  'match-lowered': 'leaders-3',
+  'office-misstated': 'candidates-2',
+  'entries-skipped': 'leaders-3',
+  'last-entry-misstated': 'request-vote-2',
+  'entries-misstated': 'leaders-3',
+  'commit-misstated': 'leaders-4',
+  'term-forgotten': 'persistent-state',
+  'vote-forgotten': 'persistent-state',
+  'log-forgotten': 'persistent-state',
+};
+
+export function findingOf(step: Step, what: Divergence): Finding {
+  const rule = ruleOf(what);
+  const sections = rule === 'persistent-state' ? 'Figure 2' : RULES[rule];
+  return { step, rule, sections, weight: LIGHTER[what.kind] ?? 'promise', what };
+}

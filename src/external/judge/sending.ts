@@ -1,0 +1,77 @@
+import { lastLogIndex, lastLogTerm, termAt, type Entry, type Log } from '../../core/raft/node.js';
+import type { AppendEntries, RequestVote } from '../../core/raft/messages.js';
+import { isUntold, type Detail, type State, type Step } from '../traces/trace.js';
+import type { Divergence } from './finding.js';
+
+/**
+ * The error in a request that a server sends, judged by the state on the same line. A request from a term or role that
+ * has since ended proves nothing. `hasLed` tells whether the server was ever seen leading the current term.
+ */
+export function misstatementIn(
+  { node, request, state }: Step,
+  tells: ReadonlySet<Detail>,
+  hasLed: boolean,
+): Divergence | null {
+  const { log, role, currentTerm: term, votedFor } = state;
+  if (request === null || request.body.term !== term) return null;
+  const { path } = request;
+  if (path === '/request_vote') {
+    // A candidate has voted for itself, even if it has stepped down since.
+    const neverStood = role === 'follower' && votedFor !== undefined && votedFor !== node;
+    if (neverStood && tells.has('timeout')) return { kind: 'office-misstated', path, term };
+    const isComplete = tells.has('lastLogIndex') && tells.has('lastLogTerm');
+    return role === 'candidate' && isComplete && log !== undefined
+      ? lastEntry(request.body, log)
+      : null;
+  }
+  if (path !== '/append_entries') return null;
+  if (role !== 'leader') {
+    const isSure = role !== undefined && !hasLed && tells.has('reply');
+    return isSure ? { kind: 'office-misstated', path, term } : null;
+  }
+  const isComplete = tells.has('prevLogIndex') && tells.has('prevLogTerm');
+  return isComplete && log !== undefined ? entries(request.body, log, state) : null;
+}
+
+/** RequestVote, arguments: index and term of the candidate's last log entry (§5.4). */
+function lastEntry(
+  { lastLogIndex: index, lastLogTerm: term }: RequestVote,
+  log: Log,
+): Divergence | null {
+  const own = { index: lastLogIndex(log), term: lastLogTerm(log) };
+  if (own.term < 0 || (index === own.index && term === own.term)) return null;
+  return { kind: 'last-entry-misstated', said: { index, term }, own };
+}
+
+/** AppendEntries, arguments: entries from the leader's own log, and its commitIndex (§5.3). */
+function entries(
+  { prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
+  log: Log,
+  state: State,
+): Divergence | null {
+  if (!isUntold(state, prevLogIndex)) {
+    // Position 0 precedes the first entry.
+    const sent = [{ term: prevLogTerm, command: '' }, ...entries];
+    const wrong = sent.findIndex((entry, i) => !hasEntry(log, prevLogIndex + i, entry));
+    if (wrong >= 0) {
+      return {
+        kind: 'entries-misstated',
+        index: prevLogIndex + wrong,
+        term: sent[wrong]?.term ?? 0,
+      };
+    }
+  }
+  const { commitIndex } = state;
+  return commitIndex !== undefined && leaderCommit > commitIndex
+    ? { kind: 'commit-misstated', leaderCommit, commitIndex }
+    : null;
+}
+
+/** True if a log has an entry at an index. Some recorders write only terms. */
+function hasEntry(log: Log, index: number, { term, command }: Entry): boolean {
+  // Some programs keep entries that their snapshot covers.
+  if (index < log.start) return true;
+  if (index > log.length || termAt(log, index) !== term) return false;
+  const own = index === log.start ? '' : log.at(index).command;
+  return own === command || own === '' || command === '';
+}

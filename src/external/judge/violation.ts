@@ -1,0 +1,19 @@
+import type { Entry, NodeId } from '../../core/raft/node.js';
+import type { PROPERTIES } from '../../core/safety/safety.js';
+import type { Step } from '../traces/trace.js';
+
+/** A broken safety property: one of Figure 3, or one vote per server and term. */
+export interface Harm {
+  readonly promise: (typeof PROPERTIES)[number] | 'one-vote';
+  /** The step that breaks it, */
+  readonly step: Step;
+  /** and the earlier step that it contradicts, if there is one. */
+  readonly earlier: Step | null;
+  readonly nodes: readonly NodeId[];
+  readonly term: number;
+  /** The log index; null if there is none. */
+  readonly index: number | null;
+  /** The first node's entry there, and the other node's; null if it has none. */
+  readonly entry: Entry | null;
+  readonly instead: Entry | null;
+}

@@ -1,0 +1,23 @@
+import type { RaftFact } from '../../core/raft/facts.js';
+import type { RecordedRequest, Trace } from '../traces/trace.js';
+
+/*
+ * etcd's heartbeats have no prevLogIndex, so a follower compares nothing. They are shown as empty requests that continue
+ * from their commit index.
+ */
+
+/** The same fact with a mark, so that its caption claims no comparison of the logs. */
+export function uncompared(fact: RaftFact): RaftFact {
+  if (fact.kind !== 'append-accepted') return fact;
+  const { snapshot, ...rest } = fact;
+  return { ...(snapshot === fact.prevLogIndex ? rest : fact), uncompared: true };
+}
+
+export const isOfEtcd = ({ sources, tells }: Trace): boolean =>
+  tells.has('estimates') || sources.includes('etcd') || sources.includes('etcd-server');
+
+/** In a recording, a heartbeat looks like the empty request that passes on a new commit index. */
+export const mayBeHeartbeat = (request: RecordedRequest | null): boolean =>
+  request?.path === '/append_entries' &&
+  request.body.entries.length === 0 &&
+  request.body.prevLogIndex === request.body.leaderCommit;

@@ -1,0 +1,68 @@
+import type { NodeId } from '../../core/raft/node.js';
+import type { Recording, Step } from './trace.js';
+
+/**
+ * Splits a file into clusters, because a test program creates a new one for each test. A cluster begins where several
+ * servers start in a row with empty disks, one of which has run before.
+ */
+export function clustersIn(steps: readonly Step[]): readonly Recording[] {
+  const clusters: Step[][] = [];
+  let cluster: Step[] = [];
+  /** Servers started in this cluster; null for the first, whose start may be missing. */
+  let started: Set<NodeId> | null = null;
+  let known = new Set<NodeId>();
+  let row = 0;
+  steps.forEach((step, i) => {
+    if (i >= row && known.has(step.node) && isBlankStart(step)) {
+      const end = endOfRow(steps, i);
+      if (end !== null) {
+        row = end;
+        clusters.push(cluster);
+        cluster = [];
+        started = new Set();
+        known = new Set();
+      }
+    }
+    // A server that waits to be added restarts with an empty disk too.
+    if (step.state.currentTerm !== 0) known.add(step.node);
+    if (step.event === 'start') started?.add(step.node);
+    // Servers of the previous cluster may continue for a while.
+    if (started === null || started.has(step.node)) cluster.push(step);
+  });
+  return [...clusters, cluster].map((all) => ({ servers: serversIn(all), steps: all }));
+}
+
+/** Number of steps within which the servers of a new cluster start. */
+const ROW = 1000;
+
+/** The position after a series of servers that start with empty disks; null if there is none. */
+function endOfRow(steps: readonly Step[], from: number): number | null {
+  const started = new Set<NodeId>();
+  let end = from;
+  for (let i = from; i < Math.min(steps.length, from + ROW); i++) {
+    const step = steps[i] as Step;
+    if (isBlankStart(step) && !started.has(step.node)) {
+      started.add(step.node);
+      end = i + 1;
+    } else if (step.event === 'start' || started.has(step.node)) break;
+  }
+  return started.size > 1 ? end : null;
+}
+
+function isBlankStart({ event, state }: Step): boolean {
+  const { currentTerm = 0, log } = state;
+  return event === 'start' && currentTerm === 0 && (log?.length ?? 0) === 0;
+}
+
+/** All servers that act or are mentioned, sorted by name. */
+export function serversIn(steps: readonly Step[]): readonly NodeId[] {
+  const names = new Set<NodeId>();
+  for (const { node, peer, event, state } of steps) {
+    names.add(node);
+    for (const voter of state.voters?.flat() ?? []) names.add(voter);
+    for (const learner of state.learners ?? []) names.add(learner);
+    // The sender of a command may be a client.
+    if (peer !== null && event !== 'command') names.add(peer);
+  }
+  return [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+}

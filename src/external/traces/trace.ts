@@ -1,0 +1,146 @@
+import type { Voters } from '../../core/raft/configuration.js';
+import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
+import type { Entry, Indexes, Log, NodeId, Role } from '../../core/raft/node.js';
+
+/**
+ * Kinds of lines. `timeout`: the server became a candidate; `request`: it answered a request; `reply`: it handled a
+ * reply; `snapshot`: it replaced entries with a snapshot; `other`: its state changed by itself.
+ */
+export const EVENTS = [
+  'start',
+  'timeout',
+  'send',
+  'request',
+  'reply',
+  'command',
+  'snapshot',
+  'other',
+  'stop',
+] as const;
+
+export type EventName = (typeof EVENTS)[number];
+
+export type RecordedRequest = RaftRequest;
+export type RecordedReply = RaftReply;
+export type { Voters };
+
+/** A server's known state, with the names of Figure 2. Undefined values are unknown. */
+export interface State {
+  readonly role: Role | undefined;
+  /** True for a follower that asks whether it would win an election (D§9.6). */
+  readonly isAsking?: boolean;
+  readonly currentTerm: number | undefined;
+  readonly votedFor: NodeId | null | undefined;
+  /** Voting members. During a membership change there are two groups, and every decision needs a majority of each. */
+  readonly voters: Voters | undefined;
+  readonly learners?: readonly NodeId[] | undefined;
+  readonly log: Log | undefined;
+  /** The last index whose entries are known only by their number; 0 if all are known. */
+  readonly untoldTo: number;
+  /** The index after which a line repeated an unchanged log, so that a snapshot may end there. */
+  readonly repeatedAfter?: number;
+  readonly commitIndex: number | undefined;
+  readonly lastApplied: number | undefined;
+  readonly nextIndex: Indexes | undefined;
+  readonly matchIndex: Indexes | undefined;
+  /** The end of its election timer, in ms of `Step.at`. */
+  readonly deadline: number | undefined;
+}
+
+/** The state of a server that has just started: nothing is known. */
+export const UNTOLD: State = {
+  role: undefined,
+  currentTerm: undefined,
+  votedFor: undefined,
+  voters: undefined,
+  log: undefined,
+  untoldTo: 0,
+  commitIndex: undefined,
+  lastApplied: undefined,
+  nextIndex: undefined,
+  matchIndex: undefined,
+  deadline: undefined,
+};
+
+/** An entry whose content is unknown. */
+export const UNTOLD_ENTRY: Entry = { term: -1, command: '' };
+
+/** True if the content of an entry is unknown. */
+export const isUntold = ({ untoldTo }: State, index: number): boolean =>
+  untoldTo > 0 && index <= untoldTo;
+
+/** The last index whose entry a server no longer has, or the file does not tell. */
+export const startOf = ({ log, untoldTo }: State): number => Math.max(log?.start ?? 0, untoldTo);
+
+/** The last index whose entry a leader may be unable to send. */
+export const deletedUpTo = (state: State): number =>
+  Math.max(startOf(state), state.repeatedAfter ?? 0);
+
+/** A place in the opened files: the file's position and the line, both counted from 1. */
+export interface Place {
+  readonly file: number;
+  readonly line: number;
+  /** The object's position in its line, counted from 1, if there are several. */
+  readonly item?: number;
+}
+
+/** One line of a file: a server's action, and its state afterwards. */
+export interface Step {
+  readonly place: Place;
+  /** In ms, or the line number if the file has no times. */
+  readonly at: number;
+  readonly node: NodeId;
+  /** The life of this server, which changes with each start. */
+  readonly life: string;
+  /** True if an unreadable line since this server's previous step may have been about it. */
+  readonly isAfterGap: boolean;
+  readonly event: EventName;
+  /** The other server: the caller, the receiver, or for `other` one that is no longer reachable. */
+  readonly peer: NodeId | null;
+  /** Null for other kinds of requests, and if unknown. */
+  readonly request: RecordedRequest | null;
+  /** The reply to the request; null if unknown. */
+  readonly reply: RecordedReply | null;
+  readonly command: string | null;
+  readonly state: State;
+}
+
+/** A cluster from its beginning to its end. The file of a test run can contain several in a row. */
+export interface Recording {
+  /** All servers that act or are mentioned. */
+  readonly servers: readonly NodeId[];
+  readonly steps: readonly Step[];
+}
+
+/** Everything that can be recorded: kinds of lines, fields of a state, fields of a message. `estimates` marks a system
+ * that was watched from outside. */
+export type Detail =
+  | EventName
+  | Exclude<keyof State, 'untoldTo'>
+  | MessageField
+  | 'lastIncludedIndex'
+  | 'estimates';
+
+/** Message fields that some programs omit. */
+export type MessageField =
+  | 'lastLogIndex'
+  | 'lastLogTerm'
+  | 'prevLogIndex'
+  | 'prevLogTerm'
+  | 'leaderCommit'
+  | 'answer';
+
+/** Programs whose files can be read. */
+export type SourceName = 'own' | 'events' | 'etcd' | 'etcd-server' | 'ccf' | 'hashicorp' | 'course';
+
+/** The content of the opened files, which belong to one run. */
+export interface Trace {
+  readonly sources: readonly SourceName[];
+  readonly recordings: readonly Recording[];
+  /** The number of lines with content. */
+  readonly lines: number;
+  /** Details that occur at least once. All others were not recorded. */
+  readonly tells: ReadonlySet<Detail>;
+  /** Lines that should have content but cannot be read. */
+  readonly unread: readonly Place[];
+}

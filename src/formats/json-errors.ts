@@ -1,0 +1,95 @@
+import type { JsonMistake, Place, Read } from '../core/history/schema.js';
+
+/** Parses JSON, or finds the position of the first error and, if possible, the mistake behind it. */
+export function parseJson(text: string): Read<unknown> {
+  try {
+    return { ok: true, value: JSON.parse(text) as unknown };
+  } catch {
+    const { at, mistake } = mistakeIn(text, errorIn(text));
+    const named = mistake === null ? {} : { mistake };
+    return { ok: false, problems: [{ kind: 'no-json', ...placeIn(text, at), ...named }] };
+  }
+}
+
+/** Line and column of a character, counted from 1. */
+function placeIn(text: string, position: number): Place {
+  const lines = text.slice(0, position).split('\n');
+  return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
+}
+
+/** The first character that its encoding could not express; null if the whole text is legible. */
+export function garbledIn(text: string): Place | null {
+  const at = text.indexOf('\uFFFD');
+  return at < 0 ? null : placeIn(text, at);
+}
+
+/** Marks that word processors and Chinese keyboards write instead of those of JSON. */
+const MISTAKES: readonly (readonly [JsonMistake, RegExp])[] = [
+  ['quotes', /^[“”„‟‘’'«»「」『』＂`]/],
+  ['full-width', /^[，、：；。｛｝［］【】（）０-９－]/],
+  ['space', /^(?![ \t\n\r])[\s\u200b-\u200f\u2060\ufeff]/],
+  ['comment', /^(?:\/\/|\/\*|#)/],
+];
+
+/** Finds the mistake behind an error. It can be earlier in the line. */
+function mistakeIn(
+  text: string,
+  { at, wants }: { readonly at: number; readonly wants: string },
+): { readonly at: number; readonly mistake: JsonMistake | null } {
+  const here = text.slice(at, at + 2);
+  const [mark] = MISTAKES.find(([, one]) => one.test(here)) ?? [];
+  if (mark !== undefined) return { at, mistake: mark };
+  const before = text.slice(0, at).trimEnd();
+  if (before.endsWith(',') && /^[}\],]/.test(here)) {
+    return { at: before.length - 1, mistake: 'extra-comma' };
+  }
+  if (wants.startsWith(',') && /^["{[]/.test(here)) return { at, mistake: 'missing-comma' };
+  // A text that ends with a curly mark swallows what follows, up to the next straight one.
+  const line = text.lastIndexOf('\n', at - 1) + 1;
+  const curly = (text.slice(line).split('\n', 1)[0] ?? '').search(
+    /[“”„＂](?=\s*(?:[,:}\]，：]|$))/,
+  );
+  if (curly >= 0 && (here.startsWith('"') || before.endsWith('"'))) {
+    return { at: line + curly, mistake: 'quotes' };
+  }
+  return { at, mistake: at === text.length ? 'unfinished' : null };
+}
+
+const TOKEN =
+  /(?<mark>[{}[\],:])|(?<text>"(?:[ !#-[\]-\uffff]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*")|(?<word>-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.])|(?:true|false|null)\b)/y;
+const BLANKS = /[ \t\n\r]*/y;
+
+/** The first characters of possible values: an object, a list, a string or another word. */
+const VALUE = '{[tw';
+
+/**
+ * The position of the first invalid character, or the end of the text if something is missing, and what would be
+ * possible there. Browsers report it differently, or not at all.
+ */
+function errorIn(text: string): { readonly at: number; readonly wants: string } {
+  const open: string[] = [];
+  const afterValue = () => (open.length === 0 ? '' : `,${open.at(-1) === '{' ? '}' : ']'}`);
+  let next = VALUE;
+  let at = 0;
+  for (;;) {
+    BLANKS.lastIndex = at;
+    BLANKS.test(text);
+    TOKEN.lastIndex = BLANKS.lastIndex;
+    at = TOKEN.lastIndex;
+    const groups = TOKEN.exec(text)?.groups;
+    if (groups === undefined) return { at, wants: next };
+    // A string before a colon is a key.
+    const kind =
+      groups['mark'] ?? (groups['word'] === undefined ? (next[0] === 'k' ? 'k' : 't') : 'w');
+    if (!next.includes(kind)) return { at, wants: next };
+    at = TOKEN.lastIndex;
+    if (kind === '{' || kind === '[') open.push(kind);
+    if (kind === '}' || kind === ']') open.pop();
+    if (kind === '{') next = 'k}';
+    else if (kind === '[') next = `${VALUE}]`;
+    else if (kind === ',') next = open.at(-1) === '{' ? 'k' : VALUE;
+    else if (kind === ':') next = VALUE;
+    else if (kind === 'k') next = ':';
+    else next = afterValue();
+  }
+}

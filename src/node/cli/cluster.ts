@@ -1,0 +1,103 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { parseArgs } from 'node:util';
+import { makeFolder, optionsIn, saveOptions } from '../http/cluster-folder.js';
+import { Cluster, placesFrom, type Place } from '../http/cluster.js';
+import {
+  Complaint,
+  parsing,
+  raftOptions,
+  readRaft,
+  readNumber,
+  readPage,
+  readTiming,
+  timingOptions,
+} from '../http/options.js';
+import { print } from '../http/printing.js';
+import { changesMembers } from '../http/settings.js';
+import { words } from '../http/words.js';
+import { runProgram } from './run-program.js';
+
+const options = {
+  nodes: { type: 'string', default: '3' },
+  members: { type: 'string' },
+  port: { type: 'string', default: '7001' },
+  page: { type: 'string', default: 'http://localhost:5173/' },
+  ...timingOptions,
+  ...raftOptions,
+  help: { type: 'boolean', short: 'h', default: false },
+} as const;
+
+/** Options that each node gets too, and those that the cluster's folder remembers. */
+const PASSED = ['heartbeat', 'election', 'capabilities', 'snapshot-after'] as const;
+const SAVED = [...PASSED, 'nodes', 'members', 'port'] as const;
+
+const parse = (...args: string[]) => parsing(() => parseArgs({ args, options }).values);
+
+/** `npm run cluster`: starts several processes on this machine, and prints the link to watch them. */
+await runProgram(async (args) => {
+  const saved = optionsIn(parse(...args).data);
+  const values = parse(...saved, ...args);
+  if (values.help) {
+    print(words.clusterHelp);
+    return;
+  }
+  const nodes = readNumber('--nodes', values.nodes, 1, 9);
+  const { nodes: before } = parse(...saved);
+  if (saved.length > 0 && nodes !== Number(before))
+    throw new Complaint(words.disk.otherSize(before));
+  const port = readNumber('--port', values.port, 1, 65_536 - nodes);
+  const places = withMembers(placesFrom(port, nodes), values.members);
+  const page = readPage(values.page);
+  readTiming(values);
+  const { capabilities } = readRaft(values);
+  if (values.members !== undefined && !capabilities.some(changesMembers)) {
+    throw new Complaint(words.needsChanges('--members'));
+  }
+  const lineOf = (names: readonly (typeof SAVED)[number][]) =>
+    names.flatMap((name) => (values[name] === undefined ? [] : `--${name}=${values[name]}`));
+  const nodeOptions = [...lineOf(PASSED), '--allow-faults', '--cors', page.origin];
+  const folder = makeFolder(values.data);
+  const cluster = new Cluster(join(import.meta.dirname, 'node.js'), places, nodeOptions, folder);
+
+  const lines = createInterface({ input: process.stdin });
+  const end = () => {
+    cluster.onEnd = () => undefined;
+    lines.close();
+    return cluster.endAll();
+  };
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => void end());
+  if (!(await cluster.startAll())) {
+    process.exitCode = 1;
+    await end();
+    if (values.data === undefined) rmSync(folder, { recursive: true });
+    return;
+  }
+  saveOptions(folder, lineOf(SAVED));
+  cluster.onEnd = (id) => print(words.ended(id));
+  print(
+    words.clusterRuns(
+      places,
+      folder,
+      `${page.href}#attach=${places.map(({ url }) => url).join(',')}`,
+    ),
+  );
+
+  lines.on('line', (line) => {
+    const id = line.trim().toUpperCase();
+    if (!places.some((place) => place.id === id)) {
+      print(words.whichNode(places.map((place) => place.id)));
+    } else {
+      void (cluster.isRunning(id) ? cluster.end(id, 'SIGKILL') : cluster.start(id));
+    }
+  });
+});
+
+/** Makes the nodes that `--members` does not list wait to be added. */
+function withMembers(places: readonly Place[], list: string | undefined): readonly Place[] {
+  const ids = places.map(({ id }) => id);
+  const members = list?.split(',').map((id) => id.trim()) ?? ids;
+  if (!members.every((id) => ids.includes(id))) throw new Complaint(words.badMembers(ids));
+  return places.map((place) => ({ ...place, joins: !members.includes(place.id) }));
+}

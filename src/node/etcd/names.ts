@@ -1,0 +1,20 @@
+import type { NodeId } from '../../core/raft/node.js';
+
+/** The names of members by their IDs, as their entries in the log tell. */
+export class Names {
+  readonly #names = new Map<string, NodeId>();
+
+  /** The first name stays. */
+  learn(id: string, name: NodeId): void {
+    if (name !== '' && !this.has(id)) this.#names.set(id, name);
+  }
+
+  has(id: string): boolean {
+    return this.#names.has(id);
+  }
+
+  /** The ID itself if the name is unknown. */
+  of(id: string): NodeId {
+    return this.#names.get(id) ?? id;
+  }
+}

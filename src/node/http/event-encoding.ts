@@ -1,0 +1,86 @@
+import type { RaftFact } from '../../core/raft/facts.js';
+import type { Snapshot } from '../../core/raft/log.js';
+import type { Leadership, Log, NodeId, RaftNode } from '../../core/raft/node.js';
+import type {
+  Answered,
+  NodeState,
+  Observation,
+  Observed,
+  Sent,
+} from '../../core/server/event-stream.js';
+import type { Server } from '../../core/server/server.js';
+import { emptyState } from '../../core/server/state.js';
+
+/** Faults that are in effect. */
+export interface Faults {
+  readonly paused: boolean;
+  readonly cut: readonly NodeId[];
+  /** True for a process that has ended, if its address still answers. */
+  readonly down?: boolean;
+}
+
+/** One step of a process, kept until the end of the turn, when it is known which of `sends` were sent. */
+export interface Taken {
+  readonly at: number;
+  readonly input: Observed;
+  readonly sends: Sent[];
+  readonly answers: Answered[];
+  readonly facts: readonly RaftFact[];
+  readonly before: RaftNode;
+  readonly after: Server;
+  readonly faults: Faults;
+}
+
+export function observationOf(taken: Taken, boot: string, seq: number): Observation {
+  const { at, input, sends, answers, facts, before, after, faults } = taken;
+  const from = lengthInCommon(before.log, after.node.log) + 1;
+  const state = stateOf(after, from, faults, before.log.snapshot);
+  return { seq, boot, node: after.id, at, input, sends, answers, facts, state };
+}
+
+/** A server's state, with its log entries from index `from` on, and its snapshot unless that is `known`. */
+export function stateOf(
+  { node, machine, sessions }: Server,
+  from: number,
+  faults: Faults,
+  known: Snapshot | null = null,
+): NodeState {
+  const { log, firstConfiguration } = node;
+  const { length, start, snapshot } = log;
+  return {
+    currentTerm: node.currentTerm,
+    votedFor: node.votedFor,
+    log: {
+      length,
+      from: Math.max(from, start + 1),
+      entries: log.slice(from),
+      ...(snapshot && { start, ...(snapshot !== known && { snapshot }) }),
+    },
+    ...(firstConfiguration && { firstConfiguration }),
+    commitIndex: node.commitIndex,
+    lastApplied: node.lastApplied,
+    leaderId: node.leaderId,
+    electionTimer: node.electionTimer,
+    candidacy: node.candidacy,
+    leadership: node.leadership && withoutSent(node.leadership),
+    ...(node.leaderHeardAt !== null && { leaderHeardAt: node.leaderHeardAt }),
+    machine,
+    ...(sessions !== emptyState.sessions && { sessions }),
+    ...faults,
+  };
+}
+
+function withoutSent({ nextIndex, matchIndex, heartbeatTimer, beyond }: Leadership) {
+  return { nextIndex, matchIndex, heartbeatTimer, ...(beyond !== null && { beyond }) };
+}
+
+/**
+ * Length of the common beginning of two versions of a log. By Log Matching (§5.3), entries before an equal term are
+ * equal too.
+ */
+export function lengthInCommon(before: Log, after: Log): number {
+  if (before.start > after.start) return 0;
+  let length = Math.min(before.length, after.length);
+  while (length > after.start && before.at(length).term !== after.at(length).term) length--;
+  return length;
+}

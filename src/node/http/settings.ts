@@ -1,0 +1,33 @@
+import type { CapabilityName } from '../../core/raft/capabilities.js';
+import { NO_MEMBERS, type NodeId } from '../../core/raft/configuration.js';
+import { newServer, type Disk, type Server } from '../../core/server/server.js';
+
+/** Start-up settings of a process. Times in ms. */
+export interface Settings {
+  readonly id: NodeId;
+  /** Addresses of the other nodes. */
+  readonly peers: ReadonlyMap<NodeId, URL>;
+  readonly heartbeatInterval: number;
+  /** Range of the random election timeouts (§5.2). */
+  readonly electionTimeout: readonly [number, number];
+  readonly capabilities: readonly CapabilityName[];
+  /** Number of applied entries after which it takes a snapshot; 0 for never. */
+  readonly snapshotAfter: number;
+  /** True if it waits to be added to a cluster. `peers` are then only addresses. */
+  readonly joins: boolean;
+}
+
+export const changesMembers = (name: CapabilityName): boolean =>
+  name === 'learners' || name === 'joint-consensus' || name === 'single-server';
+
+/** The other members of the cluster that a node begins; null if it joins one. */
+export const firstPeersOf = ({ peers, joins }: Settings): readonly NodeId[] | null =>
+  joins ? null : [...peers.keys()].toSorted();
+
+/** A process before its start. */
+export function serverOf(settings: Settings, peers = firstPeersOf(settings), disk?: Disk): Server {
+  const { id, capabilities } = settings;
+  if (peers === null) return newServer(id, [], disk, NO_MEMBERS);
+  const first = { voters: [[id, ...peers].toSorted()], learners: [] };
+  return newServer(id, peers, disk, capabilities.some(changesMembers) ? first : null);
+}

@@ -1,0 +1,125 @@
+import { diskWith, elected, type Directed } from '../repro-builders.js';
+
+/** Bugs in the no-op, fast backup, pre-vote, CheckQuorum and leadership transfer. */
+export const leaders = {
+  // Index 2 from term 1 is a write in S1's log, and S2's no-op in the others.
+  'no-op-of-old-term': {
+    breaks: 'log-matching',
+    agenda: [
+      elected,
+      { at: 65, do: 'partition', groups: [['S1']] },
+      { at: 70, do: 'request', to: 'S1', command: 'SET x = 1' },
+      { at: 80, do: 'time-out', node: 'S2' },
+    ],
+  },
+
+  'no-op-not-understood': { breaks: 'panic', agenda: [elected] },
+
+  // S1 needs S2, whose log is as long as its own and ends in another term.
+  'hint-is-own-end': {
+    breaks: 'committed',
+    disks: [diskWith(1, 2, 2), diskWith(1, 1, 1), diskWith(1)],
+    agenda: [
+      { at: 0, do: 'kill', node: 'S3' },
+      elected,
+      { at: 100, do: 'request', to: 'S1', command: 'SET y = 1' },
+    ],
+  },
+
+  // S2's rejection of the first heartbeat arrives after S2 has caught up.
+  'late-hint-believed': {
+    breaks: 'repeated',
+    disks: [diskWith(1, 1, 1, 1, 1), diskWith(), diskWith(1, 1, 1, 1, 1)],
+    agenda: [elected, { at: 55, do: 'delay', exchange: 3, by: 140 }],
+  },
+
+  // S2's yes starts S1's election, and S3's yes wins it. Neither has voted.
+  'pre-vote-is-vote': {
+    breaks: 'election-safety',
+    agenda: [
+      elected,
+      { at: 45, do: 'partition', groups: [['S1']] },
+      { at: 60, do: 'time-out', node: 'S2' },
+    ],
+  },
+
+  // S1 has the longer log, S2 the higher term.
+  'pre-vote-term-ignored': {
+    breaks: 'leaderless',
+    disks: [diskWith(1, 1), { ...diskWith(1), currentTerm: 5 }],
+    agenda: [{ at: 0, do: 'kill', node: 'S3' }],
+  },
+
+  // S1 hears no answer, so it keeps asking.
+  'pre-vote-restarts-timer': {
+    breaks: 'leaderless',
+    agenda: [
+      { at: 0, do: 'cut', from: 'S2', to: 'S1' },
+      { at: 0, do: 'cut', from: 'S3', to: 'S1' },
+      elected,
+    ],
+  },
+
+  // S1 hears nobody and only reaches S2, which therefore ignores S3.
+  'sticky-without-check': {
+    breaks: 'committed',
+    agenda: [
+      elected,
+      { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true },
+      { at: 65, do: 'cut', from: 'S2', to: 'S1' },
+      { at: 1000, do: 'request', to: 'leader', command: 'SET x = 1' },
+    ],
+  },
+
+  // S3 does not hear the leader. Its term reaches S1 through S2.
+  'sticky-adopts-term': {
+    breaks: 'successors',
+    agenda: [elected, { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true }],
+  },
+
+  // A reply from S2 arrives when S2 already leads, and renews S1's lease.
+  'leader-counts-late-answers': {
+    breaks: 'fresh-reads',
+    capabilities: ['lease-reads'],
+    agenda: [
+      elected,
+      { at: 45, do: 'link', from: 'S2', to: 'S1', latency: [200, 200], loss: null },
+      { at: 55, do: 'cut', from: 'S1', to: 'S2' },
+      { at: 55, do: 'cut', from: 'S1', to: 'S3' },
+      { at: 205, do: 'time-out', node: 'S2' },
+      { at: 250, do: 'request', to: 'S2', command: 'SET x = 1' },
+      { at: 280, do: 'request', to: 'S1', command: 'GET x' },
+    ],
+  },
+
+  // S3 has missed x = 1, so it deposes S1 and cannot win.
+  'transfer-to-laggard': {
+    breaks: 'leaderless',
+    agenda: [
+      elected,
+      { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
+      { at: 70, do: 'drop', exchange: 7 },
+      { at: 90, do: 'transfer', to: 'S3' },
+    ],
+  },
+
+  // x = 1 reaches S3 before S2's request for its vote.
+  'commands-during-transfer': {
+    breaks: 'leaderless',
+    agenda: [
+      elected,
+      { at: 70, do: 'transfer', to: 'S2' },
+      { at: 75, do: 'request', to: 'S1', command: 'SET x = 1' },
+    ],
+  },
+
+  'transfer-never-ends': {
+    breaks: 'committed',
+    agenda: [
+      elected,
+      { at: 65, do: 'kill', node: 'S2' },
+      { at: 70, do: 'transfer', to: 'S2' },
+      { at: 400, do: 'request', to: 'S1', command: 'SET x = 1' },
+    ],
+  },
+} as const satisfies Record<string, Directed>;

@@ -1,0 +1,117 @@
+import { elected, type Directed } from '../repro-builders.js';
+
+const three = ['S1', 'S2', 'S3'] as const;
+
+/** A majority of the old voters hears nothing of what follows. */
+const apart = { at: 65, do: 'partition', groups: [['S2', 'S3']] } as const;
+
+/** Bugs in learners, joint consensus and changes of one server at a time. */
+export const members = {
+  // Two of three voters are up, which is not a majority of four.
+  'learner-counted': {
+    breaks: 'committed',
+    nodes: 4,
+    members: three,
+    agenda: [
+      { at: 0, do: 'kill', node: 'S3' },
+      { at: 0, do: 'kill', node: 'S4' },
+      elected,
+      { at: 65, do: 'reconfigure', voters: three, learners: ['S4'] },
+    ],
+  },
+
+  // S3 misses its promotion, and S2 needs its vote.
+  'learner-refuses-vote': {
+    breaks: 'leaderless',
+    capabilities: ['single-server'],
+    members: ['S1', 'S2'],
+    agenda: [
+      elected,
+      { at: 65, do: 'reconfigure', voters: ['S1', 'S2'], learners: ['S3'] },
+      { at: 90, do: 'cut', from: 'S1', to: 'S3' },
+      { at: 95, do: 'reconfigure', voters: three },
+      { at: 120, do: 'kill', node: 'S1' },
+    ],
+  },
+
+  'learner-stands': {
+    breaks: 'successors',
+    nodes: 4,
+    members: three,
+    agenda: [
+      elected,
+      { at: 65, do: 'reconfigure', voters: three, learners: ['S4'] },
+      { at: 90, do: 'cut', from: 'S1', to: 'S4' },
+    ],
+  },
+
+  // S2 wins among the old voters, S4 among the new ones.
+  'no-joint': {
+    breaks: 'election-safety',
+    nodes: 5,
+    members: three,
+    agenda: [
+      elected,
+      apart,
+      { at: 70, do: 'time-out', node: 'S2' },
+      { at: 100, do: 'reconfigure', to: 'S1', voters: ['S1', 'S4', 'S5'] },
+      { at: 115, do: 'kill', node: 'S1' },
+      { at: 120, do: 'time-out', node: 'S4' },
+    ],
+  },
+
+  // S1, S4 and S5 are three of five, but only one of the three old voters.
+  'one-majority': {
+    breaks: 'leader-completeness',
+    nodes: 5,
+    members: three,
+    agenda: [
+      elected,
+      apart,
+      { at: 70, do: 'reconfigure', voters: ['S1', 'S4', 'S5'] },
+      { at: 115, do: 'time-out', node: 'S2' },
+    ],
+  },
+
+  // Of the new voters, only S4 gets the entry that ends the change.
+  'removed-leader-counts-itself': {
+    breaks: 'leader-completeness',
+    nodes: 4,
+    members: three,
+    agenda: [
+      elected,
+      { at: 65, do: 'reconfigure', voters: ['S2', 'S3', 'S4'] },
+      { ...apart, at: 90 },
+      { at: 115, do: 'time-out', node: 'S2' },
+    ],
+  },
+
+  // S1 and S2 remove each other. S2 commits that with S3, and S1 wins with S4.
+  'single-without-no-op': {
+    breaks: 'leader-completeness',
+    nodes: 4,
+    agenda: [
+      elected,
+      { at: 65, do: 'partition', groups: [['S1']] },
+      { at: 65, do: 'reconfigure', voters: ['S1', 'S3', 'S4'] },
+      { at: 70, do: 'time-out', node: 'S2' },
+      { ...apart, at: 95 },
+      { at: 95, do: 'reconfigure', voters: ['S2', 'S3', 'S4'] },
+      { at: 215, do: 'time-out', node: 'S1' },
+    ],
+  },
+
+  // S1 adds S4 and S5, and commits both changes with them alone.
+  'changes-overlap': {
+    breaks: 'leader-completeness',
+    nodes: 5,
+    members: three,
+    agenda: [
+      elected,
+      apart,
+      { at: 70, do: 'reconfigure', voters: [...three, 'S4'] },
+      { at: 95, do: 'reconfigure', voters: [...three, 'S4', 'S5'] },
+      { at: 125, do: 'time-out', node: 'S2' },
+    ],
+  },
+} as const satisfies Record<string, Directed>;

@@ -1,0 +1,49 @@
+import { termAt, type NodeId } from '../../core/raft/node.js';
+import { leaderOf, rulesOf, type World } from '../../core/simulation/world.js';
+
+/** The cluster's work with a client's data, as beginners see it. */
+export type AtWork =
+  | {
+      readonly kind: 'copying';
+      readonly leader: NodeId;
+      readonly others: readonly NodeId[];
+      readonly command: string;
+      readonly needed: number;
+      readonly nodes: number;
+    }
+  | {
+      readonly kind: 'safe';
+      readonly leader: NodeId;
+      readonly command: string;
+      /** The number of servers that have it. */
+      readonly copies: number;
+      readonly nodes: number;
+    };
+
+/** The newest write, in progress or safe. Null if there is none, or if a problem has to be explained first. */
+export function atWork(world: World): AtWork | null {
+  const { servers, cuts, oddities, preset } = world;
+  const { id: leader, node } = leaderOf(world) ?? {};
+  const isWell =
+    servers.length > 1 &&
+    servers.every(({ status }) => status === 'up') &&
+    cuts.length === 0 &&
+    Object.keys(oddities.mistakes).length === 0 &&
+    preset === 'figure-2' &&
+    world.capabilities.length === 0;
+  if (!isWell || leader === undefined || node === undefined || node.log.length === 0) return null;
+  const { log, commitIndex, currentTerm } = node;
+  const index = log.length;
+  const { command, term } = log.at(index);
+  const about = { leader, command, nodes: servers.length };
+  const needed = rulesOf(world).majority(servers.length);
+  if (commitIndex === index) {
+    const copies = servers.filter(
+      (server) => server.node.log.length >= index && termAt(server.node.log, index) === term,
+    ).length;
+    // Replacing a disk can remove a copy.
+    return copies < needed ? null : { kind: 'safe', ...about, copies };
+  }
+  const others = servers.map(({ id }) => id).filter((id) => id !== leader);
+  return term === currentTerm ? { kind: 'copying', ...about, others, needed } : null;
+}

@@ -1,0 +1,50 @@
+import { inContact } from '../../../core/raft/check-quorum.js';
+import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
+import { hasQuorum, votersOf } from '../../../core/raft/quorum.js';
+import { rulesOf, timing, type World } from '../../../core/simulation/world.js';
+
+/** A stretch of time in ms, and how much of it remains. */
+interface Remaining {
+  readonly left: number;
+  readonly of: number;
+}
+
+/** What a leader has heard from a majority, and what depends on it. */
+export interface Contact {
+  /** The majority that it has heard from most recently, and within how many ms; null if there is none yet. */
+  readonly majority: { readonly ids: readonly NodeId[]; readonly ago: number } | null;
+  /** Null without lease reads. */
+  readonly lease: Remaining | null;
+  /** Once this runs out, it steps down at its next heartbeat. */
+  readonly patience: Remaining;
+}
+
+/** Null unless the node leads with CheckQuorum or a lease. */
+export function contactOf(world: World, node: RaftNode, time: number): Contact | null {
+  const rules = rulesOf(world, node.id);
+  const beyond = node.leadership?.beyond;
+  if (beyond == null || !(rules.checksQuorum() || rules.readsByLease())) return null;
+  const since = (at: number) => inContact(node, (heardAt) => heardAt >= at);
+  const at = [time, ...Object.values(beyond.heardAt)]
+    .toSorted((a, b) => b - a)
+    .find((one) => hasQuorum(votersOf(node, rules), since(one), rules));
+  const { seed, settings, oddities } = world;
+  const [least, most] =
+    timing(seed, settings, 0, 0, oddities.clocks[node.id] ?? 1).electionTimeouts ??
+    settings.electionTimeout;
+  const remaining = (of: number, from = -Infinity) => ({ of, left: Math.max(0, from + of - time) });
+  const hasLease =
+    (!beyond.hasYielded || rules.keepsLeaseInTransfer()) &&
+    rules.knowsCommitted(termAtCommit(node), node.currentTerm);
+  return {
+    majority: at === undefined ? null : { ids: since(at).toSorted(), ago: Math.max(0, time - at) },
+    lease: rules.readsByLease()
+      ? remaining(rules.leaseFor(least), hasLease ? at : undefined)
+      : null,
+    patience: remaining(most, Math.max(at ?? -Infinity, beyond.since)),
+  };
+}
+
+/** The term of a node's last committed entry. A buggy node's commitIndex can lie outside its log. */
+export const termAtCommit = ({ log, commitIndex }: RaftNode): number =>
+  termAt(log, Math.max(log.start, Math.min(commitIndex, log.length)));

@@ -1,0 +1,202 @@
+import type { RuleId } from '../../core/raft/facts.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { AppendExchange, Exchange, VoteExchange } from '../../core/simulation/exchange.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { does, type Doing } from '../../core/history/fact-traits.js';
+
+/** A rule that the receiver of a request checked: whether its condition held, and the compared values. */
+export type Check = { readonly rule: RuleId; readonly holds: boolean } & (
+  | { readonly asks: 'term'; readonly term: number; readonly currentTerm: number }
+  | { readonly asks: 'vote'; readonly candidate: NodeId; readonly votedFor: NodeId | null }
+  | {
+      readonly asks: 'log';
+      readonly last: Position;
+      /** The end of the voter's own log, if it decided the result. */
+      readonly own: Position | null;
+    }
+  | {
+      readonly asks: 'entry-before';
+      readonly prev: Position;
+      /** The term of its own entry at that index and the end of its log, if they decided the result. */
+      readonly ownTerm: number | null;
+      readonly ownLast: number | null;
+    }
+  | {
+      readonly asks: 'conflict';
+      readonly from: number;
+      readonly to: number;
+      readonly ownTerm: number;
+      readonly leaderTerm: number | null;
+    }
+  | { readonly asks: 'new-entries'; readonly stored: number; readonly entries: number }
+  | {
+      readonly asks: 'commit';
+      readonly leaderCommit: number;
+      readonly from: number;
+      readonly to: number;
+    }
+  | { readonly asks: 'in-snapshot'; readonly prevLogIndex: number; readonly snapshot: number }
+  | { readonly asks: 'new-snapshot'; readonly lastIncludedIndex: number }
+  | { readonly asks: 'leads'; readonly leader: NodeId | null }
+);
+
+/** An index in a log, and the term of the entry there. */
+export interface Position {
+  readonly index: number;
+  readonly term: number;
+}
+
+type Of<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
+
+/** The fact with the decision about a request. */
+export function decisionOf(facts: readonly Fact[]): Of<Doing<'decides'>> | null {
+  return facts.find((fact) => does(fact, 'decides')) ?? null;
+}
+
+/** The receiver's rules up to the one that decided, from the facts of the event. */
+export function checksOf({ path, request }: Exchange, facts: readonly Fact[]): readonly Check[] {
+  const decision = decisionOf(facts);
+  switch (decision?.kind) {
+    case 'vote-granted':
+    case 'vote-refused':
+      return path === '/request_vote' ? voteChecks(decision, request, facts) : [];
+    case 'append-accepted':
+    case 'append-refused':
+      return path === '/append_entries' ? appendChecks(decision, request, facts) : [];
+    case 'entry-stored':
+      if (path !== '/request') return [];
+      return [{ rule: decision.rule, holds: true, asks: 'leads', leader: decision.node }];
+    case 'not-leader':
+      if (decision.successor !== undefined) return [];
+      return [{ rule: decision.rule, holds: false, asks: 'leads', leader: decision.leader }];
+    case 'snapshot-refused':
+      return [termCheck(decision.rule, decision, facts)];
+    case 'snapshot-ignored':
+    case 'snapshot-installed': {
+      const { rule, lastIncludedIndex } = decision;
+      const holds =
+        'commitIndex' in decision
+          ? lastIncludedIndex > decision.commitIndex
+          : decision.despite !== 'old';
+      return [
+        termCheck(rule, decision, facts),
+        { rule, holds, asks: 'new-snapshot', lastIncludedIndex },
+      ];
+    }
+    case 'pre-vote-granted':
+    case 'pre-vote-refused':
+    case 'timeout-now-ignored':
+    case 'read-taken':
+    case 'read-waits':
+    case 'read-by-lease':
+    case 'read-locally':
+    case 'message-lost':
+    case 'call-refused':
+    case 'panicked':
+    case undefined:
+      return [];
+  }
+}
+
+/** The first rule of each RPC. If the node has just learned the term, it was in an earlier one before. */
+function termCheck(
+  rule: RuleId,
+  decision: { readonly term: number; readonly currentTerm?: number },
+  facts: readonly Fact[],
+): Check {
+  const { term } = decision;
+  if (decision.currentTerm !== undefined) {
+    return { rule, holds: false, asks: 'term', term, currentTerm: decision.currentTerm };
+  }
+  const adopted = facts.find((fact) => fact.kind === 'term-adopted');
+  return { rule, holds: true, asks: 'term', term, currentTerm: adopted?.from ?? term };
+}
+
+function voteChecks(
+  decision: Of<'vote-granted' | 'vote-refused'>,
+  request: VoteExchange['request'],
+  facts: readonly Fact[],
+): readonly Check[] {
+  const reason = 'reason' in decision ? decision.reason : null;
+  // An ignored request never gets as far as these rules.
+  if (reason === 'has-leader') return [];
+  const term = termCheck('request-vote-1', decision, facts);
+  if (!term.holds || reason === 'not-a-voter') return [term];
+  const rule = 'request-vote-2';
+  const { candidate } = decision;
+  if (decision.kind === 'vote-refused' && 'votedFor' in decision) {
+    return [term, { rule, holds: false, asks: 'vote', candidate, votedFor: decision.votedFor }];
+  }
+  const own =
+    'ownLastLogIndex' in decision
+      ? { index: decision.ownLastLogIndex, term: decision.ownLastLogTerm }
+      : null;
+  const last = { index: request.lastLogIndex, term: request.lastLogTerm };
+  const votedFor = decision.kind === 'vote-granted' ? decision.votedFor : null;
+  const despite = 'despite' in decision ? decision.despite : undefined;
+  return [
+    term,
+    { rule, holds: despite !== 'already-voted', asks: 'vote', candidate, votedFor },
+    // The correct result. A bug can lead to a different reply.
+    {
+      rule,
+      holds: despite === 'up-to-date' || (own === null && despite !== 'log-behind'),
+      asks: 'log',
+      last,
+      own,
+    },
+  ];
+}
+
+function appendChecks(
+  decision: Of<'append-accepted' | 'append-refused'>,
+  request: AppendExchange['request'],
+  facts: readonly Fact[],
+): readonly Check[] {
+  const term = termCheck('append-entries-1', decision, facts);
+  if (!term.holds) return [term];
+  if ('uncompared' in decision) return [term, ...facts.flatMap(takenOver)];
+  const prev = { index: request.prevLogIndex, term: request.prevLogTerm };
+  const rule = 'append-entries-2';
+  if ('ownTerm' in decision) {
+    const { ownTerm, lastLogIndex: ownLast } = decision;
+    return [term, { rule, holds: false, asks: 'entry-before', prev, ownTerm, ownLast }];
+  }
+  const snapshot = 'snapshot' in decision ? decision.snapshot : 0;
+  if (prev.index < snapshot) {
+    const covered = {
+      rule,
+      holds: true,
+      asks: 'in-snapshot',
+      prevLogIndex: prev.index,
+      snapshot,
+    } as const;
+    return [term, covered, ...facts.flatMap(takenOver)];
+  }
+  const holds = !('despite' in decision) || decision.despite !== 'no-match';
+  const undecided = { ownTerm: null, ownLast: null };
+  const asks = 'entry-before';
+  return [term, { rule, holds, asks, prev, ...undecided }, ...facts.flatMap(takenOver)];
+}
+
+/** Rules 3 to 5 of AppendEntries, if they changed something. */
+function takenOver(fact: Fact): readonly Check[] {
+  switch (fact.kind) {
+    case 'entries-deleted': {
+      const { rule, from, to, ownTerm, leaderTerm, despite } = fact;
+      const holds = despite !== 'no-conflict';
+      return [{ rule, holds, asks: 'conflict', from, to, ownTerm, leaderTerm }];
+    }
+    case 'append-accepted': {
+      const { rule, stored, entries, despite } = fact;
+      const holds = despite !== 'stored-already';
+      return entries === 0 ? [] : [{ rule, holds, asks: 'new-entries', stored, entries }];
+    }
+    case 'commit-learned': {
+      const { rule, leaderCommit, from, to } = fact;
+      return [{ rule, holds: true, asks: 'commit', leaderCommit, from, to }];
+    }
+    default:
+      return [];
+  }
+}

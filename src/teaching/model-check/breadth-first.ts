@@ -1,0 +1,82 @@
+import type { Cluster } from './cluster.js';
+import { keyOf } from './state-hash.js';
+import type { CanBeLate } from './delayed-messages.js';
+import type { Move } from './move.js';
+import { movesFrom } from './moves.js';
+import { after, firstState, type State } from './state.js';
+
+/** A state with the steps that lead to it, as a list from the last one to the first. */
+interface Reached {
+  readonly state: State;
+  readonly last: Move | null;
+  readonly before: Reached | null;
+}
+
+interface Scope {
+  readonly cluster: Cluster;
+  /** Runs with more steps are not searched. */
+  readonly steps: number;
+  readonly canBeLate: CanBeLate | null;
+}
+
+/** Steps between two pauses of a search, which take about 1 ms. */
+const AT_ONCE = 64;
+
+/** Limit for the steps that are tried to make all runs one step longer. With capabilities, each takes longer. */
+const MOST_TRIES = { figure2: 500_000, beyond: 100_000 };
+
+/**
+ * All runs of a cluster, the shortest first. States that differ only in the names of nodes count as one, so there are few
+ * enough of them.
+ */
+export class AllRuns {
+  readonly scope: Scope;
+  readonly #seen = new Set<number>();
+  #reached: readonly Reached[];
+  #steps = 0;
+
+  constructor(scope: Scope) {
+    this.scope = scope;
+    this.#reached = [{ state: firstState(scope.cluster), last: null, before: null }];
+  }
+
+  /** False once the runs are as long as they can get. */
+  get canGrow(): boolean {
+    return this.#reached.length > 0;
+  }
+
+  /** Makes all runs one step longer. Yields those that break something, and null for a pause. */
+  *longer(): Generator<readonly Move[] | null, void> {
+    const { cluster, steps, canBeLate } = this.scope;
+    const most = MOST_TRIES[cluster.world.capabilities.length === 0 ? 'figure2' : 'beyond'];
+    let isLast = ++this.#steps === steps;
+    let [tried, toTry] = [0, 0];
+    const next: Reached[] = [];
+    for (const before of this.#reached) {
+      // A message that is late arrives in another step, so a last one has none.
+      for (const last of movesFrom(before.state, isLast ? null : canBeLate)) {
+        if (++tried % AT_ONCE === 0) yield null;
+        const state = after(before.state, last);
+        const reached = { state, last, before };
+        if (state.harm !== null) yield movesTo(reached);
+        else if (!isLast && this.#isNew(state)) {
+          next.push(reached);
+          toTry += movesFrom(state, null).length;
+          isLast = toTry > most;
+        }
+      }
+    }
+    this.#reached = isLast ? [] : next;
+  }
+
+  #isNew(state: State): boolean {
+    const key = keyOf(state);
+    if (this.#seen.has(key)) return false;
+    this.#seen.add(key);
+    return true;
+  }
+}
+
+function movesTo({ last, before }: Reached): readonly Move[] {
+  return last === null || before === null ? [] : [...movesTo(before), last];
+}

@@ -1,0 +1,52 @@
+import type { Edits } from '../../core/edits/lines.js';
+import '../../core/edits/compile-rules.js';
+import { withEdits } from '../../core/edits/with-edits.js';
+import { withCapabilities, type CapabilityName } from '../../core/raft/capabilities.js';
+import { figure2, type Rules } from '../../core/raft/rules.js';
+import type { Range } from '../../core/simulation/settings.js';
+import { createWorld, type Origin, type World } from '../../core/simulation/world.js';
+
+/** A cluster whose runs are searched. */
+export interface Cluster {
+  readonly origin: Origin;
+  /** Its world at time 0. */
+  readonly world: World;
+  readonly rules: Rules;
+  /** The same rules without the edits. */
+  readonly correct: Rules;
+}
+
+/** True if nodes that have heard from a leader lately support no candidate, so that time matters. */
+export const isSticky = (rules: Rules): boolean => rules.asksFirst() || rules.ignoresCandidates();
+
+/** The shortest election timeout of a sticky cluster in ms. A call that is late must outlast it. */
+export const SILENCE = 400;
+
+/** In ms, for every message. */
+export const LATENCY = 10;
+
+export function clusterOf(
+  nodes: number,
+  edits: Edits,
+  capabilities: readonly CapabilityName[],
+): Cluster {
+  const correct = withCapabilities(figure2, capabilities);
+  // Long enough that elections only start when a step says so.
+  const electionTimeout: Range = isSticky(correct) ? [SILENCE, 20_000] : [1000, 2000];
+  const voters = nodes - outsidersAmong(nodes, correct);
+  const origin: Origin = {
+    seed: 1,
+    nodes,
+    capabilities,
+    edits,
+    settings: { latency: [LATENCY, LATENCY], electionTimeout },
+    ...(voters < nodes && { members: Array.from({ length: voters }, (_, i) => `S${i + 1}`) }),
+  };
+  return { origin, world: createWorld(origin), rules: withEdits(correct, edits), correct };
+}
+
+/** The nodes that wait to be added. A small cluster that can change its voters begins by removing some. */
+function outsidersAmong(nodes: number, rules: Rules): number {
+  if (rules.changesVoters() !== null) return nodes >= 5 ? 2 : 0;
+  return rules.hasLearners() && nodes > 1 ? 1 : 0;
+}

@@ -1,0 +1,50 @@
+import type { Members } from '../../core/raft/configuration.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { Rules } from '../../core/raft/rules.js';
+import type { ClientRequest } from '../../core/server/server.js';
+
+/** Something that happens to a node. */
+export type Deed =
+  /** `silence` is a timeout after nobody has heard anything for an election timeout. */
+  | { readonly what: 'time-out' | 'silence' | 'beat' | 'restart' | 'late' }
+  | { readonly what: 'request' | 'retry' | 'read' }
+  | { readonly what: 'transfer'; readonly to: NodeId }
+  | { readonly what: 'compact'; readonly index: number }
+  | { readonly what: 'reconfigure'; readonly members: Members };
+
+/**
+ * One step of a run: something happens to a node, and some nodes hear of it, with everything that follows among them.
+ * Messages to the others are lost.
+ */
+export interface Move {
+  readonly deed: Deed;
+  readonly node: number;
+  /** A bit for each node that hears it, the node itself included. */
+  readonly group: number;
+  /** The message of this step that arrives in a later one; null if there is none. */
+  readonly delay: Delay | null;
+  /** Set if the network fails after this number of round trips. */
+  readonly trips?: number;
+}
+
+interface Delay {
+  /** Its position among the messages of the step. */
+  readonly message: number;
+  /** True if it arrives now as well. */
+  readonly isCopy: boolean;
+}
+
+/** True if a deed sends no messages. */
+export const isSolitary = ({ what }: Deed): boolean => what === 'restart' || what === 'compact';
+
+/** A client's request after a number of writes. Where a command could be executed twice, it is one that shows it. */
+export function requestFor(
+  what: 'request' | 'retry' | 'read',
+  writes: number,
+  rules: Rules,
+): ClientRequest {
+  if (what === 'read') return { command: 'GET x' };
+  const sequence = what === 'retry' ? writes : writes + 1;
+  if (rules.hasSessions()) return { command: `ADD x ${sequence}`, client: 'C1', sequence };
+  return { command: rules.compacts() ? `ADD x ${sequence}` : `SET x = ${sequence}` };
+}

@@ -1,0 +1,70 @@
+import type { RaftReply } from '../../core/raft/messages.js';
+import type { RaftNode } from '../../core/raft/node.js';
+import { hasQuorum, votersOf } from '../../core/raft/quorum.js';
+import { holds } from '../../core/safety/safety-state.js';
+import type { State } from './state.js';
+
+/** How near a state is to a broken property, as a guide for random runs. */
+export type Danger = 0 | 1 | 2 | 3;
+
+/**
+ * Raft's proof rests on acknowledgements: an acknowledged entry is in the follower's log, and a committed one is in most
+ * logs. Runs that go on from where this is no longer true soon break a property.
+ */
+export function dangerOf({ servers, late, safety }: State): Danger {
+  const nodes = servers.map(({ node }) => node);
+  const { committed } = safety;
+  if (committed.length > 0) {
+    const last = committed.at(committed.length);
+    const lacking = nodes.filter(({ log }) => !holds(log, committed.length, last));
+    const ids = lacking.map(({ id }) => id);
+    if (lacking.some((node) => hasQuorum(votersOf(node), ids))) return 3;
+  }
+  if (nodes.some((leader) => believesWrongly(leader, nodes))) return 2;
+  if (nodes.some((one) => nodes.some((other) => areRivals(one, other)))) return 2;
+  const remembers = nodes.some(({ rememberedMatch, log }) =>
+    Object.values(rememberedMatch ?? {}).some((match) => match > log.length),
+  );
+  // An acknowledgement that comes after its receiver has lost those entries.
+  const confirmed = late === null ? 0 : confirmedBy(late.reply);
+  const isOutdated = confirmed > (nodes[late?.from ?? 0]?.log.length ?? 0);
+  return remembers || isOutdated || late?.request.path === '/timeout_now' ? 1 : 0;
+}
+
+/** True if a leader has not heard that its transfer worked, or if two nodes each lack the other's change of members. */
+function areRivals(one: RaftNode, other: RaftNode): boolean {
+  const hasYielded = one.leadership?.beyond?.hasYielded === true;
+  if (hasYielded && other.leadership !== null && other.currentTerm > one.currentTerm) return true;
+  return lacksChangeOf(one, other) && lacksChangeOf(other, one);
+}
+
+function lacksChangeOf(node: RaftNode, other: RaftNode): boolean {
+  const index = other.log.configured?.index ?? 0;
+  return index > node.log.start && termIn(node, index) !== termIn(other, index);
+}
+
+/** The last index that a reply confirms; 0 if it confirms none. */
+const confirmedBy = (reply: RaftReply | null) =>
+  reply !== null && 'matchIndex' in reply && typeof reply.matchIndex === 'number'
+    ? reply.matchIndex
+    : 0;
+
+const termIn = ({ log }: RaftNode, index: number) => (log.has(index) ? log.at(index).term : null);
+
+/** True if a leader could commit an entry because it thinks that a follower has it. */
+function believesWrongly(leader: RaftNode, nodes: readonly RaftNode[]): boolean {
+  const { leadership, currentTerm } = leader;
+  return (
+    leadership !== null &&
+    nodes.some((follower) => {
+      const match = leadership.matchIndex[follower.id] ?? 0;
+      if (
+        match <= Math.max(leader.log.start, follower.log.start) ||
+        follower.currentTerm > currentTerm
+      )
+        return false;
+      const term = termIn(leader, match);
+      return term === null || (term === currentTerm && termIn(follower, match) !== term);
+    })
+  );
+}

@@ -1,0 +1,104 @@
+import { hasFixedMembers, type RaftNode } from '../../core/raft/node.js';
+import type { Server } from '../../core/server/server.js';
+import { isSticky, SILENCE } from './cluster.js';
+import type { State } from './state.js';
+
+/**
+ * A number for a state that ignores the names of its nodes, so that runs that differ only in names are searched once.
+ * Two different states practically never share one: it has 53 bits.
+ */
+export function keyOf(state: State): number {
+  const nodes = state.servers.map(({ node }) => node);
+  const isBeyond = state.cluster.world.capabilities.length > 0;
+  const own = nodes.map((node) => ownPart(node));
+  const order = nodes
+    .map((_, i) => i)
+    .sort((a, b) => ((own[a] ?? '') < (own[b] ?? '') ? -1 : own[a] === own[b] ? 0 : 1));
+  const places = new Map(order.map((at, place) => [(nodes[at] as RaftNode).id, place]));
+  const place = (id: string | null) => (id === null ? '-' : String(places.get(id)));
+  let text = '';
+  for (const at of order) {
+    const node = nodes[at] as RaftNode;
+    text += `${own[at]}|${place(node.votedFor)}${place(node.leaderId)}`;
+    if (node.candidacy !== null) text += node.candidacy.granted.map(place).sort().join('');
+    const { leadership } = node;
+    if (leadership !== null) {
+      for (const other of order) {
+        const { id } = nodes[other] as RaftNode;
+        text += `${leadership.nextIndex[id] ?? ''},${leadership.matchIndex[id] ?? ''};`;
+      }
+    }
+    if (isBeyond) text += beyondPart(state, state.servers[at] as Server, place);
+    const { rememberedMatch } = node;
+    if (rememberedMatch !== null) {
+      for (const other of order) text += `r${rememberedMatch[(nodes[other] as RaftNode).id] ?? ''}`;
+    }
+  }
+  const { leaders, committed, clients } = state.safety;
+  const last = leaders.last();
+  if (last !== undefined) text += `L${last.term}${place(last.node)}`;
+  text += `C${committed.length},${clients.newest.index}`;
+  const { late } = state;
+  if (late !== null) {
+    text += `${late.request.path}${place(nodes[late.from]?.id ?? null)}${place(nodes[late.to]?.id ?? null)}`;
+    text += `${JSON.stringify(late.reply)}${late.request.body.term}`;
+    if ('entries' in late.request.body)
+      text += `${late.request.body.prevLogIndex},${late.request.body.entries.length},${late.request.body.leaderCommit}`;
+    if ('data' in late.request.body) text += `,${late.request.body.lastIncludedIndex}`;
+    if (isBeyond) text += ageOf(state, late.sentAt);
+  }
+  return hash(text);
+}
+
+function ownPart(node: RaftNode): string {
+  let text = `${node.currentTerm}${node.leadership === null ? (node.candidacy === null ? 'f' : 'c') : 'l'}${node.commitIndex}`;
+  for (const { term, command, configuration } of node.log) {
+    text += `.${term}${configuration === undefined ? command.slice(-1) : command}`;
+  }
+  // Configurations name their members, so names matter.
+  return hasFixedMembers(node) ? text : node.id + text;
+}
+
+/** The number of silences since a time, if the cluster cares. */
+const ageOf = ({ cluster, now }: State, time: number | null) =>
+  time === null || !isSticky(cluster.rules) ? '' : String(Math.floor((now - time) / SILENCE));
+
+/** The state that capabilities add to a server. */
+function beyondPart(
+  state: State,
+  { node, machine, sessions }: Server,
+  place: (id: string | null) => string,
+): string {
+  const { log, leaderHeardAt, candidacy, leadership } = node;
+  const beyond = leadership?.beyond;
+  return JSON.stringify([
+    machine,
+    sessions,
+    log.snapshot,
+    candidacy?.term,
+    ageOf(state, leaderHeardAt) === '0',
+    beyond && [
+      Object.entries(beyond.heardAt)
+        .map(([id, at]) => place(id) + ageOf(state, at))
+        .toSorted(),
+      place(beyond.transfer?.to ?? null),
+      beyond.transfer?.isTold,
+      beyond.hasYielded,
+      beyond.reads.map(({ readIndex }) => readIndex),
+      beyond.catchUp?.members,
+    ],
+  ]);
+}
+
+/** Mixes two 32-bit hashes (FNV-1a, with two primes) into a safe integer. */
+function hash(text: string): number {
+  let a = 0x811c9dc5;
+  let b = 0x9e3779b9;
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    a = Math.imul(a ^ code, 0x01000193);
+    b = Math.imul(b ^ code, 0x85ebca6b);
+    b ^= b >>> 15;
+  }
+  return (a >>> 0) * 2 ** 21 + ((b >>> 0) & 0x1fffff);
+}

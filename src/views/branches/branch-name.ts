@@ -1,7 +1,0 @@
-import type { Branch } from '../../history/chronicle.js';
-import type { Messages } from '../../i18n/en/messages.js';
-
-/** The user's name for a branch, or its number. */
-export function branchName({ id, name }: Branch, { branches }: Messages): string {
-  return name ?? (id === 0 ? branches.first : branches.number(id + 1));
-}

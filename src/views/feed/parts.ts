@@ -1,3 +1,0 @@
-export { VotesByTerm } from '../log/votes.js';
-export { Feed } from './feed.js';
-export { Lately } from './lately.js';

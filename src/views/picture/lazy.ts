@@ -1,6 +1,0 @@
-import { fetched } from '../common/fetched.js';
-
-/** Fetched together with the sharing panel. */
-export const PictureFields = fetched(
-  async () => (await import('./picture-fields.js')).PictureFields,
-);

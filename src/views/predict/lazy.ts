@@ -1,4 +1,0 @@
-import { fetched } from '../common/fetched.js';
-
-/* Fetched when the user first predicts. */
-export const PredictPanel = fetched(async () => (await import('./panel.js')).PredictPanel);

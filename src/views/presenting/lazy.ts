@@ -1,6 +1,0 @@
-import { fetched } from '../common/fetched.js';
-
-/* Fetched when a lecturer plans or holds a class. */
-export const ClassPlan = fetched(async () => (await import('./plan.js')).ClassPlan);
-
-export const ClassOrder = fetched(async () => (await import('./class-order.js')).ClassOrder);

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { openTraces } from '../../../src/app/store/traces.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { EtcdTrace } from '../../support/etcd-trace.js';
+import { preferences } from '../../support/preferences.js';
+
+/** The reasons why these lines are not shown. */
+const problems = (text: string) =>
+  openTraces(createRaftarium({ seed: 1 }, preferences), [{ name: 'a', text }]);
+
+it('judges a run with more servers than can be drawn', async () => {
+  const trace = new EtcdTrace();
+  for (let node = 1; node <= 10; node++) trace.event('InitState', node);
+  const many = { kind: 'too-many-servers', count: 10, most: 9 };
+  trace.event('BecomeCandidate', 1, { term: 2, vote: 1, role: 'Candidate' });
+  trace.message(1, { type: 'MsgVote', to: 2 }).event('BecomeFollower', 2, { term: 2 });
+  trace.message(2, { type: 'MsgVoteResp', to: 1, reject: true });
+  expect(await problems(trace.text)).toEqual([{ ...many, wrong: 0, line: null }]);
+  trace.event('BecomeLeader', 1, { role: 'Leader' });
+  expect(await problems(trace.text)).toEqual([{ ...many, wrong: 1, line: 16 }]);
+});

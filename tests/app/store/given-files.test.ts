@@ -1,0 +1,56 @@
+import { Buffer } from 'node:buffer';
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, it } from 'vitest';
+import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { openFiles } from '../../../src/app/features/share/open-files.js';
+import { preferences } from '../../support/preferences.js';
+
+const trace = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8');
+const run = '{ "raftarium": 1, "seed": 5 }';
+const lesson = readFileSync('src/teaching/scenarios/lessons/one-two.json', 'utf8');
+
+/** A page that received a file, and its error message. */
+async function given(name: string, bytes: string | Uint8Array<ArrayBuffer>) {
+  const raftarium = createRaftarium({ seed: 1 }, preferences);
+  const isOpen = await openFiles(raftarium, [new File([bytes], name)]);
+  return { raftarium, isOpen, problems: raftarium.store.getState().problems };
+}
+
+const PACKINGS = {
+  'as PowerShell saves it': (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
+  'packed with gzip': (text: string) => gzipSync(text),
+};
+
+describe.each(Object.entries(PACKINGS))('a file %s opens on the page', (_, pack) => {
+  const packed = (text: string) => new Uint8Array(pack(text));
+
+  it('where it is a trace', async () => {
+    const { isOpen, raftarium } = await given('run.ndjson', packed(trace));
+    expect([isOpen, raftarium.run() instanceof RecordedRun]).toEqual([true, true]);
+  });
+
+  it('where it is a saved run, and where it is a lesson', async () => {
+    const { raftarium } = await given('run.json', packed(run));
+    expect(raftarium.run().origin.seed).toBe(5);
+    const learning = await given('lesson.json', packed(lesson));
+    expect(learning.raftarium.store.getState().subject?.lesson?.parts).not.toHaveLength(0);
+  });
+});
+
+it.each([
+  ['{"level":"info","msg":"up"}\n{"level":"info","msg":"down"}', 'unknown'],
+  ['{ "name": "a-package" }', 'unknown'],
+  ['Dear diary', 'unknown'],
+  ['', 'empty'],
+  [new Uint8Array([0x1f, 0x8b, 8, 0, 1, 2, 3]), 'packed'],
+] as const)('%j is called what it is', async (bytes, why) => {
+  const { isOpen, problems } = await given('x', bytes);
+  expect([isOpen, problems]).toEqual([false, [{ kind: 'no-trace', file: 'x', why }]]);
+});
+
+it('A run with a mistake in it is told where that is', async () => {
+  const { problems } = await given('x', '{\n  "raftarium": 1\n  "seed": 5\n}');
+  expect(problems).toEqual([{ kind: 'no-json', line: 3, column: 3, mistake: 'missing-comma' }]);
+});

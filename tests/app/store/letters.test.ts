@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import { enScenarios } from '../../../src/i18n/en/scenarios.js';
+import { zhScenarios } from '../../../src/i18n/zh/scenarios.js';
+import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
+import type { ScenarioName } from '../../../src/teaching/scenarios/names.js';
+import { letterAt } from '../../../src/app/store/view-actions.js';
+import { opening } from '../../../src/app/store/default-run.js';
+import { openDocument } from '../../../src/app/store/run-document.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { preferences } from '../../support/preferences.js';
+
+function opened(name: ScenarioName, pausesAtLetters = true) {
+  const raftarium = createRaftarium(opening, preferences, pausesAtLetters);
+  const scenario = scenarioCalled(name);
+  const marks = scenario.subject?.marks;
+  const subject = { name, title: null, watch: null, expect: null, ...(marks && { marks }) };
+  openDocument(raftarium, { ...scenario, subject });
+  return raftarium;
+}
+
+/** Plays a scenario for a while, continuing after each pause, and returns the letters of the pauses. */
+function pausesOf(name: ScenarioName, pausesAtLetters = true): readonly (string | null)[] {
+  const raftarium = opened(name, pausesAtLetters);
+  const pauses: (string | null)[] = [];
+  for (let now = 0; raftarium.playhead().time < 1400; now += 100) {
+    const { playing } = raftarium.store.getState();
+    if (!playing && now > 0) pauses.push(letterAt(raftarium.store.getState()));
+    if (!playing) raftarium.play();
+    raftarium.tick(100, now);
+  }
+  return pauses;
+}
+
+describe('A scenario with letters', () => {
+  const captions = Object.entries(enScenarios.captions) as [ScenarioName, object][];
+
+  it.each(captions.filter(([name]) => name !== 'figure-8-mistake'))(
+    'pauses where there is something to say: %s',
+    (name, said) => {
+      expect(pausesOf(name)).toEqual(Object.keys(said));
+    },
+  );
+
+  it.each(captions.filter(([name]) => name !== 'figure-8-mistake'))(
+    'stops there when it is stepped through: %s',
+    (name, said) => {
+      const raftarium = opened(name);
+      const stops = new Set<string | null>();
+      while (raftarium.playhead().time < 1400) {
+        raftarium.stepOver(1);
+        stops.add(letterAt(raftarium.store.getState()));
+      }
+      expect([...stops].filter((letter) => letter !== null)).toEqual(Object.keys(said));
+    },
+  );
+
+  it('steps on to the election that a cut link causes, however long the timeouts are', () => {
+    const raftarium = opened('figure-8');
+    const state = () => raftarium.store.getState();
+    while (letterAt(state()) !== 'c') raftarium.stepOver(1);
+    raftarium.dispatch({ do: 'cut', from: 'S1', to: 'S2' });
+    const kinds = Array.from({ length: 8 }, () => {
+      raftarium.stepOver(1);
+      return state().moment.world.event.facts.map(({ kind }) => kind);
+    });
+    expect(kinds.flat()).toContain('election-started');
+  });
+
+  it('plays through where another page may wait for its end', () => {
+    expect(pausesOf('figure-8', false)).toEqual([]);
+  });
+
+  it('says the same in both languages', () => {
+    for (const [name, said] of captions)
+      expect(Object.keys(zhScenarios.captions[name] ?? {})).toEqual(Object.keys(said));
+  });
+});

@@ -1,0 +1,71 @@
+import * as fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { differOnlyInMotion } from '../../../src/app/store/redraws.js';
+import { documentOf, openDocument } from '../../../src/app/store/run-document.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import { preferences } from '../../support/preferences.js';
+
+/** User actions that change what is shown. Numbers are ms or places, modulo the number available. */
+const acts: readonly ((raftarium: Raftarium, n: number) => unknown)[] = [
+  (raftarium, n) => raftarium.seekTime(n),
+  (raftarium, n) => raftarium.moveBy(n - 300),
+  (raftarium) => raftarium.step(),
+  (raftarium) => raftarium.stepBack(),
+  (raftarium) => raftarium.toStart(),
+  (raftarium) => raftarium.toEnd(),
+  (raftarium) => raftarium.jump('election', 1),
+  (raftarium) => raftarium.play(),
+  (raftarium) => raftarium.pause(),
+  (raftarium, n) => raftarium.tick(n, n),
+  (raftarium) => raftarium.dispatch({ do: 'kill', node: 'S1' }),
+  (raftarium, n) => raftarium.begin({ seed: n }),
+  (raftarium) => raftarium.comeBack(),
+  (raftarium, n) => {
+    const all = raftarium.run().branches;
+    raftarium.goToBranch((all[n % all.length] ?? raftarium.branch()).id);
+  },
+  (raftarium, n) => {
+    const all = raftarium.run().branches.slice(1);
+    const one = all[n % Math.max(1, all.length)];
+    if (one !== undefined) raftarium.removeBranch(one.id);
+  },
+  (raftarium) => openDocument(raftarium, documentOf(raftarium)),
+];
+
+it('what the panels show is where the playhead stands, whenever time stands still', () => {
+  fc.assert(
+    fc.property(
+      fc.array(fc.tuple(fc.nat(acts.length - 1), fc.nat(900)), { maxLength: 30 }),
+      (done) => {
+        const raftarium = createRaftarium({ seed: 1 }, preferences);
+        for (const [act, n] of done) {
+          acts[act]?.(raftarium, n);
+          const { playing, moment, branch } = raftarium.store.getState();
+          if (playing) continue;
+          expect(moment).toBe(raftarium.playhead().moment);
+          expect(branch.id).toBe(raftarium.branch().id);
+        }
+      },
+    ),
+    { numRuns: 300 },
+  );
+});
+
+it('what moves belongs to the moment that the panels show, at any speed', () => {
+  for (const speed of [1 / 50, 1 / 2, 5, 20]) {
+    const raftarium = createRaftarium({ seed: 1, nodes: 9 }, preferences);
+    raftarium.dispatch({ do: 'weather', strength: 1 });
+    raftarium.dispatch({ do: 'stream', to: 'leader', every: 200 });
+    raftarium.setSpeed(speed);
+    raftarium.play();
+    const redrawn = new Set<object>();
+    for (let now = 0; now < 3000; now += 16) {
+      raftarium.tick(16, now);
+      const { moment } = raftarium.store.getState();
+      expect(differOnlyInMotion(moment, raftarium.visible().moment)).toBe(true);
+      redrawn.add(moment);
+    }
+    // Every 150 ms on average, and a few at once.
+    expect(redrawn.size).toBeLessThan(3000 / 150 + 12);
+  }
+});

@@ -1,0 +1,111 @@
+import * as fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { Replay } from '../../../src/core/history/replay.js';
+import { rerun } from '../../../src/core/history/rerun.js';
+import { LEADER, type Command } from '../../../src/core/simulation/command.js';
+import { atOnce } from '../../../src/core/util/run-to-end.js';
+import { isFlying } from '../../../src/core/simulation/exchange.js';
+import { fromLink, toLink } from '../../../src/formats/link.js';
+import { documentOf, openDocument } from '../../../src/app/store/run-document.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import { preferences } from '../../support/preferences.js';
+
+/** A user's actions; numbers are ms or positions, modulo the available range. */
+const acts: Readonly<Record<string, (raftarium: Raftarium, n: number) => void>> = {
+  play(raftarium, n) {
+    raftarium.play();
+    for (let frame = 0; frame < 1 + (n % 30); frame++) raftarium.tick(16 + (n % 7) / 3, frame * 16);
+    raftarium.pause();
+  },
+  step: (raftarium) => raftarium.step(),
+  stepOver: (raftarium, n) => raftarium.stepOver(n % 3 === 0 ? -1 : 1),
+  stepBack: (raftarium) => raftarium.stepBack(),
+  moveBy: (raftarium, n) => raftarium.moveBy(n - 250),
+  seekTime: (raftarium, n) => raftarium.seekTime(n + 0.5 * (n % 2)),
+  toEnd: (raftarium) => raftarium.toEnd(),
+  untilNext(raftarium) {
+    raftarium.hold({ name: 'predict', stopAt: () => 'before' });
+    raftarium.step();
+    raftarium.hold(null);
+  },
+  speed: (raftarium, n) => raftarium.setSpeed([0.02, 0.2, 1, 5][n % 4]!),
+  branch(raftarium, n) {
+    const all = raftarium.run().branches;
+    raftarium.goToBranch(all[n % all.length]!.id);
+  },
+  remove(raftarium, n) {
+    const all = raftarium.run().branches.slice(1);
+    if (all.length > 2) raftarium.removeBranch(all[n % all.length]!.id);
+  },
+  rerun(raftarium) {
+    const branch = atOnce(
+      rerun(raftarium.run(), raftarium.branch().id, raftarium.playhead().moment),
+    );
+    if (branch !== null) raftarium.goToBranch(branch.id);
+  },
+  act(raftarium, n) {
+    const { exchanges } = raftarium.playhead().moment.world;
+    const flying = exchanges.filter(isFlying);
+    const exchange = flying[n % Math.max(1, flying.length)]?.id ?? 1;
+    const node = `S${1 + (n % 3)}`;
+    const commands: readonly Command[] = [
+      { do: 'request', to: LEADER, command: `SET x = ${n}` },
+      { do: 'request', to: node, command: `SET y = ${n}` },
+      { do: 'kill', node },
+      { do: 'restart', node },
+      { do: 'freeze', node },
+      { do: 'thaw', node },
+      { do: 'time-out', node },
+      { do: 'beat', node },
+      { do: 'meet' },
+      { do: 'stream', to: LEADER, every: n % 2 === 0 ? 30 : null },
+      { do: 'partition', groups: [[node]] },
+      { do: 'heal-all' },
+      { do: 'deliver', exchange },
+      { do: 'drop', exchange },
+      { do: 'duplicate', exchange },
+      { do: 'weather', strength: (n % 3) / 4 },
+      { do: 'mistake', mistake: n % 3 === 0 ? null : 'vote-forgotten', node: null },
+    ];
+    raftarium.dispatch(commands[n % commands.length]!);
+  },
+};
+
+const agenda = [
+  { at: 0, command: { do: 'mistake', mistake: 'votes-for-anyone', node: 'S1' } },
+  { at: 0, command: { do: 'meet' } },
+  { at: 400, command: { do: 'request', to: LEADER, command: 'SET a = 1' } },
+] as const;
+
+const visits = fc.record({
+  seed: fc.nat(),
+  agenda: fc.constantFrom([], agenda),
+  done: fc.array(
+    fc.tuple(
+      fc.oneof({ weight: 2, arbitrary: fc.constant('act') }, fc.constantFrom(...Object.keys(acts))),
+      fc.nat(999),
+    ),
+    { minLength: 10, maxLength: 40, size: 'max' },
+  ),
+});
+
+it('a run opens from its link as it was left, with every branch, and nothing says that it differs', async () => {
+  await fc.assert(
+    fc.asyncProperty(visits, async ({ done, ...origin }) => {
+      const raftarium = createRaftarium(origin, preferences);
+      for (const [act, n] of done) acts[act]?.(raftarium, n);
+      // At the very beginning a run opens after what its script does there.
+      fc.pre(raftarium.playhead().moment.world.events > 0);
+      const link = await toLink(documentOf(raftarium));
+      const read = await fromLink(link ?? '');
+      if (!read.ok) throw new Error(JSON.stringify(read.problems));
+      const other = createRaftarium({ seed: 0 }, preferences);
+      expect(openDocument(other, read.value)).toEqual([]);
+      expect(other.run().data().branches).toEqual(raftarium.run().data().branches);
+      expect(other.playhead().moment).toEqual(raftarium.playhead().moment);
+      expect(Math.abs(other.playhead().time - raftarium.playhead().time)).toBeLessThan(1);
+      expect(Replay.of(read.value.run).difference).toBeNull();
+    }),
+    { numRuns: Number(process.env['RUNS'] ?? 40) },
+  );
+});

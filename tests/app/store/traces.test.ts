@@ -1,0 +1,160 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { goToCluster, goToStep, openTraces } from '../../../src/app/store/traces.js';
+import { playRight } from '../../../src/app/features/trace-report/play-right.js';
+import { leftFiles } from '../../../src/app/features/share/kept-files.js';
+import { openFiles } from '../../../src/app/features/share/open-files.js';
+import { reopen } from '../../../src/app/features/share/reopen.js';
+import { preferences } from '../../support/preferences.js';
+
+const page = () => createRaftarium({ seed: 1 }, preferences);
+const sample = (name: string) =>
+  readFileSync(`tests/external/judge/samples/${name}.ndjson`, 'utf8');
+
+/** Opens these texts on a page, and returns the recorded run. */
+async function opened(...texts: readonly string[]) {
+  const raftarium = page();
+  const files = texts.map((text, i) => ({ name: `${i}.ndjson`, text }));
+  const problems = await openTraces(raftarium, files);
+  const run = raftarium.run();
+  if (!(run instanceof RecordedRun)) throw new Error(JSON.stringify(problems));
+  const world = () => raftarium.playhead().moment.world;
+  return { raftarium, run, world };
+}
+
+describe('a run of somebody’s own Raft on the page', () => {
+  it('opens at its first wrong step, and can be gone through either way, to its end and no further', async () => {
+    const { raftarium, run, world } = await opened(sample('always-truncates'));
+    expect(world().event.facts).toContainEqual(
+      expect.objectContaining({ kind: 'entries-deleted', node: 'S0', despite: 'no-conflict' }),
+    );
+    const here = world();
+    raftarium.stepBack();
+    raftarium.step();
+    expect(world()).toEqual(here);
+
+    const { tip } = run.branch(0);
+    raftarium.setSpeed(20);
+    for (let now = 0; now < 20_000 && world().events < tip.world.events; now += 1000) {
+      // It pauses where a safety property breaks.
+      raftarium.play();
+      raftarium.tick(1000, now);
+    }
+    raftarium.tick(1000, Infinity);
+    expect([world(), raftarium.playhead().time]).toEqual([tip.world, tip.world.time]);
+    raftarium.step();
+    expect(world()).toEqual(tip.world);
+  });
+
+  it('goes on otherwise where somebody acts, and stays as it was', async () => {
+    const { raftarium, run, world } = await opened(sample('right'));
+    raftarium.toEnd();
+    const { tip } = run.branch(0);
+    raftarium.dispatch({ do: 'kill', node: 'S2' });
+    expect(world().servers[2]).toMatchObject({ id: 'S2', status: 'down' });
+    raftarium.moveBy(3000);
+    // Unrecorded timers run too.
+    expect(world().events).toBeGreaterThan(tip.world.events + 20);
+    expect(run.branch(0).tip).toBe(tip);
+    expect(run.at(1, tip.world.events)).toEqual(tip);
+  });
+
+  it('shows what should have happened in place of a step, with the same message', async () => {
+    const { raftarium, run, world } = await opened(sample('always-truncates'));
+    const { step } = run.gravest!;
+    const [own] = world().servers;
+    playRight(raftarium, run, step, 'right');
+    const { event, servers, time } = world();
+    expect(event).toMatchObject({ kind: 'message', exchange: { to: 'S0', from: step.peer } });
+    expect(time).toBe(run.at(0, run.eventOf(step)!).world.time);
+    expect(servers[0]!.node.log.length).toBeGreaterThan(own!.node.log.length);
+    // The second time, it is the same branch.
+    playRight(raftarium, run, step, 'right');
+    expect(run.branches).toHaveLength(2);
+  });
+
+  it('has the same message come even where nobody has recorded that it was sent', async () => {
+    const [, text = ''] =
+      /```json\n(.*?)```/s.exec(readFileSync('docs/your-own-run.md', 'utf8')) ?? [];
+    const { raftarium, run, world } = await opened(text);
+    playRight(raftarium, run, run.gravest!.step, 'right');
+    expect(world().event.facts).toContainEqual(
+      expect.objectContaining({ kind: 'vote-refused', node: 'S3', candidate: 'S1' }),
+    );
+  });
+
+  it('has clients send what they sent later in the file, too, whatever their state machine is', async () => {
+    const { raftarium, run } = await opened(sample('always-truncates'));
+    playRight(raftarium, run, run.gravest!.step, 'right');
+    const { servers } = raftarium.branch().tip.world;
+    const logs = servers.map(({ node }) => [...node.log].map(({ command }) => command));
+    expect(logs).toEqual(servers.map(() => ['101', '102', '103', '105']));
+  });
+
+  it('has the same befall the servers as later in the file: who stopped stops, and starts again', async () => {
+    const { raftarium, run } = await opened(sample('always-truncates'));
+    playRight(raftarium, run, run.gravest!.step, 'right');
+    const { feed, safety } = raftarium.branch().tip;
+    // A restarted server applies entries again that others have applied before.
+    expect(safety.violations).toEqual([]);
+    const fates = [...feed].flatMap(({ at, fact }) =>
+      fact.kind === 'killed' || fact.kind === 'restarted' ? [[at, fact.kind, fact.node]] : [],
+    );
+    expect(fates).toEqual([
+      [500, 'killed', 'S1'],
+      [729, 'restarted', 'S1'],
+    ]);
+  });
+
+  it('starts a server as it should have been, with all that was on its disk', async () => {
+    const { raftarium, run, world } = await opened(sample('vote-forgotten'));
+    const { step, rule } = run.gravest!;
+    expect(rule).toBe('persistent-state');
+    const votedFor = () => world().servers.find(({ id }) => id === step.node)!.node.votedFor;
+    const forgotten = votedFor();
+    playRight(raftarium, run, step, 'right');
+    expect(world().event.facts).toContainEqual(expect.objectContaining({ kind: 'restarted' }));
+    expect([forgotten, votedFor()]).toEqual([null, expect.any(String)]);
+  });
+
+  it('goes to a step of another cluster in the same file', async () => {
+    const two = `${sample('half')}${sample('right')}`;
+    const { raftarium, run } = await opened(two);
+    const [, other] = run.report.trace.recordings;
+    await goToStep(raftarium, run, other!.steps.at(-1)!);
+    expect(raftarium.run()).toMatchObject({ recording: other });
+    raftarium.comeBack();
+    expect(raftarium.run()).toBe(run);
+  });
+
+  it('is there again after a reload, at the same place of the same cluster, with what was tried', async () => {
+    const before = page();
+    const text = `${sample('half')}${sample('right')}`;
+    expect(await openFiles(before, [new File([text], 'two.ndjson')])).toBe(true);
+    const cluster = 1;
+    await goToCluster(before, before.run() as RecordedRun, cluster);
+    before.seek(7);
+    before.dispatch({ do: 'kill', node: 'S2' });
+    before.moveBy(500);
+    const tried = before.branch().tip.world;
+    before.seek(tried.events - 3);
+    await expect.poll(() => leftFiles(before)?.packed).toHaveLength(1);
+
+    const left = leftFiles(before)!;
+    const after = page();
+    expect(await reopen(after, [false, left, ''])).toBe(true);
+    expect(leftFiles(after)).toMatchObject({ cluster, branch: 1, events: tried.events - 3 });
+    expect(after.branch().tip.world).toEqual(tried);
+
+    const other = page();
+    expect(await reopen(other, [false, { ...left, packed: null }, ''])).toBe(false);
+    expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
+  });
+
+  it('does not claim what a file does not tell', async () => {
+    const { run } = await opened('000100 TERM S1 Converting to Leader at T1\n000200 TERM S2 T1');
+    expect([...run.untoldOn(0)]).toEqual(expect.arrayContaining(['log', 'votedFor', 'promises']));
+  });
+});

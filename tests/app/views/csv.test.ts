@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest';
+import { csvOf } from '../../../src/app/features/lesson/csv.js';
+
+const cellOf = (text: string) => csvOf([[text]]).slice(1, -2);
+
+describe('A table as CSV', () => {
+  it.each([
+    '=HYPERLINK("http://127.0.0.1/","Ann")',
+    '+49 151',
+    '-Ann',
+    '@SUM(A1)',
+    ' =1+1',
+    '\t=1+1',
+    '＝1＋1',
+    '3/4',
+    '2026-05-03',
+    '5 May',
+    'May 5',
+    '5月3日',
+    '10:30',
+    '007',
+    '1e5',
+    '5 %',
+    '$5',
+    'TRUE',
+  ])('marks %j as text', (name) => {
+    expect(cellOf(name)).toBe(`"'${name.replaceAll('"', '""')}"`);
+  });
+
+  it.each(['Ann Lee', 'Zoë “Z” d’Arc', "O'Neill", '王小明', 'Ann-Marie, B.', 'Jean Luc 2', ''])(
+    'leaves %j as it is',
+    (name) => {
+      expect(cellOf(name)).toBe(`"${name}"`);
+    },
+  );
+
+  it('has a time as spreadsheets of all countries read it', () => {
+    expect(csvOf([[new Date(2026, 4, 3, 9, 5)]])).toBe('\uFEFF2026-05-03 09:05\r\n');
+  });
+
+  it('has numbers as numbers, and nothing where there is none', () => {
+    expect(csvOf([['Ann "A"\nLee', 3, 4, null]])).toBe('\uFEFF"Ann ""A""\nLee",3,4,\r\n');
+  });
+});

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import { clearWay, edgeOf, outside, type Extent } from '../../../src/app/diagrams/stage/extent.js';
+import { laneBetween, pointOn } from '../../../src/app/diagrams/stage/lanes.js';
+import { layOut } from '../../../src/app/diagrams/stage/lay-out.js';
+
+const BEAD: Extent = { aside: 6.5, up: 6.5, corner: 6.5 };
+const SQUARE: Extent = { aside: 13, up: 13, corner: 4 };
+const CAPSULE: Extent = { aside: 70, up: 15, corner: 8 };
+const shapes = Object.entries({ bead: BEAD, square: SQUARE, capsule: CAPSULE });
+
+describe('The border of a shape', () => {
+  it.each(shapes)('of a %s is where it says, all around', (_, extent) => {
+    for (let degrees = -180; degrees <= 540; degrees++) {
+      const edge = edgeOf(extent, degrees);
+      const angle = (degrees * Math.PI) / 180;
+      const point = { x: edge * Math.cos(angle), y: edge * Math.sin(angle) };
+      expect(outside(extent, point)).toBeCloseTo(0, 1);
+    }
+  });
+});
+
+const stages = [3, 4, 5, 6, 7, 8, 9].flatMap((nodes) =>
+  [
+    { name: 'a laptop', width: 738, height: 390 },
+    { name: 'an embed', width: 430, height: 215 },
+    { name: 'a phone', width: 390, height: 290 },
+    { name: 'a large window', width: 1036, height: 690 },
+  ].map((space) => ({ ...space, nodes })),
+);
+
+const idsOf = (nodes: number) => Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
+
+describe('A message', () => {
+  it.each(stages)('leaves and arrives beside $nodes nodes in $name', ({ nodes, width, height }) => {
+    const geometry = layOut(idsOf(nodes), { width, height }, 14);
+    const pairs = geometry.spots.flatMap((from) =>
+      geometry.spots.filter((to) => to !== from).map((to) => [from, to] as const),
+    );
+    for (const [, extent] of shapes) {
+      for (const [from, to] of pairs) {
+        const lane = laneBetween(geometry, from, to);
+        const [first, last] = clearWay(lane, [from, to], extent, geometry) ?? [];
+        if (first === undefined || last === undefined) continue;
+        expect(last - first).toBeGreaterThanOrEqual(0.2 - 1e-9);
+        for (const [t, node] of [
+          [first, from],
+          [last, to],
+        ] as const) {
+          const { x, y } = pointOn(lane, t);
+          const gap = outside(extent, { x: node.x - x, y: node.y - y }) - geometry.reach;
+          expect(gap).toBeGreaterThan(0);
+        }
+      }
+    }
+  });
+
+  it('has a way of its own between any three nodes, in a shape or another', () => {
+    for (const [width, height] of [
+      [738, 390],
+      [280, 200],
+    ] as const) {
+      const geometry = layOut(idsOf(3), { width, height }, 14);
+      const [from, to] = [geometry.spots[0]!, geometry.spots[1]!];
+      const lane = laneBetween(geometry, from, to);
+      expect(clearWay(lane, [from, to], BEAD, geometry)).not.toBeNull();
+    }
+  });
+});

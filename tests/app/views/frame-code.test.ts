@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import type { Preferences } from '../../../src/app/store/preferences.js';
+import { frameCode } from '../../../src/app/features/share/frame-code.js';
+import { preferences } from '../../support/preferences.js';
+
+it('The code for a frame leads to the same run, in the language and colours of whoever copies it', () => {
+  const preferences = { language: 'zh', theme: 'dark' } as Preferences;
+  const code = frameCode('https://example.org/raft/#run=a-b_c', 'Raft: "live" <here>', preferences);
+  const { src = '', title } = Object.fromEntries(
+    Array.from(code.matchAll(/(\w+)="([^"]*)"/g), ([, name, value]) => [name, value]),
+  );
+  expect(src.replaceAll('&amp;', '&')).toBe(
+    'https://example.org/raft/?lang=zh&theme=dark#run=a-b_c',
+  );
+  expect(title).toBe('Raft: &quot;live&quot; &lt;here>');
+});
+
+it('The code for a frame keeps the address of a served lesson', () => {
+  const code = frameCode('https://raftarium.example/?lesson=own.json', 'Raft', preferences);
+  expect(code).toContain('?lesson=own.json&amp;lang=');
+});

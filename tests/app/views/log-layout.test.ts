@@ -1,0 +1,119 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { Log } from '../../../src/core/raft/log.js';
+import { newServer, type Server } from '../../../src/core/server/server.js';
+import { layOut, leftFor, lengthsOf } from '../../../src/app/diagrams/log/layout.js';
+
+/** The smallest letters in text sizes: 12 px at a text size of 14. */
+const SMALL = 0.865;
+
+/** Any box from half a phone to a wall, in px, with any text size and cluster. */
+const rooms = fc.record({
+  width: fc.integer({ min: 400, max: 2000 }),
+  height: fc.integer({ min: 60, max: 1200 }),
+  text: fc.integer({ min: 14, max: 33 }),
+  nodes: fc.integer({ min: 1, max: 9 }),
+  entries: fc.nat(40),
+  wanted: fc.nat(40),
+});
+type Room = typeof rooms extends fc.Arbitrary<infer Value> ? Value : never;
+
+const laidOut = ({ width, height, text, ...contents }: Room) =>
+  layOut({ width, height }, text, contents);
+
+/** A log with one entry for each of these terms. */
+function withLog(...terms: readonly number[]): Server {
+  const server = newServer('S1', []);
+  const log = Log.of(terms.map((term) => ({ term, command: 'SET x = 1' })));
+  return { ...server, node: { ...server.node, log } };
+}
+
+describe('The log', () => {
+  it('is scrolled to its newest entries, or back to those that are told of', () => {
+    const five = { column: 10, columns: 5 };
+    expect(leftFor(null, 3, five)).toBe(0);
+    expect(leftFor(null, 12, five)).toBe(70);
+    expect(leftFor({ from: 9, to: 10 }, 12, five)).toBe(70);
+    expect(leftFor({ from: 2, to: 3 }, 12, five)).toBe(10);
+    // If there is not enough room, the last entries are shown.
+    expect(leftFor({ from: 1, to: 7 }, 12, five)).toBe(20);
+  });
+
+  it('never reaches out of its box: rows that do not fit are scrolled to', () => {
+    fc.assert(
+      fc.property(rooms, (room) => {
+        const { height, rest, key, row, name, ends, column, columns } = laidOut(room);
+        expect(name + ends + columns * column).toBeLessThanOrEqual(room.width + 0.01);
+        const below = key ? 2 * room.text + rest : 0;
+        const fits = height + below <= room.height + 0.01;
+        expect(fits || (row === 1.75 * room.text && !key)).toBe(true);
+      }),
+    );
+  });
+
+  it('has marks, cells and rule below one another in each row, and letters find room in them', () => {
+    fc.assert(
+      fc.property(rooms, (room) => {
+        const { row, marks, cell, rule, column } = laidOut(room);
+        expect(marks + cell + rule).toBeLessThan(row);
+        expect(marks === 0 || marks >= SMALL * room.text).toBe(true);
+        expect(cell).toBeGreaterThan(1.2 * SMALL * room.text);
+        // A term has at most two digits, each slightly wider than half its height.
+        expect(column).toBeGreaterThan(1.5 * SMALL * room.text);
+      }),
+    );
+  });
+
+  it('loses the key first, then the marks, then the commit rule, as there is less room', () => {
+    for (let nodes = 1; nodes <= 9; nodes++) {
+      const seen = Array.from({ length: 600 }, (_, i) => {
+        const size = { width: 600, height: 1200 - 2 * i };
+        const { rest, key, marks, rule } = layOut(size, 14, { nodes, entries: 3, wanted: 0 });
+        return [rest > 0, key, marks > 0, rule > 0].filter(Boolean).length;
+      });
+      expect(seen).toEqual(seen.toSorted((a, b) => b - a));
+      expect(new Set(seen)).toEqual(new Set([4, 3, 2, 1, 0]));
+    }
+  });
+
+  it('does not change its rows when an entry comes', () => {
+    fc.assert(
+      fc.property(rooms, fc.nat(40), (room, entries) => {
+        const { row, cell, rest } = laidOut(room);
+        expect(laidOut({ ...room, entries })).toMatchObject({ row, cell, rest });
+      }),
+    );
+  });
+
+  it('shows Figure 7 whole, twelve columns and seven rows, from the panel of a laptop to the last row of a room', () => {
+    const [leader, ...others] = [
+      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
+      [1, 1, 1, 4, 4, 5, 5, 6, 6],
+      [1, 1, 1, 4],
+      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
+      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
+      [1, 1, 1, 4, 4, 4, 4],
+      [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
+    ].map((terms) => withLog(...terms));
+    const lengths = lengthsOf([leader as Server, ...others]);
+    expect(lengths).toEqual({ entries: 12, wanted: 9 });
+    for (const [width, height, text] of [
+      [628, 444, 14],
+      [528, 590, 14],
+      [627, 484, 22],
+      [390, 240, 14],
+    ] as const) {
+      const { columns, height: high } = layOut({ width, height }, text, { nodes: 7, ...lengths });
+      expect(columns).toBeGreaterThanOrEqual(12);
+      expect(high).toBeLessThanOrEqual(height);
+    }
+  });
+
+  it('keeps its newest entries readable where logs only lag behind', () => {
+    const terms = Array.from({ length: 15 }, () => 1);
+    const lengths = lengthsOf([withLog(...terms), withLog(1, 1), withLog()]);
+    expect(lengths).toEqual({ entries: 15, wanted: 0 });
+    const { column } = layOut({ width: 628, height: 444 }, 14, { nodes: 3, ...lengths });
+    expect(column).toBeGreaterThan(6 * 14);
+  });
+});

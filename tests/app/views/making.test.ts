@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import type { Step } from '../../../src/teaching/scenarios/steps.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import {
+  addStep,
+  firstSteps,
+  putSteps,
+  withStepAt,
+} from '../../../src/app/features/lesson/making.js';
+import { stretchesIn } from '../../../src/app/features/lesson/places.js';
+import { preferences } from '../../support/preferences.js';
+
+const steps: readonly Step[] = [
+  { ask: 'Who leads?', until: { at: 300 } },
+  { do: 'Crash S1', until: { at: 900 }, seen: 'S2 leads.' },
+];
+const stretches = [
+  { begins: 5, acts: null, ends: 10, at: 300, lacks: null },
+  { begins: 10, acts: 15, ends: 30, at: 900, lacks: null },
+];
+
+it('A step can be inserted in the middle, and an action stays where it happens', () => {
+  const insert = (time: number, events: number) => withStepAt(steps, stretches, { time, events });
+  const [first, second] = steps;
+  expect(insert(200, 7)).toEqual([{ until: { at: 200 } }, first, second]);
+  expect(insert(400, 12)).toEqual([first, { until: { at: 400 } }, second]);
+  expect(insert(600, 20)).toEqual([
+    first,
+    { ...second, until: { at: 600 } },
+    { until: { at: 900 } },
+  ]);
+  expect(insert(1000, 40)).toEqual([first, second, { until: { at: 1000 } }]);
+});
+
+it('A step that ends before the first action lets the lesson begin earlier', () => {
+  const raftarium = createRaftarium({ seed: 1 }, preferences);
+  raftarium.moveBy(600);
+  raftarium.dispatch({ do: 'kill', node: 'S1' });
+  raftarium.moveBy(400);
+  putSteps(
+    raftarium,
+    firstSteps(raftarium, () => 'Crash S1'),
+  );
+  const part = () => raftarium.store.getState().subject!.lesson!.parts[0]!;
+  expect(part().from).toBeGreaterThan(400);
+  raftarium.seekTime(400);
+  addStep(raftarium, raftarium.store.getState().subject!);
+  expect(part().from).toBeLessThan(400);
+  expect(part().steps[0]).toEqual({ until: { at: 400 } });
+  const [first, second] = stretchesIn(part());
+  expect(second).toMatchObject({ begins: first!.ends, lacks: null });
+});

@@ -1,0 +1,75 @@
+import { describe, expect, test } from 'vitest';
+import { around, timesOf } from '../../../src/app/features/export/stretch.js';
+import type { Letters, Shape, Writing } from '../../../src/app/features/export/mark.js';
+import { toSvg } from '../../../src/app/features/export/svg.js';
+
+const ink = { color: '#14171b', opacity: 1 };
+const shape: Shape = {
+  kind: 'shape',
+  path: 'M0.123456,0h10v10Z',
+  matrix: [1, 0, 0, 1, 20, 30],
+  fill: ink,
+  stroke: null,
+  width: 0,
+  dashes: [],
+  join: 'miter',
+  clip: null,
+};
+const letters: Letters = {
+  text: 'a < b & "c"',
+  x: 5,
+  end: 50,
+  family: "'Inter', sans-serif",
+  size: 20,
+  weight: 400,
+  spacing: 0,
+  paint: ink,
+};
+const writing: Writing = {
+  kind: 'writing',
+  x: 5,
+  y: 40,
+  anchor: 'start',
+  runs: [letters],
+  clip: null,
+};
+const page = { width: 100, height: 50, title: 'S1 & S2' };
+
+describe('A picture as SVG', () => {
+  test('text stays text, whatever is in it', () => {
+    const svg = toSvg([writing], page);
+    expect(svg).toContain('>a &lt; b &amp; &quot;c&quot;</text>');
+    expect(svg).toContain('<title>S1 &amp; S2</title>');
+    // XML allows no control characters, not even escaped ones.
+    expect(toSvg([writing], { ...page, title: 'S1\u001B[2J' })).toContain('<title>S1␛[2J</title>');
+  });
+
+  test('a line of words that look different is one text', () => {
+    const runs = [letters, { ...letters, text: ' ms', weight: 700 }];
+    const svg = toSvg([{ ...writing, runs }], page);
+    expect(svg.match(/<text /g)).toHaveLength(1);
+    expect(svg).toContain('font-weight="700" fill="#14171b"> ms</tspan></text>');
+  });
+
+  test('what is cut to the same box refers to one', () => {
+    const clip = [0, 0, 10, 10] as const;
+    const svg = toSvg([shape, { ...shape, clip }, { ...shape, clip }], page);
+    expect(svg.match(/<clipPath /g)).toHaveLength(1);
+    expect(svg.match(/clip-path="url\(#clip-0\)"/g)).toHaveLength(2);
+    expect(svg).toContain('d="M0.12,0h10v10Z" transform="matrix(1 0 0 1 20 30)"');
+  });
+});
+
+test('A film shows times that depend on its stretch and speed alone, from the first to the last', () => {
+  // 100 ms at 1/50 take 5 s.
+  const times = timesOf({ from: 200, to: 300, speed: 1 / 50 }, 20);
+  expect(times).toHaveLength(5 * 20 + 1);
+  expect([times[0], times[1], times.at(-1)]).toEqual([200, 201, 300]);
+});
+
+test('A clip surrounds the present moment, within the run, and lasts ten seconds at most', () => {
+  expect(around(5000, 9000, 1 / 50)).toEqual([4900, 5100]);
+  expect(around(50, 9000, 1 / 50)).toEqual([0, 200]);
+  expect(around(9000, 9000, 1 / 50)).toEqual([8800, 9000]);
+  expect(around(60, 100, 1)).toEqual([0, 100]);
+});

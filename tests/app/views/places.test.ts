@@ -1,0 +1,146 @@
+import { cross, pairs, range } from 'd3';
+import { describe, expect, it } from 'vitest';
+import {
+  distance,
+  meet,
+  type Box,
+  type Geometry,
+  type Spot,
+} from '../../../src/app/diagrams/stage/geometry.js';
+import { axisBetween, laneBetween, pointOn } from '../../../src/app/diagrams/stage/lanes.js';
+import { layOut } from '../../../src/app/diagrams/stage/lay-out.js';
+
+const idsOf = (nodes: number) => range(nodes).map((i) => `S${i + 1}`);
+const NODES = range(1, 10);
+
+/** Stage sizes for common windows in px, from an embed on a phone to a projector. */
+const WIDTHS = [280, 326, 390, 430, 552, 653, 738, 1036];
+const HEIGHTS = [200, 232, 290, 390, 520, 690];
+const SIZES = cross(WIDTHS, HEIGHTS).map(([width, height]) => ({ width, height }));
+const EM = 14;
+
+/** Space for a message on both sides of its link, in text sizes. */
+const MESSAGE = 1.5;
+
+const seatsOf = ({ spots }: Geometry) => spots.flatMap(({ seat }) => seat ?? []);
+const linksOf = ({ spots }: Geometry) =>
+  spots.flatMap((a, i) => spots.slice(i + 1).map((b) => [a, b] as const));
+
+const isWithin = (box: Box, { width, height }: Pick<Box, 'width' | 'height'>) =>
+  box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
+
+const around = ({ x, y }: Spot, reach: number): Box => ({
+  x: x - reach,
+  y: y - reach,
+  width: 2 * reach,
+  height: 2 * reach,
+});
+
+/** Everything on a stage that overlaps or exceeds an edge. */
+function clashes(geometry: Geometry): readonly string[] {
+  const { spots, reach, em } = geometry;
+  const seats = seatsOf(geometry);
+  const found: string[] = [];
+  const claim = (holds: boolean, what: string) => void (holds || found.push(what));
+  for (const spot of spots) {
+    claim(isWithin(around(spot, reach), geometry), `${spot.id} beyond an edge`);
+    for (const seat of seats) claim(distance(seat, spot) > reach, `a seat on ${spot.id}`);
+  }
+  for (const [a, b] of linksOf(geometry)) {
+    claim(Math.hypot(a.x - b.x, a.y - b.y) > 2 * reach, `${a.id} on ${b.id}`);
+    for (const t of range(0, 1.01, 0.05)) {
+      const at = pointOn({ from: a, control: axisBetween(geometry, a, b).control, to: b }, t);
+      for (const seat of seats)
+        claim(distance(seat, at) > MESSAGE * em - 1, `a seat in the way from ${a.id} to ${b.id}`);
+    }
+  }
+  seats.forEach((seat, i) => {
+    claim(isWithin(seat, geometry), 'a seat beyond an edge');
+    for (const other of seats.slice(i + 1)) claim(!meet(seat, other), 'two seats');
+  });
+  return [...new Set(found)];
+}
+
+/** The amount of text beside three nodes. */
+const says = (width: number, height: number) => layOut(idsOf(3), { width, height }, EM).level;
+
+describe('The stage', () => {
+  it.each(NODES)('of %i nodes has nothing on anything else, at any size', (nodes) => {
+    for (const size of SIZES) {
+      const geometry = layOut(idsOf(nodes), size, EM);
+      expect(clashes(geometry), `${size.width} × ${size.height}`).toEqual([]);
+    }
+  });
+
+  it('is the same for a projector as for a page, only larger', () => {
+    const page = layOut(idsOf(5), { width: 420, height: 350 }, 14);
+    const projector = layOut(idsOf(5), { width: 840, height: 700 }, 28);
+    expect(projector.disc).toBeCloseTo(2 * page.disc);
+    expect(projector.level).toBe(page.level);
+    projector.spots.forEach(({ x, y }, i) => {
+      expect([x / 2, y / 2]).toEqual([page.spots[i]?.x, page.spots[i]?.y]);
+    });
+  });
+
+  it('puts S1 on top and goes on clockwise, on a ring without dents', () => {
+    for (const nodes of NODES.slice(2)) {
+      const { spots } = layOut(idsOf(nodes), { width: 738, height: 390 }, EM);
+      expect(Math.min(...spots.map(({ y }) => y))).toBe(spots[0]?.y);
+      const round = [...spots, ...spots.slice(0, 2)];
+      pairs(pairs(round)).forEach(([[a, b], [, c]]) => {
+        expect((b.x - a.x) * (c.y - b.y) - (b.y - a.y) * (c.x - b.x)).toBeGreaterThan(0);
+      });
+    }
+  });
+
+  it('has seats in every window for the three nodes that most people watch', () => {
+    for (const size of SIZES) {
+      expect(layOut(idsOf(3), size, EM).level, `${size.width} × ${size.height}`).not.toBeNull();
+    }
+  });
+
+  it('names what clients want of five nodes, on a projector as in a frame', () => {
+    for (const [width, height, em] of [
+      [653, 537, 22],
+      [653, 504, 22],
+      [408, 320, 14],
+    ] as const) {
+      const { level } = layOut(idsOf(5), { width, height }, em);
+      expect(level, `${width} × ${height}`).toMatchObject({ client: 'command' });
+    }
+  });
+
+  it('says more the more room it has', () => {
+    expect(says(738, 390)).toMatchObject({ names: true, client: 'all' });
+    expect(says(390, 290)).toMatchObject({ names: false, client: 'all' });
+    expect(says(280, 200)).toMatchObject({ client: 'mark' });
+  });
+});
+
+describe('A way between two nodes', () => {
+  const geometry = layOut(idsOf(3), { width: 738, height: 390 }, EM);
+  const [a, b] = geometry.spots as readonly [Spot, Spot, Spot];
+
+  it('leads a request and its reply past each other', () => {
+    const there = pointOn(laneBetween(geometry, a, b), 0.5);
+    const back = pointOn(laneBetween(geometry, b, a), 0.5);
+    expect(Math.hypot(there.x - back.x, there.y - back.y)).toBeGreaterThan(1.4 * EM);
+  });
+
+  it('passes no third node', () => {
+    for (const [nodes, size] of cross(NODES.slice(5), SIZES)) {
+      const stage = layOut(idsOf(nodes), size, EM);
+      for (const [from, to] of linksOf(stage)) {
+        const axis = axisBetween(stage, from, to);
+        const others = stage.spots.filter((spot) => spot !== from && spot !== to);
+        const nearest = Math.min(
+          ...range(0, 1.01, 0.05).flatMap((t) => {
+            const { x, y } = pointOn(axis, t);
+            return others.map((other) => Math.hypot(other.x - x, other.y - y));
+          }),
+        );
+        expect(nearest, `${nodes} in ${size.width} × ${size.height}`).toBeGreaterThan(stage.reach);
+      }
+    }
+  });
+});

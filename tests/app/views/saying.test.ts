@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest';
+import { situationOf } from '../../../src/teaching/explain/situation.js';
+import type { Moment } from '../../../src/core/history/moment.js';
+import { Run } from '../../../src/core/history/run.js';
+import { en } from '../../../src/i18n/en/messages.js';
+import { tell, tellSituation } from '../../../src/i18n/facts.js';
+import { zh } from '../../../src/i18n/zh/messages.js';
+import type { Command } from '../../../src/core/simulation/command.js';
+import type { Fact } from '../../../src/core/simulation/facts.js';
+import { leaderOf } from '../../../src/core/simulation/world.js';
+import '../../../src/app/store/beyond.js';
+import { sayingOf } from '../../../src/app/diagrams/headline/paused-headline.js';
+import { caption, situation } from '../../support/words.js';
+
+/** The headline for users who step through every event. */
+const everyEventAt = (moment: Moment) => sayingOf(moment, en, moment.world.event.facts);
+
+describe('The sentence above the stage', () => {
+  it('always has a second one: why the event came about, or how things stand', () => {
+    const run = new Run({ seed: 1, nodes: 3 });
+    let moment = run.at(0, 0);
+    for (let event = 0; event < 200; event++) {
+      expect(everyEventAt(moment)).not.toMatchObject({ why: '' });
+      moment = run.next(0, moment);
+    }
+    const leader = leaderOf(moment.world)?.node;
+    expect(everyEventAt(moment)).toMatchObject({
+      why: `${leader?.id} leads term ${leader?.currentTerm}.`,
+    });
+  });
+
+  it.each([
+    ['pre-vote', 'pre-vote-started', 'timed-out-by-hand'],
+    ['no-op', 'became-leader', 'entry-stored'],
+  ] as const)('with %s, tells with %s of %s', (capability, kind, other) => {
+    const agenda = [{ at: 10, command: { do: 'time-out', node: 'S1' } as const }];
+    const run = new Run({ seed: 1, nodes: 3, capabilities: [capability], agenda });
+    let moment = run.at(0, 0);
+    while (!moment.world.event.facts.some((one) => one.kind === kind)) moment = run.next(0, moment);
+    const fact = moment.world.event.facts.find((one) => one.kind === other) as Fact;
+    expect(sayingOf(moment, en).why).toContain(tell(en.facts, fact).title);
+  });
+
+  it('says with the vote that decides it that nobody wins', () => {
+    const agenda = ['S1', 'S2'].map((node) => ({
+      at: 100,
+      command: { do: 'time-out', node } as const,
+    }));
+    const run = new Run({ seed: 3, nodes: 4, agenda });
+    let [moment, said] = [run.at(0, 0), sayingOf(run.at(0, 0), en)];
+    while (!situation('split', { term: 1, needed: 3, nodes: 4 }).test(said.why ?? '')) {
+      moment = run.next(0, moment);
+      said = sayingOf(moment, en);
+      if (moment.world.time > 250) break;
+    }
+    const decides = [caption('votes-for'), caption('voted-for-another')];
+    expect(decides.some((title) => title.test(said.title))).toBe(true);
+  });
+
+  it.each([
+    ['English', en],
+    ['Chinese', zh],
+  ])('names every node to which one event did the same, in %s', (_, words) => {
+    const run = new Run({ seed: 1, nodes: 5 });
+    const commands: readonly Command[] = [
+      { do: 'kill', node: 'S1' },
+      { do: 'kill', node: 'S3' },
+      { do: 'kill', node: 'S4' },
+      { do: 'weather', strength: 0 },
+    ];
+    let { tip } = run.branch(0);
+    for (const command of commands) ({ tip } = run.act(0, tip, { at: 10, command }));
+    const fact = tip.world.event.facts.find(({ kind }) => kind === 'restarted') as Fact;
+    const { title } = tell(words.facts, fact);
+    const said = sayingOf(tip, words);
+    expect(said.title).toBe(words.headline.several(title, ['S3', 'S4']));
+    expect(said.why).toBe(tellSituation(words.situations, situationOf(tip.world)).title);
+  });
+});

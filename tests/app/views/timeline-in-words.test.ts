@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { en } from '../../../src/i18n/en/messages.js';
+import { timelineInWords } from '../../../src/app/diagrams/timeline/in-words.js';
+import { Run } from '../../support/run.js';
+
+it('The timeline tells a screen reader the term and leader of this event, not of the one before', () => {
+  const run = new Run({
+    seed: 1,
+    nodes: 3,
+    agenda: [{ at: 460, command: { do: 'kill', node: 'S3' } }],
+  });
+  const said: string[] = [];
+  const expected: string[] = [];
+  while (run.world.time < 900) {
+    run.next();
+    for (const fact of run.world.event.facts) {
+      if (fact.kind !== 'election-started' && fact.kind !== 'became-leader') continue;
+      const leader = fact.kind === 'became-leader' ? fact.node : '';
+      expected.push(en.transport.timelineLabel(`${run.world.time}`, fact.term, leader));
+      said.push(timelineInWords(run.world, en));
+    }
+  }
+  expect(said).toEqual(expected);
+  expect(said).toHaveLength(4);
+});

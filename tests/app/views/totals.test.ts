@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { countedIn } from '../../../src/teaching/scenarios/claim.js';
+import type { Fact } from '../../../src/core/simulation/facts.js';
+import { leaderOf } from '../../../src/core/simulation/world.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { counting } from '../../../src/app/features/embed/totals.js';
+import { preferences } from '../../support/preferences.js';
+
+it('The totals of a frame are those of all its events, even if it skips some or goes back', () => {
+  const raftarium = createRaftarium({ seed: 3, nodes: 5 }, preferences);
+  raftarium.dispatch({ do: 'stream', every: 100, to: 'leader' });
+  raftarium.dispatch({ do: 'weather', strength: 3 });
+  const count = counting();
+  const checked = (time: number) => {
+    while (raftarium.playhead().time < time) raftarium.moveTowards(time);
+    const { moment } = raftarium.playhead();
+    const run = raftarium.run();
+    const { id } = raftarium.branch();
+    const facts: Fact[] = [];
+    for (let i = 0; i <= moment.world.events; i++) facts.push(...run.at(id, i).world.event.facts);
+    const totals = count(moment);
+    expect(totals).toMatchObject({
+      elections: countedIn({ elections: 0 }, facts),
+      wins: countedIn({ wins: 0 }, facts),
+    });
+    expect(totals.term).toBe(Math.max(...moment.world.servers.map((one) => one.node.currentTerm)));
+    return totals;
+  };
+  const early = checked(900);
+  const before = raftarium.playhead().moment;
+  raftarium.dispatch({ do: 'kill', node: leaderOf(before.world)?.id ?? '' });
+  const late = checked(4000);
+  expect(late.elections).toBeGreaterThan(early.elections);
+  expect(late.commits).toBeGreaterThan(early.commits);
+  expect(count(before)).toEqual(early);
+});

@@ -1,0 +1,129 @@
+import { cross, pairs, range } from 'd3';
+import { describe, expect, it } from 'vitest';
+import { wallsOf, type Wall } from '../../../src/app/features/faults/walls.js';
+import {
+  distance,
+  type Geometry,
+  type Point,
+  type Spot,
+} from '../../../src/app/diagrams/stage/geometry.js';
+import { laneBetween, pointOn } from '../../../src/app/diagrams/stage/lanes.js';
+import { layOut } from '../../../src/app/diagrams/stage/lay-out.js';
+
+const ids = (n: number) => range(n).map((i) => `S${i + 1}`);
+
+/** Stages of a laptop, an upright screen, a phone and an embed, in px. */
+const STAGES = [
+  [738, 390],
+  [552, 590],
+  [390, 290],
+  [430, 215],
+] as const;
+
+type Groups = readonly (readonly string[])[];
+
+/**
+ * Every way to split n nodes into two groups of neighbours, and one split into three groups: S1 with S2, S3, and the
+ * rest.
+ */
+function groupings(n: number): readonly Groups[] {
+  const two = cross(range(n), range(1, n))
+    .filter(([first, length]) => first + length <= n)
+    .map(([first, length]) => {
+      const group = ids(n).slice(first, first + length);
+      return [group, ids(n).filter((id) => !group.includes(id))];
+    });
+  return n < 4 ? two : [...two, [ids(n).slice(0, 2), ids(n).slice(2, 3), ids(n).slice(3)]];
+}
+
+interface Case {
+  readonly name: string;
+  readonly geometry: Geometry;
+  readonly groups: Groups;
+  readonly walls: readonly Wall[];
+}
+
+const casesOf = (n: number): readonly Case[] =>
+  cross(STAGES, groupings(n)).map(([[width, height], groups]) => {
+    const geometry = layOut(ids(n), { width, height }, 14);
+    const name = `${groups.map((group) => group.join(' ')).join(' | ')} on ${width} × ${height}`;
+    return { name, geometry, groups, walls: wallsOf(groups, geometry) };
+  });
+
+/** The names of all cases with an error. */
+const wrong = (n: number, isWrong: (one: Case) => boolean) =>
+  casesOf(n)
+    .filter(isWrong)
+    .map(({ name }) => name);
+
+/** True if a point is to the right of a line. */
+const isRight = (from: Point, to: Point, { x, y }: Point) =>
+  (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x) > 0;
+
+/** The number of walls that a message between two nodes meets. */
+function crossings(walls: readonly Wall[], geometry: Geometry, from: Spot, to: Spot): number {
+  const lane = laneBetween(geometry, from, to);
+  const way = [from, ...range(0, 1.01, 0.1).map((t) => pointOn(lane, t)), to];
+  return cross(
+    walls.flatMap((wall) => pairs(wall)),
+    pairs(way),
+  ).filter(
+    ([[a, b], [c, d]]) =>
+      isRight(a, b, c) !== isRight(a, b, d) && isRight(c, d, a) !== isRight(c, d, b),
+  ).length;
+}
+
+const NODES = [2, 3, 4, 5, 7, 9];
+
+describe('The walls between groups', () => {
+  it('are none where all are in one', () => {
+    const { geometry } = casesOf(5)[0]!;
+    expect(wallsOf([ids(5)], geometry)).toEqual([]);
+  });
+
+  it.each(NODES)('stand in the way of messages between neighbours of two groups: %i nodes', (n) => {
+    const failing = wrong(n, ({ geometry, groups, walls }) =>
+      geometry.spots.some((spot, i) => {
+        const next = geometry.spots[(i + 1) % n]!;
+        const together = groups.some((group) => group.includes(spot.id) && group.includes(next.id));
+        return [
+          [spot, next],
+          [next, spot],
+        ].some(([a, b]) => crossings(walls, geometry, a!, b!) > 0 === together);
+      }),
+    );
+    expect(failing).toEqual([]);
+  });
+
+  it.each(NODES)('touch no node and no words: %i nodes', (n) => {
+    const failing = wrong(n, ({ geometry: { spots, reach, em }, walls }) =>
+      walls
+        .flat()
+        .some((point) =>
+          spots.some(
+            ({ x, y, seat }) =>
+              Math.hypot(point.x - x, point.y - y) < reach ||
+              (seat !== null && distance(seat, point) < 0.25 * em),
+          ),
+        ),
+    );
+    expect(failing).toEqual([]);
+  });
+
+  it('are straight between two rows of nodes', () => {
+    const geometry = layOut(ids(4), { width: 738, height: 390 }, 14);
+    const [wall = [], ...others] = wallsOf(
+      [
+        ['S1', 'S2'],
+        ['S3', 'S4'],
+      ],
+      geometry,
+    );
+    expect(others).toEqual([]);
+    const [first, last] = [wall[0]!, wall.at(-1)!];
+    for (const { x, y } of wall) {
+      const share = (x - first.x) / (last.x - first.x);
+      expect(first.y + share * (last.y - first.y)).toBeCloseTo(y);
+    }
+  });
+});

@@ -1,0 +1,169 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { lines, type Edits, type LineName } from '../../../src/core/edits/lines.js';
+import { readLine } from '../../../src/core/edits/read-line.js';
+import { rulesFrom } from '../../../src/core/edits/compile-rules.js';
+import { MAX_LENGTH } from '../../../src/core/edits/tokens.js';
+import { mistakes } from '../../../src/core/edits/bugs.js';
+import { entriesFrom, logOf, termsOf } from '../../support/nodes.js';
+
+const names = Object.keys(lines) as readonly LineName[];
+
+/** The reason of a slip and the text that it marks. */
+function slipIn(name: LineName, typed: string) {
+  const read = readLine(name, typed);
+  if (read.ok) throw new Error(`${typed} was read as ${read.text}`);
+  const { from, to, reason } = read.slip;
+  return [reason.kind, typed.slice(from, to)];
+}
+
+/** The terms of a log with entries 1 to 4 from term 1 that gets entries 2 and 3 from term 2. */
+const stored = (edits: Edits) =>
+  termsOf(rulesFrom(edits).store?.(logOf(1, 1, 1, 1), 1, entriesFrom(2, 2, 2)) ?? logOf());
+
+describe('a line of Figure 2', () => {
+  it('stands in the docs', () => {
+    const page = readFileSync('docs/edit-figure-2.md', 'utf8').replaceAll('\\|', '|');
+    const rows = names.map(
+      (name) => new RegExp(`^\\| \`${name}\` +\\| \`(.*?)\` `, 'm').exec(page)?.[1],
+    );
+    expect(rows).toEqual(names.map((name) => lines[name].text));
+  });
+
+  it.each(names)('is written as it would be formatted: %s', (name) => {
+    expect(readLine(name, lines[name].text)).toEqual({ ok: true, text: lines[name].text });
+  });
+
+  it.each(Object.entries(mistakes))('is written so in the bug %s, too', (_, edits) => {
+    for (const [name, text] of Object.entries(edits))
+      expect(readLine(name as LineName, text)).toEqual({ ok: true, text });
+  });
+
+  it.each([
+    ['majority', 'floor( n/2 )+1', '⌊n / 2⌋ + 1'],
+    ['majority', '⌊(n + 1) / 2⌋', '⌊(n + 1) / 2⌋'],
+    ['majority', 'n - (1 - 1) - 1', 'n - (1 - 1) - 1'],
+    ['majority', '(n - 1) - 1', 'n - 1 - 1'],
+    ['majority', 'ceil(n / -2)', '⌈n / -2⌉'],
+    ['vote', 'votedFor == null || votedFor == candidateId', lines.vote.text],
+    ['vote', 'votedFor in {null, candidateId}', 'votedFor ∈ {null, candidateId}'],
+    ['vote', 'not (votedFor != null)', 'not votedFor ≠ null'],
+    ['vote', '(votedFor = null) = true', '(votedFor = null) = true'],
+    ['vote', 'true and (false or true)', 'true and (false or true)'],
+    ['count-vote', 'voter not in votes', 'voter ∉ votes'],
+    [
+      'up-to-date',
+      '(lastLogTerm, lastLogIndex) >= (myLastTerm, myLastIndex)',
+      lines['up-to-date'].text,
+    ],
+    [
+      'commit',
+      'count(matchIndex[i] >= N) >= majority && log[N].term == currentTerm',
+      lines.commit.text,
+    ],
+  ] as const)('takes any keyboard: %s = %s', (name, typed, text) => {
+    expect(readLine(name, typed)).toEqual({ ok: true, text });
+    expect(readLine(name, text)).toEqual({ ok: true, text });
+  });
+
+  it.each([
+    ['vote', '', 'empty', ''],
+    ['vote', ' ', 'empty', ' '],
+    ['vote', 'votedFor < candidateId', 'no-order', 'votedFor < candidateId'],
+    ['vote', 'votedFor = 3', 'unlike', '3'],
+    ['vote', 'votedfor = null', 'unknown', 'votedfor'],
+    ['vote', 'votedFor', 'type', 'votedFor'],
+    ['vote', 'votedFor = ', 'value-missing', ''],
+    ['vote', 'true true', 'left-over', 'true'],
+    ['vote', '(true', 'unclosed', '('],
+    ['vote', 'true; false', 'strange', ';'],
+    ['vote', 'constructor', 'unknown', 'constructor'],
+    ['vote', '__proto__ = null', 'unknown', '__proto__'],
+    ['vote', 'votedFor.length > 0', 'left-over', '.'],
+    ['majority', 'n / 2 < 3 < 4', 'one-comparison', '<'],
+    ['majority', 'true', 'type', 'true'],
+    ['majority', 'count(true)', 'unknown', 'true'],
+    ['majority', 'floor(n, 2)', 'left-over', '2'],
+    ['log-matches', 'log[1].constructor = 1', 'unknown', 'log[1].constructor'],
+    ['log-matches', 'log = 1', 'unlike', '1'],
+    ['commit', 'matchIndex[N] > 1', 'type', 'matchIndex[N]'],
+  ] as const)('marks what is wrong: %s = %s', (name, typed, kind, marked) => {
+    expect(slipIn(name, typed)).toEqual([kind, marked]);
+  });
+
+  it.each(names)('can be read or refused while it is typed or deleted: %s', (name) => {
+    const { text } = lines[name];
+    for (let at = 0; at <= text.length; at++) {
+      const [before, after] = [text.slice(0, at), text.slice(at)];
+      for (const typed of [before, after, before + after.slice(1)])
+        expect(() => readLine(name, typed)).not.toThrow();
+    }
+  });
+
+  it('has a limited length, so that reading it takes no time', () => {
+    expect(slipIn('vote', `${'('.repeat(MAX_LENGTH)}true`)[0]).toBe('too-long');
+    expect(slipIn('vote', '('.repeat(MAX_LENGTH))[0]).toBe('value-missing');
+  });
+
+  it('finds no name that every object has', () => {
+    for (const name of ['toString', 'valueOf', 'hasOwnProperty', 'constructor', '__proto__'])
+      expect(slipIn('majority', name)).toEqual(['unknown', name]);
+  });
+});
+
+describe('rules made of edited lines', () => {
+  it('replace only what is edited', () => {
+    const rules = rulesFrom({ vote: 'votedFor ≠ candidateId' });
+    expect(Object.keys(rules)).toEqual(['mayVoteFor']);
+    expect(rules.mayVoteFor?.('S1', 'S1')).toBe(false);
+    expect(rules.mayVoteFor?.(null, 'S1')).toBe(true);
+  });
+
+  it('compare pairs from the left', () => {
+    const { isUpToDate } = rulesFrom({ 'up-to-date': '(lastLogIndex, lastLogTerm) > (2, 1)' });
+    const of = (index: number, term: number) =>
+      isUpToDate?.({ index, term }, { index: 0, term: 0 });
+    expect([of(2, 1), of(2, 2), of(1, 9), of(3, 0)]).toEqual([false, true, false, true]);
+  });
+
+  it('count servers', () => {
+    const { leaderCommit } = rulesFrom({ commit: 'count(matchIndex[i] ≥ N) ≥ majority' });
+    expect(leaderCommit?.(0, [3, 2, 1], 2, logOf(1, 1, 1), 2)).toBe(2);
+  });
+
+  it('give whole numbers, and timers that let time pass', () => {
+    const rules = rulesFrom({ 'election-term': 'currentTerm / 2', 'election-timeout': '0 / 0' });
+    expect(rules.electionTerm?.(5)).toBe(2);
+    expect(rules.electionTimeout?.(200, 100)).toBe(10);
+    expect(rulesFrom({ 'heartbeat-interval': '1 / 0' }).heartbeatInterval?.(1, 1)).toBe(60_000);
+  });
+
+  it('delete and append entries as each line says', () => {
+    expect(stored({ append: 'i > lastLogIndex' })).toEqual([1, 2, 2]);
+    expect(stored({ 'delete-to': 'i' })).toEqual([1, 2, 2, 1]);
+    expect(stored({ conflict: 'false' })).toEqual([1, 1, 1, 1]);
+    expect(stored({ conflict: 'false', append: 'true' })).toEqual([1, 1, 1, 1, 2, 2]);
+  });
+});
+
+it('refuses a count within a count, which could take years', () => {
+  expect(slipIn('commit', 'count(count(true) > 0) > 0')).toEqual(['left-over', 'true']);
+});
+
+it.each(['0.0000001', '1'.padEnd(30, '0'), `n${'+1'.repeat(90)}`])(
+  'can read again what it has made of %s',
+  (typed) => {
+    const read = readLine('majority', typed);
+    expect(read.ok && readLine('majority', read.text)).toEqual(read);
+  },
+);
+
+it.each([
+  ['majority', `${'-'.repeat(150)}n`],
+  ['majority', `${'⌊'.repeat(90)}n${'⌋'.repeat(90)}`],
+  ['vote', `${'not '.repeat(45)}true`],
+  ['vote', `${'1=1||'.repeat(38)}true`],
+  ['vote', `${'('.repeat(27)}true${'=true)'.repeat(27)}`],
+] as const)('reads a deeply nested line: %s = %s', (name, typed) => {
+  expect(readLine(name, typed).ok).toBe(true);
+});

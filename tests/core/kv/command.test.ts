@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest';
+import { formatCommand, MAX_COMMAND_LENGTH, parseCommand } from '../../../src/core/kv/command.js';
+
+describe('reading a command', () => {
+  it.each([
+    ['SET x 5', { do: 'SET', key: 'x', value: '5' }],
+    ['SET x = 5', { do: 'SET', key: 'x', value: '5' }],
+    ['SET x=5', { do: 'SET', key: 'x', value: '5' }],
+    ['  set   colour   dark-blue  ', { do: 'SET', key: 'colour', value: 'dark-blue' }],
+    ['GET x', { do: 'GET', key: 'x' }],
+    ['get x', { do: 'GET', key: 'x' }],
+    ['DEL x', { do: 'DEL', key: 'x' }],
+    ['x = 5', { do: 'SET', key: 'x', value: '5' }],
+    ['x=5', { do: 'SET', key: 'x', value: '5' }],
+    ['SET x ＝ 5', { do: 'SET', key: 'x', value: '5' }],
+    ['ＳＥＴ　ｘ＝５', { do: 'SET', key: 'x', value: '5' }],
+    ['ｘ＝５', { do: 'SET', key: 'x', value: '5' }],
+    ['ＧＥＴ ｘ', { do: 'GET', key: 'x' }],
+    // A value that the first release accepted stays the same value.
+    ['SET x = ５', { do: 'SET', key: 'x', value: '５' }],
+  ])('%s', (text, command) => {
+    expect(parseCommand(text)).toEqual({ ok: true, command });
+  });
+
+  it.each([
+    ['', 'empty'],
+    ['   ', 'empty'],
+    ['PUT x 5', 'unknown-verb'],
+    ['x 5', 'unknown-verb'],
+    ['x =', 'no-value'],
+    ['PUT x = 5', 'unknown-verb'],
+    ['x = 5 6', 'extra'],
+    ['SETx 5', 'unknown-verb'],
+    ['SET', 'no-key'],
+    ['GET', 'no-key'],
+    ['SET = 5', 'no-key'],
+    ['SET x', 'no-value'],
+    ['SET x =', 'no-value'],
+    ['SET x 5 6', 'extra'],
+    ['GET x y', 'extra'],
+    ['DEL x = 5', 'extra'],
+  ])('tells what is wrong with "%s": %s', (text, error) => {
+    expect(parseCommand(text)).toEqual({ ok: false, error });
+  });
+
+  it.each([
+    ['SET x=', 'SET x = '],
+    ['GET ', ' get  '],
+  ])('takes %s… of 40 characters, however much white space is typed with it', (short, long) => {
+    const rest = 'v'.repeat(MAX_COMMAND_LENGTH - short.length);
+    expect(parseCommand(`${short}${rest}`).ok).toBe(true);
+    expect(parseCommand(`${long}${rest} `).ok).toBe(true);
+    const length = MAX_COMMAND_LENGTH + 1;
+    expect(parseCommand(`${long}${rest}v`)).toEqual({ ok: false, error: 'too-long', length });
+  });
+});
+
+describe('writing a command', () => {
+  it.each(['SET x = 5', 'GET x', 'DEL x'])('gives back what it reads: %s', (text) => {
+    const parsed = parseCommand(text);
+    expect(parsed.ok && formatCommand(parsed.command)).toBe(text);
+  });
+});

@@ -1,0 +1,707 @@
+import { describe, expect, it } from 'vitest';
+import type { MistakeName } from '../../../src/core/edits/bugs.js';
+import { withMistake } from '../../../src/core/edits/with-bug.js';
+import { CAPABILITIES, withCapabilities } from '../../../src/core/raft/capabilities.js';
+import { RULES, type RaftFact } from '../../../src/core/raft/facts.js';
+import type { Input, RequestVote } from '../../../src/core/raft/messages.js';
+import type { RaftNode } from '../../../src/core/raft/node.js';
+import { figure2 } from '../../../src/core/raft/rules.js';
+import {
+  appendEntries,
+  appendReply,
+  AT,
+  candidateWith,
+  commandInput,
+  DEADLINE,
+  entriesFrom,
+  factOf,
+  leaderWith,
+  logOf,
+  nodeWith,
+  OLD_TIMER,
+  requestVote,
+  take,
+  voteReply,
+} from '../../support/nodes.js';
+
+type Kind = RaftFact['kind'];
+type Case = readonly [when: string, taken: ReturnType<typeof take>, fact: object];
+
+const due = { at: { ...AT, now: OLD_TIMER.deadline } };
+const log = logOf(1, 1, 3);
+const follower = nodeWith({ currentTerm: 4, leaderId: 'S2', log });
+
+/** The paper's objection to the step of a node with a bug, from its fact. */
+function despite(
+  node: RaftNode,
+  input: Input,
+  mistake: MistakeName,
+  kind: RaftFact['kind'],
+): unknown {
+  const { facts } = take(node, input, { rules: withMistake(figure2, mistake) });
+  const fact = facts.find((one) => one.kind === kind);
+  return fact !== undefined && 'despite' in fact ? fact.despite : undefined;
+}
+
+/** All capabilities. */
+const beyond = withCapabilities(figure2, CAPABILITIES);
+
+const leading = (changes: Partial<RaftNode>, more: object = {}): RaftNode => {
+  const node = leaderWith(changes);
+  const state = { since: 0, heardAt: {}, transfer: null, hasYielded: false, reads: [] };
+  return { ...node, leadership: { ...node.leadership!, beyond: { ...state, ...more } } };
+};
+const beyondLeader = leading({});
+const alone: RaftNode = {
+  ...beyondLeader,
+  peers: [],
+};
+const handingOver = leading(
+  {},
+  {
+    since: 990,
+    transfer: { to: 'S2', since: 700, until: 900, isTold: true },
+  },
+);
+const asking = candidateWith({
+  currentTerm: 1,
+  candidacy: { ...candidateWith().candidacy!, term: 2 },
+});
+
+const preVote = (changes: Partial<RequestVote> = {}): Input & { kind: 'request' } => ({
+  kind: 'request',
+  path: '/pre_vote',
+  body: { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0, ...changes },
+});
+const preVoteReply = (voteGranted: boolean): Input => ({
+  kind: 'reply',
+  from: 'S2',
+  path: '/pre_vote',
+  request: { term: 2, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 },
+  sentAt: 990,
+  body: { term: 1, voteGranted },
+});
+
+/** Answered by the process around the node. */
+type ByServer = 'read-locally';
+
+/** Their facts take several steps, and have their own tests. */
+const IN_RUNS = ['snapshots', 'sessions', 'members', 'learners'] as const;
+
+type OfOneStep = Exclude<RaftFact, { rule: (typeof IN_RUNS)[number] }>['kind'];
+
+/** For each kind of fact, the steps that report it, and its values. */
+const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
+  'election-started': [
+    [
+      'a follower’s timer runs out',
+      take(nodeWith({ currentTerm: 2 }), DEADLINE, due),
+      { rule: 'followers-2', node: 'S1', term: 3, before: 2, waited: 150, asked: 2 },
+    ],
+    [
+      'a candidate’s timer runs out',
+      take(candidateWith({ currentTerm: 2 }), DEADLINE, due),
+      { rule: 'candidates-4', node: 'S1', term: 3, before: 2, waited: 150, asked: 2 },
+    ],
+  ],
+  'votes-requested-again': [
+    [
+      'a candidate has no answer yet',
+      take(candidateWith(), DEADLINE),
+      { rule: 'retry-rpc', node: 'S1', term: 1, from: ['S2', 'S3'] },
+    ],
+  ],
+  'vote-granted': [
+    [
+      'it votes',
+      take(nodeWith(), requestVote()),
+      {
+        rule: 'request-vote-2',
+        node: 'S1',
+        candidate: 'S2',
+        term: 1,
+        votedFor: null,
+        restartsTimer: true,
+      },
+    ],
+  ],
+  'vote-refused': [
+    [
+      'the candidate’s term is over',
+      take(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 })),
+      {
+        rule: 'request-vote-1',
+        reason: 'stale-term',
+        node: 'S1',
+        candidate: 'S2',
+        term: 2,
+        currentTerm: 4,
+      },
+    ],
+    [
+      'it has voted for another',
+      take(nodeWith({ currentTerm: 1, votedFor: 'S3' }), requestVote()),
+      {
+        rule: 'request-vote-2',
+        reason: 'already-voted',
+        node: 'S1',
+        candidate: 'S2',
+        term: 1,
+        votedFor: 'S3',
+      },
+    ],
+    [
+      'its own log is more up to date',
+      take(follower, requestVote({ term: 4, lastLogIndex: 7, lastLogTerm: 2 })),
+      {
+        rule: 'request-vote-2',
+        reason: 'log-behind',
+        node: 'S1',
+        candidate: 'S2',
+        term: 4,
+        lastLogIndex: 7,
+        lastLogTerm: 2,
+        ownLastLogIndex: 3,
+        ownLastLogTerm: 3,
+      },
+    ],
+  ],
+  'vote-counted': [
+    [
+      'a vote is granted',
+      take(
+        candidateWith({ peers: ['S2', 'S3', 'S4', 'S5'] }),
+        voteReply('S3', { term: 1, voteGranted: true }),
+      ),
+      {
+        rule: 'candidates-2',
+        node: 'S1',
+        voter: 'S3',
+        granted: true,
+        term: 1,
+        votes: 2,
+        needed: 3,
+        again: false,
+      },
+    ],
+    [
+      'a vote is refused',
+      take(candidateWith(), voteReply('S3', { term: 1, voteGranted: false })),
+      {
+        rule: 'candidates-2',
+        node: 'S1',
+        voter: 'S3',
+        granted: false,
+        term: 1,
+        votes: 1,
+        needed: 2,
+        again: false,
+      },
+    ],
+  ],
+  'became-leader': [
+    [
+      'a majority has voted for it',
+      take(candidateWith(), voteReply('S2', { term: 1, voteGranted: true })),
+      { rule: 'candidates-2', node: 'S1', term: 1, votes: 2, clusterSize: 3, remembers: false },
+    ],
+  ],
+  'term-adopted': (
+    [
+      ['follower', nodeWith({ currentTerm: 1 })],
+      ['candidate', candidateWith()],
+      ['leader', leaderWith()],
+    ] as const
+  ).map(([role, node]) => [
+    `a ${role} hears of a higher one`,
+    take(node, requestVote({ term: 6 })),
+    { rule: 'all-servers-2', node: 'S1', from: 1, to: 6, role },
+  ]),
+  'leader-recognised': [
+    [
+      'a follower hears from its leader for the first time',
+      take(nodeWith({ currentTerm: 1 }), appendEntries()),
+      { rule: 'followers-1', node: 'S1', leader: 'S2', term: 1 },
+    ],
+    [
+      'a candidate hears of the winner',
+      take(candidateWith(), appendEntries({ leaderId: 'S3' })),
+      { rule: 'candidates-3', node: 'S1', leader: 'S3', term: 1 },
+    ],
+  ],
+  'append-refused': [
+    [
+      'the sender’s term is over',
+      take(follower, appendEntries({ term: 3 })),
+      {
+        rule: 'append-entries-1',
+        reason: 'stale-term',
+        node: 'S1',
+        leader: 'S2',
+        term: 3,
+        currentTerm: 4,
+      },
+    ],
+    [
+      'there is no entry at prevLogIndex',
+      take(follower, appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4 })),
+      {
+        rule: 'append-entries-2',
+        reason: 'no-entry',
+        node: 'S1',
+        leader: 'S2',
+        term: 4,
+        prevLogIndex: 5,
+        prevLogTerm: 4,
+        lastLogIndex: 3,
+        ownTerm: null,
+      },
+    ],
+    [
+      'the entry there is of another term',
+      take(follower, appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 2 })),
+      {
+        rule: 'append-entries-2',
+        reason: 'other-term',
+        node: 'S1',
+        leader: 'S2',
+        term: 4,
+        prevLogIndex: 3,
+        prevLogTerm: 2,
+        lastLogIndex: 3,
+        ownTerm: 3,
+      },
+    ],
+  ],
+  'append-accepted': [
+    [
+      'a heartbeat fits',
+      take(follower, appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3 })),
+      {
+        rule: 'append-entries-2',
+        node: 'S1',
+        leader: 'S2',
+        term: 4,
+        prevLogIndex: 3,
+        entries: 0,
+        from: 4,
+        stored: 0,
+      },
+    ],
+    [
+      'one entry of two is new',
+      take(
+        follower,
+        appendEntries({ term: 4, prevLogIndex: 2, prevLogTerm: 1, entries: entriesFrom(3, 3, 4) }),
+      ),
+      {
+        rule: 'append-entries-4',
+        node: 'S1',
+        leader: 'S2',
+        term: 4,
+        prevLogIndex: 2,
+        entries: 2,
+        from: 4,
+        stored: 1,
+      },
+    ],
+  ],
+  'entries-deleted': [
+    [
+      'entries conflict',
+      take(
+        follower,
+        appendEntries({ term: 4, prevLogIndex: 1, prevLogTerm: 1, entries: entriesFrom(2, 2) }),
+      ),
+      { rule: 'append-entries-3', node: 'S1', from: 2, to: 3, ownTerm: 1, leaderTerm: 2 },
+    ],
+  ],
+  'heartbeat-sent': [
+    [
+      'the interval is over',
+      take(leaderWith({ currentTerm: 5 }), DEADLINE),
+      { rule: 'leaders-1', node: 'S1', term: 5 },
+    ],
+  ],
+  'entry-stored': [
+    [
+      'a leader takes a command',
+      take(leaderWith({ currentTerm: 5, log }), commandInput('DEL x')),
+      {
+        rule: 'leaders-2',
+        node: 'S1',
+        index: 4,
+        term: 5,
+        command: 'DEL x',
+        sent: 2,
+        others: 2,
+      },
+    ],
+    [
+      'a leader begins its term with an empty entry',
+      take(
+        candidateWith({ currentTerm: 5, log }),
+        voteReply('S3', { term: 5, voteGranted: true }),
+        { rules: withCapabilities(figure2, ['no-op']) },
+      ),
+      { rule: 'no-op', node: 'S1', index: 4, term: 5, command: '', sent: 2, others: 2 },
+    ],
+  ],
+  'append-acknowledged': [
+    [
+      'a follower confirms',
+      take(
+        leaderWith({ currentTerm: 3, log }, { match: { S2: 1 } }),
+        appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }),
+      ),
+      { rule: 'leaders-3', node: 'S1', follower: 'S2', matchIndex: 3, before: 1 },
+    ],
+    [
+      'it confirms what was known',
+      take(
+        leaderWith({ currentTerm: 3, log }, { match: { S2: 3 } }),
+        appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }),
+      ),
+      { rule: 'leaders-3', node: 'S1', follower: 'S2', matchIndex: 3, before: 3 },
+    ],
+  ],
+  'commit-withheld': [
+    [
+      'a majority has an entry of an earlier term',
+      take(
+        leaderWith({ currentTerm: 4, log }),
+        appendReply('S2', { term: 4, success: true }, { prevLogIndex: 3 }),
+      ),
+      {
+        rule: 'leaders-4',
+        node: 'S1',
+        index: 3,
+        term: 3,
+        command: 'SET x = 3.3',
+        currentTerm: 4,
+        copies: 2,
+        clusterSize: 3,
+      },
+    ],
+  ],
+  'next-index-lowered': [
+    [
+      'a follower refuses',
+      take(
+        leaderWith({ currentTerm: 3, log }),
+        appendReply('S2', { term: 3, success: false }, { prevLogIndex: 3 }),
+      ),
+      { rule: 'leaders-3', node: 'S1', follower: 'S2', nextIndex: 3, before: 4 },
+    ],
+  ],
+  committed: [
+    [
+      'a majority holds an entry of the leader’s term',
+      take(
+        leaderWith({ currentTerm: 3, log, commitIndex: 1, lastApplied: 1 }),
+        appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }),
+      ),
+      { rule: 'leaders-4', node: 'S1', from: 1, to: 3, copies: 2, clusterSize: 3 },
+    ],
+  ],
+  'commit-learned': [
+    [
+      'the leader has committed more',
+      take(
+        { ...follower, commitIndex: 1, lastApplied: 1 },
+        appendEntries({ term: 4, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 3 }),
+      ),
+      { rule: 'append-entries-5', node: 'S1', from: 1, to: 2, leaderCommit: 3 },
+    ],
+  ],
+  applied: [
+    [
+      'commitIndex rises',
+      take(
+        { ...follower, commitIndex: 1, lastApplied: 1 },
+        appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3, leaderCommit: 3 }),
+      ),
+      { rule: 'all-servers-1', node: 'S1', from: 1, to: 3 },
+    ],
+  ],
+  'reply-ignored': [
+    [
+      'it was asked in an earlier term',
+      take(
+        leaderWith({ currentTerm: 5 }),
+        appendReply('S3', { term: 4, success: true }, { prevLogIndex: 0 }),
+      ),
+      {
+        rule: 'stale-reply',
+        reason: 'older-term',
+        node: 'S1',
+        from: 'S3',
+        requestTerm: 4,
+        currentTerm: 5,
+      },
+    ],
+    [
+      'the election is decided',
+      take(leaderWith({ currentTerm: 5 }), voteReply('S3', { term: 5, voteGranted: true })),
+      {
+        rule: 'stale-reply',
+        reason: 'election-over',
+        node: 'S1',
+        from: 'S3',
+        requestTerm: 5,
+        currentTerm: 5,
+      },
+    ],
+  ],
+  'not-leader': [
+    [
+      'a follower gets a client’s command',
+      take(follower, commandInput('GET x')),
+      { rule: 'client-to-leader', node: 'S1', leader: 'S2', command: 'GET x' },
+    ],
+    [
+      'nobody leads',
+      take(candidateWith(), commandInput('GET x')),
+      { rule: 'client-to-leader', node: 'S1', leader: null, command: 'GET x' },
+    ],
+  ],
+
+  // Beyond Figure 2
+  'pre-vote-started': [
+    [
+      'a follower’s timer runs out',
+      take(nodeWith({ currentTerm: 2 }), DEADLINE, { ...due, rules: beyond }),
+      { rule: 'pre-vote', node: 'S1', term: 3, currentTerm: 2, waited: 150, asked: 2 },
+    ],
+  ],
+  'pre-vote-granted': [
+    [
+      'it has not heard from a leader',
+      take(nodeWith(), preVote()),
+      { rule: 'pre-vote', node: 'S1', candidate: 'S2', term: 1 },
+    ],
+  ],
+  'pre-vote-refused': [
+    [
+      'it is in that term',
+      take(nodeWith({ currentTerm: 4 }), preVote({ term: 4 })),
+      {
+        rule: 'pre-vote',
+        reason: 'stale-term',
+        node: 'S1',
+        candidate: 'S2',
+        term: 4,
+        currentTerm: 4,
+      },
+    ],
+    [
+      'it has heard from a leader',
+      take({ ...follower, leaderHeardAt: 900 }, preVote({ term: 5, lastLogTerm: 9 })),
+      {
+        rule: 'pre-vote',
+        reason: 'has-leader',
+        node: 'S1',
+        candidate: 'S2',
+        term: 5,
+        leader: 'S2',
+        ago: 100,
+      },
+    ],
+    [
+      'its log is better',
+      take(follower, preVote({ term: 5, lastLogIndex: 1, lastLogTerm: 1 })),
+      {
+        rule: 'pre-vote',
+        reason: 'log-behind',
+        node: 'S1',
+        candidate: 'S2',
+        term: 5,
+        lastLogIndex: 1,
+        lastLogTerm: 1,
+        ownLastLogIndex: 3,
+        ownLastLogTerm: 3,
+      },
+    ],
+  ],
+  'pre-vote-counted': [
+    [
+      'a node says what it would do',
+      take(asking, preVoteReply(false)),
+      {
+        rule: 'pre-vote',
+        node: 'S1',
+        voter: 'S2',
+        granted: false,
+        term: 2,
+        votes: 1,
+        needed: 2,
+      },
+    ],
+  ],
+  'stepped-down': [
+    [
+      'nobody has answered',
+      take(beyondLeader, DEADLINE, { rules: beyond }),
+      {
+        rule: 'check-quorum',
+        node: 'S1',
+        term: 1,
+        heard: 1,
+        clusterSize: 3,
+        within: 200,
+      },
+    ],
+  ],
+  'transfer-started': [
+    [
+      'it is told to hand over',
+      take(beyondLeader, { kind: 'transfer', to: 'S2' }, { rules: beyond }),
+      { rule: 'transfer', node: 'S1', to: 'S2', term: 1, missing: 0 },
+    ],
+  ],
+  'timeout-now-sent': [
+    [
+      'the other log is complete',
+      take(beyondLeader, { kind: 'transfer', to: 'S2' }, { rules: beyond }),
+      { rule: 'transfer', node: 'S1', to: 'S2', term: 1 },
+    ],
+  ],
+  'timeout-now-ignored': [
+    [
+      'the term is over',
+      take(follower, {
+        kind: 'request',
+        path: '/timeout_now',
+        body: { term: 3, leaderId: 'S3' },
+      }),
+      { rule: 'transfer', node: 'S1', leader: 'S3', term: 3, currentTerm: 4 },
+    ],
+  ],
+  'transfer-given-up': [
+    [
+      'nobody has taken over',
+      take(handingOver, DEADLINE, { rules: beyond }),
+      { rule: 'transfer', node: 'S1', to: 'S2', waited: 300 },
+    ],
+  ],
+  'read-taken': [
+    [
+      'a majority has to confirm',
+      take(
+        { ...beyondLeader, log: logOf(1), commitIndex: 1 },
+        { kind: 'read', call: 1, command: 'GET x', by: 'index' },
+        { rules: beyond },
+      ),
+      { rule: 'read-index', node: 'S1', command: 'GET x', readIndex: 1, asked: 2 },
+    ],
+  ],
+  'read-waits': [
+    [
+      'it has committed nothing in its term',
+      take(
+        beyondLeader,
+        { kind: 'read', call: 1, command: 'GET x', by: 'index' },
+        { rules: beyond },
+      ),
+      { rule: 'read-index', node: 'S1', command: 'GET x', term: 1 },
+    ],
+  ],
+  'read-confirmed': [
+    [
+      'it is its own majority',
+      take(
+        { ...alone, log: logOf(1), commitIndex: 1 },
+        { kind: 'read', call: 1, command: 'GET x', by: 'index' },
+        { rules: beyond },
+      ),
+      {
+        rule: 'read-index',
+        node: 'S1',
+        command: 'GET x',
+        readIndex: 1,
+        heard: 1,
+        clusterSize: 1,
+      },
+    ],
+  ],
+  'read-by-lease': [
+    [
+      'nobody else can be elected',
+      take(
+        { ...alone, log: logOf(1), commitIndex: 1 },
+        { kind: 'read', call: 1, command: 'GET x', by: 'lease' },
+        { rules: beyond },
+      ),
+      { rule: 'lease-reads', node: 'S1', command: 'GET x', readIndex: 1, left: 160 },
+    ],
+  ],
+};
+
+describe.each(Object.entries(told))('the fact %s', (kind, cases) => {
+  it.each(cases)('is told when %s, with what was compared', (_, taken, values) => {
+    const fact = factOf(taken, kind as Kind);
+    expect(fact).toEqual({ kind, ...values });
+    expect(RULES).toHaveProperty([fact?.rule ?? '']);
+  });
+});
+
+describe('facts', () => {
+  it('are told by every rule of Figure 2 that the program cites', () => {
+    const cited = Object.values(told).flatMap((cases) =>
+      cases.flatMap(([, taken]) => taken.facts.map(({ rule }) => rule)),
+    );
+    expect([...new Set(cited), ...IN_RUNS].toSorted()).toEqual(Object.keys(RULES).toSorted());
+  });
+
+  it('come in the order in which the decisions fell', () => {
+    const deposed = take(leaderWith({ log: logOf(1) }), requestVote({ term: 2 }));
+    expect(deposed.facts.map(({ kind }) => kind)).toEqual(['term-adopted', 'vote-refused']);
+    const replaced = take(
+      nodeWith({ currentTerm: 1, log: logOf(1, 1) }),
+      appendEntries({
+        term: 2,
+        prevLogIndex: 1,
+        prevLogTerm: 1,
+        entries: entriesFrom(2, 2),
+        leaderCommit: 2,
+      }),
+    );
+    expect(replaced.facts.map(({ kind }) => kind)).toEqual([
+      'term-adopted',
+      'leader-recognised',
+      'entries-deleted',
+      'append-accepted',
+      'commit-learned',
+      'applied',
+    ]);
+  });
+
+  it('say what the paper would have done, where a wrong rule decides', () => {
+    const beyond = appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4, leaderCommit: 5 });
+    const first = appendEntries({ term: 4, entries: entriesFrom(1, 1) });
+    const conflict = appendEntries({
+      term: 4,
+      prevLogIndex: 1,
+      prevLogTerm: 1,
+      entries: entriesFrom(2, 4),
+    });
+    expect(despite(follower, beyond, 'heartbeats-unchecked', 'append-accepted')).toBe('no-match');
+    expect(despite(follower, first, 'appends-blindly', 'append-accepted')).toBe('stored-already');
+    expect(despite(follower, first, 'always-truncates', 'entries-deleted')).toBe('no-conflict');
+    expect(despite(follower, conflict, 'tail-kept', 'entries-deleted')).toBe('tail-kept');
+    expect(despite(follower, conflict, 'no-bounds-check', 'entries-deleted')).toBe(undefined);
+    const leads = leaderWith({ currentTerm: 4, log });
+    const refused = appendReply('S2', { term: 4, success: false }, { prevLogIndex: 3 });
+    const late = appendReply('S2', { term: 1, success: true }, { prevLogIndex: 3 });
+    const short = appendReply('S2', { term: 4, success: true }, { prevLogIndex: 1 });
+    const acknowledged = 'append-acknowledged';
+    expect(despite(leads, refused, 'reply-success-ignored', acknowledged)).toBe('refused');
+    expect(despite(leads, late, 'late-acks-counted', acknowledged)).toBe('older-term');
+    expect(despite(leads, short, 'match-is-last-index', acknowledged)).toEqual({ vouched: 1 });
+  });
+
+  it('are silent where nothing is decided: a leader that is known already needs no telling', () => {
+    const known = take(nodeWith({ currentTerm: 1, leaderId: 'S2' }), appendEntries());
+    expect(known.facts.map(({ kind }) => kind)).toEqual(['append-accepted']);
+  });
+});

@@ -1,0 +1,65 @@
+import { describe, expect, it } from 'vitest';
+import { applyCommand } from '../../../src/core/kv/machine.js';
+import { ledByS1 } from '../../support/led.js';
+import type { Run } from '../../support/run.js';
+
+function send(run: Run, sequence: number, client = 'C1', to = 'leader') {
+  run.do({ do: 'request', to, command: 'ADD x 1', client, sequence });
+  return run.pass(200).answers.at(-1);
+}
+
+describe('ADD', () => {
+  it.each([
+    [{}, 'ADD x 1', '1'],
+    [{ x: '5' }, 'add x -7', '-2'],
+    [{ x: '9007199254740992' }, 'ADD x ＋１', '9007199254740993'],
+    [{ x: 'anna' }, 'ADD x 1', null],
+    [{ x: '1' }, 'ADD x 0.5', null],
+  ])('turns %j with %s into %s', (machine, command, result) => {
+    expect(applyCommand(machine, command)).toEqual({
+      machine: result === null ? machine : { x: result },
+      result,
+    });
+  });
+});
+
+describe('a retry', () => {
+  it('is executed again without sessions', () => {
+    const run = ledByS1({});
+    expect([send(run, 1), send(run, 1)]).toMatchObject([{ result: '1' }, { result: '2' }]);
+  });
+
+  it('gets the first reply, also through a follower', () => {
+    const run = ledByS1({ capabilities: ['sessions'] });
+    expect(send(run, 1)).toEqual(send(run, 1, 'C1', 'S2'));
+    expect(run.told('client-registered')).toHaveLength(3);
+    expect(run.told('duplicate-skipped')[0]).toMatchObject({ client: 'C1', index: 2, first: 1 });
+    expect(send(run, 2)).toMatchObject({ result: '2' });
+    expect(send(run, 1)).toEqual({ error: 'old-sequence' });
+  });
+
+  it.each(['C2', 'constructor', '__proto__'])(
+    'is told apart from the same number of %s',
+    (other) => {
+      const run = ledByS1({ capabilities: ['sessions'] });
+      send(run, 1);
+      expect([send(run, 1, other), send(run, 1, other)]).toMatchObject([
+        { result: '2' },
+        { result: '2' },
+      ]);
+    },
+  );
+
+  it('is recognised after all servers have restarted from snapshots', () => {
+    const run = ledByS1({
+      capabilities: ['sessions', 'snapshots'],
+      settings: { snapshotAfter: 1 },
+    });
+    const first = send(run, 1);
+    for (const node of ['S1', 'S2', 'S3']) {
+      run.do({ do: 'kill', node });
+      run.do({ do: 'restart', node });
+    }
+    expect(send(run.untilLeader(), 1)).toEqual(first);
+  });
+});

@@ -1,0 +1,46 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { getsOver, play, script, type Script } from '../../support/faults.js';
+import { SEED } from '../../support/seed.js';
+
+/** Fails with everything needed to repeat the failure: the seed, and the shortest failing script. */
+function assertForAll(numRuns: number, holds: (script: Script) => void): void {
+  const { failed, counterexample, errorInstance } = fc.check(fc.property(script, holds), {
+    numRuns,
+  });
+  if (!failed) return;
+  const shrunk = JSON.stringify(counterexample?.[0]);
+  throw new Error(`SEED=${SEED} ${String(errorInstance)}\n${shrunk}`, { cause: errorInstance });
+}
+
+describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
+  it('break no promise of the paper, and no node', () => {
+    const happened = new Set<string>();
+    assertForAll(160, (script) => {
+      const run = play(script);
+      expect(run.safety.violations).toEqual([]);
+      expect(run.told('panicked')).toEqual([]);
+      for (const fact of run.facts) {
+        happened.add(fact.kind);
+        if (fact.kind === 'call-failed') happened.add(fact.failure);
+        if ('reason' in fact) happened.add(fact.reason);
+      }
+    });
+    // Ensures that the test is meaningful.
+    const decisions = 'committed entries-deleted next-index-lowered votes-requested-again';
+    const refusals = 'stale-term already-voted log-behind no-entry other-term';
+    const tooLate = 'older-term election-over message-lost';
+    const failures = 'connection-refused timed-out';
+    const faults =
+      'partitioned message-held thawed clock-set link-set timers-met message-delivered';
+    for (const what of [decisions, refusals, tooLate, failures, faults].join(' ').split(' ')) {
+      expect(happened).toContain(what);
+    }
+  });
+
+  it('are got over: soon a request is answered, and all logs are one', () => {
+    assertForAll(15, (script) => {
+      expect(getsOver(play(script))).toBe(true);
+    });
+  });
+});

@@ -1,0 +1,68 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { Unjudged } from '../../../src/external/judge/gaps.js';
+import { judged, told } from '../../support/traces.js';
+
+/** A line as an object, with its server's whole state. */
+type Line = Readonly<Record<string, unknown>> & {
+  readonly state: Readonly<Record<string, unknown>>;
+};
+
+/** A sample with the whole state in every line, so that leaving out lines loses nothing else. */
+function sample(name: string): readonly Line[] {
+  const states = new Map<string, Readonly<Record<string, unknown>>>();
+  const text = readFileSync(`tests/external/judge/samples/${name}.ndjson`, 'utf8').trim();
+  return text.split('\n').map((json) => {
+    const line = JSON.parse(json) as Line & { readonly boot: number };
+    const known = states.get(`${line.boot}`) ?? {};
+    const {
+      from = 1,
+      log = [],
+      ...changes
+    } = { ...line.state } as { from?: number; log?: unknown[] };
+    const before = (known['log'] ?? []) as readonly unknown[];
+    const isRewritten = line.state !== undefined && 'log' in line.state;
+    const whole = isRewritten ? [...before.slice(0, from - 1), ...log] : before;
+    const state = { ...known, ...changes, log: whole };
+    states.set(`${line.boot}`, state);
+    return { ...line, state };
+  });
+}
+
+const written = (lines: readonly object[]) => lines.map((line) => JSON.stringify(line)).join('\n');
+
+const without = (lines: readonly Line[], field: string) =>
+  written(lines.map((line) => ({ ...line, state: { ...line.state, [field]: undefined } })));
+
+const gapsOf = (text: string) => judged(text).gaps.map(({ of }): Unjudged => of);
+
+const KINDS = ['start', 'timeout', 'send', 'request', 'reply', 'command', 'stop'] as const;
+
+describe('what is not recorded', () => {
+  const right = sample('right');
+
+  it.each(KINDS)('is not held against anybody: lines of the kind %s', (kind) => {
+    expect(told(judged(written(right.filter(({ ev }) => ev !== kind))))).toEqual([]);
+    expect(told(judged(written(right.filter(({ ev }) => ev === kind))))).toEqual([]);
+  });
+
+  it.each(['role', 'currentTerm', 'votedFor', 'log', 'commitIndex', 'matchIndex', 'deadline'])(
+    'is not held against anybody: %s',
+    (field) => {
+      expect(told(judged(without(right, field)))).toEqual([]);
+    },
+  );
+
+  it('is named, with what could not be judged for it', () => {
+    expect(gapsOf(written(right))).toEqual([]);
+    expect(gapsOf(without(right, 'log'))).toEqual(['logs']);
+    expect(gapsOf(written(right.filter(({ ev }) => ev !== 'reply')))).toEqual(['answers']);
+    expect(gapsOf(without(right, 'currentTerm'))).toEqual(['everything']);
+  });
+
+  it('hides a mistake only where that rests on it', () => {
+    const wrong = sample('half');
+    expect(told(judged(without(wrong, 'log')))[0]).toBe('25 S0 candidates-2');
+    expect(told(judged(written(wrong.filter(({ ev }) => ev !== 'reply'))))).toEqual([]);
+  });
+});

@@ -1,0 +1,135 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { judged } from '../../../src/node/cli/judge.js';
+
+const page = readFileSync('docs/your-own-run.md', 'utf8');
+const blocks = (language: string) =>
+  [...page.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, 'g'))].map(
+    ([, text = '']) => text,
+  );
+const [example = ''] = blocks('json');
+const [said = '', inJson = ''] = blocks('text');
+
+const folder = mkdtempSync(join(tmpdir(), 'raftarium-judge-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** Writes a file and returns its name. */
+function file(text: string, name = 'run.ndjson'): string {
+  const path = join(folder, name);
+  writeFileSync(path, text);
+  return path;
+}
+
+/** The program's output and exit code. */
+async function run(...args: readonly string[]) {
+  const lines: string[] = [];
+  const errors: string[] = [];
+  const status = await judged(args, {
+    out: (line) => lines.push(line),
+    err: (line) => errors.push(line),
+  });
+  return { status, lines, errors };
+}
+
+const sample = (name: string) => `tests/external/judge/samples/${name}.ndjson`;
+
+describe('npm run judge', () => {
+  it('says of the documented run what is documented', async () => {
+    const { status, lines, errors } = await run(file(example));
+    expect([status, errors]).toEqual([1, []]);
+    expect(`${lines.join('\n')}\n`).toBe(said);
+    expect(await run(file(example), '--json')).toMatchObject({ status: 1, lines: [inJson.trim()] });
+  });
+
+  it('ends with 0 where nothing is wrong', async () => {
+    const right = { status: 0, errors: [] };
+    expect(await run(sample('right'))).toMatchObject({
+      ...right,
+      lines: ['Nothing contradicts Figure 2 in 250 steps. Another run may still show a bug.'],
+    });
+    const json = '{"steps":250,"unread":0,"wrong":[]}';
+    expect(await run(sample('right'), '--json')).toMatchObject({ ...right, lines: [json] });
+  });
+
+  it('does not let a name from the file command the terminal, or pass for a line of its own', async () => {
+    const named = example.replaceAll('"node":3', String.raw`"node":"x\u001b[31m\nNothing"`);
+    const { lines } = await run(file(named));
+    expect(lines.some((line) => line.includes('\n'))).toBe(false);
+    expect(lines[1]).toContain(
+      String.raw`x\u001b[31m\nNothing votes for S1`.replace(String.raw`\u001b`, '\u001B'),
+    );
+  });
+
+  it('names the file of each step where there are several', async () => {
+    const [first = '', ...rest] = example.trim().split('\n');
+    const names = [file(first, 'a.ndjson'), file(rest.join('\n'), 'b.ndjson')];
+    const { lines } = await run(...names, '--json');
+    expect(JSON.parse(lines[0] ?? '')).toMatchObject({ wrong: [{ file: names[1], line: 6 }] });
+  });
+
+  it('speaks Chinese where it is asked to', async () => {
+    const { lines } = await run(sample('half'), '--language', 'zh');
+    expect(lines[1]).toMatch(/^ {2}第 25 行：S0 .*（候选人规则 2，§5\.2）$/);
+  });
+
+  it.each([
+    [[], /^Which run\?/],
+    [['nowhere.ndjson'], /^nowhere\.ndjson: there is no such file\.$/],
+    [['src'], /^src: this is a folder/],
+    [['README.md'], /^README\.md: This is neither a saved run nor a known kind/],
+    [['--fast'], /--fast/],
+    [['--language', 'tlh', 'x'], /^--language must be one of en, zh\.$/],
+  ])('says in a sentence what is wrong with %j, and ends with 2', async (args, sentence) => {
+    const { status, lines, errors } = await run(...args);
+    expect([status, lines]).toEqual([2, []]);
+    expect(errors.join('\n')).toMatch(sentence);
+  });
+
+  it('is there as a script that prints nothing else, and reads standard input', () => {
+    const { status, stdout } = spawnSync('npm', ['run', '-s', 'judge', '--', '-', '--json'], {
+      encoding: 'utf8',
+      input: example,
+    });
+    expect([status, stdout]).toEqual([1, inJson]);
+  });
+
+  it('reads what the recorder in TypeScript writes', async () => {
+    const [recorder = ''] = blocks('ts');
+    const written = join(folder, 'typescript.ndjson');
+    const program = join(folder, 'recorder.ts');
+    writeFileSync(program, recorder.replace("'run.ndjson'", JSON.stringify(written)));
+    const { record } = (await import(program)) as { record: (...said: unknown[]) => void };
+    const raft = { id: 1, role: 'follower', currentTerm: 0, votedFor: null, log: [] as unknown[] };
+    record(raft, 'start');
+    // It votes for two candidates in one term.
+    for (const candidateId of [2, 3]) {
+      const request = { term: 2, candidateId, lastLogIndex: 0, lastLogTerm: 0 };
+      Object.assign(raft, { currentTerm: 2, votedFor: candidateId });
+      record(raft, 'request', candidateId, request, { term: 2, voteGranted: true });
+    }
+    const { lines } = await run(written, '--json');
+    const wrong = { line: 3, node: 'S1', rule: 'request-vote-2', weight: 'promise' };
+    expect(JSON.parse(lines[0] ?? '')).toEqual({ steps: 3, unread: 0, wrong: [wrong] });
+  });
+
+  it.runIf(spawnSync('python3', ['--version']).status === 0)(
+    'reads what the recorder in Python writes',
+    async () => {
+      const [recorder = ''] = blocks('python');
+      const program = `${recorder}
+from types import SimpleNamespace as S
+raft = S(id=1, role="follower", current_term=0, voted_for=None, commit_index=0, log=[])
+record(raft, "start")
+raft.current_term, raft.voted_for = 2, 2
+record(raft, "request", 2, S(term=2, candidate_id=2, last_log_index=0, last_log_term=0), S(term=2, vote_granted=True))
+`;
+      rmSync(join(folder, 'run.ndjson'), { force: true });
+      expect(spawnSync('python3', ['-c', program], { cwd: folder }).status).toBe(0);
+      const { lines } = await run(join(folder, 'run.ndjson'), '--json');
+      expect(lines).toEqual(['{"steps":2,"unread":0,"wrong":[]}']);
+    },
+  );
+});

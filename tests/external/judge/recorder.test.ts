@@ -1,0 +1,114 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { judged, told } from '../../support/traces.js';
+
+/*
+ * Tries `docs/recorder.go` with the small Raft in `go`, whose time and randomness come from a seed. Without Go, the
+ * saved results in `samples` are judged instead; `npx vitest run tests/external/judge -u` updates them.
+ */
+
+/** The saved runs: arguments, first wrong step, and broken properties by line. */
+const SAMPLES = {
+  right: { args: '-nodes 5 -seed 4 -for 1200ms', first: undefined, harms: [] },
+  half: {
+    args: '-nodes 5 -seed 17 -for 200ms -mistake half',
+    first: '25 S0 candidates-2',
+    harms: ['26 election-safety'],
+  },
+  'always-truncates': {
+    args: '-seed 5 -for 900ms -mistake always-truncates',
+    first: '52 S0 append-entries-3',
+    harms: ['80 leader-completeness', '91 state-machine-safety'],
+  },
+  'any-log': {
+    args: '-seed 8 -for 1050ms -mistake any-log',
+    first: '107 S0 request-vote-2',
+    harms: ['108 leader-completeness'],
+  },
+  'vote-forgotten': {
+    args: '-seed 4 -for 1500ms -mistake vote-forgotten',
+    first: '95 S2 persistent-state',
+    harms: [],
+  },
+} as const;
+
+/** Possible bugs, each with a run that shows it and the rule that breaks first. */
+const MISTAKES = [
+  ['always-truncates', '-seed 13', 'append-entries-3'],
+  ['any-answer', '-seed 8', 'leaders-3'],
+  ['any-log', '-seed 1', 'request-vote-2'],
+  ['any-timer', '-seed 5', 'followers-2'],
+  ['any-vote', '-seed 17', 'request-vote-2'],
+  ['appends', '-seed 19', 'append-entries-4'],
+  ['blind-commit', '-seed 11', 'append-entries-5'],
+  ['candidate-goes-on', '-seed 2', 'candidates-3'],
+  ['few-copies', '-seed 19', 'leaders-4'],
+  ['half', '-seed 6 -nodes 5', 'candidates-2'],
+  ['heartbeat-unchecked', '-seed 8', 'append-entries-2'],
+  ['last-term', '-seed 6', 'request-vote-2'],
+  ['late-vote', '-seed 3 -nodes 5', 'stale-reply'],
+  ['log-forgotten', '-seed 20', 'persistent-state'],
+  ['match-kept', '-seed 5', 'leaders-3'],
+  ['match-last', '-seed 19', 'leaders-3'],
+  ['never-back', '-seed 10', 'leaders-3'],
+  ['no-timer', '-seed 12', 'followers-2'],
+  ['old-commit', '-seed 9', 'leaders-4'],
+  ['old-leader', '-seed 9', 'append-entries-1'],
+  ['old-timer', '-seed 9', 'followers-2'],
+  ['own-last-commit', '-seed 11', 'append-entries-5'],
+  ['reply-term', '-seed 16', 'all-servers-2'],
+  ['role-kept', '-seed 7', 'all-servers-2'],
+  ['tail-kept', '-seed 9', 'append-entries-3'],
+  ['term-reused', '-seed 7', 'followers-2'],
+  ['vote-forgotten', '-seed 20', 'persistent-state'],
+  ['vote-kept', '-seed 7', 'all-servers-2'],
+  ['vote-no-timer', '-seed 12', 'followers-2'],
+  ['vote-unnoted', '-seed 6', 'request-vote-2'],
+] as const;
+
+describe.each(Object.entries(SAMPLES))('the run that lies here as %s', (name, { first, harms }) => {
+  it('is judged', () => {
+    const verdict = judged(readFileSync(`tests/external/judge/samples/${name}.ndjson`, 'utf8'));
+    expect(told(verdict)[0]).toBe(first);
+    expect(verdict.harms.map(({ step, promise }) => `${step.place.line} ${promise}`)).toEqual(
+      harms,
+    );
+  });
+});
+
+const hasGo = spawnSync('go', ['version']).status === 0;
+
+describe.runIf(hasGo)('the recorder for Go', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raftarium-go-'));
+  const program = join(folder, 'ownraft');
+  const trace = join(folder, 'run.ndjson');
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  beforeAll(() => {
+    cpSync('tests/external/judge/go', folder, { recursive: true });
+    cpSync('docs/recorder.go', join(folder, 'raft', 'recorder.go'));
+    execFileSync('go', ['build', '-o', program, '.'], { cwd: folder });
+  });
+
+  /** The recording of a run. */
+  function record(args: string): string {
+    execFileSync(program, args.split(' '), { env: { RAFT_TRACE: trace } });
+    return readFileSync(trace, 'utf8');
+  }
+
+  it.each(Object.entries(SAMPLES))('writes what lies here as %s', async (name, { args }) => {
+    await expect(record(args)).toMatchFileSnapshot(`samples/${name}.ndjson`);
+  });
+
+  it.each(MISTAKES)('shows what is wrong: %s', (mistake, args, rule) => {
+    const { findings } = judged(record(`${args} -mistake ${mistake}`));
+    expect(findings[0]?.rule).toBe(rule);
+  });
+
+  it.each([1, 2, 3, 4, 5])('shows nothing wrong where nothing is (seed %i)', (seed) => {
+    expect(told(judged(record(`-nodes 5 -seed ${seed}`)))).toEqual([]);
+  });
+});

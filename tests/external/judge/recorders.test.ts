@@ -1,0 +1,128 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { transformWithOxc } from 'vite';
+import { describe, expect, it } from 'vitest';
+import { judged, readAll, told } from '../../support/traces.js';
+
+/*
+ * Tries the recorders in `docs/your-own-run.md`. Programs in `recorders` use them to tell the same story: S3 votes for
+ * two candidates, then stores entries from one of them. Languages that are not installed are skipped.
+ */
+
+const files = [
+  ...readFileSync('docs/your-own-run.md', 'utf8').matchAll(
+    /`(?<name>recorder\.\w+)`:\n\n```\w+\n(?<code>.*?)```/gis,
+  ),
+].map(({ groups }) => groups as { readonly name: string; readonly code: string });
+
+/** The commands for each language. The first also shows whether it is installed. */
+const LANGUAGES = {
+  'recorder.py': ['python3 story.py'],
+  'recorder.ts': ['node raft.js'],
+  'recorder.rs': ['rustc --edition 2021 story.rs', './story'],
+  'Recorder.java': ['javac -encoding UTF-8 Recorder.java Story.java', 'java Story'],
+} as const;
+
+/** A text with every character that is special in JSON or in a language's output. */
+const TEXT = '"\\ \n\t\0\u001B[31m é 服 \u2028 \' {a: 1}, (b)';
+
+/** Commands that are not plain text, as in the programs called `awkward`, with their expected form. */
+const AWKWARD = {
+  'recorder.py': {
+    programs: ['python3 awkward.py'],
+    commands: [
+      TEXT,
+      TEXT,
+      String.raw`\xff`,
+      { kind: 'PUT', key: TEXT, value: [1, 2] },
+      { GET: 'inf' },
+    ],
+  },
+  'recorder.ts': {
+    programs: ['node awkward.js'],
+    commands: [TEXT, { key: TEXT, value: '1' }, [1, 2], { a: 1 }],
+  },
+  'recorder.rs': {
+    programs: ['rustc --edition 2021 awkward.rs', './awkward'],
+    commands: [
+      { Put: { key: TEXT, value: -1 } },
+      { Append: [TEXT, [1, 2]] },
+      { Get: TEXT },
+      { Wait: 'inf' },
+      'Stop',
+    ],
+  },
+  'Recorder.java': {
+    programs: ['javac -encoding UTF-8 Recorder.java Story.java Awkward.java', 'java Awkward'],
+    commands: [TEXT, { kind: 'PUT', key: TEXT, value: [1, 2] }, [1], 'NaN'],
+  },
+} as const;
+
+it('stand in the document by the names of their files', () => {
+  expect(files.map(({ name }) => name)).toEqual(Object.keys(LANGUAGES));
+});
+
+/** The recording of the story. */
+async function record({ name, code }: (typeof files)[number], programs: readonly string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'raftarium-recorder-'));
+  try {
+    cpSync('tests/external/judge/recorders', folder, { recursive: true });
+    writeFileSync(join(folder, name), code);
+    if (name.endsWith('.ts')) {
+      writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
+      for (const file of ['raft', 'recorder', 'awkward']) {
+        const text = readFileSync(join(folder, `${file}.ts`), 'utf8');
+        writeFileSync(
+          join(folder, `${file}.js`),
+          (await transformWithOxc(text, `${file}.ts`)).code,
+        );
+      }
+    }
+    for (const program of programs) {
+      const [command = '', ...args] = program.split(' ');
+      execFileSync(command, args, { cwd: folder });
+    }
+    return readFileSync(join(folder, 'run.ndjson'), 'utf8');
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+describe.each(files)('$name', (file) => {
+  const programs = LANGUAGES[file.name as keyof typeof LANGUAGES];
+  const isInstalled = spawnSync(programs[0].split(' ')[0] ?? '', ['--version']).status === 0;
+
+  it.runIf(isInstalled)('writes what can be read and judged', async () => {
+    const text = await record(file, programs);
+    expect(told(judged(text))).toEqual(['7 S3 request-vote-2']);
+    const last = readAll(text).recordings[0]?.steps.at(-1);
+    expect(last).toMatchObject({ node: 'S3', peer: 'S2', reply: { success: true } });
+    const { role, votedFor, commitIndex, log } = last!.state;
+    expect([role, votedFor, commitIndex, ...log!]).toEqual([
+      'follower',
+      'S1',
+      0,
+      { term: 1, command: 'say "x"' },
+    ]);
+  });
+
+  it.runIf(isInstalled)('writes valid JSON for every value, and keeps its names', async () => {
+    const { programs: awkward, commands } = AWKWARD[file.name as keyof typeof AWKWARD];
+    const text = await record(file, awkward);
+    const lines = text
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line) as { ev: string; req: unknown });
+    expect(lines.flatMap(({ ev, req }) => (ev === 'command' ? [req] : []))).toEqual(commands);
+    const { unread, recordings } = readAll(text);
+    expect(unread).toEqual([]);
+    const last = recordings[0]?.steps.findLast(({ event }) => event === 'command');
+    expect(last).toMatchObject({
+      node: 'S1',
+      state: { role: 'leader', currentTerm: 1, votedFor: 'S1' },
+    });
+    expect(last?.state.log).toHaveLength(commands.length);
+  });
+});

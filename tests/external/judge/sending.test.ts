@@ -1,0 +1,142 @@
+import { describe, expect, it } from 'vitest';
+import { judged } from '../../support/traces.js';
+
+/** The errors in a run, and how serious they are. */
+const found = (...lines: readonly object[]) =>
+  judged(lines.map((line) => JSON.stringify(line)).join('\n')).findings.map(
+    ({ what, weight, step }) => `${step.place.line} ${what.kind} ${weight}`,
+  );
+
+const follows = { role: 'follower', currentTerm: 2, votedFor: -1, commitIndex: 0 };
+const log = [
+  [1, 'a'],
+  [1, 'b'],
+  [2, 'x'],
+];
+const start = (node: number, state: object = {}) => ({
+  node,
+  ev: 'start',
+  state: { ...follows, log, ...state },
+});
+
+const append = (changes: object = {}) => ({
+  Term: 3,
+  LeaderId: 1,
+  PrevLogIndex: 2,
+  PrevLogTerm: 1,
+  Entries: [],
+  LeaderCommit: 0,
+  ...changes,
+});
+const vote = { Term: 3, CandidateId: 2, LastLogIndex: 3, LastLogTerm: 2 };
+const sends = (req: object, state?: object) => ({ node: 1, ev: 'send', peer: 2, req, state });
+const hears = (req: object, res: object, state?: object) => ({
+  node: 1,
+  ev: 'reply',
+  peer: 2,
+  req,
+  res,
+  state,
+});
+
+describe('what a server sends', () => {
+  const steppedDown = [
+    start(1, { role: 'leader', votedFor: 1 }),
+    hears(append({ Term: 2 }), { Term: 3, Success: false }, { role: 'follower', currentTerm: 3 }),
+  ];
+
+  it('is an AppendEntries only if it leads', () => {
+    expect(found(...steppedDown, sends(append()))).toEqual(['3 office-misstated promise']);
+    // An earlier request may be written down late.
+    expect(found(...steppedDown, sends(append({ Term: 2 })))).toEqual([]);
+  });
+
+  it('is a request for votes only if it is a candidate', () => {
+    const stands = { role: 'candidate', currentTerm: 3, votedFor: 1 };
+    const asks = { ...vote, CandidateId: 1 };
+    const timeout = { node: 1, ev: 'timeout', state: stands };
+    expect(found(start(1), timeout, sends(asks))).toEqual([]);
+    const votes = {
+      node: 3,
+      ev: 'request',
+      peer: 1,
+      req: asks,
+      res: { Term: 3, VoteGranted: true },
+    };
+    const voted = { ...votes, state: { currentTerm: 3, votedFor: 1 } };
+    const also = { node: 3, ev: 'send', peer: 2, req: { ...asks, CandidateId: 3 } };
+    const all = [start(1), start(3), timeout, voted, also];
+    expect(found(...all)).toEqual(['5 office-misstated promise']);
+  });
+
+  it('are the entries that stand in its own log, from nextIndex on', () => {
+    const leads = { role: 'leader', currentTerm: 3, votedFor: 1, nextIndex: { 2: 3 } };
+    const heard = hears(append(), { Term: 3, Success: true });
+    const sent = (...all: readonly object[]) =>
+      found(start(1, leads), heard, ...all.map((req) => sends(req)));
+    const right = append({ Entries: [[2, 'x']] });
+    expect(sent(right)).toEqual([]);
+    expect(sent(append({ Entries: [[2, 'y']] }))).toEqual(['3 entries-misstated promise']);
+    // nextIndex may have been lowered since it was looked up, but not every time.
+    const late = append({ PrevLogIndex: 3, PrevLogTerm: 2 });
+    expect(sent(late, late, right, late)).toEqual([]);
+    const skipped = [3, 4, 5].map((line) => `${line} entries-skipped time`);
+    expect(sent(late, late, late)).toEqual(skipped);
+  });
+});
+
+const answers = (req: object, res: object, state?: object) => ({
+  node: 1,
+  ev: 'request',
+  peer: 2,
+  req,
+  res,
+  state,
+});
+
+describe('what a server answers', () => {
+  it('deletes only what the leader contradicts, whether commands are recorded or not', () => {
+    const asks = append({ LeaderId: 2, Entries: [[3, 'd']] });
+    const refuses = (kept: number) =>
+      answers(asks, { Term: 3, Success: false }, { currentTerm: 3, log: log.slice(0, kept) });
+    expect(found(start(1), refuses(2))).toEqual([]);
+    expect(found(start(1), refuses(1))).toEqual(['2 entries-lost promise']);
+  });
+
+  it('is the same vote once more, for whom it has voted', () => {
+    const state = { currentTerm: 3, votedFor: 2 };
+    const voted = answers(vote, { Term: 3, VoteGranted: true }, state);
+    const refuses = answers(vote, { Term: 3, VoteGranted: false });
+    expect(found(start(1), voted, voted)).toEqual([]);
+    expect(found(start(1), voted, refuses)).toEqual(['3 vote-withheld time']);
+    // The field is not needed once there is a leader.
+    const led = answers(append({ LeaderId: 2 }), { Term: 3, Success: true });
+    expect(found(start(1), voted, led, refuses)).toEqual([]);
+  });
+});
+
+it('matchIndex never falls by a late reply', () => {
+  const leads = { role: 'leader', currentTerm: 3, votedFor: 1, matchIndex: { 2: 3 } };
+  const late = (matchIndex: object) =>
+    found(start(1, leads), hears(append(), { Term: 3, Success: true }, { matchIndex }));
+  expect(late({ 2: 3 })).toEqual([]);
+  expect(late({ 2: 2 })).toEqual(['2 match-lowered time']);
+});
+
+describe('where a line cannot be read', () => {
+  const req = append({ LeaderId: 2, Term: 2 });
+  const state = { log: log.slice(0, 1) };
+  const loses = { node: 1, ev: 'request', peer: 2, req, res: { Term: 2, Success: true }, state };
+  const lines = [start(1), loses].map((line) => JSON.stringify(line));
+
+  it('nothing is concluded from what it may have told', () => {
+    expect(judged(lines.join('\n')).findings).toHaveLength(1);
+    const cut = '{"node":1,"ev":"request","peer":2,"req":{"Term"';
+    expect(judged([lines[0], cut, lines[1]].join('\n')).findings).toEqual([]);
+  });
+
+  it('nor from what was before a file begins', () => {
+    const begins = JSON.stringify({ node: 1, ev: 'other', state: { role: 'follower' } });
+    expect(judged([begins, lines[1]].join('\n')).findings).toEqual([]);
+  });
+});

@@ -1,0 +1,57 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { NodeId } from '../../../src/core/raft/node.js';
+import { leaderOf } from '../../../src/core/simulation/world.js';
+import { Processes, type Arrival } from '../../support/processes.js';
+import { heardBy, type Absence } from '../../support/late-page.js';
+import { watched } from '../../support/watching.js';
+import '../../support/seed.js';
+
+const NODES: readonly NodeId[] = ['S1', 'S2', 'S3'];
+
+/** An action on a cluster, and the following time in ms. */
+type Step = readonly [what: 'write' | 'kill-leader' | 'restart' | 'isolate' | 'heal', ms: number];
+
+const node = fc.constantFrom(...NODES);
+
+const steps: fc.Arbitrary<readonly Step[]> = fc.array(
+  fc.tuple(
+    fc.constantFrom('write', 'write', 'kill-leader', 'restart', 'restart', 'isolate', 'heal'),
+    fc.integer({ min: 0, max: 700 }),
+  ),
+  { minLength: 5, maxLength: 25 },
+);
+
+/** Periods in which a page cannot reach a process, in ms since the start of the run. */
+const absences: fc.Arbitrary<readonly Absence[]> = fc.array(
+  fc.record({ node, from: fc.nat(5000), until: fc.nat(8000) }),
+  { maxLength: 4 },
+);
+
+/** A cluster that saves everything to disk, so that no faults can break a safety property. */
+function lived(seed: number, all: readonly Step[]): readonly Arrival[] {
+  const processes = new Processes({ seed, preset: 'figure-2' });
+  for (const [i, [what, ms]] of all.entries()) {
+    const leader = leaderOf(processes.world)?.id;
+    const id = NODES[i % NODES.length] ?? '';
+    if (what === 'write') processes.do({ do: 'request', to: 'leader', command: `SET x = ${i}` });
+    if (what === 'kill-leader' && leader !== undefined) processes.do({ do: 'kill', node: leader });
+    if (what === 'restart') for (const one of NODES) processes.do({ do: 'restart', node: one });
+    if (what === 'isolate') processes.do({ do: 'partition', groups: [[id]] });
+    if (what === 'heal') processes.do({ do: 'heal-all' });
+    processes.pass(ms);
+  }
+  return processes.arrivals;
+}
+
+describe('A page that does not see all of a healthy cluster', () => {
+  it('accuses it of nothing, whenever it attaches, and whomever it loses sight of', () => {
+    fc.assert(
+      fc.property(fc.nat(9999), steps, fc.nat(6000), absences, (seed, all, since, away) => {
+        const run = watched(heardBy(lived(seed, all), since, away));
+        expect(run.tip.safety.violations).toEqual([]);
+      }),
+      { numRuns: 60 },
+    );
+  });
+});

@@ -1,0 +1,210 @@
+import { array, assert, constantFrom, jsonValue, nat, oneof, property, tuple } from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { weightOf } from '../../../src/core/history/fact-priority.js';
+import { tell } from '../../../src/i18n/facts.js';
+import {
+  readAnswer,
+  readIntroduction,
+  readObservation,
+} from '../../../src/external/live/parse-events.js';
+import { roleOf } from '../../../src/core/raft/node.js';
+import type { Observation } from '../../../src/core/server/event-stream.js';
+import { leaderOf, type World } from '../../../src/core/simulation/world.js';
+import { shownTimer } from '../../../src/app/diagrams/stage/timers.js';
+import { languages } from '../../support/languages.js';
+import { Processes } from '../../support/processes.js';
+import { momentsOf, watched } from '../../support/watching.js';
+
+const INTRODUCTION = {
+  id: 'S1',
+  role: 'leader',
+  currentTerm: 2,
+  votedFor: 'S1',
+  log: [],
+  peers: { S2: 'http://127.0.0.1:7002' },
+  heartbeatInterval: 100,
+  electionTimeout: [150, 300],
+  boot: '0cc479',
+  seq: 128,
+  now: 1_795_501_157_104.688,
+  paused: false,
+  cut: [],
+  allowsFaults: true,
+};
+
+const { arrivals } = new Processes({ seed: 1 })
+  .until((world) => leaderOf(world) !== null)
+  .do({ do: 'request', to: 'S1', command: 'SET x = 1' })
+  .pass(300)
+  .do({ do: 'kill', node: 'S1' })
+  .pass(700);
+const steps = arrivals.flatMap(({ heard }) => (heard.kind === 'step' ? [heard.step] : []));
+
+describe('A process that introduces itself', () => {
+  it('is believed where all that is needed is there', () => {
+    expect(readIntroduction(INTRODUCTION)).toMatchObject({ id: 'S1', allowsFaults: true });
+  });
+
+  it.each([
+    ['nothing', null],
+    ['a text', 'S1'],
+    ['a list', [INTRODUCTION]],
+    ['another program', { status: 'ok' }],
+    ['no name', { ...INTRODUCTION, id: 7 }],
+    ['a clock that is no number', { ...INTRODUCTION, now: '12' }],
+    ['one election timeout', { ...INTRODUCTION, electionTimeout: [150] }],
+    ['peers that are no addresses', { ...INTRODUCTION, peers: { S2: 7002 } }],
+  ])('is not where it says %s', (_, value) => {
+    expect(readIntroduction(value)).toBeNull();
+  });
+});
+
+/** Leaves out timers when a step is written as JSON. */
+const untimed = (key: string, value: unknown) =>
+  /^(?:election|heartbeat|retry)Timer$/.test(key) ? null : value;
+
+const rolesIn = ({ servers }: World) => servers.map(({ node }) => roleOf(node));
+
+describe('A step that is told', () => {
+  it('is taken as it is', () => {
+    expect(steps.length).toBeGreaterThan(40);
+    for (const step of steps) expect(readObservation(JSON.stringify(step))).toEqual(step);
+  });
+
+  it('is passed over where it makes no sense', () => {
+    const [step] = steps;
+    expect(step).toBeDefined();
+    const wrong = [
+      '',
+      'null',
+      '[]',
+      '{',
+      JSON.stringify({ ...step, at: 'now' }),
+      JSON.stringify({ ...step, input: { kind: 'miracle' } }),
+      JSON.stringify({ ...step, input: { kind: '__proto__' } }),
+      JSON.stringify({
+        ...step,
+        input: { kind: 'request', exchange: 'a', from: 'S2', path: '/x' },
+      }),
+      JSON.stringify({
+        ...step,
+        sends: [{ exchange: 'a', to: 'S2', path: '__proto__', body: {} }],
+      }),
+      JSON.stringify({ ...step, state: { ...step?.state, log: { length: 1, from: 1 } } }),
+      // More entries are applied than committed, or committed than in the log.
+      JSON.stringify({ ...step, state: { ...step?.state, lastApplied: 1e9 } }),
+      JSON.stringify({ ...step, state: { ...step?.state, commitIndex: 1e9 } }),
+    ];
+    expect(wrong.filter((data) => readObservation(data) !== null)).toEqual([]);
+  });
+
+  it('need not tell the timers of its node', () => {
+    const heard = arrivals.map((arrival) => {
+      if (arrival.heard.kind === 'gone') return arrival;
+      const step = readObservation(JSON.stringify(arrival.heard.step, untimed));
+      return { ...arrival, heard: { kind: 'step', step: step as Observation } as const };
+    });
+    const worlds = momentsOf(watched(heard)).map(({ world }) => world);
+    const timed = momentsOf(watched(arrivals)).map(({ world }) => world);
+    expect(worlds.map(rolesIn)).toEqual(timed.map(rolesIn));
+    const nodes = worlds.flatMap(({ servers }) => servers.map(({ node }) => node));
+    expect(new Set(nodes.map(roleOf)).size).toBe(3);
+    expect(nodes.map(shownTimer).filter((timer) => timer !== null)).toEqual([]);
+  });
+
+  it('loses only those of its facts for which there is no sentence', () => {
+    const [step] = steps.filter(({ facts }) => facts.length > 0);
+    const facts = [...(step?.facts ?? []), { kind: 'sneezed', node: 'S1' }];
+    const read = readObservation(JSON.stringify({ ...step, facts }));
+    expect(read?.facts).toEqual(step?.facts);
+  });
+
+  it('never brings the page down, whatever has become of it on the way', () => {
+    const places = array(nat({ max: 40 }), { minLength: 1, maxLength: 5 });
+    const values = oneof(jsonValue(), constantFrom(-1, 1e9, 'S1', [], {}, null));
+    assert(
+      property(array(tuple(nat(), places, values), { maxLength: 20 }), (damages) => {
+        const all: unknown[] = steps.map((step) => JSON.parse(JSON.stringify(step)) as unknown);
+        for (const [which, way, value] of damages) damage(all[which % all.length], way, value);
+        const heard = all.flatMap((value, i) => {
+          const step = readObservation(JSON.stringify(value));
+          const arrival = arrivals[i];
+          return step === null || arrival === undefined
+            ? []
+            : [{ ...arrival, heard: { kind: 'step', step } as const }];
+        });
+        expect(watched(heard).tip.world.servers).toHaveLength(3);
+      }),
+      { numRuns: 60 },
+    );
+  });
+});
+
+describe('An answer to a client', () => {
+  it.each([null, 'SET x = 1', [], {}, { index: '1' }, { error: 'not-leader', leader: {} }])(
+    'is none where it is %j',
+    (body) => {
+      expect(readAnswer(body)).toBeNull();
+    },
+  );
+});
+
+describe('A fact that is told', () => {
+  const facts = steps.flatMap((step) => step.facts);
+
+  it.each([...new Map(facts.map((fact) => [fact.kind, fact]))])(
+    'is passed over where a field of %s is missing or is something else',
+    (_, fact) => {
+      const fields = Object.keys(fact).filter((key) => key !== 'despite');
+      const damaged = fields.flatMap((key) => [
+        { ...fact, [key]: undefined },
+        { ...fact, [key]: { a: 1 } },
+      ]);
+      const [step] = steps;
+      const read = readObservation(JSON.stringify({ ...step, facts: [...damaged, fact] }));
+      expect(read?.facts).toEqual([fact]);
+    },
+  );
+
+  it('can be told in every language, whatever has become of its line on the way', () => {
+    const lines = steps.filter((step) => step.facts.length > 0);
+    const values = [undefined, null, -1, 0.5, 1e300, 'S9', '__proto__', true, [], {}, [null]];
+    const random = seeded(1);
+    const pick = <T>(list: readonly T[]) => list[Math.floor(random() * list.length)] as T;
+    let told = 0;
+    for (let i = 0; i < 10_000; i++) {
+      const line = JSON.parse(JSON.stringify(pick(lines))) as Observation;
+      const way = Array.from({ length: 1 + Math.floor(random() * 4) }, () => pick(PLACES));
+      damage(random() < 0.5 ? line.facts : line, way, pick(values));
+      for (const fact of readObservation(JSON.stringify(line))?.facts ?? []) {
+        expect(weightOf(fact)).toBeGreaterThanOrEqual(0);
+        for (const { facts: sentences } of Object.values(languages)) {
+          expect(tell(sentences, fact).title).not.toMatch(/undefined|object Object/);
+        }
+        told++;
+      }
+    }
+    expect(told).toBeGreaterThan(5000);
+  });
+});
+
+const PLACES = Array.from({ length: 12 }, (_, i) => i);
+
+/** Repeatable random numbers from 0 to 1 (Lehmer's generator). */
+function seeded(seed: number): () => number {
+  let state = seed;
+  return () => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state / 2_147_483_647;
+  };
+}
+
+/** Replaces a value at a nested position. */
+function damage(value: unknown, [place = 0, ...rest]: readonly number[], by: unknown): void {
+  if (typeof value !== 'object' || value === null) return;
+  const keys = Object.keys(value);
+  const key = keys[place % Math.max(1, keys.length)];
+  if (key === undefined) return;
+  if (rest.length === 0) Reflect.set(value, key, by);
+  else damage(Reflect.get(value, key), rest, by);
+}

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { Run } from '../../../src/core/history/run.js';
+import { atOnce } from '../../../src/core/util/run-to-end.js';
+import { awaken } from '../../../src/external/trace-replay/resume-simulation.js';
+import { befallen } from '../../../src/external/trace-replay/extract-faults.js';
+import { retell } from '../../../src/external/trace-replay/moment-builder.js';
+import { readAll, traceOf, worldsOf } from '../../support/traces.js';
+
+it('a partition shows in what gets lost, and ends where something comes again', () => {
+  const [from, to] = [800, 1400];
+  const agenda = [
+    { at: from, command: { do: 'partition', groups: [['S1']] } },
+    { at: to, command: { do: 'heal-all' } },
+  ] as const;
+  const [recording] = readAll(traceOf(worldsOf({ seed: 3, agenda }, 2500))).recordings;
+  const retelling = atOnce(retell(recording!));
+  const after = retelling.after.bind(retelling);
+  const { first, end } = retelling;
+  const run = new Run({ seed: 0 }, { first, end, after, awaken, untold: new Set() });
+  const links = befallen(run, 0, end).flatMap(({ at, command }) =>
+    command.do === 'cut' || command.do === 'heal' ? [{ at, ...command }] : [],
+  );
+  expect(links.length).toBeGreaterThan(0);
+  for (const link of links) {
+    expect([link.from, link.to]).toContain('S1');
+    const [earliest, latest] = link.do === 'cut' ? [from - 20, to] : [to, to + 400];
+    expect(link.at).toBeGreaterThanOrEqual(earliest);
+    expect(link.at).toBeLessThanOrEqual(latest);
+  }
+  const open = new Set(links.map((one) => `${one.from}${one.to}`));
+  expect(links.filter((one) => one.do === 'heal')).toHaveLength(open.size);
+});

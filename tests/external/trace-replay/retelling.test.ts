@@ -1,0 +1,148 @@
+import { readFileSync } from 'node:fs';
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { next, type Moment } from '../../../src/core/history/moment.js';
+import type { Harm } from '../../../src/external/judge/violation.js';
+import { judge } from '../../../src/external/judge/judge.js';
+import { originOf } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { runs } from '../../../src/teaching/bug-lab/repros.js';
+import { FIGURE_2_MISTAKES, type MistakeName } from '../../../src/core/edits/bugs.js';
+import { atOnce } from '../../../src/core/util/run-to-end.js';
+import type { RaftFact } from '../../../src/core/raft/facts.js';
+import { roleOf } from '../../../src/core/raft/node.js';
+import { awaken } from '../../../src/external/trace-replay/resume-simulation.js';
+import { retell } from '../../../src/external/trace-replay/moment-builder.js';
+import type { World } from '../../../src/core/simulation/world.js';
+import type { Recording } from '../../../src/external/traces/trace.js';
+import { Noted, play, script } from '../../support/faults.js';
+import { readAll, traceOf, worldsOf } from '../../support/traces.js';
+
+/** All moments of a recording. */
+function momentsOf(recording: Recording | undefined, harms: readonly Harm[] = []) {
+  const retelling = atOnce(retell(recording!, harms));
+  const moments = [retelling.first];
+  for (let after = retelling.after(retelling.first); after !== null;) {
+    moments.push(after);
+    after = retelling.after(after);
+  }
+  return moments;
+}
+
+/** The same run, read from its own recording. */
+function retold(worlds: readonly World[]): readonly Moment[] {
+  const [recording] = readAll(traceOf(worlds)).recordings;
+  return momentsOf(recording);
+}
+
+/** The recorded parts of a server's state. */
+const statesIn = ({ servers }: World) =>
+  servers.map(({ id, status, node }) => {
+    const { currentTerm, votedFor, log, commitIndex } = node;
+    const known = [id, currentTerm, votedFor, log.length, log.last()?.command];
+    return status === 'down' ? [...known, 'down'] : [...known, roleOf(node), commitIndex];
+  });
+
+/** The last world at each time. */
+const lastOfEach = (worlds: readonly World[]) =>
+  worlds.filter(({ time }, i) => worlds[i + 1]?.time !== time);
+
+/** Facts with their compared values. Waiting times and receivers are left out, because no state contains them. */
+const KINDS: readonly RaftFact['kind'][] = [
+  'became-leader',
+  'vote-granted',
+  'vote-refused',
+  'append-refused',
+  'entries-deleted',
+  'committed',
+  'commit-learned',
+  'term-adopted',
+];
+const toldIn = (worlds: readonly World[]) =>
+  worlds.flatMap(({ time, event }) =>
+    event.facts
+      .filter(({ kind }) => (KINDS as readonly string[]).includes(kind))
+      .map((fact) => [time, fact]),
+  );
+
+describe('a run of the simulation, told by its own record', () => {
+  it('has the same states at every time, whatever befalls it', () => {
+    fc.assert(
+      fc.property(script, (one) => {
+        const run = new Noted({ seed: one.seed, nodes: one.nodes });
+        play(one, run);
+        const told = retold(run.worlds).map(({ world }) => world);
+        const worlds = lastOfEach(run.worlds);
+        let i = 0;
+        const same = worlds.map(({ time }) => {
+          while ((told[i + 1]?.time ?? Infinity) <= time) i++;
+          return told[i]!;
+        });
+        expect(same.map(statesIn).join('\n')).toBe(worlds.map(statesIn).join('\n'));
+      }),
+      { numRuns: 6 },
+    );
+  });
+
+  // No recording shows how often one voter was counted.
+  const shown = FIGURE_2_MISTAKES.filter((name) => name !== 'votes-counted-twice');
+
+  it.each(shown as MistakeName[])(
+    'tells the same, with what the paper has against it: %s',
+    (mistake) => {
+      const worlds = worldsOf(originOf(mistake, runs[mistake]), 1500);
+      expect(toldIn(retold(worlds).map(({ world }) => world))).toEqual(toldIn(worlds));
+    },
+  );
+});
+
+describe('a file that tells of roles and terms alone', () => {
+  it('is told without votes that nobody has told of', () => {
+    const text = [
+      '000007 TIMR S0 Resetting ELT to 320 ms',
+      '000008 TIMR S1 Resetting ELT to 200 ms',
+      '000009 TIMR S2 Resetting ELT to 340 ms',
+      '002000 TERM S1 Converting to Candidate, calling election T:1',
+      '002030 VOTE S0 Granting vote to S1 at T1',
+      '002050 TERM S1 Converting to Leader at T1',
+    ].join('\n');
+    const [recording] = readAll(text).recordings;
+    const { feed } = momentsOf(recording).at(-1)!;
+    expect([...feed].map(({ fact }) => fact)).toMatchObject([
+      { kind: 'election-started', node: 'S1', term: 1 },
+      { kind: 'became-leader', node: 'S1', votes: 0 },
+    ]);
+  });
+});
+
+describe('a run that cannot be', () => {
+  const lines = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8').trim().split('\n');
+  const blow = fc.record({
+    line: fc.nat(lines.length - 1),
+    number: fc.nat(30),
+    by: fc.constantFrom('0', '7', '1000000', '9007199254740991', '-1', 'null', '"x"'),
+  });
+
+  it('is shown all the same, and can be gone on from', () => {
+    fc.assert(
+      fc.property(fc.array(blow, { minLength: 1, maxLength: 20 }), (blows) => {
+        const damaged = [...lines];
+        for (const { line, number, by } of blows) {
+          let at = 0;
+          damaged[line] = damaged[line]!.replaceAll(/(?<=[:,[])-?\d+(?=[,\]}])/g, (is) =>
+            at++ === number ? by : is,
+          );
+        }
+        const trace = readAll(damaged.join('\n'));
+        const { harms } = judge(trace);
+        for (const recording of trace.recordings) {
+          const moments = momentsOf(recording, harms);
+          const from = awaken(moments[Math.floor(moments.length / 2)]!);
+          let moment = from;
+          for (let i = 0; i < 20; i++) moment = next(moment);
+          expect(moment.world.time).toBeGreaterThanOrEqual(from.world.time);
+        }
+      }),
+      { numRuns: 60 },
+    );
+  });
+});

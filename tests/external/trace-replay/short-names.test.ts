@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { shortened } from '../../../src/external/trace-replay/short-names.js';
+import { readAll, traceOf, worldsOf } from '../../support/traces.js';
+
+const text = traceOf(worldsOf({ seed: 2 }, 1000));
+
+test('A server whose name has no room in the drawings is called by a number that is free, wherever it occurs', () => {
+  const long = text.replaceAll('"S1"', '"10.0.0.1:7001"').replaceAll('"S2"', '"db-two"');
+  const { trace, names } = shortened(readAll(long));
+  expect([...names]).toEqual([
+    ['10.0.0.1:7001', 'S1'],
+    ['db-two', 'S2'],
+  ]);
+  expect(trace).toEqual(readAll(text));
+});
+
+test('Where all names have room, each is as in its file', () => {
+  const trace = readAll(text);
+  expect(shortened(trace)).toEqual({ trace, names: new Map() });
+});
+
+/** The names that the page gives to servers with these names. */
+const called = (...all: readonly string[]) => {
+  const [a, b, c] = all.map((name) => JSON.stringify(name));
+  const named = text.replaceAll('"S1"', a!).replaceAll('"S2"', b!).replaceAll('"S3"', c!);
+  return Object.fromEntries(shortened(readAll(named)).names);
+};
+
+test('A number at the end of a name stays, where it tells the servers apart', () => {
+  expect(called('etcd-0', 'etcd-1', 'etcd-2')).toEqual({
+    'etcd-0': 'S0',
+    'etcd-1': 'S1',
+    'etcd-2': 'S2',
+  });
+  expect(called('eu-west-1', 'us-west-1', 'us-west-2')).toEqual({
+    'eu-west-1': 'S1',
+    'us-west-1': 'S2',
+    'us-west-2': 'S3',
+  });
+});

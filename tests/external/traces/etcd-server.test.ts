@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import { judged, readAll } from '../../support/traces.js';
+
+/*
+ * The log of etcd's own server. Three of them elect a leader, lose it, and elect another; their lines are worded as those of etcd
+ * 3.2 to 3.7, with made-up names.
+ */
+
+const IDS = { a: '1a2b3c4d5e6f7a8b', b: '2a2b3c4d5e6f7a8b', c: '3a2b3c4d5e6f7a8b' } as const;
+type Server = keyof typeof IDS;
+/** The log lines of a server, with their times in ms. `<a>` stands for an ID. */
+type Said = readonly (readonly [ms: number, text: string, fields?: object])[];
+
+const named = (text: string) => text.replaceAll(/<(\w)>/g, (_, id: Server) => IDS[id]);
+
+const begins = (id: Server): Said => [
+  [0, 'starting an etcd server', { name: `member-${id}` }],
+  [1, `<${id}> became follower at term 0`],
+  [1, `newRaft <${id}> [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]`],
+  [1, `<${id}> became follower at term 1`],
+];
+
+const votes = (id: Server, at: number, term: number, candidate: Server, own: string): Said => [
+  [
+    at,
+    `<${id}> [term: ${term - 1}] received a MsgVote message with higher term from <${candidate}> [term: ${term}]`,
+  ],
+  [at, `<${id}> became follower at term ${term}`],
+  [at, `<${id}> [${own}, vote: 0] cast MsgVote for <${candidate}> [${own}] at term ${term}`],
+  [at + 2, `raft.node: <${id}> elected leader <${candidate}> at term ${term}`],
+];
+
+const wins = (id: Server, at: number, term: number, own: string, others: string): Said => [
+  [at, `<${id}> is starting a new election at term ${term - 1}`],
+  [at, `<${id}> became candidate at term ${term}`],
+  [at, `<${id}> received MsgVoteResp from <${id}> at term ${term}`],
+  ...Array.from(
+    others,
+    (one) => [at, `<${id}> [${own}] sent MsgVote request to <${one}> at term ${term}`] as const,
+  ),
+  [at + 2, `<${id}> received MsgVoteResp from <${others[0]}> at term ${term}`],
+  [at + 2, `<${id}> has received 2 MsgVoteResp votes and 0 vote rejections`],
+  [at + 2, `<${id}> became leader at term ${term}`],
+];
+
+const first = 'logterm: 1, index: 3';
+const second = 'logterm: 2, index: 9';
+
+const RUN: Readonly<Record<Server, Said>> = {
+  a: [
+    ...begins('a'),
+    ...wins('a', 100, 2, first, 'bc'),
+    // It is killed, and started again.
+    [5000, 'starting an etcd server', { name: 'member-a' }],
+    [5000, '<a> became follower at term 2'],
+    [5000, 'newRaft <a> [peers: [], term: 2, commit: 9, applied: 0, lastindex: 9, lastterm: 2]'],
+    [5040, '<a> [term: 2] received a MsgHeartbeat message with higher term from <b> [term: 3]'],
+    [5040, '<a> became follower at term 3'],
+  ],
+  b: [
+    ...begins('b'),
+    ...votes('b', 101, 2, 'a', first),
+    [2000, 'peer became inactive (message send to peer failed)', { 'peer-id': '<a>' }],
+    ...wins('b', 3000, 3, second, 'ca'),
+  ],
+  c: [...begins('c'), ...votes('c', 101, 2, 'a', first), ...votes('c', 3001, 3, 'b', second)],
+};
+
+const dateOf = (ms: number) => new Date(Date.UTC(2026, 0, 2) + ms).toISOString();
+
+const FORMS = {
+  JSON: (ms: number, text: string, fields: object) =>
+    JSON.stringify({
+      level: 'info',
+      ts: dateOf(ms),
+      caller: 'raft/raft.go:700',
+      msg: text,
+      ...fields,
+    }),
+  'text with tabs': (ms: number, text: string, fields: object) =>
+    [dateOf(ms), 'info', 'raft', 'raft/raft.go:700', text, JSON.stringify(fields)].join('\t'),
+  'the older text': (ms: number, text: string, fields: object) => {
+    const time = dateOf(ms).replace('T', ' ');
+    const { name, 'peer-id': peer } = { name: '', 'peer-id': '', ...fields };
+    if (name !== '') return `${time.slice(0, -1)}000 I | embed: name = ${name}`;
+    if (peer !== '') return `${time.slice(0, -1)}000 I | rafthttp: peer ${peer} became inactive`;
+    return `raft${time.slice(0, 19).replaceAll('-', '/')} INFO: ${text}`;
+  },
+};
+
+const written = (said: Said, form: keyof typeof FORMS) =>
+  said.map(([ms, text, fields = {}]) => named(FORMS[form](ms, text, fields))).join('\n');
+
+describe.each(Object.keys(FORMS) as (keyof typeof FORMS)[])(
+  'the log of an etcd server as %s',
+  (form) => {
+    const texts = Object.values(RUN).map((said) => written(said, form));
+    const trace = readAll(...texts);
+    const steps = trace.recordings[0]!.steps;
+
+    it('is recognised, and its servers have the names that they were given', () => {
+      expect([trace.sources, trace.recordings[0]?.servers]).toEqual([
+        ['etcd-server'],
+        ['member-a', 'member-b', 'member-c'],
+      ]);
+    });
+
+    it('shows every election, whoever tells of it', () => {
+      const reigns = steps.flatMap(({ node, state }) =>
+        state.role === 'leader' ? `${node} ${state.currentTerm}` : [],
+      );
+      expect([...new Set(reigns)]).toEqual(['member-a 2', 'member-b 3']);
+      const given = steps.flatMap(({ node, event, request, reply, state }) =>
+        event === 'request' && request?.path === '/request_vote'
+          ? [[node, request.body, reply, state.log?.length, state.log?.last()?.term]]
+          : [],
+      );
+      const asked = { term: 3, candidateId: 'member-b', lastLogIndex: 9, lastLogTerm: 2 };
+      expect(given).toHaveLength(3);
+      expect(given.at(-1)).toEqual(['member-c', asked, { term: 3, voteGranted: true }, 9, 2]);
+    });
+
+    it('shows a crash when others could no longer reach the server', () => {
+      const stopped = steps.filter(({ event }) => event === 'stop');
+      expect(stopped.map(({ node, place }) => [node, place.file])).toEqual([['member-a', 2]]);
+      const restart = steps.findLast(({ event }) => event === 'start');
+      expect(restart?.at).toBeGreaterThan(stopped[0]!.at + 2000);
+    });
+
+    it('can stand in one file, one server behind the other', () => {
+      const whole = readAll(texts.join('\n')).recordings[0]!.steps;
+      const told = (all: typeof steps) => all.map(({ at, node, event }) => [at, node, event]);
+      expect(told(whole)).toEqual(told(steps));
+    });
+
+    it('is not accused of anything, alone or together', () => {
+      expect(judged(...texts).findings).toEqual([]);
+      for (const text of texts) expect(judged(text).findings).toEqual([]);
+    });
+
+    it('shows two leaders in one term', () => {
+      const other = written([...begins('b'), ...wins('b', 100, 2, first, 'ca')], form);
+      expect(judged(texts[0]!, other).harms.map(({ promise }) => promise)).toEqual([
+        'election-safety',
+      ]);
+    });
+  },
+);

@@ -1,0 +1,55 @@
+import type { Claim } from '../../truth/claims.js';
+import { Judge } from '../../truth/judge.js';
+import { scenesOf } from '../../truth/scene.js';
+import { surfaces } from '../../truth/surfaces.js';
+import { fromOutside, onTheWire } from './from-outside.js';
+import type { WatchedCluster } from './watched-cluster.js';
+
+/** One claim for each sentence, which holds if one of those given does. */
+function either(...lists: readonly (readonly Claim[])[]): readonly Claim[] {
+  const claims = new Map<string, Claim>();
+  for (const claim of lists.flat()) {
+    const earlier = claims.get(claim.sentence);
+    const holds: Claim['holds'] = (...said) =>
+      earlier?.holds?.(...said) === true || claim.holds?.(...said) === true;
+    claims.set(claim.sentence, { ...claim, holds });
+  }
+  return [...claims.values()];
+}
+
+/** Checks the sentences that the page says about a watched etcd. */
+export function untrueIn({ run, heartbeats, stalls }: WatchedCluster): {
+  readonly said: number;
+  readonly untrue: readonly string[];
+} {
+  const worlds = Array.from({ length: run.tip.world.events + 1 }, (_, i) => run.at(0, i).world);
+  const others = fromOutside(worlds, stalls);
+  const judges = surfaces.map(
+    ({ claims, texts }) => new Judge(onTheWire(either(claims, others), heartbeats), texts),
+  );
+  const errors = new Map<string, number>();
+  for (const scene of scenesOf(worlds)) {
+    const { events } = scene.after;
+    for (const [i, { textsOf }] of surfaces.entries()) {
+      try {
+        for (const text of textsOf(scene))
+          judges[i]?.hear(text, scene, `${Math.floor(events / 500)}`);
+      } catch (error) {
+        errors.set(String((error as Error).stack), events);
+      }
+    }
+  }
+  const findings = judges.flatMap((judge) => judge.findings);
+  return {
+    said: findings.reduce((sum, { said }) => sum + said, 0),
+    untrue: [
+      ...Array.from(errors, ([error, event]) => `event ${event}: ${error}`),
+      ...judges.flatMap(({ unknown }) => unknown.map((sentence) => `not checked: ${sentence}`)),
+      ...findings.flatMap(({ wrong, said, sentence, examples }) =>
+        examples.map(
+          ({ event, text }) => `${wrong} of ${said} ${sentence}, event ${event}: ${text}`,
+        ),
+      ),
+    ],
+  };
+}

@@ -1,0 +1,203 @@
+import { EtcdCluster, type ClusterOptions } from '../../../src/node/etcd/cluster.js';
+import { ask } from '../../../src/node/etcd/gateway.js';
+import type { Member } from '../../../src/node/etcd/member.js';
+import { freeAddresses, prepare, type Place } from '../../../src/node/etcd/places.js';
+import { findEtcd, type Program } from '../../../src/node/etcd/program.js';
+import { now as clock } from '../../../src/node/http/clock.js';
+import { DELAY } from '../../../src/external/live/delay.js';
+import { LiveRun } from '../../../src/external/live/live-run.js';
+import { readObservation } from '../../../src/external/live/parse-events.js';
+import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
+import { defaultSettings } from '../../../src/core/simulation/settings.js';
+import { serverOf } from '../../../src/core/simulation/world.js';
+import { judged } from '../../support/traces.js';
+
+/** Null if it is not installed. `ETCD=PATH` names another one. */
+export async function installedEtcd(): Promise<Program | null> {
+  const program = await findEtcd(process.env['ETCD'] ?? null).catch(() => null);
+  if (!program) console.log('Tests with a real etcd are skipped, because etcd is not installed.');
+  return program;
+}
+
+/** Interval between updates in ms, as on the page. */
+const LISTEN_EVERY = 50;
+/** Time in ms between two updates that shows that the program stood still. */
+const STALLED = 500;
+
+export const SETTINGS = {
+  ...defaultSettings,
+  heartbeatInterval: 100,
+  electionTimeout: [1000, 2000],
+} as const;
+
+/** The parts of etcd's own reports that the page shows too. */
+interface Report {
+  readonly leader?: string;
+  readonly raftTerm?: string;
+  readonly raftAppliedIndex?: string;
+  readonly members?: readonly { readonly name: string; readonly isLearner?: true }[];
+  readonly kvs?: readonly { readonly key: string; readonly value: string }[];
+}
+
+const decoded = (text: string) => Buffer.from(text, 'base64').toString();
+
+/** Real members of etcd, and what an attached page knows of them. */
+export class WatchedCluster {
+  readonly cluster: EtcdCluster;
+  readonly run: LiveRun;
+  /** The output of all `GET /events`. */
+  readonly saved: string[] = [];
+  readonly place: Place;
+  /** The requests in the run that were heartbeats on the wire. */
+  readonly heartbeats = new WeakSet<object>();
+  readonly #stalls: (readonly [from: number, to: number])[] = [];
+  #listenedAt = performance.now();
+  /** This program's time at the run's time 0. The run is at least `DELAY` behind. */
+  #origin = Infinity;
+  /** The heartbeats' senders, receivers, times of arrival and indexes. Two messages can arrive at the same time. */
+  readonly #beats = new Set<string>();
+  /** Events that a page cannot read. */
+  readonly #unread: string[] = [];
+  readonly #timer = setInterval(() => this.#listen(), LISTEN_EVERY);
+  readonly #seen = new Map<Member, number>();
+  /** Time in ms for which this program stands still after the next heartbeat. */
+  #stall = 0;
+
+  private constructor(cluster: EtcdCluster, place: Place) {
+    this.cluster = cluster;
+    this.place = place;
+    const { witness } = cluster;
+    const leaves = witness.leaves.bind(witness);
+    witness.leaves = (message, arrives) => {
+      const { type, from, to, commit } = message;
+      const hasLeft = leaves(message, arrives);
+      if (type === 'Heartbeat') {
+        this.#beats.add([from, to, arrives, commit].join());
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, this.#stall);
+        this.#stall = 0;
+      }
+      return hasLeft;
+    };
+    const ids = cluster.members.map(({ account }) => account.id);
+    this.run = new LiveRun(ids, SETTINGS, Infinity, 'figure-2');
+  }
+
+  static async start(
+    program: Program,
+    nodes: number,
+    options: Partial<ClusterOptions> = {},
+  ): Promise<WatchedCluster> {
+    const place = options.place ?? (await prepare(null, nodes));
+    const timing = { heartbeatInterval: 100, electionTimeout: 1000 };
+    const usual = { timing, latency: [12, 18], snapshotCount: null, origins: [] } as const;
+    const all = { program, place, say: () => undefined, ...usual, ...options };
+    return new WatchedCluster(await EtcdCluster.start(all), place);
+  }
+
+  /** The periods of the run, in ms, in which this program stood still and saw no message. */
+  get stalls(): readonly (readonly [from: number, to: number])[] {
+    return this.#stalls.map(([from, to]) => [from - this.#origin, to - this.#origin]);
+  }
+
+  member(id: NodeId): Member {
+    return this.cluster.members.find(({ account }) => account.id === id) as Member;
+  }
+
+  send(id: NodeId, command: string): ReturnType<Member['command']> {
+    return this.member(id).command('client', command, this.member(id).newExchange());
+  }
+
+  /** Blocks this program between two heartbeats of one round, as a busy machine does. etcd keeps running. */
+  stall(ms: number): void {
+    this.#stall = ms;
+  }
+
+  /** Does what `etcdctl member add` does. Returns false if etcd refuses. */
+  async add(via: NodeId, isLearner: boolean, url?: string): Promise<boolean> {
+    const body = { peerURLs: url === undefined ? await freeAddresses(1) : [url], isLearner };
+    const reply = await ask(this.member(via).client, ['cluster/member/add', body], 5000);
+    return reply !== null && reply.code === undefined;
+  }
+
+  /** Differences between the page and what the running members report. */
+  async disagreements(): Promise<readonly string[]> {
+    const running = this.cluster.members.filter(({ isRunning }) => isRunning);
+    return (await Promise.all(running.map((member) => this.#disagreement(member)))).flat();
+  }
+
+  async #disagreement({ client, account: { id, disk } }: Member): Promise<readonly string[]> {
+    const report = async (path: string, body = {}) =>
+      ((await ask(client, [path, body], 5000)) ?? {}) as Report;
+    const { leader = 0, raftTerm, raftAppliedIndex } = await report('maintenance/status');
+    const { kvs = [] } = await report('kv/range', {
+      key: 'AA==',
+      range_end: 'AA==',
+      serializable: true,
+    });
+    // A learner does not list the members.
+    const { members } = await report('cluster/member/list');
+    const server = serverOf(this.run.tip.world, id);
+    if (server === undefined) return [`${id} is not shown`];
+    const { node, machine } = server;
+    const { voters, learners } = configurationOf(node);
+    const real = [
+      [raftTerm, raftAppliedIndex, BigInt(leader).toString(16) === disk.member],
+      kvs.map(({ key, value }) => `${decoded(key)}=${decoded(value)}`).toSorted(),
+      members?.map(({ name, isLearner }) => (isLearner ? `(${name})` : name)).toSorted(),
+    ].join(' ');
+    const shown = [
+      [node.currentTerm, node.lastApplied, node.leadership !== null],
+      Object.entries(machine)
+        .map((pair) => pair.join('='))
+        .toSorted(),
+      members && [...voters.flat(), ...learners.map((name) => `(${name})`)].toSorted(),
+    ].join(' ');
+    return shown === real ? [] : [`${id} is shown as ${shown}, etcd says ${real}`];
+  }
+
+  /** Everything that the page or the judge holds against etcd, or cannot read. */
+  accusations(): readonly string[] {
+    return [
+      ...this.run.tip.safety.violations.map((violation) => JSON.stringify(violation)),
+      ...this.#unread,
+      ...this.saved.filter((event) => event.includes('"despite"')),
+      ...judged(this.saved.join('')).findings.map(
+        ({ what, step }) => `${what.kind}, line ${step.place.line}`,
+      ),
+    ];
+  }
+
+  async end(): Promise<void> {
+    clearInterval(this.#timer);
+    await this.cluster.end();
+    this.place.leave();
+  }
+
+  #listen(): void {
+    const now = performance.now();
+    if (now > this.#listenedAt + STALLED) this.#stalls.push([this.#listenedAt, now]);
+    this.#listenedAt = now;
+    for (const member of this.cluster.members) {
+      const { id, capabilities = [] } = member.settings;
+      const seen = this.#seen.get(member) ?? 0;
+      if (serverOf(this.run.tip.world, id) === undefined) this.run.add(id);
+      if (seen === 0) this.run.reach(id, { boot: member.boot, now: clock(), capabilities }, now);
+      const news = member.past.after(seen, Infinity) ?? [member.snapshot()];
+      for (const observation of news) {
+        const data = JSON.stringify(observation);
+        const step = readObservation(data);
+        this.saved.push(`data: ${data}\n\n`);
+        if (step?.facts.length !== observation.facts.length) this.#unread.push(data);
+        for (const { to, arrives, path, body } of step?.sends ?? []) {
+          if (path !== '/append_entries' || body.entries.length > 0) continue;
+          if (this.#beats.delete([id, to, arrives, body.prevLogIndex].join()))
+            this.heartbeats.add(body);
+        }
+        if (step !== null) this.run.hear({ kind: 'step', step }, now);
+      }
+      this.#seen.set(member, news.at(-1)?.seq ?? seen);
+    }
+    this.run.grow(now);
+    if (this.run.edge > 0) this.#origin = Math.min(this.#origin, now - DELAY - this.run.edge);
+  }
+}

@@ -1,0 +1,63 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { crc32c } from '../../../src/node/etcd/crc32c.js';
+
+const varint = (value: number): readonly number[] =>
+  value < 128 ? [value] : [128 + (value % 128), ...varint(Math.floor(value / 128))];
+
+/** A protobuf message with these fields. */
+function message(fields: Readonly<Record<number, number | string | Buffer>>): Buffer {
+  return Buffer.from(
+    Object.entries(fields).flatMap(([field, value]) => {
+      if (typeof value === 'number') return [...varint(8 * Number(field)), ...varint(value)];
+      const bytes = Buffer.from(value);
+      return [...varint(8 * Number(field) + 2), ...varint(bytes.length), ...bytes];
+    }),
+  );
+}
+
+export type Written = readonly [type: number, data: Buffer];
+
+export const identity = (member: number, cluster = 1): Written => [
+  1,
+  message({ 1: member, 2: cluster }),
+];
+export const put = (index: number, term: number, value: string): Written => [
+  2,
+  message({ 2: term, 3: index, 4: message({ 4: message({ 1: 'x', 2: value }) }) }),
+];
+/** An entry that adds or removes a member. Its name is S and its ID. */
+export const change = (index: number, term: number, member: number, isIn: boolean): Written => {
+  const about = JSON.stringify({ name: `S${member}`, peerURLs: [`url ${member}`] });
+  return [
+    2,
+    message({ 1: 1, 2: term, 3: index, 4: message({ 2: isIn ? 0 : 1, 3: member, 4: about }) }),
+  ];
+};
+export const state = (term: number, commit: number): Written => [
+  3,
+  message({ 1: term, 3: commit }),
+];
+export const snapshot = (index: number, term: number): Written => [
+  5,
+  message({ 1: index, 2: term }),
+];
+
+/** Writes a data directory as etcd does. Returns the name of its log file. */
+export function writeWal(folder: string, records: readonly Written[]): string {
+  let checksum = 0;
+  const parts = records.flatMap(([type, data]) => {
+    checksum = crc32c(checksum, data);
+    const record = message({ 1: type, 2: checksum, 3: data });
+    const padding = -record.length & 7;
+    const head = Buffer.alloc(8);
+    head.writeUInt32LE(record.length);
+    head[7] = padding === 0 ? 0 : 128 + padding;
+    return [head, record, Buffer.alloc(padding)];
+  });
+  const wal = join(folder, 'member', 'wal');
+  mkdirSync(wal, { recursive: true });
+  const file = join(wal, '0000000000000000-0000000000000000.wal');
+  writeFileSync(file, Buffer.concat([...parts, Buffer.alloc(64)]));
+  return file;
+}

@@ -1,0 +1,306 @@
+import { request } from 'node:http';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Cluster } from '../../../src/node/http/cluster.js';
+import type { State } from '../../../src/node/http/state.js';
+import {
+  clientOf,
+  ownPlaces,
+  programFile,
+  QUIET,
+  withNode,
+  type Client,
+} from '../../support/real-processes.js';
+import { words } from '../../../src/node/http/words.js';
+
+let cluster: Cluster;
+let node: Client;
+
+beforeAll(async () => {
+  const options = [...QUIET, '--cors', 'http://page.test'];
+  cluster = new Cluster(await programFile('node'), await ownPlaces(3), options);
+  await cluster.start('S1');
+  node = clientOf(cluster.urlOf('S1'));
+});
+
+afterAll(() => cluster.endAll());
+
+/** The part of a state that only a step can change. */
+async function stateOf(client: Client) {
+  const { electionDeadline, heartbeatDeadline, now, ...rest } = await client.state();
+  return {
+    ...rest,
+    seq: rest.seq,
+    hasTimers: [electionDeadline !== null, heartbeatDeadline !== null, now > 0],
+  };
+}
+
+const vote = { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0 };
+const append = {
+  term: 1,
+  leaderId: 'S2',
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  entries: [{ term: 1, command: 'SET x = 1' }],
+  leaderCommit: 0,
+};
+const TOO_LATE = `must be ${words.reachedTerm}`;
+const without = (body: object, field: string) =>
+  Object.fromEntries(Object.entries(body).filter(([key]) => key !== field));
+
+describe('GET /state', () => {
+  it('shows a node that has just been started as Figure 2 has it', async () => {
+    const { status, body, headers } = await node.call('/state');
+    expect(status).toBe(200);
+    expect(headers.get('content-type')).toContain('application/json');
+    expect(body).toEqual({
+      id: 'S1',
+      role: 'follower',
+      currentTerm: 0,
+      votedFor: null,
+      log: [],
+      lastLogIndex: 0,
+      commitIndex: 0,
+      lastApplied: 0,
+      leaderId: null,
+      electionDeadline: expect.any(Number),
+      heartbeatDeadline: null,
+      machine: {},
+      peers: { S2: cluster.urlOf('S2'), S3: cluster.urlOf('S3') },
+      heartbeatInterval: 60_000,
+      electionTimeout: [60_000, 60_000],
+      boot: expect.any(String),
+      seq: 1,
+      now: expect.any(Number),
+      paused: false,
+      cut: [],
+      allowsFaults: false,
+      capabilities: [],
+      disk: null,
+      snapshotAfter: 0,
+    });
+    const { electionDeadline } = body as State;
+    expect(electionDeadline).toBeGreaterThan(0);
+    expect(electionDeadline).toBeLessThanOrEqual(60_000);
+  });
+
+  it('tells a thousand entries of the log and how long it is, and others where they are asked for', async () => {
+    await withNode(async (one) => {
+      const entries = Array.from({ length: 1200 }, (_, i) => ({
+        term: 1,
+        command: `SET x = ${i}`,
+      }));
+      await one.post('/append_entries', { ...append, entries });
+      const logAt = async (query: string) => ((await one.call(`/state${query}`)).body as State).log;
+      expect(await one.state()).toMatchObject({ lastLogIndex: 1200, log: entries.slice(0, 1000) });
+      expect(await logAt('?limit=5000')).toEqual(entries);
+      expect(await logAt('?from=1001')).toEqual(entries.slice(1000));
+      expect(await logAt('?from=1200&limit=1')).toEqual(entries.slice(-1));
+      expect(await logAt('?from=7&limit=2')).toEqual(entries.slice(6, 8));
+      expect(await logAt('?from=1201')).toEqual([]);
+      expect(await logAt('?limit=0')).toEqual([]);
+    });
+  });
+
+  it.each([
+    ['from=0', `from must be ${words.whole(1)}.`],
+    ['from=1e3', `from must be ${words.whole(1)}.`],
+    ['limit=-1', `limit must be ${words.whole(0)}.`],
+    ['limit=', `limit must be ${words.whole(0)}.`],
+  ])('?%s: 400', async (query, error) => {
+    expect(await node.call(`/state?${query}`)).toMatchObject({ status: 400, body: { error } });
+  });
+});
+
+describe('a body that cannot be', () => {
+  const cases: readonly [path: string, body: unknown, error: string][] = [
+    ...['/request_vote', '/append_entries', '/request'].flatMap(
+      (path): [string, unknown, string][] => [
+        [path, null, 'The body must be an object.'],
+        [path, 'term', 'The body must be an object.'],
+        [path, [1], 'The body must be an object.'],
+      ],
+    ),
+    ...Object.keys(vote).map((field): [string, unknown, string] => [
+      '/request_vote',
+      without(vote, field),
+      `${field} is missing.`,
+    ]),
+    ...Object.keys(append).map((field): [string, unknown, string] => [
+      '/append_entries',
+      without(append, field),
+      `${field} is missing.`,
+    ]),
+    ['/request_vote', { ...vote, term: -1 }, `term must be ${words.whole(0)}.`],
+    ['/request_vote', { ...vote, term: 1.5 }, `term must be ${words.whole(0)}.`],
+    ['/request_vote', { ...vote, term: '1' }, `term must be ${words.whole(0)}.`],
+    ['/request_vote', { ...vote, term: 1e300 }, `term must be ${words.whole(0)}.`],
+    ['/request_vote', { ...vote, term: Number.MAX_SAFE_INTEGER }, `term ${TOO_LATE}`],
+    ['/request_vote', { ...vote, lastLogTerm: 2 ** 48 }, `lastLogTerm ${TOO_LATE}`],
+    ['/append_entries', { ...append, term: 2 ** 48 }, `term ${TOO_LATE}`],
+    ['/append_entries', { ...append, prevLogTerm: 2 ** 48 }, `prevLogTerm ${TOO_LATE}`],
+    ['/request_vote', { ...vote, candidateId: 'S9' }, 'candidateId must be one of S2, S3.'],
+    ['/request_vote', { ...vote, candidateId: 'S1' }, 'candidateId must be one of S2, S3.'],
+    ['/request_vote', { ...vote, lastLogTerm: null }, `lastLogTerm must be ${words.whole(0)}.`],
+    ['/append_entries', { ...append, leaderId: 7 }, 'leaderId must be one of S2, S3.'],
+    ['/append_entries', { ...append, entries: {} }, 'entries must be a list.'],
+    ['/append_entries', { ...append, entries: [4] }, 'entries[0] must be an object.'],
+    [
+      '/append_entries',
+      { ...append, entries: [append.entries[0], { term: 1 }] },
+      'entries[1].command is missing.',
+    ],
+    [
+      '/append_entries',
+      { ...append, entries: [{ term: 0, command: 'GET x' }] },
+      `entries[0].term must be ${words.whole(1)}.`,
+    ],
+    [
+      '/append_entries',
+      { ...append, entries: [{ term: 2, command: 'GET x' }] },
+      `entries must be ${words.entriesOfLaterTerm}.`,
+    ],
+    [
+      '/append_entries',
+      { ...append, entries: [{ term: 1, command: 'x'.repeat(1001) }] },
+      `entries[0].command must be ${words.shortText(1000)}.`,
+    ],
+    ['/request', {}, 'command is missing.'],
+    ['/request', { command: 5 }, `command must be ${words.text}.`],
+    [
+      '/request',
+      { command: ' ' },
+      'command must be in the form SET x = 5, ADD x 1, GET x or DEL x.',
+    ],
+    ['/request', { command: 'PUT x' }, 'command must be one that begins with SET, ADD, GET or DEL'],
+    ['/request', { command: 'SET x' }, 'command must be one with a value'],
+    ['/request', { command: 'GET' }, 'command must be one with a key'],
+    ['/request', { command: 'GET x y' }, 'command must be one with a single key'],
+    ['/request', { command: `SET x = ${'5'.repeat(40)}` }, 'command must be at most 40 characters'],
+  ];
+
+  it.each(cases)('%s %j: 400, %s', async (path, body, error) => {
+    const before = await stateOf(node);
+    const said = await node.post(path, body);
+    expect(said.status).toBe(400);
+    expect(said.body).toEqual({ error: expect.stringContaining(error) });
+    expect(await stateOf(node)).toEqual(before);
+  });
+
+  it.each(['', '{', 'term=1', '{"term":1}x', '\u0000'])('no JSON, %j: 400', async (body) => {
+    const before = await stateOf(node);
+    const said = await node.call('/request_vote', { method: 'POST', body });
+    expect(said).toMatchObject({ status: 400, body: { error: 'The body must be JSON.' } });
+    expect(await stateOf(node)).toEqual(before);
+  });
+
+  it.each([
+    ['with its length said', false],
+    ['in chunks', true],
+  ])('over 1 MiB, %s: 413', async (_, chunked) => {
+    const before = await stateOf(node);
+    const command = 'x'.repeat(1024 * 1024);
+    expect(await sendAll(JSON.stringify({ command }), chunked)).toBe(413);
+    expect(await stateOf(node)).toEqual(before);
+  });
+
+  it('just below 1 MiB is read', async () => {
+    const padded = JSON.stringify({ command: 'PUT x' }).padEnd(1024 * 1024);
+    expect(await sendAll(padded, false)).toBe(400);
+    expect(await sendAll(padded, true)).toBe(400);
+  });
+});
+
+/** Posts to `/request`, and returns the status even if the node ends the request early. */
+function sendAll(body: string, chunked: boolean): Promise<number> {
+  return new Promise((resolve, reject) => {
+    const headers = chunked ? {} : { 'Content-Length': Buffer.byteLength(body) };
+    const call = request(`${node.url}/request`, { method: 'POST', headers }, (answer) => {
+      answer.resume();
+      resolve(answer.statusCode ?? 0);
+    });
+    call.on('error', reject);
+    call.write(body.slice(0, 1000));
+    call.end(body.slice(1000));
+  });
+}
+
+describe('a call that leads nowhere', () => {
+  it.each(['/', '/states', '/state/', '/fault/pause', '/request_vote/1'])(
+    '%s is not there: 404',
+    async (path) => {
+      const { status, body } = await node.post(path, vote);
+      expect({ status, body }).toEqual({
+        status: 404,
+        body: { error: words.notFound(path) },
+      });
+    },
+  );
+
+  it.each([
+    ['GET', '/request_vote', 'POST'],
+    ['PUT', '/append_entries', 'POST'],
+    ['DELETE', '/request', 'POST'],
+    ['POST', '/state', 'GET'],
+    ['POST', '/events', 'GET'],
+    ['OPTIONS', '/request', 'POST'],
+  ])('%s %s: 405, and Allow says %s', async (method, path, allowed) => {
+    const before = await stateOf(node);
+    const { status, body, headers } = await node.call(path, { method });
+    expect({ status, body }).toEqual({
+      status: 405,
+      body: { error: words.method(allowed) },
+    });
+    expect(headers.get('allow')).toBe(allowed);
+    expect(await stateOf(node)).toEqual(before);
+  });
+
+  it('HEAD is not taken for GET: 405', async () => {
+    for (const path of ['/state', '/events']) {
+      // oxlint-disable-next-line no-await-in-loop
+      expect((await fetch(node.url + path, { method: 'HEAD' })).status).toBe(405);
+    }
+  });
+});
+
+describe('a page of another origin', () => {
+  it('is let in where the command line names it', async () => {
+    const { status, headers } = await node.call('/state', {
+      headers: { Origin: 'http://page.test' },
+    });
+    expect(status).toBe(200);
+    expect(headers.get('access-control-allow-origin')).toBe('http://page.test');
+  });
+
+  it('may ask before it posts JSON', async () => {
+    const answer = await fetch(`${node.url}/request`, {
+      method: 'OPTIONS',
+      headers: {
+        Origin: 'http://page.test',
+        'Access-Control-Request-Method': 'POST',
+        'Access-Control-Request-Headers': 'content-type',
+      },
+    });
+    expect(answer.status).toBe(204);
+    expect(answer.headers.get('access-control-allow-methods')).toContain('POST');
+    expect(answer.headers.get('access-control-allow-headers')).toContain('content-type');
+  });
+
+  it('is refused otherwise, and what it posts is not done: 403', async () => {
+    const before = await stateOf(node);
+    const said = await node.post('/request_vote', vote, { Origin: 'http://evil.test' });
+    expect(said.status).toBe(403);
+    expect(said.headers.get('access-control-allow-origin')).toBeNull();
+    expect(await stateOf(node)).toEqual(before);
+  });
+
+  it('does not get in by a name of its own for this address (DNS rebinding): 403', async () => {
+    const status = await new Promise((resolve, reject) => {
+      const headers = { Host: 'evil.test:7001' };
+      const call = request(`${node.url}/state`, { headers }, ({ statusCode }) =>
+        resolve(statusCode),
+      );
+      call.on('error', reject).end();
+    });
+    expect(status).toBe(403);
+  });
+});

@@ -1,0 +1,130 @@
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { DataFolder } from '../../../src/node/http/data-folder.js';
+import { Driver } from '../../../src/node/http/driver.js';
+import { readNodeOptions, type NodeOptions } from '../../../src/node/http/options.js';
+import { Records } from '../../../src/node/http/records.js';
+import { words } from '../../../src/node/http/words.js';
+import { elect, ownPlaces, QUIET } from '../../support/real-processes.js';
+import { newFolder, Nodes } from './nodes.js';
+
+// A test cannot cut the power, so it counts the syncs.
+beforeAll(() => {
+  const spies = (['fsyncSync', 'fdatasyncSync'] as const).map((name) =>
+    vi.spyOn(fs, name).mockReturnValue(),
+  );
+  syncBuiltinESMExports();
+  return () => {
+    for (const spy of spies) spy.mockRestore();
+    syncBuiltinESMExports();
+  };
+});
+
+const ignore = () => undefined;
+
+function written() {
+  const records = new Records(join(newFolder(), 'file'));
+  records.replace({ n: 1 });
+  records.append({ n: 2 });
+  records.append({ n: '三\n' });
+  records.close();
+  const bytes = fs.readFileSync(records.path);
+  return { records, bytes, last: bytes.lastIndexOf('\n', -2) + 1 };
+}
+
+describe('a file of records', () => {
+  it('loses only a write that was torn, at any byte, and can be continued', () => {
+    const { records, bytes, last } = written();
+    for (let end = last; end < bytes.length; end++) {
+      for (const torn of [bytes.subarray(0, end), Buffer.from(bytes).fill(0, end)]) {
+        fs.writeFileSync(records.path, torn);
+        expect(records.recover(ignore)).toEqual([{ n: 1 }, { n: 2 }]);
+        records.append({ n: 4 });
+        records.close();
+        expect(records.recover(ignore)).toEqual([{ n: 1 }, { n: 2 }, { n: 4 }]);
+      }
+    }
+  });
+
+  it('is refused and left alone if any earlier line is damaged', () => {
+    const { records, bytes, last } = written();
+    for (let at = 0; at < last - 1; at++) {
+      const damaged = Buffer.from(bytes).fill('?', at, at + 1);
+      fs.writeFileSync(records.path, damaged);
+      expect(() => records.recover(ignore)).toThrow(/is damaged/);
+      expect(fs.readFileSync(records.path)).toEqual(damaged);
+    }
+  });
+});
+
+async function follower(fail: (error: unknown) => void = ignore) {
+  const [peer] = await ownPlaces(1);
+  const args = ['--id', 'S1', '--peers', `S2=${peer?.url}`, ...QUIET];
+  const { settings } = (await readNodeOptions(args)) as NodeOptions;
+  const folder = newFolder();
+  const open = () => new DataFolder(folder, settings, 'here', ignore);
+  const driver = new Driver(settings, { disk: open(), warn: ignore, fail });
+  onTestFinished(() => driver.stop());
+  const append = (term: number, prevLogIndex: number, ...commands: string[]) => {
+    const entries = commands.map((command) => ({ term, command }));
+    const previous = { prevLogIndex, prevLogTerm: Math.min(1, prevLogIndex) };
+    const body = { term, leaderId: 'S2', ...previous, entries, leaderCommit: 0 };
+    return driver.request('S2', { path: '/append_entries', body }, 'call');
+  };
+  return { append, open, sync: vi.mocked(fs.fdatasyncSync).mockClear() };
+}
+
+describe('a driver with a disk', () => {
+  it('syncs before it replies: once for requests that arrive together, never for a heartbeat', async () => {
+    const { append, open, sync } = await follower();
+    await Promise.race([append(1, 0, 'a'), append(1, 1, 'b'), append(1, 2, 'c')]);
+    expect(sync).toHaveBeenCalledTimes(1);
+    await append(1, 3);
+    expect(sync).toHaveBeenCalledTimes(1);
+    await append(2, 1, 'd');
+    expect(Array.from(open().saved.node.log, ({ command }) => command)).toEqual(['a', 'd']);
+  });
+
+  it('stops without a reply if the disk fails', async () => {
+    const heard: unknown[] = [];
+    const { append, sync } = await follower((error) => heard.push(error));
+    const full = new Error('ENOSPC');
+    sync.mockImplementationOnce(() => {
+      throw full;
+    });
+    void append(1, 0, 'a').then((reply) => heard.push(reply));
+    await vi.waitUntil(() => heard.length > 0, 60_000);
+    expect(heard).toEqual([full]);
+  });
+});
+
+describe('--data', () => {
+  it('keeps terms, votes and writes through a restart of all nodes', async () => {
+    const nodes = await Nodes.led('');
+    await nodes.ask('S1', 'SET x = 1');
+    await nodes.stop('S1', 'S2', 'S3');
+    await Promise.all([nodes.start('S1'), nodes.start('S2')]);
+    expect(await nodes.at('S1').state()).toMatchObject({ currentTerm: 1, votedFor: 'S1' });
+    await elect(nodes.at('S1'));
+    expect(await nodes.ask('S1', 'GET x')).toEqual({ index: 2, term: 2, result: '1' });
+  });
+
+  it('refuses a folder that is in use, of another node or cluster, or no folder', async () => {
+    const nodes = new Nodes(await ownPlaces(2), []);
+    const folder = join(nodes.folder, 'S1');
+    await nodes.start('S1');
+    await expect(nodes.start('S2', ['--data', folder])).rejects.toThrow(/is in use/);
+    await nodes.stop('S1');
+    await expect(nodes.start('S2', ['--data', folder])).rejects.toThrow(
+      words.disk.ofAnother(folder, 'S1', 'S2'),
+    );
+    await expect(nodes.start('S1', ['--peers', ''])).rejects.toThrow(
+      words.disk.otherPeers(folder, ['S2']),
+    );
+    await expect(nodes.start('S1', ['--data', join(folder, 'raft.log')])).rejects.toThrow(
+      /^Cannot keep data in/,
+    );
+  });
+});

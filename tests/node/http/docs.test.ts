@@ -1,0 +1,106 @@
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Cluster } from '../../../src/node/http/cluster.js';
+import { readNodeOptions } from '../../../src/node/http/options.js';
+import { ownPlaces, programFile } from '../../support/real-processes.js';
+
+const text = readFileSync('docs/http.md', 'utf8');
+
+interface Example {
+  readonly curl: string;
+  /** The notation of the reply: `http` with status and body, or `text`. */
+  readonly form: string;
+  readonly answer: string;
+}
+
+const EXAMPLE = /```sh\n(?<curl>curl .*)\n```\n\n```(?<form>\w+)\n(?<answer>[\s\S]*?)\n```/g;
+const examples = [...text.matchAll(EXAMPLE)].map(({ groups }) => groups as unknown as Example);
+
+/** S1 with the options from the document. */
+const options = /npm run node -- (?<options>--id S1 --peers .*--allow-faults)/.exec(text)?.groups?.[
+  'options'
+] as string;
+
+let cluster: Cluster;
+
+beforeAll(async () => {
+  const more = options.replace(/--id \S+ --peers \S+ /, '').split(' ');
+  cluster = new Cluster(await programFile('node'), await ownPlaces(3), more);
+  await cluster.start('S1');
+});
+
+afterAll(() => cluster.endAll());
+
+/** Runs a command in a shell, with the ports of this test, and returns its output. */
+function run(line: string): Promise<string> {
+  const places = cluster.places.map(({ url }) => new URL(url).port);
+  const here = line.replaceAll(
+    /127\.0\.0\.1:700([123])/g,
+    (_, n) => `127.0.0.1:${places[Number(n) - 1]}`,
+  );
+  return new Promise((resolve) => {
+    const script = `exec ${here} -s -w '%{http_code}'`;
+    const curl = execFile('sh', ['-c', script], (_, out) => resolve(out));
+    // Events never end, and the first one is enough.
+    curl.stdout?.on('data', (text: string) => text.includes('\n\n') && curl.kill());
+  });
+}
+
+/** The same without times, names and ports, which vary. */
+function timeless(json: string): unknown {
+  const varies = ['electionDeadline', 'boot', 'seq', 'now', 'at', 'deadline', 'exchange'];
+  return JSON.parse(json.replaceAll(/127\.0\.0\.1:\d+/g, ''), (key, value: unknown) =>
+    varies.includes(key) ? typeof value : value,
+  );
+}
+
+/** A reply as written in the document. */
+const documented: Readonly<Record<string, (answer: string) => unknown>> = {
+  http: (answer) => ({ status: answer.slice(0, 3), body: timeless(answer.slice(4)) }),
+  text: firstEvent,
+};
+
+/** An actual reply with its status. */
+const received: typeof documented = {
+  http: (out) => ({ status: out.slice(-3), body: timeless(out.slice(0, -3)) }),
+  text: firstEvent,
+};
+
+function firstEvent(text: string) {
+  const [id, data = ''] = text.split('\n');
+  return { id, data: timeless(data.replace(/^data: /, '')) };
+}
+
+describe('docs/http.md', () => {
+  const commands = text.match(/(?<=^npm run node -- ).*$/gm) ?? [];
+
+  it.each(commands)('has a node started in a way that can be: %s', async (line) => {
+    expect(await readNodeOptions(line.split(' '))).not.toBeNull();
+  });
+
+  it('has examples of every call', () => {
+    const calls = new Set(examples.map(({ curl }) => /:7001(?<path>\/\w+)/.exec(curl)?.[1]));
+    expect(calls).toEqual(
+      new Set([
+        '/request_vote',
+        '/append_entries',
+        '/pre_vote',
+        '/timeout_now',
+        '/install_snapshot',
+        '/transfer',
+        '/compact',
+        '/members',
+        '/request',
+        '/state',
+        '/events',
+        '/fault',
+      ]),
+    );
+  });
+
+  it.each(examples)('is right: $curl', async ({ curl, form, answer }) => {
+    const out = await run(curl);
+    expect(received[form]?.(out)).toEqual(documented[form]?.(answer));
+  });
+});

@@ -1,0 +1,128 @@
+import { describe, expect, it } from 'vitest';
+import { Complaint, readNodeOptions } from '../../../src/node/http/options.js';
+import { words } from '../../../src/node/http/words.js';
+
+/** Too long for a name server, so none is asked. */
+const NOBODY = `${'x'.repeat(64)}.invalid`;
+
+describe('the command line of a node', () => {
+  it('may leave out all but the name', async () => {
+    expect(await readNodeOptions(['--id', 'S1'])).toEqual({
+      settings: {
+        id: 'S1',
+        peers: new Map(),
+        heartbeatInterval: 100,
+        electionTimeout: [150, 300],
+        capabilities: [],
+        snapshotAfter: 0,
+        joins: false,
+      },
+      listen: { host: '127.0.0.1', port: 7001 },
+      origins: [],
+      faults: false,
+      data: null,
+    });
+  });
+
+  it('can say everything', async () => {
+    const line =
+      '--id S2 --listen [::1]:0 --peers S1=http://127.0.0.1:1,S3=http://localhost:3 --heartbeat 50 ' +
+      '--election 500-500 --cors http://a.test --cors https://b.test:8443 --allow-faults ' +
+      '--data here --capabilities read-index,learners,snapshots --snapshot-after 7 --join';
+    expect(await readNodeOptions(line.split(' '))).toEqual({
+      settings: {
+        id: 'S2',
+        peers: new Map([
+          ['S1', new URL('http://127.0.0.1:1')],
+          ['S3', new URL('http://localhost:3')],
+        ]),
+        heartbeatInterval: 50,
+        electionTimeout: [500, 500],
+        capabilities: ['no-op', 'read-index', 'snapshots', 'learners'],
+        snapshotAfter: 7,
+        joins: true,
+      },
+      listen: { host: '::1', port: 0 },
+      origins: ['http://a.test', 'https://b.test:8443'],
+      faults: true,
+      data: 'here',
+    });
+  });
+
+  it('can ask for help, with nothing else', async () => {
+    expect(await readNodeOptions(['--help'])).toBeNull();
+  });
+
+  it.each([
+    [
+      'an unknown capability',
+      ['--id', 'S1', '--capabilities', 'prevote'],
+      words.badCapability('prevote'),
+    ],
+    [
+      'snapshots without a disk',
+      ['--id=S1', '--capabilities=snapshots'],
+      words.needsData('--capabilities snapshots'),
+    ],
+    ['joining without a disk', ['--id=S1', '--join'], words.needsData('--join')],
+    ['joining fixed members', ['--id=S1', '--join', '--data=here'], words.needsChanges('--join')],
+    ['an interval without snapshots', ['--id=S1', '--snapshot-after=5'], words.needsSnapshots],
+    [
+      'both ways to change',
+      ['--id=S1', '--capabilities=single-server,joint-consensus'],
+      words.incompatible,
+    ],
+    ['no name', [], words.noId],
+    ['a name that cannot be', ['--id', 'S 1'], words.badId('S 1')],
+    ['an option that is not there', ['--id', 'S1', '--port', '1'], "Unknown option '--port'."],
+    [
+      'an address without a port',
+      ['--id', 'S1', '--listen', '127.0.0.1'],
+      words.badAddress('127.0.0.1'),
+    ],
+    [
+      'a port that cannot be',
+      ['--id', 'S1', '--listen', 'localhost:70000'],
+      words.badAddress('localhost:70000'),
+    ],
+    ['a peer without an address', ['--id', 'S1', '--peers', 'S2'], words.badPeer('S2')],
+    [
+      'a peer at no HTTP address',
+      ['--id', 'S1', '--peers', 'S2=ftp://a:1'],
+      words.badPeer('S2=ftp://a:1'),
+    ],
+    ['itself as a peer', ['--id', 'S1', '--peers', 'S1=http://127.0.0.1:1'], words.ownPeer('S1')],
+    [
+      'a peer twice',
+      ['--id', 'S1', '--peers', 'S2=http://127.0.0.1:1,S2=http://127.0.0.1:2'],
+      words.twice('S2'),
+    ],
+    [
+      'a peer that nobody knows',
+      ['--id', 'S1', '--peers', `S2=http://${NOBODY}:7002`],
+      words.unknownPeer('S2', NOBODY),
+    ],
+    [
+      'a heartbeat that cannot be',
+      ['--id', 'S1', '--heartbeat', 'often'],
+      words.badNumber('--heartbeat', 'often', 10, 60_000),
+    ],
+    ['a timeout that is no range', ['--id', 'S1', '--election', '300'], words.badRange('300')],
+    [
+      'a range the wrong way round',
+      ['--id', 'S1', '--election', '300-150'],
+      words.badRange('300-150'),
+    ],
+    [
+      'peers elsewhere, where only this machine can call it',
+      ['--id', 'S1', '--peers', 'S2=http://localhost:7002,S3=http://192.0.2.1:7001'],
+      words.outOfReach('127.0.0.1', 7001, 'S3'),
+    ],
+    ['an origin that cannot be', ['--id', 'S1', '--cors', '*'], words.badOrigin('*')],
+  ])('is refused with %s', async (_, args, sentence) => {
+    const refused = await readNodeOptions(args).catch((error: unknown) => error);
+    expect(refused).toBeInstanceOf(Complaint);
+    expect((refused as Complaint).message).toContain(sentence);
+    expect((refused as Complaint).message).toMatch(/^[^\n]+\.$/);
+  });
+});

@@ -1,0 +1,18 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { visible } from '../../../src/node/http/printing.js';
+
+it('What would command a terminal is printed as text, and JSON stays JSON', () => {
+  const name = 'S1\u001B]0;title\u0007\u009B31m\u202E\u2028';
+  const json = visible(JSON.stringify({ name }));
+  expect(JSON.parse(json)).toEqual({ name });
+  expect(visible(name)).toBe(String.raw`S1\u001b]0;title\u0007\u009b31m\u202e\u2028`);
+  expect(visible('é 服务器 👩‍🚀\tx\ny')).toBe('é 服务器 👩‍🚀\tx\ny');
+});
+
+it.each([...readdirSync('src/node/cli').map((name) => `src/node/cli/${name}`), 'tests/soak.ts'])(
+  '%s prints nothing by another way',
+  (path) => {
+    expect(readFileSync(path, 'utf8')).not.toMatch(/console\.|(?:stdout|stderr)\.write/);
+  },
+);

@@ -1,0 +1,91 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { Assembly, piecesOf, type Piece } from '../../../src/node/http/snapshot-chunks.js';
+import { words } from '../../../src/node/http/words.js';
+import { elect, ownPlaces, withNode } from '../../support/real-processes.js';
+import { Nodes } from './nodes.js';
+
+const snapshotOf = (machine: object) => ({
+  term: 1,
+  leaderId: 'S3',
+  lastIncludedIndex: 9,
+  lastIncludedTerm: 1,
+  lastConfig: null,
+  data: { machine, sessions: {} },
+});
+
+/** Larger than a body may be, with characters that a piece can split. */
+const LARGE = snapshotOf({ x: '"😀a'.repeat(200_000) });
+
+describe('snapshots over HTTP', () => {
+  it('bring data and sessions to a follower, and survive its restart', async () => {
+    const nodes = await Nodes.led('snapshots,sessions', '--snapshot-after', '2');
+    const add = (id: string) =>
+      nodes.ask(id, 'ADD __proto__ 1', { client: 'constructor', sequence: 7 });
+    await nodes.stop('S3');
+    const first = await add('S2');
+    await nodes.ask('S1', 'SET y = 1');
+    await nodes.ask('S1', 'SET y = 2');
+    await nodes.start('S3');
+    await nodes.when('S3', ({ lastApplied }) => lastApplied === 3);
+    await nodes.stop('S1', 'S3');
+    expect(readFileSync(join(nodes.folder, 'S1', 'raft.log'), 'utf8')).not.toContain('SET y = 1');
+    await Promise.all([nodes.start('S1'), nodes.start('S3')]);
+    expect(await nodes.at('S1').state()).toMatchObject({
+      lastIncludedIndex: 2,
+      log: [{ command: 'SET y = 2' }],
+      machine: { y: '1' },
+    });
+    await elect(nodes.at('S3'));
+    expect(await add('S3')).toEqual(first);
+    expect(await nodes.ask('S3', 'GET __proto__')).toMatchObject({ result: '1' });
+  });
+
+  it('are taken by hand, up to lastApplied', async () => {
+    const nodes = await Nodes.led('snapshots,no-op');
+    await nodes.ask('S1', 'SET x = 1');
+    const compact = async (body: object) => (await nodes.at('S1').post('/compact', body)).body;
+    expect(await compact({ index: 3 })).toEqual({ error: words.notApplied(2) });
+    expect(await compact({ index: 1 })).toEqual({ lastIncludedIndex: 1 });
+    expect(await compact({})).toEqual({ lastIncludedIndex: 2 });
+  });
+
+  it('travel in pieces if they are large', async () => {
+    const nodes = new Nodes(await ownPlaces(3), ['--capabilities', 'snapshots']);
+    await Promise.all([nodes.start('S1'), nodes.start('S2')]);
+    // oxlint-disable-next-line no-await-in-loop
+    for (const piece of piecesOf(LARGE)) await nodes.at('S1').post('/install_snapshot', piece);
+    await elect(nodes.at('S1'));
+    const { machine } = await nodes.when('S2', ({ lastApplied }) => lastApplied === 9);
+    expect(machine).toEqual(LARGE.data.machine);
+  });
+
+  it('are not joined from pieces that do not belong together', () => {
+    const [first, second, third] = piecesOf(LARGE) as [Piece, Piece, Piece];
+    const assembly = new Assembly();
+    const pieces = [second, first, third, { ...second, term: 2 }, second, { ...third, done: true }];
+    expect(pieces.map((piece) => assembly.add(piece).ok)).toEqual([
+      false,
+      true,
+      false,
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  it.each([
+    ['/install_snapshot', snapshotOf({ x: 1 }), 'data.machine'],
+    ['/install_snapshot', { ...snapshotOf({}), lastIncludedTerm: 2 }, 'lastIncludedTerm'],
+    ['/install_snapshot', { ...snapshotOf({}), lastConfig: { voters: [] } }, 'lastConfig.voters'],
+    ['/request', { command: 'ADD x 1', client: 'C1' }, 'sequence'],
+    ['/request', { command: 'GET x', read: 'lease' }, 'A read by lease'],
+    ['/compact', {}, 'A snapshot'],
+  ])('%s refuses %j', (path, body, subject) =>
+    withNode(async (node) => {
+      const error: unknown = expect.stringMatching(`^${subject} `);
+      expect(await node.post(path, body)).toMatchObject({ status: 400, body: { error } });
+    }),
+  );
+});

@@ -1,0 +1,101 @@
+import { once } from 'node:events';
+import { request } from 'node:http';
+import { connect } from 'node:net';
+import { hostname } from 'node:os';
+import { afterEach, describe, expect, it } from 'vitest';
+import { startNode } from '../../../src/node/http/listening.js';
+import { readNodeOptions, type NodeOptions } from '../../../src/node/http/options.js';
+
+let stop: () => void = () => undefined;
+
+afterEach(() => stop());
+
+/** Starts a node that others can reach, and returns its addresses. */
+async function startOpen(limits?: Parameters<typeof startNode>[2]): Promise<readonly string[]> {
+  const line =
+    '--id S1 --listen 0.0.0.0:0 --election 60000-60000 --cors http://page.test:5173 ' +
+    '--peers S2=http://localhost:1';
+  const options = (await readNodeOptions(line.split(' '))) as NodeOptions;
+  const node = await startNode(options, () => undefined, limits);
+  stop = node.stop;
+  return node.urls;
+}
+
+/** The same, but returns only the port. */
+async function start(limits?: Parameters<typeof startNode>[2]): Promise<number> {
+  const [url] = await startOpen(limits);
+  return Number(new URL(url as string).port);
+}
+
+/** Calls the node, optionally with a body, and returns the status. */
+const status = (port: number, path: string, headers: Record<string, string>, body?: string) =>
+  new Promise((resolve, reject) => {
+    const method = body === undefined ? 'GET' : 'POST';
+    const call = request({ port, path, method, headers, agent: false }, (answer) => {
+      answer.resume();
+      resolve(answer.statusCode);
+    });
+    call.on('error', reject).end(body);
+  });
+
+describe('a node that others can reach', () => {
+  it('says at which addresses, and 0.0.0.0 is none', async () => {
+    const urls = await startOpen();
+    expect(urls.map((url) => new URL(url).hostname)).not.toContain('0.0.0.0');
+    const answers = await Promise.all(urls.map((url) => fetch(`${url}/state`)));
+    expect(answers.map((answer) => answer.status)).toEqual(urls.map(() => 200));
+  });
+
+  it('answers to addresses, to its machine’s names and to those it was told of', async () => {
+    const port = await start();
+    const hosts = ['192.0.2.1', '[::1]', 'localhost', hostname(), 'PAGE.test'];
+    const answers = hosts.map((host) => status(port, '/state', { Host: `${host}:${port}` }));
+    expect(await Promise.all(answers)).toEqual(hosts.map(() => 200));
+  });
+
+  it('answers to no other name, as a page may give one to its address (DNS rebinding): 403', async () => {
+    const port = await start();
+    const hosts = [
+      'evil.test',
+      '192.0.2.1.evil.test',
+      'localhost.evil.test',
+      'page.test.evil.test',
+    ];
+    const answers = hosts.flatMap((host) => [
+      status(port, '/state', { Host: `${host}:${port}` }),
+      status(port, '/state', { Host: host, 'X-From': 'S2' }),
+      status(port, '/request', { Host: host }, '{"command":"GET x"}'),
+    ]);
+    expect(new Set(await Promise.all(answers))).toEqual(new Set([403]));
+  });
+
+  it('hears its peers, whatever they call it', async () => {
+    const port = await start();
+    const vote = { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0 };
+    const headers = { Host: 'node-1.test', 'X-From': 'S2' };
+    expect(await status(port, '/request_vote', headers, JSON.stringify(vote))).toBe(200);
+    const page = { ...headers, Origin: 'http://node-1.test' };
+    expect(await status(port, '/request_vote', page, JSON.stringify(vote))).toBe(403);
+  });
+});
+
+describe('whoever takes and does not give', () => {
+  it('is not waited for where a body lacks its end: 408', async () => {
+    const port = await start({ requestTimeout: 100, connections: 10 });
+    const socket = connect(port, '127.0.0.1');
+    socket.write('POST /request HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n{');
+    const [answer] = (await once(socket, 'data')) as [Buffer];
+    expect(String(answer)).toMatch(/^HTTP\/1\.1 408 /);
+    await once(socket, 'close');
+  });
+
+  it('has only so many connections', async () => {
+    const port = await start({ requestTimeout: 60_000, connections: 2 });
+    const sockets = [1, 2].map(() => connect(port, '127.0.0.1'));
+    await Promise.all(sockets.map((socket) => once(socket, 'connect')));
+    const third = connect(port, '127.0.0.1').resume();
+    await once(third, 'close');
+    expect(sockets.map(({ closed }) => closed)).toEqual([false, false]);
+    for (const socket of sockets) socket.destroy();
+  });
+});

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { diffs } from '../../../src/teaching/bug-lab/diffs.js';
+import { wild } from '../../../src/teaching/bug-lab/real-world-reports.js';
+
+it('shows a bug as its edited lines beside the correct ones', () => {
+  expect(diffs['votes-for-anyone'].map(({ sign, text }) => `${sign} ${text}`)).toEqual([
+    '  grant the vote if',
+    '- true',
+    '+ votedFor = null or votedFor = candidateId',
+  ]);
+});
+
+it('links each report to the thread that its title names', () => {
+  const threads = Object.values(wild)
+    .flat()
+    .filter(({ title }) => title.includes('#'));
+  expect(threads).not.toEqual([]);
+  for (const { title, url } of threads) {
+    expect(title).toMatch(/^[\w-]+\/[\w-]+ #[1-9]\d*$/);
+    expect(url).toBe(`https://github.com/${title.replace(' #', '/issues/')}`);
+  }
+});

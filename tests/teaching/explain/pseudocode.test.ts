@@ -1,0 +1,130 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { PROCEDURES, proceduresWith } from '../../../src/teaching/explain/figure-2.js';
+import { markOf } from '../../../src/teaching/explain/pseudocode.js';
+import { RULES, type RaftFact, type RuleId } from '../../../src/core/raft/facts.js';
+import { advance } from '../../../src/core/simulation/advance.js';
+import { createWorld, type World } from '../../../src/core/simulation/world.js';
+import { documents } from '../../support/documents.js';
+import { Replay } from '../../../src/core/history/replay.js';
+import {
+  appendEntries,
+  DEADLINE,
+  leaderWith,
+  logOf,
+  nodeWith,
+  requestVote,
+  take,
+} from '../../support/nodes.js';
+
+const LINES = PROCEDURES.flatMap(({ lines }) => lines);
+
+/** The lines executed according to these facts, with their values. */
+function marked(facts: readonly RaftFact[]): readonly string[] {
+  return LINES.flatMap((line) => {
+    const mark = markOf(line, facts);
+    return mark === null ? [] : [`${line.text} ${mark.values}`.trim()];
+  });
+}
+
+/** Facts that mark no line, and marked lines without a fact of their rule. */
+function disagreements({ event: { facts } }: World): readonly string[] {
+  const citing = facts.filter((fact) => 'rule' in fact);
+  const unmarked = citing.filter((fact) => LINES.every((line) => markOf(line, [fact]) === null));
+  const unfounded = LINES.filter((line) => {
+    const mark = markOf(line, facts);
+    if (mark === null) return false;
+    const founded = citing.some(({ rule }) => line.rules.includes(rule));
+    return !founded || /undefined|NaN|\[object/.test(mark.values);
+  });
+  return [
+    ...unmarked.map(({ kind, rule }) => `${kind}, ${rule}`),
+    ...unfounded.map(({ text }) => text),
+  ];
+}
+
+describe('the pseudocode', () => {
+  it('marks a line for every fact that cites a rule, and no line without one, in runs of all kinds', () => {
+    fc.assert(
+      fc.property(documents, ({ run: data }) => {
+        const run = Replay.of(data).run;
+        for (const { id, tip } of run.branches) {
+          for (let events = 0; events <= tip.world.events; events++) {
+            expect(disagreements(run.at(id, events).world)).toEqual([]);
+          }
+        }
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  it('so in long runs with losses', () => {
+    fc.assert(
+      fc.property(fc.nat(9999), fc.constantFrom(0, 0.2), (seed, loss) => {
+        const agenda = [500, 600, 700].map((at) => ({
+          at,
+          command: { do: 'request', to: 'leader', command: 'SET x = 1' } as const,
+        }));
+        let world = createWorld({ seed, nodes: 5, settings: { loss }, agenda });
+        for (let events = 0; events < 600; events++) {
+          world = advance(world);
+          expect(disagreements(world)).toEqual([]);
+        }
+      }),
+      { numRuns: 20 },
+    );
+  });
+
+  it('does not present a fast backup as a departure from the code', () => {
+    const fact = {
+      kind: 'next-index-lowered',
+      rule: 'leaders-3',
+      node: 'S1',
+      follower: 'S2',
+      before: 9,
+      nextIndex: 2,
+    } as const;
+    const marks = proceduresWith(['fast-backup']).flatMap(({ lines }) =>
+      lines.flatMap((line) => markOf(line, [fact]) ?? []),
+    );
+    expect(marks.map(({ asWritten }) => asWritten)).toEqual([true, true]);
+  });
+
+  it('has a line for every rule', () => {
+    const known = new Set(LINES.flatMap(({ rules }) => rules));
+    expect([...known].sort()).toEqual((Object.keys(RULES) as RuleId[]).sort());
+  });
+
+  it('shows the values that a condition had', () => {
+    expect(marked(take(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 })).facts)).toEqual([
+      'if term < currentTerm: 2 < 4',
+      'return (currentTerm, false)',
+    ]);
+    const follower = nodeWith({ currentTerm: 4, leaderId: 'S2', log: logOf(1, 1, 3) });
+    const ahead = appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4 });
+    expect(marked(take(follower, ahead).facts)).toEqual([
+      'if log[prevLogIndex].term ≠ prevLogTerm: 5 > 3',
+      'return (currentTerm, false)',
+    ]);
+    const beat = appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3, leaderCommit: 2 });
+    expect(marked(take(follower, beat).facts)).toEqual([
+      'if log[prevLogIndex].term ≠ prevLogTerm: false',
+      'if leaderCommit > commitIndex: 2 > 0',
+      'raise commitIndex to min(leaderCommit, last new index) commitIndex = 2',
+      'return (currentTerm, true)',
+      'while commitIndex > lastApplied: 2 > 0',
+      'lastApplied ← lastApplied + 1 lastApplied = 2',
+      'apply log[lastApplied] to state machine',
+    ]);
+    expect(marked(take(leaderWith(), DEADLINE).facts)).toEqual([
+      'send AppendEntries to all other servers',
+    ]);
+  });
+});
+
+it('A new leader appends its empty entry before the AppendEntries that carry it', () => {
+  const lines = PROCEDURES.find(({ id }) => id === 'leader')!.lines.map(({ text }) => text);
+  expect(lines.indexOf('append an empty entry of this term')).toBe(
+    lines.indexOf('send AppendEntries to all other servers') - 1,
+  );
+});

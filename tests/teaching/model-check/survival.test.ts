@@ -1,0 +1,216 @@
+import { describe, expect, it } from 'vitest';
+import { begin, next } from '../../../src/core/history/moment.js';
+import { runs } from '../../../src/teaching/bug-lab/repros.js';
+import { mistakes, type MistakeName } from '../../../src/core/edits/bugs.js';
+import { atOnce } from '../../../src/core/util/run-to-end.js';
+import { AS_ETCD, CAPABILITIES, complete } from '../../../src/core/raft/capabilities.js';
+import { clusterOf } from '../../../src/teaching/model-check/cluster.js';
+import { costsOf } from '../../../src/teaching/model-check/cost.js';
+import { lateMessagesFor } from '../../../src/teaching/model-check/delayed-messages.js';
+import { isSolitary, type Move } from '../../../src/teaching/model-check/move.js';
+import { play, type Played } from '../../../src/teaching/model-check/confirm-in-simulation.js';
+import { RandomRuns } from '../../../src/teaching/model-check/random.js';
+import { shrink } from '../../../src/teaching/model-check/shrink.js';
+import {
+  survivalOf,
+  type Question,
+  type Survival,
+} from '../../../src/teaching/model-check/find-counterexample.js';
+import { advance } from '../../../src/core/simulation/advance.js';
+import {
+  createWorld,
+  linkName,
+  nextEventAt,
+  serverOf,
+} from '../../../src/core/simulation/world.js';
+import { SEED } from '../../support/seed.js';
+
+/* Whole searches with all sizes take minutes: see soak.ts. */
+
+function search(
+  question: Partial<Question>,
+  isEnough: (found: Survival) => boolean = () => false,
+): Survival {
+  const work = survivalOf({ edits: {}, capabilities: [], nodes: [3], ...question });
+  for (;;) {
+    const { done, value } = work.next();
+    if (done === true || isEnough(value)) return value;
+  }
+}
+
+/** Checks a run that was found: the edit is to blame, and each step is as its sentences say. */
+function expectTrue(broken: Played | null): void {
+  if (broken === null) throw new Error('nothing was found');
+  expect(brokenIn(broken)).toBe(broken.harm);
+  expect(brokenIn({ ...broken, origin: { ...broken.origin, edits: {} } })).toBeUndefined();
+  expect(broken.steps.flatMap(({ lines }) => lines)).not.toEqual([]);
+  expectEvents(broken);
+  let world = createWorld(broken.origin);
+  for (const { move, from, to, results } of broken.steps) {
+    while (nextEventAt(world) <= from) world = advance(world);
+    const { servers, cuts } = world;
+    const reached = servers.reduce(
+      (bits, { id }, i) => bits + (cuts.includes(linkName(`S${move.node + 1}`, id)) ? 0 : 2 ** i),
+      0,
+    );
+    expect(isSolitary(move.deed) || reached === move.group).toBe(true);
+    while (nextEventAt(world) <= to) world = advance(world);
+    for (const fact of results) {
+      const { commitIndex = 0, currentTerm = 0 } = serverOf(world, fact.node)?.node ?? {};
+      expect(fact.kind === 'committed' ? commitIndex >= fact.to : currentTerm >= fact.term).toBe(
+        true,
+      );
+    }
+  }
+}
+
+/** Each step leads to the last result that it names, and the last step to the harm. */
+function expectEvents({ origin, steps }: Played): void {
+  let moment = begin(origin);
+  for (const [i, { event, results }] of steps.entries()) {
+    while (moment.world.events < event) moment = next(moment);
+    const { facts } = moment.world.event;
+    const isHarm =
+      moment.safety.violations[0]?.event === event || facts.some(({ kind }) => kind === 'panicked');
+    expect(isHarm).toBe(i === steps.length - 1);
+    expect(facts).toEqual(expect.arrayContaining(isHarm ? [] : results.slice(-1)));
+  }
+}
+
+/** What a run breaks on the page: a property, or a node that panics. */
+function brokenIn({ origin, steps }: Played): string | undefined {
+  let moment = begin(origin);
+  const end = steps.at(-1)?.to ?? 0;
+  const panics = () => moment.world.event.facts.some(({ kind }) => kind === 'panicked');
+  while (moment.safety.violations.length === 0 && !panics() && moment.world.time <= end) {
+    moment = next(moment);
+  }
+  return panics() ? 'panic' : moment.safety.violations[0]?.property;
+}
+
+/** The number of steps of the shortest run that breaks something, with each bug that can. */
+const SHORTEST: Partial<Record<MistakeName, readonly [steps: number, nodes?: number]>> = {
+  'votes-for-anyone': [2],
+  'half-is-majority': [2],
+  'candidate-keeps-term': [2],
+  'vote-forgotten': [3],
+  'term-forgotten': [3],
+  'no-up-to-date-check': [3],
+  'no-bounds-check': [3],
+  'commits-blindly': [3],
+  'votes-counted-twice': [3, 5],
+  'later-term-wins': [4, 4],
+  'log-forgotten': [4],
+  'heartbeats-unchecked': [4],
+  'late-votes-counted': [4],
+  'always-truncates': [4],
+  'match-is-last-index': [4],
+  'appends-blindly': [4],
+  'longer-log-wins': [5],
+  'log-cut-on-stepping-down': [5],
+  'tail-kept': [5],
+  'commits-own-tail': [5],
+  'reply-success-ignored': [5],
+  'commits-old-terms': [6],
+};
+
+/** Bugs for which any run will do, with the size of their cluster. */
+const ANY: Partial<Record<MistakeName, number>> = {
+  'match-not-reset': 5,
+  'pre-vote-is-vote': 3,
+  'leader-counts-late-answers': 3,
+  'sessions-not-in-snapshot': 3,
+  'no-joint': 3,
+};
+
+describe('the search for a run that breaks Raft', { timeout: 120_000 }, () => {
+  it.each(Object.entries(SHORTEST))(
+    'finds the shortest one with %s',
+    (name, [steps, nodes = 3]) => {
+      const { broken } = search(
+        { edits: mistakes[name as MistakeName], nodes: [nodes] },
+        (found) => (found.broken?.steps.length ?? Infinity) <= steps,
+      );
+      expect(broken?.steps).toHaveLength(steps);
+      expectTrue(broken);
+    },
+  );
+
+  it.each(Object.entries(ANY) as [MistakeName, number][])('finds one with %s', (name, nodes) => {
+    const { capabilities = [] } = runs[name];
+    const { broken } = search(
+      { edits: mistakes[name], capabilities, nodes: [nodes] },
+      (found) => found.broken !== null,
+    );
+    expect(broken).not.toBeNull();
+    expectTrue(broken);
+  });
+
+  it('shortens and plays a run in which a lease outlives a transfer', () => {
+    const edits = mistakes['lease-outlives-transfer'];
+    const cluster = clusterOf(3, edits, complete(['lease-reads', 'transfer']));
+    const moves: readonly Move[] = [
+      { deed: { what: 'time-out' }, node: 0, group: 0b011, delay: null },
+      { deed: { what: 'beat' }, node: 0, group: 0b011, delay: null },
+      {
+        deed: { what: 'transfer', to: 'S2' },
+        node: 0,
+        group: 0b011,
+        delay: { message: 0, isCopy: false },
+      },
+      { deed: { what: 'late' }, node: 1, group: 0b110, delay: null },
+      { deed: { what: 'request' }, node: 1, group: 0b110, delay: null },
+      { deed: { what: 'read' }, node: 0, group: 0b001, delay: null },
+    ];
+    const needed = atOnce(shrink(cluster, moves));
+    expect(needed).toEqual(moves.toSpliced(1, 1));
+    expectTrue(atOnce(play(cluster, needed)));
+  });
+
+  it('names the line that decides wrongly, in the step in which it does', () => {
+    const { broken } = search({ edits: { 'disk-vote': 'null', stale: 'currentTerm > term' } });
+    expect(broken?.steps.map(({ move, lines }) => [move.deed.what, ...lines])).toEqual([
+      ['time-out'],
+      ['restart', 'disk-vote'],
+      ['time-out'],
+    ]);
+  });
+
+  it('finds nothing in Figure 2, and says how far it went', () => {
+    expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
+      broken: null,
+      searched: { nodes: [3], steps: 5, randomRuns: 500 },
+    });
+  });
+
+  const lists = [
+    ['lease-reads'] as const,
+    AS_ETCD,
+    CAPABILITIES.filter((name) => name !== 'joint-consensus'),
+  ];
+
+  it.each(lists.map((names) => [complete(names)]))(
+    'raises no false alarm with %j',
+    (capabilities) => {
+      const random = new RandomRuns(
+        clusterOf(3, {}, capabilities),
+        lateMessagesFor([], capabilities),
+        SEED,
+      );
+      for (let i = 0; i < 500; i++) expect(random.next()).toBeNull();
+    },
+  );
+
+  it('tells three nodes from four', () => {
+    const edits = { majority: '⌊(n + 1) / 2⌋' };
+    expect(search({ edits }, ({ searched }) => searched.steps === 4).broken).toBeNull();
+    expect(search({ edits, nodes: [3, 4] }).broken?.origin.nodes).toBe(4);
+  });
+});
+
+it('the cost counts elections that nobody wins', () => {
+  const { figure2, edited } = atOnce(
+    costsOf({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
+  );
+  expect(edited.elections).toBeGreaterThan(5 * figure2.elections);
+});

@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { survives } from '../../../src/node/cli/survives.js';
+import { readDocument } from '../../../src/core/history/run-file.js';
+
+function run(...args: readonly string[]) {
+  const out: string[] = [];
+  const err: string[] = [];
+  const code = survives(args, { out: (line) => out.push(line), err: (line) => err.push(line) });
+  return { code, out: out.join('\n'), err: err.join('\n') };
+}
+
+it('says that an edit breaks Raft, with a run that the page opens', () => {
+  const { code, out } = run('majority=floor(n / 2)', '--json');
+  const said = JSON.parse(out) as { readonly run: unknown };
+  expect(code).toBe(1);
+  expect(said).toMatchObject({ survives: false, property: 'election-safety', steps: 2 });
+  expect(readDocument(said.run)).toMatchObject({ ok: true });
+});
+
+it('says how far it has searched, and what the edit costs', () => {
+  const { code, out } = run('up-to-date=false', '--json', '--nodes', '2');
+  expect(code).toBe(0);
+  expect(JSON.parse(out)).toMatchObject({
+    survives: true,
+    searched: { nodes: [2], steps: 6, randomRuns: 10_000 },
+    cost: { edited: { committed: 0 } },
+  });
+});
+
+it.each([
+  [['vote=votedfor = null'], 'Did you mean “votedFor”?'],
+  [['majorty=n'], 'Did you mean majority?'],
+  [['majority'], ''],
+  [[], 'Which line'],
+  [['vote=true', '--nodes', '3,x'], '--nodes'],
+  [['vote=true', '--capabilities', 'no'], '--capabilities'],
+  [['vote=true', '--no-such'], '--help'],
+])('refuses what it cannot read: %j', (args, said) => {
+  const { code, out, err } = run(...args);
+  expect([code, out]).toEqual([2, '']);
+  expect(err).toContain(said);
+});
+
+it('lists the lines', () => {
+  expect(run('--list')).toMatchObject({ code: 0, err: '' });
+  expect(run('--list').out).toContain('⌊n / 2⌋ + 1');
+});

@@ -1,0 +1,53 @@
+import { describe, expect, it } from 'vitest';
+import { readScenario, type Lesson } from '../../../src/teaching/scenarios/document.js';
+import { faultsIn } from '../../../src/teaching/scenarios/validate-lesson.js';
+import { stretchesOf } from '../../../src/teaching/scenarios/step-ranges.js';
+
+const right = { say: 'Yes', reply: 'Yes.', right: true };
+const wrong = { say: 'No', reply: 'No.' };
+const good = { ask: 'Is it?', answers: [right, wrong] };
+
+function lessonWith(steps: readonly object[], more: object = {}): Lesson {
+  const read = readScenario({ raftarium: 2, title: 'Own', seed: 1, from: 430, steps, ...more });
+  const lesson = read.ok ? read.value.subject?.lesson : undefined;
+  if (lesson === undefined) throw new Error(JSON.stringify(read));
+  return lesson;
+}
+
+describe('The problems with a lesson', () => {
+  it.each([
+    ['one-answer', { ask: 'Is it?', answers: [right] }],
+    ['not-one-right', { ask: 'Is it?', answers: [wrong, wrong] }],
+    ['not-one-right', { ask: 'Is it?', answers: [right, right] }],
+    ['half-a-question', { answers: [right, wrong], do: 'Go' }],
+    ['same-id', { ask: 'Is it?', answers: [right, { ...wrong, id: 0 }] }],
+    ['same-id', { ...good, id: 0 }],
+    ['never-there', { ...good, until: { leader: 'S1', term: 99 } }],
+    ['nothing-to-do', { do: 'Crash S1' }],
+    ['only-says', { say: 'Look.' }],
+  ])('include %s, with its step', (fault, step) => {
+    expect(faultsIn(lessonWith([good, step, { ...good, id: 7 }]))).toContainEqual({
+      fault,
+      run: null,
+      step: 2,
+    });
+  });
+
+  it('name the run if there are several', () => {
+    const next = [{ raftarium: 2, seed: 1, steps: [{ say: 'Look.' }] }];
+    expect(faultsIn(lessonWith([good], { next }))).toEqual([
+      { fault: 'only-says', run: 2, step: 1 },
+    ]);
+    expect(faultsIn(lessonWith([good]))).toEqual([]);
+  });
+});
+
+it('A step whose end never comes ends at once, and the next one is not affected', () => {
+  const agenda = [{ at: 500, do: 'kill', node: 'S3' }];
+  const [lost, next] = stretchesOf(
+    lessonWith([{ ...good, until: { leader: 'S1', term: 99 } }, { do: 'Crash S3' }], { agenda })
+      .parts[0] as Lesson['parts'][number],
+  );
+  expect(lost).toMatchObject({ lacks: 'until', ends: lost?.begins });
+  expect(next).toMatchObject({ lacks: null, at: 500 });
+});

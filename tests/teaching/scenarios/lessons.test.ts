@@ -1,0 +1,242 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { Replay } from '../../../src/core/history/replay.js';
+import { Run } from '../../../src/core/history/run.js';
+import {
+  readScenario,
+  toScenario,
+  type Lesson,
+  type Part,
+} from '../../../src/teaching/scenarios/document.js';
+import {
+  PARTS,
+  unexplainedAt,
+  type PagePart,
+} from '../../../src/teaching/scenarios/hidden-parts.js';
+import { faultsOf, type Fault } from '../../../src/teaching/scenarios/validate-lesson.js';
+import { courseNames, lessonNames } from '../../../src/teaching/scenarios/lessons.js';
+import { play } from '../../../src/teaching/scenarios/play.js';
+import type { Answer, Step } from '../../../src/teaching/scenarios/steps.js';
+import { stretchesOf } from '../../../src/teaching/scenarios/step-ranges.js';
+import { standingOf } from '../../../src/core/server/server.js';
+import { packing } from '../../../src/formats/link-packing.js';
+
+const FOLDER = 'src/teaching/scenarios/lessons';
+
+function lessonIn(json: unknown): Lesson {
+  const read = readScenario(json);
+  if (!read.ok || read.ignored) throw new Error(JSON.stringify(read));
+  return read.value.subject!.lesson!;
+}
+
+const fileOf = (name: string): unknown =>
+  JSON.parse(readFileSync(`${FOLDER}/${name}.json`, 'utf8'));
+
+/** The problems of each step of a run. */
+const faultsIn = (part: Part) =>
+  stretchesOf(part).map((stretch, i) => faultsOf(part.steps[i]!, stretch));
+
+/** Everything a step can mention after a number of events: running nodes, the leader, and the logs. */
+function thingsAt(run: Run, events: number) {
+  let moment = run.at(0, 0);
+  while (moment.world.events < events) moment = run.next(0, moment);
+  return moment.world.servers.map((server) => ({
+    id: server.id,
+    standing: standingOf(server),
+    term: server.node.currentTerm,
+    log: [...server.node.log],
+  }));
+}
+
+const page = readFileSync('docs/lessons.md', 'utf8');
+const example = JSON.parse(/```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '') as { steps: Step[] };
+
+describe('The course', () => {
+  it('has each file in its order', () => {
+    expect(lessonNames.map((name) => `${name}.json`).toSorted()).toEqual(
+      readdirSync(FOLDER).toSorted(),
+    );
+  });
+
+  it.each(lessonNames)(
+    '%s can be taken: every step is reached, and each is as it should be',
+    (name) => {
+      const { parts } = lessonIn(fileOf(name));
+      for (const part of parts) {
+        expect(faultsIn(part)).toEqual(part.steps.map(() => []));
+        const { standings, difference } = play(part, part.expect);
+        expect(difference).toBeNull();
+        expect(standings.map(({ is }) => is)).toEqual(part.expect.map(() => 'met'));
+      }
+    },
+  );
+
+  it.each(lessonNames)('%s says nothing that is over before the learner acts', (name) => {
+    for (const part of lessonIn(fileOf(name)).parts) {
+      const run = Replay.of(part.run).run;
+      const stretches = stretchesOf(part).filter(({ acts }) => acts !== null);
+      for (const { begins, acts } of stretches) {
+        expect(thingsAt(run, acts! - 1)).toEqual(thingsAt(run, begins));
+      }
+    }
+  });
+
+  it.each(lessonNames)('%s has no answer that stands out as the right one by its form', (name) => {
+    const questions = lessonIn(fileOf(name)).parts.flatMap(({ steps }) =>
+      steps.flatMap(({ ask, answers }) => (answers === undefined ? [] : [{ ask, answers }])),
+    );
+    for (const language of ['en', 'zh'] as const) {
+      // True if an answer contains a reason.
+      const isReasoned = ({ say }: Answer) =>
+        /[,，:：]/.test((say as Record<'en' | 'zh', string>)[language]);
+      const standOut = questions.filter(({ answers }) => {
+        const right = answers.find((one) => one.right)!;
+        return answers.every((one) => one === right || isReasoned(one) !== isReasoned(right));
+      });
+      expect(standOut.map(({ ask }) => ask)).toEqual([]);
+    }
+  });
+
+  it('shows one part of the page after another, and each lesson begins with what those before it have shown', () => {
+    const shown = courseNames.flatMap((name) => {
+      const lesson = lessonIn(fileOf(name));
+      const steps = lesson.parts.flatMap((part) => part.steps);
+      return steps.map((_, step) => PARTS.length - 1 - unexplainedAt(lesson, step).length);
+    });
+    expect(shown).toEqual(shown.toSorted((a, b) => a - b));
+    expect([...new Set(shown)]).toEqual(PARTS.map((_, i) => i));
+  });
+
+  /** Words that must not appear before their part of the page is visible. */
+  const WORDS: Partial<Record<PagePart, RegExp>> = {
+    elections:
+      /\b(lead(er|s|ing)?|candidates?|vot(e|es|ed|ing)|elect\w*|timers?|heartbeats?|follow(er|s)?)\b|领导|候选|投票|选举|计时器|心跳|跟随/i,
+    terms: /\bterms?\b|任期/i,
+    log: /\b(clients?|logs?|entry|entries|ind(ex|ices))\b|客户端|日志|条目|索引/i,
+    commit: /\bcommit\w*|提交/i,
+    next: /“next”|next 标出/,
+    details: /\btabs?\b|标签页/,
+  };
+
+  it('uses no word before it is explained: at the earliest by what is seen right before its part of the page is there', () => {
+    const said = courseNames.flatMap((name) => {
+      const lesson = lessonIn(fileOf(name));
+      const steps = lesson.parts.flatMap((part) => part.steps);
+      return steps.flatMap(({ say, ask, answers, points, do: deed, seen }, step) => [
+        {
+          text: JSON.stringify([say, ask, answers, points, deed]),
+          later: unexplainedAt(lesson, step),
+        },
+        { text: JSON.stringify([seen]), later: unexplainedAt(lesson, step + 1) },
+      ]);
+    });
+    const early = said.flatMap(({ text, later }) =>
+      later.flatMap((part) => {
+        const word = WORDS[part]?.exec(text)?.[0];
+        return word === undefined ? [] : [`${word}: ${text}`];
+      }),
+    );
+    expect(early).toEqual([]);
+  });
+
+  it.each(lessonNames)('%s speaks both languages', (name) => {
+    const texts: string[] = [];
+    JSON.stringify(fileOf(name), (key, value: unknown) => {
+      const isSaid = ['title', 'watch', 'say', 'ask', 'do', 'seen', 'reply'].includes(key);
+      if (isSaid && typeof value === 'object' && value !== null)
+        texts.push(Object.keys(value).join());
+      return value;
+    });
+    expect(new Set(texts)).toEqual(new Set(['en,zh']));
+  });
+});
+
+describe('The lesson on Figure 8', () => {
+  const steps = lessonIn(fileOf('own-term')).parts.flatMap((part) => {
+    const { run } = Replay.of(part.run);
+    return stretchesOf(part).map(({ begins, ends }, i) => {
+      let moment = run.at(0, 0);
+      const commands: string[] = [];
+      while (moment.world.events < ends) {
+        moment = run.next(0, moment);
+        const { event, events } = moment.world;
+        if (events > begins && event.kind === 'command') commands.push(event.command.do);
+      }
+      const { say, seen, figure = [] } = part.steps[i]!;
+      const servers = thingsAt(run, begins);
+      const logs = new Map(servers.map(({ id, log }) => [id, log.map(({ term }) => term)]));
+      return { text: JSON.stringify([say, seen]), figure, servers, logs, commands };
+    });
+  });
+
+  it.each([
+    ['(c)', [1, 2]],
+    ['(e)', [1, 2, 4]],
+  ])('shows %s when a step goes back to it', (mark, log) => {
+    const back = steps.filter(({ text }) => text.includes(`Back to ${mark}`));
+    expect(back).not.toEqual([]);
+    for (const { servers, logs } of back) {
+      expect(servers[0]).toMatchObject({ standing: 'leader', term: 4 });
+      expect([...logs.values()]).toEqual([log, log, log, [1], [1, 3]]);
+    }
+  });
+
+  it('draws in each figure the logs that the run has at that step', () => {
+    for (const { figure, logs } of steps) {
+      for (const { name, log } of figure) {
+        for (const id of name.split(', ')) expect(logs.get(id)).toEqual(log);
+      }
+    }
+  });
+
+  it('says when links are cut, and when they are repaired', () => {
+    const doing = (command: string) =>
+      steps.filter(({ commands }) => commands.includes(command)).map(({ text }) => text);
+    expect(doing('partition').filter((text) => !text.includes('cut off'))).toEqual([]);
+    expect(steps.map(({ text }) => text).filter((text) => text.includes('repaired'))).toEqual(
+      doing('heal-all'),
+    );
+  });
+});
+
+describe('A lesson', () => {
+  it('is read as it is documented, and its steps stand where it says', () => {
+    const { parts } = lessonIn(example);
+    expect(faultsIn(parts[0]!)).toEqual([[]]);
+    // S3 is killed at 460 ms, and S2 wins the next election at 649.
+    expect(stretchesOf(parts[0]!)).toMatchObject([{ acts: 20, at: 649, lacks: null }]);
+  });
+
+  it('is the same through a file and through a link', () => {
+    for (const name of lessonNames) {
+      const file = fileOf(name) as { readonly next?: readonly unknown[] };
+      const last = file.next?.length ?? 0;
+      const read = readScenario({ ...file, part: last });
+      if (!read.ok) throw new Error(name);
+      expect(read.value.subject?.lesson?.part).toBe(last);
+      const written = toScenario(read.value);
+      expect(readScenario(JSON.parse(JSON.stringify(written)))).toEqual(read);
+      expect(readScenario(packing.unpack(packing.pack(written)))).toEqual(read);
+    }
+  });
+
+  const [step] = example.steps as [Step];
+  const [wrong, right] = step.answers!;
+  const broken: readonly (readonly [Fault, Partial<Record<keyof Step, unknown>>])[] = [
+    ['nothing-to-do', { until: { leader: 'S2' }, do: 'Do it' }],
+    ['never-there', { until: { leader: 'S3', term: 9 } }],
+    ['half-a-question', { ask: undefined }],
+    ['half-a-question', { answers: undefined }],
+    ['not-one-right', { answers: [wrong, wrong] }],
+    ['not-one-right', { answers: [right, right] }],
+    ['only-says', { ask: undefined, answers: undefined, do: undefined, until: undefined }],
+    ['not-in-all-languages', { seen: { en: 'S2 leads.' } }],
+  ];
+
+  it.each(broken)('that has this fault is told of it: %s', (fault, changes) => {
+    const agenda = fault === 'nothing-to-do' ? [] : undefined;
+    const changed = { ...example, ...(agenda && { agenda }), steps: [{ ...step, ...changes }] };
+    const { parts } = lessonIn(JSON.parse(JSON.stringify(changed)));
+    expect(faultsIn(parts[0]!)[0]).toContain(fault);
+  });
+});
