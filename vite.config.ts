@@ -44,7 +44,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: ['tests/**/*.test.ts'],
     exclude: ['tests/browser/**'],
-    setupFiles: ['tests/support/seed.ts', 'src/core/raft/capabilities.ts'],
+    setupFiles: ['tests/support/seed.ts'],
     // Modules are loaded once for all files of a worker: no test leaves anything behind in one.
     isolate: false,
     // Not threads: a process that one thread starts would briefly keep open the ports that another has just closed.

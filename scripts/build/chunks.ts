@@ -27,7 +27,6 @@ export const CHUNKS: Rolldown.CodeSplittingGroup[] = [
     'teaching/scenarios/document.ts',
     'teaching/scenarios/play.ts',
     'app/store/run-document.ts',
-    'app/store/beyond.ts',
   ]),
   chunkOf('saving', ['app/features/share/restore.ts', 'app/store/console.ts']),
   chunkOf('stage', [

@@ -1,7 +1,7 @@
-import type { Situation } from '../teaching/explain/situation.js';
+import type { Situation } from '../teaching/explain/situation-types.js';
 import type { Violation } from '../core/safety/safety.js';
 import type { Fact } from '../core/simulation/facts.js';
-import type { Beyond, BeyondKind } from './describe/capabilities/all.js';
+import { beyond, type Beyond, type BeyondKind } from './describe/capabilities/all.js';
 import { clients } from './describe/clients.js';
 import { controls } from './describe/controls.js';
 import { elections } from './describe/elections.js';
@@ -27,7 +27,7 @@ const facts = {
   ) => readonly Saying[];
 };
 
-/** The texts that the page opens with. Those that end in `-wrong` need a bug. */
+/** The texts about Figure 2. Those that end in `-wrong` need a bug. */
 export type PaperFactSaying = Exclude<SayingsOf<typeof facts>, Saying<`${string}-wrong`>>;
 export type PaperSituationSaying = SayingsOf<typeof situations>;
 
@@ -42,32 +42,24 @@ export type BeyondSaying =
   | Exclude<SituationSaying, Pick<PaperSituationSaying, 'text'>>
   | ViolationSaying;
 
-/** Set by `topics/beyond.ts`. The page opens without it, and fetches it with everything that can open another run. */
-let beyond: Beyond | null = null;
-
-export function knowSayings(sayings: Beyond): void {
-  beyond = sayings;
-}
-
 /** The choice of a table; nothing if it leaves the choice to another. */
-function chosen(table: object | undefined, about: Fact | Situation) {
+function chosen(table: object, about: Fact | Situation) {
   type Table = Partial<Record<string, (about: Fact | Situation) => readonly Saying[] | null>>;
-  return (table as Table | undefined)?.[about.kind]?.(about);
+  return (table as Table)[about.kind]?.(about);
 }
 
 /** The text about a fact in any language: its title, then its reasons. */
 export function sayingsOf(fact: Fact): readonly Saying[] {
-  return chosen(beyond?.facts, fact) ?? chosen(facts, fact) ?? [];
+  return chosen(beyond.facts, fact) ?? chosen(facts, fact) ?? [];
 }
 
 /** The same for a situation. */
 export function situationSayings(situation: Situation): readonly Saying[] {
-  return chosen(beyond?.situations, situation) ?? chosen(situations, situation) ?? [];
+  return chosen(beyond.situations, situation) ?? chosen(situations, situation) ?? [];
 }
 
-/** Only a bug, a changed line or a cluster without disks can lead to a violation. All of them come with `beyond`. */
 export function tellViolation(texts: Texts, violation: Violation): Told {
-  return told(texts, beyond?.violation(violation) ?? []);
+  return told(texts, beyond.violation(violation));
 }
 
 export function tell(texts: Texts, fact: Fact): Told {

@@ -38,20 +38,10 @@ export interface Texts<Key extends string = string> {
  */
 const PLACE = /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g;
 
-/** Texts that were fetched after their language. They complete each of its tables. */
-const added = new Map<Grammar, Texts['texts']>();
-
-export function addTexts({ grammar, texts }: Texts): void {
-  added.set(grammar, { ...added.get(grammar), ...texts });
-}
-
-/** The texts that have been added to a table's language. */
-export const addedTo = ({ grammar }: Texts): Texts['texts'] => added.get(grammar) ?? {};
-
 /** Puts a text into a language. */
 export function inWords(language: Texts, saying: Saying): string {
   const values = saying.values as Readonly<Record<string, Value>>;
-  const wording = language.texts[saying.text] ?? addedTo(language)[saying.text];
+  const wording = language.texts[saying.text];
   const text = (wording ?? saying.text).replace(
     PLACE,
     (_, name: string, one?: string, many?: string) => {

@@ -16,7 +16,7 @@ const PLURAL = new RegExp(`\\b1 (?:(?!and )\\w+ )?(?:${COUNTED.replaceAll(' ', '
 /** Texts that are chosen for larger numbers only, or that count something of which there are always several. */
 const FOR_SEVERAL = [
   /\bfacts\.(?:commits|commits-all|lines-edited|newest-entries)$/,
-  /\bsituations\.(?:nodes|split|no-winner|needs|replicating|copies|hearers)$/,
+  /\bfacts\.(?:nodes|split|no-winner|needs|replicating|copies|hearers)$/,
   /\bgreeting\.now\./,
   /\btop\.mistakesOn$/,
   /\bsafety\.hold$/,
@@ -91,7 +91,7 @@ describe('One thing is never named in the plural', () => {
     const said = new Set<string>();
     const listen = () => {
       const situation = tellSituation(
-        en.situations,
+        en.facts,
         situationOf(run.world, () => false),
       );
       for (const { title, why } of [

@@ -1,5 +1,4 @@
 import * as fc from 'fast-check';
-import '../../src/core/edits/bugs.js';
 
 /** The seed of all random tests, so that the same code always gives the same result. `SEED=…` sets another one. */
 export const SEED = Number(process.env['SEED'] ?? 1);

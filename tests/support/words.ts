@@ -34,7 +34,6 @@ import { enWhy } from '../../src/i18n/en/why.js';
 import type { FactSaying, SituationSaying, ViolationSaying } from '../../src/i18n/facts.js';
 import type { GreetingSaying } from '../../src/i18n/describe/greeting.js';
 import { inWords, type Texts } from '../../src/i18n/texts.js';
-import '../../src/i18n/catalogs/beyond.js';
 import { ANY, like } from './like.js';
 
 /**
@@ -119,7 +118,7 @@ export const caption = (key: (FactSaying | ViolationSaying)['text'], values = {}
 
 /** The text of a situation. */
 export const situation = (key: SituationSaying['text'], values = {}): RegExp =>
-  patternOf(en.situations, key, values);
+  patternOf(en.facts, key, values);
 
 /** A text for newcomers. */
 export const greeting = (key: GreetingSaying['text'], values = {}): RegExp =>

@@ -5,7 +5,6 @@ import { proofOf } from '../../src/teaching/explain/proof.js';
 import { beyond } from '../../src/i18n/describe/capabilities/all.js';
 import { argumentSayings, stepSayings } from '../../src/i18n/describe/proof.js';
 import { hasFixedMembers } from '../../src/core/raft/node.js';
-import '../../src/app/store/beyond.js';
 import { Remembered } from '../support/remembered.js';
 import { SEED } from '../support/seed.js';
 import { leadership } from './events/leadership.js';

@@ -7,17 +7,15 @@ import { situationOf } from '../../src/teaching/explain/situation.js';
 import { checksOf } from '../../src/teaching/explain/rpc-decision.js';
 import { uncommittedIn } from '../../src/teaching/explain/uncommitted.js';
 import { enCode } from '../../src/i18n/en/code.js';
-import { enFacts } from '../../src/i18n/en/facts.js';
+import { enCaptions } from '../../src/i18n/en/captions.js';
 import { en } from '../../src/i18n/en/messages.js';
 import { greetingSayings } from '../../src/i18n/describe/greeting.js';
 import { checkSaying, expectedSaying } from '../../src/i18n/describe/exchanges.js';
-import { enSituations } from '../../src/i18n/en/situations.js';
 import { enUncommitted } from '../../src/i18n/en/uncommitted.js';
 import { uncommittedSayings } from '../../src/i18n/describe/uncommitted.js';
 import { sayingsOf, situationSayings } from '../../src/i18n/facts.js';
 import type { Saying, Texts } from '../../src/i18n/texts.js';
 import { RULES } from '../../src/core/raft/facts.js';
-import '../../src/app/store/beyond.js';
 import type { Claim } from './claims.js';
 import { code } from './code.js';
 import { codeBeyond } from './code-beyond.js';
@@ -82,13 +80,13 @@ export const surfaces: readonly Surface[] = [
       ...snapshots,
       ...members,
     ],
-    texts: enFacts,
+    texts: enCaptions,
     textsOf: ({ after }) => after.event.facts.map(sayingsOf),
   },
   {
     name: 'how things stand',
     claims: [...standing, ...standingBeyond],
-    texts: enSituations,
+    texts: enCaptions,
     textsOf: ({ after, past }) => [
       situationSayings(situationOf(after, (index, { term }) => past.hasCommitted(index, term))),
     ],

@@ -4,7 +4,6 @@ import { enProblems } from '../../i18n/en/problems.js';
 import { problemSentence } from '../../i18n/catalogs/problems.js';
 import type { Command } from '../../core/simulation/command.js';
 import type { World } from '../../core/simulation/world.js';
-import './beyond.js';
 import { breathe } from './time-slicing.js';
 import type { Raftarium } from './store.js';
 

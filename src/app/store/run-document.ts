@@ -6,7 +6,6 @@ import { Run } from '../../core/history/run.js';
 import { atOnce } from '../../core/util/run-to-end.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/document.js';
-import './beyond.js';
 import { remarkAt } from './view-actions.js';
 import { patiently } from './with-progress.js';
 import type { Playhead } from './playback.js';

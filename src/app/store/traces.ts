@@ -4,7 +4,6 @@ import { part } from '../../core/util/run-to-end.js';
 import { RecordedRun, type Report } from '../../external/trace-replay/recorded-run.js';
 import { retell } from '../../external/trace-replay/moment-builder.js';
 import { shortened } from '../../external/trace-replay/short-names.js';
-import './beyond.js';
 import { inSlices } from './time-slicing.js';
 import { readingTrace, type TraceFile } from '../../external/traces/reading.js';
 import type { Step } from '../../external/traces/trace.js';

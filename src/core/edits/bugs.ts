@@ -1,7 +1,7 @@
 import type { Edits } from './lines.js';
-import './compile-rules.js';
 import { beyondFigure2 } from './capability-bugs.js';
-import { knowMistakes } from './with-bug.js';
+import { withEdits } from './with-edits.js';
+import type { Rules } from '../raft/rules.js';
 
 /**
  * Common bugs in Raft implementations, each as edited lines of Figure 2: one, or two that express the same thing for
@@ -113,4 +113,8 @@ export const FIRST_FIVE: readonly MistakeName[] = [
   'no-bounds-check',
 ];
 
-knowMistakes(mistakes);
+export const isMistake = (name: string): name is MistakeName => Object.hasOwn(mistakes, name);
+
+/** A set of rules with a bug in it; the same object each time. */
+export const withMistake = (rules: Rules, name: MistakeName): Rules =>
+  withEdits(rules, mistakes[name]);

@@ -1,4 +1,3 @@
-import '../raft/capabilities.js';
 import { termAt, type Entry, type Log } from '../raft/node.js';
 import { figure2, type Rules } from '../raft/rules.js';
 import { LATEST_TERM } from '../raft/terms.js';
@@ -7,7 +6,6 @@ import { lines, type Edits, type LineName } from './lines.js';
 import { whole, type Ask, type Makers } from './rule-builders.js';
 import { parse } from './parse.js';
 import { makersBeyond } from './compile-capability-rules.js';
-import { readEditsWith } from './with-edits.js';
 
 /** Shortest and longest timer in ms. A timer of 0 ms would stop time. */
 const TIMER = [10, 60_000] as const;
@@ -203,5 +201,3 @@ function computed(name: LineName, edited: string | undefined): (...values: unkno
   const compute = compile(parse(edited ?? text), scope, type);
   return (...values) => compute(values);
 }
-
-readEditsWith(rulesFrom);

@@ -1,16 +1,6 @@
 import type { Rules } from '../raft/rules.js';
 import type { Edits } from './lines.js';
-
-type Reader = (edits: Edits, base: Rules) => Partial<Rules>;
-
-/** Set by `rules.ts`. The page opens without it, and fetches it with everything that can edit a line. */
-let read: Reader = () => {
-  throw new Error('src/core/edits/compile-rules.ts has not been imported');
-};
-
-export function readEditsWith(reader: Reader): void {
-  read = reader;
-}
+import { rulesFrom } from './compile-rules.js';
 
 /** Figure 2 as it is. */
 export const NO_EDITS: Edits = {};
@@ -26,7 +16,7 @@ export function withEdits(rules: Rules, edits: Edits): Rules {
   if (last?.edits === edits && last.rules === rules) return last.edited;
   const known = made.get(edits) ?? new Map<Rules, Rules>();
   made.set(edits, known);
-  const edited = known.get(rules) ?? { ...rules, ...read(edits, rules) };
+  const edited = known.get(rules) ?? { ...rules, ...rulesFrom(edits, rules) };
   known.set(rules, edited);
   last = { rules, edits, edited };
   return edited;

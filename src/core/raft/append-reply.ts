@@ -1,6 +1,6 @@
 import { commitByCounting, tellWithheld } from './commit.js';
 import { noteContact } from './follower-contact.js';
-import { extension } from './extension.js';
+import { offerSnapshot } from './snapshots.js';
 import type { RaftFact } from './facts.js';
 import type { ReplyInput } from './messages.js';
 import type { Leadership, RaftNode } from './node.js';
@@ -23,7 +23,7 @@ export function receiveAppendReply(turn: Turn, answered: Answered): void {
   if (leadership === null || next === undefined) return;
   if (turn.rules.isSuccess(body)) acknowledge(turn, leadership, answered, next);
   else if (next > log.start) stepBack(turn, leadership, answered);
-  if (log.snapshot !== null) extension().offerSnapshot(turn, from, answered.sentAt);
+  if (log.snapshot !== null) offerSnapshot(turn, from, answered.sentAt);
 }
 
 function acknowledge(turn: Turn, leadership: Leadership, answered: Answered, next: number): void {

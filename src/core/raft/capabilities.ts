@@ -1,6 +1,4 @@
-import { extendWith } from './extension.js';
 import { termAt } from './node.js';
-import { procedures } from './capability-handlers.js';
 import { figure2, type Rules } from './rules.js';
 
 /**
@@ -137,10 +135,9 @@ export function withCapabilities(rules: Rules, names: readonly CapabilityName[])
   return extended as Rules;
 }
 
-function resolve<Name extends string>(given: readonly Name[]): readonly Name[] | null {
-  const names = CAPABILITIES.filter((name) => given.some((one) => one === name));
+/** The list with everything that it needs; null if a name is unknown or excludes another. */
+export function resolveCapabilities(given: readonly string[]): readonly CapabilityName[] | null {
+  const names = CAPABILITIES.filter((name) => given.includes(name));
   const isValid = names.length === new Set(given).size && areCompatible(names);
-  return isValid ? (complete(names) as readonly Name[]) : null;
+  return isValid ? complete(names) : null;
 }
-
-extendWith({ ...procedures, resolve, withCapabilities });

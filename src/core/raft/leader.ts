@@ -1,6 +1,7 @@
 import { commitByCounting } from './commit.js';
 import { beyondAtStart } from './follower-contact.js';
-import { extension } from './extension.js';
+import { stepDownAlone } from './check-quorum.js';
+import { giveUpTransfer } from './transfer.js';
 import type { Input } from './messages.js';
 import { clusterSize, lastLogIndex } from './node.js';
 import { sendEntries, sendHeartbeats } from './progress.js';
@@ -39,7 +40,10 @@ export const NO_OP = '';
  * (§5.3).
  */
 export function sendHeartbeat(turn: Turn): void {
-  if (turn.node.leadership?.beyond != null) extension().checkLeadership(turn);
+  if (turn.node.leadership?.beyond != null) {
+    giveUpTransfer(turn);
+    stepDownAlone(turn);
+  }
   const { id, currentTerm, leadership } = turn.node;
   if (leadership === null) return;
   if (followersOf(turn.node).length > 0)

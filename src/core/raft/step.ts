@@ -1,12 +1,18 @@
 import { receiveAppendEntries } from './append-entries.js';
 import { receiveAppendReply } from './append-reply.js';
-import { extension } from './extension.js';
 import { receiveCommand, sendHeartbeat } from './leader.js';
+import { continueChange, followConfiguration, reconfigure } from './members.js';
 import type { At, Input, RaftRequest, ReplyInput } from './messages.js';
 import { hasFixedMembers, type RaftNode } from './node.js';
+import { receivePreVote, receivePreVoteReply, startPreVote } from './pre-vote.js';
+import { receiveRead, settleReads } from './reads.js';
 import { receiveRequestVote, receiveVote, retryVotes, startElection } from './request-vote.js';
 import type { Rules } from './rules.js';
+import { compact, receiveSnapshot, receiveSnapshotReply } from './snapshots.js';
 import { Turn, type Step } from './step-context.js';
+import { heedReply } from './terms.js';
+import { receiveTimeoutNow } from './timeout-now.js';
+import { continueTransfer, startTransfer } from './transfer.js';
 
 /**
  * Takes one node through one input. Pure: the node's driver sends `sends`, answers with `reply` and reports `facts`.
@@ -15,43 +21,63 @@ import { Turn, type Step } from './step-context.js';
  */
 export function step(node: RaftNode, input: Input, at: At, rules: Rules): Step {
   const turn = new Turn(node, at, rules);
-  switch (input.kind) {
-    case 'deadline':
-      passDeadline(turn);
-      break;
-    case 'command':
-      receiveCommand(turn, input);
-      break;
-    case 'request':
-      receiveRequest(turn, input);
-      break;
-    case 'reply':
-      receiveReply(turn, input);
-      break;
-    case 'read':
-    case 'transfer':
-    case 'compact':
-    case 'reconfigure':
-      extension().take(turn, input);
-  }
+  receiveInput(turn, input);
   const isBeyond =
     turn.node.leadership?.beyond != null || !hasFixedMembers(turn.node) || !hasFixedMembers(node);
-  if (isBeyond) extension().conclude(turn, node);
+  if (isBeyond) continuePendingWork(turn, node);
   return turn;
 }
 
-// The two RPCs of Figure 2 are called directly, because V8 cannot inline a call through a table.
+function receiveInput(turn: Turn, input: Input): void {
+  switch (input.kind) {
+    case 'deadline':
+      return passDeadline(turn);
+    case 'command':
+      return receiveCommand(turn, input);
+    case 'request':
+      return receiveRequest(turn, input);
+    case 'reply':
+      return receiveReply(turn, input);
+    case 'read':
+      return receiveRead(turn, input);
+    case 'transfer':
+      return startTransfer(turn, input.to);
+    case 'compact':
+      return compact(turn, input);
+    case 'reconfigure':
+      return reconfigure(turn, input);
+  }
+}
 
-function receiveRequest(turn: Turn, request: RaftRequest): void {
-  if (request.path === '/append_entries') receiveAppendEntries(turn, request.body);
-  else if (request.path === '/request_vote') receiveRequestVote(turn, request.body);
-  else extension().request(turn, request);
+/** Every node answers every RPC. Capabilities only decide who sends one. */
+function receiveRequest(turn: Turn, { path, body }: RaftRequest): void {
+  switch (path) {
+    case '/request_vote':
+      return receiveRequestVote(turn, body);
+    case '/append_entries':
+      return receiveAppendEntries(turn, body);
+    case '/install_snapshot':
+      return receiveSnapshot(turn, body);
+    case '/pre_vote':
+      return receivePreVote(turn, body);
+    case '/timeout_now':
+      return receiveTimeoutNow(turn, body);
+  }
 }
 
 function receiveReply(turn: Turn, reply: ReplyInput): void {
-  if (reply.path === '/append_entries') receiveAppendReply(turn, reply);
-  else if (reply.path === '/request_vote') receiveVote(turn, reply.from, reply.request, reply.body);
-  else extension().reply(turn, reply);
+  switch (reply.path) {
+    case '/request_vote':
+      return receiveVote(turn, reply.from, reply.request, reply.body);
+    case '/append_entries':
+      return receiveAppendReply(turn, reply);
+    case '/install_snapshot':
+      return receiveSnapshotReply(turn, reply);
+    case '/pre_vote':
+      return receivePreVoteReply(turn, reply);
+    case '/timeout_now':
+      heedReply(turn, reply.body.term, reply.path);
+  }
 }
 
 /** Handles the node's timer. A leader has a heartbeat timer, all others have an election timer. */
@@ -59,6 +85,15 @@ function passDeadline(turn: Turn): void {
   const { leadership, electionTimer } = turn.node;
   if (leadership !== null) sendHeartbeat(turn);
   else if (electionTimer === null || electionTimer.deadline > turn.at.now) retryVotes(turn);
-  else if (turn.rules.asksFirst()) extension().startPreVote(turn);
+  else if (turn.rules.asksFirst()) startPreVote(turn);
   else startElection(turn, 'timeout');
+}
+
+/** Any input can let a membership change, a read or a leadership transfer proceed. */
+function continuePendingWork(turn: Turn, before: RaftNode): void {
+  const { leadership, log } = turn.node;
+  if (leadership === null) return followConfiguration(turn, before);
+  if (log.configured !== null) continueChange(turn);
+  settleReads(turn);
+  continueTransfer(turn);
 }

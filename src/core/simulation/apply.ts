@@ -1,7 +1,7 @@
 import { formatCommand, parseCommand } from '../kv/command.js';
 import type { Edits } from '../edits/lines.js';
 import { NO_EDITS } from '../edits/with-edits.js';
-import { isMistake } from '../edits/with-bug.js';
+import { isMistake } from '../edits/bugs.js';
 import { hasWay } from '../server/reads.js';
 import type { ClientRequest } from '../server/server.js';
 import { serveClient } from './client.js';

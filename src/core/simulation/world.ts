@@ -1,10 +1,13 @@
 import type { Edits } from '../edits/lines.js';
 import { NO_EDITS, withEdits } from '../edits/with-edits.js';
 import type { MistakeName } from '../edits/bugs.js';
-import { withMistake } from '../edits/with-bug.js';
-import type { CapabilityName } from '../raft/capabilities.js';
+import { withMistake } from '../edits/bugs.js';
+import {
+  resolveCapabilities,
+  withCapabilities,
+  type CapabilityName,
+} from '../raft/capabilities.js';
 import { NO_MEMBERS } from '../raft/configuration.js';
-import { extension } from '../raft/extension.js';
 import { nextDeadline, type NodeId } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { isSnapshotDue } from '../server/serve.js';
@@ -153,14 +156,8 @@ export function areMembers(members: readonly NodeId[] | undefined, nodes: number
 }
 
 export function areCapabilities(names: readonly CapabilityName[]): boolean {
-  return resolved(names) !== null;
+  return resolveCapabilities(names) !== null;
 }
-
-const resolved = (names: readonly CapabilityName[]) =>
-  names.length === 0 ? names : extension().resolve(names);
-
-const withCapabilities = (rules: Rules, names: readonly CapabilityName[]) =>
-  names.length === 0 ? rules : extension().withCapabilities(rules, names);
 
 /** Literals, because V8 stores each once and compares them by address. */
 const NAMES: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9'];
@@ -179,7 +176,7 @@ export function freshCluster(
   now: number,
   members?: readonly NodeId[],
 ) {
-  const capabilities = resolved(wanted.capabilities) ?? [];
+  const capabilities = resolveCapabilities(wanted.capabilities) ?? [];
   const ids = NAMES.slice(0, nodes);
   const peersOf = (id: NodeId) => ids.filter((other) => other !== id);
   const voters = ids.filter((id) => members?.includes(id) ?? true);

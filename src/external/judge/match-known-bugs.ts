@@ -1,5 +1,8 @@
-import { FIGURE_2_MISTAKES as names, type MistakeName } from '../../core/edits/bugs.js';
-import { withMistake } from '../../core/edits/with-bug.js';
+import {
+  FIGURE_2_MISTAKES as names,
+  withMistake,
+  type MistakeName,
+} from '../../core/edits/bugs.js';
 import { figure2, type Rules } from '../../core/raft/rules.js';
 import type { Detail, Step } from '../traces/trace.js';
 import type { Finding } from './finding.js';

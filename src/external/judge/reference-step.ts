@@ -1,5 +1,4 @@
 // Registers the steps beyond Figure 2.
-import '../../core/raft/capabilities.js';
 import { figure2, type Rules } from '../../core/raft/rules.js';
 import { step as take } from '../../core/raft/step.js';
 import type { Step as Taken } from '../../core/raft/step-context.js';

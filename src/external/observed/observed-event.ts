@@ -1,4 +1,3 @@
-import '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Server } from '../../core/server/server.js';
 import { messageRef } from '../../core/simulation/world-draft.js';

@@ -4,7 +4,6 @@ import { hasTerm, offeredIn } from '../judge/logs.js';
 import type { RaftFact } from '../../core/raft/facts.js';
 import { draftOf, type Log, type RaftNode } from '../../core/raft/node.js';
 // Registers the steps beyond Figure 2.
-import '../../core/raft/capabilities.js';
 import { canLead } from '../../core/raft/quorum.js';
 import { figure2, type Rules } from '../../core/raft/rules.js';
 import { step as take } from '../../core/raft/step.js';

@@ -1,4 +1,4 @@
-import type { Situation } from '../../teaching/explain/situation.js';
+import type { Situation } from '../../teaching/explain/situation-types.js';
 import { commandInText } from '../short.js';
 import { say } from '../texts.js';
 

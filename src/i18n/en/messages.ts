@@ -1,19 +1,14 @@
-import type { MistakeName } from '../../core/edits/bugs.js';
 import { shortRange } from '../short.js';
-import { addedTo } from '../texts.js';
-import { enFacts } from './facts.js';
+import { enCaptions } from './captions.js';
+import { enMistakes } from './mistakes.js';
 import { enGreeting } from './greeting.js';
-import { enSituations } from './situations.js';
 
 /** The text that the page needs at once. Other languages have the same structure. */
 export const en = {
   language: 'en' as 'en' | 'zh',
   title: 'Raftarium: Raft, live in your browser',
-  facts: enFacts,
-  /** The names of the bugs come with `topics/beyond.ts`. */
-  get mistakes() {
-    return addedTo(enFacts) as Readonly<Record<MistakeName, string>>;
-  },
+  facts: enCaptions,
+  mistakes: enMistakes,
 
   preset: {
     'memory-only': 'Minimal, memory only',
@@ -117,8 +112,6 @@ export const en = {
   view: {
     names: { cluster: 'Cluster', 'space-time': 'Space-time', fold: 'Log and values' },
   },
-
-  situations: enSituations,
 
   /** The introduction for newcomers: what Raft is for, and what the cluster is doing. */
   greeting: {

@@ -1,20 +1,15 @@
-import type { MistakeName } from '../../core/edits/bugs.js';
 import type { Messages } from '../en/messages.js';
 import { shortRange } from '../short.js';
-import { addedTo } from '../texts.js';
-import { zhFacts } from './facts.js';
+import { zhCaptions } from './captions.js';
+import { zhMistakes } from './mistakes.js';
 import { zhGreeting } from './greeting.js';
-import { zhSituations } from './situations.js';
 
 /** The paper's field names are not translated. */
 export const zh: Messages = {
   language: 'zh',
   title: 'Raftarium：在浏览器里看 Raft 运行',
-  facts: zhFacts,
-  /** The names of the bugs come with `topics/beyond.ts`. */
-  get mistakes() {
-    return addedTo(zhFacts) as Readonly<Record<MistakeName, string>>;
-  },
+  facts: zhCaptions,
+  mistakes: zhMistakes,
 
   preset: {
     'memory-only': '最小实现，仅内存',
@@ -116,8 +111,6 @@ export const zh: Messages = {
   view: {
     names: { cluster: '集群', 'space-time': '时空图', fold: '日志与键值' },
   },
-
-  situations: zhSituations,
 
   greeting: {
     title: 'Raft 让多台服务器保存同样的数据，一台宕机也没关系',

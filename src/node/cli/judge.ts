@@ -6,7 +6,6 @@ import { calledAs } from '../http/called-as.js';
 import { complain, print } from '../http/printing.js';
 import { LANGUAGES, loadLanguage, sentencesIn, type Language } from '../../i18n/languages.js';
 import type { Where } from '../../i18n/en/judge.js';
-import '../../i18n/catalogs/beyond.js';
 import { citedSentence, judgeWords } from '../../i18n/catalogs/judge.js';
 import { problemWords } from '../../i18n/catalogs/problems.js';
 import { WEIGHTS } from '../../external/judge/finding.js';

@@ -9,8 +9,16 @@ import { refusal, type Said } from './clients.js';
 import { eventsOf } from './events.js';
 import { anyName, isName, oneOf } from './fields.js';
 import { Assembly, type Piece } from './snapshot-chunks.js';
-import { compactRequest, membersRequest, transferRequest } from './schemas.js';
-import { clientRequest, faultRequest, logPart, read, rpcs } from './schemas.js';
+import {
+  compactRequest,
+  membersRequest,
+  transferRequest,
+  clientRequest,
+  faultRequest,
+  logPart,
+  read,
+  rpcs,
+} from './schemas.js';
 import type { Served } from './served.js';
 import { stateOf } from './state.js';
 import { words } from './words.js';

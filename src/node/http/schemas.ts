@@ -6,8 +6,20 @@ import { READ_WAYS } from '../../core/server/reads.js';
 import type { ClientReply } from '../../core/server/server.js';
 import type { Failed, Outcome } from './call.js';
 import type { Said } from './clients.js';
-import { addresses, client, configuration, entry, flag, isObject, names } from './fields.js';
-import { RESULT, state, term, whole, type Name } from './fields.js';
+import {
+  addresses,
+  client,
+  configuration,
+  entry,
+  flag,
+  isObject,
+  names,
+  RESULT,
+  state,
+  term,
+  whole,
+  type Name,
+} from './fields.js';
 import { words } from './words.js';
 
 /** Checks for all data from the network. The message of each says what the field must be. */

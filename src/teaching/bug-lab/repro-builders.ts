@@ -1,4 +1,3 @@
-import '../../core/edits/bugs.js';
 import type { MistakeName } from '../../core/edits/bugs.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';

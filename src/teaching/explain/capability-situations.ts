@@ -4,11 +4,13 @@ import { canLead } from '../../core/raft/quorum.js';
 import { leaderOf, type World } from '../../core/simulation/world.js';
 import { awaitedBy, countsOf, downIn, isShort } from './counts.js';
 import { areSameSets } from './members/change.js';
-import { hearersOf, knowSituations, type Situation, type Standing } from './situation.js';
+import { hearersOf } from './reachable-nodes.js';
+import type { Situation, Standing } from './situation-types.js';
 
 const rule = 'members';
 
-knowSituations((world) => {
+/** Null if Figure 2 alone describes the world. */
+export function capabilitySituationOf(world: World): Situation | null {
   const isFixed = world.servers.every(({ node }) => hasFixedMembers(node));
   if (isFixed && world.capabilities.length === 0) return null;
   const leader = leaderOf(world)?.node;
@@ -27,7 +29,7 @@ knowSituations((world) => {
     removed(world, candidates) ??
     (leader === undefined ? leaderless(world, up, candidates) : ledBy(world, leader))
   );
-});
+}
 
 /** True if every server takes all servers for its voters, so that elections work as in Figure 2. */
 function allVote({ servers }: World): boolean {

@@ -1,5 +1,4 @@
 import type { Edits } from '../../core/edits/lines.js';
-import '../../core/edits/compile-rules.js';
 import { withEdits } from '../../core/edits/with-edits.js';
 import { withCapabilities, type CapabilityName } from '../../core/raft/capabilities.js';
 import { figure2, type Rules } from '../../core/raft/rules.js';

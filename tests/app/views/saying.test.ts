@@ -8,7 +8,6 @@ import { zh } from '../../../src/i18n/zh/messages.js';
 import type { Command } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { leaderOf } from '../../../src/core/simulation/world.js';
-import '../../../src/app/store/beyond.js';
 import { sayingOf } from '../../../src/app/diagrams/headline/paused-headline.js';
 import { caption, situation } from '../../support/words.js';
 
@@ -74,6 +73,6 @@ describe('The sentence above the stage', () => {
     const { title } = tell(words.facts, fact);
     const said = sayingOf(tip, words);
     expect(said.title).toBe(words.headline.several(title, ['S3', 'S4']));
-    expect(said.why).toBe(tellSituation(words.situations, situationOf(tip.world)).title);
+    expect(said.why).toBe(tellSituation(words.facts, situationOf(tip.world)).title);
   });
 });

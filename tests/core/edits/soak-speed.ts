@@ -1,6 +1,5 @@
 import { cpuUsage } from 'node:process';
 import { lines, type Edits } from '../../../src/core/edits/lines.js';
-import '../../../src/core/edits/compile-rules.js';
 import { NO_EDITS } from '../../../src/core/edits/with-edits.js';
 import { print } from '../../../src/node/http/printing.js';
 import { advance } from '../../../src/core/simulation/advance.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MistakeName } from '../../../src/core/edits/bugs.js';
-import { withMistake } from '../../../src/core/edits/with-bug.js';
+import { withMistake } from '../../../src/core/edits/bugs.js';
 import { CAPABILITIES, withCapabilities } from '../../../src/core/raft/capabilities.js';
 import { RULES, type RaftFact } from '../../../src/core/raft/facts.js';
 import type { Input, RequestVote } from '../../../src/core/raft/messages.js';

@@ -5,7 +5,6 @@ import { leaderOf } from '../../../src/core/simulation/world.js';
 import { Processes, type Arrival } from '../../support/processes.js';
 import { heardBy, type Absence } from '../../support/late-page.js';
 import { watched } from '../../support/watching.js';
-import '../../support/seed.js';
 
 const NODES: readonly NodeId[] = ['S1', 'S2', 'S3'];
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { situationOf } from '../../../src/teaching/explain/situation.js';
 import { LEADER } from '../../../src/core/simulation/command.js';
-import '../../../src/app/store/beyond.js';
 import { Run } from '../../support/run.js';
 
 const led = (nodes = 3) => new Run({ seed: 1, nodes }).untilLeader().pass(150);

@@ -7,7 +7,6 @@ import { AS_ETCD } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import type { Command } from '../../../src/core/simulation/command.js';
 import { leaderOf, serverOf, type Origin } from '../../../src/core/simulation/world.js';
-import '../../../src/app/store/beyond.js';
 import { command, pass } from '../../support/moments.js';
 
 const capabilities = AS_ETCD;

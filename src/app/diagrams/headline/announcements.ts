@@ -122,7 +122,7 @@ const isMarked = ({ selection, explained }: State) => selection !== null || expl
 function outcomeOf(moment: Moment, before: State, words: Messages): readonly string[] {
   const now = situationOf(moment.world);
   if (now.kind !== 'split' || situationOf(before.moment.world).kind === 'split') return [];
-  return [tellSituation(words.situations, now).title];
+  return [tellSituation(words.facts, now).title];
 }
 
 /** A sentence about an event, and the subject on which only the latest sentence matters. */

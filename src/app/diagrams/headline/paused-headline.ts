@@ -1,4 +1,5 @@
-import { situationOf, type Situation } from '../../../teaching/explain/situation.js';
+import type { Situation } from '../../../teaching/explain/situation-types.js';
+import { situationOf } from '../../../teaching/explain/situation.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { headlineOf, weightOf } from '../../../core/history/fact-priority.js';
 import type { Messages } from '../../../i18n/en/messages.js';
@@ -51,7 +52,7 @@ export function sayingOf(
   const said = tell(words.facts, news);
   const others = othersLike(news, told);
   const title = others.length === 0 ? said.title : words.headline.several(said.title, others);
-  const standing = tellSituation(words.situations, situation).title;
+  const standing = tellSituation(words.facts, situation).title;
   // The reason only applies to the first node.
   const why = others.length === 0 ? (said.why ?? standing) : standing;
   const forced =
@@ -63,7 +64,7 @@ export function sayingOf(
   if (noOp && news.kind === 'became-leader') reasons.push(tell(words.facts, noOp).title);
   // The vote that makes an election fail also states that result.
   if (situation.kind === 'split' && news.kind.startsWith('vote-'))
-    reasons.unshift(tellSituation(words.situations, situation).title);
+    reasons.unshift(tellSituation(words.facts, situation).title);
   if (answer !== undefined) reasons.unshift(tell(words.facts, answer).title);
   return {
     title,
@@ -98,5 +99,5 @@ const SECTIONS: Readonly<Partial<Record<Situation['kind'], string>>> = {
 function situationSentence(situation: Situation, words: Messages): Saying {
   const section =
     'rule' in situation ? RULES[situation.rule] : (SECTIONS[situation.kind] ?? '§5.2');
-  return { ...tellSituation(words.situations, situation), ...(section !== '' && { section }) };
+  return { ...tellSituation(words.facts, situation), ...(section !== '' && { section }) };
 }

@@ -9,7 +9,6 @@ import { SMALL } from './layout.js';
 import { isPlain, type DrawnFlight } from './picture.js';
 import { onPress } from './press.js';
 import { flightInWords, type Words } from './words.js';
-import '../stage/capability-glyphs.js';
 
 interface Props {
   readonly flights: readonly DrawnFlight[];

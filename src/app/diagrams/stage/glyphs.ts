@@ -3,10 +3,12 @@ import { shortCommand } from '../../../i18n/short.js';
 import type { Entry } from '../../../core/raft/node.js';
 import type { CallPath, Calls, Exchange } from '../../../core/simulation/exchange.js';
 import { whenChanged } from '../../ui/frame-loop.js';
+import { CROWN } from '../../ui/icons.js';
 import { termClass } from '../../ui/terms.js';
 import { edgeOf, times, type Extent } from './extent.js';
 import { round } from './lanes.js';
 import { saysYes } from './message-words.js';
+import './capability-glyphs.css';
 
 export type Group = Selection<SVGGElement, unknown, null, undefined>;
 
@@ -15,6 +17,8 @@ const CROSS = 'M-5,-5L5,5M5,-5L-5,5';
 /** The cross at the end of a lost message. */
 const LOST_CROSS = 'M-7,-7L7,7M7,-7L-7,7';
 const CELL = { letter: 7.6, term: 22, height: 20, gap: 3, pad: 5 };
+/** In px: the width of a snapshot's spine, and half its height. */
+const SNAPSHOT = { spine: 8, up: 11 };
 const MOST_CELLS = { commands: 3, terms: 2 };
 /** Letter size in a cell, in px. */
 const LETTERS = 12.5;
@@ -76,19 +80,21 @@ export function drawShape(group: Group, exchange: Exchange, form: Form, em: numb
 }
 
 /** Draws the request of each call. */
-export type Drawings<Paths extends CallPath> = {
-  readonly [Path in Paths]: (
+type Drawings = {
+  readonly [Path in CallPath]: (
     group: Group,
     request: Calls[Path]['request'],
     scale: number,
   ) => Extent;
 };
 
-/** `beyond/glyphs.ts` adds the calls that Figure 2 does not have. Until then, they are dots. */
-export const drawings: Partial<Drawings<CallPath>> = {
+const drawings: Drawings = {
   '/request_vote': drawQuestion,
   '/append_entries': (group, { entries }, scale) =>
     entries.length === 0 ? drawDot(group) : drawCapsule(group, entries, scale),
+  '/install_snapshot': drawSnapshot,
+  '/pre_vote': (group) => drawQuestion(group.classed('tentative', true)),
+  '/timeout_now': drawCrown,
   '/request': drawCommand,
 };
 
@@ -162,11 +168,10 @@ function drawRequest<Path extends CallPath>(
   { path, request }: Exchange<Path>,
   scale: number,
 ): Extent {
-  const draw: Drawings<CallPath>[Path] | undefined = drawings[path];
-  return draw?.(group, request, scale) ?? drawDot(group);
+  return drawings[path](group, request, scale);
 }
 
-export function drawQuestion(group: Group): Extent {
+function drawQuestion(group: Group): Extent {
   const extent = square(group, 'filled');
   group.append('text').attr('class', 'mark').attr('dy', '0.36em').text('?');
   return extent;
@@ -233,13 +238,36 @@ function drawCommand(
   return extent;
 }
 
-export function capsule(group: Group, width: number): Extent {
+function drawCrown(group: Group): Extent {
+  const extent = capsule(group, 36);
+  group.append('path').attr('class', 'crown').attr('d', CROWN);
+  return extent;
+}
+
+/** A bound block as in the log. Its spine has the term of its last entry. */
+function drawSnapshot(
+  group: Group,
+  { lastIncludedIndex, lastIncludedTerm }: Calls['/install_snapshot']['request'],
+  scale: number,
+): Extent {
+  const { spine, up } = SNAPSHOT;
+  const text = `1–${lastIncludedIndex}`;
+  const aside = (text.length * CELL.letter) / scale / 2 + spine + 3;
+  const extent = capsule(group, 2 * aside + 9);
+  const block = group.append('g').attr('class', `cell ${termClass(lastIncludedTerm)}`);
+  rect(block, { aside, up, corner: 3 }).attr('class', 'pages');
+  rect(block, { aside: spine / 2, up, corner: 2 }, spine / 2 - aside);
+  write(group, text, spine / 2, scale).attr('class', 'more');
+  return extent;
+}
+
+function capsule(group: Group, width: number): Extent {
   const extent = { aside: width / 2, up: CELL.height / 2 + CELL.pad, corner: 8 };
   rect(group, extent).attr('class', 'body outlined');
   return extent;
 }
 
-export function rect(group: Group, { aside, up, corner }: Extent, x = 0) {
+function rect(group: Group, { aside, up, corner }: Extent, x = 0) {
   return group
     .append('rect')
     .attr('x', x - aside)
@@ -250,7 +278,7 @@ export function rect(group: Group, { aside, up, corner }: Extent, x = 0) {
 }
 
 /** Centres text on a point. Its letters keep their size in a small glyph. */
-export function write(group: Group, text: string, x: number, scale: number) {
+function write(group: Group, text: string, x: number, scale: number) {
   return group
     .append('text')
     .attr('x', x)

@@ -3,7 +3,6 @@ import { isVoter } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
 import { serverOf } from '../../../core/simulation/world.js';
 import type { Attachment } from '../../store/attached/attachment.js';
-import '../../store/beyond.js';
 import { useApp, useMessages } from '../../ui/app-context.js';
 import { Dialog } from '../../ui/dialog.js';
 import { CopyField } from '../share/copy-field.js';

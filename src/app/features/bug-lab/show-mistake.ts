@@ -1,7 +1,6 @@
 import { originOf } from '../../../teaching/bug-lab/repro-builders.js';
 import { runs } from '../../../teaching/bug-lab/repros.js';
 import type { MistakeName } from '../../../core/edits/bugs.js';
-import '../../store/beyond.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** Opens the shortest run that shows a bug. It plays unless the user prefers reduced motion. */

@@ -1,6 +1,5 @@
 import { createStore } from 'zustand/vanilla';
 import type { Origin } from '../../../core/simulation/world.js';
-import '../../store/beyond.js';
 import type { Preferences } from '../../store/preferences.js';
 import { createRaftarium } from '../../store/store.js';
 import type { Draw, Frames } from '../../ui/frame-loop.js';

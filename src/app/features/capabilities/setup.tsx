@@ -8,7 +8,6 @@ import { beginCluster } from '../settings/cluster.js';
 import { Capability } from './capability.js';
 import { kindOf, KINDS } from './choice.js';
 import { FirstMembers, SnapshotAfter } from './options.js';
-import '../../store/beyond.js';
 import './setup.css';
 
 /** Fetched when the user first asks for it. */

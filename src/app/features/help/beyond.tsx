@@ -9,7 +9,6 @@ import { Tallies } from '../members/tallies.js';
 import { MessageShape, NodeFigure } from './figures.js';
 import type { Shape } from './shapes.js';
 import { calls, nonVoter, snapshot } from './specimens.js';
-import '../../diagrams/stage/capability-glyphs.js';
 import '../capabilities/stage/stage.css';
 import '../../diagrams/log/beyond.css';
 

@@ -26,7 +26,6 @@ import { useMemberWords } from './hooks.js';
 import { Card, Picks, Result, usePauseAfter, type Ruling } from './parts.js';
 import { Spare } from './spare.js';
 import { Tallies } from './tallies.js';
-import '../../store/beyond.js';
 import '../../ui/check.css';
 
 const WAYS: readonly Way[] = ['joint', 'single'];

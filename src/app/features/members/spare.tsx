@@ -3,7 +3,6 @@ import { membersIn } from '../../../teaching/explain/members/change.js';
 import { withSpare } from '../../../teaching/explain/members/spare.js';
 import { membersOf, newVoters } from '../../../core/raft/configuration.js';
 import { isClusterSize } from '../../../core/simulation/world.js';
-import '../../store/beyond.js';
 import { patiently } from '../../store/with-progress.js';
 import { useApp, useStill, useWatched } from '../../ui/app-context.js';
 import { choose, press, skipUntil, takeWish, type Wish } from './choice.js';

@@ -7,7 +7,6 @@ import { meantBy } from '../../../core/history/did-you-mean.js';
 import { slipWords } from '../../../i18n/catalogs/slips.js';
 import { survivalWords } from '../../../i18n/catalogs/survival.js';
 import { decidingLines } from '../../../teaching/model-check/decides.js';
-import '../../store/beyond.js';
 import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
 import { surveyorOf } from './search-controller.js';
 import { useStep } from './use-survey.js';

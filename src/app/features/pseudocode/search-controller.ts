@@ -2,7 +2,6 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Costs } from '../../../teaching/model-check/cost.js';
 import type { Question, Survival } from '../../../teaching/model-check/find-counterexample.js';
 import type { Origin } from '../../../core/simulation/world.js';
-import '../../store/beyond.js';
 import type { Place } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
 import { breathe, slice } from '../../store/time-slicing.js';

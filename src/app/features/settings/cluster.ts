@@ -3,7 +3,6 @@ import { figure2 } from '../../../core/raft/rules.js';
 import type { Command } from '../../../core/simulation/command.js';
 import { firstMembersOf } from '../../../core/simulation/first-members.js';
 import { areMembers } from '../../../core/simulation/world.js';
-import '../../store/beyond.js';
 import type { Raftarium } from '../../store/store.js';
 
 type Cluster = Omit<Extract<Command, { do: 'cluster' }>, 'do'>;

@@ -2,7 +2,6 @@ import { befallen } from '../../../external/trace-replay/extract-faults.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
 import type { Command } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
-import '../../store/beyond.js';
 import type { Raftarium } from '../../store/store.js';
 import type { Step } from '../../../external/traces/trace.js';
 

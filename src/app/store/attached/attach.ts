@@ -1,5 +1,4 @@
 import { defaultSettings } from '../../../core/simulation/settings.js';
-import '../beyond.js';
 import type { Raftarium } from '../store.js';
 import { nodesAt, readAddresses, type AttachProblem } from './addresses.js';
 import { Attachment } from './attachment.js';

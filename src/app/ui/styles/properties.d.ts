@@ -1,4 +1,4 @@
-import 'react';
+export type { CSSProperties } from 'react';
 
 declare module 'react' {
   /** Custom properties that pass measured lengths to the style sheets. */

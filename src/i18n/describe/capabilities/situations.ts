@@ -1,5 +1,5 @@
 import type { Awaited, Count } from '../../../teaching/explain/counts.js';
-import type { BeyondSituation } from '../../../teaching/explain/situation.js';
+import type { BeyondSituation } from '../../../teaching/explain/situation-types.js';
 import { say } from '../../texts.js';
 import { share } from './parts.js';
 

@@ -17,7 +17,6 @@ import type { Asked, Spot } from '../../../diagrams/stage/geometry.js';
 import type { layOut } from '../../../diagrams/stage/lay-out.js';
 import type { Guise } from '../../../diagrams/stage/node.js';
 import { guiseAsMember, guiseAtWork } from './node-decoration.js';
-import '../../../diagrams/stage/capability-glyphs.js';
 import './stage.css';
 
 /** The change in view, and the servers that stand apart. A single node knows too little for either. */

@@ -1,0 +1,89 @@
+import type { RuleId } from '../../core/raft/facts.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { Awaited, Count } from './counts.js';
+
+export interface InTerm {
+  readonly term: number;
+}
+
+/** A candidate with the votes that it has counted, or the support in a pre-vote. */
+export interface Standing extends InTerm {
+  readonly node: NodeId;
+  readonly counts: readonly Count[];
+}
+
+/** Situations that only capabilities cause, each with its rule. */
+export type BeyondSituation = { readonly rule: RuleId } & (
+  | (InTerm & { readonly kind: 'asking'; readonly node: NodeId; readonly currentTerm: number })
+  | { readonly kind: 'handing-over'; readonly node: NodeId; readonly to: NodeId }
+  | { readonly kind: 'catching-up'; readonly leader: NodeId; readonly learners: readonly NodeId[] }
+  | (Awaited & InTerm & { readonly kind: 'waiting'; readonly entryTerm: number })
+  /** `counts` has the voters that the leader can reach. */
+  | (InTerm & {
+      readonly kind: 'leading';
+      readonly leader: NodeId;
+      readonly counts: readonly Count[];
+      readonly voters: readonly NodeId[];
+      readonly learners: readonly NodeId[];
+    })
+  | (Standing & { readonly kind: 'standing' })
+  /** It has one of two majorities. The voters of the other set have said no, or nothing. */
+  | (Standing & {
+      readonly kind: 'one-majority';
+      readonly refused: readonly NodeId[];
+      readonly silent: readonly NodeId[];
+    })
+  /** A candidate does not know that it is no longer a voter (D§4.2.3). */
+  | { readonly kind: 'removed'; readonly node: NodeId }
+  | { readonly kind: 'voters-down'; readonly node: NodeId; readonly down: readonly NodeId[] }
+);
+
+/** The current situation of a cluster, with its figures. */
+export type Situation =
+  | BeyondSituation
+  | { readonly kind: 'not-begun'; readonly nodes: number }
+  | { readonly kind: 'no-majority'; readonly up: number; readonly needed: number }
+  /** No candidate can still get the votes that it needs. */
+  | (InTerm & {
+      readonly kind: 'split';
+      readonly candidates: readonly NodeId[];
+      readonly needed: number;
+      readonly nodes: number;
+    })
+  | (InTerm & {
+      readonly kind: 'campaign';
+      readonly candidate: NodeId;
+      readonly needed: number;
+      readonly nodes: number;
+    })
+  | { readonly kind: 'no-leader' }
+  | {
+      readonly kind: 'replicating';
+      readonly command: string;
+      readonly copies: number;
+      readonly needed: number;
+      readonly nodes: number;
+    }
+  /** A majority has an entry from an earlier term, which must wait for one from the leader's own term (§5.4.2). Of several, the last is named. */
+  | (InTerm & {
+      readonly kind: 'withheld';
+      readonly command: string;
+      readonly entryTerm: number;
+      readonly leader: NodeId;
+      /** An earlier leader has committed it, which this one cannot know. */
+      readonly isCommitted: boolean;
+    })
+  /** `followers` are the other running nodes that follow the leader. */
+  | (InTerm & {
+      readonly kind: 'steady';
+      readonly leader: NodeId;
+      readonly followers: readonly NodeId[];
+      readonly nodes: number;
+    })
+  /** There is a leader, but it can reach too few nodes. The number includes the leader. */
+  | (InTerm & {
+      readonly kind: 'unheard';
+      readonly leader: NodeId;
+      readonly hearers: number;
+      readonly nodes: number;
+    });
