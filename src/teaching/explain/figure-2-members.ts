@@ -1,7 +1,7 @@
 import { isJoint } from '../../core/raft/configuration.js';
 import type { ChangeRefusal } from '../../core/raft/capability-facts.js';
 import { figure2 } from '../../core/raft/rules.js';
-import { enough, line, mark, ofAll, silent, type Procedure } from './pseudocode.js';
+import { editable, enough, line, mark, ofAll, silent, type Procedure } from './pseudocode.js';
 
 const VOTERS = ['joint-consensus', 'single-server'] as const;
 const ANY = ['learners', ...VOTERS] as const;
@@ -27,30 +27,42 @@ export const MEMBERS: readonly Procedure[] = [
           'no-learners',
           'fixed-voters',
         ),
-        refusal('if another change is under way: refuse', 'under-way'),
+        editable(['change-open'], refusal('if another change is under way: refuse', 'under-way')),
       ]),
       ...ofAll('single-server', [
-        refusal('if more than one voter changes: refuse', 'too-many'),
-        refusal('if no entry of this term is committed: refuse', 'no-commit-in-term'),
+        editable(['small-change'], refusal('if more than one voter changes: refuse', 'too-many')),
+        editable(
+          ['ready-to-change'],
+          refusal('if no entry of this term is committed: refuse', 'no-commit-in-term'),
+        ),
       ]),
       ...ofAll('joint-consensus', [
-        line(
-          1,
-          'append old + new voters; wait until that is committed',
-          'members',
-          'configured',
-          (f) => (f.how === 'appended' && isJoint(f.configuration) ? '' : null),
+        editable(
+          ['needs-joint'],
+          line(
+            1,
+            'append old + new voters; wait until that is committed',
+            'members',
+            'configured',
+            (f) => (f.how === 'appended' && isJoint(f.configuration) ? '' : null),
+          ),
         ),
-        line(
-          2,
-          'votes and commits need a majority of each set',
-          ['candidates-2', 'leaders-4'],
-          ['became-leader', 'committed'],
-          (f) => {
-            if (f.old === undefined) return null;
-            const count = f.kind === 'committed' ? f.copies : f.votes;
-            return mark(f.despite !== 'too-few', enough(count, figure2.majority(f.clusterSize), f));
-          },
+        editable(
+          ['both-majorities'],
+          line(
+            2,
+            'votes and commits need a majority of each set',
+            ['candidates-2', 'leaders-4'],
+            ['became-leader', 'committed'],
+            (f) => {
+              if (f.old === undefined) return null;
+              const count = f.kind === 'committed' ? f.copies : f.votes;
+              return mark(
+                f.despite !== 'too-few',
+                enough(count, figure2.majority(f.clusterSize), f),
+              );
+            },
+          ),
         ),
       ]),
       ...ofAll(ANY, [
@@ -59,7 +71,10 @@ export const MEMBERS: readonly Procedure[] = [
         ),
       ]),
       ...ofAll(VOTERS, [
-        silent(2, 'a leader that is not a voter does not count itself'),
+        editable(
+          ['outsider-counts'],
+          silent(2, 'a leader that is not a voter does not count itself'),
+        ),
         line(2, 'and steps down once that is committed', 'members', 'stepped-down'),
       ]),
       ...ofAll(ANY, [
@@ -71,8 +86,11 @@ export const MEMBERS: readonly Procedure[] = [
           ['configured', 'entry-stored'],
           (f) => ('how' in f && (f.how === 'applied' || f.how === 'reported') ? null : ''),
         ),
-        line(2, 'consider every RequestVote, voter or not', 'learners', 'vote-refused', () =>
-          mark(false, ''),
+        editable(
+          ['considers-vote'],
+          line(2, 'consider every RequestVote, voter or not', 'learners', 'vote-refused', () =>
+            mark(false, ''),
+          ),
         ),
       ]),
     ],
@@ -84,8 +102,8 @@ export const MEMBERS: readonly Procedure[] = [
       line(1, 'replicate to it as a learner, in rounds', 'learners', 'catch-up-started', (f) =>
         f.learners.join(', '),
       ),
-      silent(2, 'a learner counts in no majority'),
-      silent(2, 'a learner starts no election'),
+      editable(['counts-learners'], silent(2, 'a learner counts in no majority')),
+      editable(['learner-election'], silent(2, 'a learner starts no election')),
       line(1, 'if a round takes less than an election timeout: go on', 'learners', 'caught-up'),
       line(1, 'after ten rounds, or a long silence: give up', 'learners', 'catch-up-failed'),
     ]),

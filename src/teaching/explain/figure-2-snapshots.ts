@@ -1,4 +1,4 @@
-import { line, mark, ofAll, silent, type Procedure } from './pseudocode.js';
+import { editable, line, mark, ofAll, silent, type Procedure } from './pseudocode.js';
 
 /** Snapshots (§7, Figure 13) and client sessions (D§6.3). */
 export const SNAPSHOTS: readonly Procedure[] = [
@@ -6,7 +6,10 @@ export const SNAPSHOTS: readonly Procedure[] = [
     id: 'snapshots',
     head: 'to compact the log, on any server:',
     lines: ofAll('snapshots', [
-      silent(1, 'save the state as of lastIncludedIndex, with its configuration'),
+      editable(
+        ['snapshot-state'],
+        silent(1, 'save the state as of lastIncludedIndex, with its configuration'),
+      ),
       line(
         1,
         'delete the entries up to lastIncludedIndex',
@@ -14,7 +17,7 @@ export const SNAPSHOTS: readonly Procedure[] = [
         'snapshot-taken',
         (f) => `lastIncludedIndex = ${f.lastIncludedIndex}`,
       ),
-      silent(1, 'after a restart: load the state from the snapshot'),
+      editable(['loads-snapshot'], silent(1, 'after a restart: load the state from the snapshot')),
       line(
         1,
         'on AppendEntries: skip what the snapshot covers',
@@ -58,25 +61,31 @@ export const SNAPSHOTS: readonly Procedure[] = [
         'leader-recognised',
         (f) => (f.bySnapshot ? `leader = ${f.leader}` : null),
       ),
-      line(
-        1,
-        'if lastIncludedIndex ≤ commitIndex: return',
-        'snapshots',
-        ['snapshot-ignored', 'snapshot-installed'],
-        (f) => {
-          if (f.kind === 'snapshot-installed')
-            return f.despite === 'old' ? mark(false, 'true') : 'false';
-          return f.lastIncludedIndex <= f.commitIndex
-            ? `${f.lastIncludedIndex} ≤ ${f.commitIndex}`
-            : mark(false, 'false');
-        },
+      editable(
+        ['old-snapshot'],
+        line(
+          1,
+          'if lastIncludedIndex ≤ commitIndex: return',
+          'snapshots',
+          ['snapshot-ignored', 'snapshot-installed'],
+          (f) => {
+            if (f.kind === 'snapshot-installed')
+              return f.despite === 'old' ? mark(false, 'true') : 'false';
+            return f.lastIncludedIndex <= f.commitIndex
+              ? `${f.lastIncludedIndex} ≤ ${f.commitIndex}`
+              : mark(false, 'false');
+          },
+        ),
       ),
-      line(
-        1,
-        'keep later entries only if the log has the last included one',
-        'snapshots',
-        'snapshot-installed',
-        (f) => (f.despite === 'old' ? null : mark(f.despite === undefined, `kept = ${f.kept}`)),
+      editable(
+        ['keeps-entries'],
+        line(
+          1,
+          'keep later entries only if the log has the last included one',
+          'snapshots',
+          'snapshot-installed',
+          (f) => (f.despite === 'old' ? null : mark(f.despite === undefined, `kept = ${f.kept}`)),
+        ),
       ),
       line(
         1,
@@ -92,14 +101,23 @@ export const SNAPSHOTS: readonly Procedure[] = [
     head: 'to apply a command with (client, sequence), on every server:',
     lines: ofAll('sessions', [
       line(1, 'if the client has no session: open one', 'sessions', 'client-registered'),
-      line(
-        1,
-        'if sequence ≤ last sequence of the client: skip it',
-        'sessions',
-        'duplicate-skipped',
+      editable(
+        ['duplicate'],
+        line(
+          1,
+          'if sequence ≤ last sequence of the client: skip it',
+          'sessions',
+          'duplicate-skipped',
+        ),
       ),
-      silent(1, 'else: execute it; save sequence and reply in the session'),
-      silent(1, 'sessions are part of the state, also in snapshots'),
+      editable(
+        ['records-session'],
+        silent(1, 'else: execute it; save sequence and reply in the session'),
+      ),
+      editable(
+        ['snapshot-sessions'],
+        silent(1, 'sessions are part of the state, also in snapshots'),
+      ),
     ]),
   },
 ];

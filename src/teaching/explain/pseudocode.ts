@@ -1,3 +1,4 @@
+import type { LineName } from '../../core/edits/lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { RaftFact, RuleId } from '../../core/raft/facts.js';
 import type { Joint } from '../../core/raft/quorum.js';
@@ -25,6 +26,8 @@ export interface Line {
   readonly beyond?: readonly CapabilityName[];
   /** A capability that rightly does something else here, and has its own line for that. */
   readonly unless?: CapabilityName;
+  /** The rules that the user can edit at this line. */
+  readonly editable?: readonly LineName[];
 }
 
 /** A box of Figure 2, or a part of one. */
@@ -92,6 +95,11 @@ export function enough(count: number, needed: number, { old }: Joint = {}): stri
 /** A line of a capability, which only clusters with that capability run. */
 export function beyond(capability: CapabilityName | readonly CapabilityName[], given: Line): Line {
   return { ...given, beyond: [capability].flat() };
+}
+
+/** A line at which the user can edit these rules. */
+export function editable(names: readonly LineName[], base: Line): Line {
+  return { ...base, editable: names };
 }
 
 /** A line without facts. It only structures the lines around it. */

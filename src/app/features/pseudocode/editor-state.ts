@@ -2,7 +2,6 @@ import { useState } from 'react';
 import type { LineName } from '../../../core/edits/lines.js';
 import type { Procedure } from '../../../teaching/explain/pseudocode.js';
 import { useIsSeen, useSlice, useWatched } from '../../ui/app-context.js';
-import { PLACES } from './places.js';
 
 /** Where the pseudocode is being edited. A place is the id of a procedure and the text of one of its lines. */
 export interface Bench {
@@ -23,9 +22,9 @@ export function useBench(procedures: readonly Procedure[]): Bench {
   const [last, setLast] = useState({ place: '', isOpen: false });
   const names = new Map(
     (isReal ? [] : procedures).flatMap(({ id, lines }) =>
-      lines.map(({ text }): [string, readonly LineName[]] => [
+      lines.map(({ text, editable = [] }): [string, readonly LineName[]] => [
         `${id} ${text}`,
-        PLACES[id]?.[text] ?? [],
+        editable,
       ]),
     ),
   );
