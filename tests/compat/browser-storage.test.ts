@@ -1,0 +1,172 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { keepPresenting } from '../../src/app/features/presenter/keep.js';
+import { awaitPage } from '../../src/app/features/presenter/desk-window.js';
+import { keepDraft } from '../../src/app/features/presenter/draft.js';
+import { rememberSteps } from '../../src/app/features/scenarios/best.js';
+import { answer, takeStep } from '../../src/app/features/lesson/lesson-runner.js';
+import { forget, rememberText } from '../../src/app/features/lesson/progress.js';
+import { keepRun } from '../../src/app/features/share/restore.js';
+import { readPreferences, writePreferences } from '../../src/app/store/preferences.js';
+import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import { openTraces } from '../../src/app/store/traces.js';
+import { readScenario, type Subject } from '../../src/teaching/scenarios/document.js';
+import { preferences } from '../support/preferences.js';
+import { traceOf, worldsOf } from '../support/traces.js';
+import { FieldNames } from './field-names.js';
+
+/* A release finds in the browser what earlier ones stored there, so keys and fields keep their names. */
+
+const ADDRESS = 'https://raftarium.example/';
+
+class MemoryStorage extends Map<string, string> {
+  getItem(key: string): string | null {
+    return this.get(key) ?? null;
+  }
+
+  setItem(key: string, value: string): void {
+    this.set(key, value);
+  }
+
+  removeItem(key: string): void {
+    this.delete(key);
+  }
+
+  parse(key: string): unknown {
+    return JSON.parse(this.getItem(key) ?? 'null');
+  }
+}
+
+const local = new MemoryStorage();
+const session = new MemoryStorage();
+
+beforeEach(() => {
+  local.clear();
+  session.clear();
+  const history = {
+    state: null as unknown,
+    replaceState: (state: unknown) => void (history.state = state),
+    pushState: (state: unknown) => void (history.state = state),
+  };
+  const tab = Object.assign(new EventTarget(), {
+    history,
+    location: new URL(ADDRESS),
+    matchMedia: () => ({ matches: false }),
+  });
+  vi.stubGlobal('window', Object.assign(tab, { parent: tab }));
+  vi.stubGlobal('document', { baseURI: ADDRESS, querySelector: () => null });
+  vi.stubGlobal('navigator', { language: 'en' });
+  vi.stubGlobal('localStorage', local);
+  vi.stubGlobal('sessionStorage', session);
+  // The page saves again a second after each action, which would be after the test.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+/** A lesson with one question. Progress is also cached in memory, so each test uses its own name. */
+function lessonNamed(name: string): Subject {
+  const answers = [
+    { say: 'Yes', right: true, reply: 'Yes.' },
+    { say: 'No', reply: 'No.' },
+  ];
+  const steps = [{ ask: 'Is it?', answers, until: { at: 400 } }, { say: 'The end.' }];
+  const read = readScenario({ raftarium: 2, seed: 1, lesson: name, title: name, steps });
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.value.subject!;
+}
+
+function openPage(): Raftarium {
+  const raftarium = createRaftarium({ seed: 1 }, preferences);
+  keepRun(raftarium);
+  return raftarium;
+}
+
+/** Leaves the page, and returns what it saved for a reload. */
+function leavePage(): readonly unknown[] {
+  window.dispatchEvent(new Event('pagehide'));
+  expect([...session.keys()]).toEqual(['raftarium.run']);
+  return session.parse('raftarium.run') as readonly unknown[];
+}
+
+describe('localStorage', () => {
+  it('holds the preferences in their released form', () => {
+    const released = JSON.parse(
+      '{"theme":"dark","language":"zh","text":2,"details":true,"letterKeys":false,"skipQuiet":false,"everyEvent":true,"newcomer":false}',
+    ) as unknown;
+    const defaults = readPreferences();
+    local.setItem('raftarium.preferences', JSON.stringify(released));
+    const restored = readPreferences();
+    local.clear();
+    writePreferences(restored, defaults);
+    expect(local.parse('raftarium.preferences')).toEqual(released);
+  });
+
+  it('holds the best result of each challenge in its released form', () => {
+    rememberSteps('two-leaders', 3);
+    expect([...local]).toEqual([['raftarium.challenges', '{"two-leaders":3}']]);
+  });
+
+  it('holds the lecturer’s class in its released form', () => {
+    keepDraft(['figure-8']);
+    expect([...local]).toEqual([['raftarium.class', '["figure-8"]']]);
+  });
+
+  it('holds the progress in a lesson with the released fields', () => {
+    const raftarium = createRaftarium({ seed: 1 }, preferences);
+    const subject = lessonNamed('stored-progress');
+    rememberText(subject, 0, 'First try.');
+    forget(subject);
+    takeStep(raftarium, subject, 0);
+    answer(raftarium, 1);
+    rememberText(subject, 1, 'Because.');
+    const stored = local.parse('raftarium.lessons') as Record<string, unknown>;
+    expect(String(new FieldNames().add('progress', stored['stored-progress']))).toBe(
+      'progress.answers: 0\nprogress.wrote: 1\nprogress: answers began done reached restarts step wrote\n',
+    );
+  });
+});
+
+describe('sessionStorage', () => {
+  it('marks presenter mode in its released form', () => {
+    keepPresenting(true);
+    expect([...session]).toEqual([['raftarium.presenting', 'yes']]);
+  });
+
+  it('marks the presenter’s window in its released form', () => {
+    const page = { body: { replaceChildren: () => {} }, createElement: () => ({}) };
+    awaitPage({ document: page } as unknown as Window, '');
+    expect([...session]).toEqual([['raftarium-desk', 'open']]);
+  });
+
+  it('holds a simulated run, the run before it and a detour in their released form', () => {
+    const raftarium = openPage();
+    raftarium.dispatch({ do: 'kill', node: 'S2' });
+    takeStep(raftarium, lessonNamed('stored-detour'), 0);
+    answer(raftarium, 1);
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    const saved = leavePage();
+    const runFile: unknown = expect.stringContaining('"raftarium":');
+    expect(saved).toEqual([expect.any(Boolean), runFile, ADDRESS, runFile, expect.any(Object)]);
+    expect(String(new FieldNames().add('detour', saved[4]))).toBe(
+      'detour.lesson[].said: 0\ndetour.lesson[]: path said step\ndetour: branch events lesson tab time\n',
+    );
+  });
+
+  it('holds a recorded run and its branches with the released fields', async () => {
+    const raftarium = openPage();
+    const text = traceOf(worldsOf({ seed: 1 }, 500));
+    expect(await openTraces(raftarium, [{ name: 'run.jsonl', text }])).toEqual([]);
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    await expect(String(new FieldNames().add('files', leavePage()[1]))).toMatchFileSnapshot(
+      'snapshots/stored-files.txt',
+    );
+  });
+});
+
+it('history.state has the released fields', () => {
+  openPage();
+  expect(JSON.stringify(window.history.state)).toBe('{"at":0,"run":0,"isOver":false}');
+});
