@@ -1,176 +1,194 @@
+import * as v from 'valibot';
 import type { BeyondFact } from '../../core/raft/capability-facts.js';
+import type { SchemaOf } from '../observed/rpc-schemas.js';
+import { finiteNumber, naturalNumber } from './checks.js';
 import {
-  anyOf,
-  isCount,
-  isFlag,
-  isNumber,
-  isText,
-  isTrue,
-  oneOf,
-  orNothing,
-  orNull,
-  type Check,
-} from './checks.js';
-import { isConfiguration, isNames, LAST_INCLUDED, NUMBERED } from './reading-log.js';
-import { JOINT, told, type Of } from './fact-check.js';
+  lenientConfigurationSchema,
+  nodeIdsSchema,
+  LAST_INCLUDED_FIELDS,
+  SESSION_FIELDS,
+} from './reading-log.js';
+import { JOINT_QUORUM_FIELDS, factSchema, type RaftFactOfKind } from './fact-check.js';
 
-type PreVoteRefused<Reason> = Extract<Of<'pre-vote-refused'>, { reason: Reason }>;
+type PreVoteRefused<Reason> = Extract<RaftFactOfKind<'pre-vote-refused'>, { reason: Reason }>;
 
-type SteppedDown<Rule> = Extract<Of<'stepped-down'>, { rule: Rule }>;
+type SteppedDown<Rule> = Extract<RaftFactOfKind<'stepped-down'>, { rule: Rule }>;
 
-const OFFERED = {
-  rule: oneOf('snapshots'),
-  leader: isText,
-  term: isCount,
-  lastIncludedIndex: isCount,
+const RECEIVED_SNAPSHOT_FIELDS = {
+  rule: v.literal('snapshots'),
+  leader: v.string(),
+  term: naturalNumber,
+  lastIncludedIndex: naturalNumber,
 };
 
 /** The fields of each kind of fact that only capabilities cause. */
-export const BEYOND: { readonly [K in BeyondFact['kind']]: Check<Of<K>> } = {
-  'pre-vote-started': told({
-    rule: oneOf('pre-vote'),
-    term: isCount,
-    currentTerm: isCount,
-    waited: isNumber,
-    asked: isCount,
+export const CAPABILITY_FACT_SCHEMAS: {
+  readonly [K in BeyondFact['kind']]: SchemaOf<RaftFactOfKind<K>>;
+} = {
+  'pre-vote-started': factSchema({
+    rule: v.literal('pre-vote'),
+    term: naturalNumber,
+    currentTerm: naturalNumber,
+    waited: finiteNumber,
+    asked: naturalNumber,
   }),
-  'pre-vote-granted': told({
-    rule: oneOf('pre-vote'),
-    candidate: isText,
-    term: isCount,
-    resetsTimer: orNothing(isTrue),
+  'pre-vote-granted': factSchema({
+    rule: v.literal('pre-vote'),
+    candidate: v.string(),
+    term: naturalNumber,
+    resetsTimer: v.optional(v.literal(true)),
   }),
-  'pre-vote-refused': anyOf<Of<'pre-vote-refused'>>(
-    told<PreVoteRefused<'stale-term'>>({
-      rule: oneOf('pre-vote'),
-      reason: oneOf('stale-term'),
-      candidate: isText,
-      term: isCount,
-      currentTerm: isCount,
+  'pre-vote-refused': v.union([
+    factSchema<PreVoteRefused<'stale-term'>>({
+      rule: v.literal('pre-vote'),
+      reason: v.literal('stale-term'),
+      candidate: v.string(),
+      term: naturalNumber,
+      currentTerm: naturalNumber,
     }),
-    told<PreVoteRefused<'has-leader'>>({
-      rule: oneOf('pre-vote'),
-      reason: oneOf('has-leader'),
-      candidate: isText,
-      term: isCount,
-      leader: orNull(isText),
-      ago: isNumber,
+    factSchema<PreVoteRefused<'has-leader'>>({
+      rule: v.literal('pre-vote'),
+      reason: v.literal('has-leader'),
+      candidate: v.string(),
+      term: naturalNumber,
+      leader: v.nullable(v.string()),
+      ago: finiteNumber,
     }),
-    told<PreVoteRefused<'log-behind'>>({
-      rule: oneOf('pre-vote'),
-      reason: oneOf('log-behind'),
-      candidate: isText,
-      term: isCount,
-      lastLogIndex: isCount,
-      lastLogTerm: isCount,
-      ownLastLogIndex: isCount,
-      ownLastLogTerm: isCount,
+    factSchema<PreVoteRefused<'log-behind'>>({
+      rule: v.literal('pre-vote'),
+      reason: v.literal('log-behind'),
+      candidate: v.string(),
+      term: naturalNumber,
+      lastLogIndex: naturalNumber,
+      lastLogTerm: naturalNumber,
+      ownLastLogIndex: naturalNumber,
+      ownLastLogTerm: naturalNumber,
     }),
-  ),
-  'pre-vote-counted': told({
-    ...JOINT,
-    rule: oneOf('pre-vote'),
-    voter: isText,
-    granted: isFlag,
-    term: isCount,
-    votes: isCount,
-    needed: isCount,
-    despite: orNothing(oneOf('as-vote')),
+  ]),
+  'pre-vote-counted': factSchema({
+    ...JOINT_QUORUM_FIELDS,
+    rule: v.literal('pre-vote'),
+    voter: v.string(),
+    granted: v.boolean(),
+    term: naturalNumber,
+    votes: naturalNumber,
+    needed: naturalNumber,
+    despite: v.optional(v.literal('as-vote')),
   }),
-  'stepped-down': anyOf<Of<'stepped-down'>>(
-    told<SteppedDown<'members'>>({ rule: oneOf('members'), term: isCount }),
-    told<SteppedDown<'check-quorum'>>({
-      ...JOINT,
-      rule: oneOf('check-quorum'),
-      term: isCount,
-      heard: isCount,
-      clusterSize: isCount,
-      within: isNumber,
+  'stepped-down': v.union([
+    factSchema<SteppedDown<'members'>>({ rule: v.literal('members'), term: naturalNumber }),
+    factSchema<SteppedDown<'check-quorum'>>({
+      ...JOINT_QUORUM_FIELDS,
+      rule: v.literal('check-quorum'),
+      term: naturalNumber,
+      heard: naturalNumber,
+      clusterSize: naturalNumber,
+      within: finiteNumber,
     }),
-  ),
-  'transfer-started': told({
-    rule: oneOf('transfer'),
-    to: isText,
-    term: isCount,
-    missing: isCount,
+  ]),
+  'transfer-started': factSchema({
+    rule: v.literal('transfer'),
+    to: v.string(),
+    term: naturalNumber,
+    missing: naturalNumber,
   }),
-  'timeout-now-sent': told({
-    rule: oneOf('transfer'),
-    to: isText,
-    term: isCount,
-    despite: orNothing(oneOf('behind')),
+  'timeout-now-sent': factSchema({
+    rule: v.literal('transfer'),
+    to: v.string(),
+    term: naturalNumber,
+    despite: v.optional(v.literal('behind')),
   }),
-  'timeout-now-ignored': told({
-    rule: oneOf('transfer'),
-    leader: isText,
-    term: isCount,
-    currentTerm: isCount,
+  'timeout-now-ignored': factSchema({
+    rule: v.literal('transfer'),
+    leader: v.string(),
+    term: naturalNumber,
+    currentTerm: naturalNumber,
   }),
-  'transfer-given-up': told({ rule: oneOf('transfer'), to: isText, waited: isNumber }),
-  'read-taken': told({
-    rule: oneOf('read-index'),
-    command: isText,
-    readIndex: isCount,
-    asked: isCount,
+  'transfer-given-up': factSchema({
+    rule: v.literal('transfer'),
+    to: v.string(),
+    waited: finiteNumber,
   }),
-  'read-waits': told({ rule: oneOf('read-index'), command: isText, term: isCount }),
-  'read-confirmed': told({
-    ...JOINT,
-    rule: oneOf('read-index'),
-    command: isText,
-    readIndex: isCount,
-    heard: isCount,
-    clusterSize: isCount,
-    despite: orNothing(oneOf('no-commit-in-term', 'too-few')),
+  'read-taken': factSchema({
+    rule: v.literal('read-index'),
+    command: v.string(),
+    readIndex: naturalNumber,
+    asked: naturalNumber,
   }),
-  'read-by-lease': told({
-    rule: oneOf('lease-reads'),
-    command: isText,
-    readIndex: isCount,
-    left: isNumber,
-    despite: orNothing(oneOf('no-commit-in-term', 'has-yielded', 'expired')),
+  'read-waits': factSchema({
+    rule: v.literal('read-index'),
+    command: v.string(),
+    term: naturalNumber,
   }),
-  'read-locally': told({ rule: oneOf('read-index'), command: isText, lastApplied: isCount }),
-  'snapshot-taken': told({ rule: oneOf('snapshots'), ...LAST_INCLUDED, entries: isCount }),
-  'snapshot-sent': told({
-    rule: oneOf('snapshots'),
-    ...LAST_INCLUDED,
-    follower: isText,
-    nextIndex: isCount,
+  'read-confirmed': factSchema({
+    ...JOINT_QUORUM_FIELDS,
+    rule: v.literal('read-index'),
+    command: v.string(),
+    readIndex: naturalNumber,
+    heard: naturalNumber,
+    clusterSize: naturalNumber,
+    despite: v.optional(v.picklist(['no-commit-in-term', 'too-few'])),
   }),
-  'snapshot-refused': told({ ...OFFERED, currentTerm: isCount }),
-  'snapshot-ignored': told({ ...OFFERED, commitIndex: isCount }),
-  'snapshot-installed': told({
-    ...OFFERED,
-    lastIncludedTerm: isCount,
-    kept: isCount,
-    discarded: isCount,
-    despite: orNothing(oneOf('old', 'tail-kept', 'tail-deleted')),
+  'read-by-lease': factSchema({
+    rule: v.literal('lease-reads'),
+    command: v.string(),
+    readIndex: naturalNumber,
+    left: finiteNumber,
+    despite: v.optional(v.picklist(['no-commit-in-term', 'has-yielded', 'expired'])),
   }),
-  'snapshot-acknowledged': told({
-    rule: oneOf('snapshots'),
-    follower: isText,
-    matchIndex: isCount,
-    before: isCount,
+  'read-locally': factSchema({
+    rule: v.literal('read-index'),
+    command: v.string(),
+    lastApplied: naturalNumber,
   }),
-  'client-registered': told({ rule: oneOf('sessions'), ...NUMBERED, index: isCount }),
-  'duplicate-skipped': told({
-    rule: oneOf('sessions'),
-    ...NUMBERED,
-    index: isCount,
-    command: isText,
-    first: orNull(isCount),
+  'snapshot-taken': factSchema({
+    rule: v.literal('snapshots'),
+    ...LAST_INCLUDED_FIELDS,
+    entries: naturalNumber,
   }),
-  configured: told({
-    rule: oneOf('members'),
-    how: oneOf('appended', 'received', 'fell-back', 'applied', 'reported'),
-    index: isCount,
-    configuration: isConfiguration,
-    before: isConfiguration,
+  'snapshot-sent': factSchema({
+    rule: v.literal('snapshots'),
+    ...LAST_INCLUDED_FIELDS,
+    follower: v.string(),
+    nextIndex: naturalNumber,
   }),
-  'configuration-refused': told({
-    rule: oneOf('members'),
-    reason: oneOf(
+  'snapshot-refused': factSchema({ ...RECEIVED_SNAPSHOT_FIELDS, currentTerm: naturalNumber }),
+  'snapshot-ignored': factSchema({ ...RECEIVED_SNAPSHOT_FIELDS, commitIndex: naturalNumber }),
+  'snapshot-installed': factSchema({
+    ...RECEIVED_SNAPSHOT_FIELDS,
+    lastIncludedTerm: naturalNumber,
+    kept: naturalNumber,
+    discarded: naturalNumber,
+    despite: v.optional(v.picklist(['old', 'tail-kept', 'tail-deleted'])),
+  }),
+  'snapshot-acknowledged': factSchema({
+    rule: v.literal('snapshots'),
+    follower: v.string(),
+    matchIndex: naturalNumber,
+    before: naturalNumber,
+  }),
+  'client-registered': factSchema({
+    rule: v.literal('sessions'),
+    ...SESSION_FIELDS,
+    index: naturalNumber,
+  }),
+  'duplicate-skipped': factSchema({
+    rule: v.literal('sessions'),
+    ...SESSION_FIELDS,
+    index: naturalNumber,
+    command: v.string(),
+    first: v.nullable(naturalNumber),
+  }),
+  configured: factSchema({
+    rule: v.literal('members'),
+    how: v.picklist(['appended', 'received', 'fell-back', 'applied', 'reported']),
+    index: naturalNumber,
+    configuration: lenientConfigurationSchema,
+    before: lenientConfigurationSchema,
+  }),
+  'configuration-refused': factSchema({
+    rule: v.literal('members'),
+    reason: v.picklist([
       'not-leader',
       'no-voters',
       'named-twice',
@@ -181,14 +199,18 @@ export const BEYOND: { readonly [K in BeyondFact['kind']]: Check<Of<K>> } = {
       'unchanged',
       'too-many',
       'no-commit-in-term',
-    ),
+    ]),
   }),
-  'catch-up-started': told({ rule: oneOf('learners'), learners: isNames }),
-  'caught-up': told({ rule: oneOf('learners'), learners: isNames, rounds: isCount }),
-  'catch-up-failed': told({
-    rule: oneOf('learners'),
-    reason: oneOf('silent', 'too-slow'),
-    learners: isNames,
-    rounds: isCount,
+  'catch-up-started': factSchema({ rule: v.literal('learners'), learners: nodeIdsSchema }),
+  'caught-up': factSchema({
+    rule: v.literal('learners'),
+    learners: nodeIdsSchema,
+    rounds: naturalNumber,
+  }),
+  'catch-up-failed': factSchema({
+    rule: v.literal('learners'),
+    reason: v.picklist(['silent', 'too-slow']),
+    learners: nodeIdsSchema,
+    rounds: naturalNumber,
   }),
 };

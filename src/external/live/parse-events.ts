@@ -1,29 +1,27 @@
+import * as v from 'valibot';
 import type { Configuration } from '../../core/raft/configuration.js';
-import type { RequestVote, RequestVoteReply } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { READ_WAYS } from '../../core/server/reads.js';
-import type { Answered, Observation, Observed, Sent } from '../../core/server/event-stream.js';
+import type { Answered, Observation, Observed } from '../../core/server/event-stream.js';
 import type { CallPath, Calls } from '../../core/simulation/exchange.js';
 import {
-  anyOf,
-  byWord,
-  isCount,
-  isFlag,
-  isNumber,
-  isObject,
-  isText,
-  isTrue,
-  listOf,
-  oneOf,
-  orNothing,
-  orNull,
-  recordOf,
-  shaped,
-  type Check,
-} from './checks.js';
-import { isFact } from './facts.js';
-import { isConfiguration, isEntries, isMembers, SNAPSHOT } from './reading-log.js';
-import { isState } from './reading-state.js';
+  appendEntriesSchema,
+  leaderRequestSchema,
+  recordSchema,
+  rpcReplySchemas,
+  voteRequestSchema,
+  type RpcFieldSchemas,
+  type SchemaOf,
+} from '../observed/rpc-schemas.js';
+import { finiteNumber, naturalNumber, objectSchema, variantSchema } from './checks.js';
+import { raftFactSchema } from './facts.js';
+import {
+  lenientConfigurationSchema,
+  logEntriesSchema,
+  membersSchema,
+  SNAPSHOT_FIELDS,
+} from './reading-log.js';
+import { nodeStateSchema } from './reading-state.js';
 
 /** The parts of `GET /state` besides the node's own state. */
 export interface Introduction {
@@ -58,185 +56,147 @@ export interface Etcd {
 
 /** Reads a process's reply to `GET /state`; null if it is something else. */
 export function readIntroduction(value: unknown): Introduction | null {
-  return isIntroduction(value) ? value : null;
+  return v.is(nodeInfoSchema, value) ? (value as Introduction) : null;
 }
 
 /** Reads a step from `GET /events`; null if it is invalid. Unknown facts are left out. */
 export function readObservation(data: string): Observation | null {
   try {
     const value: unknown = JSON.parse(data);
-    if (!isObservation(value)) return null;
-    const facts = value.facts.filter((fact) => isFact(fact));
-    return facts.length === value.facts.length ? value : { ...value, facts };
+    if (!v.is(stepSchema, value)) return null;
+    const step = value as Observation;
+    return { ...step, facts: step.facts.filter((fact) => v.is(raftFactSchema, fact)) };
   } catch {
     return null;
   }
 }
 
 /** Reads a process's reply to a client; null if it is invalid. */
-export function readAnswer(value: unknown): Answered['body'] | null {
-  return isReply(value) ? value : null;
+export function readAnswer(value: unknown): ReplyBody | null {
+  return v.is(anyReplySchema, value) ? (value as ReplyBody) : null;
 }
 
-const isPair: Check<readonly [number, number]> = (value): value is readonly [number, number] =>
-  Array.isArray(value) && value.length === 2 && value.every(isNumber);
+const rangeSchema = v.strictTuple([finiteNumber, finiteNumber]);
 
-const isIntroduction: Check<Introduction> = shaped({
-  id: isText,
-  boot: isText,
-  now: isNumber,
-  peers: recordOf(isText),
-  heartbeatInterval: isNumber,
-  electionTimeout: isPair,
-  allowsFaults: isFlag,
-  capabilities: orNothing(listOf(isText)),
-  disk: orNothing(orNull(isText)),
-  snapshotAfter: orNothing(isCount),
-  configuration: orNothing(isConfiguration),
-  etcd: orNothing(
-    shaped<Etcd>({
-      version: isText,
-      member: isText,
-      client: isText,
-      latency: orNothing(isPair),
+const nodeInfoSchema: SchemaOf<Introduction> = objectSchema({
+  id: v.string(),
+  boot: v.string(),
+  now: finiteNumber,
+  peers: recordSchema(v.string()),
+  heartbeatInterval: finiteNumber,
+  electionTimeout: rangeSchema,
+  allowsFaults: v.boolean(),
+  capabilities: v.optional(v.array(v.string())),
+  disk: v.optional(v.nullable(v.string())),
+  snapshotAfter: v.optional(naturalNumber),
+  configuration: v.optional(lenientConfigurationSchema),
+  etcd: v.optional(
+    objectSchema<Etcd>({
+      version: v.string(),
+      member: v.string(),
+      client: v.string(),
+      latency: v.optional(rangeSchema),
     }),
   ),
 });
 
-// Input and output
+type ReplyBody = Answered['body'];
 
-type Body = Answered['body'];
-
-const isVoteRequest: Check<RequestVote> = shaped({
-  term: isCount,
-  candidateId: isText,
-  lastLogIndex: isCount,
-  lastLogTerm: isCount,
-  transfer: orNothing(isTrue),
-});
-const isVoteReply: Check<RequestVoteReply> = shaped({ term: isCount, voteGranted: isFlag });
-
-const ASKED = {
-  command: isText,
-  read: orNothing(oneOf(...READ_WAYS)),
-  client: orNothing(isText),
-  sequence: orNothing(isCount),
+/** No limits except the types, so that the page can show what a faulty node sends. */
+const LENIENT_FIELDS: RpcFieldSchemas = {
+  term: naturalNumber,
+  index: () => naturalNumber,
+  boolean: v.boolean(),
+  onlyTrue: v.literal(true),
+  entries: logEntriesSchema,
 };
 
-/** The bodies of each call by its path. */
-const CALLS: {
-  readonly [Path in CallPath]: {
-    readonly request: Check<Calls[Path]['request']>;
-    readonly reply: Check<Path extends '/request' ? Body : Calls[Path]['reply']>;
-  };
-} = {
-  '/request_vote': {
-    request: isVoteRequest,
-    reply: isVoteReply,
-  },
-  '/pre_vote': { request: isVoteRequest, reply: isVoteReply },
-  '/timeout_now': {
-    request: shaped({ term: isCount, leaderId: isText }),
-    reply: shaped({ term: isCount }),
-  },
-  '/install_snapshot': {
-    request: shaped({ term: isCount, leaderId: isText, ...SNAPSHOT }),
-    reply: shaped({ term: isCount }),
-  },
-  '/append_entries': {
-    request: shaped({
-      term: isCount,
-      leaderId: isText,
-      prevLogIndex: isCount,
-      prevLogTerm: isCount,
-      entries: isEntries,
-      leaderCommit: isCount,
-    }),
-    reply: shaped({
-      term: isCount,
-      success: isFlag,
-      matchIndex: isCount,
-      lastLogIndex: orNothing(isCount),
-      conflictTerm: orNothing(isCount),
-      conflictIndex: orNothing(isCount),
-    }),
-  },
-  '/request': {
-    request: shaped(ASKED),
-    reply: anyOf<Body>(
-      shaped<Extract<Body, { index: unknown }>>({
-        index: isCount,
-        term: isCount,
-        result: orNull(isText),
-      }),
-      shaped<{ readonly error: string; readonly leader?: NodeId }>({
-        error: isText,
-        leader: orNothing(isText),
-      }),
-    ),
-  },
+const CLIENT_REQUEST_FIELDS = {
+  command: v.string(),
+  read: v.optional(v.picklist(READ_WAYS)),
+  client: v.optional(v.string()),
+  sequence: v.optional(naturalNumber),
 };
 
-type Request = Pick<Sent, 'path' | 'body'>;
+const leaderRequest = leaderRequestSchema(LENIENT_FIELDS, v.string());
 
-const isPath: Check<CallPath> = oneOf(...(Object.keys(CALLS) as CallPath[]));
-const isRequest: Check<Request> = (value): value is Request =>
-  isObject(value) && isPath(value['path']) && CALLS[value['path']].request(value['body']);
-const isReply = anyOf<Body>(...Object.values(CALLS).map(({ reply }) => reply));
+const REQUEST_BODIES: { readonly [Path in CallPath]: SchemaOf<Calls[Path]['request']> } = {
+  '/request_vote': voteRequestSchema(LENIENT_FIELDS, v.string()),
+  '/pre_vote': voteRequestSchema(LENIENT_FIELDS, v.string()),
+  '/append_entries': appendEntriesSchema(LENIENT_FIELDS, v.string()),
+  '/timeout_now': leaderRequest,
+  '/install_snapshot': v.object({ ...leaderRequest.entries, ...SNAPSHOT_FIELDS }),
+  '/request': objectSchema(CLIENT_REQUEST_FIELDS),
+};
 
-type In<Kind extends Observed['kind']> = Omit<Extract<Observed, { kind: Kind }>, 'kind'>;
+const anyReplySchema: SchemaOf<ReplyBody> = v.union([
+  ...Object.values(rpcReplySchemas(LENIENT_FIELDS)),
+  v.object({ index: naturalNumber, term: naturalNumber, result: v.nullable(v.string()) }),
+  v.object({ error: v.string(), leader: v.exactOptional(v.string()) }),
+]);
 
-const isCall: Check<{ readonly exchange: string; readonly from: NodeId }> = shaped({
-  exchange: isText,
-  from: isText,
-});
+/** An object with a `path`, the `body` for that path, and the given fields. */
+const requestSchema = (paths: readonly CallPath[], fields: v.ObjectEntries): SchemaOf<unknown> =>
+  v.variant(
+    'path',
+    paths.map((path) => v.object({ ...fields, path: v.literal(path), body: REQUEST_BODIES[path] })),
+  );
 
-/** Inputs by kind. */
-const INPUTS: { readonly [Kind in Observed['kind']]: Check<In<Kind>> } = {
-  start: isObject,
-  snapshot: isObject,
-  deadline: isObject,
-  request: (value): value is In<'request'> =>
-    isCall(value) && isRequest(value) && value.path !== '/request',
-  command: shaped({ exchange: isText, from: isText, ...ASKED }),
-  transfer: shaped({ to: isText }),
-  compact: shaped({ index: orNothing(isCount) }),
-  reconfigure: shaped({ members: isMembers, catchUp: orNothing(isFlag) }),
-  reply: shaped({ exchange: isText, from: isText, status: isCount, body: isReply }),
-  failure: shaped({
-    exchange: isText,
-    from: isText,
-    failure: oneOf('connection-refused', 'connection-reset', 'timed-out', 'bad-answer'),
+const ALL_PATHS = Object.keys(REQUEST_BODIES) as readonly CallPath[];
+const RPC_PATHS = ALL_PATHS.filter((path) => path !== '/request');
+
+type InputFields<Kind extends Observed['kind']> = Omit<Extract<Observed, { kind: Kind }>, 'kind'>;
+
+const INPUT_SCHEMAS: { readonly [Kind in Observed['kind']]: SchemaOf<InputFields<Kind>> } = {
+  start: v.object({}),
+  snapshot: v.object({}),
+  deadline: v.object({}),
+  request: requestSchema(RPC_PATHS, { exchange: v.string(), from: v.string() }) as SchemaOf<
+    InputFields<'request'>
+  >,
+  command: objectSchema({ exchange: v.string(), from: v.string(), ...CLIENT_REQUEST_FIELDS }),
+  transfer: objectSchema({ to: v.string() }),
+  compact: objectSchema({ index: v.optional(naturalNumber) }),
+  reconfigure: objectSchema({ members: membersSchema, catchUp: v.optional(v.boolean()) }),
+  reply: objectSchema({
+    exchange: v.string(),
+    from: v.string(),
+    status: naturalNumber,
+    body: anyReplySchema,
   }),
-  fault: shaped({
-    fault: oneOf('pause', 'resume', 'cut', 'heal', 'stop', 'start'),
-    peer: orNull(isText),
+  failure: objectSchema({
+    exchange: v.string(),
+    from: v.string(),
+    failure: v.picklist(['connection-refused', 'connection-reset', 'timed-out', 'bad-answer']),
+  }),
+  fault: objectSchema({
+    fault: v.picklist(['pause', 'resume', 'cut', 'heal', 'stop', 'start']),
+    peer: v.nullable(v.string()),
   }),
 };
-const isInput = byWord<object>('kind', INPUTS) as Check<Observed>;
 
-const isAddressed: Check<Pick<Sent, 'exchange' | 'to' | 'arrives'>> = shaped({
-  exchange: isText,
-  to: isText,
-  arrives: orNothing(isNumber),
-});
-const isSent: Check<Sent> = (value): value is Sent => isAddressed(value) && isRequest(value);
-const isAnswered: Check<Answered> = shaped({
-  exchange: isText,
-  status: isCount,
-  body: isReply,
-  arrives: orNothing(isNumber),
-});
-
-/** A step whose facts have not been checked yet. */
-const isObservation: Check<Observation> = shaped({
-  seq: isCount,
-  boot: isText,
-  node: isText,
-  at: isNumber,
-  input: isInput,
-  sends: listOf(isSent),
-  answers: listOf(isAnswered),
-  facts: Array.isArray as Check<Observation['facts']>,
-  state: isState,
-});
+/** Leaves the facts unchecked, so that an unknown fact does not invalidate its step. */
+const stepSchema = v.object({
+  seq: naturalNumber,
+  boot: v.string(),
+  node: v.string(),
+  at: finiteNumber,
+  input: variantSchema<object>('kind', INPUT_SCHEMAS),
+  sends: v.array(
+    requestSchema(ALL_PATHS, {
+      exchange: v.string(),
+      to: v.string(),
+      arrives: v.optional(finiteNumber),
+    }),
+  ),
+  answers: v.array(
+    objectSchema<Answered>({
+      exchange: v.string(),
+      status: naturalNumber,
+      body: anyReplySchema,
+      arrives: v.optional(finiteNumber),
+    }),
+  ),
+  facts: v.array(v.unknown()),
+  state: nodeStateSchema,
+} satisfies Record<keyof Observation, SchemaOf<unknown>>);

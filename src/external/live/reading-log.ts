@@ -1,42 +1,56 @@
+import * as v from 'valibot';
 import type { Configuration, Members } from '../../core/raft/configuration.js';
 import type { Entry, Snapshot } from '../../core/raft/log.js';
 import type { Sessions, State } from '../../core/server/state.js';
-import { isCount, isText, listOf, orNothing, orNull, recordOf, shaped } from './checks.js';
-import type { Check, Checks } from './checks.js';
+import { recordSchema, type SchemaOf } from '../observed/rpc-schemas.js';
+import { naturalNumber, objectSchema, type FieldSchemas } from './checks.js';
 
 /* Checks for the contents of a log, which appear in states, messages and facts. */
 
-export const isNames = listOf(isText);
+export const nodeIdsSchema = v.array(v.string());
 
-const BESIDES_VOTERS = { learners: isNames, addresses: orNothing(recordOf(isText)) };
+const NON_VOTER_FIELDS = {
+  learners: nodeIdsSchema,
+  addresses: v.optional(recordSchema(v.string())),
+};
 
-export const isMembers: Check<Members> = shaped({ voters: isNames, ...BESIDES_VOTERS });
-
-export const isConfiguration: Check<Configuration> = shaped({
-  voters: (value): value is Configuration['voters'] =>
-    listOf(isNames)(value) && [1, 2].includes(value.length),
-  ...BESIDES_VOTERS,
+export const membersSchema: SchemaOf<Members> = objectSchema({
+  voters: nodeIdsSchema,
+  ...NON_VOTER_FIELDS,
 });
 
-export const NUMBERED = { client: isText, sequence: isCount };
+export const lenientConfigurationSchema: SchemaOf<Configuration> = objectSchema({
+  voters: v.pipe(v.array(nodeIdsSchema), v.minLength(1), v.maxLength(2)),
+  ...NON_VOTER_FIELDS,
+});
 
-export const isEntries = listOf(
-  shaped<Entry>({
-    term: isCount,
-    command: isText,
-    session: orNothing(shaped(NUMBERED)),
-    configuration: orNothing(isConfiguration),
+export const SESSION_FIELDS = { client: v.string(), sequence: naturalNumber };
+
+export const logEntriesSchema = v.array(
+  objectSchema<Entry>({
+    term: naturalNumber,
+    command: v.string(),
+    session: v.optional(v.object(SESSION_FIELDS)),
+    configuration: v.optional(lenientConfigurationSchema),
   }),
 );
 
-export const isSessions: Check<Sessions> = recordOf(
-  shaped({ sequence: isCount, index: isCount, term: isCount, result: orNull(isText) }),
+export const sessionsSchema: SchemaOf<Sessions> = recordSchema(
+  v.object({
+    sequence: naturalNumber,
+    index: naturalNumber,
+    term: naturalNumber,
+    result: v.nullable(v.string()),
+  }),
 );
 
-export const LAST_INCLUDED = { lastIncludedIndex: isCount, lastIncludedTerm: isCount };
+export const LAST_INCLUDED_FIELDS = {
+  lastIncludedIndex: naturalNumber,
+  lastIncludedTerm: naturalNumber,
+};
 
-export const SNAPSHOT: Checks<Snapshot> = {
-  ...LAST_INCLUDED,
-  lastConfig: orNull(isConfiguration),
-  data: shaped<State>({ machine: recordOf(isText), sessions: isSessions }),
+export const SNAPSHOT_FIELDS: FieldSchemas<Snapshot> = {
+  ...LAST_INCLUDED_FIELDS,
+  lastConfig: v.nullable(lenientConfigurationSchema),
+  data: objectSchema<State>({ machine: recordSchema(v.string()), sessions: sessionsSchema }),
 };

@@ -1,93 +1,94 @@
+import * as v from 'valibot';
 import type { Machine } from '../../core/kv/machine.js';
 import type { Beyond, Timer } from '../../core/raft/node.js';
 import type { NodeState } from '../../core/server/event-stream.js';
+import { recordSchema, type SchemaOf } from '../observed/rpc-schemas.js';
+import { finiteNumber, naturalNumber, objectSchema } from './checks.js';
 import {
-  isCount,
-  isFlag,
-  isNumber,
-  isText,
-  isTrue,
-  listOf,
-  orNothing,
-  orNull,
-  recordOf,
-  shaped,
-  type Check,
-} from './checks.js';
-import {
-  isConfiguration,
-  isEntries,
-  isMembers,
-  isNames,
-  isSessions,
-  SNAPSHOT,
+  lenientConfigurationSchema,
+  logEntriesSchema,
+  membersSchema,
+  nodeIdsSchema,
+  sessionsSchema,
+  SNAPSHOT_FIELDS,
 } from './reading-log.js';
 
-const isTimer: Check<Timer> = shaped({
-  deadline: isNumber,
-  duration: isNumber,
-  unsure: orNothing(isNumber),
+const timerSchema: SchemaOf<Timer> = objectSchema({
+  deadline: finiteNumber,
+  duration: finiteNumber,
+  unsure: v.optional(finiteNumber),
 });
-const isIndexes = recordOf(isCount);
-const isLog: Check<NodeState['log']> = shaped({
-  length: isCount,
-  from: isCount,
-  entries: isEntries,
-  start: orNothing(isCount),
-  snapshot: orNothing(shaped(SNAPSHOT)),
+const indexesSchema = recordSchema(naturalNumber);
+const logSchema: SchemaOf<NodeState['log']> = objectSchema({
+  length: naturalNumber,
+  from: naturalNumber,
+  entries: logEntriesSchema,
+  start: v.optional(naturalNumber),
+  snapshot: v.optional(v.object(SNAPSHOT_FIELDS)),
 });
-const isCandidacy: Check<NonNullable<NodeState['candidacy']>> = shaped({
-  term: orNothing(isCount),
-  isTransfer: orNothing(isTrue),
-  granted: isNames,
-  refused: isNames,
-  retryTimer: orNull(isTimer),
+const candidacySchema: SchemaOf<NonNullable<NodeState['candidacy']>> = objectSchema({
+  term: v.optional(naturalNumber),
+  isTransfer: v.optional(v.literal(true)),
+  granted: nodeIdsSchema,
+  refused: nodeIdsSchema,
+  retryTimer: v.nullable(timerSchema),
 });
-const isBeyond: Check<Beyond> = shaped({
-  since: isNumber,
-  heardAt: recordOf(isNumber),
-  transfer: orNull(shaped({ to: isText, since: isNumber, until: isNumber, isTold: isFlag })),
-  catchUp: orNothing(
-    shaped({
-      members: isMembers,
-      learners: isNames,
-      round: isCount,
-      since: isNumber,
-      upTo: isCount,
+const capabilityStateSchema: SchemaOf<Beyond> = objectSchema({
+  since: finiteNumber,
+  heardAt: recordSchema(finiteNumber),
+  transfer: v.nullable(
+    v.object({ to: v.string(), since: finiteNumber, until: finiteNumber, isTold: v.boolean() }),
+  ),
+  catchUp: v.optional(
+    v.object({
+      members: membersSchema,
+      learners: nodeIdsSchema,
+      round: naturalNumber,
+      since: finiteNumber,
+      upTo: naturalNumber,
     }),
   ),
-  hasYielded: isFlag,
-  reads: listOf(
-    shaped({ call: isCount, command: isText, askedAt: isNumber, readIndex: orNull(isCount) }),
+  hasYielded: v.boolean(),
+  reads: v.array(
+    v.object({
+      call: naturalNumber,
+      command: v.string(),
+      askedAt: finiteNumber,
+      readIndex: v.nullable(naturalNumber),
+    }),
   ),
 });
-const isLeadership: Check<NonNullable<NodeState['leadership']>> = shaped({
-  beyond: orNothing(isBeyond),
-  nextIndex: isIndexes,
-  matchIndex: isIndexes,
-  heartbeatTimer: orNull(isTimer),
+const leadershipSchema: SchemaOf<NonNullable<NodeState['leadership']>> = objectSchema({
+  beyond: v.optional(capabilityStateSchema),
+  nextIndex: indexesSchema,
+  matchIndex: indexesSchema,
+  heartbeatTimer: v.nullable(timerSchema),
 });
-const isMachine: Check<Machine> = recordOf(isText);
+const machineSchema: SchemaOf<Machine> = recordSchema(v.string());
 
-const hasForm: Check<NodeState> = shaped({
-  currentTerm: isCount,
-  votedFor: orNull(isText),
-  log: isLog,
-  commitIndex: isCount,
-  lastApplied: isCount,
-  leaderId: orNull(isText),
-  electionTimer: orNull(isTimer),
-  candidacy: orNull(isCandidacy),
-  leadership: orNull(isLeadership),
-  leaderHeardAt: orNothing(isNumber),
-  machine: isMachine,
-  sessions: orNothing(isSessions),
-  firstConfiguration: orNothing(isConfiguration),
-  paused: isFlag,
-  down: orNothing(isFlag),
-  cut: isNames,
+const stateFieldsSchema: SchemaOf<NodeState> = objectSchema({
+  currentTerm: naturalNumber,
+  votedFor: v.nullable(v.string()),
+  log: logSchema,
+  commitIndex: naturalNumber,
+  lastApplied: naturalNumber,
+  leaderId: v.nullable(v.string()),
+  electionTimer: v.nullable(timerSchema),
+  candidacy: v.nullable(candidacySchema),
+  leadership: v.nullable(leadershipSchema),
+  leaderHeardAt: v.optional(finiteNumber),
+  machine: machineSchema,
+  sessions: v.optional(sessionsSchema),
+  firstConfiguration: v.optional(lenientConfigurationSchema),
+  paused: v.boolean(),
+  down: v.optional(v.boolean()),
+  cut: nodeIdsSchema,
 });
 
 /** Applied entries must be committed, and committed ones must be in the log, because they are processed one by one. */
-export const isState: Check<NodeState> = (value): value is NodeState =>
-  hasForm(value) && value.lastApplied <= value.commitIndex && value.commitIndex <= value.log.length;
+export const nodeStateSchema: SchemaOf<NodeState> = v.pipe(
+  stateFieldsSchema,
+  v.check(
+    ({ lastApplied, commitIndex, log }) => lastApplied <= commitIndex && commitIndex <= log.length,
+  ),
+);

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../core/raft/node.js';
 import { MAX_CLIENT_LENGTH } from '../../core/server/state.js';
+import { recordSchema } from '../../external/observed/rpc-schemas.js';
 import { latestTerm } from './clock.js';
 import { words } from './words.js';
 
@@ -22,16 +23,6 @@ export const flag = v.boolean(words.flag);
 const text = (most: number) =>
   v.pipe(v.string(words.text), v.maxLength(most, words.shortText(most)));
 
-/** Keeps all keys. Valibot's own `record` drops those like `constructor`, which clients may use. */
-const recordOf = <T>(value: v.GenericSchema<T>, expected: string) =>
-  v.custom<Readonly<Record<string, T>>>(
-    (given) => isObject(given) && Object.values(given).every((one) => v.is(value, one)),
-    expected,
-  );
-
-export const isObject = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** A check for the name of a node. */
 export type Name = v.GenericSchema<unknown, NodeId>;
 
@@ -50,7 +41,7 @@ export function isAddress(address: string): boolean {
 }
 
 export const addresses = v.exactOptional(
-  recordOf(v.pipe(v.string(), v.check(isAddress)), words.addresses),
+  recordSchema(v.pipe(v.string(), v.check(isAddress)), words.addresses),
 );
 
 export const configuration = v.object(
@@ -88,8 +79,11 @@ export const RESULT = { index: whole(0), term: term(0), result: v.nullable(v.str
 /** The `data` of a snapshot. */
 export const state = v.object(
   {
-    machine: recordOf(v.string(), words.machine),
-    sessions: v.optional(recordOf(v.object({ sequence: whole(0), ...RESULT }), words.sessions), {}),
+    machine: recordSchema(v.string(), words.machine),
+    sessions: v.optional(
+      recordSchema(v.object({ sequence: whole(0), ...RESULT }), words.sessions),
+      {},
+    ),
   },
   words.object,
 );

@@ -4,6 +4,14 @@ import type { NodeId } from '../../core/raft/node.js';
 import { formatCommand, parseCommand } from '../../core/kv/command.js';
 import { READ_WAYS } from '../../core/server/reads.js';
 import type { ClientReply } from '../../core/server/server.js';
+import {
+  appendEntriesSchema,
+  isJsonObject,
+  leaderRequestSchema,
+  rpcReplySchemas,
+  voteRequestSchema,
+  type RpcFieldSchemas,
+} from '../../external/observed/rpc-schemas.js';
 import type { Failed, Outcome } from './call.js';
 import type { Said } from './clients.js';
 import {
@@ -12,7 +20,6 @@ import {
   configuration,
   entry,
   flag,
-  isObject,
   names,
   RESULT,
   state,
@@ -22,21 +29,20 @@ import {
 } from './fields.js';
 import { words } from './words.js';
 
-/** Checks for all data from the network. The message of each says what the field must be. */
+/* Schemas for all data from the network. The error message of each says what the field must be. */
 
-/** Body of `/request_vote` and `/pre_vote`. */
-const voteRequest = (peer: Name) =>
-  v.object({
-    term: term(0),
-    candidateId: peer,
-    lastLogIndex: whole(0),
-    lastLogTerm: term(0),
-    transfer: v.exactOptional(v.literal(true, words.flag)),
-  });
+const STRICT_FIELDS: RpcFieldSchemas = {
+  term: term(0),
+  index: whole,
+  boolean: flag,
+  onlyTrue: v.literal(true, words.flag),
+  entries: v.array(entry, words.list),
+};
+
+const replies = rpcReplySchemas(STRICT_FIELDS);
 
 const snapshotFields = (peer: Name) => ({
-  term: term(0),
-  leaderId: peer,
+  ...leaderRequestSchema(STRICT_FIELDS, peer).entries,
   // Leaves room for the entries after it.
   lastIncludedIndex: v.pipe(whole(1), v.maxValue(2 ** 52, words.reachedIndex)),
   lastIncludedTerm: term(1),
@@ -70,21 +76,14 @@ export const rpcs: {
   };
 } = {
   '/request_vote': {
-    request: voteRequest,
+    request: (peer) => voteRequestSchema(STRICT_FIELDS, peer),
     from: ({ candidateId }) => candidateId,
-    reply: v.object({ term: term(0), voteGranted: flag }),
+    reply: replies['/request_vote'],
   },
   '/append_entries': {
     request: (peer) =>
       v.pipe(
-        v.object({
-          term: term(0),
-          leaderId: peer,
-          prevLogIndex: whole(0),
-          prevLogTerm: term(0),
-          entries: v.array(entry, words.list),
-          leaderCommit: whole(0),
-        }),
+        appendEntriesSchema(STRICT_FIELDS, peer),
         v.forward(
           v.check(
             (request) => request.entries.every((one) => one.term <= request.term),
@@ -94,29 +93,22 @@ export const rpcs: {
         ),
       ),
     from: ({ leaderId }) => leaderId,
-    reply: v.object({
-      term: term(0),
-      success: flag,
-      matchIndex: whole(0),
-      lastLogIndex: v.exactOptional(whole(0)),
-      conflictTerm: v.exactOptional(term(0)),
-      conflictIndex: v.exactOptional(whole(1)),
-    }),
+    reply: replies['/append_entries'],
   },
   '/pre_vote': {
-    request: voteRequest,
+    request: (peer) => voteRequestSchema(STRICT_FIELDS, peer),
     from: ({ candidateId }) => candidateId,
-    reply: v.object({ term: term(0), voteGranted: flag }),
+    reply: replies['/pre_vote'],
   },
   '/timeout_now': {
-    request: (peer) => v.object({ term: term(0), leaderId: peer }),
+    request: (peer) => leaderRequestSchema(STRICT_FIELDS, peer),
     from: ({ leaderId }) => leaderId,
-    reply: v.object({ term: term(0) }),
+    reply: replies['/timeout_now'],
   },
   '/install_snapshot': {
     request: snapshotRequest,
     from: ({ leaderId }) => leaderId,
-    reply: v.object({ term: term(0) }),
+    reply: replies['/install_snapshot'],
   },
 };
 
@@ -137,7 +129,7 @@ const unnumbered = v.object({
 const numbered = v.object({ ...unnumbered.entries, client, sequence: whole(0) });
 
 export const clientRequest = v.lazy((body) =>
-  isObject(body) && ('client' in body || 'sequence' in body) ? numbered : unnumbered,
+  isJsonObject(body) && ('client' in body || 'sequence' in body) ? numbered : unnumbered,
 );
 
 export const compactRequest = v.object({ index: v.exactOptional(whole(1)) });
@@ -231,7 +223,7 @@ export function read<T>(
     return { ok: false, error: words.notJson };
   }
   // The schemas would accept a list as an object.
-  if (!isObject(value)) {
+  if (!isJsonObject(value)) {
     return { ok: false, error: words.wrong('', words.object, false) };
   }
   if (query !== null) value = { ...query, ...value };
