@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { judged, told } from '../../support/traces.js';
 
 const req = { term: 1, leaderId: 1, prevLogIndex: 2, prevLogTerm: 1, entries: [], leaderCommit: 0 };
@@ -9,17 +9,30 @@ const log = [
   { term: 1, command: 'b' },
 ];
 
-/** Findings about a leader that never steps back, with these records. */
-const findings = (...steps: readonly object[]) => {
-  const state = { role: 'leader', currentTerm: 1, votedFor: 1, log, nextIndex: { 2: 3 } };
-  const all = [{ node: 1, ev: 'other', state }, ...steps];
-  return told(judged(all.map((one) => JSON.stringify(one)).join('\n')));
+const state = { role: 'leader', currentTerm: 1, votedFor: 1, log, nextIndex: { 2: 3 } };
+const leaderState = { node: 1, ev: 'other', state };
+
+/** Judges these lines of a leader that never lowers nextIndex. Strings are written unchanged. */
+const findings = (...steps: readonly (object | string)[]) => {
+  const lines = [leaderState, ...steps].map((step) =>
+    typeof step === 'string' ? step : JSON.stringify(step),
+  );
+  return told(judged(lines.join('\n')));
 };
 
-test('A leader that sends the same after each refusal does not go back (Leaders 3)', () => {
-  expect(findings(sent, refused, sent, refused, sent, refused)).toContain('3 S1 leaders-3');
-});
+describe('a leader whose AppendEntries is rejected three times', () => {
+  it('is reported if it resends the same request after each rejection (Leaders 3)', () => {
+    expect(findings(sent, refused, sent, refused, sent, refused)).toContain('3 S1 leaders-3');
+  });
 
-test('Refusals of what had been sent before the first of them came are nobody’s mistake', () => {
-  expect(findings(sent, sent, sent, refused, refused, refused)).toEqual([]);
+  it('is not reported if it sent all requests before the first rejection arrived', () => {
+    expect(findings(sent, sent, sent, refused, refused, refused)).toEqual([]);
+  });
+
+  it('is not reported if an unreadable line, which may hide a success, interrupts the series', () => {
+    const before = [sent, refused, sent, refused];
+    const after = [leaderState, sent, refused];
+    expect(findings(...before, ...after)).toContain('3 S1 leaders-3');
+    expect(findings(...before, '{"node":1,"ev":"reply","peer"', ...after)).toEqual([]);
+  });
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
 import { atOnce } from '../../../src/core/util/run-to-end.js';
 import { awaken } from '../../../src/external/trace-replay/resume-simulation.js';
@@ -6,8 +7,10 @@ import { befallen } from '../../../src/external/trace-replay/extract-faults.js';
 import { retell } from '../../../src/external/trace-replay/moment-builder.js';
 import { readAll, traceOf, worldsOf } from '../../support/traces.js';
 
-it('a partition shows in what gets lost, and ends where something comes again', () => {
-  const [from, to] = [800, 1400];
+const [from, to] = [800, 1400];
+
+/** A recorded run in which S1 is cut off between `from` and `to`. */
+function partitionedRun(): { readonly run: Run; readonly end: number } {
   const agenda = [
     { at: from, command: { do: 'partition', groups: [['S1']] } },
     { at: to, command: { do: 'heal-all' } },
@@ -17,6 +20,11 @@ it('a partition shows in what gets lost, and ends where something comes again', 
   const after = retelling.after.bind(retelling);
   const { first, end } = retelling;
   const run = new Run({ seed: 0 }, { first, end, after, awaken, untold: new Set() });
+  return { run, end };
+}
+
+it('infers cuts from lost messages, and heals each link when a message arrives again', () => {
+  const { run, end } = partitionedRun();
   const links = befallen(run, 0, end).flatMap(({ at, command }) =>
     command.do === 'cut' || command.do === 'heal' ? [{ at, ...command }] : [],
   );
@@ -29,4 +37,20 @@ it('a partition shows in what gets lost, and ends where something comes again', 
   }
   const open = new Set(links.map((one) => `${one.from}${one.to}`));
   expect(links.filter((one) => one.do === 'heal')).toHaveLength(open.size);
+});
+
+const losesMessage = ({ world }: Moment): boolean =>
+  world.event.facts.some(({ kind }) => kind === 'message-lost');
+
+it('leaves out a cut whose lost message was already in flight at the starting event', () => {
+  const { run, end } = partitionedRun();
+  let start = run.at(0, 0);
+  while (!losesMessage(run.next(0, start))) start = run.next(0, start);
+  const { events, time } = start.world;
+  const earlyCommands = (event: number) =>
+    befallen(run, event, end)
+      .filter(({ at }) => at <= time)
+      .map(({ command }) => command.do);
+  expect(earlyCommands(0)).toContain('cut');
+  expect(earlyCommands(events)).toEqual([]);
 });
