@@ -7,7 +7,7 @@ import { Lab } from '../features/bug-lab/lazy.js';
 import { Challenges } from '../features/scenarios/lazy.js';
 
 const Desk = fetched(
-  async () => (await import('../features/presenter/presenter-window.js')).Desk,
+  async () => (await import('./presenter-window.js')).Desk,
   null,
 );
 const Help = fetched(async () => (await import('../features/help/help.js')).Help);

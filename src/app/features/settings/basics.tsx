@@ -1,6 +1,6 @@
 import { RotateCcw } from 'lucide-react';
 import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
-import { WayBack } from '../../shell/sheets/way-back.js';
+import { WayBack } from '../../ui/previous-run-button.js';
 import { NetworkFields, TimeoutFields } from './fields.js';
 import { newRun } from './runs.js';
 import { NodesPicker } from './settings.js';

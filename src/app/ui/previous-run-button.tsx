@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react';
-import { shareWords } from '../../../i18n/catalogs/share.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
+import { shareWords } from '../../i18n/catalogs/share.js';
+import { useApp, useWordsOf } from './app-context.js';
 
 /** Returns to the previous run as it was, and from there to this one. */
 export function WayBack() {

@@ -1,24 +1,24 @@
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { presentingWords } from '../../../i18n/catalogs/presenting.js';
-import { isAside } from '../../store/detour.js';
-import { useCaption } from '../../diagrams/headline/use-caption.js';
-import { sayingOf } from '../../diagrams/headline/paused-headline.js';
-import { AppProvider, useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { listenToKeys } from '../../shell/keyboard.js';
-import { ScenarioTitle } from '../scenarios/parts.js';
-import { useScenarioWords } from '../scenarios/words.js';
-import { ActSheet } from '../../shell/sheets/act.js';
-import { SheetButton } from '../../ui/sheet-button.js';
-import { Unfolded } from '../../shell/sheets/sheet-frame.js';
-import { Transport } from '../playback/transport.js';
-import { captionAt, letterAfter } from './bookmarks.js';
-import { awaitPage, shareStyles } from './desk-window.js';
-import { NextItem } from './class-order.js';
-import { Notes } from './notes.js';
-import { isAtEnd } from './teaching.js';
-import { WayHome } from './way-home.js';
-import './desk.css';
+import { presentingWords } from '../../i18n/catalogs/presenting.js';
+import { isAside } from '../store/detour.js';
+import { useCaption } from '../diagrams/headline/use-caption.js';
+import { sayingOf } from '../diagrams/headline/paused-headline.js';
+import { AppProvider, useApp, useMessages, useSlice, useWordsOf } from '../ui/app-context.js';
+import { listenToKeys } from './keyboard.js';
+import { ScenarioTitle } from '../features/scenarios/parts.js';
+import { useScenarioWords } from '../features/scenarios/words.js';
+import { ActSheet } from './sheets/act.js';
+import { SheetButton } from '../ui/sheet-button.js';
+import { Unfolded } from './sheets/sheet-frame.js';
+import { Transport } from '../features/playback/transport.js';
+import { captionAt, letterAfter } from '../features/presenter/bookmarks.js';
+import { awaitPage, shareStyles } from '../features/presenter/desk-window.js';
+import { NextItem } from '../features/presenter/class-order.js';
+import { Notes } from '../features/presenter/notes.js';
+import { isAtEnd } from '../features/presenter/teaching.js';
+import { WayHome } from '../features/presenter/way-home.js';
+import './presenter-window.css';
 
 /**
  * The lecturer's window: the controls, what comes next, and notes. It belongs to the same page as the projector's, so
