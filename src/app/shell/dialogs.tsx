@@ -6,10 +6,7 @@ import { AttachDialog } from '../features/attached/lazy.js';
 import { Lab } from '../features/bug-lab/lazy.js';
 import { Challenges } from '../features/scenarios/lazy.js';
 
-const Desk = fetched(
-  async () => (await import('./presenter-window.js')).Desk,
-  null,
-);
+const Desk = fetched(async () => (await import('./presenter-window.js')).Desk, null);
 const Help = fetched(async () => (await import('../features/help/help.js')).Help);
 
 /** The open dialog. There is only one at a time. */

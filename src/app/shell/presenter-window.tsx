@@ -18,6 +18,7 @@ import { NextItem } from '../features/presenter/class-order.js';
 import { Notes } from '../features/presenter/notes.js';
 import { isAtEnd } from '../features/presenter/teaching.js';
 import { WayHome } from '../features/presenter/way-home.js';
+import { lessonProgressOf } from '../store/state.js';
 import './presenter-window.css';
 
 /**
@@ -113,7 +114,7 @@ function Now() {
   const { title } = useCaption();
   const playing = useSlice((state) => state.playing);
   const isAway = useSlice(isAside);
-  const isLesson = useSlice((state) => state.tool?.taking !== undefined) && !isAway;
+  const isLesson = useSlice((state) => lessonProgressOf(state.tool) !== undefined) && !isAway;
   const isClass = useSlice((state) => state.lecture !== null) && !isAway;
   const sign = useSlice((state) => state.lecture?.signAt(state));
   const isOver = sign === 'end';

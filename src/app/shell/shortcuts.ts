@@ -1,6 +1,7 @@
 import { serverOf } from '../../core/simulation/world.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLink } from '../features/faults/toggle-link.js';
+import { playbackActionOf, type Player } from '../features/playback/player.js';
 import { togglePanel } from '../ui/has-side-panel.js';
 import { newRun } from '../features/settings/runs.js';
 import { zoom } from '../diagrams/timeline/window.js';
@@ -22,32 +23,17 @@ export function actionOf(
     selection?.kind === 'node' ? () => act(selection.id) : null;
   const onMessage = (act: (id: number) => void) =>
     selection?.kind === 'message' && !selection.over ? () => act(selection.exchange.id) : null;
+  if (shiftKey && /^Arrow(Right|Left)$/.test(key))
+    return () => raftarium.moveBy(key === 'ArrowRight' ? STRIDE : -STRIDE);
+  if (shiftKey && lecture !== null && /^Page(Down|Up)$/.test(key))
+    return () => lecture.open(lecture.at + (key === 'PageDown' ? 1 : -1));
+  const playback = playbackActionOf(playerOf(raftarium), key, presenting);
+  if (playback !== null) return playback;
   switch (small) {
-    case ' ':
-      return () =>
-        awaitsAnswer(raftarium.store.getState()) ? raftarium.pause() : raftarium.toggle();
-    case 'arrowright':
-      return () => (shiftKey ? raftarium.moveBy(STRIDE) : raftarium.stepOver(1));
-    case 'arrowleft':
-      return () => (shiftKey ? raftarium.moveBy(-STRIDE) : raftarium.stepOver(-1));
-    // Some clickers send these keys. Without a lecture, they scroll.
-    case 'arrowdown':
-    case 'arrowup':
-      return presenting ? () => raftarium.stepOver(small === 'arrowdown' ? 1 : -1) : null;
-    case 'pagedown':
-    case 'pageup': {
-      const by = small === 'pagedown' ? 1 : -1;
-      return () =>
-        shiftKey && lecture !== null ? lecture.open(lecture.at + by) : raftarium.stepOver(by);
-    }
     case 'b':
     case '.':
       return () =>
         void import('../features/presenter/black.js').then(({ goBlack }) => goBlack(raftarium));
-    case 'home':
-      return () => raftarium.toStart();
-    case 'end':
-      return () => raftarium.toEnd();
     case 'e':
       return () => raftarium.jump('election', direction);
     case 'c':
@@ -119,6 +105,13 @@ export function actionOf(
       return /^[1-9]$/.test(small) ? numbered(raftarium, Number(small)) : null;
   }
 }
+
+const playerOf = (raftarium: Raftarium): Player => ({
+  toggle: () => (awaitsAnswer(raftarium.store.getState()) ? raftarium.pause() : raftarium.toggle()),
+  step: (direction) => raftarium.stepOver(direction),
+  toStart: () => raftarium.toStart(),
+  toEnd: () => raftarium.toEnd(),
+});
 
 function isFrozen({ store }: Raftarium, id: string): boolean {
   return serverOf(store.getState().moment.world, id)?.status === 'paused';

@@ -1,15 +1,15 @@
 import { isAside } from './detour.js';
 import type { Here } from './run-cursor.js';
-import type { Tool } from './state.js';
+import { lessonToolOf, type Tool } from './state.js';
 
 /** Takes a tool, or puts it away with null. A lesson stays beneath any other tool, and returns afterwards. */
 export function hold({ store: { getState, setState: set } }: Here, tool: Tool | null): void {
   const { tool: held, beneath } = getState();
-  const over = held?.over ?? held;
-  if (over?.taking === undefined || tool?.name === 'lesson') set({ tool });
+  const over = lessonToolOf(held);
+  if (over === undefined || tool?.name === 'lesson') set({ tool });
   else if (tool !== null) {
-    const { taking, stopAt, command } = over;
-    set({ tool: { taking, stopAt, command, ...tool, over } });
+    const { stopAt, command } = over;
+    set({ tool: { stopAt, command, ...tool, over } });
   } else set({ tool: over, ...(beneath === 'tool' && { tab: 'subject', beneath: 'subject' }) });
 }
 
@@ -22,7 +22,8 @@ export function offer(here: Here, handles: (tool: Tool) => boolean | undefined):
   const { tool, presenting } = state;
   if (tool === null) return false;
   if (handles(tool) === true) return true;
-  const coversStep = tool.over !== undefined && tool.name !== 'predict' && !isAside(state);
+  const coversStep =
+    tool.name !== 'lesson' && tool.over !== undefined && tool.name !== 'predict' && !isAside(state);
   const coversHeadline = presenting && (tool.name === 'cut' || tool.name === 'partition');
   if (!coversStep && !coversHeadline) return false;
   hold(here, null);

@@ -1,6 +1,6 @@
 import type { Here } from './run-cursor.js';
 import type { Looking } from './view-actions.js';
-import type { Left } from './state.js';
+import { lessonToolOf, type Left } from './state.js';
 
 export type Branching = ReturnType<typeof branching>;
 
@@ -58,7 +58,7 @@ export function branching(here: Here, view: Looking) {
     endDetour(): void {
       const { left, tool } = get();
       if (left === null) return;
-      const held = tool?.over ?? tool;
+      const held = lessonToolOf(tool) ?? tool;
       here.branch = here.run.branch(left.branch);
       here.moveTo(left.playhead);
       set({ left: null, selection: null, explained: null, lens: null, tool: held });

@@ -10,7 +10,7 @@ import { remarkAt } from './view-actions.js';
 import { patiently } from './with-progress.js';
 import type { Playhead } from './playback.js';
 import type { Raftarium } from './store.js';
-import type { Place } from './state.js';
+import { lessonProgressOf, type Place } from './state.js';
 
 /** The current run with the position in it, or the current lesson. */
 export function documentOf(raftarium: Raftarium): ScenarioDocument {
@@ -19,7 +19,8 @@ export function documentOf(raftarium: Raftarium): ScenarioDocument {
   const says = remarkAt(state);
   const { branch: here, subject } = raftarium.place();
   // If the learner left the lesson's run, that branch is saved; otherwise the lesson itself.
-  const isTried = tool?.taking !== undefined && tool.taking.path !== here;
+  const taking = lessonProgressOf(tool);
+  const isTried = taking !== undefined && taking.path !== here;
   return {
     ...savedAt(raftarium.place(), selection?.kind === 'node' ? selection.id : null),
     ...(subject !== null && !isTried && { subject }),

@@ -8,6 +8,7 @@ import type { Looking } from './view-actions.js';
 import { runTo } from './playback.js';
 import { slice } from './time-slicing.js';
 import { lastBefore, stepsOn } from './stepping.js';
+import { lessonProgressOf } from './state.js';
 
 /** Moves the playhead in the open run, step by step or to any moment. All of this pauses. */
 export function travelling(here: Here, view: Looking, branches: Branching) {
@@ -63,7 +64,8 @@ export function travelling(here: Here, view: Looking, branches: Branching) {
       const { preferences, tool, presenting, lecture } = get();
       const { everyEvent } = preferences;
       // A lesson leads to the next item by itself, from its last step.
-      const isLed = tool?.taking !== undefined || isAside({ ...get(), branch: here.branch });
+      const isLed =
+        lessonProgressOf(tool) !== undefined || isAside({ ...get(), branch: here.branch });
       if (presenting && !isLed && lecture?.turn(direction) === true) return;
       view.uncover();
       const { moment } = here.playhead;

@@ -31,10 +31,19 @@ export interface Asked {
 }
 
 /** A tool changes what a press in the diagram does. */
-export interface Tool {
-  readonly name: 'cut' | 'partition' | 'by-hand' | 'predict' | 'lesson' | 'members';
-  /** The groups of the planned partition. */
-  readonly groups?: readonly (readonly NodeId[])[];
+export type Tool = LessonTool | (ToolHandlers & ToolData & { readonly over?: LessonTool });
+
+export interface LessonTool extends ToolHandlers {
+  readonly name: 'lesson';
+  readonly taking: Taking;
+}
+
+type ToolData =
+  | { readonly name: 'cut' | 'by-hand' | 'members' }
+  | { readonly name: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
+  | { readonly name: 'predict'; readonly predicting: Predicting };
+
+interface ToolHandlers {
   readonly node?: (id: NodeId) => void;
   readonly message?: (exchange: Exchange) => void;
   readonly link?: (from: NodeId, to: NodeId) => void;
@@ -42,10 +51,6 @@ export interface Tool {
   readonly stopAt?: ((moment: Moment) => Stop) | undefined;
   /** The action of a number key; null for the default action. */
   readonly choice?: (digit: number) => (() => void) | null;
-  readonly predicting?: Predicting;
-  readonly taking?: Taking;
-  /** The lesson's tool, while this one takes its place. */
-  readonly over?: Tool;
   /** Handles a command from the user. False if the command should be carried out as usual. */
   readonly command?: ((command: Command) => boolean) | undefined;
   /** Handles play and a step forward. False if the run should continue as usual. */
@@ -240,3 +245,16 @@ export function tabOf(state: State): Tab {
     (tab === 'tool' && choosingOf(state) === null) || (tab === 'subject' && subject === null);
   return isGone ? 'log' : tab;
 }
+
+/** The tool of the current lesson, also while another tool takes its place. */
+export const lessonToolOf = (tool: Tool | null): LessonTool | undefined =>
+  tool?.name === 'lesson' ? tool : tool?.over;
+
+export const lessonProgressOf = (tool: Tool | null): Taking | undefined =>
+  lessonToolOf(tool)?.taking;
+
+export const predictionOf = (tool: Tool | null): Predicting | undefined =>
+  tool?.name === 'predict' ? tool.predicting : undefined;
+
+export const plannedGroupsOf = (tool: Tool | null): readonly (readonly NodeId[])[] | undefined =>
+  tool?.name === 'partition' ? tool.groups : undefined;

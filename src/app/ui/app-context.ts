@@ -4,7 +4,7 @@ import { sentencesIn, type Language } from '../../i18n/languages.js';
 import type { Messages } from '../../i18n/en/messages.js';
 import { unexplainedAt, type PagePart } from '../../teaching/scenarios/hidden-parts.js';
 import type { World } from '../../core/simulation/world.js';
-import { choosingOf, type State } from '../store/state.js';
+import { lessonProgressOf, choosingOf, type State } from '../store/state.js';
 import type { Raftarium } from '../store/store.js';
 import type { Announcer } from './announcer.js';
 import { looksTheSame } from '../store/equal-ignoring-timers.js';
@@ -78,8 +78,9 @@ export function useTold(): State {
 
 /** The parts of the page that the current lesson has not explained yet. Opening one of them shows the whole page. */
 export function unexplainedIn({ subject, tool, tab }: State): readonly PagePart[] {
-  if (subject?.lesson === undefined || tool?.taking === undefined) return [];
-  const parts = unexplainedAt(subject.lesson, tool.taking.step);
+  const taking = lessonProgressOf(tool);
+  if (subject?.lesson === undefined || taking === undefined) return [];
+  const parts = unexplainedAt(subject.lesson, taking.step);
   const isOpen = tab !== 'subject' && parts.includes(tab === 'log' ? 'log' : 'details');
   return isOpen ? [] : parts;
 }

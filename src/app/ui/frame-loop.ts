@@ -1,6 +1,7 @@
 import type { Playhead } from '../store/playback.js';
 import { differOnlyInMotion, REDRAW_EVERY } from '../store/redraws.js';
 import type { Raftarium } from '../store/store.js';
+import { createAnimationLoop } from './animation-loop.js';
 
 /** Draws moving parts at the playhead. Each function only writes to its own elements. */
 export type Draw = (playhead: Playhead) => void;
@@ -16,11 +17,6 @@ export interface Frames {
 /** Minimum time between changes of a legible number, in ms. They change together with the panels. */
 export const READABLE = REDRAW_EVERY;
 
-/**
- * Maximum time that one frame can advance, in real ms. After a longer interruption, the run continues from where it
- * was.
- */
-const LONGEST_FRAME = 100;
 /** Minimum time between frames with reduced motion, in ms. */
 const REDUCED_FRAME = 250;
 
@@ -32,17 +28,11 @@ export function startFrames(raftarium: Raftarium): Frames {
   const { store } = raftarium;
   const drawings = new Set<Drawing>();
   const reduced = window.matchMedia('(prefers-reduced-motion: reduce)');
-  let request = 0;
-  let last: number | null = null;
   let shown = store.getState().moment;
 
-  function frame(now: number): void {
-    request = 0;
-    // Requested before any writing: later in the frame, browsers take far longer to grant it.
-    if (store.getState().playing) ask();
-    raftarium.tick(last === null ? 0 : Math.min(now - last, LONGEST_FRAME), now);
+  function frame(elapsedMs: number, now: number): void {
+    raftarium.tick(elapsedMs, now);
     const { playing, moment } = store.getState();
-    last = playing ? now : null;
     const at = raftarium.visible();
     const isNew = !playing || !differOnlyInMotion(shown, moment);
     shown = moment;
@@ -57,16 +47,13 @@ export function startFrames(raftarium: Raftarium): Frames {
     }
   }
 
-  function ask(): void {
-    if (request === 0 && !document.hidden) request = requestAnimationFrame(frame);
-  }
-
-  store.subscribe(ask);
+  const { request } = createAnimationLoop(() => store.getState().playing, frame);
+  store.subscribe(request);
   document.addEventListener('visibilitychange', () => {
     if (document.hidden) raftarium.pauseUnseen();
-    else ask();
+    else request();
   });
-  ask();
+  request();
 
   return {
     add(draw, every = 0) {

@@ -1,5 +1,3 @@
-import type { Point } from '../diagrams/stage/geometry.js';
-
 /** The factor between an element's layout size and its size on screen. Presenter mode enlarges the page. */
 export function zoomOf(element: Element): number {
   // Older browsers report layout sizes.
@@ -10,7 +8,7 @@ export function zoomOf(element: Element): number {
 export function pointIn(
   element: Element,
   { clientX, clientY }: { readonly clientX: number; readonly clientY: number },
-): Point {
+): { readonly x: number; readonly y: number } {
   const { left, top } = element.getBoundingClientRect();
   const zoom = zoomOf(element);
   return { x: (clientX - left) / zoom, y: (clientY - top) / zoom };

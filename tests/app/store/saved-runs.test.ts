@@ -24,7 +24,7 @@ const acts: Readonly<Record<string, (raftarium: Raftarium, n: number) => void>> 
   seekTime: (raftarium, n) => raftarium.seekTime(n + 0.5 * (n % 2)),
   toEnd: (raftarium) => raftarium.toEnd(),
   untilNext(raftarium) {
-    raftarium.hold({ name: 'predict', stopAt: () => 'before' });
+    raftarium.hold({ name: 'cut', stopAt: () => 'before' });
     raftarium.step();
     raftarium.hold(null);
   },

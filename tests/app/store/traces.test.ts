@@ -7,9 +7,18 @@ import { playRight } from '../../../src/app/features/trace-report/play-right.js'
 import { leftFiles } from '../../../src/app/features/share/kept-files.js';
 import { openFiles } from '../../../src/app/features/share/open-files.js';
 import { reopen } from '../../../src/app/features/share/reopen.js';
+import type { SavedTab } from '../../../src/app/features/share/saved-tab.js';
 import { preferences } from '../../support/preferences.js';
 
 const page = () => createRaftarium({ seed: 1 }, preferences);
+const savedTab = (run: SavedTab['run']) => ({
+  playing: false,
+  run,
+  url: '',
+  previousRun: null,
+  detour: null,
+});
+
 const sample = (name: string) =>
   readFileSync(`tests/external/judge/samples/${name}.ndjson`, 'utf8');
 
@@ -144,12 +153,12 @@ describe('a run of somebody’s own Raft on the page', () => {
 
     const left = leftFiles(before)!;
     const after = page();
-    expect(await reopen(after, [false, left, ''])).toBe(true);
+    expect(await reopen(after, savedTab(left))).toBe(true);
     expect(leftFiles(after)).toMatchObject({ cluster, branch: 1, events: tried.events - 3 });
     expect(after.branch().tip.world).toEqual(tried);
 
     const other = page();
-    expect(await reopen(other, [false, { ...left, packed: null }, ''])).toBe(false);
+    expect(await reopen(other, savedTab({ ...left, packed: null }))).toBe(false);
     expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
   });
 

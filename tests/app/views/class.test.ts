@@ -18,6 +18,7 @@ import { hashOf, ITEMS, orderIn } from '../../../src/app/features/presenter/orde
 import { openClass, resumeClass } from '../../../src/app/features/presenter/teaching.js';
 import { outcomeOf } from '../../../src/app/features/scenarios/outcome.js';
 import { preferences } from '../../support/preferences.js';
+import { lessonProgressOf } from '../../../src/app/store/state.js';
 
 const LINK = '#class=scenario/replication,lesson/leader,scenario/split-vote';
 
@@ -41,13 +42,13 @@ async function turn(raftarium: Raftarium, direction: 1 | -1): Promise<void> {
 async function inLesson(): Promise<Raftarium> {
   const raftarium = fresh();
   await openClass(raftarium, '#class=lesson/leader,lesson/write');
-  while (raftarium.store.getState().tool?.taking?.step !== 2) raftarium.stepOver(1);
+  while (lessonProgressOf(raftarium.store.getState().tool)?.step !== 2) raftarium.stepOver(1);
   return raftarium;
 }
 
 function shown({ store }: Raftarium) {
   const { tool, tab, branch } = store.getState();
-  return { tool: tool?.name, taking: tool?.taking, tab, branch: branch.id };
+  return { tool: tool?.name, taking: lessonProgressOf(tool), tab, branch: branch.id };
 }
 
 /** Opens a scenario at its summary. */
@@ -139,7 +140,7 @@ describe('A class', () => {
     await openClass(raftarium, '#class=lesson/leader,lesson/write');
     const steps = new Set<number | undefined>();
     for (let i = 0; i < 999 && here(raftarium)[0] === 0; i++) {
-      steps.add(raftarium.store.getState().tool?.taking?.step);
+      steps.add(lessonProgressOf(raftarium.store.getState().tool)?.step);
       if (i % 3 === 0) raftarium.pause();
       raftarium.stepOver(1);
       // oxlint-disable-next-line no-await-in-loop

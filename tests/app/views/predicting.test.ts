@@ -6,6 +6,7 @@ import { opening } from '../../../src/app/store/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { say, togglePredicting, turnHere } from '../../../src/app/features/predict/predicting.js';
 import { preferences } from '../../support/preferences.js';
+import { predictionOf } from '../../../src/app/store/state.js';
 
 /** A run at real speed with predictions switched on. */
 function predicting(): Raftarium {
@@ -26,7 +27,7 @@ function untilStopped(raftarium: Raftarium): void {
 const state = ({ store }: Raftarium) => store.getState();
 const turn = (raftarium: Raftarium) => turnHere(state(raftarium));
 const score = (raftarium: Raftarium) => {
-  const { answers, right } = state(raftarium).tool?.predicting ?? { answers: NaN, right: NaN };
+  const { answers, right } = predictionOf(state(raftarium).tool) ?? { answers: NaN, right: NaN };
   return [right, answers];
 };
 const events = (raftarium: Raftarium) => state(raftarium).moment.world.events;

@@ -9,7 +9,7 @@ import type { Fact } from '../../../core/simulation/facts.js';
 import { linkName, serverOf } from '../../../core/simulation/world.js';
 import { isAside } from '../../store/detour.js';
 import { formatSpeed } from '../../store/speeds.js';
-import { choosingOf, tabOf, type State } from '../../store/state.js';
+import { predictionOf, choosingOf, tabOf, type State } from '../../store/state.js';
 import { joined } from '../../ui/announcer.js';
 import { unexplainedIn } from '../../ui/app-context.js';
 import { formatMs, nodeLabel } from '../../ui/terms.js';
@@ -74,7 +74,9 @@ export function selectionOf(
       const last = before.selection;
       const isSame = last?.kind === 'message' && last.exchange.id === exchange.id;
       // A question about the message names it already.
-      return isSame || tool?.predicting !== undefined ? null : inWords(exchange, world.time, words);
+      return isSame || predictionOf(tool) !== undefined
+        ? null
+        : inWords(exchange, world.time, words);
     }
     default:
       return null;

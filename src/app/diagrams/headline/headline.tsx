@@ -1,7 +1,7 @@
 import { Suspense } from 'react';
 import { isAside } from '../../store/detour.js';
 import { letterAt, remarkAt } from '../../store/view-actions.js';
-import type { State } from '../../store/state.js';
+import { predictionOf, type State } from '../../store/state.js';
 import { AttachedNotice } from '../../features/attached/lazy.js';
 import { useIsSeen, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
 import { fetched } from '../../ui/lazy-component.js';
@@ -60,7 +60,7 @@ function speakerAt(state: State): SpeakerName | 'greeting' {
   if (sign === 'end' || sign === 'point') return 'sign';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
   if (tool?.name === 'cut' || tool?.name === 'partition') return 'tool';
-  const turn = tool?.predicting?.turn;
+  const turn = predictionOf(tool)?.turn;
   if (turn?.said === null && turn.at === moment) return 'question';
   if (lens !== null) return 'sight';
   if (explained?.entry?.events === moment.world.events) return 'entry';

@@ -21,7 +21,6 @@ import { WhenIdle } from '../../ui/when-idle.js';
 import { Lately, VotesByTerm } from '../../features/feed/lazy.js';
 import { EntryMark } from '../../features/bug-lab/lazy.js';
 import { violationAt } from '../../ui/violation-at.js';
-import type { Room } from '../../features/help/invitation.js';
 import { useSight } from '../../ui/use-node-view.js';
 import { goToNeighbour } from './arrows.js';
 import { LogAxis } from './axis.js';
@@ -264,3 +263,6 @@ function selectedLeader(
   if (selection?.kind !== 'node') return null;
   return servers.find(({ id, node }) => id === selection.id && node.leadership !== null) ?? null;
 }
+
+/** The content that fits: the question for learners, also the one for lecturers, or both with three scenarios. */
+export type Room = 1 | 2 | 3;

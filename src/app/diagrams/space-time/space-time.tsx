@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
-import { useCallback, useMemo, useRef, useState } from 'react';
+import { Suspense, useCallback, useMemo, useRef, useState } from 'react';
 import { legOf, trafficOf, type Flight, type Traffic } from '../../../teaching/explain/traffic.js';
 import type { Trail } from '../../../teaching/explain/causal-chain.js';
 import type { Window } from '../../store/state.js';
 import { useApp, useIds, useSlice } from '../../ui/app-context.js';
-import { explainEvent } from '../../features/causes/asking.js';
+import { fetched } from '../../ui/lazy-component.js';
 import { useExplained } from '../../ui/use-explained.js';
 import type { Sight } from '../../../teaching/explain/node-view.js';
 import { useSight } from '../../ui/use-node-view.js';
@@ -15,7 +15,6 @@ import { Events } from './events.js';
 import { useGestures } from './gestures.js';
 import { TrafficInWords } from './in-words.js';
 import { Lanes } from './lanes.js';
-import { LitLanes, LitSpots } from '../../features/causes/lit-lanes.js';
 import { layOut, paceOf, type Layout } from './layout.js';
 import { Messages, Ways } from './messages.js';
 import { PAST, useMoving } from './moving.js';
@@ -24,6 +23,16 @@ import { compose, isCrowded } from './picture.js';
 import { drawnWindow, stepOf, windowAt } from './window.js';
 import { useWords } from './words.js';
 import './space-time.css';
+
+const LitSpots = fetched(
+  async () => (await import('../../features/causes/lit-lanes.js')).LitSpots,
+  null,
+);
+
+const LitLanes = fetched(
+  async () => (await import('../../features/causes/lit-lanes.js')).LitLanes,
+  null,
+);
 
 /** In a window longer than this, in ms, only the lanes are drawn. Other marks could not be told apart. */
 const LONGEST = 4000;
@@ -134,7 +143,9 @@ function Diagram({ layout, shown, drawn, traffic, step, onStep }: DiagramProps) 
   const go = useCallback(
     (event: number) => {
       raftarium.seek(event);
-      explainEvent(raftarium, event);
+      void import('../../features/causes/asking.js').then(({ explainEvent }) =>
+        explainEvent(raftarium, event),
+      );
     },
     [raftarium],
   );
@@ -147,7 +158,9 @@ function Diagram({ layout, shown, drawn, traffic, step, onStep }: DiagramProps) 
           <svg width={width} height={layout.height} aria-hidden="true">
             <Axis layout={layout} window={drawn} x={x} />
             {selection?.kind === 'node' && <Chosen layout={layout} id={selection.id} />}
-            {explained !== null && <LitSpots trail={explained} layout={layout} x={x} />}
+            <Suspense>
+              {explained !== null && <LitSpots trail={explained} layout={layout} x={x} />}
+            </Suspense>
           </svg>
           <div className="past" ref={past} style={{ width: PAST * width }}>
             <svg width={width} height={layout.height} aria-hidden="true" ref={lanes}>
@@ -191,7 +204,9 @@ function Diagram({ layout, shown, drawn, traffic, step, onStep }: DiagramProps) 
               words={words}
               onGo={go}
             />
-            {explained !== null && <LitLanes trail={explained} layout={layout} x={x} />}
+            <Suspense>
+              {explained !== null && <LitLanes trail={explained} layout={layout} x={x} />}
+            </Suspense>
           </svg>
         </div>
         <div className="veil" ref={veil} style={{ height: layout.axis }} />

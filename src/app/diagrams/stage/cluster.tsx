@@ -18,6 +18,7 @@ import type { layOut } from './lay-out.js';
 import { Links } from './links.js';
 import { Moving } from './moving.js';
 import { NodeDisc, type Guise } from './node.js';
+import { plannedGroupsOf } from '../../store/state.js';
 
 /** Loaded when the user asks for causes. */
 const LitStage = fetched(
@@ -76,7 +77,7 @@ export function Cluster<Layout extends Geometry>({
   const explained = useExplained();
   const sight = useSight();
   const tool = useSlice((state) => state.tool?.name);
-  const groups = useSlice((state) => state.tool?.groups);
+  const groups = useSlice((state) => plannedGroupsOf(state.tool));
   const [asked, putAsked] = useState<Asked>(NOBODY);
 
   const press = useCallback(

@@ -1,4 +1,4 @@
-import { select } from 'd3';
+import { range, select } from 'd3';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Messages } from '../../../i18n/en/messages.js';
 import type { Timer } from '../../../core/raft/node.js';
@@ -19,7 +19,6 @@ import {
   shownTimer,
   unsureShare,
 } from './timers.js';
-import { range } from './range.js';
 
 /** One countdown. If its kind or its label changes, it is drawn again. */
 interface Countdown {

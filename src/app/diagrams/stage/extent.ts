@@ -1,6 +1,6 @@
+import { range } from 'd3';
 import type { Box, Geometry, Point } from './geometry.js';
 import { pointOn, type Lane } from './lanes.js';
-import { range } from './range.js';
 
 /** The size of a shape around its centre in px: half its width, half its height, and its corner radius. */
 export interface Extent {

@@ -1,5 +1,5 @@
+import { range } from 'd3';
 import { distance, meet, type Box, type Point, type Seat } from './geometry.js';
-import { range } from './range.js';
 
 /* All of these are in em. */
 /** Gap between a ring and a seat, between two seats, and at the edge. */

@@ -1,5 +1,5 @@
+import { range } from 'd3';
 import type { Geometry, Point, Spot } from './geometry.js';
-import { range } from './range.js';
 
 /** The path from one node to another: a quadratic curve, or a straight line if its control point is in the middle. */
 export interface Lane {

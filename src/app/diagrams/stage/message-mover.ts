@@ -1,10 +1,10 @@
+import { range } from 'd3';
 import { whenChanged } from '../../ui/frame-loop.js';
 import { boxOn, clearWay, outside } from './extent.js';
 import type { Flight } from './flights.js';
 import { meet, type Box, type Geometry, type Point } from './geometry.js';
 import { drawShape, elementOf, markerIn, type Form, type Group, type Shape } from './glyphs.js';
 import { listed, pointOn, pointsTo, round } from './lanes.js';
-import { range } from './range.js';
 
 /** A lost message stops at this share of its path at the latest. */
 const LOST_AT = 0.6;

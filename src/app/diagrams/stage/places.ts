@@ -1,6 +1,6 @@
+import { range } from 'd3';
 import type { Box, Level, Point, Seat } from './geometry.js';
 import { BESIDE, EDGE, seatsFor } from './label-placement.js';
-import { range } from './range.js';
 
 /** All lengths here are in em, so the same places work on a phone, on a projector and in a zoomed window. */
 export interface Places {

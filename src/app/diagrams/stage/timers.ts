@@ -1,7 +1,7 @@
+import { range } from 'd3';
 import type { RaftNode, Timer } from '../../../core/raft/node.js';
 import type { Point } from './geometry.js';
 import { onRing } from './lanes.js';
-import { range } from './range.js';
 
 /** Number of beads in a heartbeat interval. */
 export const BEADS = 10;

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useMemo, useRef, type PointerEvent, type WheelEvent } from 'react';
 import type { Timeline } from '../../../core/history/timeline.js';
-import type { State, Window } from '../../store/state.js';
+import { lessonProgressOf, type State, type Window } from '../../store/state.js';
 import { useApp, useMessages, useSlice, useTold } from '../../ui/app-context.js';
 import { branchName } from '../../ui/branch-name.js';
 import { useExplained } from '../../ui/use-explained.js';
@@ -108,7 +108,7 @@ export function TimelineView() {
       const x = Math.round(scaleOf(window)(time));
       writePlayhead(x);
       // A lesson must not reveal what comes next.
-      const isVeiled = grows(state, time) || state.tool?.taking !== undefined;
+      const isVeiled = grows(state, time) || lessonProgressOf(state.tool) !== undefined;
       writeVeil(isVeiled ? x : size.width);
     };
     let drawnFor: Timeline | null = null;

@@ -7,7 +7,7 @@ import { outgrown, toFile } from '../../../formats/run-file.js';
 import type { Raftarium } from '../../store/store.js';
 import { formatMs } from '../../ui/terms.js';
 import { KEY, pageAddress } from '../share/address.js';
-import type { Last } from '../share/reopen.js';
+import { writeSavedTab } from '../share/saved-tab.js';
 
 /** Plays the real run's faults in a simulation in a new tab, so that both can be watched side by side. */
 export function simulate(raftarium: Raftarium, attachment: Attachment): void {
@@ -33,7 +33,7 @@ export function simulate(raftarium: Raftarium, attachment: Attachment): void {
 /** A new tab starts with a copy of this one's storage, which has room for longer runs than a link. */
 function openTab(file: string): boolean {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify([true, file, ''] satisfies Last));
+    writeSavedTab({ playing: true, run: file, url: '', previousRun: null, detour: null });
     const tab = window.open(`${pageAddress()}${window.location.search}`);
     sessionStorage.removeItem(KEY);
     return tab !== null;

@@ -1,4 +1,4 @@
-import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react';
+import { X } from 'lucide-react';
 import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Messages } from '../../../i18n/en/messages.js';
@@ -9,7 +9,9 @@ import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.
 import { formatMs, termClass } from '../../ui/terms.js';
 import { sayingOf } from '../../diagrams/headline/paused-headline.js';
 import { stretchesIn } from '../../diagrams/space-time/lanes.js';
-import { Round } from '../playback/round.js';
+import { PlaybackButtons } from '../playback/playback-buttons.js';
+import { playbackActionOf } from '../playback/player.js';
+import { createAnimationLoop } from '../../ui/animation-loop.js';
 import { SIDES, type Duet, type Side } from './paired-runs.js';
 
 interface Props {
@@ -31,17 +33,7 @@ export function Controls({ duet, onClose }: Props) {
   useEffect(() => takeKeys({ duet, onClose }, presenting, root), [duet, onClose, presenting, root]);
   return (
     <section className="transport of-difference" aria-label={transport.title}>
-      <div className="buttons">
-        <Round label={transport.back} onClick={() => duet.step(-1)}>
-          <ChevronLeft />
-        </Round>
-        <Round label={playing ? transport.pause : transport.play} onClick={() => duet.toggle()}>
-          {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
-        </Round>
-        <Round label={transport.step} onClick={() => duet.step(1)}>
-          <ChevronRight />
-        </Round>
-      </div>
+      <PlaybackButtons playing={playing} toggle={duet.toggle} step={duet.step} />
       <div className="clock">
         <p role="timer" aria-label={transport.time}>
           <b>{formatMs(time)}</b> ms
@@ -116,45 +108,31 @@ const Leaders = memo(function Leaders({
   );
 });
 
-/** After a longer interruption than this, in real ms, the runs continue from where they were. */
-const LONGEST_FRAME = 100;
-
 /** True while a presenter has blacked out the screen. The runs wait, and the next key only brings them back. */
 const isBlack = () => document.querySelector('dialog.black') !== null;
 
 function keepTicking(duet: Duet): () => void {
-  let last: number | null = null;
-  let request = requestAnimationFrame(function frame(now) {
-    request = requestAnimationFrame(frame);
-    if (!isBlack()) duet.tick(Math.min(LONGEST_FRAME, now - (last ?? now)));
-    last = now;
-  });
-  return () => cancelAnimationFrame(request);
+  const loop = createAnimationLoop(
+    () => duet.clock.getState().playing,
+    (elapsedMs) => {
+      if (!isBlack()) duet.tick(elapsedMs);
+    },
+  );
+  loop.request();
+  return loop.cancel;
 }
 
 /** Takes the keys before the page does, so that none of them acts on the hidden run. The page keeps those for a black screen. */
 function takeKeys({ duet, onClose }: Props, presenting: boolean, root: Element): () => void {
-  const actions: Readonly<Record<string, () => void>> = {
-    ' ': () => duet.toggle(),
-    ArrowRight: () => duet.step(1),
-    PageDown: () => duet.step(1),
-    ArrowLeft: () => duet.step(-1),
-    PageUp: () => duet.step(-1),
-    Home: () => duet.seek(duet.from),
-    End: () => duet.seek(duet.to),
-    Escape: onClose,
-    // Some clickers send these keys. Without a lecture, they scroll.
-    ...(presenting && { ArrowDown: () => duet.step(1), ArrowUp: () => duet.step(-1) }),
-  };
   function onKeyDown(event: KeyboardEvent): void {
     const { key, target, ctrlKey, metaKey, altKey } = event;
     const isAt = (selector: string) => (target as Partial<Element>).matches?.(selector) === true;
     if (ctrlKey || metaKey || altKey || key === 'Tab' || isAt('select, [type="number"]')) return;
     if (/^[b.]$/i.test(key) || isBlack() || event.defaultPrevented) return;
     event.stopPropagation();
-    const act =
-      key === ' ' && isAt('button, summary, [type="checkbox"]') ? undefined : actions[key];
-    if (act === undefined) return;
+    if (key === ' ' && isAt('button, summary, [type="checkbox"]')) return;
+    const act = key === 'Escape' ? onClose : playbackActionOf(duet, key, presenting);
+    if (act === null) return;
     event.preventDefault();
     act();
   }

@@ -50,15 +50,17 @@ export function createDuet(runs: Runs, preferences: Preferences) {
     clock,
     halves,
     seek,
+    toStart: () => seek(from),
+    toEnd: () => seek(to),
 
     /** Plays or pauses. At the end, it starts again. */
-    toggle(): void {
+    toggle: (): void => {
       const { time, playing } = get();
       set({ playing: !playing, time: time === to ? from : time });
     },
 
     /** Goes to the nearest time at which something is marked in either run. */
-    step(direction: 1 | -1): void {
+    step: (direction: 1 | -1): void => {
       const ahead = stops.filter((at) => Math.sign(at - get().time) === direction);
       seek(direction === 1 ? Math.min(...ahead) : Math.max(...ahead));
     },

@@ -42,7 +42,7 @@ export function FaultLayer({ world, geometry, onTaken }: LayerProps) {
       <PressableLinks world={world} geometry={geometry} isParted={isParted} />
       <LinkLabels labels={labels} />
       <WallLines walls={walls} />
-      {tool?.groups !== undefined && <WallsToBe groups={tool.groups} geometry={geometry} />}
+      {tool?.name === 'partition' && <WallsToBe groups={tool.groups} geometry={geometry} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { hintWords } from '../../../i18n/catalogs/hints.js';
-import type { Tool } from '../../store/state.js';
+import { plannedGroupsOf, type Tool } from '../../store/state.js';
 import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
 import { Said } from '../../diagrams/headline/headline-text.js';
 import { useFaultWords } from './words.js';
@@ -14,7 +14,7 @@ export function ToolCard() {
   const name = tool?.name;
   useEffect(() => goToStage(name), [name]);
   if (tool?.name !== 'cut' && tool?.name !== 'partition') return null;
-  const { groups } = tool;
+  const groups = plannedGroupsOf(tool);
   if (groups === undefined) {
     return (
       <Said title={words[tool.name]} isAloud>

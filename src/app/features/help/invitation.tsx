@@ -1,3 +1,4 @@
+import type { Room } from '../../diagrams/log/log.js';
 import { X } from 'lucide-react';
 import { Suspense } from 'react';
 import { guideWords } from '../../../i18n/catalogs/guide.js';
@@ -11,9 +12,6 @@ import './invitation.css';
 
 /** Fetched after the questions, which can be shown without it. */
 const Showcase = fetched(async () => (await import('./showcase.js')).Showcase, null);
-
-/** The content that fits: the question for learners, also the one for lecturers, or both with three scenarios. */
-export type Room = 1 | 2 | 3;
 
 /** Offers lessons to a newcomer and scenarios to a lecturer. Once it is closed, it never returns. */
 export function Invitation({ room }: { readonly room: Room }) {

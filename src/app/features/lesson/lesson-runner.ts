@@ -5,7 +5,13 @@ import { inLesson, type Lesson, type Subject } from '../../../teaching/scenarios
 import { unexplainedAt } from '../../../teaching/scenarios/hidden-parts.js';
 import { openDocument } from '../../store/run-document.js';
 import { isAside } from '../../store/detour.js';
-import type { State, Stop, Taking, Tool } from '../../store/state.js';
+import {
+  lessonProgressOf,
+  type State,
+  type Stop,
+  type Taking,
+  type Tool,
+} from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
 import { awaitsAnswer } from '../../ui/awaits-answer.js';
 import { phaseOf, placeOf, stepsIn, type Phase, type Place } from './places.js';
@@ -24,7 +30,7 @@ export interface Here extends Place {
 /** The current step, or null outside a lesson. */
 export function stepHere(state: State): Here | null {
   const lesson = state.subject?.lesson;
-  const taking = state.tool?.taking;
+  const taking = lessonProgressOf(state.tool);
   if (lesson === undefined || taking === undefined) return null;
   const place = placeOf(lesson, taking.step);
   const { events } = state.moment.world;
@@ -42,7 +48,7 @@ export function takeStep(raftarium: Raftarium, subject: Subject, step: number): 
   const place = lesson && placeOf(lesson, step);
   if (lesson === undefined || place == null) return;
   const { tool, subject: before } = raftarium.store.getState();
-  const taking = before?.lesson?.parts === lesson.parts ? tool?.taking : undefined;
+  const taking = before?.lesson?.parts === lesson.parts ? lessonProgressOf(tool) : undefined;
   let path = taking?.path;
   if (path === undefined || before?.lesson?.part !== place.part) {
     const problems = openDocument(raftarium, inLesson(subject, { ...lesson, part: place.part }));

@@ -6,6 +6,7 @@ import { once } from './once.js';
 import { answeredIn, progressIn, rememberText } from './progress.js';
 import { answer, type Here } from './lesson-runner.js';
 import { useLessonWords, useWording } from './words.js';
+import { lessonProgressOf } from '../../store/state.js';
 
 /** A question. Once it is answered, the feedback follows and, when the run shows it, the correct answer. */
 export function Question({ here: { step, taking, phase, lesson } }: { readonly here: Here }) {
@@ -145,7 +146,7 @@ function Points({ all, isAsked }: { readonly all: readonly Wording[]; readonly i
   const say = useWording();
   const { raftarium } = useApp();
   const subject = useSlice((state) => state.subject);
-  const step = useSlice(({ tool }) => tool?.taking?.step ?? 0);
+  const step = useSlice(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
   return (
     <>
       <small className="in-words">{words.field}</small>

@@ -1,10 +1,9 @@
-import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import { Suspense, type ReactNode } from 'react';
 import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
 import { fetched } from '../../ui/lazy-component.js';
 import { TimelineView } from '../../diagrams/timeline/timeline.js';
 import { Clock } from './clock.js';
-import { Round } from './round.js';
+import { PlaybackButtons } from './playback-buttons.js';
 
 const WholeRun = fetched(
   async () => (await import('../../diagrams/timeline/whole-run.js')).WholeRun,
@@ -18,6 +17,7 @@ const WholeRun = fetched(
 export function Transport({ children }: { readonly children?: ReactNode }) {
   const words = useMessages().transport;
   const { raftarium } = useApp();
+  const playing = useSlice((state) => state.playing);
   const atStart = useSlice(
     ({ moment, tool }) => moment.world.events === 0 && tool?.goBack === undefined,
   );
@@ -27,30 +27,16 @@ export function Transport({ children }: { readonly children?: ReactNode }) {
   const theme = useSlice((state) => state.preferences.theme);
   return (
     <section className="transport" aria-label={words.title}>
-      <div className="buttons">
-        <Round label={words.back} disabled={atStart} onClick={() => raftarium.stepOver(-1)}>
-          <ChevronLeft />
-        </Round>
-        <PlayButton />
-        <Round label={words.step} onClick={() => raftarium.stepOver(1)}>
-          <ChevronRight />
-        </Round>
-      </div>
+      <PlaybackButtons
+        playing={playing}
+        isAtStart={atStart}
+        toggle={() => raftarium.toggle()}
+        step={(direction) => raftarium.stepOver(direction)}
+      />
       <Clock />
       <Suspense>{isZoomed && <WholeRun />}</Suspense>
       <TimelineView key={theme} />
       <div className="foot-menu">{children}</div>
     </section>
-  );
-}
-
-function PlayButton() {
-  const words = useMessages().transport;
-  const { raftarium } = useApp();
-  const playing = useSlice((state) => state.playing);
-  return (
-    <Round label={playing ? words.pause : words.play} onClick={() => raftarium.toggle()}>
-      {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
-    </Round>
   );
 }

@@ -5,7 +5,7 @@ import { refutationOf } from '../../../teaching/explain/refutation.js';
 import { tell } from '../../../i18n/facts.js';
 import type { PredictWords } from '../../../i18n/en/predict.js';
 import { RULES } from '../../../core/raft/facts.js';
-import type { Turn } from '../../store/state.js';
+import { predictionOf, type Turn } from '../../store/state.js';
 import { useAloud } from '../../ui/aloud.js';
 import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
 import { say, turnHere } from './predicting.js';
@@ -76,7 +76,7 @@ function Options({ question: { decision } }: { readonly question: Question }) {
 function Ways({ turn }: { readonly turn: Turn | null }) {
   const words = usePredictWords();
   const { raftarium } = useApp();
-  const score = useSlice((state) => state.tool?.predicting);
+  const score = useSlice((state) => predictionOf(state.tool));
   const playing = useSlice((state) => state.playing);
   return (
     <footer>

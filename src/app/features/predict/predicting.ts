@@ -4,7 +4,13 @@ import {
   type Outcome,
   type Question,
 } from '../../../teaching/explain/question.js';
-import type { Predicting, State, Tool, Turn } from '../../store/state.js';
+import {
+  predictionOf,
+  type Predicting,
+  type State,
+  type Tool,
+  type Turn,
+} from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** Turns prediction on or off. While it is on, the run pauses before each decision and asks for its outcome. */
@@ -28,7 +34,7 @@ const NOTHING_YET: Predicting = { turn: null, answers: 0, right: 0, known: [], r
  * elsewhere, so a question that was left is asked again.
  */
 export function turnHere({ tool, moment }: State): Turn | null {
-  const turn = tool?.predicting?.turn;
+  const turn = predictionOf(tool)?.turn;
   if (turn == null) return null;
   const { event, events } = moment.world;
   const { exchange, fact } = turn.question;
@@ -41,7 +47,7 @@ export function turnHere({ tool, moment }: State): Turn | null {
 
 /** Records a prediction and lets the event happen. */
 export function say(raftarium: Raftarium, said: Outcome | 'shown'): void {
-  const predicting = raftarium.store.getState().tool?.predicting;
+  const predicting = predictionOf(raftarium.store.getState().tool);
   if (predicting == null || predicting.turn === null) return;
   const { turn, answers, right } = predicting;
   const isRight = said === turn.question.outcome || said === turn.question.byPaper;

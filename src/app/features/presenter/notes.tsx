@@ -6,6 +6,7 @@ import { placeOf } from '../lesson/places.js';
 import { useWording } from '../lesson/words.js';
 import { SubjectCard } from '../scenarios/card.js';
 import { ClassOrder, NextItem } from './class-order.js';
+import { lessonProgressOf } from '../../store/state.js';
 
 /** Notes on the current scenario or lesson step, and on what follows in the class. */
 export function Notes() {
@@ -28,7 +29,7 @@ function StepNotes() {
   const { desk } = useWordsOf(presentingWords);
   const say = useWording();
   const lesson = useSlice((state) => state.subject?.lesson);
-  const at = useSlice((state) => state.tool?.taking?.step ?? 0);
+  const at = useSlice((state) => lessonProgressOf(state.tool)?.step ?? 0);
   const isClass = useSlice((state) => state.lecture !== null);
   if (lesson === undefined) return null;
   const step = placeOf(lesson, at)?.step;

@@ -4,8 +4,8 @@ import type { Raftarium } from '../../store/store.js';
 import { CLASS } from '../presenter/order.js';
 import { isFramed } from '../../ui/is-embedded.js';
 import { isApart } from '../../ui/has-side-panel.js';
-import { fileAsked, HASH, KEY, lessonAsked, scenarioAsked, TRACE } from './address.js';
-import type { Last } from './reopen.js';
+import { fileAsked, HASH, lessonAsked, scenarioAsked, TRACE } from './address.js';
+import { takeSavedTab, type SavedTab } from './saved-tab.js';
 
 /**
  * After a reload, opens the previous run; otherwise the run in the address, or the last one of this tab. Returns
@@ -16,12 +16,8 @@ export async function openLast(raftarium: Raftarium): Promise<boolean> {
   offerAddress(raftarium);
   const [visit] = performance.getEntriesByType('navigation');
   const isReload = visit !== undefined && 'type' in visit && visit.type !== 'navigate';
-  const last = takeLast();
-  // A lesson on another server may have been corrected since. The learner's progress is saved separately.
-  const isElsewhere = fileAsked() !== null && typeof last?.[1] === 'string' && isLesson(last[1]);
-  // A recording that was not saved in time is still at its address.
-  const isLost = typeof last?.[1] === 'object' && last[1].packed === null;
-  const comesBack = isReload && last?.[2] === window.location.href && !isElsewhere && !isLost;
+  const last = takeSavedTab();
+  const comesBack = isReload && last !== null && canRestore(last);
   if (!comesBack && (await openAddress(raftarium))) return true;
   if (last === null) return false;
   // Problems with the address are also shown beside the previous run.
@@ -33,7 +29,7 @@ export async function openLast(raftarium: Raftarium): Promise<boolean> {
   if (isOpen && recording !== undefined)
     (await import('../scenarios/recordings.js')).introduce(raftarium, recording);
   // A run without an address was handed over by another tab, so its description is new.
-  if (isOpen && last[2] === '' && isApart()) raftarium.turnTo('subject');
+  if (isOpen && last.url === '' && isApart()) raftarium.turnTo('subject');
   const { hash } = window.location;
   if (isOpen && hash.startsWith(CLASS))
     (await import('../presenter/teaching.js')).resumeClass(raftarium, hash);
@@ -83,6 +79,14 @@ export async function openAddress(
   return openRecording(raftarium, recording, plays);
 }
 
+function canRestore({ url, run }: SavedTab): boolean {
+  if (url !== window.location.href) return false;
+  // A recording that was not saved in time is still at its address.
+  if (typeof run !== 'string') return run.packed !== null;
+  // A lesson from another server may have been corrected, so it is fetched again.
+  return !(isLesson(run) && fileAsked() !== null);
+}
+
 const recordingCalled = (name: string | null) => recordingNames.find((one) => one === name);
 
 /** Whether a saved run is a lesson. */
@@ -94,15 +98,5 @@ function decoded(written: string): string {
     return decodeURIComponent(written);
   } catch {
     return written;
-  }
-}
-
-function takeLast(): Last | null {
-  try {
-    const last = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Last | null;
-    sessionStorage.removeItem(KEY);
-    return last;
-  } catch {
-    return null;
   }
 }

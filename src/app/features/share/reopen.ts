@@ -4,29 +4,18 @@ import { fromFile } from '../../../formats/run-file.js';
 import { patiently } from '../../store/with-progress.js';
 import { openPatiently } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { resumeDetour, type KeptDetour } from './stored-detour.js';
+import type { SavedTab } from './saved-tab.js';
+import { resumeDetour } from './stored-detour.js';
 import { isRecorded, type LeftFiles } from './kept-files.js';
 import { MOST_READ, openFiles } from './open-files.js';
-
-/**
- * The last run of a tab, as a file or as recorded files, the address at that time, and the run to which the user could
- * return.
- */
-export type Last = readonly [
-  playing: boolean,
-  run: string | LeftFiles,
-  address: string,
-  before?: string | null,
-  detour?: KeptDetour | null,
-];
 
 /** Opens the last run again, playing if it was. Returns whether it was opened. */
 export async function reopen(
   raftarium: Raftarium,
-  [playing, run, , before, detour]: Last,
+  { playing, run, previousRun, detour }: SavedTab,
 ): Promise<boolean> {
   // The run that is opened next keeps this one as the previous run.
-  const previous = before == null ? null : fromFile(before, before.length);
+  const previous = previousRun === null ? null : fromFile(previousRun, previousRun.length);
   if (previous?.ok === true) await openPatiently(raftarium, previous.value);
   if (typeof run !== 'string') return reopenFiles(raftarium, run);
   const result = fromFile(run, run.length);
@@ -36,7 +25,7 @@ export async function reopen(
   const { subject } = raftarium.store.getState();
   if (subject?.lesson !== undefined) (await import('../lesson/open.js')).resume(raftarium, subject);
   else {
-    if (detour != null) await resumeDetour(raftarium, detour);
+    if (detour !== null) await resumeDetour(raftarium, detour);
     if (playing) raftarium.play();
   }
   return true;

@@ -5,11 +5,11 @@ import { documentBefore, documentOf } from '../../store/run-document.js';
 import { toLink } from '../../../formats/link.js';
 import type { Raftarium } from '../../store/store.js';
 import { isFramed } from '../../ui/is-embedded.js';
-import { FILE, HASH, KEY, lessonAsked, pageAddress, scenarioAddress, TRACE } from './address.js';
+import { FILE, HASH, lessonAsked, pageAddress, scenarioAddress, TRACE } from './address.js';
 import { offerAddress, openAddress } from './open-address.js';
 import { detourOf } from './stored-detour.js';
 import { leftFiles, type LeftFiles } from './kept-files.js';
-import type { Last } from './reopen.js';
+import { writeSavedTab, type SavedTab } from './saved-tab.js';
 import { servedAddress } from './served.js';
 import { takeFiles } from './take-files.js';
 import { isVisit, keepVisits } from './browser-history.js';
@@ -58,14 +58,14 @@ function save(raftarium: Raftarium): string | LeftFiles | null {
   try {
     // A recorded run can only be restored from its files.
     const run = leftFiles(raftarium) ?? toFile(documentOf(raftarium));
-    const last = [
+    const last = {
       playing,
       run,
-      window.location.href,
-      null,
-      detourOf(raftarium),
-    ] as const satisfies Last;
-    sessionStorage.setItem(KEY, JSON.stringify(last));
+      url: window.location.href,
+      previousRun: null,
+      detour: detourOf(raftarium),
+    };
+    writeSavedTab(last);
     saveBefore(raftarium, last);
     return run;
   } catch {
@@ -74,11 +74,11 @@ function save(raftarium: Raftarium): string | LeftFiles | null {
 }
 
 /** Adds the previous run, if there is room for both. */
-function saveBefore(raftarium: Raftarium, last: Last): void {
+function saveBefore(raftarium: Raftarium, last: SavedTab): void {
   const before = documentBefore(raftarium);
   if (before === null) return;
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(last.with(3, toFile(before))));
+    writeSavedTab({ ...last, previousRun: toFile(before) });
   } catch {
     // The run that is shown is kept already.
   }

@@ -25,6 +25,7 @@ import { CopyField } from './copy-field.js';
 import { frameCode } from './frame-code.js';
 import { OpenFile } from './open-file.js';
 import { linkTo } from './restore.js';
+import { lessonProgressOf } from '../../store/state.js';
 import './share.css';
 
 /** Options for sharing the run. A recorded run can only be shared as its files. */
@@ -61,7 +62,7 @@ function RunFields() {
   // A lesson opens at its reader's own step. If the learner has left the lesson's run, only that run is shared.
   const isLesson = useSlice(
     ({ subject, tool, branch }) =>
-      subject?.lesson !== undefined && (tool?.taking?.path ?? branch.id) === branch.id,
+      subject?.lesson !== undefined && (lessonProgressOf(tool)?.path ?? branch.id) === branch.id,
   );
   const notes = isLesson ? words.lesson : words;
   const codeFor = (address: string) => frameCode(address, title, preferences, presenting);

@@ -1,7 +1,7 @@
 import { isAside } from '../../store/detour.js';
 import { fromFile, toFile } from '../../../formats/run-file.js';
 import { documentOf } from '../../store/run-document.js';
-import type { Tab, Taking } from '../../store/state.js';
+import { lessonProgressOf, type Tab, type Taking } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** The way back from a detour, which the file of a run does not contain. */
@@ -18,6 +18,7 @@ export interface KeptDetour {
 export function detourOf(raftarium: Raftarium): KeptDetour | null {
   const state = raftarium.store.getState();
   const { left, subject, tool } = state;
+  const taking = lessonProgressOf(tool);
   if (left === null || !isAside(state)) return null;
   return {
     branch: raftarium.run().branches.findIndex(({ id }) => id === left.branch),
@@ -25,9 +26,9 @@ export function detourOf(raftarium: Raftarium): KeptDetour | null {
     time: left.playhead.time,
     tab: left.tab,
     lesson:
-      subject === null || tool?.taking === undefined
+      subject === null || taking === undefined
         ? null
-        : [toFile({ ...documentOf(raftarium), subject }), tool.taking],
+        : [toFile({ ...documentOf(raftarium), subject }), taking],
   };
 }
 

@@ -1,7 +1,7 @@
 import { ChevronDown, X } from 'lucide-react';
 import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react';
 import { goToWords } from '../../../i18n/catalogs/go-to.js';
-import type { Sheet } from '../../store/state.js';
+import { lessonProgressOf, type Sheet } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
 import { isInUse } from '../../ui/is-embedded.js';
@@ -108,7 +108,7 @@ function keepPlace(part: HTMLElement | null, { store }: Raftarium): () => void {
     const { subject: now, tool } = store.getState();
     // A lesson that is still being fetched takes the focus when it appears.
     const next =
-      tool?.taking === undefined
+      lessonProgressOf(tool) === undefined
         ? document.querySelector('.transport .round:nth-child(2)')
         : (document.querySelector('.lesson-card .primary') ??
           document.querySelector('.lesson-card'));
