@@ -2,7 +2,6 @@ import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { addresses } from './scripts/build/addresses.js';
-import { CHUNKS } from './scripts/build/chunks.js';
 import { firstPaint } from './scripts/build/first-paint.js';
 import { element } from './scripts/build/element.js';
 import { lastingAssets } from './scripts/build/lasting-assets.js';
@@ -26,18 +25,17 @@ export default defineConfig(({ mode }) => ({
     mode !== 'file' && [addresses, offline, element, lastingAssets],
   ],
   build: {
-    // Whatever shows this page can preload modules.
-    modulePreload: {
-      polyfill: false,
-      // A list of each lazy part's imports would add 2 kB to the first download. The browser finds them by itself.
-      resolveDependencies: (_, files, { hostType }) => (hostType === 'html' ? files : []),
-    },
+    modulePreload: { polyfill: false },
+    chunkSizeWarningLimit: 700,
     rolldownOptions: {
       output: {
-        // The first chunk lists all others, so their names are short.
-        chunkFileNames: 'assets/[hash:7].js',
-        assetFileNames: 'assets/[hash:7][extname]',
-        codeSplitting: { groups: CHUNKS },
+        // Without groups, each set of lazy features that share a module would get a file of its own.
+        codeSplitting: {
+          groups: [
+            { name: 'page', tags: ['$initial'] },
+            { name: 'icons', test: /lucide-react/ },
+          ],
+        },
       },
     },
   },

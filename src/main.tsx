@@ -13,10 +13,12 @@ import { startFrames } from './app/ui/frame-loop.js';
 import { whenIdle } from './app/ui/idle.js';
 import { isFramed } from './app/ui/is-embedded.js';
 import { hasRun } from './app/features/share/address.js';
-import { keepKeys } from './app/shell/early-keys.js';
+import { handOver } from './app/shell/idle-setup.js';
+import { listenToKeys } from './app/shell/keyboard.js';
 import { Page } from './app/shell/page.js';
 import { isApart } from './app/ui/has-side-panel.js';
-import { wasPresenting } from './app/features/presenter/kept.js';
+import { keepPresenting, wasPresenting } from './app/features/presenter/kept.js';
+import { loadShare } from './app/features/share/lazy.js';
 import './app/ui/styles/fonts.css';
 import './app/ui/styles/index.css';
 
@@ -24,7 +26,6 @@ void open();
 
 /** A function, because a top-level `await` would block all modules that import from this one. */
 async function open(): Promise<void> {
-  const pressKeys = keepKeys();
   const wishes = wishesIn(window.location.search);
   // Warns the URL's author; visitors cannot fix it.
   for (const [strange, known] of strangeIn(window.location.search))
@@ -38,10 +39,7 @@ async function open(): Promise<void> {
     raftarium.store.subscribe((state, before) => {
       if (state.preferences !== before.preferences)
         writePreferences(state.preferences, before.preferences);
-      if (state.presenting !== before.presenting)
-        void import('./app/features/presenter/keep.js').then((keep) =>
-          keep.keepPresenting(state.presenting),
-        );
+      if (state.presenting !== before.presenting) keepPresenting(state.presenting);
     });
   }
 
@@ -70,19 +68,13 @@ async function open(): Promise<void> {
   if ((wishes.plays ?? plays) && !isCalm) raftarium.play();
   if (!(wishes.plays ?? !isFramed())) raftarium.pause();
   setTimeout(pressAgain);
-  // Controls for others, and saving the run and the page, are not needed to open it. They are loaded when the page is
-  // idle.
-  whenIdle(
-    () =>
-      void import('./app/shell/idle-setup.js').then(({ handOver }) =>
-        handOver(raftarium, announcer, pressKeys),
-      ),
-  );
+  listenToKeys(raftarium);
+  whenIdle(() => void handOver(raftarium, announcer));
 }
 
 /** Opens the run in the address or in the tab; false if there is none. */
 async function openRun(raftarium: Raftarium): Promise<boolean> {
-  return hasRun() && (await import('./app/features/share/open-address.js')).openLast(raftarium);
+  return hasRun() && (await loadShare()).openLast(raftarium);
 }
 
 /** Resolves when the run is there, so that no other appears first, or when it is clear that this takes a while. */

@@ -2,51 +2,35 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-/** Allowed imports for each layer. Layers that are not listed may import anything. */
-const LAYERS: Readonly<Record<string, readonly string[]>> = {
-  raft: [],
-  edits: ['raft'],
-  mistakes: ['raft', 'edits'],
-  kv: [],
-  server: ['raft', 'kv'],
-  http: ['raft', 'kv', 'server'],
-  simulation: ['raft', 'edits', 'mistakes', 'kv', 'server'],
-  lab: ['raft', 'edits', 'mistakes', 'server', 'simulation'],
-  safety: ['raft', 'kv', 'server', 'simulation'],
-  search: ['raft', 'edits', 'server', 'simulation', 'safety', 'lab'],
-  history: ['raft', 'edits', 'mistakes', 'kv', 'server', 'simulation', 'safety'],
-  explain: ['raft', 'edits', 'mistakes', 'server', 'simulation', 'safety', 'history'],
-  scenarios: ['raft', 'mistakes', 'kv', 'server', 'simulation', 'safety', 'history'],
-  observed: ['raft', 'kv', 'server', 'simulation'],
-  live: ['raft', 'kv', 'server', 'simulation', 'safety', 'history', 'observed'],
-  traces: ['server', 'raft', 'simulation'],
-  judge: ['raft', 'mistakes', 'safety', 'traces'],
-  recorded: 'raft kv server simulation safety history observed traces judge'.split(' '),
-  i18n: 'raft edits mistakes kv server simulation lab safety search history explain scenarios traces judge'.split(
-    ' ',
-  ),
-  etcd: 'raft kv server http traces judge recorded'.split(' '),
-  exports: 'raft server simulation history i18n traces judge'.split(' '),
-  element: [],
-  store:
-    'raft edits mistakes kv server simulation safety history explain scenarios live traces judge recorded i18n'.split(
-      ' ',
-    ),
+/** Each group may import from the groups in its list. */
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  core: [],
+  teaching: ['core'],
+  external: ['core'],
+  formats: ['core', 'teaching', 'external'],
+  i18n: ['core', 'teaching', 'external', 'formats'],
+  app: ['core', 'teaching', 'external', 'formats', 'i18n'],
+  node: ['core', 'teaching', 'external', 'formats', 'i18n'],
+  api: ['core', 'teaching', 'external', 'formats', 'i18n'],
 };
 
-const CORE =
-  'raft edits mistakes kv server simulation lab safety history explain scenarios observed live traces judge recorded'.split(
-    ' ',
-  );
+/** Within these groups, a folder imports only from the folders before it. */
+const FOLDERS: Readonly<Record<string, readonly string[]>> = {
+  core: ['util', 'raft', 'kv', 'server', 'edits', 'simulation', 'safety', 'history'],
+  app: ['store', 'ui', 'diagrams', 'features', 'shell'],
+};
 
 interface Import {
   readonly file: string;
   readonly target: string;
   /** True for imports that disappear at run time. */
   readonly typesOnly: boolean;
+  readonly isDynamic: boolean;
 }
 
-const layerOf = (file: string): string => file.split('/')[1] ?? '';
+const groupOf = (file: string): string => file.split('/')[1] ?? '';
+const folderOf = (file: string): string => file.split('/')[2] ?? '';
+const featureOf = (file: string) => /^src\/app\/features\/([^/]+)/.exec(file)?.[1];
 
 /** The source without comments and strings, which can contain any word. */
 function codeOf(file: string): string {
@@ -60,7 +44,7 @@ const IMPORT =
   /(?:(?:^|\n)(?:import|export)\s+(?<clause>[^'"]*?from\s+)?|\bimport\(\s*)['"](?<path>\.[^'"]*)['"]/g;
 
 function importsOf(file: string): readonly Import[] {
-  return [...readFileSync(file, 'utf8').matchAll(IMPORT)].flatMap(({ groups }) => {
+  return [...readFileSync(file, 'utf8').matchAll(IMPORT)].flatMap(({ 0: text, groups }) => {
     const path = normalize(join(dirname(file), groups?.['path'] ?? '')).replaceAll(sep, '/');
     const target = [path, path.replace(/\.js$/, '.ts'), path.replace(/\.js$/, '.tsx')].find(
       (candidate) => existsSync(candidate),
@@ -71,7 +55,7 @@ function importsOf(file: string): readonly Import[] {
     const typesOnly =
       clause.startsWith('type ') ||
       (names.length > 0 && names.every((name) => /^\s*(?:type\s|$)/.test(name)));
-    return [{ file, target, typesOnly }];
+    return [{ file, target, typesOnly, isDynamic: text.startsWith('import(') }];
   });
 }
 
@@ -81,11 +65,11 @@ const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
 const imports = files.flatMap(importsOf);
 const named = ({ file, target }: Import) => `${file} imports ${target}`;
 
-/** A chain of imports that leads from a file back to itself, if there is one. */
+/** A chain of static imports that leads from a file back to itself, if there is one. */
 function cycleFrom(file: string, way: readonly string[] = [], done = new Set<string>()): string[] {
   if (way.includes(file)) return [...way.slice(way.indexOf(file)), file];
   if (done.has(file)) return [];
-  for (const { target } of imports.filter((one) => one.file === file)) {
+  for (const { target } of imports.filter((one) => one.file === file && !one.isDynamic)) {
     const cycle = cycleFrom(target, [...way, file], done);
     if (cycle.length > 0) return cycle;
   }
@@ -93,41 +77,63 @@ function cycleFrom(file: string, way: readonly string[] = [], done = new Set<str
   return [];
 }
 
-describe('the layers', () => {
-  it('are all there to be looked at', () => {
-    expect(new Set(files.map(layerOf))).toEqual(
-      new Set([...Object.keys(LAYERS), 'views', 'main.tsx']),
-    );
+describe('the imports in src', () => {
+  it('are found in all eight groups', () => {
+    expect(new Set(files.map(groupOf))).toEqual(new Set([...Object.keys(GROUPS), 'main.tsx']));
     expect(imports.length).toBeGreaterThan(files.length);
-    expect(imports.map(named)).toContain(
-      'src/app/shell/idle-setup.ts imports src/app/store/console.ts',
-    );
+    expect(imports.some(({ isDynamic }) => isDynamic)).toBe(true);
   });
 
-  it.each(Object.entries(LAYERS))('%s imports only: %j', (layer, allowed) => {
+  it.each(Object.entries(GROUPS))('lead from %s only to %j', (group, allowed) => {
     const wrong = imports
-      .filter(({ file }) => layerOf(file) === layer)
-      .filter(({ target }) => layerOf(target) !== layer && !allowed.includes(layerOf(target)));
+      .filter(({ file, target }) => groupOf(file) === group && target.startsWith('src/'))
+      .filter(({ target }) => ![group, ...allowed].includes(groupOf(target)));
     expect(wrong.map(named)).toEqual([]);
   });
 
-  it('below speak with i18n in types only', () => {
+  it.each(Object.entries(FOLDERS))('within %s follow the order %j', (group, order) => {
+    const inside = imports.filter(
+      ({ file, target }) => groupOf(file) === group && groupOf(target) === group,
+    );
+    expect(new Set(inside.map(({ file }) => folderOf(file)))).toEqual(new Set(order));
+    const wrong = inside
+      .filter(({ file, target }) => order.indexOf(folderOf(target)) > order.indexOf(folderOf(file)))
+      .filter(
+        ({ file, target }) => !(folderOf(file) === 'diagrams' && target.endsWith('/lazy.ts')),
+      );
+    expect(wrong.map(named)).toEqual([]);
+  });
+
+  it('join no two features in both directions', () => {
+    const pairs = new Set(
+      imports
+        .filter(({ file, target }) => featureOf(file) && !target.endsWith('/lazy.ts'))
+        .map(({ file, target }) => `${featureOf(file)} ${featureOf(target)}`),
+    );
+    const mutual = [...pairs].filter((pair) => {
+      const [from = '', to = ''] = pair.split(' ');
+      return from < to && pairs.has(`${to} ${from}`);
+    });
+    expect(mutual).toEqual([]);
+  });
+
+  it('load a feature on demand only through its lazy.ts', () => {
+    const wrong = imports.filter(
+      ({ file, target, isDynamic }) =>
+        isDynamic && featureOf(target) !== undefined && featureOf(file) !== featureOf(target),
+    );
+    expect(wrong.map(named)).toEqual([]);
+  });
+
+  it('bring only types into i18n', () => {
     const wrong = imports.filter(
       ({ file, target, typesOnly }) =>
-        layerOf(file) === 'i18n' && layerOf(target) !== 'i18n' && !typesOnly,
+        groupOf(file) === 'i18n' && groupOf(target) !== 'i18n' && !typesOnly,
     );
     expect(wrong.map(named)).toEqual([]);
   });
 
-  it('of the page do not know that of the processes', () => {
-    const wrong = imports.filter(
-      ({ file, target }) =>
-        !['http', 'etcd'].includes(layerOf(file)) && ['http', 'etcd'].includes(layerOf(target)),
-    );
-    expect(wrong.map(named)).toEqual([]);
-  });
-
-  it('have no cycles between files', () => {
+  it('have no cycles', () => {
     const done = new Set<string>();
     expect(
       files.map((file) => cycleFrom(file, [], done)).filter(({ length }) => length > 0),
@@ -135,7 +141,7 @@ describe('the layers', () => {
   });
 });
 
-it('Every style sheet belongs to something that imports it', () => {
+it('every style sheet is imported', () => {
   const sheets = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.css'))
     .map((file) => `src/${file.replaceAll(sep, '/')}`);
@@ -149,17 +155,17 @@ it('Every style sheet belongs to something that imports it', () => {
   expect(sheets.filter((sheet) => !used.has(sheet))).toEqual([]);
 });
 
-describe('the core', () => {
-  const core = files.filter((file) => CORE.includes(layerOf(file)));
+describe('core, teaching and external', () => {
+  const pure = files.filter((file) => ['core', 'teaching', 'external'].includes(groupOf(file)));
 
-  it.each(core)('%s knows neither clock nor dice nor page', (file) => {
-    const foreign =
-      /\b(?:Date|performance|setTimeout|setInterval|queueMicrotask|window|document(?!:)|process|Promise|fetch|crypto)\b|\bMath\.random\b/g;
-    expect(codeOf(file).match(foreign)).toBeNull();
+  it('use no clock, no random numbers and no page', () => {
+    const impure =
+      /\b(?:Date|performance|setTimeout|setInterval|queueMicrotask|window|document(?!:)|process|Promise|fetch|crypto)\b|\bMath\.random\b/;
+    expect(pure.filter((file) => impure.test(codeOf(file)))).toEqual([]);
   });
 
-  it.each(core)('%s imports nothing from outside', (file) => {
-    const outside = [...readFileSync(file, 'utf8').matchAll(/\bfrom '(?<name>[^.'][^']*)'/g)];
-    expect(outside.map(({ groups }) => groups?.['name'])).toEqual([]);
+  it('import no library other than valibot', () => {
+    const library = /\bfrom '(?!\.|valibot')/;
+    expect(pure.filter((file) => library.test(readFileSync(file, 'utf8')))).toEqual([]);
   });
 });

@@ -1,6 +1,14 @@
 import { join } from 'node:path';
 import { runnerImport, type Plugin, type Rolldown } from 'vite';
 
+/** Only the markup is drawn here. The page's own build has the styles. */
+const withoutStyles: Plugin = {
+  name: 'without-styles',
+  enforce: 'pre',
+  resolveId: (id) => (id.endsWith('.css') ? '\0no-styles' : null),
+  load: (id) => (id === '\0no-styles' ? '' : null),
+};
+
 /**
  * Puts the bar, headline and controls into the built HTML, so that they appear before any script has loaded. The normal
  * components draw them; `index.html` chooses among the templates.
@@ -18,6 +26,7 @@ const drawn: Plugin = {
       const program = join(import.meta.dirname, 'shell.tsx');
       const { module } = await runnerImport<typeof import('./shell.js')>(program, {
         configFile: false,
+        plugins: [withoutStyles],
       });
       Reflect.deleteProperty(globalThis, 'window');
       return html.replace('<!-- templates -->', () => module.shells);

@@ -3,7 +3,6 @@ import { ChevronDown, Menu, PanelRight } from 'lucide-react';
 import { Suspense } from 'react';
 import { AttachedBar } from '../features/attached/lazy.js';
 import { useApp, useMessages, useSlice, useWatched } from '../ui/app-context.js';
-import { fetched } from '../ui/lazy-component.js';
 import { BrandMark } from '../ui/icons.js';
 import { WhenIdle } from '../ui/when-idle.js';
 import { isFramed } from '../ui/is-embedded.js';
@@ -11,16 +10,9 @@ import { topics } from '../../teaching/scenarios/names.js';
 import { togglePanel } from '../ui/has-side-panel.js';
 import { ScenarioTitle } from '../features/scenarios/lazy.js';
 import { SheetButton } from '../ui/sheet-button.js';
-
-const WholePage = fetched(
-  async () => (await import('../features/embed/whole-page.js')).WholePage,
-  null,
-);
-const WayOut = fetched(async () => (await import('../features/presenter/way-out.js')).WayOut, null);
-const RaftName = fetched(
-  async () => (await import('../features/capabilities/raft-name.js')).RaftName,
-  null,
-);
+import { WholePage } from '../features/embed/lazy.js';
+import { WayOut } from '../features/presenter/lazy.js';
+import { RaftName } from '../features/capabilities/lazy.js';
 
 /** The name of the page, its main features, and the current run. */
 export function Bar() {

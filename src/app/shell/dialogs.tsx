@@ -5,9 +5,9 @@ import { isFramed } from '../ui/is-embedded.js';
 import { AttachDialog } from '../features/attached/lazy.js';
 import { Lab } from '../features/bug-lab/lazy.js';
 import { Challenges } from '../features/scenarios/lazy.js';
+import { Help } from '../features/help/lazy.js';
 
 const Desk = fetched(async () => (await import('./presenter-window.js')).Desk, null);
-const Help = fetched(async () => (await import('../features/help/help.js')).Help);
 
 /** The open dialog. There is only one at a time. */
 export function Above() {

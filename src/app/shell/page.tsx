@@ -2,8 +2,7 @@ import { tabOf } from '../store/state.js';
 import { Suspense, useLayoutEffect } from 'react';
 import { Actions } from '../features/actions/actions.js';
 import { unexplainedIn, useMessages, useSlice } from '../ui/app-context.js';
-import { Meanings } from '../ui/glossary-term.js';
-import { fetched } from '../ui/lazy-component.js';
+import { Meanings } from './tooltips.js';
 import { HatchPattern } from '../ui/icons.js';
 import { WhenIdle } from '../ui/when-idle.js';
 import { isFramed } from '../ui/is-embedded.js';
@@ -15,14 +14,9 @@ import { Sheets } from './sheets/sheets.js';
 import { Transport } from '../features/playback/transport.js';
 import { Bar, FootMenu } from './bar.js';
 import { RunView } from './run-view.js';
-
-/** Fetched when the user first opens it. */
-const Above = fetched(async () => (await import('./dialogs.js')).Above);
-const Invitation = fetched(
-  async () => (await import('../features/help/invitation.js')).Invitation,
-  null,
-);
-const Grabber = fetched(async () => (await import('./panel/grabber.js')).Grabber, null);
+import { Above } from './dialogs.js';
+import { Invitation } from '../features/help/lazy.js';
+import { Grabber } from './panel/grabber.js';
 
 const questionsIn = (room: Room) => (
   <WhenIdle>

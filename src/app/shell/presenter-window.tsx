@@ -6,7 +6,7 @@ import { useCaption } from '../diagrams/headline/use-caption.js';
 import { sayingOf } from '../diagrams/headline/paused-headline.js';
 import { AppProvider, useApp, useMessages, useSlice, useWordsOf } from '../ui/app-context.js';
 import { listenToKeys } from './keyboard.js';
-import { ScenarioTitle } from '../features/scenarios/parts.js';
+import { ScenarioTitle } from '../features/scenarios/index.js';
 import { useScenarioWords } from '../features/scenarios/words.js';
 import { ActSheet } from './sheets/act.js';
 import { SheetButton } from '../ui/sheet-button.js';

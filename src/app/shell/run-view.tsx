@@ -1,13 +1,8 @@
 import { Suspense } from 'react';
 import { useSlice } from '../ui/app-context.js';
 import { Stage } from '../diagrams/stage/stage.js';
-import { fetched } from '../ui/lazy-component.js';
-
-/** Fetched when the user first opens them. */
-const SpaceTime = fetched(
-  async () => (await import('../diagrams/space-time/space-time.js')).SpaceTime,
-);
-const Fold = fetched(async () => (await import('../features/state-machine/fold.js')).Fold);
+import { SpaceTime } from '../diagrams/space-time/lazy.js';
+import { Fold } from '../features/state-machine/lazy.js';
 
 /** The run as a cluster, as a space-time diagram, or as logs beside their values. */
 export function RunView() {

@@ -7,6 +7,10 @@ import { newRun } from '../features/settings/runs.js';
 import { zoom } from '../diagrams/timeline/window.js';
 import { leave } from './escape-key.js';
 import { awaitsAnswer } from '../ui/awaits-answer.js';
+import { loadPresenter } from '../features/presenter/lazy.js';
+import { loadCauses } from '../features/causes/lazy.js';
+import { loadFaults } from '../features/faults/lazy.js';
+import { loadPredict } from '../features/predict/lazy.js';
 
 /** Distance of a step with Shift and an arrow key, in ms. */
 const STRIDE = 10;
@@ -32,8 +36,7 @@ export function actionOf(
   switch (small) {
     case 'b':
     case '.':
-      return () =>
-        void import('../features/presenter/black.js').then(({ goBlack }) => goBlack(raftarium));
+      return () => void loadPresenter().then(({ goBlack }) => goBlack(raftarium));
     case 'e':
       return () => raftarium.jump('election', direction);
     case 'c':
@@ -43,10 +46,7 @@ export function actionOf(
     case 'q':
       return () => raftarium.prefer({ skipQuiet: !preferences.skipQuiet });
     case 'w':
-      return () =>
-        void import('../features/causes/asking.js').then(({ askWhy }) =>
-          askWhy(raftarium, shiftKey ? 1 : -1),
-        );
+      return () => void loadCauses().then(({ askWhy }) => askWhy(raftarium, shiftKey ? 1 : -1));
     case 'v':
       return () => raftarium.show(view === 'cluster' ? 'space-time' : 'cluster');
     case '[':
@@ -84,13 +84,9 @@ export function actionOf(
         ? () => toggleLink(raftarium, selection.from, selection.to)
         : null;
     case 'h':
-      return () =>
-        void import('../features/faults/tools.js').then((tools) => tools.toggleHand(raftarium));
+      return () => void loadFaults().then((tools) => tools.toggleHand(raftarium));
     case 'g':
-      return () =>
-        void import('../features/predict/predicting.js').then((predicting) =>
-          predicting.togglePredicting(raftarium),
-        );
+      return () => void loadPredict().then((predicting) => predicting.togglePredicting(raftarium));
     case 'i':
       return () => togglePanel(raftarium);
     case 'p':

@@ -13,7 +13,7 @@ import { takeWish } from '../../../src/app/features/members/choice.js';
 import { leave } from '../../../src/app/shell/escape-key.js';
 import { togglePredicting } from '../../../src/app/features/predict/predicting.js';
 import { captionAt, letterAfter } from '../../../src/app/features/presenter/bookmarks.js';
-import { openRelated } from '../../../src/app/features/presenter/neighbour.js';
+import { openRelated } from '../../../src/app/features/scenarios/open-related.js';
 import { hashOf, ITEMS, orderIn } from '../../../src/app/features/presenter/order.js';
 import { openClass, resumeClass } from '../../../src/app/features/presenter/teaching.js';
 import { outcomeOf } from '../../../src/app/features/scenarios/outcome.js';

@@ -1,4 +1,3 @@
-import { fetched } from '../../ui/lazy-component.js';
 import { useIsSeen } from '../../ui/app-context.js';
 import { ToolCard } from '../../features/faults/lazy.js';
 import { Broken } from '../../features/bug-lab/lazy.js';
@@ -6,18 +5,12 @@ import { WrongStep } from '../../features/trace-report/lazy.js';
 import { Caption } from '../../features/scenarios/lazy.js';
 import { Happening } from './happening.js';
 import { MembersHeadline } from '../../features/members/lazy.js';
-
-/* Messages that can replace the headline, fetched when they are needed. */
-const Problems = fetched(async () => (await import('./problems.js')).Problems);
-const Notes = fetched(async () => (await import('./problems.js')).Notes);
-const Opening = fetched(async () => (await import('./problems.js')).Opening);
-const Remark = fetched(async () => (await import('../../features/share/remark.js')).Remark);
-const Question = fetched(async () => (await import('../../features/predict/question.js')).Question);
-const SightHeadline = fetched(
-  async () => (await import('../../features/node-knowledge/sight-headline.js')).SightHeadline,
-);
-const Asked = fetched(async () => (await import('../../features/causes/asked.js')).Asked);
-const Sign = fetched(async () => (await import('../../features/presenter/sign.js')).Sign);
+import { Opening, Notes, Problems } from './problems.js';
+import { Remark } from '../../features/share/lazy.js';
+import { Question } from '../../features/predict/lazy.js';
+import { SightHeadline } from '../../features/node-knowledge/lazy.js';
+import { Asked } from '../../features/causes/lazy.js';
+import { Sign } from '../../features/presenter/lazy.js';
 
 const SPEAKERS = {
   opening: Opening,

@@ -4,18 +4,11 @@ import { letterAt, remarkAt } from '../../store/view-actions.js';
 import { predictionOf, type State } from '../../store/state.js';
 import { AttachedNotice } from '../../features/attached/lazy.js';
 import { useIsSeen, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { Greeting } from './greeting.js';
 import { Happening } from './happening.js';
-import type { SpeakerName } from './headline-overrides.js';
-
-/* Fetched when they are first needed. */
-const Speaker = fetched(async () => (await import('./headline-overrides.js')).Speaker);
-const WayHome = fetched(
-  async () => (await import('../../features/presenter/way-home.js')).WayHome,
-  null,
-);
-const MistakeMark = fetched(async () => (await import('./mistake-mark.js')).MistakeMark, null);
+import { Speaker, type SpeakerName } from './headline-overrides.js';
+import { WayHome } from '../../features/presenter/lazy.js';
+import { MistakeMark } from './mistake-mark.js';
 
 /**
  * The headline: what is happening now, and why. Anything more urgent replaces it for a while, so nothing ever covers

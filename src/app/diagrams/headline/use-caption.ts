@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
+import { captionOf } from './captions.js';
 import { sayingAt, type Saying } from './paused-headline.js';
 
 /** Minimum time between two looks for the next caption, in real ms. */
@@ -16,14 +17,10 @@ export function useCaption(): Saying {
     (state) => state.moment,
     (before, now) => before === now || raftarium.store.getState().playing,
   );
-  const [captions, load] = useState<typeof import('./captions.js') | null>(null);
   const [, say] = useState<Saying>();
   useEffect(() => {
-    if (playing && captions === null) void import('./captions.js').then(load);
     // The next one can be due while nothing happens.
-    return playing && captions !== null
-      ? frames.add(() => say(captions.captionOf(raftarium, words)), OFTEN)
-      : undefined;
-  }, [playing, captions, frames, raftarium, words]);
-  return captions?.captionOf(raftarium, words) ?? sayingAt({ moment, preferences }, words);
+    return playing ? frames.add(() => say(captionOf(raftarium, words)), OFTEN) : undefined;
+  }, [playing, frames, raftarium, words]);
+  return captionOf(raftarium, words) ?? sayingAt({ moment, preferences }, words);
 }

@@ -1,5 +1,6 @@
 import { useExplained } from '../../ui/use-explained.js';
 import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
+import { loadCauses } from '../../features/causes/lazy.js';
 
 /** Asks for the causes of the event at the playhead. */
 export function Why() {
@@ -10,7 +11,7 @@ export function Why() {
   );
   const lit = useExplained() !== null;
   if (!offered || lit) return null;
-  const ask = async () => (await import('../../features/causes/asking.js')).explainHere(raftarium);
+  const ask = async () => (await loadCauses()).explainHere(raftarium);
   return (
     <button type="button" className="ask" onClick={() => void ask()}>
       {words.headline.ask}

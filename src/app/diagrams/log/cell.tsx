@@ -6,6 +6,7 @@ import { useApp, useMessages } from '../../ui/app-context.js';
 import { onPress } from '../space-time/press.js';
 import { termClass } from '../../ui/terms.js';
 import type { Look } from './looks.js';
+import { loadCauses } from '../../features/causes/lazy.js';
 
 interface Props {
   readonly node: string;
@@ -32,9 +33,7 @@ export function Cell({ node, entry, index, state, look }: Props) {
     words.log.states[state],
   );
   const press = onPress(() => {
-    void import('../../features/causes/asking.js').then(({ explainEntry }) =>
-      explainEntry(raftarium, node, index),
-    );
+    void loadCauses().then(({ explainEntry }) => explainEntry(raftarium, node, index));
   });
   return (
     <span

@@ -3,13 +3,7 @@ import { Suspense } from 'react';
 import { propertiesOf } from '../../../core/safety/safety-state.js';
 import { useMessages, useSlice, useUntold } from '../../ui/app-context.js';
 import { Explained } from '../../ui/glossary-term.js';
-import { fetched } from '../../ui/lazy-component.js';
-
-/** Fetched for the first cluster with snapshots. */
-const ToFold = fetched(
-  async () => (await import('../../features/state-machine/to-fold.js')).ToFold,
-  null,
-);
+import { ToFold } from '../../features/state-machine/lazy.js';
 
 const STATES = ['committed', 'stored', 'kept', 'missing'] as const;
 

@@ -14,7 +14,6 @@ import type { Server } from '../../../core/server/server.js';
 import { leaderOf, serverOf, type World } from '../../../core/simulation/world.js';
 import { tabOf } from '../../store/state.js';
 import { useMessages, useSlice, useStill, useWatched } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { useTextSize } from '../../ui/text-size.js';
 import { useSize } from '../../ui/use-size.js';
 import { WhenIdle } from '../../ui/when-idle.js';
@@ -27,24 +26,9 @@ import { LogAxis } from './axis.js';
 import { LogKey } from './key.js';
 import { BELOW, inStyle, layOut, leftFor, lengthsOf, NOTE, roomBelow } from './layout.js';
 import { Row, type Additions } from './row.js';
-
-/** Fetched when the user first looks through a node's eyes. */
-const KnownRow = fetched(
-  async () => (await import('../../features/node-knowledge/known-row.js')).KnownRow,
-  null,
-);
-
-/** Fetched for the first cluster that goes beyond Figure 2. Without it, the rows are plain. */
-const RowsBeyond = fetched(
-  async () => (await import('./beyond.js')).RowsBeyond,
-  ({ world, rowOf }) => world.servers.map((server) => rowOf(server, {})),
-);
-
-/** Fetched for the first cluster whose members change. */
-const ChangeSteps = fetched(
-  async () => (await import('../../features/members/steps.js')).ChangeSteps,
-  null,
-);
+import { KnownRow } from '../../features/node-knowledge/lazy.js';
+import { RowsBeyond } from './beyond.js';
+import { ChangeSteps } from '../../features/members/lazy.js';
 
 /** Number of extra columns drawn on each side, so scrolling shows no gaps. */
 const SPARE = 2;

@@ -6,13 +6,7 @@ import { RoleIcon } from '../../ui/icons.js';
 import { useExplained } from '../../ui/use-explained.js';
 import { Cell, stateIn } from './cell.js';
 import type { Look } from './looks.js';
-import { fetched } from '../../ui/lazy-component.js';
-
-/** Fetched when the user first asks for causes. */
-const LitCells = fetched(
-  async () => (await import('../../features/causes/lit-cells.js')).LitCells,
-  null,
-);
+import { LitCells } from '../../features/causes/lazy.js';
 
 export function range(first: number, last: number): readonly number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);

@@ -4,7 +4,6 @@ import { legOf, trafficOf, type Flight, type Traffic } from '../../../teaching/e
 import type { Trail } from '../../../teaching/explain/causal-chain.js';
 import type { Window } from '../../store/state.js';
 import { useApp, useIds, useSlice } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { useExplained } from '../../ui/use-explained.js';
 import type { Sight } from '../../../teaching/explain/node-view.js';
 import { useSight } from '../../ui/use-node-view.js';
@@ -22,17 +21,8 @@ import { Names } from './names.js';
 import { compose, isCrowded } from './picture.js';
 import { drawnWindow, stepOf, windowAt } from './window.js';
 import { useWords } from './words.js';
+import { loadCauses, LitLanes, LitSpots } from '../../features/causes/lazy.js';
 import './space-time.css';
-
-const LitSpots = fetched(
-  async () => (await import('../../features/causes/lit-lanes.js')).LitSpots,
-  null,
-);
-
-const LitLanes = fetched(
-  async () => (await import('../../features/causes/lit-lanes.js')).LitLanes,
-  null,
-);
 
 /** In a window longer than this, in ms, only the lanes are drawn. Other marks could not be told apart. */
 const LONGEST = 4000;
@@ -143,9 +133,7 @@ function Diagram({ layout, shown, drawn, traffic, step, onStep }: DiagramProps) 
   const go = useCallback(
     (event: number) => {
       raftarium.seek(event);
-      void import('../../features/causes/asking.js').then(({ explainEvent }) =>
-        explainEvent(raftarium, event),
-      );
+      void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, event));
     },
     [raftarium],
   );

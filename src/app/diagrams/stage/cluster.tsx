@@ -4,7 +4,6 @@ import { isRunning, type Server } from '../../../core/server/server.js';
 import { serverOf } from '../../../core/simulation/world.js';
 import { useExplained } from '../../ui/use-explained.js';
 import { useApp, useIds, useMessages, useSlice, useStill } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { useTextSize } from '../../ui/text-size.js';
 import { useSize } from '../../ui/use-size.js';
 import { WhenIdle } from '../../ui/when-idle.js';
@@ -19,30 +18,10 @@ import { Links } from './links.js';
 import { Moving } from './moving.js';
 import { NodeDisc, type Guise } from './node.js';
 import { plannedGroupsOf } from '../../store/state.js';
-
-/** Loaded when the user asks for causes. */
-const LitStage = fetched(
-  async () => (await import('../../features/causes/lit-stage.js')).LitStage,
-  null,
-);
-const StepNumbers = fetched(
-  async () => (await import('../../features/causes/lit-stage.js')).StepNumbers,
-  null,
-);
-
-/** Loaded when the user looks at one node's knowledge. */
-const KnownNodes = fetched(
-  async () => (await import('../../features/node-knowledge/known-nodes.js')).KnownNodes,
-  null,
-);
-const SightInWords = fetched(
-  async () => (await import('../../features/node-knowledge/sight-in-words.js')).SightInWords,
-  null,
-);
-
-/** Loaded when the page is idle. */
-const AllClients = fetched(async () => (await import('./clients.js')).AllClients, null);
-const StageInWords = fetched(async () => (await import('./in-words.js')).StageInWords, null);
+import { StepNumbers, LitStage } from '../../features/causes/lazy.js';
+import { SightInWords, KnownNodes } from '../../features/node-knowledge/lazy.js';
+import { AllClients } from './clients.js';
+import { StageInWords } from './in-words.js';
 
 const NOBODY: Asked = new Map();
 
@@ -151,9 +130,7 @@ export function Cluster<Layout extends Geometry>({
                     )
                   );
                 })}
-              <WhenIdle>
-                {sight === null && <AllClients geometry={geometry} onAsked={putAsked} />}
-              </WhenIdle>
+              {sight === null && <AllClients geometry={geometry} onAsked={putAsked} />}
             </svg>
             <Moving
               geometry={geometry}
@@ -172,7 +149,7 @@ export function Cluster<Layout extends Geometry>({
           </>
         )}
       </div>
-      <WhenIdle>{sight === null ? <StageInWords /> : <SightInWords sight={sight} />}</WhenIdle>
+      <Suspense>{sight === null ? <StageInWords /> : <SightInWords sight={sight} />}</Suspense>
     </section>
   );
 }

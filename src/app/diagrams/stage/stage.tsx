@@ -1,17 +1,9 @@
 import { Suspense } from 'react';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import { useSlice } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { Cluster } from './cluster.js';
 import { layOut } from './lay-out.js';
-
-const Plain = () => <Cluster arrange={layOut} />;
-
-/** Fetched for the first cluster that goes beyond Figure 2. */
-const Beyond = fetched(
-  async () => (await import('../../features/capabilities/stage/stage.js')).StageBeyond,
-  Plain,
-);
+import { StageBeyond } from '../../features/capabilities/lazy.js';
 
 export function Stage() {
   // A recorded run can have snapshots or changing members without naming capabilities.
@@ -20,10 +12,10 @@ export function Stage() {
       world.capabilities.length > 0 ||
       world.servers.some(({ node }) => node.log.start > 0 || !hasFixedMembers(node)),
   );
-  if (!isBeyond) return <Plain />;
+  if (!isBeyond) return <Cluster arrange={layOut} />;
   return (
     <Suspense fallback={<div className="stage" />}>
-      <Beyond />
+      <StageBeyond />
     </Suspense>
   );
 }

@@ -16,16 +16,8 @@ import { coursesBeside } from './branch-lines.js';
 import { markAt } from './spans.js';
 import { useInView } from './use-in-view.js';
 import { pan, windowOf, zoom } from './window.js';
-import { fetched } from '../../ui/lazy-component.js';
-
-/** Fetched when the user first asks for causes. */
-const LitTimeline = fetched(
-  async () => (await import('../../features/causes/lit-timeline.js')).LitTimeline,
-  null,
-);
-
-/** Fetched for runs that have bookmarks. */
-const Bookmarks = fetched(async () => (await import('./bookmarks.js')).Bookmarks, null);
+import { loadCauses, LitTimeline } from '../../features/causes/lazy.js';
+import { Bookmarks } from './bookmarks.js';
 
 /** In the past, the picture is drawn again once the playhead has moved this many px. */
 const FINE = 4;
@@ -178,9 +170,7 @@ export function TimelineView() {
     const mark = pressed.current;
     pressed.current = null;
     if (mark === null) return;
-    void import('../../features/causes/asking.js').then(({ explainEvent }) =>
-      explainEvent(raftarium, mark.event),
-    );
+    void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, mark.event));
   }
 
   function scrub(event: PointerEvent<HTMLDivElement>): void {

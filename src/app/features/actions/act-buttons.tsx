@@ -3,8 +3,8 @@ import { serverOf } from '../../../core/simulation/world.js';
 import type { Selection } from '../../store/state.js';
 import { RealActions } from '../attached/lazy.js';
 import { useApp, useMessages, useSlice, useStill, useWatched } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { actsFor, inPlace, type Act } from './acts.js';
+import { ActsBeyond } from './beyond.js';
 
 /** On an element, an action and its opposite share a button, which keeps the focus. */
 const PAIRS: Readonly<Partial<Record<Act['name'], string>>> = {
@@ -21,22 +21,12 @@ interface Props {
   readonly only?: readonly Act['name'][];
 }
 
-/** Fetched for the first cluster that goes beyond Figure 2. */
-const ActsBeyond = fetched(
-  async () => (await import('./beyond.js')).ActsBeyond,
-  ({ children }) => children,
-);
-
 /** Buttons for the actions on a selected element. Without one (null), for the actions worth trying now. */
 export function ActButtons(props: Props) {
   const isBeyond = useSlice(({ moment }) => moment.world.capabilities.length > 0);
   const usual = <UsualActs {...props} />;
   if (!isBeyond || props.only !== undefined) return usual;
-  return (
-    <Suspense>
-      <ActsBeyond on={props.on}>{usual}</ActsBeyond>
-    </Suspense>
-  );
+  return <ActsBeyond on={props.on}>{usual}</ActsBeyond>;
 }
 
 function UsualActs({ on, only }: Props) {

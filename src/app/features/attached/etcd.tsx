@@ -5,7 +5,7 @@ import { serverOf } from '../../../core/simulation/world.js';
 import type { Attachment } from '../../store/attached/attachment.js';
 import { useApp, useMessages } from '../../ui/app-context.js';
 import { Dialog } from '../../ui/dialog.js';
-import { CopyField } from '../share/copy-field.js';
+import { CopyField } from '../../ui/copy-field.js';
 import { simulate } from './simulate.js';
 import { useView } from './use-attachment.js';
 import { useLiveWords } from './words.js';

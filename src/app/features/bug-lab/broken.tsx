@@ -4,14 +4,12 @@ import { tellViolation } from '../../../i18n/facts.js';
 import { PROPERTIES } from '../../../core/safety/safety.js';
 import { isChallenge } from '../../../teaching/scenarios/names.js';
 import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { useCaption } from '../../diagrams/headline/use-caption.js';
 import { Said } from '../../diagrams/headline/headline-text.js';
 import { Why } from '../../diagrams/headline/why.js';
 import { useChief } from './primary-violation.js';
 import { MendButton } from './mend-button.js';
-
-const TowardsGoal = fetched(async () => (await import('./towards-goal.js')).TowardsGoal, null);
+import { TowardsGoal } from './towards-goal.js';
 
 /**
  * Announces a violated safety property. At the event itself, it explains the violation; later it stands beside the

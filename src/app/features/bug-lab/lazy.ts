@@ -1,10 +1,9 @@
 import { fetched } from '../../ui/lazy-component.js';
 
-const load = () => import('./parts.js');
+export const loadBugLab = () => import('./index.js');
 
-/* Fetched when the user opens the lab, or when a safety property is violated. */
-export const Lab = fetched(async () => (await load()).Lab);
-export const Broken = fetched(async () => (await load()).Broken);
-export const Verdict = fetched(async () => (await load()).Verdict);
-export const Majorities = fetched(async () => (await load()).Majorities, null);
-export const EntryMark = fetched(async () => (await load()).EntryMark, null);
+export const Lab = fetched(async () => (await loadBugLab()).Lab);
+export const Broken = fetched(async () => (await loadBugLab()).Broken);
+export const Verdict = fetched(async () => (await loadBugLab()).Verdict);
+export const Majorities = fetched(async () => (await loadBugLab()).Majorities, null);
+export const EntryMark = fetched(async () => (await loadBugLab()).EntryMark, null);

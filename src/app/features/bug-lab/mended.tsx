@@ -5,10 +5,8 @@ import { tell } from '../../../i18n/facts.js';
 import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
 import { useProofWords } from './words.js';
-import { fetched } from '../../ui/lazy-component.js';
-
-const Compare = fetched(async () => (await import('../branches/compare.js')).Compare);
-const Righted = fetched(async () => (await import('../trace-report/righted.js')).Righted, null);
+import { Compare } from '../branches/compare.js';
+import { Righted } from '../trace-report/lazy.js';
 
 /** Shown on a branch that repeats another one without its bug: the first difference, and a link back. */
 export function Mended({ repeated }: { readonly repeated: number }) {

@@ -2,16 +2,13 @@ import { Suspense, useRef, useState } from 'react';
 import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
 import { CAPABILITIES, type CapabilityName } from '../../../core/raft/capabilities.js';
 import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { Basics } from '../settings/basics.js';
 import { beginCluster } from '../settings/cluster.js';
 import { Capability } from './capability.js';
 import { kindOf, KINDS } from './choice.js';
 import { FirstMembers, SnapshotAfter } from './options.js';
+import { Difference } from './difference.js';
 import './setup.css';
-
-/** Fetched when the user first asks for it. */
-const Difference = fetched(async () => (await import('./difference.js')).Difference);
 
 /** The setup of a run: its size, its timing, and which Raft its nodes run. */
 export function Setup() {

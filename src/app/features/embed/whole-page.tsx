@@ -1,6 +1,8 @@
 import { ExternalLink } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { useApp, useMessages } from '../../ui/app-context.js';
+import { documentOf } from '../../store/run-document.js';
+import { linkTo } from '../share/restore.js';
 import { pageAddress } from '../share/address.js';
 
 /** Opens the frame's run at the same moment, or its lesson, in a new tab. */
@@ -9,10 +11,6 @@ export function WholePage() {
   const { raftarium } = useApp();
   async function open(event: MouseEvent): Promise<void> {
     event.preventDefault();
-    const [{ linkTo }, { documentOf }] = await Promise.all([
-      import('../share/restore.js'),
-      import('../../store/run-document.js'),
-    ]);
     const link = await linkTo(documentOf(raftarium));
     const tab = window.open(link ?? pageAddress(), '_blank');
     // A sandbox can forbid new tabs. The sheet has the same link, to be copied.

@@ -1,6 +1,5 @@
 import { fetched } from '../../ui/lazy-component.js';
 
-/** Fetched together with the sharing panel. */
-export const PictureFields = fetched(
-  async () => (await import('./picture-fields.js')).PictureFields,
-);
+const loadExport = () => import('./index.js');
+
+export const PictureFields = fetched(async () => (await loadExport()).PictureFields);

@@ -6,6 +6,7 @@ import { createAnnouncer } from '../../ui/announcer.js';
 import { AppProvider } from '../../ui/app-context.js';
 import type { Draw, Frames } from '../../ui/frame-loop.js';
 import { paint } from './canvas.js';
+import { loadCapabilities } from '../capabilities/lazy.js';
 import { unfoldCorners } from './drawings.js';
 import type { Mark } from './mark.js';
 import { marksOf } from './marks.js';
@@ -36,11 +37,7 @@ export interface Studio {
 
 export async function openStudio(raftarium: Raftarium, wanted: Wanted): Promise<Studio> {
   // A clip can reach a cluster that the page has not drawn yet. Its styles must be there before they are copied.
-  await Promise.all([
-    loadLanguage(wanted.language),
-    import('../capabilities/stage/stage.js'),
-    import('../../diagrams/log/beyond.js'),
-  ]);
+  await Promise.all([loadLanguage(wanted.language), loadCapabilities()]);
   const frame = document.createElement('iframe');
   Object.assign(frame.style, {
     position: 'fixed',

@@ -1,12 +1,11 @@
 import { fetched } from '../../ui/lazy-component.js';
 import { Links } from '../../diagrams/stage/links.js';
 
-const load = () => import('./parts.js');
+export const loadFaults = () => import('./index.js');
 
-/* Fetched when the page is idle: the fault tools. */
-export const FaultLayer = fetched(async () => (await load()).FaultLayer, Links);
-export const OddRings = fetched(async () => (await load()).OddRings, null);
-export const GroupNumbers = fetched(async () => (await load()).GroupNumbers, null);
-export const LinkInspector = fetched(async () => (await load()).LinkInspector);
-export const HandPanel = fetched(async () => (await load()).HandPanel);
-export const ToolCard = fetched(async () => (await load()).ToolCard);
+export const FaultLayer = fetched(async () => (await loadFaults()).FaultLayer, Links);
+export const OddRings = fetched(async () => (await loadFaults()).OddRings, null);
+export const GroupNumbers = fetched(async () => (await loadFaults()).GroupNumbers, null);
+export const LinkInspector = fetched(async () => (await loadFaults()).LinkInspector);
+export const HandPanel = fetched(async () => (await loadFaults()).HandPanel);
+export const ToolCard = fetched(async () => (await loadFaults()).ToolCard);

@@ -7,6 +7,7 @@ import { feedWords } from '../../../i18n/catalogs/feed.js';
 import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
 import { Filters } from './filters.js';
 import { formatMs } from '../../ui/terms.js';
+import { loadCauses } from '../causes/lazy.js';
 
 /** Number of lines shown at first, and added with each click. */
 const LINES = 60;
@@ -87,9 +88,7 @@ export const Line = memo(function Line({
   const { raftarium } = useApp();
   const goThere = () => {
     raftarium.seek(event);
-    void import('../causes/asking.js').then(({ explainEvent }) =>
-      explainEvent(raftarium, event, fact.kind),
-    );
+    void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, event, fact.kind));
   };
   return (
     <li>

@@ -5,13 +5,10 @@ import { guideWords } from '../../../i18n/catalogs/guide.js';
 import { courseNames } from '../../../teaching/scenarios/lessons.js';
 import { topics } from '../../../teaching/scenarios/names.js';
 import { useApp, useMessages, useWordsOf } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { takeCourse } from '../lesson/course.js';
 import { hasBegun } from '../lesson/progress.js';
+import { Showcase } from './showcase.js';
 import './invitation.css';
-
-/** Fetched after the questions, which can be shown without it. */
-const Showcase = fetched(async () => (await import('./showcase.js')).Showcase, null);
 
 /** Offers lessons to a newcomer and scenarios to a lecturer. Once it is closed, it never returns. */
 export function Invitation({ room }: { readonly room: Room }) {

@@ -3,7 +3,6 @@ import { MARKS } from '../../../core/history/fact-traits.js';
 import type { GuideWords } from '../../../i18n/en/guide.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useMessages, useStill } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { Slip } from '../../ui/icons.js';
 import { useTextSize } from '../../ui/text-size.js';
 import { LogAxis } from '../../diagrams/log/axis.js';
@@ -24,9 +23,8 @@ import {
 } from './figures.js';
 import { shapesIn } from './shapes.js';
 import { clients, logs, messages, roles, timers } from './specimens.js';
+import { Beyond } from './beyond.js';
 import './legend.css';
-
-const Beyond = fetched(async () => (await import('./beyond.js')).Beyond);
 
 interface Props {
   readonly words: GuideWords['legend'];

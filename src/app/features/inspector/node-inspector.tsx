@@ -15,15 +15,10 @@ import { RoleIcon } from '../../ui/icons.js';
 import { SheetButton } from '../../ui/sheet-button.js';
 import { BEADS, beadsLeft, shareLeft, shownTimer, timeLeft } from '../../diagrams/stage/timers.js';
 import { termClass } from '../../ui/terms.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { StateBeyond, WorkBeyond } from './beyond.js';
 import { Field, Group, Values } from './group.js';
+import { loadNodeKnowledge, KnownOthers } from '../node-knowledge/lazy.js';
 import './inspector.css';
-
-/** Fetched when the user first looks through a node's eyes. */
-const KnownOthers = fetched(
-  async () => (await import('../node-knowledge/known-others.js')).KnownOthers,
-);
 
 /** A node's state in the order of Figure 2, its two timers, and the content of its state machine. */
 export function NodeInspector({ id }: { readonly id: NodeId }) {
@@ -125,7 +120,7 @@ function Look({ node }: { readonly node: NodeId }) {
   const said = useWordsOf(inspectorWords);
   const { raftarium } = useApp();
   const isOn = useSlice((state) => state.lens?.node === node);
-  const look = async () => (await import('../node-knowledge/look.js')).lookThrough(raftarium, node);
+  const look = async () => (await loadNodeKnowledge()).lookThrough(raftarium, node);
   return (
     <>
       <button

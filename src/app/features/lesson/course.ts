@@ -1,6 +1,7 @@
 import type { Raftarium } from '../../store/store.js';
+import { loadLesson } from './lazy.js';
 
 /** Continues or starts the course. The code for lessons is only fetched then. */
 export function takeCourse(raftarium: Raftarium): void {
-  void import('./open.js').then((lessons) => lessons.takeCourse(raftarium));
+  void loadLesson().then((lessons) => lessons.takeCourse(raftarium));
 }

@@ -7,7 +7,7 @@ import { toLink } from '../../../formats/link.js';
 import { documentOf } from '../../store/run-document.js';
 import { sumOf, toLine, type Result, type ToldAnswer } from '../../../formats/lesson-result.js';
 import { useApp, useSlice } from '../../ui/app-context.js';
-import { CopyField } from '../share/copy-field.js';
+import { CopyField } from '../../ui/copy-field.js';
 import { answeredIn, isSaved, nameOf, progressIn } from './progress.js';
 import { useLessonWords } from './words.js';
 

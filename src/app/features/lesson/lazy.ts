@@ -1,10 +1,9 @@
 import { fetched } from '../../ui/lazy-component.js';
 
-const load = () => import('./parts.js');
+export const loadLesson = () => import('./index.js');
 
-/* Fetched when the user first opens a lesson or the list of lessons. */
-export const LessonCard = fetched(async () => (await load()).LessonCard);
-export const HandInRun = fetched(async () => (await load()).HandInRun);
-export const MakeSheet = fetched(async () => (await import('./maker.js')).MakeSheet);
-export const UnlessFaulty = fetched(async () => (await import('./unless-faulty.js')).UnlessFaulty);
-export const LessonsSheet = fetched(async () => (await load()).LessonsSheet);
+export const LessonCard = fetched(async () => (await loadLesson()).LessonCard);
+export const HandInRun = fetched(async () => (await loadLesson()).HandInRun);
+export const MakeSheet = fetched(async () => (await loadLesson()).MakeSheet);
+export const UnlessFaulty = fetched(async () => (await loadLesson()).UnlessFaulty);
+export const LessonsSheet = fetched(async () => (await loadLesson()).LessonsSheet);

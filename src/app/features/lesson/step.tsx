@@ -3,7 +3,6 @@ import type { Subject } from '../../../teaching/scenarios/document.js';
 import { scoreOf } from '../../../formats/lesson-result.js';
 import { useAloud } from '../../ui/aloud.js';
 import { useApp, useMessages } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { Figure } from './figure.js';
 import { Footer } from './footer.js';
 import { HandIn, resultOf, Unsaved } from './hand-in.js';
@@ -14,8 +13,7 @@ import { forget } from './progress.js';
 import { Question } from './question.js';
 import { takeStep, type Here } from './lesson-runner.js';
 import { useLessonWords, useWording } from './words.js';
-
-const Bet = fetched(async () => (await import('../members/quorum-quiz.js')).Bet);
+import { Bet } from '../members/lazy.js';
 
 /** A step's text, question and outcome. */
 export function Step({ here, subject }: { readonly here: Here; readonly subject: Subject }) {

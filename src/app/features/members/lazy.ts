@@ -1,11 +1,11 @@
 import { fetched } from '../../ui/lazy-component.js';
 
-const load = () => import('./panel.js');
+const loadMembers = () => import('./index.js');
 
-/* Fetched when the user first changes the members or bets on them. */
-export const MembersPanel = fetched(async () => (await load()).MembersPanel);
-export const MembersHeadline = fetched(async () => (await load()).MembersHeadline);
-
-/* Fetched with a scenario about members. */
-export const MemberActs = fetched(async () => (await import('./acts.js')).MemberActs, null);
-export const ToBet = fetched(async () => (await import('./acts.js')).ToBet, null);
+export const Tallies = fetched(async () => (await loadMembers()).Tallies, null);
+export const MembersPanel = fetched(async () => (await loadMembers()).MembersPanel);
+export const MembersHeadline = fetched(async () => (await loadMembers()).MembersHeadline);
+export const MemberActs = fetched(async () => (await loadMembers()).MemberActs, null);
+export const ToBet = fetched(async () => (await loadMembers()).ToBet, null);
+export const Bet = fetched(async () => (await loadMembers()).Bet);
+export const ChangeSteps = fetched(async () => (await loadMembers()).ChangeSteps, null);

@@ -1,14 +1,9 @@
 import { Suspense, type ReactNode } from 'react';
 import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { TimelineView } from '../../diagrams/timeline/timeline.js';
 import { Clock } from './clock.js';
 import { PlaybackButtons } from './playback-buttons.js';
-
-const WholeRun = fetched(
-  async () => (await import('../../diagrams/timeline/whole-run.js')).WholeRun,
-  null,
-);
+import { WholeRun } from '../../diagrams/timeline/whole-run.js';
 
 /**
  * Play, pause, single steps, the time and the timeline. Together they fill the foot of the page. In a narrow foot,

@@ -1,4 +1,6 @@
 import { fetched } from '../../ui/lazy-component.js';
 
-/* Fetched when the user first predicts. */
-export const PredictPanel = fetched(async () => (await import('./panel.js')).PredictPanel);
+export const loadPredict = () => import('./index.js');
+
+export const PredictPanel = fetched(async () => (await loadPredict()).PredictPanel);
+export const Question = fetched(async () => (await loadPredict()).Question);

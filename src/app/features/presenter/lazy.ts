@@ -1,6 +1,9 @@
 import { fetched } from '../../ui/lazy-component.js';
 
-/* Fetched when a lecturer plans or holds a class. */
-export const ClassPlan = fetched(async () => (await import('./plan.js')).ClassPlan);
+export const loadPresenter = () => import('./index.js');
 
-export const ClassOrder = fetched(async () => (await import('./class-order.js')).ClassOrder);
+export const ClassPlan = fetched(async () => (await loadPresenter()).ClassPlan);
+export const ClassOrder = fetched(async () => (await loadPresenter()).ClassOrder);
+export const WayOut = fetched(async () => (await loadPresenter()).WayOut, null);
+export const Sign = fetched(async () => (await loadPresenter()).Sign);
+export const WayHome = fetched(async () => (await loadPresenter()).WayHome, null);

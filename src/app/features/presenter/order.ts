@@ -4,12 +4,10 @@ import {
   scenarioNames,
   type ScenarioName,
 } from '../../../teaching/scenarios/names.js';
+import { CLASS } from '../share/address.js';
 
 /** A lesson or scenario of a class. */
 export type Item = { readonly lesson: LessonName } | { readonly scenario: ScenarioName };
-
-/** Precedes the order of a class in the hash of a link: `#class=lesson/leader,scenario/figure-8&at=2`. */
-export const CLASS = '#class=';
 
 /** The items of a class, the position in it from 0, and names in its link that do not exist. */
 export interface Order {

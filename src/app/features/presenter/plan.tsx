@@ -6,7 +6,7 @@ import { topics, type Topic } from '../../../teaching/scenarios/names.js';
 import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
 import { useScenarioWords } from '../scenarios/words.js';
 import { pageAddress } from '../share/address.js';
-import { CopyField } from '../share/copy-field.js';
+import { CopyField } from '../../ui/copy-field.js';
 import { hashOf, ITEMS, nameOf, type Item } from './order.js';
 import { draft, keepDraft } from './draft.js';
 import { openClass } from './teaching.js';

@@ -2,11 +2,9 @@ import { Pencil } from 'lucide-react';
 import { Suspense } from 'react';
 import type { Mark, Procedure } from '../../../teaching/explain/pseudocode.js';
 import type { CodeWords } from '../../../i18n/en/code.js';
-import { fetched } from '../../ui/lazy-component.js';
 import type { Bench } from './editor-state.js';
-
-const EditedLine = fetched(async () => (await import('./editing.js')).EditedLine);
-const SurvivalPanel = fetched(async () => (await import('./editing.js')).SurvivalPanel);
+import { EditedLine } from './edited-line.js';
+import { SurvivalPanel } from './search-panel.js';
 
 /** A procedure with a mark for each line; null for lines that did not run. */
 export interface Marked {

@@ -8,11 +8,12 @@ import type { Played } from '../../../teaching/model-check/confirm-in-simulation
 import { MOST_STEPS, USUAL_NODES } from '../../../teaching/model-check/find-counterexample.js';
 import { firstMembersOf } from '../../../core/simulation/first-members.js';
 import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { CopyField } from '../share/copy-field.js';
+import { CopyField } from '../../ui/copy-field.js';
 import { linkTo } from '../share/restore.js';
 import { CostBars } from './cost-bars.js';
 import { surveyorOf, type Survey } from './search-controller.js';
 import { useStep, useSurvey } from './use-survey.js';
+import { loadLesson } from '../lesson/lazy.js';
 import './survival.css';
 
 /** Asks if Raft survives the edited lines, and shows what the search finds. */
@@ -35,8 +36,7 @@ export function SurvivalPanel({ onAsk }: { readonly onAsk: () => void }) {
     makeRoom(section.current, true);
   }
 
-  const takeQuestions = async () =>
-    (await import('../lesson/open.js')).takeNamed(raftarium, 'edit-figure-2');
+  const takeQuestions = async () => (await loadLesson()).takeNamed(raftarium, 'edit-figure-2');
 
   return (
     <section className="survival" aria-label={words.title} translate="yes" ref={section}>

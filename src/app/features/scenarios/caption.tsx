@@ -1,6 +1,6 @@
 import { letterAt } from '../../store/view-actions.js';
 import { useApp, useSlice } from '../../ui/app-context.js';
-import { openRelated } from '../presenter/neighbour.js';
+import { openRelated } from './open-related.js';
 import { Happening } from '../../diagrams/headline/happening.js';
 import { Said } from '../../diagrams/headline/headline-text.js';
 import { Why } from '../../diagrams/headline/why.js';

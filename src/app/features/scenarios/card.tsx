@@ -7,7 +7,7 @@ import { isChallenge } from '../../../teaching/scenarios/names.js';
 import { useApp, useChoosing, useSlice } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
 import { ToBet } from '../members/lazy.js';
-import { openRelated } from '../presenter/neighbour.js';
+import { openRelated } from './open-related.js';
 import { KnownChallenge, OwnChallenge } from './challenge-card.js';
 import { Expectations } from './expectations.js';
 import { openScenario } from './open.js';

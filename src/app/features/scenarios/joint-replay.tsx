@@ -2,11 +2,9 @@ import { Fragment, Suspense } from 'react';
 import { repeatedBy } from '../../../core/history/rerun.js';
 import { shortfallsIn } from '../../../teaching/scenarios/missing-quorums.js';
 import { useApp, useSlice } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
-import { mend } from '../bug-lab/rerun-without-bug.js';
+import { loadBugLab } from '../bug-lab/lazy.js';
 import { useScenarioWords } from './words.js';
-
-const Tallies = fetched(async () => (await import('../members/tallies.js')).Tallies, null);
+import { Tallies } from '../members/lazy.js';
 
 /** The branch with the direct switch that the current one repeats with joint consensus; null if it repeats none. */
 export function useRepeated(): number | null {
@@ -23,6 +21,7 @@ export function ReplayButton({ solvedAt }: { readonly solvedAt: number }) {
   const { joint } = useScenarioWords();
   async function replay(): Promise<void> {
     raftarium.seek(solvedAt);
+    const { mend } = await loadBugLab();
     await mend(raftarium, raftarium.playhead().moment, joint.title);
     raftarium.turnTo('subject');
   }

@@ -1,10 +1,9 @@
 import { fetched } from '../../ui/lazy-component.js';
 
-const load = () => import('./parts.js');
+export const loadScenarios = () => import('./index.js');
 
-/* Fetched when the user opens the list or a scenario. */
-export const ScenarioList = fetched(async () => (await load()).ScenarioList);
-export const ScenarioTitle = fetched(async () => (await load()).ScenarioTitle, null);
-export const SubjectCard = fetched(async () => (await load()).SubjectCard);
-export const Caption = fetched(async () => (await load()).Caption);
-export const Challenges = fetched(async () => (await load()).Challenges);
+export const ScenarioList = fetched(async () => (await loadScenarios()).ScenarioList);
+export const ScenarioTitle = fetched(async () => (await loadScenarios()).ScenarioTitle, null);
+export const SubjectCard = fetched(async () => (await loadScenarios()).SubjectCard);
+export const Caption = fetched(async () => (await loadScenarios()).Caption);
+export const Challenges = fetched(async () => (await loadScenarios()).Challenges);

@@ -3,6 +3,8 @@ import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import { inAllLanguages } from '../../../i18n/catalogs/in-all.js';
 import { recordings, type RecordingName } from '../../../teaching/scenarios/recordings.js';
 import type { Raftarium } from '../../store/store.js';
+import { keepFiles } from '../share/kept-files.js';
+import { loadTraceReport } from '../trace-report/lazy.js';
 import { isApart } from '../../ui/has-side-panel.js';
 
 /** Opens a recorded run that comes with the page, at its beginning. Returns whether it was opened. */
@@ -14,10 +16,9 @@ export async function openRecording(
   const { language } = raftarium.store.getState().preferences;
   const { title } = scenarioWords[language].recorded.stories[name];
   // The code that shows a recorded run is fetched meanwhile.
-  void import('../trace-report/verdict.js');
-  const [{ openTraces }, { keepFiles }, file] = await Promise.all([
+  void loadTraceReport();
+  const [{ openTraces }, file] = await Promise.all([
     import('../../store/traces.js'),
-    import('../share/kept-files.js'),
     recordings[name](),
   ]);
   const files = [{ name: title, text: file.default.text }];

@@ -11,6 +11,8 @@ const LESSON = '#lesson=';
 export const FILE = 'lesson';
 /** Precedes the addresses of recorded runs, separated by commas. */
 export const TRACE = '#trace=';
+/** Precedes the order of a class in the hash of a link: `#class=lesson/leader,scenario/figure-8&at=2`. */
+export const CLASS = '#class=';
 /** The key of the last run in the tab's storage. */
 export const KEY = 'raftarium.run';
 

@@ -6,6 +6,7 @@ import type { Raftarium } from '../../store/store.js';
 import { isApart } from '../../ui/has-side-panel.js';
 import { lessonAsked, scenarioAsked } from './address.js';
 import { openAddress } from './open-address.js';
+import { loadLesson } from '../lesson/lazy.js';
 
 /** An entry in the browser's history. */
 interface Visit {
@@ -60,8 +61,7 @@ export function keepVisits(raftarium: Raftarium): void {
     else raftarium.begin(opening);
     isReturning = false;
     const { subject } = store.getState();
-    if (subject?.lesson !== undefined)
-      (await import('../lesson/open.js')).resume(raftarium, subject);
+    if (subject?.lesson !== undefined) (await loadLesson()).resume(raftarium, subject);
     else if (tabOf(store.getState()) === 'subject') raftarium.turnTo('log');
   }
 

@@ -1,11 +1,15 @@
 import { recordingNames } from '../../../teaching/scenarios/recordings.js';
 import { ATTACH } from '../../store/attached/hash.js';
 import type { Raftarium } from '../../store/store.js';
-import { CLASS } from '../presenter/order.js';
 import { isFramed } from '../../ui/is-embedded.js';
 import { isApart } from '../../ui/has-side-panel.js';
-import { fileAsked, HASH, lessonAsked, scenarioAsked, TRACE } from './address.js';
+import { CLASS, fileAsked, HASH, lessonAsked, scenarioAsked, TRACE } from './address.js';
 import { takeSavedTab, type SavedTab } from './saved-tab.js';
+import { reopen } from './reopen.js';
+import { loadScenarios } from '../scenarios/lazy.js';
+import { loadPresenter } from '../presenter/lazy.js';
+import { openServed, openFrom, openLink } from './open-files.js';
+import { loadLesson } from '../lesson/lazy.js';
 
 /**
  * After a reload, opens the previous run; otherwise the run in the address, or the last one of this tab. Returns
@@ -23,16 +27,14 @@ export async function openLast(raftarium: Raftarium): Promise<boolean> {
   // Problems with the address are also shown beside the previous run.
   const { problems, sheet } = raftarium.store.getState();
   const recording = comesBack ? recordingCalled(scenarioAsked()) : undefined;
-  const isOpen = await (await import('./reopen.js')).reopen(raftarium, last);
+  const isOpen = await reopen(raftarium, last);
   raftarium.complain(problems);
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.unfold(sheet);
-  if (isOpen && recording !== undefined)
-    (await import('../scenarios/recordings.js')).introduce(raftarium, recording);
+  if (isOpen && recording !== undefined) (await loadScenarios()).introduce(raftarium, recording);
   // A run without an address was handed over by another tab, so its description is new.
   if (isOpen && last.url === '' && isApart()) raftarium.turnTo('subject');
   const { hash } = window.location;
-  if (isOpen && hash.startsWith(CLASS))
-    (await import('../presenter/teaching.js')).resumeClass(raftarium, hash);
+  if (isOpen && hash.startsWith(CLASS)) (await loadPresenter()).resumeClass(raftarium, hash);
   return isOpen;
 }
 
@@ -50,32 +52,27 @@ export async function openAddress(
   const { hash, pathname, search } = address;
   if (hash.startsWith(HASH)) {
     window.history.replaceState(null, '', `${pathname}${search}`);
-    return (await import('./open-files.js')).openLink(raftarium, hash.slice(HASH.length));
+    return openLink(raftarium, hash.slice(HASH.length));
   }
   if (hash.startsWith(TRACE)) {
     window.history.replaceState(null, '', `${pathname}${search}`);
-    return (await import('./open-files.js')).openFrom(
-      raftarium,
-      hash.slice(TRACE.length).split(',').map(decoded),
-    );
+    return openFrom(raftarium, hash.slice(TRACE.length).split(',').map(decoded));
   }
-  if (hash.startsWith(CLASS))
-    return (await import('../presenter/teaching.js')).openClass(raftarium, hash);
+  if (hash.startsWith(CLASS)) return (await loadPresenter()).openClass(raftarium, hash);
   const lesson = lessonAsked(address);
-  if (lesson !== null) return (await import('../lesson/open.js')).takeNamed(raftarium, lesson);
+  if (lesson !== null) return (await loadLesson()).takeNamed(raftarium, lesson);
   const name = scenarioAsked(address);
   if (name === null) {
     const file = fileAsked(address);
-    return file !== null && (await import('./open-files.js')).openServed(raftarium, file);
+    return file !== null && openServed(raftarium, file);
   }
   // A lecture begins when the lecturer is ready.
   const { presenting } = raftarium.store.getState();
   const plays =
     !presenting && !isFramed() && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
   const recording = recordingCalled(name);
-  if (recording === undefined)
-    return (await import('../scenarios/open.js')).openNamed(raftarium, name, plays);
-  const { openRecording } = await import('../scenarios/recordings.js');
+  if (recording === undefined) return (await loadScenarios()).openNamed(raftarium, name, plays);
+  const { openRecording } = await loadScenarios();
   return openRecording(raftarium, recording, plays);
 }
 

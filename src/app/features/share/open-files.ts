@@ -6,10 +6,12 @@ import { garbledIn } from '../../../formats/json-errors.js';
 import { fromLink } from '../../../formats/link.js';
 import { openPatiently } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
+import { loadTraceReport } from '../trace-report/lazy.js';
 import type { TraceFile } from '../../../external/traces/reading.js';
 import { isApart } from '../../ui/has-side-panel.js';
 import { keepFiles } from './kept-files.js';
 import { rememberServed } from './served.js';
+import { loadLesson } from '../lesson/lazy.js';
 
 /**
  * Opens a run, or explains what is wrong with it and keeps the current one. Returns whether it was opened. `text` is the
@@ -37,7 +39,7 @@ async function openResult(
   const garbled = text === null ? null : garbledIn(text);
   const faults =
     isLesson && text !== null && subject !== undefined
-      ? (await import('../lesson/open.js')).faultsOfOwn(subject)
+      ? (await loadLesson()).faultsOfOwn(subject)
       : [];
   if (ignored.length > 0 || garbled !== null || faults.length > 0) {
     const { difference = null } = raftarium.store.getState().notes ?? {};
@@ -94,7 +96,7 @@ export async function openFiles(raftarium: Raftarium, given: readonly Given[]): 
     return openResult(raftarium, fromFile(first.text, size), first.text);
   }
   // The code that shows a recorded run is fetched while the files are read.
-  void import('../trace-report/verdict.js');
+  void loadTraceReport();
   const { openTraces } = await import('../../store/traces.js');
   raftarium.complain([]);
   const problems = await openTraces(raftarium, files);
@@ -151,6 +153,6 @@ async function fetched(address: string): Promise<Given | null> {
 async function takeLesson(raftarium: Raftarium): Promise<boolean> {
   const { subject } = raftarium.store.getState();
   if (subject?.lesson === undefined) return false;
-  (await import('../lesson/open.js')).resume(raftarium, subject);
+  (await loadLesson()).resume(raftarium, subject);
   return true;
 }

@@ -8,6 +8,7 @@ import type { SavedTab } from './saved-tab.js';
 import { resumeDetour } from './stored-detour.js';
 import { isRecorded, type LeftFiles } from './kept-files.js';
 import { MOST_READ, openFiles } from './open-files.js';
+import { loadLesson } from '../lesson/lazy.js';
 
 /** Opens the last run again, playing if it was. Returns whether it was opened. */
 export async function reopen(
@@ -23,7 +24,7 @@ export async function reopen(
   const problems = await openPatiently(raftarium, result.value);
   if (problems?.length !== 0) return false;
   const { subject } = raftarium.store.getState();
-  if (subject?.lesson !== undefined) (await import('../lesson/open.js')).resume(raftarium, subject);
+  if (subject?.lesson !== undefined) (await loadLesson()).resume(raftarium, subject);
   else {
     if (detour !== null) await resumeDetour(raftarium, detour);
     if (playing) raftarium.play();

@@ -16,12 +16,12 @@ import {
   useWordsOf,
 } from '../../ui/app-context.js';
 import { SaveRecording } from '../attached/lazy.js';
-import { useLiveWords } from '../attached/words.js';
+import { liveWords } from '../../../i18n/catalogs/live.js';
 import { newest } from '../../ui/latest-only.js';
 import { isFramed } from '../../ui/is-embedded.js';
 import { UnlessFaulty } from '../lesson/lazy.js';
 import { PictureFields } from '../export/lazy.js';
-import { CopyField } from './copy-field.js';
+import { CopyField } from '../../ui/copy-field.js';
 import { frameCode } from './frame-code.js';
 import { OpenFile } from './open-file.js';
 import { linkTo } from './restore.js';
@@ -47,7 +47,7 @@ export function ShareFields() {
 function RunFields() {
   const words = useWordsOf(shareWords);
   const { title } = useMessages();
-  const live = useLiveWords();
+  const live = useWordsOf(liveWords);
   const watched = useWatched();
   const { raftarium } = useApp();
   const preferences = useSlice((state) => state.preferences);

@@ -3,6 +3,7 @@ import { fromFile, toFile } from '../../../formats/run-file.js';
 import { documentOf } from '../../store/run-document.js';
 import { lessonProgressOf, type Tab, type Taking } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
+import { loadLesson } from '../lesson/lazy.js';
 
 /** The way back from a detour, which the file of a run does not contain. */
 export interface KeptDetour {
@@ -46,6 +47,6 @@ export async function resumeDetour(
   const [file, taking] = lesson;
   const read = fromFile(file, file.length);
   if (!read.ok || read.value.subject === undefined) return;
-  const { takeAside } = await import('../lesson/lesson-runner.js');
+  const { takeAside } = await loadLesson();
   takeAside(raftarium, read.value.subject, { ...taking, path: branch.id });
 }

@@ -1,8 +1,10 @@
 import { fetched } from '../../ui/lazy-component.js';
 
-/** Fetched when the page first shows a run recorded by another Raft. */
-export const RecordedVerdict = fetched(async () => (await import('./verdict.js')).RecordedVerdict);
+export const loadTraceReport = () => import('./index.js');
+
+export const RecordedVerdict = fetched(async () => (await loadTraceReport()).RecordedVerdict);
 export const WrongStep = fetched(
-  async () => (await import('./wrong-step.js')).WrongStep,
+  async () => (await loadTraceReport()).WrongStep,
   ({ otherwise }) => otherwise,
 );
+export const Righted = fetched(async () => (await loadTraceReport()).Righted, null);

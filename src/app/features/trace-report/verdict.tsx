@@ -9,13 +9,10 @@ import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js
 import type { Place, Step } from '../../../external/traces/trace.js';
 import { goToCluster, goToStep } from '../../store/traces.js';
 import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { playRight } from './play-right.js';
 import { usePlaces, useRecorded } from './use-recorded.js';
+import { Likeness } from './likeness.js';
 import './recorded.css';
-
-/** Fetched if a bug from the lab could explain the wrong steps. */
-const Likeness = fetched(async () => (await import('./likeness.js')).Likeness, null);
 
 /**
  * The judgement on a run: the first wrong step, its consequences, all other wrong steps, and everything that could

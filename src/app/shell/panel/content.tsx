@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Tab } from '../../store/state.js';
 import { useChoosing, useIsSeen, useSlice } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { leaderOf } from '../../../core/simulation/world.js';
 import { HandPanel, LinkInspector } from '../../features/faults/lazy.js';
 import { Feed, VotesByTerm } from '../../features/feed/lazy.js';
@@ -11,20 +10,9 @@ import { PredictPanel } from '../../features/predict/lazy.js';
 import { RecordedVerdict } from '../../features/trace-report/lazy.js';
 import { SubjectCard } from '../../features/scenarios/lazy.js';
 import { MembersPanel } from '../../features/members/lazy.js';
-
-/** Fetched when the user first opens their tab. */
-const NodeInspector = fetched(
-  async () => (await import('../../features/inspector/node-inspector.js')).NodeInspector,
-);
-const MessageInspector = fetched(
-  async () => (await import('../../features/inspector/message-inspector.js')).MessageInspector,
-);
-const CodePanel = fetched(
-  async () => (await import('../../features/pseudocode/code-panel.js')).CodePanel,
-);
-const CausesPanel = fetched(
-  async () => (await import('../../features/causes/causes-panel.js')).CausesPanel,
-);
+import { MessageInspector, NodeInspector } from '../../features/inspector/lazy.js';
+import { CodePanel } from '../../features/pseudocode/lazy.js';
+import { CausesPanel } from '../../features/causes/lazy.js';
 
 const CONTENT: Readonly<Record<Exclude<Tab, 'log'>, () => ReactNode>> = {
   subject: AboutRun,

@@ -2,11 +2,8 @@ import { Suspense, useId, type ReactNode } from 'react';
 import { isTask } from '../../../teaching/scenarios/names.js';
 import { tabOf, type State, type Tab } from '../../store/state.js';
 import { useApp, useChoosing, useIsSeen, useMessages, useSlice } from '../../ui/app-context.js';
-import { fetched } from '../../ui/lazy-component.js';
 import { Tabs } from './tabs.js';
-
-/** Fetched when the user first opens a tab. */
-const Content = fetched(async () => (await import('./content.js')).Content);
+import { Content } from './content.js';
 
 /** Details of the run, in tabs. Without a separate column, the panel replaces the log, which becomes its first tab. */
 export function Panel({ children: log }: { readonly children: ReactNode }) {

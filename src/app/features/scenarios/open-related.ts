@@ -1,6 +1,6 @@
 import type { ScenarioName } from '../../../teaching/scenarios/names.js';
 import type { Raftarium } from '../../store/store.js';
-import { openScenario } from '../scenarios/open.js';
+import { openScenario } from './open.js';
 
 /**
  * Opens a scenario that the current one leads to. A class moves along if that is its next or previous item. Moving any

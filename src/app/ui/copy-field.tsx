@@ -1,7 +1,7 @@
 import { useRef, useState, type ReactNode } from 'react';
 import { Copy } from 'lucide-react';
-import { shareWords } from '../../../i18n/catalogs/share.js';
-import { useWordsOf } from '../../ui/app-context.js';
+import { shareWords } from '../../i18n/catalogs/share.js';
+import { useWordsOf } from './app-context.js';
 import './copy-field.css';
 
 /** A text with a button that copies it. If the page has no access to the clipboard, the text can be copied by hand. */

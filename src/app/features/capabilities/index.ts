@@ -1,0 +1,2 @@
+export { RaftName } from './raft-name.js';
+export { StageBeyond } from './stage/stage.js';

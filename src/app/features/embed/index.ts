@@ -1,0 +1,2 @@
+export { talkWith } from './post-message-api.js';
+export { WholePage } from './whole-page.js';

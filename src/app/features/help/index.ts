@@ -1,0 +1,3 @@
+export { Help } from './help.js';
+export { Invitation } from './invitation.js';
+export { Meaning } from './meaning.js';

@@ -1,0 +1,2 @@
+export { MessageInspector } from './message-inspector.js';
+export { NodeInspector } from './node-inspector.js';

@@ -1,0 +1,3 @@
+export { PredictPanel } from './panel.js';
+export { togglePredicting } from './predicting.js';
+export { Question } from './question.js';

@@ -1,0 +1,2 @@
+export { Fold } from './fold.js';
+export { ToFold } from './to-fold.js';
