@@ -72,7 +72,7 @@ function lostSince(was: State, is: State): Divergence | null {
       return { kind: 'vote-forgotten', term, was: was.votedFor, is: votedFor };
     }
   }
-  const isUntold = was.untoldTo > 0 || is.untoldTo > 0;
+  const isUntold = was.unknownUpTo > 0 || is.unknownUpTo > 0;
   if (was.log === undefined || is.log === undefined || isUntold) return null;
   if (is.log.extends(was.log)) return null;
   return { kind: 'log-forgotten', was: was.log.length, is: is.log.length };

@@ -2,7 +2,7 @@ import { RULES, type RaftFact, type RuleId } from '../../core/raft/facts.js';
 import type { LastEntry } from '../../core/raft/rules.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { RecordedRequest, Step } from '../traces/trace.js';
-import type { Harm } from './violation.js';
+import type { Harm, JudgedProperty } from './violation.js';
 
 /** Severity, the worst first: a safety property can break, time is lost, or it is allowed but odd. */
 export const WEIGHTS = ['promise', 'time', 'remark'] as const;
@@ -208,7 +208,7 @@ function ruleOf(what: Divergence): JudgedRule {
 }
 
 /** The rule that mainly protects each property. */
-const KEEPS: Readonly<Record<Harm['promise'], JudgedRule>> = {
+const KEEPS: Readonly<Record<JudgedProperty, JudgedRule>> = {
   'election-safety': 'candidates-2',
   'leader-append-only': 'leaders-2',
   'log-matching': 'append-entries-2',

@@ -96,7 +96,7 @@ export function recorded(should: RaftNode, state: State, untold = Log.empty): Ra
   const isSameTerm = node.currentTerm === should.currentTerm;
   const role = state.role ?? roleOf(should);
   const { id } = node;
-  const asks = state.role === undefined ? isAsking(should) : state.isAsking === true;
+  const asks = state.role === undefined ? isAsking(should) : state.isPreCandidate === true;
   const term = node.currentTerm + (asks ? 1 : 0);
   node.candidacy =
     role === 'candidate' || asks

@@ -20,7 +20,7 @@ const ENOUGH = 500;
  */
 export function mistakesLike(
   first: Finding,
-  { findings, heard }: Pick<Hearing, 'findings' | 'heard'>,
+  { findings, heard }: Hearing,
   tells: ReadonlySet<Detail>,
 ): readonly MistakeName[] {
   const { kind } = first.what;

@@ -73,7 +73,7 @@ const isBeyondTold = ({ request, state }: Step) =>
 const isBeyondPaper = ({ event, request, state }: Step) =>
   request?.path === '/pre_vote' ||
   request?.path === '/timeout_now' ||
-  (event === 'timeout' && state.isAsking === true);
+  (event === 'timeout' && state.isPreCandidate === true);
 
 function takenBy({ node }: Known, step: Step, rules: Rules): Taken | null {
   const input = inputOf(step);

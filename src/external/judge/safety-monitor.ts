@@ -37,9 +37,9 @@ export class Promises {
     this.#seeLeader(step);
     const at = this.#ids.indexOf(node.id);
     const known = this.#sight.servers[at]?.node;
-    const { log, untoldTo } = step.state;
+    const { log, unknownUpTo } = step.state;
     // Entries known only from a snapshot cannot be compared with other logs.
-    if (known === undefined || log === undefined || untoldTo > 0 || isAlike(known, node)) return;
+    if (known === undefined || log === undefined || unknownUpTo > 0 || isAlike(known, node)) return;
     const was = this.#unseen(withoutLost(known, node.log));
     const reached = Math.min(node.commitIndex, node.log.length);
     const is = { ...node, commitIndex: reached, lastApplied: reached };
@@ -114,7 +114,7 @@ export class Promises {
   #seeVote(step: Step): void {
     const { event, node: id, request, reply, state } = step;
     const isVote = event === 'request' && request?.path === '/request_vote' && reply !== null;
-    if (!(isVote && isYes(reply)) && (event !== 'timeout' || state.isAsking)) return;
+    if (!(isVote && isYes(reply)) && (event !== 'timeout' || state.isPreCandidate)) return;
     const { candidateId: candidate, term } = isVote
       ? request.body
       : { candidateId: id, term: state.currentTerm };

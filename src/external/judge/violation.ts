@@ -2,9 +2,12 @@ import type { Entry, NodeId } from '../../core/raft/node.js';
 import type { PROPERTIES } from '../../core/safety/safety.js';
 import type { Step } from '../traces/trace.js';
 
-/** A broken safety property: one of Figure 3, or one vote per server and term. */
+/** A safety property of Figure 3, or one vote per server and term. */
+export type JudgedProperty = (typeof PROPERTIES)[number] | 'one-vote';
+
+/** A safety property that a trace breaks, with the evidence. */
 export interface Harm {
-  readonly promise: (typeof PROPERTIES)[number] | 'one-vote';
+  readonly promise: JudgedProperty;
   /** The step that breaks it, */
   readonly step: Step;
   /** and the earlier step that it contradicts, if there is one. */

@@ -110,7 +110,7 @@ function rulesOf(
   const isSupport = isPreVote && reply !== null && isYes(reply);
   return {
     ...figure2,
-    asksFirst: () => state.isAsking === true,
+    asksFirst: () => state.isPreCandidate === true,
     hearsLeader: () => false,
     ...(log !== undefined && {
       isOldSnapshot: (index) => index !== log.start || index === before.log.start,

@@ -117,7 +117,7 @@ export class Retelling {
   #tell(before: Moment, happening: Happening): Moment {
     const { world } = before;
     const { at } = happening;
-    if (!('episode' in happening)) {
+    if ('call' in happening) {
       const traffic = { input: { kind: 'loss', call: happening.call } } as const;
       return noted(
         before,

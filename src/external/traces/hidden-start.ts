@@ -18,5 +18,8 @@ export function withoutShiftedLogs(steps: readonly Step[], tells: Set<Detail>): 
   if (!isShifted) return steps;
   tells.delete('log');
   tells.add('snapshot');
-  return steps.map((step) => ({ ...step, state: { ...step.state, log: undefined, untoldTo: 0 } }));
+  return steps.map((step) => ({
+    ...step,
+    state: { ...step.state, log: undefined, unknownUpTo: 0 },
+  }));
 }

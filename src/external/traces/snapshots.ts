@@ -19,21 +19,21 @@ export interface Rewrites {
 /** The parts of a snapshot that a line names. */
 export type ToldSnapshot = Pick<Snapshot, 'lastIncludedIndex'> & Partial<Snapshot>;
 
-type Logged = Pick<State, 'log' | 'untoldTo'>;
+type Logged = Pick<State, 'log' | 'unknownUpTo'>;
 
 /** The snapshots of a file. Lines rarely tell their content, which is known from the server that had the entries. */
 export class Snapshots {
   readonly #known = new Map<number, Snapshot>();
 
   /** A log that begins with this snapshot. */
-  fold({ log = Log.empty, untoldTo }: Logged, told: ToldSnapshot): Logged {
+  fold({ log = Log.empty, unknownUpTo }: Logged, told: ToldSnapshot): Logged {
     const { lastIncludedIndex: index } = told;
-    if (index === log.start) return { log, untoldTo };
-    if (index === 0) return { log: Log.empty, untoldTo: 0 };
-    const own = log.has(index) && index > untoldTo ? termAt(log, index) : undefined;
+    if (index === log.start) return { log, unknownUpTo };
+    if (index === 0) return { log: Log.empty, unknownUpTo: 0 };
+    const own = log.has(index) && index > unknownUpTo ? termAt(log, index) : undefined;
     const seen = this.#known.get(index);
     const lastIncludedTerm = told.lastIncludedTerm ?? own ?? seen?.lastIncludedTerm;
-    if (lastIncludedTerm === undefined) return { log, untoldTo };
+    if (lastIncludedTerm === undefined) return { log, unknownUpTo };
     const content =
       own === lastIncludedTerm
         ? {
@@ -45,7 +45,7 @@ export class Snapshots {
     this.#known.set(index, snapshot);
     return {
       log: index < log.start ? Log.of([], snapshot) : log.after(snapshot),
-      untoldTo: untoldTo > index ? untoldTo : 0,
+      unknownUpTo: unknownUpTo > index ? unknownUpTo : 0,
     };
   }
 }
@@ -55,13 +55,13 @@ const LONGEST_GAP = 1_000_000;
 
 /** A log with changed entries; the same object if nothing changed. */
 export function rewritten(
-  { log: before = Log.empty, untoldTo, commitIndex = 0 }: State,
+  { log: before = Log.empty, unknownUpTo, commitIndex = 0 }: State,
   { from: told, entries, isWhole = false, bySnapshot = false }: Rewrites,
 ): Logged {
   const from = isWhole ? before.start + 1 : told;
   const known = bySnapshot ? before.truncate(commitIndex) : before;
   const gap = Math.max(0, from - 1 - known.length);
-  if (gap > LONGEST_GAP) return { log: undefined, untoldTo: 0 };
+  if (gap > LONGEST_GAP) return { log: undefined, unknownUpTo: 0 };
   const untold = entries.findLastIndex(({ term }) => term < 0);
   const newlyUntold = untold >= 0 ? from + untold : gap > 0 ? from - 1 : 0;
   // Appended one by one, the entries share memory with the previous log.
@@ -71,7 +71,7 @@ export function rewritten(
   const covered = Math.max(0, known.start + 1 - from);
   return {
     log: withEntries(filled, from + covered, entries.slice(covered)),
-    untoldTo: Math.max(Math.min(untoldTo, from - 1), newlyUntold),
+    unknownUpTo: Math.max(Math.min(unknownUpTo, from - 1), newlyUntold),
   };
 }
 

@@ -149,7 +149,7 @@ export class Structs {
       switch (plainName(key)) {
         case 'role':
           changes.role = roleOf(value);
-          changes.isAsking = isPreCandidate(value);
+          changes.isPreCandidate = isPreCandidate(value);
           break;
         case 'voters':
         case 'members':

@@ -20,7 +20,7 @@ export interface Note extends Pick<Step, 'node' | 'event'> {
 }
 
 /** Changes to a state, without the log. */
-export type Changes = Partial<Omit<State, 'log' | 'untoldTo'>>;
+export type Changes = Partial<Omit<State, 'log' | 'unknownUpTo'>>;
 
 /** The known state of a server after a line. */
 interface Page {

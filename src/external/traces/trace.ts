@@ -28,7 +28,7 @@ export type { Voters };
 export interface State {
   readonly role: Role | undefined;
   /** True for a follower that asks whether it would win an election (D§9.6). */
-  readonly isAsking?: boolean;
+  readonly isPreCandidate?: boolean;
   readonly currentTerm: number | undefined;
   readonly votedFor: NodeId | null | undefined;
   /** Voting members. During a membership change there are two groups, and every decision needs a majority of each. */
@@ -36,7 +36,7 @@ export interface State {
   readonly learners?: readonly NodeId[] | undefined;
   readonly log: Log | undefined;
   /** The last index whose entries are known only by their number; 0 if all are known. */
-  readonly untoldTo: number;
+  readonly unknownUpTo: number;
   /** The index after which a line repeated an unchanged log, so that a snapshot may end there. */
   readonly repeatedAfter?: number;
   readonly commitIndex: number | undefined;
@@ -54,7 +54,7 @@ export const UNTOLD: State = {
   votedFor: undefined,
   voters: undefined,
   log: undefined,
-  untoldTo: 0,
+  unknownUpTo: 0,
   commitIndex: undefined,
   lastApplied: undefined,
   nextIndex: undefined,
@@ -66,11 +66,12 @@ export const UNTOLD: State = {
 export const UNTOLD_ENTRY: Entry = { term: -1, command: '' };
 
 /** True if the content of an entry is unknown. */
-export const isUntold = ({ untoldTo }: State, index: number): boolean =>
-  untoldTo > 0 && index <= untoldTo;
+export const isUntold = ({ unknownUpTo }: State, index: number): boolean =>
+  unknownUpTo > 0 && index <= unknownUpTo;
 
 /** The last index whose entry a server no longer has, or the file does not tell. */
-export const startOf = ({ log, untoldTo }: State): number => Math.max(log?.start ?? 0, untoldTo);
+export const startOf = ({ log, unknownUpTo }: State): number =>
+  Math.max(log?.start ?? 0, unknownUpTo);
 
 /** The last index whose entry a leader may be unable to send. */
 export const deletedUpTo = (state: State): number =>
@@ -116,7 +117,7 @@ export interface Recording {
  * that was watched from outside. */
 export type Detail =
   | EventName
-  | Exclude<keyof State, 'untoldTo'>
+  | Exclude<keyof State, 'unknownUpTo'>
   | MessageField
   | 'lastIncludedIndex'
   | 'estimates';

@@ -73,7 +73,7 @@ export class Witness {
   }
 
   /** A message reaches its receiver. It has handled a request when its reply leaves. */
-  arrives(message: Message): void {
+  onDeliver(message: Message): void {
     const call = this.#calls.close(message) ?? this.#calls.deliver(message);
     const account = this.accounts.get(message.to);
     if (call === undefined || account?.isActive !== true) return;
@@ -170,7 +170,7 @@ export class Witness {
     const { resetAt, timing } = account.timers;
     if (isAsking(account.node) && now() < resetAt + timing.electionTimeout / 2) return;
     this.#urging.delete(account.id);
-    account.take({ event: 'timeout', state: { role: 'follower', isAsking: true } });
+    account.take({ event: 'timeout', state: { role: 'follower', isPreCandidate: true } });
   }
 
   #stands(account: Account): void {

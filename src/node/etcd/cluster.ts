@@ -70,7 +70,7 @@ export class EtcdCluster implements Shared {
       isRunning: (id) => faultsOf(id)?.down === false,
       isCut: (a, b) => cuts(a, b) || cuts(b, a),
       leaves: (message, arrives) => witness.leaves(message, arrives),
-      arrives: (message) => witness.arrives(message),
+      arrives: (message) => witness.onDeliver(message),
       loses: (message) => witness.loses(message),
     });
     roster.onSeat = (id) => void this.#admit(id);

@@ -117,7 +117,7 @@ describe('our own format', () => {
     );
     expect(logOf(kept)).toEqual(['1:a', '1:b', '2:c']);
     expect(gap?.log?.at(5)).toBe(UNTOLD_ENTRY);
-    expect([gap?.untoldTo, gap?.log?.last()?.term]).toEqual([5, 3]);
+    expect([gap?.unknownUpTo, gap?.log?.last()?.term]).toEqual([5, 3]);
   });
 
   it('leaves out what a life still does after it is over', () => {

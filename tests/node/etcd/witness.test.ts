@@ -49,7 +49,7 @@ describe('The witness of an etcd', () => {
     const usual = { type: 'App', from: 'S1', to: 'S2', term: 2, logTerm: 2, index: 4 } as const;
     const message = { ...usual, entries: 0, commit: 3, reject: false, rejectHint: 0, ...given };
     expect(witness.leaves(message, 0)).toBe(true);
-    witness.arrives(message);
+    witness.onDeliver(message);
   }
 
   /** The facts of S2 after some time. */
