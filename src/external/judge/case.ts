@@ -4,19 +4,19 @@ import type { Detail, State, Step } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
 import type { Known } from './known.js';
 
-/** A line of the file, with the step that correct Raft would have taken. */
+/** A recorded step next to the step that correct Raft would have taken. */
 export interface Case {
   readonly before: Known;
   readonly step: Step;
   /** The recorded state after the step. */
   readonly is: State;
-  /** The node before it, */
+  /** The node before the step. */
   readonly was: RaftNode;
-  /** after it with correct Raft, */
+  /** The node after the step, according to correct Raft. */
   readonly should: RaftNode;
-  /** and after it as recorded. */
+  /** The node after the step, as recorded. */
   readonly now: RaftNode;
-  /** The details that the file records at all. */
+  /** The fields that occur anywhere in the trace. */
   readonly tells: ReadonlySet<Detail>;
   /** Used to count votes and copies. */
   readonly rules: Rules;

@@ -7,7 +7,7 @@ import { compacted, installed } from './snapshot-checks.js';
 
 const NONE: readonly never[] = [];
 
-/** All differences, each cause before its effect. */
+/** All divergences of a step, each cause before its effect. */
 export function differencesIn(one: Case): readonly Divergence[] {
   const term = termOf(one);
   // With a wrong term, all other values are meant for another term.

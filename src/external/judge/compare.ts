@@ -16,10 +16,8 @@ export interface Heard {
   readonly step: Step;
 }
 
-/** Steps that need no message. */
 const ALONE: readonly EventName[] = ['command', 'snapshot', 'other', 'stop'];
 
-/** The result of comparing a step. */
 interface Comparison {
   /** True if enough was known for the comparison. */
   readonly isJudged: boolean;
@@ -75,7 +73,7 @@ function compareWith(
   return { isJudged, differences, after };
 }
 
-/** A yes where the paper's node says no. */
+/** Finds a request that the server accepted although correct Raft would reject it. */
 function wrongYesIn({ step: { reply }, was, tells }: Case, outcome: Taken): Divergence | null {
   if (reply === null || !isYes(reply) || outcome.reply === null || isYes(outcome.reply)) {
     return null;
@@ -105,7 +103,7 @@ function withheldVoteIn({ before, step, was }: Case): Divergence | null {
     : null;
 }
 
-/** A refusal by the rules of Figure 2. */
+/** A rejection by the rules of Figure 2. */
 type Refusal = Exclude<
   Extract<RaftFact, { kind: 'vote-refused' | 'append-refused' }>,
   { rule: 'check-quorum' | 'learners' }

@@ -3,7 +3,7 @@ import type { RecordedReply, RecordedRequest, State, Step } from '../traces/trac
 import type { Divergence } from './finding.js';
 import { isYes } from './known.js';
 
-/** Everything that servers have told each other, which must survive a crash. */
+/** The votes and entries that servers have acknowledged to each other, which must survive a crash. */
 export class Words {
   /** For each pair of servers, how far one has confirmed the other's requests in a term. */
   readonly #heard = new Map<string, number>();
@@ -41,9 +41,8 @@ const confirmedBy = ({ path, body }: RecordedRequest, reply: RecordedReply) =>
 const LAST_MOMENTS = 20;
 
 /**
- * Finds data that must be on disk (Figure 2, "Persistent state") but was lost between two lives of a server. The old
- * life is given by its steps, the latest last. Changes from its last moments may be missing if nobody has heard of
- * them. If lines are written before the disk is, this applies to all of its changes.
+ * Finds data that must be on disk (Figure 2, "Persistent state") but was lost in a restart. Changes from just before
+ * the crash may be missing unless they were acknowledged. With `logsBeforeSaving`, this applies to all changes.
  */
 export function forgottenBy(
   life: readonly Step[],

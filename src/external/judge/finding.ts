@@ -4,7 +4,10 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { RecordedRequest, Step } from '../traces/trace.js';
 import type { Harm, JudgedProperty } from './violation.js';
 
-/** Severity, the worst first: a safety property can break, time is lost, or it is allowed but odd. */
+/**
+ * The worst first: `promise` can break a safety property, `time` only costs time, and `remark` is allowed but unusual.
+ * The values appear in the judge's JSON.
+ */
 export const WEIGHTS = ['promise', 'time', 'remark'] as const;
 
 export type Weight = (typeof WEIGHTS)[number];
@@ -12,7 +15,7 @@ export type Weight = (typeof WEIGHTS)[number];
 /** A rule of Figure 2, or its box about persistent state. */
 export type JudgedRule = RuleId | 'persistent-state';
 
-/** A refusal by the rules of Figure 2. */
+/** A rejection by the rules of Figure 2. */
 type Refusal<Kind extends RaftFact['kind']> = Exclude<
   Extract<RaftFact, { kind: Kind }>,
   { rule: 'check-quorum' | 'learners' }
@@ -20,11 +23,11 @@ type Refusal<Kind extends RaftFact['kind']> = Exclude<
 
 /** A deviation from correct Raft, with the deciding values. */
 export type Divergence =
-  // Answers
+  // Replies
   /** It accepted a request that correct Raft would reject, for this reason. */
   | { readonly kind: 'vote-given'; readonly refusal: Refusal<'vote-refused'> }
   | { readonly kind: 'entries-accepted'; readonly refusal: Refusal<'append-refused'> }
-  /** It refused the candidate it had voted for. */
+  /** It rejected the candidate that it had voted for. */
   | { readonly kind: 'vote-withheld'; readonly candidate: NodeId; readonly term: number }
   // Terms and votes
   | { readonly kind: 'term-lowered'; readonly from: number; readonly to: number }
@@ -67,7 +70,7 @@ export type Divergence =
       readonly kind: 'conflict-kept';
       readonly index: number;
       readonly ownTerm: number;
-      /** The first index at which the request says something else. */
+      /** The first index at which the request has a different entry. */
       readonly conflict: number;
     }
   | { readonly kind: 'entries-unstored'; readonly index: number; readonly last: number }
@@ -126,9 +129,9 @@ export type Divergence =
       readonly from: number;
       readonly to: number;
     }
-  /** It repeats the same request although it is rejected, */
+  /** It repeats the same request although it is rejected. */
   | { readonly kind: 'refused-again'; readonly follower: NodeId; readonly prevLogIndex: number }
-  /** or it is rejected repeatedly although its request matches. */
+  /** It repeatedly rejects a request that matches its log. */
   | { readonly kind: 'refused-needlessly'; readonly leader: NodeId; readonly prevLogIndex: number }
   // Sent messages
   /** Only a leader sends AppendEntries, and only a candidate asks for votes. */

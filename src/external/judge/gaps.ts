@@ -35,7 +35,6 @@ const NEEDS: readonly Gap[] = [
 /** At least one of these must be recorded. */
 const INPUTS: readonly Detail[] = ['request', 'reply', 'timeout'];
 
-/** True if a file records enough to judge anything. */
 export function isJudgeable(tells: ReadonlySet<Detail>): boolean {
   return tells.has('currentTerm') && tells.has('role') && INPUTS.some((input) => tells.has(input));
 }

@@ -13,7 +13,7 @@ export interface Verdict {
   readonly findings: readonly Finding[];
   /** Broken properties, each at its first occurrence. */
   readonly harms: readonly Harm[];
-  /** Bugs from the lab that explain the most serious finding; usually one at most. */
+  /** Known bugs that explain the most severe finding; usually one at most. */
   readonly mistakes: readonly MistakeName[];
   readonly gaps: readonly Gap[];
 }
@@ -23,7 +23,7 @@ export function judge(trace: Trace): Verdict {
   return atOnce(judging(trace));
 }
 
-/** The same in steps; yields the progress from 0 to 1. */
+/** Like `judgeTrace`, but yields the progress from 0 to 1 after each step. */
 export function* judging({ recordings, tells, sources }: Trace): Generator<number, Verdict> {
   const given = { tells, writesLater: sources.includes('etcd'), isJudgeable: isJudgeable(tells) };
   const all = recordings.reduce((sum, { steps }) => sum + steps.length, 0);

@@ -26,7 +26,7 @@ export interface Known {
   /** The highest index that it may commit, whether or not it has done so. */
   readonly committable: number;
   /**
-   * The term in which the server was first seen, or seen again, in the middle of its life: the votes and copies it had
+   * The term in which an already running server was first seen, or seen again after a gap: the votes and copies it had
    * counted before are unknown. Null if it has been seen from its start.
    */
   readonly joinedIn: number | null;
@@ -52,7 +52,7 @@ const FRESH = take(
   figure2,
 ).node.leadership as Leadership;
 
-/** The known state after the first line of a server's life. */
+/** The known state after a server's first line since it started. */
 export function firstKnown(step: Step, peers: readonly NodeId[]): Known {
   const node = recorded(emptyNode(step.node, peers), step.state);
   const { event, state } = step;
@@ -64,8 +64,8 @@ export function firstKnown(step: Step, peers: readonly NodeId[]): Known {
 const TOLD = ['role', 'currentTerm', 'votedFor', 'log', 'commitIndex'] as const;
 
 /**
- * Whether everything that the file reports is known of a server. From its start on, anything not reported is as in the
- * paper.
+ * True if all core fields that the trace records are known for a server. If it was seen from its start, missing fields
+ * have the paper's initial values.
  */
 export const isTold = ({ joinedIn, state }: Known, tells: ReadonlySet<Detail>): boolean =>
   joinedIn === null || TOLD.every((field) => state[field] !== undefined || !tells.has(field));
@@ -83,7 +83,7 @@ export function lateVoteBy({ node, lateVote }: Known, step: Step, term: number):
   return node.currentTerm === term ? lateVote : null;
 }
 
-/** A node with everything that the file says about its state. `untold` is its log if the file has none. */
+/** A node with the recorded values in place of the expected ones. `fallbackLog` is used if the trace has no log. */
 export function recorded(should: RaftNode, state: State, untold = Log.empty): RaftNode {
   const node = draftOf(should);
   node.currentTerm = state.currentTerm ?? should.currentTerm;
@@ -125,7 +125,9 @@ export function recorded(should: RaftNode, state: State, untold = Log.empty): Ra
 
 const NOBODY: readonly NodeId[] = [];
 
-/** The members that a state names count unless its log has entries with members. Unchanged ones stay one object. */
+/**
+ * The recorded members apply unless the log has configuration entries. Returns the same object if they are unchanged.
+ */
 function configurationIn(
   { voters, learners = NOBODY }: State,
   { log, firstConfiguration: known }: RaftNode,

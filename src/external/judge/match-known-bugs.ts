@@ -15,8 +15,8 @@ import { saysYes } from './reference-step.js';
 const ENOUGH = 500;
 
 /**
- * Finds bugs from the lab that explain the first finding of a kind and most of the others: a node with the bug would
- * have done the same. Empty if the lab has no such bug.
+ * Finds known bugs that explain the first finding of a kind and most of the others: a node with the bug would have done
+ * the same. Empty if there is no such bug.
  */
 export function mistakesLike(
   first: Finding,
@@ -45,7 +45,7 @@ function isRight(one: Heard, tells: ReadonlySet<Detail>, rules: Rules): boolean 
   return isJudged && differences.length === 0;
 }
 
-/** Bugs that were made in an earlier step than the one that shows them. */
+/** Recognizes bugs that take effect in an earlier step than the one that shows them. */
 function shownLate({ what, step }: Finding): MistakeName | undefined {
   if (what.kind === 'elected-by-few' && what.late !== null) return 'late-votes-counted';
   if (what.kind === 'matched-short' && what.matchIndex === what.confirmed - 1) {
@@ -57,7 +57,6 @@ function shownLate({ what, step }: Finding): MistakeName | undefined {
   return what.late === null ? undefined : 'late-acks-counted';
 }
 
-/** The items with the highest number. */
 function best<T>(all: readonly T[], numberOf: (one: T) => number): readonly T[] {
   if (all.length < 2) return all;
   const numbers = all.map(numberOf);

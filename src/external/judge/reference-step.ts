@@ -1,4 +1,3 @@
-// Registers the steps beyond Figure 2.
 import { figure2, type Rules } from '../../core/raft/rules.js';
 import { step as take } from '../../core/raft/step.js';
 import type { Step as Taken } from '../../core/raft/step-context.js';
@@ -6,7 +5,7 @@ import { isUntold, type Step } from '../traces/trace.js';
 import { inputOf } from './input.js';
 import { awaiting, isYes, TIMER, type Known } from './known.js';
 
-/** Rules adapted to one step of a server. */
+/** Variants of the rules that allow for the choices a correct server may make. */
 interface Lenient {
   /** Counts votes and copies without acting on a majority, because servers may lead or commit later than that. */
   readonly patient: Rules;

@@ -5,7 +5,7 @@ import { deletedUpTo, type Step } from '../traces/trace.js';
 import { findingOf, type Divergence, type Finding } from './finding.js';
 import { isYes, type Known } from './known.js';
 
-/** Once or twice, harmless behaviour may have a reason. Three times in a row, it leads nowhere. */
+/** One or two repetitions can be harmless. Three in a row show that there is no progress. */
 const TOO_OFTEN = 3;
 
 /** A series of equal requests by one server, or between two. */
@@ -24,7 +24,6 @@ interface Row {
 /** Finds AppendEntries that are repeated without effect, and the server responsible. */
 export class Repetitions {
   readonly #rows = new Map<string, Row>();
-  /** True if sent messages are recorded. */
   #tellsSends = false;
 
   /**
@@ -94,7 +93,7 @@ export class Repetitions {
     return this.#count(row, step, true, { kind: 'matched-short', follower, matchIndex, confirmed });
   }
 
-  /** AppendEntries 2: matching entries must be accepted. `fits` tells if correct Raft would accept them. */
+  /** AppendEntries 2: matching entries must be accepted. `wouldAccept` asks whether correct Raft would. */
   ofFollower(step: Step, fits: () => boolean): readonly Finding[] {
     const { event, request, reply, node } = step;
     if (event !== 'request' || request?.path !== '/append_entries' || reply === null) return [];

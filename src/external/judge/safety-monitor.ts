@@ -98,7 +98,7 @@ export class Promises {
     this.#add({ promise, step, earlier, nodes: [node, other], term, index, entry, instead });
   }
 
-  /** Election Safety: only a server's own statements count. */
+  /** Election Safety: only the roles that servers record for themselves count. */
   #seeLeader(step: Step): void {
     const { node, state } = step;
     const { role, currentTerm: term } = state;

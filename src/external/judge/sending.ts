@@ -4,8 +4,8 @@ import { isUntold, type Detail, type State, type Step } from '../traces/trace.js
 import type { Divergence } from './finding.js';
 
 /**
- * The error in a request that a server sends, judged by the state on the same line. A request from a term or role that
- * has since ended proves nothing. `hasLed` tells whether the server was ever seen leading the current term.
+ * Checks a sent request against the state on the same line. A request from a term or role that has since ended proves
+ * nothing. `hasLed` is true if the server was ever seen leading the current term.
  */
 export function misstatementIn(
   { node, request, state }: Step,

@@ -32,10 +32,9 @@ export class Hearing {
   readonly #given: Given;
   readonly #servers: readonly NodeId[];
   readonly #known = new Map<NodeId, Known>();
-  /** The steps in each server's current life. */
   readonly #lives = new Map<NodeId, Step[]>();
   readonly #words = new Words();
-  /** The servers that led a term, or may have led it unseen. */
+  /** Pairs of a server and a term that it led, or may have led before it was first seen. */
   readonly #led = new Set<string>();
   readonly #promises: Promises;
   #repetitions = new Repetitions();

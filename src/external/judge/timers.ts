@@ -10,10 +10,8 @@ const TOO_OFTEN = 3;
  * stays the same repeatedly.
  */
 export class Timers {
-  /** The shortest duration of a fresh timer, in ms. */
   #shortest = Infinity;
 
-  /** Records a reset of the election timer. */
   restarted({ at, state: { deadline = at } }: Step): void {
     if (deadline > at) this.#shortest = Math.min(this.#shortest, deadline - at);
   }

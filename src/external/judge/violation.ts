@@ -8,9 +8,9 @@ export type JudgedProperty = (typeof PROPERTIES)[number] | 'one-vote';
 /** A safety property that a trace breaks, with the evidence. */
 export interface Harm {
   readonly promise: JudgedProperty;
-  /** The step that breaks it, */
+  /** The step that breaks the property. */
   readonly step: Step;
-  /** and the earlier step that it contradicts, if there is one. */
+  /** The step that it contradicts, if there is one. */
   readonly earlier: Step | null;
   readonly nodes: readonly NodeId[];
   readonly term: number;

@@ -1,4 +1,4 @@
-/** A process's clock. Its offset converts times to the page's clock, in ms. */
+/** A process's clock. Adding `offset` (ms) converts its times to the page's clock. */
 interface Clock {
   readonly ahead: number;
   /** The largest possible offset. With a larger one, an event would arrive before it happened. */
@@ -9,7 +9,7 @@ interface Clock {
   readonly heard: number;
 }
 
-/** Time in ms after which an event cannot have been on its way; the clock must be wrong. */
+/** An event cannot take longer than this to reach the page, so a larger difference means that the offset is wrong. */
 const MOST_WRONG = 250;
 
 const UNKNOWN: Clock = { ahead: 0, most: Infinity, settled: false, heard: -Infinity };
@@ -28,7 +28,7 @@ const SILENT = 1000;
 export class Clocks {
   readonly #clocks = new Map<string, Clock>();
 
-  /** Records that an event at a process's time `at` arrived by `heard`, in the page's time. */
+  /** Records that an event at the process's time `at` reached the page at `receivedAt`. */
   hear(boot: string, at: number, heard: number): void {
     const { ahead, most: before, settled } = this.#of(boot);
     const most = Math.min(before, heard - at);
@@ -36,7 +36,6 @@ export class Clocks {
     this.#clocks.set(boot, { ahead: keeps ? ahead : most, most, settled, heard });
   }
 
-  /** Converts a process's time to the page's. */
   read(boot: string, at: number): number {
     return at + this.#of(boot).ahead;
   }

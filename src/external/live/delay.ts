@@ -8,7 +8,7 @@ export const MOST_DELAY = 2000;
 /** Added to the greatest recent lateness, in ms. */
 const SPARE = 50;
 
-/** A late event counts as recent for one to two of these periods, in ms. */
+/** A late event counts as recent for one to two windows. */
 const STRETCH = 1000;
 
 /** Speed at which the delay shrinks again, in ms per ms: meanwhile, the run plays at double speed. */
@@ -17,13 +17,11 @@ const CATCHING_UP = 1;
 /** The delay of the displayed run, as long as the slowest recent event requires. */
 export class Delay {
   #delay = DELAY;
-  /** The delay that events required, in the period before this one and in this one. */
   #before = DELAY;
   #lately = DELAY;
   #since = -Infinity;
   #seenAt = Infinity;
 
-  /** An event arrived this many ms after it happened. */
   hear(late: number): void {
     this.#lately = Math.max(this.#lately, Math.min(late + SPARE, MOST_DELAY));
   }

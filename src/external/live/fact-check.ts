@@ -6,7 +6,7 @@ import { naturalNumber, objectSchema, type FieldSchemas } from './checks.js';
 
 export type RaftFactOfKind<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>;
 
-/** Checks a fact's own fields, in addition to those that all facts have. */
+/** The schema of a fact: its own fields, and those that all facts have. */
 export function factSchema<Fact extends RaftFact>(
   rest: NoInfer<FieldSchemas<Omit<Fact, 'kind' | 'node'>>>,
 ): SchemaOf<Fact> {

@@ -16,8 +16,8 @@ import type { Ahead } from './rpc-matcher.js';
 const MOST_KEPT = 50_000;
 
 /**
- * Real processes as a run. It grows by itself and has one branch, and you can go to every moment that was seen. `now`
- * is always the page's clock in ms; the run's own times start at 0.
+ * A run made of the events of real processes. It has one branch, and every kept moment can be revisited. `now` is
+ * always the page's clock in ms; the run's own times start at 0.
  */
 export class LiveRun implements Chronicle {
   readonly #clocks = new Clocks();
@@ -29,14 +29,14 @@ export class LiveRun implements Chronicle {
   /** The page's time at the start of the run; null before that. */
   #origin: number | null = null;
   readonly #delay = new Delay();
-  /** When each process was last reached. It reports earlier events afterwards. */
+  /** When the page last connected to each process. The process then replays its earlier events. */
   readonly #reached = new Map<NodeId, number>();
   /** When each process last reported something too old to be shown as new. */
   readonly #caughtUp = new Map<NodeId, number>();
   #grownAt = -Infinity;
   #edge = 0;
 
-  /** `preset` tells whether the processes save their state. */
+  /** `preset` says whether the processes save their state. */
   constructor(
     ids: readonly NodeId[],
     settings: Settings,
@@ -57,7 +57,7 @@ export class LiveRun implements Chronicle {
     return this.#kept.at(-1) as Moment;
   }
 
-  /** Records that a process was reached, with the name of its run and its clock. */
+  /** Records a connection to a process, with its boot ID and its clock. */
   reach(node: NodeId, met: Pick<Introduction, 'boot' | 'now'> & Setup, now: number): void {
     this.#clocks.hear(met.boot, met.now, now);
     this.#sight.meet(node, met);
@@ -81,8 +81,8 @@ export class LiveRun implements Chronicle {
   }
 
   /**
-   * Adds events that are old enough; returns true if there were any. The run begins when all reached processes have
-   * been heard, at the first time when all of them are known.
+   * Applies the events whose order is certain; returns true if there were any. The run begins when all connected
+   * processes have sent events, at the first time when all of them are known.
    */
   grow(now: number): boolean {
     if (this.#origin === null && this.#knowsAll(now)) this.#begin();
@@ -107,7 +107,7 @@ export class LiveRun implements Chronicle {
     this.#actions.push({ after: this.tip.world.events, timed });
   }
 
-  // Reachable positions
+  // Navigation
 
   get branches(): readonly Branch[] {
     return [this.branch()];
@@ -139,7 +139,7 @@ export class LiveRun implements Chronicle {
     return this.#kept[Math.max(0, moment.world.events + 1 - this.#first)] ?? moment;
   }
 
-  /** The number of the first event that is still kept. */
+  /** Earlier events have been dropped. */
   get #first(): number {
     return (this.#kept[0] as Moment).world.events;
   }
@@ -148,9 +148,9 @@ export class LiveRun implements Chronicle {
     return (this.#kept[at] as Moment).world.time;
   }
 
-  // Growth
+  // Applying events
 
-  /** True when every reached process has been heard and a short time has passed, or after a long time. */
+  /** True shortly after every connected process has sent an event, or after the longest delay. */
   #knowsAll(now: number): boolean {
     const reached = [...this.#reached];
     const since = Math.max(...reached.map(([, at]) => at));
@@ -189,7 +189,7 @@ export class LiveRun implements Chronicle {
     }
   }
 
-  /** True for events before the process was reached, which are not shown as new. */
+  /** Events from before the connection are not shown as new. */
   #isOld(heard: Heard): boolean {
     if (heard.kind === 'gone') return false;
     const { boot, at, node } = heard.step;

@@ -26,7 +26,7 @@ import { nodeStateSchema } from './reading-state.js';
 /** The parts of `GET /state` besides the node's own state. */
 export interface Introduction {
   readonly id: NodeId;
-  /** Identifies this run of the process. */
+  /** Changes with each start of the process. */
   readonly boot: string;
   /** Its clock, in ms. */
   readonly now: number;

@@ -13,10 +13,8 @@ export function nodeOf(heard: Heard): NodeId {
   return heard.kind === 'step' ? heard.step.node : heard.node;
 }
 
-/** Smallest distance in ms between a cause and its effect. */
 const APART = 0.01;
 
-/** Number of finished exchanges to remember. */
 const MOST_OVER = 2000;
 
 /** Correct clocks converge. After this number of tries, the times are taken as they are. */
@@ -54,7 +52,7 @@ export class Queue {
     if (outcome !== null) this.#ending.set(outcome, step);
   }
 
-  /** Takes the first event before a time; null if there is none. */
+  /** Removes the first event up to a time; null if there is none. */
   take(before: number): { readonly heard: Heard; readonly at: number } | null {
     const first = this.#first();
     if (first === null || first.at > before) return null;
@@ -135,7 +133,6 @@ export class Queue {
   }
 }
 
-/** The exchange whose request arrives in a step. */
 function arrivalIn({ input }: Observation): string | null {
   const arrives = input.kind === 'request' || (input.kind === 'command' && input.from !== 'client');
   return arrives ? input.exchange : null;

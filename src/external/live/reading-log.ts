@@ -5,7 +5,7 @@ import type { Sessions, State } from '../../core/server/state.js';
 import { recordSchema, type SchemaOf } from '../observed/rpc-schemas.js';
 import { naturalNumber, objectSchema, type FieldSchemas } from './checks.js';
 
-/* Checks for the contents of a log, which appear in states, messages and facts. */
+/* Schemas for the contents of a log, which appear in states, messages and facts. */
 
 export const nodeIdsSchema = v.array(v.string());
 

@@ -12,7 +12,8 @@ export type Placing = (at: number) => number;
 const UNKNOWN: Timer = { deadline: Infinity, duration: 0 };
 
 /**
- * A process after one of its steps, from its state before in the same run. Null if the step continues an unknown log.
+ * A process after one of its steps, given its previous state since the same start. Null if the step continues an
+ * unknown log.
  */
 export function afterStep(before: Server, state: NodeState, place: Placing): Server | null {
   const log = logAfter(before.node.log, state.log);

@@ -15,7 +15,7 @@ import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 import { linkName, serverOf, type World } from '../../core/simulation/world.js';
 import type { Placing } from './replica.js';
 
-/** Known future events at the other ends of exchanges. Times in ms of the run. */
+/** Looks ahead in the queue for the other end of an exchange. Times in ms of the run. */
 export interface Ahead {
   /** True if the exchange has arrived or its result is known, so that its sending is reported late. */
   readonly isOver: (name: string) => boolean;
@@ -28,14 +28,13 @@ export interface Ahead {
 /** Travel time in ms for messages whose arrival is never reported. */
 const PATIENCE = 1000;
 
-/** Time in ms after which an exchange without a result is removed: after its expected arrival, and in any case. */
+/** An exchange without a result expires this long after its expected arrival, or at the maximum age. */
 const OVERDUE = 500;
 const FORGOTTEN = 10_000;
 
-/** Number of removed exchanges to remember. */
 const MOST_MISSING = 2000;
 
-/** Joins the two ends of exchanges between processes, which share a name, step by step. */
+/** Matches the sender's and the receiver's report of each RPC by the name of their exchange. */
 export class Wire {
   readonly #ahead: Ahead;
   /** The open calls by name. */
@@ -57,10 +56,7 @@ export class Wire {
     this.#ahead = ahead;
   }
 
-  /**
-   * The messages of a step in a world at a time, and all facts to report. `facts` come before those of the step, and
-   * `place` converts the times in it.
-   */
+  /** The messages of a step, and all facts to report. `facts` come before the step's own. */
   take(
     { node, input, sends, answers, facts: told }: Observation,
     now: number,
@@ -88,7 +84,7 @@ export class Wire {
     };
   }
 
-  /** Forgets calls that are over, and those that never got a result; returns the numbers of the latter. */
+  /** Drops finished and overdue calls; returns the IDs of the overdue ones. */
   #forget(input: Observed): number[] {
     const arriving = 'exchange' in input ? this.#calls.get(input.exchange)?.id : null;
     const { exchanges } = this.#world;
@@ -126,7 +122,7 @@ export class Wire {
     return (isReply ? this.#ahead.outcomeOf(name) : this.#ahead.arrivalOf(name)) !== null;
   }
 
-  /** A client's command, which nobody reports as sent. */
+  /** A client's command. Clients report no events, so its sending is made up here. */
   #askedBy(node: NodeId, input: Observed): readonly Sending[] {
     if (input.kind !== 'command' || input.from !== CLIENT) return [];
     const request = requestIn(input);
@@ -227,7 +223,7 @@ export class Wire {
     ];
   }
 
-  /** When a message will arrive, if its sender knows. */
+  /** Uses the arrival time that the sender reports, if there is one. */
   #planned(arrives: number | undefined): number {
     return arrives === undefined ? this.#now + PATIENCE : Math.max(this.#now, this.#place(arrives));
   }

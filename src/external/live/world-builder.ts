@@ -12,13 +12,13 @@ import type { Introduction } from './parse-events.js';
 import { afterStep, type Placing } from './replica.js';
 import { Wire, type Ahead } from './rpc-matcher.js';
 
-/** The Raft that a process runs. */
+/** The capabilities and the disk that a process was started with. */
 export type Setup = Pick<Introduction, 'capabilities' | 'disk'>;
 
 /** The latest known state of a process, which the world may not show yet. */
 interface Known {
   readonly server: Server;
-  /** The run in which it was last seen; null if it was never seen. */
+  /** Its latest boot ID; null if it was never seen. */
   readonly boot: string | null;
   readonly seq: number;
   /** The times in its state, from its clock to the run's. They stay, so that correcting a clock changes no state. */
@@ -28,11 +28,11 @@ interface Known {
   readonly how: Extract<WorldFact, { kind: 'node-seen' }>['how'] | null;
 }
 
-/** The cluster as seen from outside. Turns every reported step into a world. */
+/** Builds a world from each step that the live processes report. */
 export class Sight {
   #world: World;
   readonly #known = new Map<NodeId, Known>();
-  /** Each process's setup when it was last reached, and when it last appeared in the world. */
+  /** Each process's setup at the latest connection, and when it last appeared in the world. */
   readonly #met = new Map<NodeId, Setup>();
   readonly #shown = new Map<NodeId, Setup>();
   readonly #wire: Wire;

@@ -10,7 +10,7 @@ import type { World } from '../../core/simulation/world.js';
 /** A call between processes that run elsewhere. */
 export type Call = Pick<Exchange, 'id' | 'from' | 'to' | 'path' | 'request' | 'onBehalfOf'>;
 
-/** How a message ends, as far as that is known. Times in ms of the run. */
+/** The arrival or loss of a message, as far as it is known. Times in ms of the run. */
 export interface Way {
   readonly arrivesAt: number;
   readonly lost: Loss | null;

@@ -13,7 +13,7 @@ export type Input =
   | { readonly kind: 'request' | 'loss'; readonly call: Call }
   | ({ readonly kind: 'reply' } & Heard);
 
-/** What an event did to the messages of a cluster. */
+/** The changes that an event made to the messages in flight. */
 export interface Traffic {
   readonly input: Input;
   /** Exchanges that were ended too early, as they were then. */
@@ -39,7 +39,7 @@ export interface Sighting {
   readonly cuts?: readonly string[];
 }
 
-/** The world after an event. Fields are written out for the reason given at a node's `draftOf`. */
+/** The world after an event. */
 export function worldAfter(before: World, seen: Sighting): World {
   const { at, server, facts } = seen;
   const { input, returns = [], sends = [], answers = [], ends = [] } = seen.traffic;

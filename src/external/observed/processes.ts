@@ -13,7 +13,6 @@ export function outOfReach(server: Server): Server {
   return { ...server, status: 'unreachable', node: { ...server.node, ...notKnown } };
 }
 
-/** Reports a process that appears. */
 export function appears(
   { id: node, node: { currentTerm: term, leadership, log } }: Server,
   how: Extract<WorldFact, { kind: 'node-seen' }>['how'],

@@ -3,7 +3,6 @@ import { awaiting, isYes, recorded } from '../judge/known.js';
 import { hasTerm, offeredIn } from '../judge/logs.js';
 import type { RaftFact } from '../../core/raft/facts.js';
 import { draftOf, type Log, type RaftNode } from '../../core/raft/node.js';
-// Registers the steps beyond Figure 2.
 import { canLead } from '../../core/raft/quorum.js';
 import { figure2, type Rules } from '../../core/raft/rules.js';
 import { step as take } from '../../core/raft/step.js';
@@ -17,9 +16,9 @@ export interface Taken {
 }
 
 /**
- * Takes a node through a recorded step. It is the page's own node, with rules that decide everything as recorded, so
- * the same code explains the step and compares it with the paper. `waited` is how long its election timer has run, in
- * ms, or 0 if unknown. `resetsTimer` tells whether the step restarts the timer, if the file says so.
+ * Replays a recorded step on our own node, with rules that decide everything as recorded, so the same code explains the
+ * step and compares it with the paper. `waitedMs` is how long its election timer has run, or 0 if unknown.
+ * `resetsTimer` is given if the trace shows whether the step reset the timer.
  */
 export function asRecorded(
   before: RaftNode,
@@ -32,7 +31,7 @@ export function asRecorded(
   const should = outcome?.node ?? folded.node;
   const node = draftOf(recorded(should, step.state, should.log));
   node.lastApplied = Math.max(step.state.lastApplied ?? node.commitIndex, node.log.start);
-  // A former leader knows of none.
+  // A former leader does not know the new one yet.
   if (node.leadership === null && node.leaderId === node.id) node.leaderId = null;
   const facts = [...folded.facts, ...(outcome?.facts ?? []), ...restOf(should, node, step)];
   return { node, facts };
@@ -69,7 +68,7 @@ function outcomeOf(
   if (input.kind === 'deadline' || given.electionTimer !== null) {
     given.electionTimer = { deadline: step.at, duration: waited };
   }
-  // A new leader's initial indexes are what it remembers.
+  // Makes a new leader start with the recorded matchIndex.
   const isElected = step.state.role === 'leader' && before.leadership === null;
   if (isElected) given.rememberedMatch = step.state.matchIndex ?? null;
   try {
@@ -86,7 +85,7 @@ function outcomeOf(
   }
 }
 
-/** Only the recording can tell that a snapshot is sent, and a new one may just be installed later. */
+/** Only the recording can show that a snapshot is sent, and a new one may just be installed later. */
 const isCertain = (fact: RaftFact) =>
   fact.kind !== 'snapshot-sent' &&
   (fact.kind !== 'next-index-lowered' || fact.snapshot === undefined) &&
@@ -155,7 +154,7 @@ function rulesOf(
         term,
       );
       const to = commits(own, byPaper);
-      // Entries that it appends in the same step are told afterwards.
+      // Entries that it appends in the same step are reported afterwards.
       return to > now.length && log?.has(to) === true ? byPaper : to;
     },
     nextAfterRefusal: (...refused) =>
@@ -169,10 +168,9 @@ function rulesOf(
   };
 }
 
-/** Largest number of unknown entries. */
 const LONGEST_GAP = 10_000;
 
-/** A log with an unknown beginning; null if that would be too long. */
+/** Pads a log with unknown entries; null if that would take too many. */
 function filledUpTo(log: Log, index: number): Log | null {
   if (index - log.length > LONGEST_GAP) return null;
   let filled = log;

@@ -4,7 +4,7 @@ import type { RecordedReply, RecordedRequest, Step } from '../traces/trace.js';
 
 /** A request and its reply, with everything that the file says about them. Times in ms. */
 export interface Call {
-  /** Its number in the run, which grows with each call, because causes are found by it. */
+  /** Must increase in the order of the run, because the search for causes relies on that. */
   id: number;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -24,8 +24,8 @@ export type Calls = ReadonlyMap<Step, Call>;
 const MOST_OPEN = 100;
 
 /**
- * Finds the calls of a recording by their content, because files have no names for them. A received message is the
- * latest identical one; earlier ones were lost. Yields the share of steps processed.
+ * Matches sent and received messages by their content, because traces have no message IDs. A received message is the
+ * latest identical one; earlier ones were lost. Yields the progress from 0 to 1.
  */
 export function* callsIn(steps: readonly Step[]): Generator<number, Calls> {
   const calls = new Map<Step, Call>();
@@ -108,7 +108,6 @@ function isSame(a: RecordedRequest, b: RecordedRequest): boolean {
   );
 }
 
-/** Number of messages used to estimate travel times. */
 const SAMPLE = 5000;
 
 /** Travel times of the first messages in ms, the shortest first. */

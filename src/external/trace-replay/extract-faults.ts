@@ -6,8 +6,8 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { serverOf, type World } from '../../core/simulation/world.js';
 
 /**
- * Outside influences on a recorded run between an event and a time in ms, as commands for another run: client requests,
- * starts and ends of processes, and links that carried nothing.
+ * The client requests, crashes, restarts and cut links of a recorded run between an event and a time in ms, as commands
+ * for a simulated run.
  */
 export function befallen(run: Run, event: number, end: number): readonly Timed[] {
   const commands: Timed[] = [];
@@ -61,7 +61,7 @@ export function ordersFor(
   return [{ do: 'reconfigure', voters: newVoters(configuration), learners, catchUp: false }];
 }
 
-/** Links that lost a message. They carry nothing from then on, until something sent later arrives. */
+/** Infers cuts: a link counts as cut from its first lost message until a later message arrives. */
 class Links {
   readonly commands: Timed[] = [];
   readonly #cut = new Map<string, number>();

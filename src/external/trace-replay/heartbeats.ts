@@ -6,7 +6,7 @@ import type { RecordedRequest, Trace } from '../traces/trace.js';
  * from their commit index.
  */
 
-/** The same fact with a mark, so that its caption claims no comparison of the logs. */
+/** Marks an accepted heartbeat, so that its caption does not claim that the logs were compared. */
 export function uncompared(fact: RaftFact): RaftFact {
   if (fact.kind !== 'append-accepted') return fact;
   const { snapshot, ...rest } = fact;

@@ -6,7 +6,7 @@ import { delaysIn, type Call, type Calls } from './calls.js';
 import type { Episode } from './episodes.js';
 import { median } from './settings.js';
 
-/** Longest travel time, as a multiple of the usual one. */
+/** A missing message counts as lost after this many median latencies. */
 const PATIENCE = 5;
 
 /**
@@ -21,11 +21,9 @@ export class Post {
   /** Won elections, and whether votes that arrive later are ever recorded. */
   readonly #won = new Set<string>();
   readonly #writesLateVotes: boolean;
-  /** Usual travel time in ms, after which a message is missed. */
   readonly #usual: number;
   readonly #end: number;
 
-  /** `place` converts the file's times to the run's. */
   constructor(steps: readonly Step[], calls: Calls, place: (at: number) => number) {
     this.#calls = calls;
     this.#place = place;
@@ -41,7 +39,7 @@ export class Post {
     this.#writesLateVotes = writesLateVotes;
   }
 
-  /** A message sent in this step that will be lost, and when it will be missed; null if there is none. */
+  /** A message sent in this step that will be lost, and when it should have arrived; null if there is none. */
   lostBy(step: Step, now: number): { readonly at: number; readonly call: ObservedCall } | null {
     const call = this.#calls.get(step);
     if (call === undefined || !this.#isMissed(call, step)) return null;
@@ -49,7 +47,7 @@ export class Post {
     return lost === null ? null : { at, call: observed(call) };
   }
 
-  /** The messages of an episode. */
+  /** The messages that a step receives and sends. */
   trafficOf(episode: Episode, now: number): Traffic {
     const [step] = episode;
     const { event, node } = step;
@@ -114,7 +112,7 @@ export class Post {
     return this.#writesLateVotes || !mayBeLate;
   }
 
-  /** When a message sent now will be missed. At the end of the file, it may still be in flight. */
+  /** The delivery of a message that no line receives. At the end of the file, it may still be in flight. */
   #missed(now: number): Way {
     const isLost = now + PATIENCE * this.#usual <= this.#end;
     return { arrivesAt: now + this.#usual, lost: isLost ? 'chance' : null };

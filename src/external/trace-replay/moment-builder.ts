@@ -52,7 +52,6 @@ function beginningOf(steps: readonly Step[]): Step | undefined {
     .findLast(({ node }, i, all) => all.findIndex((one) => one.node === node) === i);
 }
 
-/** Results of analysing a recording. */
 interface Findings {
   readonly harms: readonly Harm[];
   readonly begins: Step | undefined;
@@ -63,7 +62,7 @@ interface Findings {
   readonly settings: Settings;
 }
 
-/** A recording as moments, each based on the previous one. */
+/** Builds the moments of a recording, each from the previous one. */
 export class Retelling {
   /** The initial moment of the run. */
   readonly first: Moment;
@@ -161,7 +160,7 @@ export class Retelling {
       const { node } = firstKnown(step, this.#peersOf(id));
       const started = running(node, this.#timerAfter(null, step));
       const entries = node.log.length;
-      // A saved stream of events can state everything anew while the process keeps running.
+      // A saved event stream can repeat the whole state while the process keeps running.
       if (server.status === 'up' && event === 'other') return started;
       facts.push(
         last === undefined

@@ -4,7 +4,7 @@ import type { Call } from '../observed/messages.js';
 import type { Episode } from './episodes.js';
 import type { Post } from './message-delivery.js';
 
-/** An event of a recorded run: a server's step, or a missed message. `at` is in ms of the run. */
+/** An event of a recorded run: a server's step, or a lost message. `at` is in ms of the run. */
 export type Happening = Done | Missed;
 
 interface Done {
@@ -25,7 +25,7 @@ export interface Happenings {
   readonly places: ReadonlyMap<Step, number>;
 }
 
-/** Puts the events of a recording in order; yields the progress. `place` converts the file's times to the run's. */
+/** Puts the events of a recording in order; yields the progress from 0 to 1. */
 export function* happeningsIn(
   episodes: readonly Episode[],
   post: Post,

@@ -39,7 +39,7 @@ export class RecordedRun extends Run {
   constructor(report: Report, recording: Recording, retelling: Retelling) {
     const { trace, verdict } = report;
     const untold = new Set<Told>(SHOWN.filter((field) => !trace.tells.has(field)));
-    // Most of them are about logs.
+    // Most safety properties are about logs.
     if (untold.has('log') || verdict.gaps.some(({ of }) => of === 'everything')) {
       untold.add('promises');
     }

@@ -33,11 +33,11 @@ export interface SameFaults {
   readonly differs: { readonly at: number; readonly leader: NodeId } | null;
 }
 
-/** The simulated cluster that a watched one corresponds to, with the same faults and requests. */
+/** A simulated cluster that corresponds to a live one, with the same faults and requests. */
 export function sameFaults(run: Chronicle, settings: NonNullable<Origin['settings']>): SameFaults {
   const { servers } = run.branch(0).tip.world;
   const { electionTimeout: [, longest] = [0, 0] } = settings;
-  // Leaves time for the first election, but skips the time in which the real cluster was only watched.
+  // Leaves time for the first election, but skips the idle time before the first real command.
   const begun = 2 * longest;
   const leader = firstLeaderIn(run);
   const real = eventsIn(run);
@@ -60,8 +60,8 @@ export function sameFaults(run: Chronicle, settings: NonNullable<Origin['setting
 }
 
 /**
- * Adds timeouts to the agenda, so that each fault hits a node in the same role. `within` is the time in ms that an
- * election can take.
+ * Adds timeouts to the agenda, so that each fault hits a node in the same role. `electionMs` is the longest time that
+ * an election takes.
  */
 function withSameLeaders(origin: Origin, events: readonly Befalling[], within: number): SameFaults {
   const added: Timed[] = [];
@@ -130,7 +130,6 @@ function firstLeaderIn(run: Chronicle): Server | undefined {
   return undefined;
 }
 
-/** Everything that came from outside the cluster. */
 function eventsIn(run: Chronicle): readonly Befalling[] {
   const asked: string[] = [];
   const worlds = [...worldsOf(run)];

@@ -26,7 +26,7 @@ export function settingsOf(recording: Recording, calls: Calls): Settings {
   };
 }
 
-/** The capabilities that a recording shows at work. */
+/** The capabilities that are used in a recording. */
 export function capabilitiesOf(steps: readonly Step[]): readonly CapabilityName[] {
   const seen = new Set<CapabilityName>();
   const first = steps.find(({ state }) => state.voters !== undefined)?.state.voters;
@@ -49,7 +49,6 @@ export function capabilitiesOf(steps: readonly Step[]): readonly CapabilityName[
   return complete([...seen]);
 }
 
-/** The median of sorted numbers. */
 export const median = (numbers: readonly number[]): number | undefined =>
   numbers[Math.floor(numbers.length / 2)];
 
@@ -79,7 +78,6 @@ function beatsIn(steps: readonly Step[]): readonly number[] {
   });
 }
 
-/** Durations of election timers. */
 function timeoutsIn(steps: readonly Step[]): readonly number[] {
   const last = new Map<string, number>();
   return steps.flatMap(({ node, at, state: { deadline } }) => {

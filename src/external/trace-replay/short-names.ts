@@ -3,7 +3,7 @@ import { serversIn } from '../traces/clusters.js';
 import { renamed, type Names } from '../traces/renaming.js';
 import type { Trace } from '../traces/trace.js';
 
-/** Letters of a name that fit into the drawings. */
+/** Longer names don't fit into the diagrams. */
 const ROOM = 4;
 
 /** The names on the page, by the names in the files. */

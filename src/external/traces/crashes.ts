@@ -2,8 +2,8 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Step } from './trace.js';
 
 /**
- * Adds crashes, which servers cannot record themselves: a server starts again without having stopped. It crashed before
- * another server could no longer reach it, if one says so.
+ * Adds crashes, which servers cannot record themselves. If a server starts again without having stopped, its crash is
+ * placed where another server first failed to reach it.
  */
 export function withCrashes(steps: readonly Step[]): readonly Step[] {
   const last = new Map<NodeId, Step>();

@@ -2,8 +2,8 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Detail, Step } from './trace.js';
 
 /**
- * Leaves out the logs of a program that takes snapshots without recording where its logs start, because all their
- * indexes would be wrong. It shows when a leader drops committed entries.
+ * Drops the logs of a program that takes snapshots without recording where its logs start, because all their indexes
+ * would be wrong. Such a program is recognized by a leader whose log loses committed entries.
  */
 export function withoutShiftedLogs(steps: readonly Step[], tells: Set<Detail>): readonly Step[] {
   const last = new Map<NodeId, Step>();

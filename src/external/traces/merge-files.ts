@@ -56,7 +56,6 @@ export function onClock(step: Step, at: number, ahead: number): Step {
 /** For each pair of files, the shortest time from sending to arrival, by their two clocks. */
 type Delays = readonly (readonly (number | undefined)[])[];
 
-/** The correction for each file, in ms. */
 function clocksOf(files: readonly (readonly Step[])[], origins: Origins): readonly number[] {
   const delays = delaysBetween(files, origins);
   const ahead: (number | undefined)[] = files.map((_, file) => (file === 0 ? 0 : undefined));

@@ -5,7 +5,7 @@ import type { EventName } from './trace.js';
 type Draft = { -readonly [Field in keyof Note]: Note[Field] };
 
 /**
- * Combines steps for programs that log messages with the state before handling them. The result is in the same server's
+ * Assembles steps for programs that log a message with the state before handling it. The result is in the same server's
  * later lines, up to its next message.
  */
 export class Outcomes {
@@ -50,7 +50,7 @@ export class Outcomes {
     this.#open.clear();
   }
 
-  /** Records all steps, in the order of their lines. */
+  /** Passes all steps to the builder, in the order of their lines. */
   takeDown(notebook: Notebook): void {
     for (const [line, note] of this.#notes) notebook.note(line, note);
   }

@@ -17,7 +17,7 @@ import { sheetsIn } from './split-output.js';
 import type { Options, Source } from './source.js';
 import type { Detail, RecordedReply, SourceName, Step, Trace } from './trace.js';
 
-/** Readable formats, the most certain to recognize first. */
+/** The supported formats, the most reliably recognized first. */
 const SOURCES: readonly Source[] = [own, events, etcd, etcdServer, ccf, hashicorp, course];
 
 /** A file opened by the user. */
@@ -45,7 +45,7 @@ export function readTrace(files: readonly TraceFile[], options: Options = {}): R
   return atOnce(readingTrace(files, options));
 }
 
-/** The same line by line; yields the progress from 0 to 1. */
+/** Like `parseTrace`, but yields the progress from 0 to 1 after each line. */
 export function* readingTrace(
   files: readonly TraceFile[],
   options: Options = {},
@@ -91,7 +91,7 @@ function problemIn(text: string, read: readonly Notebook[]): Unreadable['why'] |
   return read.some(({ steps }) => isUnanswered(steps)) ? 'unanswered' : null;
 }
 
-/** The steps of each notebook. Server names learned from one file apply to all. */
+/** The steps of each builder. Server names learned from one file apply to all. */
 function inSameNames(notebooks: readonly Notebook[]): readonly (readonly Step[])[] {
   const names = settled(new Map(notebooks.flatMap((notebook) => [...notebook.names])));
   if (names.size === 0) return notebooks.map(({ steps }) => steps);
@@ -117,7 +117,6 @@ const isBlank = (reply: RecordedReply) =>
   reply.term === 0 &&
   !('success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted);
 
-/** Number of characters used to recognize a format. */
 const BEGINNING = 1_000_000;
 
 /** Recognizes traces by their first lines. */

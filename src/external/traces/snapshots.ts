@@ -21,7 +21,7 @@ export type ToldSnapshot = Pick<Snapshot, 'lastIncludedIndex'> & Partial<Snapsho
 
 type Logged = Pick<State, 'log' | 'unknownUpTo'>;
 
-/** The snapshots of a file. Lines rarely tell their content, which is known from the server that had the entries. */
+/** Fills in the content of snapshots. Lines rarely contain it, but it is known from the server that had the entries. */
 export class Snapshots {
   readonly #known = new Map<number, Snapshot>();
 
@@ -50,7 +50,7 @@ export class Snapshots {
   }
 }
 
-/** Largest gap between the known entries and new ones; larger ones are not believed. */
+/** A larger gap between the known entries and new ones is probably damage. */
 const LONGEST_GAP = 1_000_000;
 
 /** A log with changed entries; the same object if nothing changed. */

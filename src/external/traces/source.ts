@@ -1,10 +1,9 @@
 import type { Notebook } from './trace-builder.js';
 import type { SourceName } from './trace.js';
 
-/** A readable file format. */
+/** A file format that can be parsed as a trace. */
 export interface Source {
   readonly name: SourceName;
-  /** Recognizes the format by a line. */
   readonly isIts: (line: string) => boolean;
   /** Records the content of a file's lines. Yields before each line, so that long files can be read in parts. */
   readonly read: (

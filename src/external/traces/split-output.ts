@@ -1,7 +1,7 @@
 import { fieldsIn, textOf } from './fields.js';
 import type { Place } from './trace.js';
 
-/** The lines of one program, prepared for its reader. */
+/** The lines of one program, prepared for its parser. */
 export interface Sheet {
   /** Trimmed. Lines of other programs are empty, so that line numbers stay correct. */
   readonly lines: readonly string[];
@@ -12,14 +12,14 @@ export interface Sheet {
 /** Limit for the programs in one file. */
 const MOST_PROGRAMS = 100;
 
-/** Share of the first lines that must have a prefix before it is removed. */
+/** Fraction of the sampled lines that must have a prefix before it is removed. */
 const MOSTLY = 0.5;
 
 const HEAD = 50;
 
 /**
- * Restores the programs' own output: removes terminal colours, indentation, and the prefixes added by journald or
- * `docker compose`. A file with several programs gives several sheets.
+ * Restores each program's own output: removes terminal colours, indentation, and the prefixes added by journald or
+ * `docker compose`.
  */
 export function sheetsIn(text: string): readonly Sheet[] {
   // Text copied from a web page can contain non-breaking spaces.
@@ -47,7 +47,6 @@ export function sheetsIn(text: string): readonly Sheet[] {
   return [...programs.values()].map(sheetOf);
 }
 
-/** Removes terminal control sequences. */
 const plain = (text: string) =>
   text.includes('\u001B') || text.includes('#033') ? text.replaceAll(ESCAPES, '') : text;
 

@@ -49,7 +49,7 @@ export class Structs {
     return Math.max(0, index + this.#shift);
   }
 
-  /** A request; null if its kind is unknown. Its fields tell the kind, unless its path is `named`. */
+  /** A request; null if its kind is unknown. The kind follows from its fields, unless `recordedPath` gives it. */
   request(given: unknown, sender: NodeId | null, named?: unknown): RecordedRequest | null {
     if (!isFields(given)) return null;
     const value = bare(given);
@@ -138,7 +138,7 @@ export class Structs {
     return { ...contentOf(value), lastIncludedIndex: this.#counted(index) };
   }
 
-  /** The known parts of a server's state. `taken` is a snapshot that the rest of the line names. */
+  /** The known parts of a server's state. `takenSnapshot` comes from the rest of the line. */
   state(given: Fields, taken?: ToldSnapshot): Stated {
     const changes: { -readonly [Field in keyof State]?: State[Field] } = {};
     let from: number | undefined;

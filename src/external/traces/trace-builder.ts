@@ -5,14 +5,14 @@ import { UNTOLD, type Detail, type Place, type State, type Step } from './trace.
 
 export type { Rewrites };
 
-/** The content of a line without its place. The state contains only the values in the line. */
+/** The content of a line without its location. The state contains only the values in the line. */
 export interface Note extends Pick<Step, 'node' | 'event'> {
   readonly at?: number | undefined;
   readonly peer?: Step['peer'];
   readonly request?: Step['request'];
   readonly reply?: Step['reply'];
   readonly command?: Step['command'];
-  /** The file's name for this life of the server. Without names, each `start` begins a new one. */
+  /** The trace's ID for this incarnation of the server. Without IDs, each `start` begins a new one. */
   readonly boot?: string | undefined;
   readonly changes?: Changes | undefined;
   readonly snapshot?: ToldSnapshot | undefined;
@@ -25,7 +25,6 @@ export type Changes = Partial<Omit<State, 'log' | 'unknownUpTo'>>;
 /** The known state of a server after a line. */
 interface Page {
   readonly boot: string | undefined;
-  /** The number of its lives, and the name of the current one. */
   readonly lives: number;
   readonly life: string;
   readonly state: State;
@@ -35,9 +34,9 @@ interface Page {
 }
 
 /**
- * Combines the lines of a file. Values that a line does not name are as in the same server's previous line; values
- * never named since its start are unknown. Lines of a life that is over are ignored, because a killed instance can
- * continue for a while in the same process.
+ * Builds the steps of one file. Values that a line omits are taken from the same server's previous line; values never
+ * recorded since its start are unknown. Lines from an ended incarnation are ignored, because a killed instance can keep
+ * running for a while in the same process.
  */
 export class Notebook {
   readonly steps: Step[] = [];
@@ -47,7 +46,7 @@ export class Notebook {
   readonly names = new Map<NodeId, NodeId>();
   /** The number of lines with content. */
   lines = 0;
-  /** Distinguishes this notebook from others. */
+  /** Distinguishes this builder from those of other files. */
   readonly id: number;
   readonly #placeOf: (line: number) => Place;
   readonly #pages = new Map<NodeId, Page>();
@@ -68,7 +67,6 @@ export class Notebook {
     return this.#pages.get(node)?.state ?? UNTOLD;
   }
 
-  /** Adds the content of a line. */
   note(line: number, said: Note): void {
     this.lines++;
     const { node, event } = said;
@@ -106,7 +104,7 @@ export class Notebook {
     return (this.#missed[next] ?? Infinity) < line;
   }
 
-  /** The known state of a server before the line; null if the line belongs to a life that is over. */
+  /** The known state of a server before the line; null if the line belongs to an ended incarnation. */
   #pageFor(node: NodeId, event: Step['event'], boot: string | undefined): Page | null {
     const page = this.#pages.get(node);
     const over = this.#over.get(node);

@@ -27,7 +27,7 @@ export type { Voters };
 /** A server's known state, with the names of Figure 2. Undefined values are unknown. */
 export interface State {
   readonly role: Role | undefined;
-  /** True for a follower that asks whether it would win an election (D§9.6). */
+  /** True for a follower during a pre-vote (D§9.6). */
   readonly isPreCandidate?: boolean;
   readonly currentTerm: number | undefined;
   readonly votedFor: NodeId | null | undefined;
@@ -62,14 +62,12 @@ export const UNTOLD: State = {
   deadline: undefined,
 };
 
-/** An entry whose content is unknown. */
 export const UNTOLD_ENTRY: Entry = { term: -1, command: '' };
 
-/** True if the content of an entry is unknown. */
 export const isUntold = ({ unknownUpTo }: State, index: number): boolean =>
   unknownUpTo > 0 && index <= unknownUpTo;
 
-/** The last index whose entry a server no longer has, or the file does not tell. */
+/** The last index whose entry a server no longer has, or the trace does not contain. */
 export const startOf = ({ log, unknownUpTo }: State): number =>
   Math.max(log?.start ?? 0, unknownUpTo);
 
@@ -77,7 +75,7 @@ export const startOf = ({ log, unknownUpTo }: State): number =>
 export const deletedUpTo = (state: State): number =>
   Math.max(startOf(state), state.repeatedAfter ?? 0);
 
-/** A place in the opened files: the file's position and the line, both counted from 1. */
+/** The number of a file and of a line in it, both counted from 1. */
 export interface Place {
   readonly file: number;
   readonly line: number;
@@ -91,7 +89,7 @@ export interface Step {
   /** In ms, or the line number if the file has no times. */
   readonly at: number;
   readonly node: NodeId;
-  /** The life of this server, which changes with each start. */
+  /** Changes each time the server starts. */
   readonly life: string;
   /** True if an unreadable line since this server's previous step may have been about it. */
   readonly isAfterGap: boolean;
@@ -113,8 +111,10 @@ export interface Recording {
   readonly steps: readonly Step[];
 }
 
-/** Everything that can be recorded: kinds of lines, fields of a state, fields of a message. `estimates` marks a system
- * that was watched from outside. */
+/**
+ * Anything that a trace can record: kinds of lines, fields of a state, fields of a message. `estimates` marks a system
+ * that was observed from outside.
+ */
 export type Detail =
   | EventName
   | Exclude<keyof State, 'unknownUpTo'>
@@ -131,7 +131,6 @@ export type MessageField =
   | 'leaderCommit'
   | 'answer';
 
-/** Programs whose files can be read. */
 export type SourceName = 'own' | 'events' | 'etcd' | 'etcd-server' | 'ccf' | 'hashicorp' | 'course';
 
 /** The content of the opened files, which belong to one run. */
@@ -140,7 +139,7 @@ export interface Trace {
   readonly recordings: readonly Recording[];
   /** The number of lines with content. */
   readonly lines: number;
-  /** Details that occur at least once. All others were not recorded. */
+  /** The fields that occur at least once. All others were not recorded. */
   readonly tells: ReadonlySet<Detail>;
   /** Lines that should have content but cannot be read. */
   readonly unread: readonly Place[];

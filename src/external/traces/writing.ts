@@ -150,7 +150,7 @@ function deedOf(id: NodeId, before: World, world: World, done: readonly Fact[]):
   return isUnchanged || world.event.kind === 'timer' ? null : { ev: 'other' };
 }
 
-/** The exchange whose message arrives in an event, by itself or by a person's hand. */
+/** The exchange whose message arrives in an event, on time or because the user delivered it. */
 function dueIn({ exchanges }: World, { event }: World): Exchange | undefined {
   if (event.kind === 'message') return event.exchange;
   if (event.kind !== 'command' || event.command.do !== 'deliver') return undefined;

@@ -3,7 +3,10 @@ import { termAt } from '../../core/raft/node.js';
 import type { Disk } from './disk.js';
 import { lastIndexOf, type Message } from './messages.js';
 
-/** A message as in the paper, with the entries on its sender's disk; null if it is no request of the paper. */
+/**
+ * Converts a message to the paper's request, with entries from its sender's disk; null if the paper has no such
+ * request.
+ */
 export function requestOf(message: Message, disk: Disk): RaftRequest | null {
   const { type, from, term, index, logTerm, commit } = message;
   const led = { term, leaderId: from };

@@ -3,7 +3,7 @@ import type { RecordedReply, RecordedRequest } from '../../external/traces/trace
 import type { NodeId } from '../../core/raft/node.js';
 import { lastIndexOf, type Message } from './messages.js';
 
-/** A request on its way to its reply. */
+/** A request that awaits its reply. */
 export interface Call {
   /** Its name in the events of both members. */
   readonly exchange: string;
@@ -96,7 +96,7 @@ function isAnsweredBy({ message: request }: Call, reply: Message): boolean {
     case 'HeartbeatResp':
       return request.type === 'Heartbeat' && request.term === reply.term;
     case 'AppResp':
-      // The answer to any message of a leader whose term is over.
+      // The reply to any message from a leader whose term is over.
       if (reply.term !== request.term) {
         return (
           reply.index === 0 &&

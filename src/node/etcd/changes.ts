@@ -37,7 +37,7 @@ export function changeIn({ type, data }: RawEntry): Change | null {
 /** etcd 3.4 and 3.5 allow no more, and later versions not by default. */
 const MOST_LEARNERS = 1;
 
-/** etcd checks a change only when it applies the entry, so refused ones are in the log too. */
+/** etcd checks a change only when it applies the entry, so rejected ones are in the log too. */
 export function isRefused(
   { kind, url }: Change,
   id: NodeId,

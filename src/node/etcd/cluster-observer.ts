@@ -27,18 +27,18 @@ const REPLIES_WITHIN = 50;
 const OF_LEADERS: readonly Message['type'][] = ['App', 'Heartbeat', 'Snap', 'TimeoutNow'];
 
 /**
- * Tells what the members do, from the messages between them and from their disks. A member saves its term, its vote and
- * its entries before it sends anything that depends on them. Only a leader sends new entries while it saves them; such a
- * message is held back until the disk has them, so that causes come before effects.
+ * Infers the members' steps from the messages between them and from their disks. A member saves its term, its vote and
+ * its entries before it sends anything that depends on them. Only a leader sends new entries while it saves them; such
+ * a message is held back until the disk has them, so that causes come before effects.
  */
 export class Witness {
   readonly accounts = new Map<NodeId, Account>();
   readonly #founders: readonly NodeId[];
   readonly #calls = new Calls();
   #named = 0;
-  /** Since when a member's disk has said more than the messages, and its log then. */
+  /** For each member whose disk has changes that no message explains: since when, and its log at that time. */
   readonly #untold = new Map<NodeId, { readonly since: number; readonly log: Log }>();
-  /** Messages that should start an election. They are told once the disk shows that they did. */
+  /** Messages that should start an election. They are reported once the disk shows that they did. */
   readonly #urging = new Map<NodeId, readonly Call[]>();
   /** The latest term whose leadership each member has lost without a later term. */
   readonly #lost = new Map<NodeId, number>();
@@ -62,7 +62,7 @@ export class Witness {
       if (!this.#leads(sender, message)) return true;
     }
     if (message.type === 'PreVote') this.#asks(sender, message);
-    // No leader supports a rival. The line in which etcd says that it has stepped down can be read later.
+    // A leader never grants a pre-vote, so it has stepped down, even if its log line has not been read yet.
     if (message.type === 'PreVoteResp' && !message.reject && message.term > sender.node.currentTerm)
       this.stepsDown(sender);
     this.#request(sender, message, arrives);
@@ -85,19 +85,18 @@ export class Witness {
     } else hears(account, call, steppedBack(account, message));
   }
 
-  /** A message that never arrives. */
   loses(message: Message): void {
     this.#calls.close(message);
     this.#calls.lose(message);
   }
 
-  /** Tells what a member has saved without a message that explains it. */
+  /** Reads a member's disk, and reports the steps that involve no message. */
   look(account: Account): void {
     account.look(this.#founders.includes(account.id));
     if (!account.isActive) return;
     this.#handlesSilently(account);
     this.#stands(account);
-    // Otherwise, its messages tell what it has stored.
+    // With other voters, its messages show what it has stored.
     if (hasQuorum(votersOf(account.node), [account.id])) stores(account, account.disk.log.length);
     applies(account);
     this.#settle(account);
@@ -118,8 +117,8 @@ export class Witness {
   }
 
   /**
-   * Tells the last requests of a leader that has ended or was removed. etcd handles them, but its replies go into a
-   * closed stream and are never seen. Often, one of them commits the leader's own removal.
+   * Reports the last requests from a leader that has exited or was removed. etcd handles them, but its replies go into
+   * a closed stream and are never seen. Often, one of them commits the leader's own removal.
    */
   #handlesSilently(account: Account): void {
     const { id, disk } = account;
@@ -143,7 +142,7 @@ export class Witness {
     return account !== undefined && (account.faults.down === true || !isMember(id, account));
   }
 
-  /** Tells a change on a disk for which no message was seen, after giving it time to come. */
+  /** Reports a change on a disk that no message has explained within the timeout. */
   #settle(account: Account): void {
     const { id, disk, node } = account;
     const isTold =

@@ -26,14 +26,14 @@ export interface ClusterOptions extends Pick<Start, 'timing' | 'snapshotCount'> 
   readonly latency: readonly [number, number];
   /** The origins of the pages that may attach. */
   readonly origins: readonly string[];
-  /** Tells the user about a member. */
+  /** Prints a notice about a member. */
   readonly say: (sentence: string) => void;
 }
 
-/** Interval in ms between looks at the disks. Each message causes one, too. */
+/** Disks are also read for each message. */
 const LOOK_EVERY = 20;
 
-/** Time in ms within which a page attaches to a new member. */
+/** Time that a page needs to attach to a new member. */
 const FOUND_WITHIN = 2000;
 
 /** The page has no room for more. */
@@ -41,7 +41,7 @@ export const MOST_SERVERS = 9;
 
 const FAULTS: readonly Fault[] = ['pause', 'resume', 'cut', 'heal', 'stop', 'start'];
 
-/** Real members of etcd on this machine, with links between them that show everything they say. */
+/** Real etcd members on this machine, connected through a proxy that sees all their messages. */
 export class EtcdCluster implements Shared {
   /** All servers that are or were members. */
   readonly members: Member[] = [];
@@ -49,7 +49,7 @@ export class EtcdCluster implements Shared {
   readonly witness: Witness;
   readonly #options: ClusterOptions;
   readonly #roster: Roster;
-  /** Each member's interface for the page. */
+  /** Each member's HTTP server for the page. */
   readonly #doors = new Map<Member, { readonly server: Server; readonly url: URL }>();
   /** Added members that start as soon as the others know them. */
   readonly #joining = new Set<Member>();
@@ -107,7 +107,7 @@ export class EtcdCluster implements Shared {
   readonly memberOf = (id: NodeId): string =>
     this.#roster.seats[id]?.member ?? this.witness.accounts.get(id)?.disk.member ?? '';
 
-  /** Ends all members. */
+  /** Stops all members. */
   async end(): Promise<void> {
     clearInterval(this.#timer);
     this.#joining.clear();
@@ -127,7 +127,7 @@ export class EtcdCluster implements Shared {
   }
 
   #look(): void {
-    // A new member asks any other for the list of members, and ends if it is not on it.
+    // A new member asks any other for the list of members, and exits if it is not on it.
     for (const member of this.#joining) {
       const { id } = member.account;
       const knows = ({ account: { isActive, node } }: Member) =>

@@ -6,7 +6,7 @@ import type { Names } from './names.js';
 import { Damaged, Fields } from './protobuf.js';
 import type { RawEntry } from './wal.js';
 
-/** The text of an entry's command: a client's as on this page, etcd's own in plain words. */
+/** The text for an entry: a client's command in the page's syntax, or a description of an internal entry. */
 export function commandOf(entry: RawEntry, names: Names): string {
   if (entry.data.length === 0) return NO_OP;
   try {
@@ -77,7 +77,9 @@ function deletion(request: Fields): string {
   return request.has(2) ? `DEL ${key} and more` : `DEL ${key}`;
 }
 
-/** A transaction without conditions is what it does; otherwise only its members know which branch was taken. */
+/**
+ * A transaction without conditions is shown as its operation. For others, only the members know which branch was taken.
+ */
 function transaction(request: Fields): string {
   const [only, ...more] = request.all(2).map((bytes) => new Fields(bytes));
   if (!request.has(1) && more.length === 0 && only !== undefined) {

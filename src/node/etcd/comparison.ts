@@ -26,7 +26,7 @@ interface SavedEntry {
   readonly command: string;
 }
 
-/** The result of comparing the logs of several members. */
+/** The result of comparing the logs of several members. `judge --json` prints it as it is. */
 export interface Comparison {
   readonly logs: readonly SavedLog[];
   /** False if the directories belong to different clusters. */
@@ -52,11 +52,14 @@ export function membersIn(folder: string): readonly string[] {
     .toSorted();
 }
 
-/** Compares the logs in data directories of members, running or stopped. Values are left out unless they are wanted. */
+/**
+ * Compares the logs in the data directories of running or stopped members. Values are hidden unless `withValues` is
+ * set.
+ */
 export function compareLogs(folders: readonly string[], withValues: boolean): Comparison {
   const all = folders.map((folder) => new Saved(folder));
   const names = new Names();
-  // Reading the entries tells the names.
+  // Describing the entries fills in the members' names.
   for (const { entries } of all) for (const entry of entries) commandOf(entry, names);
   const nameOf = ({ member, folder }: Saved) => {
     const isUnique = all.filter((other) => other.member === member).length === 1;

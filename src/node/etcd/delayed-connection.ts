@@ -2,22 +2,22 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { now } from '../http/clock.js';
 import type { Frame } from './frames.js';
 
-/** What a lane needs to know of its surroundings. */
+/** The callbacks through which a connection sees the faults and reports its messages. */
 export interface Traffic {
   /** Travel time of the next message, in ms. */
   readonly latency: () => number;
-  /** Reports that a message leaves, and its arrival. Returns false if it cannot leave yet. */
+  /** Reports a sent message and its arrival time. Returns false if it cannot leave yet. */
   readonly leaves: (message: NonNullable<Frame['message']>, arrives: number) => boolean;
   readonly arrives: (message: NonNullable<Frame['message']>) => void;
   readonly loses: (message: NonNullable<Frame['message']>) => void;
   /** True while the receiver is paused: its messages queue up. */
   readonly waits: () => boolean;
   readonly isCut: () => boolean;
-  /** True once the sender has ended, so that what it has not saved is lost. */
+  /** Messages whose entries the sender has not saved are lost when it exits. */
   readonly isOver: () => boolean;
 }
 
-/** Interval in ms between looks at a disk or a paused process. */
+/** For waiting on a disk or a paused process. */
 const AGAIN = 1;
 
 /** Passes the frames of one connection on after their travel time, in their order. */
@@ -48,13 +48,12 @@ export class Lane {
     return this.#leaving.length + this.#flying.length;
   }
 
-  /** Calls a function once everything has arrived. */
   finish(then: () => void): void {
     this.#onEmpty = then;
     if (this.length === 0) then();
   }
 
-  /** Loses everything that has not arrived. */
+  /** Drops all frames that have not arrived. */
   close(): void {
     this.#closed = true;
     for (const { message } of this.#flying.splice(0)) if (message) this.#traffic.loses(message);

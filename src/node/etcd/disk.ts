@@ -48,7 +48,7 @@ export class Disk {
     this.#reader.close();
   }
 
-  /** Entries as a node holds them. They name no members, because those do not count until they are applied. */
+  /** Entries without their configurations, because etcd uses those only once they are applied. */
   entries(from: number, to?: number): readonly Entry[] {
     return this.log.slice(from, to).map(({ term, command }) => ({ term, command }));
   }

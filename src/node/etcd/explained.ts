@@ -11,7 +11,7 @@ import {
   type State,
 } from '../../external/traces/trace.js';
 
-/** What is known of a member's step. Everything that is left out is as in the paper. */
+/** The known parts of a member's step. Everything that is left out is as in the paper. */
 export interface Deed {
   readonly event: EventName;
   readonly peer?: NodeId;
@@ -24,8 +24,8 @@ export interface Deed {
 }
 
 /**
- * The state of a member after a step, and the facts to report. This page's own node takes the step with the member's
- * decisions, so that the same code explains both. `waited` is how long its election timer has run, in ms.
+ * The state of a member after a step, and the facts to report. Our own node replays the step with the member's
+ * decisions, so that the same code explains both. `waitedMs` is how long its election timer has run.
  */
 export function explained(
   before: RaftNode,

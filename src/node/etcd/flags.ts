@@ -3,7 +3,6 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Timing } from './timers.js';
 import type { Roster } from './roster.js';
 
-/** What a member is started with. */
 export interface Start {
   readonly id: NodeId;
   /** Contains a folder for each member. */
@@ -16,7 +15,7 @@ export interface Start {
   readonly client: string;
 }
 
-/** The command line of a member. It announces the address of our link instead of its own. */
+/** The member advertises the proxy's address instead of its own. */
 export function flagsOf(
   { id, folder, timing, snapshotCount, own, client }: Start,
   roster: Roster,

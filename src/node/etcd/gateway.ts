@@ -16,7 +16,7 @@ export interface GatewayReply {
   readonly prev_kvs?: Pairs;
 }
 
-/** Null if there is no reply within `patience` ms. */
+/** Null if there is no reply within `timeoutMs`. */
 export async function ask(
   client: string,
   [path, body]: GatewayCall,
@@ -61,7 +61,7 @@ export function resultOf(
   return pair === undefined ? null : Buffer.from(pair.value ?? '', 'base64').toString();
 }
 
-/** A leader hands over, or removes or promotes one member. Null for all other orders. */
+/** The call that transfers leadership, or removes or promotes one member. Null for all other admin requests. */
 export function callForOrder(
   order: Order,
   leader: RaftNode,

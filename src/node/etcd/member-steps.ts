@@ -16,12 +16,12 @@ import type { Disk } from './disk.js';
 import { explained, type Deed } from './explained.js';
 import { Timers, type Timing } from './timers.js';
 
-/** Number of heartbeat intervals after which a leader takes a silent follower for unreachable. */
+/** Number of heartbeat intervals after which a leader considers a silent follower unreachable. */
 const SILENT = 3;
 
 const TIMER = { kind: 'deadline' } as const;
 
-/** What a member does, told as the steps of a node. */
+/** Tracks one member's state, and reports its changes as the steps of a Raft node. */
 export class Account {
   readonly id: NodeId;
   readonly disk: Disk;
@@ -32,7 +32,6 @@ export class Account {
   #faults: Faults = { paused: false, cut: [], down: true };
   readonly #diary = new Diary(this.boot, () => this.server);
   #isStarting = false;
-  /** When each peer last replied. */
   readonly #heard = new Map<NodeId, number>();
 
   constructor(id: NodeId, disk: Disk, timing: Timing) {
@@ -89,7 +88,6 @@ export class Account {
     return followersOf(this.#node).filter((id) => (this.#heard.get(id) ?? 0) > now() - time);
   }
 
-  /** A step of its Raft node. */
   take(deed: Deed, input: Observed = TIMER): Open {
     this.#diary.finish();
     const at = now();
@@ -105,7 +103,7 @@ export class Account {
     return this.#begin(input, at, input.kind === 'snapshot' ? emptied(before) : before, told);
   }
 
-  /** A request leaves it, in the step that it belongs to. Heartbeats to several followers are one step. */
+  /** Adds a sent request to the step that caused it. Heartbeats to several followers are one step. */
   send(sent: Sent, isHeartbeat: boolean): void {
     const commit = sent.path === '/append_entries' ? sent.body.leaderCommit : 0;
     const isCause = (fact: RaftFact) => {
@@ -132,7 +130,7 @@ export class Account {
     return this.take({ event: 'other', facts: [fact] });
   }
 
-  /** Something else than a step of its Raft node. */
+  /** Records an input that does not change the Raft state, such as a fault or a client's command. */
   note(input: Observed, faults: Partial<Faults> = {}): Open {
     this.#diary.finish();
     this.#faults = { ...this.#faults, ...faults };
@@ -140,7 +138,7 @@ export class Account {
     return this.#begin(input, now(), this.#node, []);
   }
 
-  /** Its process has started. It is shown once its disk says where it stands. */
+  /** Its process has started. It is shown once its state can be read from its disk. */
   start(): void {
     this.#isStarting = true;
   }
@@ -155,7 +153,7 @@ export class Account {
     this.timers.reset(now(), true);
   }
 
-  /** Its process has ended: only its disk is left. */
+  /** After its process has exited, only its disk is left. */
   end(wasKilled: boolean): void {
     this.#isStarting = false;
     this.disk.update();
@@ -167,13 +165,12 @@ export class Account {
     this.timers.pause(false);
   }
 
-  /** States values that no message explains, without claiming a reason. By default, those on its disk. */
+  /** Reports values that no message explains, without giving a reason. By default, those on its disk. */
   restate(state?: Partial<State>): void {
     if (state === undefined) this.#rest({ kind: 'snapshot' }, {});
     else this.take({ event: 'other', state, facts: [] }, { kind: 'snapshot' });
   }
 
-  /** It is as its disk says. */
   #rest(input: Observed, faults: Partial<Faults>): void {
     this.#diary.finish();
     const { id, disk } = this;
@@ -185,7 +182,7 @@ export class Account {
     const empty = emptyNode(id, [], members);
     this.#node = { ...empty, currentTerm, votedFor, log, commitIndex, lastApplied: commitIndex };
     this.#faults = { ...this.#faults, ...faults };
-    // The whole log is told, whatever was told before.
+    // Comparing with an empty node makes the event contain the whole log.
     this.#begin(input, now(), empty, []);
   }
 

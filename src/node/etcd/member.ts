@@ -32,7 +32,7 @@ export interface Shared {
   readonly memberOf: (id: NodeId) => string;
 }
 
-/** One member of etcd behind the interface of a node (docs/http.md). It answers while its process is down, too. */
+/** One etcd member behind the HTTP interface of a node (docs/http.md). It also responds while its process is down. */
 export class Member implements Served {
   readonly account: Account;
   readonly settings: Served['settings'];
@@ -45,7 +45,7 @@ export class Member implements Served {
   /** The addresses of the others, for `settings`. */
   readonly #peers = new Map<NodeId, URL>();
   #named = 0;
-  /** The highest index that it has told a client. */
+  /** The highest index in a reply to a client. */
   #replied = 0;
   /** True if it is to start as soon as its process has ended. */
   #startsAgain = false;
@@ -71,7 +71,6 @@ export class Member implements Served {
     };
   }
 
-  /** Learns where the other members answer. */
   meet(id: NodeId, url: URL): void {
     this.#peers.set(id, url);
   }
@@ -160,7 +159,7 @@ export class Member implements Served {
     if (this.#startsAgain) this.start();
   }
 
-  /** Passes an operator's order on to the leader. */
+  /** Forwards an admin request to the leader. */
   async order(_: NodeId, order: Order): Promise<Said> {
     const { members, memberOf } = this.#shared;
     const leader = members.find(({ account }) => account.id === this.account.node.leaderId) ?? this;
@@ -210,9 +209,8 @@ export class Member implements Served {
   }
 
   /**
-   * The index of a command that has been applied, which etcd does not tell: that of its entry after those committed
-   * before. A read has none, and gets that of the latest entry. Waits until the member's messages show that it has
-   * applied the entry.
+   * etcd does not return the index of a command, so this looks for its entry after those committed before. A read has
+   * no entry, and gets the latest index. Waits until the member's messages show that it has applied the entry.
    */
   async #indexOf(command: Command, before: number): Promise<number> {
     const text = formatCommand(command);
@@ -229,7 +227,7 @@ export class Member implements Served {
   }
 }
 
-/** A leader that hears from no majority gives up (D§6.2). Only its own log says so. */
+/** A leader that hears from no majority steps down (D§6.2). Only its log output shows this. */
 const STEPS_DOWN = 'stepped down to follower since quorum is not active';
 
 type Answer = Omit<Answered, 'exchange' | 'arrives'>;

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/raft/node.js';
 
-/** The names of members by their IDs, as their entries in the log tell. */
+/** The names of members by their IDs, learned from entries in the log. */
 export class Names {
   readonly #names = new Map<string, NodeId>();
 

@@ -44,7 +44,7 @@ export function applies(account: Account): void {
   account.take({ event: 'snapshot', state }, { kind: 'compact', index: disk.start });
 }
 
-/** Unlike the paper, etcd goes by a configuration only once it has applied its entry. */
+/** Unlike the paper, etcd uses a configuration only once it has applied its entry. */
 function configures(account: Account): void {
   const { id, disk, node } = account;
   const { configured } = disk.log.truncate(node.lastApplied);

@@ -4,8 +4,8 @@ import type { Socket } from 'node:net';
 import type { Writable } from 'node:stream';
 
 /**
- * Starts a program that ends with this one, even after `kill -9`. A second shell waits at a pipe: if this program ends,
- * the pipe closes without the word that all is well, and the shell kills the other.
+ * Starts a program that exits with this one, even after `kill -9`. A second shell waits on a pipe: if the pipe closes
+ * without a line, this program has died, and the shell kills the other.
  */
 const WATCHED = '(read -r word <&3 || kill -9 $$) >/dev/null 2>&1 & exec "$@" 3<&-';
 
@@ -29,9 +29,8 @@ export class MemberProcess {
   readonly #program: string;
   readonly #options: () => readonly string[];
   #child: ChildProcess | null = null;
-  /** Called when the process has ended. */
   onEnd: (wasKilled: boolean) => void = () => undefined;
-  /** Called after that if it has ended by itself, with its reason. */
+  /** Called after `onExit` if the process was not killed. */
   onQuit: (reason: string) => void = () => undefined;
   /** Called with each line of its log. */
   onLine: (line: string) => void = () => undefined;

@@ -8,10 +8,10 @@ import { FrameReader, type StreamKind } from './frames.js';
 import { Lane, type Traffic } from './delayed-connection.js';
 import { readMessage, type Message } from './messages.js';
 
-/** What the links need to know of the members, and whom they tell of the messages. */
+/** The callbacks through which the proxy sees the members' state and reports their messages. */
 export interface Surroundings {
   readonly names: Names;
-  /** Reads what the members have saved, which tells their names. */
+  /** Reads the members' disks, which contain their names. */
   readonly look: () => void;
   readonly isPaused: (member: NodeId) => boolean;
   readonly isRunning: (member: NodeId) => boolean;
@@ -141,7 +141,7 @@ export class Links {
     onward.end(body);
   }
 
-  /** A member can call before it has saved the entries that tell its name. */
+  /** A member can connect before it has saved the entries that contain its name. */
   async #nameOf(id: string): Promise<NodeId> {
     const { names, look } = this.#around;
     if (id === '') return id;

@@ -12,7 +12,7 @@ import type { Open } from './step-buffer.js';
 import type { Message } from './messages.js';
 import { applies, givesUp } from './own-steps.js';
 
-/** A member has handled a request. Several requests can have one reply, which `arrives` only for the last of them. */
+/** Several requests can share one reply, so `arrives` is given only for the last of them. */
 export function handles(
   account: Account,
   call: Call,
@@ -61,7 +61,6 @@ function installed({ log, commitIndex }: RaftNode, { path, body }: RaftRequest):
   return { log: index <= commitIndex || hasTerm(log, index, term) ? log : Log.of([], snapshot) };
 }
 
-/** A member gets the reply to its request. */
 export function hears(account: Account, call: Call, state: Partial<State>): void {
   const { exchange, to: peer, request, reply } = call;
   if (reply === null) return;

@@ -18,7 +18,7 @@ export interface Open extends Omit<Taken, 'after'> {
 /** Messages that leave within this many ms after a step belong to it. */
 const ONE_STEP = 30;
 
-/** The steps of a member, told once their messages have left. */
+/** Holds a member's steps until their messages have left, then publishes them. */
 export class Diary {
   readonly past = new Past();
   readonly #boot: string;
@@ -41,7 +41,7 @@ export class Diary {
     return open;
   }
 
-  /** The latest open step that fits. */
+  /** The latest open step that matches. */
   find(fits: (step: Open) => boolean): Open | undefined {
     return this.#open.findLast(fits);
   }
@@ -52,7 +52,6 @@ export class Diary {
     if (last?.after === null) last.after = this.#server();
   }
 
-  /** Tells all steps, or those up to the given one. */
   #tell(last: Open): void {
     const end = this.#open.indexOf(last);
     if (end === -1) return;

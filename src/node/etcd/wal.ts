@@ -41,7 +41,7 @@ const CHECKSUM = 4;
 
 const NAME = /^[\da-f]{16}-[\da-f]{16}\.wal$/;
 
-/** Size in bytes of the length before each record. */
+/** Each record starts with its length. */
 const HEAD = 8;
 
 /**

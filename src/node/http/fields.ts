@@ -5,7 +5,7 @@ import { recordSchema } from '../../external/observed/rpc-schemas.js';
 import { latestTerm } from './clock.js';
 import { words } from './words.js';
 
-/* Checks for the fields of bodies. The message of each says what the field must be. */
+/* Schemas for the fields of bodies. The error message of each says what the field must be. */
 
 export const whole = (least: number) => {
   const expected = words.whole(least);
@@ -23,7 +23,6 @@ export const flag = v.boolean(words.flag);
 const text = (most: number) =>
   v.pipe(v.string(words.text), v.maxLength(most, words.shortText(most)));
 
-/** A check for the name of a node. */
 export type Name = v.GenericSchema<unknown, NodeId>;
 
 export const oneOf = (ids: readonly NodeId[]): Name => v.picklist(ids, words.oneOf(ids));

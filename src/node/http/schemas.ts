@@ -49,7 +49,7 @@ const snapshotFields = (peer: Name) => ({
   lastConfig: v.optional(v.nullable(configuration), null),
 });
 
-/** Body of `/install_snapshot`: a whole snapshot, or a piece of its text. */
+/** Body of `/install_snapshot`: a whole snapshot, or a chunk of its text. */
 const snapshotRequest = (peer: Name) => {
   const entire = v.object({ ...snapshotFields(peer), data: state });
   const piece = v.object({
@@ -67,7 +67,7 @@ const snapshotRequest = (peer: Name) => {
   );
 };
 
-/** The RPCs that a process answers and sends: both bodies, and the caller that the request names. */
+/** The schemas of both bodies of each RPC, and the sender that a request names. */
 export const rpcs: {
   readonly [Path in RpcPath]: {
     readonly request: (peer: Name) => v.GenericSchema<unknown, Rpcs[Path]['request']>;
@@ -150,7 +150,6 @@ export function faultRequest(peer: Name) {
   return v.object({ peer: v.optional(peer) });
 }
 
-/** A whole number in a query. */
 const digits = (least: number) =>
   v.pipe(v.string(), v.regex(/^\d+$/, words.whole(least)), v.transform(Number), whole(least));
 
@@ -191,7 +190,7 @@ export function readClientReply(
   return reply.ok && PASSED_ON.has(status) ? { status, body: reply.value } : NONSENSE;
 }
 
-/** A leader's reply to a forwarded order. */
+/** A leader's reply to a forwarded admin request. */
 export function readOrderReply(outcome: Outcome): Said | Failed {
   if ('failure' in outcome) return outcome;
   const { status, text } = outcome;

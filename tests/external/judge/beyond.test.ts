@@ -28,7 +28,7 @@ function accusationsIn(text: string): readonly string[] {
 
 const SHOWN = /^(?:snapshot-(?:taken|sent|installed)|pre-vote-granted|became-leader)$/;
 
-/** What the page shows of snapshots, elections and members. */
+/** The facts and final states that the page shows for snapshots, elections and members. */
 const shownOf = (worlds: readonly World[]) => ({
   facts: worlds.flatMap(({ event }) =>
     event.facts
@@ -45,11 +45,11 @@ const shownOf = (worlds: readonly World[]) => ({
     ]),
 });
 
-describe('simulated runs, written down and read again', () => {
+describe('a simulated run that is written as a trace and parsed again', () => {
   it.each([
     ['any capabilities', anyCapabilities],
     ['snapshots and members', fc.constant(['snapshots', 'learners', 'joint-consensus'] as const)],
-  ])('with %s are never accused, and show the same', (_, names) => {
+  ])('has no findings and replays to the same state, with %s', (_, names) => {
     for (const worlds of runsWith(names)) {
       const text = traceOf(worlds);
       expect(accusationsIn(text)).toEqual([]);
@@ -59,13 +59,16 @@ describe('simulated runs, written down and read again', () => {
 
   let texts: readonly string[] | undefined;
 
-  it.each(Object.entries(STYLES))('are never accused as a lab’s log with %s', (_, style) => {
-    texts ??= Array.from(runsWith(fc.constant(['snapshots'])), traceOf);
-    expect(texts.join()).toContain('"ev":"snapshot"');
-    for (const text of texts.map((one) => inStyle(one, style))) {
-      const late = text.slice(text.indexOf('\n', text.length / 2) + 1);
-      expect([...accusationsIn(text), ...accusationsIn(late)]).toEqual([]);
-      expect(retold(late).length).toBeGreaterThan(0);
-    }
-  });
+  it.each(Object.entries(STYLES))(
+    'has no findings when written like a student’s log with %s',
+    (_, style) => {
+      texts ??= Array.from(runsWith(fc.constant(['snapshots'])), traceOf);
+      expect(texts.join()).toContain('"ev":"snapshot"');
+      for (const text of texts.map((one) => inStyle(one, style))) {
+        const late = text.slice(text.indexOf('\n', text.length / 2) + 1);
+        expect([...accusationsIn(text), ...accusationsIn(late)]).toEqual([]);
+        expect(retold(late).length).toBeGreaterThan(0);
+      }
+    },
+  );
 });

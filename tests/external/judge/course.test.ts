@@ -10,18 +10,18 @@ const elections = [
   'LEAD S1 becomes leader T2',
 ];
 
-describe('a text log of a course', () => {
-  it('shows that a server goes on as leader beside the new one', () => {
+describe('a student’s text log', () => {
+  it('breaks Election Safety when a former leader keeps leading in the new term', () => {
     const harms = harmsIn(...elections, 'TIMR S2 Leader, sends heartbeats T2');
     expect(harms).toMatchObject([{ promise: 'election-safety', nodes: ['S1', 'S2'], term: 2 }]);
   });
 
   it.each([
-    ['hears of a later term', 'TERM S2 Term 2 is higher, updating'],
-    ['speaks of another that leads', 'INFO S2 <- S1 S1 is elected leader T2'],
-    ['follows', 'INFO S2 Following the new leader S1 T2'],
-    ['does not say in which term it leads', 'TIMR S2 Leader, sends heartbeats'],
-  ])('accuses nobody that %s', (_, line) => {
+    ['learns of a later term', 'TERM S2 Term 2 is higher, updating'],
+    ['mentions another leader', 'INFO S2 <- S1 S1 is elected leader T2'],
+    ['follows the new leader', 'INFO S2 Following the new leader S1 T2'],
+    ['sends heartbeats without logging a term', 'TIMR S2 Leader, sends heartbeats'],
+  ])('has no violation when a former leader %s', (_, line) => {
     expect(harmsIn(elections[0] ?? '', elections[2] ?? '', line)).toEqual([]);
   });
 });

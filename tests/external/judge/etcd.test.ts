@@ -41,8 +41,8 @@ const restarts = (trace: EtcdTrace) =>
   );
 
 /** For each difference between etcd-raft and Figure 2: a correct trace, and one with an error in the same place. */
-describe('a trace of etcd-raft is judged by its own rules', () => {
-  it('a follower may answer only how far it has committed', () => {
+describe('the judge, on a trace of etcd-raft', () => {
+  it('lets a follower confirm only up to its commitIndex, but not an entry that it lacks', () => {
     const asked = { type: 'MsgApp', to: 2, index: 1, logTerm: 1, entries: 2 };
     const committed = () =>
       led()
@@ -56,7 +56,7 @@ describe('a trace of etcd-raft is judged by its own rules', () => {
     expect(findingsIn(led().message(1, asked).stored(2, {}, 3))).toEqual(['entries-unstored']);
   });
 
-  it('majorities are counted over the voters of the time, in both groups while they change', () => {
+  it('counts votes among the current voters, and in both groups of a joint configuration', () => {
     expect(elected([[1, 2, 3], []], [2])).toEqual([]);
     expect(elected([[1, 2, 3, 4, 5], []], [2])).toEqual(['elected-by-few']);
     expect(
@@ -79,21 +79,21 @@ describe('a trace of etcd-raft is judged by its own rules', () => {
     ).toEqual(['elected-by-few']);
   });
 
-  it('copies are counted over the voters of the time', () => {
+  it('counts copies of an entry among the current voters', () => {
     expect(findingsIn(commits([1, 2, 3]))).toEqual([]);
     expect(findingsIn(commits([1, 2, 3, 4]))).toEqual(['committed-by-few']);
     expect(findingsIn(commits([1, 2, 3], [1, 3, 4]))).toEqual(['committed-by-few']);
   });
 
-  it('a leader may step down by itself, right after a proposal', () => {
+  it('lets a leader step down right after a proposal, but lets no follower accept one', () => {
     const trace = led().event('Replicate', 1).event('Ready', 1, { log: 4 });
     expect(findingsIn(trace.event('BecomeFollower', 1, { role: 'Follower' }))).toEqual([]);
-    // A follower cannot take any.
+    // A follower must not accept a proposal.
     trace.event('Replicate', 1).event('Ready', 1, { log: 5 });
     expect(findingsIn(trace)).toEqual(['command-taken']);
   });
 
-  it('a candidate may be put off without an answer, and its term with it', () => {
+  it('lets servers ignore a candidate and its term', () => {
     const trace = led().event('BecomeCandidate', 3, { term: 2, vote: 3, role: 'Candidate' });
     for (const to of [1, 2]) trace.message(3, { type: 'MsgVote', to });
     // So the leader still knows who has its entries.
@@ -101,21 +101,21 @@ describe('a trace of etcd-raft is judged by its own rules', () => {
     expect(findingsIn(trace.event('Commit', 1, { commit: 3 }))).toEqual(['committed-by-few']);
   });
 
-  it('who hears from an old term says which one it is now, without refusing', () => {
+  it('accepts a reply to an old leader that has the new term but no rejection flag', () => {
     const trace = led().event('BecomeCandidate', 3, { term: 2, vote: 3, role: 'Candidate' });
     trace.message(1, { type: 'MsgHeartbeat', to: 3 }).message(3, { type: 'MsgAppResp', to: 1 });
     trace.event('BecomeFollower', 1, { term: 2, vote: 0, role: 'Follower' });
     expect(findingsIn(trace)).toEqual([]);
   });
 
-  it('a term may rise by a message that is not traced', () => {
+  it('lets a term rise through an untraced message, but lets no election skip a term', () => {
     expect(findingsIn(led().event('BecomeFollower', 3, { term: 7 }))).toEqual([]);
     // But starting an election must not skip a term.
     const skips = led().event('BecomeCandidate', 3, { term: 7, vote: 3, role: 'Candidate' });
     expect(findingsIn(skips)).toEqual(['term-unexplained']);
   });
 
-  it('changes of the members are entries, and several proposals can go into the log at once', () => {
+  it('treats membership changes as entries, and allows several proposals in one write', () => {
     const trace = led().event('Replicate', 1).event('ChangeConf', 1).event('Replicate', 1);
     trace.event('Ready', 1, { log: 6 }).event('ChangeConf', 1).event('Ready', 1, { log: 7 });
     const last = readAll(trace.text).recordings[0]?.steps.findLast(({ node }) => node === 'S1');
@@ -123,7 +123,7 @@ describe('a trace of etcd-raft is judged by its own rules', () => {
     expect(findingsIn(trace)).toEqual([]);
   });
 
-  it('what a server had not yet written to disk may be lost, but nothing that another has heard', () => {
+  it('reports a lost entry after a restart only if the leader received its acknowledgement', () => {
     const answer = { type: 'MsgAppResp', to: 1, index: 3 };
     expect(restarts(sent().event('Ready', 2, { log: 3 }).message(2, answer, false))).toEqual([]);
     expect(restarts(sent().event('Ready', 2, { log: 3 }).message(2, answer))).toEqual([

@@ -38,29 +38,29 @@ const gapsOf = (text: string) => judged(text).gaps.map(({ of }): Unjudged => of)
 
 const KINDS = ['start', 'timeout', 'send', 'request', 'reply', 'command', 'stop'] as const;
 
-describe('what is not recorded', () => {
+describe('an incomplete trace', () => {
   const right = sample('right');
 
-  it.each(KINDS)('is not held against anybody: lines of the kind %s', (kind) => {
+  it.each(KINDS)('has no findings when %s lines are missing, or are the only lines', (kind) => {
     expect(told(judged(written(right.filter(({ ev }) => ev !== kind))))).toEqual([]);
     expect(told(judged(written(right.filter(({ ev }) => ev === kind))))).toEqual([]);
   });
 
   it.each(['role', 'currentTerm', 'votedFor', 'log', 'commitIndex', 'matchIndex', 'deadline'])(
-    'is not held against anybody: %s',
+    'has no findings when the field %s is missing',
     (field) => {
       expect(told(judged(without(right, field)))).toEqual([]);
     },
   );
 
-  it('is named, with what could not be judged for it', () => {
+  it('lists the aspects that could not be checked', () => {
     expect(gapsOf(written(right))).toEqual([]);
     expect(gapsOf(without(right, 'log'))).toEqual(['logs']);
     expect(gapsOf(written(right.filter(({ ev }) => ev !== 'reply')))).toEqual(['answers']);
     expect(gapsOf(without(right, 'currentTerm'))).toEqual(['everything']);
   });
 
-  it('hides a mistake only where that rests on it', () => {
+  it('hides a bug only when its evidence is missing', () => {
     const wrong = sample('half');
     expect(told(judged(without(wrong, 'log')))[0]).toBe('25 S0 candidates-2');
     expect(told(judged(written(wrong.filter(({ ev }) => ev !== 'reply'))))).toEqual([]);

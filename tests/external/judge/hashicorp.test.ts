@@ -23,18 +23,18 @@ const termsIn = (text: string) =>
   );
 
 describe('a log of hashicorp/raft', () => {
-  it('names a term before the pre-vote, which may fail again and again', () => {
+  it('does not start a term for a pre-vote that keeps failing', () => {
     const text = log(stands(1, 3), asks(1, 3), stands(1, 3), asks(1, 3), stands(2, 3), leads(2));
     expect(judged(text).findings).toEqual([]);
     // Only the leader has started the term.
     expect(termsIn(text)).toEqual(['timeout leader 3']);
   });
 
-  it('may not tell of the pre-vote, where only more important lines are kept', () => {
+  it('has no findings when the log level hides the pre-votes', () => {
     expect(judged(log(stands(1, 3), stands(1, 3), stands(1, 4), leads(1))).findings).toEqual([]);
   });
 
-  it('shows two leaders of one term', () => {
+  it('breaks Election Safety when two servers lead one term', () => {
     const text = log(stands(1, 3), asks(1, 3), stands(2, 3), asks(2, 3), leads(1), leads(2));
     expect(judged(text).harms).toMatchObject([{ promise: 'election-safety', term: 3 }]);
   });

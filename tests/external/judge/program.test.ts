@@ -37,14 +37,14 @@ async function run(...args: readonly string[]) {
 const sample = (name: string) => `tests/external/judge/samples/${name}.ndjson`;
 
 describe('npm run judge', () => {
-  it('says of the documented run what is documented', async () => {
+  it('prints the documented output for the documented run', async () => {
     const { status, lines, errors } = await run(file(example));
     expect([status, errors]).toEqual([1, []]);
     expect(`${lines.join('\n')}\n`).toBe(said);
     expect(await run(file(example), '--json')).toMatchObject({ status: 1, lines: [inJson.trim()] });
   });
 
-  it('ends with 0 where nothing is wrong', async () => {
+  it('exits with 0 when nothing is wrong', async () => {
     const right = { status: 0, errors: [] };
     expect(await run(sample('right'))).toMatchObject({
       ...right,
@@ -54,7 +54,7 @@ describe('npm run judge', () => {
     expect(await run(sample('right'), '--json')).toMatchObject({ ...right, lines: [json] });
   });
 
-  it('does not let a name from the file command the terminal, or pass for a line of its own', async () => {
+  it('escapes a line break in a server’s name, so that it cannot fake a line of the report', async () => {
     const named = example.replaceAll('"node":3', String.raw`"node":"x\u001b[31m\nNothing"`);
     const { lines } = await run(file(named));
     expect(lines.some((line) => line.includes('\n'))).toBe(false);
@@ -63,14 +63,14 @@ describe('npm run judge', () => {
     );
   });
 
-  it('names the file of each step where there are several', async () => {
+  it('names the file of each wrong step when there are several files', async () => {
     const [first = '', ...rest] = example.trim().split('\n');
     const names = [file(first, 'a.ndjson'), file(rest.join('\n'), 'b.ndjson')];
     const { lines } = await run(...names, '--json');
     expect(JSON.parse(lines[0] ?? '')).toMatchObject({ wrong: [{ file: names[1], line: 6 }] });
   });
 
-  it('speaks Chinese where it is asked to', async () => {
+  it('prints the report in Chinese with --language zh', async () => {
     const { lines } = await run(sample('half'), '--language', 'zh');
     expect(lines[1]).toMatch(/^ {2}第 25 行：S0 .*（候选人规则 2，§5\.2）$/);
   });
@@ -82,13 +82,13 @@ describe('npm run judge', () => {
     [['README.md'], /^README\.md: This is neither a saved run nor a known kind/],
     [['--fast'], /--fast/],
     [['--language', 'tlh', 'x'], /^--language must be one of en, zh\.$/],
-  ])('says in a sentence what is wrong with %j, and ends with 2', async (args, sentence) => {
+  ])('prints an error and exits with 2 for the arguments %j', async (args, sentence) => {
     const { status, lines, errors } = await run(...args);
     expect([status, lines]).toEqual([2, []]);
     expect(errors.join('\n')).toMatch(sentence);
   });
 
-  it('is there as a script that prints nothing else, and reads standard input', () => {
+  it('reads standard input and prints only the JSON when run through npm', () => {
     const { status, stdout } = spawnSync('npm', ['run', '-s', 'judge', '--', '-', '--json'], {
       encoding: 'utf8',
       input: example,
@@ -96,7 +96,7 @@ describe('npm run judge', () => {
     expect([status, stdout]).toEqual([1, inJson]);
   });
 
-  it('reads what the recorder in TypeScript writes', async () => {
+  it('reads the output of the documented TypeScript recorder', async () => {
     const [recorder = ''] = blocks('ts');
     const written = join(folder, 'typescript.ndjson');
     const program = join(folder, 'recorder.ts');
@@ -116,7 +116,7 @@ describe('npm run judge', () => {
   });
 
   it.runIf(spawnSync('python3', ['--version']).status === 0)(
-    'reads what the recorder in Python writes',
+    'reads the output of the documented Python recorder',
     async () => {
       const [recorder = ''] = blocks('python');
       const program = `${recorder}

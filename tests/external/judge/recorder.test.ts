@@ -69,8 +69,8 @@ const MISTAKES = [
   ['vote-unnoted', '-seed 6', 'request-vote-2'],
 ] as const;
 
-describe.each(Object.entries(SAMPLES))('the run that lies here as %s', (name, { first, harms }) => {
-  it('is judged', () => {
+describe.each(Object.entries(SAMPLES))('the saved sample %s', (name, { first, harms }) => {
+  it('has the expected first finding and violations', () => {
     const verdict = judged(readFileSync(`tests/external/judge/samples/${name}.ndjson`, 'utf8'));
     expect(told(verdict)[0]).toBe(first);
     expect(verdict.harms.map(({ step, promise }) => `${step.place.line} ${promise}`)).toEqual(
@@ -99,16 +99,19 @@ describe.runIf(hasGo)('the recorder for Go', () => {
     return readFileSync(trace, 'utf8');
   }
 
-  it.each(Object.entries(SAMPLES))('writes what lies here as %s', async (name, { args }) => {
+  it.each(Object.entries(SAMPLES))('reproduces the saved sample %s', async (name, { args }) => {
     await expect(record(args)).toMatchFileSnapshot(`samples/${name}.ndjson`);
   });
 
-  it.each(MISTAKES)('shows what is wrong: %s', (mistake, args, rule) => {
-    const { findings } = judged(record(`${args} -mistake ${mistake}`));
-    expect(findings[0]?.rule).toBe(rule);
-  });
+  it.each(MISTAKES)(
+    'records enough to find the rule broken by the bug %s',
+    (mistake, args, rule) => {
+      const { findings } = judged(record(`${args} -mistake ${mistake}`));
+      expect(findings[0]?.rule).toBe(rule);
+    },
+  );
 
-  it.each([1, 2, 3, 4, 5])('shows nothing wrong where nothing is (seed %i)', (seed) => {
+  it.each([1, 2, 3, 4, 5])('records a correct run without findings (seed %i)', (seed) => {
     expect(told(judged(record(`-nodes 5 -seed ${seed}`)))).toEqual([]);
   });
 });

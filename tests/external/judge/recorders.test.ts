@@ -60,7 +60,7 @@ const AWKWARD = {
   },
 } as const;
 
-it('stand in the document by the names of their files', () => {
+it('the docs contain a recorder for each tested language', () => {
   expect(files.map(({ name }) => name)).toEqual(Object.keys(LANGUAGES));
 });
 
@@ -94,7 +94,7 @@ describe.each(files)('$name', (file) => {
   const programs = LANGUAGES[file.name as keyof typeof LANGUAGES];
   const isInstalled = spawnSync(programs[0].split(' ')[0] ?? '', ['--version']).status === 0;
 
-  it.runIf(isInstalled)('writes what can be read and judged', async () => {
+  it.runIf(isInstalled)('writes a trace in which the judge finds the double vote', async () => {
     const text = await record(file, programs);
     expect(told(judged(text))).toEqual(['7 S3 request-vote-2']);
     const last = readAll(text).recordings[0]?.steps.at(-1);
@@ -108,21 +108,24 @@ describe.each(files)('$name', (file) => {
     ]);
   });
 
-  it.runIf(isInstalled)('writes valid JSON for every value, and keeps its names', async () => {
-    const { programs: awkward, commands } = AWKWARD[file.name as keyof typeof AWKWARD];
-    const text = await record(file, awkward);
-    const lines = text
-      .trimEnd()
-      .split('\n')
-      .map((line) => JSON.parse(line) as { ev: string; req: unknown });
-    expect(lines.flatMap(({ ev, req }) => (ev === 'command' ? [req] : []))).toEqual(commands);
-    const { unread, recordings } = readAll(text);
-    expect(unread).toEqual([]);
-    const last = recordings[0]?.steps.findLast(({ event }) => event === 'command');
-    expect(last).toMatchObject({
-      node: 'S1',
-      state: { role: 'leader', currentTerm: 1, votedFor: 'S1' },
-    });
-    expect(last?.state.log).toHaveLength(commands.length);
-  });
+  it.runIf(isInstalled)(
+    'writes valid JSON for unusual commands, and keeps their field names',
+    async () => {
+      const { programs: awkward, commands } = AWKWARD[file.name as keyof typeof AWKWARD];
+      const text = await record(file, awkward);
+      const lines = text
+        .trimEnd()
+        .split('\n')
+        .map((line) => JSON.parse(line) as { ev: string; req: unknown });
+      expect(lines.flatMap(({ ev, req }) => (ev === 'command' ? [req] : []))).toEqual(commands);
+      const { unread, recordings } = readAll(text);
+      expect(unread).toEqual([]);
+      const last = recordings[0]?.steps.findLast(({ event }) => event === 'command');
+      expect(last).toMatchObject({
+        node: 'S1',
+        state: { role: 'leader', currentTerm: 1, votedFor: 'S1' },
+      });
+      expect(last?.state.log).toHaveLength(commands.length);
+    },
+  );
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { judged } from '../../support/traces.js';
 
-/** The errors in a run, and how serious they are. */
+/** The findings for these lines, with their severities. */
 const found = (...lines: readonly object[]) =>
   judged(lines.map((line) => JSON.stringify(line)).join('\n')).findings.map(
     ({ what, weight, step }) => `${step.place.line} ${what.kind} ${weight}`,
@@ -39,19 +39,19 @@ const hears = (req: object, res: object, state?: object) => ({
   state,
 });
 
-describe('what a server sends', () => {
+describe('a sent request', () => {
   const steppedDown = [
     start(1, { role: 'leader', votedFor: 1 }),
     hears(append({ Term: 2 }), { Term: 3, Success: false }, { role: 'follower', currentTerm: 3 }),
   ];
 
-  it('is an AppendEntries only if it leads', () => {
+  it('is reported if it is an AppendEntries from a server that does not lead its term', () => {
     expect(found(...steppedDown, sends(append()))).toEqual(['3 office-misstated promise']);
     // An earlier request may be written down late.
     expect(found(...steppedDown, sends(append({ Term: 2 })))).toEqual([]);
   });
 
-  it('is a request for votes only if it is a candidate', () => {
+  it('is reported if it is a RequestVote from a server that is not a candidate', () => {
     const stands = { role: 'candidate', currentTerm: 3, votedFor: 1 };
     const asks = { ...vote, CandidateId: 1 };
     const timeout = { node: 1, ev: 'timeout', state: stands };
@@ -69,14 +69,18 @@ describe('what a server sends', () => {
     expect(found(...all)).toEqual(['5 office-misstated promise']);
   });
 
-  it('are the entries that stand in its own log, from nextIndex on', () => {
-    const leads = { role: 'leader', currentTerm: 3, votedFor: 1, nextIndex: { 2: 3 } };
-    const heard = hears(append(), { Term: 3, Success: true });
-    const sent = (...all: readonly object[]) =>
-      found(start(1, leads), heard, ...all.map((req) => sends(req)));
-    const right = append({ Entries: [[2, 'x']] });
+  const leads = { role: 'leader', currentTerm: 3, votedFor: 1, nextIndex: { 2: 3 } };
+  const heard = hears(append(), { Term: 3, Success: true });
+  const sent = (...all: readonly object[]) =>
+    found(start(1, leads), heard, ...all.map((req) => sends(req)));
+  const right = append({ Entries: [[2, 'x']] });
+
+  it('is reported if its entries differ from the sender’s log', () => {
     expect(sent(right)).toEqual([]);
     expect(sent(append({ Entries: [[2, 'y']] }))).toEqual(['3 entries-misstated promise']);
+  });
+
+  it('is reported if it starts after nextIndex three times in a row', () => {
     // nextIndex may have been lowered since it was looked up, but not every time.
     const late = append({ PrevLogIndex: 3, PrevLogTerm: 2 });
     expect(sent(late, late, right, late)).toEqual([]);
@@ -94,8 +98,8 @@ const answers = (req: object, res: object, state?: object) => ({
   state,
 });
 
-describe('what a server answers', () => {
-  it('deletes only what the leader contradicts, whether commands are recorded or not', () => {
+describe('a handled request', () => {
+  it('is reported if the server deletes entries that do not conflict with the leader’s', () => {
     const asks = append({ LeaderId: 2, Entries: [[3, 'd']] });
     const refuses = (kept: number) =>
       answers(asks, { Term: 3, Success: false }, { currentTerm: 3, log: log.slice(0, kept) });
@@ -103,7 +107,7 @@ describe('what a server answers', () => {
     expect(found(start(1), refuses(1))).toEqual(['2 entries-lost promise']);
   });
 
-  it('is the same vote once more, for whom it has voted', () => {
+  it('is reported if the server denies its chosen candidate a repeated vote while there is no leader', () => {
     const state = { currentTerm: 3, votedFor: 2 };
     const voted = answers(vote, { Term: 3, VoteGranted: true }, state);
     const refuses = answers(vote, { Term: 3, VoteGranted: false });
@@ -115,7 +119,7 @@ describe('what a server answers', () => {
   });
 });
 
-it('matchIndex never falls by a late reply', () => {
+it('a leader is reported if a late reply lowers matchIndex', () => {
   const leads = { role: 'leader', currentTerm: 3, votedFor: 1, matchIndex: { 2: 3 } };
   const late = (matchIndex: object) =>
     found(start(1, leads), hears(append(), { Term: 3, Success: true }, { matchIndex }));
@@ -123,19 +127,19 @@ it('matchIndex never falls by a late reply', () => {
   expect(late({ 2: 2 })).toEqual(['2 match-lowered time']);
 });
 
-describe('where a line cannot be read', () => {
+describe('a suspicious step', () => {
   const req = append({ LeaderId: 2, Term: 2 });
   const state = { log: log.slice(0, 1) };
   const loses = { node: 1, ev: 'request', peer: 2, req, res: { Term: 2, Success: true }, state };
   const lines = [start(1), loses].map((line) => JSON.stringify(line));
 
-  it('nothing is concluded from what it may have told', () => {
+  it('is not reported when an unreadable line precedes it', () => {
     expect(judged(lines.join('\n')).findings).toHaveLength(1);
     const cut = '{"node":1,"ev":"request","peer":2,"req":{"Term"';
     expect(judged([lines[0], cut, lines[1]].join('\n')).findings).toEqual([]);
   });
 
-  it('nor from what was before a file begins', () => {
+  it('is not reported when it depends on state from before the trace begins', () => {
     const begins = JSON.stringify({ node: 1, ev: 'other', state: { role: 'follower' } });
     expect(judged([begins, lines[1]].join('\n')).findings).toEqual([]);
   });

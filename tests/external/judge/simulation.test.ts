@@ -14,9 +14,9 @@ import {
   worldsOf,
 } from '../../support/traces.js';
 
-describe('our own simulation, written down and read again', () => {
+describe('a simulated run that is written as a trace and parsed again', () => {
   // `npm run soak` judges a thousand of them.
-  it('is judged right, whatever befalls it', () => {
+  it('has no findings under random faults', () => {
     fc.assert(
       fc.property(script, (one) => {
         const run = new Noted({ seed: one.seed, nodes: one.nodes });
@@ -27,7 +27,7 @@ describe('our own simulation, written down and read again', () => {
     );
   });
 
-  it('shows the states that its nodes had', () => {
+  it('ends with the states that its nodes had', () => {
     const worlds = worldsOf(originOf(null, runs['always-truncates']), 1500);
     const { steps } = readAll(traceOf(worlds)).recordings[0]!;
     for (const { id, node, status } of worlds.at(-1)!.servers) {
@@ -55,10 +55,10 @@ const ELSEWHERE: Partial<Record<MistakeName, string>> = {
   'commits-blindly': 'nothing',
 };
 
-describe.each(FIGURE_2_MISTAKES)('a run with the mistake %s', (mistake) => {
+describe.each(FIGURE_2_MISTAKES)('a run with the bug %s', (mistake) => {
   const worlds = worldsOf(originOf(mistake, runs[mistake]), 1500);
 
-  it('is judged wrong where the engine says so', () => {
+  it('has its first finding at the event that the engine marks as wrong', () => {
     const wrong = firstJudged(worlds);
     const kinds = wrong?.event.facts.map(({ kind }): string => kind) ?? ['nothing'];
     const elsewhere = ELSEWHERE[mistake];
@@ -69,7 +69,7 @@ describe.each(FIGURE_2_MISTAKES)('a run with the mistake %s', (mistake) => {
     expect([isThere, kinds]).toEqual([true, kinds]);
   });
 
-  it('leads to that mistake, if to any', () => {
+  it('is matched to that bug if it has findings', () => {
     const { findings, mistakes: like } = judged(traceOf(worlds));
     expect(findings.length === 0 ? [mistake] : like).toContain(mistake);
   });

@@ -28,7 +28,7 @@ describe('a recorded snapshot', () => {
     expect(kindsIn(written(start, install(2, term, log)))).toEqual(kinds);
   });
 
-  it('contains only committed entries', () => {
+  it('is reported if it contains uncommitted entries', () => {
     expect([1, 2].map(upTo).map(kindsIn)).toEqual([[], ['snapshot-uncommitted']]);
   });
 
@@ -45,7 +45,7 @@ describe('a recorded snapshot', () => {
     expect(readAll(text).recordings[0]?.steps.at(-1)?.state.log?.length).toBe(1e9);
   });
 
-  it('whose index is never recorded leaves the logs unchecked, and says what to record', () => {
+  it('leaves the logs unchecked if its index is never recorded, and the verdict asks for that index', () => {
     const leads = { ev: 'timeout', state: { ...begun, role: 'leader', commitIndex: 3 } };
     const { findings, gaps } = judged(written(leads, { ev: 'other', state: { log: [1] } }));
     expect(findings).toEqual([]);
@@ -77,7 +77,7 @@ describe('an election with the votes of S1 and S2 among five servers', () => {
       },
       false,
     ],
-  ])('with %j is won: %s', (members, isWon) => {
+  ])('with the members %j has a majority: %s', (members, isWon) => {
     const text = written(
       { ev: 'start', state: { ...begun, ...members } },
       install(1, 1, [1, 1]),

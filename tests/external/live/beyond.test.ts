@@ -11,8 +11,8 @@ import { Nodes } from '../../node/http/nodes.js';
 import { readEvents } from '../../support/events.js';
 import { seen } from '../../support/watching.js';
 
-describe('Real processes beyond Figure 2', () => {
-  it('become a run with their snapshots, sessions, members and times', async () => {
+describe('Real processes with capabilities', () => {
+  it('produce a live run with their snapshots, sessions, members and times', async () => {
     const capabilities = [...AS_ETCD, 'sessions'];
     const nodes = await Nodes.led(capabilities.join(), '--snapshot-after', '3');
     const addresses = await nodes.join('S4');

@@ -43,8 +43,8 @@ function lived(seed: number, all: readonly Step[]): readonly Arrival[] {
   return processes.arrivals;
 }
 
-describe('A page that does not see all of a healthy cluster', () => {
-  it('accuses it of nothing, whenever it attaches, and whomever it loses sight of', () => {
+describe('A live run of a correct cluster', () => {
+  it('reports no violation when the page attaches late or loses contact with nodes', () => {
     fc.assert(
       fc.property(fc.nat(9999), steps, fc.nat(6000), absences, (seed, all, since, away) => {
         const run = watched(heardBy(lived(seed, all), since, away));

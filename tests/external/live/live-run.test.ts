@@ -52,9 +52,9 @@ function feedOf(run: LiveRun): readonly string[] {
   return [...run.tip.feed].map(({ at, fact }) => `${Math.round(at)} ${fact.kind}`);
 }
 
-describe('A cluster that is watched', () => {
+describe('A live run', () => {
   it.each([1, 2, 3, 4, 5])(
-    'goes through the states that its nodes went through (seed %i)',
+    'shows the same sequence of states that each node had (seed %i)',
     (seed) => {
       const processes = story({}, seed);
       const run = watched(processes.arrivals);
@@ -65,7 +65,7 @@ describe('A cluster that is watched', () => {
     },
   );
 
-  it('tells the same news, votes and reigns as the cluster itself', () => {
+  it('shows the same feed, votes and leaders as the cluster itself', () => {
     const processes = story();
     const run = watched(processes.arrivals);
     const told = processes.arrivals.flatMap(({ world }) =>
@@ -78,7 +78,7 @@ describe('A cluster that is watched', () => {
     expect([...run.tip.timeline.reigns].at(-1)).toMatchObject({ term: 1, leader: 'S3' });
   });
 
-  it('is gone through like any run: by event, by time, and from one moment to the next', () => {
+  it('can be navigated by event, by time, and from one moment to the next', () => {
     const run = watched(story().arrivals);
     const moments = momentsOf(run);
     expect(moments.length).toBeGreaterThan(30);
@@ -91,14 +91,14 @@ describe('A cluster that is watched', () => {
     expect(run.atTime(0, 1e9)).toBe(run.tip);
   });
 
-  it('shows how much of its timers is left on the axis of the run', () => {
+  it('converts the nodes’ timers to the run’s time', () => {
     const ahead = { S1: 5000, S2: -5000, S3: 1 };
     const [plain, other] = [story(), story({ ahead })].map(({ arrivals }) => watched(arrivals));
     expect(left(other)).toEqual(left(plain));
     expect(left(plain)?.every((ms) => ms > 0 && ms < 301)).toBe(true);
   });
 
-  it('lets the oldest moments go where there are too many, and goes no further back than to those it has', () => {
+  it('drops the oldest moments at its limit, and seeks no further back than the oldest kept one', () => {
     const processes = story().pass(3000);
     const run = watched(processes.arrivals, 100);
     const { events } = run.tip.world;
@@ -150,7 +150,7 @@ function without(id: NodeId, { arrivals }: Processes): readonly Arrival[] {
 }
 
 describe('A message between processes', () => {
-  it('is drawn from when it was sent to when it arrives, as both ends tell it, and so its reply', () => {
+  it('has the sending and arrival times that both ends report, and so has its reply', () => {
     const processes = story();
     const origin = processes.arrivals[0]?.world.time ?? 0;
     const near = (a: number, b: number) => Math.abs(a - origin - b) < 0.2;
@@ -172,14 +172,14 @@ describe('A message between processes', () => {
     expect(astray).toEqual([]);
   });
 
-  it('is gone from the wire when it has arrived', () => {
+  it('is no longer in flight after it arrives', () => {
     const stale = worldsOf(watched(story().arrivals)).flatMap(({ exchanges, time }) =>
       exchanges.filter((exchange) => isFlying(exchange) && arrivalOf(exchange) < time),
     );
     expect(stale).toEqual([]);
   });
 
-  it('is not drawn as arrived, nor as answered, where its receiver is not seen', () => {
+  it('is shown neither in flight nor with a reply when its receiver is unreachable', () => {
     const run = watched(without('S2', story()));
     const toS2 = worldsOf(run).flatMap(({ exchanges }) =>
       exchanges.filter(({ to, from }) => to === 'S2' && from === 'S3'),
@@ -193,7 +193,7 @@ describe('A message between processes', () => {
     expect(seen(run, 'vote-counted').length).toBeGreaterThan(0);
   });
 
-  it('is known from its arrival on where its sender is not seen', () => {
+  it('appears only at its arrival when its sender is unreachable', () => {
     const run = watched(without('S3', story()));
     const arrived = worldsOf(run).filter(
       ({ event }) => event.kind === 'message' && event.exchange.from === 'S3',
@@ -205,7 +205,7 @@ describe('A message between processes', () => {
     expect(seen(run, 'append-accepted').length).toBeGreaterThan(5);
   });
 
-  it('that fails is drawn as lost, and not as arrived', () => {
+  it('is shown as lost when the call fails', () => {
     const processes = new Processes({ seed: 1 })
       .until((world) => leaderOf(world) !== null)
       .do({ do: 'kill', node: 'S1' })
@@ -217,7 +217,7 @@ describe('A message between processes', () => {
     expect(toS1.every(({ lost, phase }) => lost && phase === 'request')).toBe(true);
   });
 
-  it('of which nobody says that it has arrived creeps on and is let go', () => {
+  it('flies for one second and then expires when its arrival is never reported', () => {
     const processes = new Processes({ seed: 1 })
       .until((world) => leaderOf(world) !== null)
       .do({ do: 'partition', groups: [['S1'], ['S2', 'S3']] })
@@ -232,7 +232,7 @@ describe('A message between processes', () => {
     );
   });
 
-  it('that nobody takes is told as refused, once, until somebody is there again', () => {
+  it('is reported as refused only once for each outage of its receiver', () => {
     const processes = new Processes({ seed: 1 })
       .until((world) => leaderOf(world) !== null)
       .do({ do: 'kill', node: 'S1' })
@@ -255,7 +255,7 @@ function flightsIn(run: LiveRun): readonly Exchange[] {
 }
 
 describe('A client’s command', () => {
-  it('is told from its coming to its answer, and through the node that passes it on', () => {
+  it('is reported when it arrives, when it is forwarded and when it gets its reply', () => {
     const processes = new Processes({ seed: 1 })
       .until((world) => leaderOf(world) !== null)
       .pass(100)
@@ -279,8 +279,8 @@ describe('A client’s command', () => {
 /** S1's events take 60 ms longer than the others'. */
 const slowS1 = (node: NodeId) => (node === 'S1' ? 62 : 2);
 
-describe('A cluster that has run for long when it is first reached', () => {
-  it('is shown as it is, though what a silent process tells of its past comes late and in parts', () => {
+describe('A cluster that was already running when the page attached', () => {
+  it('shows the current state of an idle process whose earlier events arrive late and in parts', () => {
     const { arrivals, world } = story();
     const end = arrivals.at(-1)?.now ?? 0;
     const run = new LiveRun(ALL, defaultSettings);
@@ -310,14 +310,14 @@ describe('Clocks that differ', () => {
     ['by hours', { S1: 7_200_000, S2: -3_600_000, S3: 12_345.678 }],
     ['by a little', { S1: 0.4, S2: -3, S3: 8 }],
     [
-      'from the epoch',
+      'from the page’s by decades',
       { S1: 1_795_501_152_500.003, S2: 1_795_501_152_499.5, S3: 1_795_501_152_501 },
     ],
-  ])('%s show the same at the same times', (_, ahead) => {
+  ])('%s produce the same feed at the same times', (_, ahead) => {
     expect(feedOf(watched(story({ ahead }).arrivals))).toEqual(same);
   });
 
-  it('are set forward where a message would arrive before it was sent, though all is told late', () => {
+  it('are corrected so that no message arrives before it was sent, when one process’s events are slow', () => {
     const run = watched(story({ takes: slowS1 }).arrivals);
     const worlds = worldsOf(run);
     const times = worlds.map(({ time }) => time);
@@ -336,7 +336,7 @@ describe('Clocks that differ', () => {
   });
 
   it.each([1, 2, 3])(
-    'and news that comes late and unevenly change neither order nor states (seed %i)',
+    'do not change the order of states when events arrive late and unevenly (seed %i)',
     (seed) => {
       const takes = (_: NodeId, event: number) => 2 + ((event * 7919 * seed) % 180);
       const processes = story({ takes, ahead: { S2: 1234 } }, seed);

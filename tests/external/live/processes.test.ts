@@ -24,7 +24,7 @@ function at(run: LiveRun, time: number, id: string) {
 }
 
 describe('A process that has never been reached', () => {
-  it('is unknown: no role, no term, no timer', () => {
+  it('is shown as unreachable, without role, term or timer', () => {
     const run = watched(led().arrivals.filter((arrival) => nodeOf(arrival) !== 'S2'));
     for (const { world } of momentsOf(run)) {
       const server = serverOf(world, 'S2');
@@ -33,7 +33,7 @@ describe('A process that has never been reached', () => {
     }
   });
 
-  it('comes into view as it is, when it is reached at last', () => {
+  it('appears with its current state when it is reached', () => {
     const processes = led();
     const late = processes.arrivals.filter(
       (arrival) => nodeOf(arrival) !== 'S2' || arrival.now > 250,
@@ -45,14 +45,14 @@ describe('A process that has never been reached', () => {
   });
 });
 
-describe('A process that goes out of reach', () => {
+describe('A process that becomes unreachable', () => {
   const processes = led()
     .do({ do: 'request', to: 'leader', command: 'SET x = 1' })
     .pass(150)
     .do({ do: 'kill', node: 'S3' })
     .pass(500);
 
-  it('is shown as it was last seen, without what nobody can know', () => {
+  it('keeps its last known state, without role and timers', () => {
     const run = watched(processes.arrivals);
     const server = serverOf(run.tip.world, 'S3');
     expect(server).toMatchObject({ status: 'unreachable', machine: { x: '1' } });
@@ -61,7 +61,7 @@ describe('A process that goes out of reach', () => {
     expect(seen(run, 'node-out-of-reach')).toHaveLength(1);
   });
 
-  it('is no leader to send to, nor one whose reign goes on', () => {
+  it('no longer counts as the leader, and its leadership ends on the timeline', () => {
     const run = watched(processes.arrivals);
     const gone = seen(run, 'node-out-of-reach')[0]?.at ?? 0;
     expect(leaderOf(run.atTime(0, gone).world)).toBeNull();
@@ -72,7 +72,7 @@ describe('A process that goes out of reach', () => {
     expect([...(run.tip.timeline.lanes[2] ?? [])].at(-1)).toMatchObject({ role: 'unreachable' });
   });
 
-  it('may be told again and again to be gone, and is told once', () => {
+  it('is reported once, even if the connection fails repeatedly', () => {
     const again = processes.arrivals.flatMap((arrival) =>
       arrival.heard.kind === 'gone'
         ? [0, 100, 200].map((later) => ({
@@ -99,8 +99,8 @@ function restarted(): Processes {
     .pass(400);
 }
 
-describe('A process that is started again', () => {
-  it('begins again with what it has, and catches up', () => {
+describe('A restarted process', () => {
+  it('appears with its empty state, and catches up', () => {
     const run = watched(restarted().arrivals);
     const [again] = seen(run, 'node-seen').filter((fact) => 'how' in fact && fact.how !== 'first');
     expect(again).toMatchObject({ node: 'S1', how: 'restarted', term: 0, entries: 0 });
@@ -110,7 +110,7 @@ describe('A process that is started again', () => {
     expect(run.tip.safety.violations).toEqual([]);
   });
 
-  it('has another clock, which is set anew', () => {
+  it('has its new clock aligned again', () => {
     const processes = restarted();
     const shifted = processes.arrivals.map((arrival): Arrival => {
       const { heard } = arrival;
@@ -123,7 +123,7 @@ describe('A process that is started again', () => {
   });
 });
 
-describe('A cluster whose processes are all started again', () => {
+describe('A cluster whose processes all restart without their state', () => {
   const ALL = ['S1', 'S2', 'S3'] as const;
   const processes = new Processes({ seed: 1, preset: 'memory-only' })
     .until((world) => leaderOf(world) !== null)
@@ -139,7 +139,7 @@ describe('A cluster whose processes are all started again', () => {
     .do({ do: 'request', to: 'leader', command: 'SET x = 2' })
     .pass(600);
 
-  it('is another cluster, which owes nothing to the one before', () => {
+  it('counts as a new cluster, so its terms and entries violate nothing', () => {
     const run = watched(processes.arrivals);
     expect(seen(run, 'cluster-begun')).toHaveLength(1);
     expect(leaderOf(run.tip.world)).toMatchObject({ id: 'S2', node: { currentTerm: 1 } });
@@ -166,8 +166,8 @@ function withGap(from: number, to: number): readonly Arrival[] {
   });
 }
 
-describe('A gap', () => {
-  it('is bridged by a snapshot: from there on all is as it was', () => {
+describe('An irregular event stream', () => {
+  it('recovers from missed steps when the whole state is sent', () => {
     const run = watched(withGap(3, 6));
     const whole = watched(withGap(0, -1));
     expect(serverOf(run.tip.world, 'S1')?.node.log).toHaveLength(1);
@@ -178,7 +178,7 @@ describe('A gap', () => {
     expect(run.tip.world.events).toBeLessThan(whole.tip.world.events);
   });
 
-  it('in which nothing is known of a log leaves its node as it was, and breaks nothing', () => {
+  it('leaves a node unchanged when its steps continue an unknown log', () => {
     const { arrivals } = led().do({ do: 'request', to: 'leader', command: 'SET x = 1' }).pass(400);
     const torn = arrivals.map((arrival): Arrival => {
       const { heard } = arrival;
@@ -192,7 +192,7 @@ describe('A gap', () => {
     expect(serverOf(run.tip.world, 'S3')?.node.commitIndex).toBe(1);
   });
 
-  it('that no snapshot has bridged yet leaves a log as it was: it may have changed unseen', () => {
+  it('leaves a log unchanged after a missed step, until the whole state is sent', () => {
     // Entry 1 is replaced in a lost step; the next step only contains entry 2.
     const logs = new Map([
       [5, { length: 1, from: 1, entries: [{ term: 1, command: 'SET x = 1' }] }],
@@ -212,15 +212,15 @@ describe('A gap', () => {
     expect(serverOf(watched(torn).tip.world, 'S1')?.node.log.length).toBe(1);
   });
 
-  it('is no reason to take a step twice that is told twice', () => {
+  it('applies a repeated step only once', () => {
     const { arrivals } = led();
     const twice = arrivals.flatMap((arrival) => [arrival, arrival]);
     expect(watched(twice).tip.world.events).toBe(watched(arrivals).tip.world.events);
   });
 });
 
-describe('The past of a process', () => {
-  it('from before all were known is not shown, but where it has led to', () => {
+describe('The earlier events of a process', () => {
+  it('become the initial state when they precede the start of the run', () => {
     const processes = led().do({ do: 'request', to: 'leader', command: 'SET x = 1' }).pass(300);
     // S2 only knows its last steps, and everything arrives at once.
     const last = processes.arrivals.filter((arrival) => nodeOf(arrival) === 'S2').length - 5;
@@ -241,7 +241,7 @@ describe('The past of a process', () => {
     expect(run.tip.world.events).toBeGreaterThan(10);
   });
 
-  it('that is told once it is reached again is not shown as if it happened then', () => {
+  it('are not shown as new when they arrive after a reconnection', () => {
     const processes = led().do({ do: 'request', to: 'leader', command: 'SET x = 1' }).pass(900);
     const run = new LiveRun(['S1', 'S2', 'S3'], defaultSettings);
     const lostAt = 400;
@@ -308,7 +308,7 @@ function lags(busyUntil: number): readonly number[] {
 }
 
 describe('The live edge', () => {
-  it('lies a constant while behind the present, and never before what is shown', () => {
+  it('stays a fixed delay behind the present, and never behind the latest moment', () => {
     const run = new LiveRun(['S1', 'S2', 'S3'], defaultSettings);
     const { arrivals } = led();
     let now = 0;
@@ -328,7 +328,7 @@ describe('The live edge', () => {
   });
 
   it.each([0, 100, 240, 700, 3000])(
-    'lies a quarter of a second behind, also where the page was busy for its first %i ms',
+    'stays a quarter of a second behind when the page was busy for its first %i ms',
     (busyUntil) => {
       const found = lags(busyUntil);
       expect(found).toHaveLength(10);
@@ -337,7 +337,7 @@ describe('The live edge', () => {
     },
   );
 
-  it('falls further behind where news takes longer, so that nothing comes too late again', () => {
+  it('keeps the states correct when one process’s events take 700 ms', () => {
     const slow = new Processes({ seed: 1 }, { takes: (node) => (node === 'S2' ? 700 : 2) }).pass(
       3000,
     );

@@ -76,13 +76,13 @@ function order(steps: readonly Observation[], clocks = new Clocks()): readonly s
   return taken;
 }
 
-describe('What is heard', () => {
-  it('comes out in the order of its times, each process’s in its own', () => {
+describe('The queue of live events', () => {
+  it('returns the events of all processes in order of time', () => {
     const steps = [step('S1', 10, deadline), step('S1', 30, deadline), step('S2', 20, deadline)];
     expect(order(steps)).toEqual(['S1 10', 'S2 20', 'S1 30']);
   });
 
-  it('waits for its time', () => {
+  it('holds an event until its time', () => {
     const queue = new Queue(new Clocks());
     queue.put({ kind: 'step', step: step('S1', 10, deadline) });
     expect(queue.take(9.99)).toBeNull();
@@ -90,7 +90,7 @@ describe('What is heard', () => {
     expect(queue.take(1e9)).toBeNull();
   });
 
-  it('of a request that arrives comes after what sent it, and the receiver’s clock is set by that', () => {
+  it('returns a request’s arrival after its sending, and corrects the receiver’s clock', () => {
     const steps = [
       step('S2', 5, request('a')),
       step('S2', 25, deadline),
@@ -99,12 +99,12 @@ describe('What is heard', () => {
     expect(order(steps)).toEqual(['S1 10', 'S2 10.01', 'S2 30.01']);
   });
 
-  it('of an answer comes after what gave it', () => {
+  it('returns a reply’s arrival after its sending', () => {
     const steps = [step('S1', 5, reply('a')), step('S2', 10, request('b'), [], ['a'])];
     expect(order(steps)).toEqual(['S2 10', 'S1 10.01']);
   });
 
-  it('settles clocks that depend on each other', () => {
+  it('corrects clocks that depend on each other', () => {
     const steps = [
       step('S2', 1, request('a'), ['b']),
       step('S3', 2, request('b')),
@@ -113,7 +113,7 @@ describe('What is heard', () => {
     expect(order(steps)).toEqual(['S1 50', 'S2 50.01', 'S3 50.02']);
   });
 
-  it('that contradicts itself comes out all the same', () => {
+  it('returns all events when their causes form a cycle', () => {
     const steps = [
       step('S1', 1, request('b')),
       step('S1', 2, deadline, ['a']),
@@ -123,7 +123,7 @@ describe('What is heard', () => {
     expect(order(steps)).toHaveLength(4);
   });
 
-  it('tells ahead when a request arrives and how a call ends, and that it is over once it has', () => {
+  it('looks ahead to the arrival and outcome of an exchange, and marks it finished afterwards', () => {
     const queue = new Queue(new Clocks());
     queue.put({ kind: 'step', step: step('S2', 20, request('a')) });
     queue.put({ kind: 'step', step: step('S1', 30, reply('a')) });
@@ -141,7 +141,7 @@ describe('What is heard', () => {
 });
 
 describe('A process’s clock', () => {
-  it('is set so that the quickest news took no time', () => {
+  it('is aligned as if its fastest event took no time', () => {
     const clocks = new Clocks();
     clocks.hear('a', 1000, 57);
     clocks.hear('a', 1010, 65);
@@ -150,7 +150,7 @@ describe('A process’s clock', () => {
     expect(clocks.read('a', 1000)).toBe(55);
   });
 
-  it('stays as it is once it has been used, but for being set forward', () => {
+  it('only moves forward once it has been used', () => {
     const clocks = new Clocks();
     clocks.hear('a', 1000, 60);
     clocks.settle('a');
@@ -162,7 +162,7 @@ describe('A process’s clock', () => {
     expect(clocks.read('a', 1000)).toBe(70);
   });
 
-  it('that turns out to be far ahead, as its first news were slow, is set back; its causes do not push it there again', () => {
+  it('is set back when slow first events put it far ahead, and then moves forward by 250 ms at most', () => {
     const clocks = new Clocks();
     clocks.hear('a', 1000, 4060);
     clocks.settle('a');

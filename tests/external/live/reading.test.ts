@@ -40,8 +40,8 @@ const { arrivals } = new Processes({ seed: 1 })
   .pass(700);
 const steps = arrivals.flatMap(({ heard }) => (heard.kind === 'step' ? [heard.step] : []));
 
-describe('A process that introduces itself', () => {
-  it('is believed where all that is needed is there', () => {
+describe('The reply to GET /state', () => {
+  it('is accepted when it has all required fields', () => {
     expect(readIntroduction(INTRODUCTION)).toMatchObject({ id: 'S1', allowsFaults: true });
   });
 
@@ -54,7 +54,7 @@ describe('A process that introduces itself', () => {
     ['a clock that is no number', { ...INTRODUCTION, now: '12' }],
     ['one election timeout', { ...INTRODUCTION, electionTimeout: [150] }],
     ['peers that are no addresses', { ...INTRODUCTION, peers: { S2: 7002 } }],
-  ])('is not where it says %s', (_, value) => {
+  ])('is rejected when it contains %s', (_, value) => {
     expect(readIntroduction(value)).toBeNull();
   });
 });
@@ -65,13 +65,13 @@ const untimed = (key: string, value: unknown) =>
 
 const rolesIn = ({ servers }: World) => servers.map(({ node }) => roleOf(node));
 
-describe('A step that is told', () => {
-  it('is taken as it is', () => {
+describe('A reported step', () => {
+  it('is parsed unchanged', () => {
     expect(steps.length).toBeGreaterThan(40);
     for (const step of steps) expect(readObservation(JSON.stringify(step))).toEqual(step);
   });
 
-  it('is passed over where it makes no sense', () => {
+  it('is rejected when it is malformed or inconsistent', () => {
     const [step] = steps;
     expect(step).toBeDefined();
     const wrong = [
@@ -98,7 +98,7 @@ describe('A step that is told', () => {
     expect(wrong.filter((data) => readObservation(data) !== null)).toEqual([]);
   });
 
-  it('need not tell the timers of its node', () => {
+  it('is accepted without timers', () => {
     const heard = arrivals.map((arrival) => {
       if (arrival.heard.kind === 'gone') return arrival;
       const step = readObservation(JSON.stringify(arrival.heard.step, untimed));
@@ -112,14 +112,14 @@ describe('A step that is told', () => {
     expect(nodes.map(shownTimer).filter((timer) => timer !== null)).toEqual([]);
   });
 
-  it('loses only those of its facts for which there is no sentence', () => {
+  it('drops only its facts of unknown kinds', () => {
     const [step] = steps.filter(({ facts }) => facts.length > 0);
     const facts = [...(step?.facts ?? []), { kind: 'sneezed', node: 'S1' }];
     const read = readObservation(JSON.stringify({ ...step, facts }));
     expect(read?.facts).toEqual(step?.facts);
   });
 
-  it('never brings the page down, whatever has become of it on the way', () => {
+  it('never makes the live run throw when it is randomly corrupted', () => {
     const places = array(nat({ max: 40 }), { minLength: 1, maxLength: 5 });
     const values = oneof(jsonValue(), constantFrom(-1, 1e9, 'S1', [], {}, null));
     assert(
@@ -140,20 +140,20 @@ describe('A step that is told', () => {
   });
 });
 
-describe('An answer to a client', () => {
+describe('A reply to a client', () => {
   it.each([null, 'SET x = 1', [], {}, { index: '1' }, { error: 'not-leader', leader: {} }])(
-    'is none where it is %j',
+    'is rejected when it is %j',
     (body) => {
       expect(readAnswer(body)).toBeNull();
     },
   );
 });
 
-describe('A fact that is told', () => {
+describe('A reported fact', () => {
   const facts = steps.flatMap((step) => step.facts);
 
   it.each([...new Map(facts.map((fact) => [fact.kind, fact]))])(
-    'is passed over where a field of %s is missing or is something else',
+    'is dropped when a field of %s is missing or has the wrong type',
     (_, fact) => {
       const fields = Object.keys(fact).filter((key) => key !== 'despite');
       const damaged = fields.flatMap((key) => [
@@ -166,7 +166,7 @@ describe('A fact that is told', () => {
     },
   );
 
-  it('can be told in every language, whatever has become of its line on the way', () => {
+  it('has a complete sentence in every language if it is accepted after random corruption', () => {
     const lines = steps.filter((step) => step.facts.length > 0);
     const values = [undefined, null, -1, 0.5, 1e300, 'S9', '__proto__', true, [], {}, [null]];
     const random = seeded(1);

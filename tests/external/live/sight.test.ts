@@ -32,14 +32,17 @@ function before(kind: string) {
   return { sight, next, idle };
 }
 
-it.each(['request', 'reply'])('A %s that was given up arrives as what was sent', (kind) => {
-  const { sight, next, idle } = before(kind);
-  const { id, sentAt, reply } = sight.world.exchanges[0]!;
-  expect(sight.take({ kind: 'step', step: idle }, 20_000, Number).exchanges).toEqual([]);
-  expect(sight.take({ kind: 'step', step: next }, 20_001, Number).event).toMatchObject({
-    exchange: { id, sentAt, phase: kind, reply: reply && { sentAt: reply.sentAt } },
-  });
-});
+it.each(['request', 'reply'])(
+  'An expired %s keeps its ID and sending time when it arrives after all',
+  (kind) => {
+    const { sight, next, idle } = before(kind);
+    const { id, sentAt, reply } = sight.world.exchanges[0]!;
+    expect(sight.take({ kind: 'step', step: idle }, 20_000, Number).exchanges).toEqual([]);
+    expect(sight.take({ kind: 'step', step: next }, 20_001, Number).event).toMatchObject({
+      exchange: { id, sentAt, phase: kind, reply: reply && { sentAt: reply.sentAt } },
+    });
+  },
+);
 
 it('Correcting a clock moves no running timer', () => {
   const { sight, idle } = before('reply');

@@ -6,7 +6,7 @@ import { retell } from '../../../src/external/trace-replay/moment-builder.js';
 import { recordings } from '../../../src/teaching/scenarios/recordings.js';
 import { judged, readAll, retold } from '../../support/traces.js';
 
-it('The recorded etcd loses its leader and elects another, without an accusation', async () => {
+it('The recorded etcd loses its leader and elects another, without findings', async () => {
   const { text } = (await recordings['real-etcd']()).default;
   expect(judged(text).findings).toEqual([]);
   const facts = retold(text).flatMap(({ event }) => event.facts);
@@ -21,7 +21,7 @@ it('The recorded etcd loses its leader and elects another, without an accusation
   expect(steps.at(0)?.kind).toBe('pre-vote-started');
 });
 
-it('The recorded etcd is not said to compare logs for a heartbeat', async () => {
+it('The caption for a recorded etcd heartbeat does not claim that logs were compared', async () => {
   const { text } = (await recordings['real-etcd']()).default;
   const trace = readAll(text);
   const recording = trace.recordings[0]!;

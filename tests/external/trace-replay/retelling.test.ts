@@ -64,8 +64,8 @@ const toldIn = (worlds: readonly World[]) =>
       .map((fact) => [time, fact]),
   );
 
-describe('a run of the simulation, told by its own record', () => {
-  it('has the same states at every time, whatever befalls it', () => {
+describe('a simulated run that is replayed from its trace', () => {
+  it('has the same states at every time, under random faults', () => {
     fc.assert(
       fc.property(script, (one) => {
         const run = new Noted({ seed: one.seed, nodes: one.nodes });
@@ -87,7 +87,7 @@ describe('a run of the simulation, told by its own record', () => {
   const shown = FIGURE_2_MISTAKES.filter((name) => name !== 'votes-counted-twice');
 
   it.each(shown as MistakeName[])(
-    'tells the same, with what the paper has against it: %s',
+    'has the same facts, including the marks of wrong steps, with the bug %s',
     (mistake) => {
       const worlds = worldsOf(originOf(mistake, runs[mistake]), 1500);
       expect(toldIn(retold(worlds).map(({ world }) => world))).toEqual(toldIn(worlds));
@@ -95,8 +95,8 @@ describe('a run of the simulation, told by its own record', () => {
   );
 });
 
-describe('a file that tells of roles and terms alone', () => {
-  it('is told without votes that nobody has told of', () => {
+describe('a trace with only roles and terms', () => {
+  it('is replayed without inventing votes', () => {
     const text = [
       '000007 TIMR S0 Resetting ELT to 320 ms',
       '000008 TIMR S1 Resetting ELT to 200 ms',
@@ -114,7 +114,7 @@ describe('a file that tells of roles and terms alone', () => {
   });
 });
 
-describe('a run that cannot be', () => {
+describe('a trace with impossible values', () => {
   const lines = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8').trim().split('\n');
   const blow = fc.record({
     line: fc.nat(lines.length - 1),
@@ -122,7 +122,7 @@ describe('a run that cannot be', () => {
     by: fc.constantFrom('0', '7', '1000000', '9007199254740991', '-1', 'null', '"x"'),
   });
 
-  it('is shown all the same, and can be gone on from', () => {
+  it('can be replayed, and resumed in the simulation', () => {
     fc.assert(
       fc.property(fc.array(blow, { minLength: 1, maxLength: 20 }), (blows) => {
         const damaged = [...lines];

@@ -10,7 +10,7 @@ const SETTINGS = { heartbeatInterval: 100, electionTimeout: [1000, 2000] } as co
 
 type Fault = readonly [at: number, leader: string, fault: 'stop' | 'start', node: string];
 
-/** A watched run with nothing but these faults, and the leader before each. */
+/** A live run with nothing but these faults, and the leader before each. */
 function watched(faults: readonly Fault[]): Chronicle {
   const idle = createWorld({ seed: 1 });
   const moments = faults.flatMap(([time, leader, fault, node]) => {
@@ -29,9 +29,9 @@ function watched(faults: readonly Fault[]): Chronicle {
   } as unknown as Chronicle;
 }
 
-describe('The same faults in the simulation', () => {
+describe('Simulating the faults of a live run', () => {
   it.each(['S1 S2 S1', 'S1 S2 S3', 'S1 S3 S1', 'S1 S3 S2', 'S3 S1 S2'])(
-    'stop the leaders %s, as in the real run',
+    'stops the leaders %s, as in the live run',
     (names) => {
       const leaders = names.split(' ');
       const faults = leaders.flatMap((leader, i): Fault[] => [
@@ -46,7 +46,7 @@ describe('The same faults in the simulation', () => {
     },
   );
 
-  it('name the first fault that meets another leader', () => {
+  it('reports the first fault at which the simulation has a different leader', () => {
     const faults: Fault[] = [
       [0, 'S1', 'stop', 'S3'],
       [3000, 'S2', 'stop', 'S2'],

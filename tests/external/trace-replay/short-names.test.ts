@@ -4,7 +4,7 @@ import { readAll, traceOf, worldsOf } from '../../support/traces.js';
 
 const text = traceOf(worldsOf({ seed: 2 }, 1000));
 
-test('A server whose name has no room in the drawings is called by a number that is free, wherever it occurs', () => {
+test('A long server name is replaced everywhere by S and an unused number', () => {
   const long = text.replaceAll('"S1"', '"10.0.0.1:7001"').replaceAll('"S2"', '"db-two"');
   const { trace, names } = shortened(readAll(long));
   expect([...names]).toEqual([
@@ -14,7 +14,7 @@ test('A server whose name has no room in the drawings is called by a number that
   expect(trace).toEqual(readAll(text));
 });
 
-test('Where all names have room, each is as in its file', () => {
+test('Short server names stay unchanged', () => {
   const trace = readAll(text);
   expect(shortened(trace)).toEqual({ trace, names: new Map() });
 });
@@ -26,7 +26,7 @@ const called = (...all: readonly string[]) => {
   return Object.fromEntries(shortened(readAll(named)).names);
 };
 
-test('A number at the end of a name stays, where it tells the servers apart', () => {
+test('A shortened name keeps its trailing number if the numbers are distinct', () => {
   expect(called('etcd-0', 'etcd-1', 'etcd-2')).toEqual({
     'etcd-0': 'S0',
     'etcd-1': 'S1',

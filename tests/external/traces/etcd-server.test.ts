@@ -98,14 +98,14 @@ describe.each(Object.keys(FORMS) as (keyof typeof FORMS)[])(
     const trace = readAll(...texts);
     const steps = trace.recordings[0]!.steps;
 
-    it('is recognised, and its servers have the names that they were given', () => {
+    it('is recognized, and uses the servers’ configured names', () => {
       expect([trace.sources, trace.recordings[0]?.servers]).toEqual([
         ['etcd-server'],
         ['member-a', 'member-b', 'member-c'],
       ]);
     });
 
-    it('shows every election, whoever tells of it', () => {
+    it('contains every leader and every vote', () => {
       const reigns = steps.flatMap(({ node, state }) =>
         state.role === 'leader' ? `${node} ${state.currentTerm}` : [],
       );
@@ -120,25 +120,25 @@ describe.each(Object.keys(FORMS) as (keyof typeof FORMS)[])(
       expect(given.at(-1)).toEqual(['member-c', asked, { term: 3, voteGranted: true }, 9, 2]);
     });
 
-    it('shows a crash when others could no longer reach the server', () => {
+    it('places a crash where another server first failed to reach the server', () => {
       const stopped = steps.filter(({ event }) => event === 'stop');
       expect(stopped.map(({ node, place }) => [node, place.file])).toEqual([['member-a', 2]]);
       const restart = steps.findLast(({ event }) => event === 'start');
       expect(restart?.at).toBeGreaterThan(stopped[0]!.at + 2000);
     });
 
-    it('can stand in one file, one server behind the other', () => {
+    it('gives the same steps when the servers’ logs are concatenated', () => {
       const whole = readAll(texts.join('\n')).recordings[0]!.steps;
       const told = (all: typeof steps) => all.map(({ at, node, event }) => [at, node, event]);
       expect(told(whole)).toEqual(told(steps));
     });
 
-    it('is not accused of anything, alone or together', () => {
+    it('has no findings, for each server alone or for all together', () => {
       expect(judged(...texts).findings).toEqual([]);
       for (const text of texts) expect(judged(text).findings).toEqual([]);
     });
 
-    it('shows two leaders in one term', () => {
+    it('breaks Election Safety when two servers lead one term', () => {
       const other = written([...begins('b'), ...wins('b', 100, 2, first, 'ca')], form);
       expect(judged(texts[0]!, other).harms.map(({ promise }) => promise)).toEqual([
         'election-safety',

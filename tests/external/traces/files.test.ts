@@ -25,7 +25,7 @@ const placesOf = (text: string) => stepsOf(text).map(({ place }) => place);
 const withoutPlaces = (text: string) =>
   stepsOf(text).map(({ node, event, at }) => ({ node, event, at }));
 
-describe('a trace is read the same', () => {
+describe('a reformatted trace', () => {
   it.each([
     ['indented', each((line) => `    ${line}`)],
     ['with the line ends of Windows', each((line) => `${line}\r`)],
@@ -64,11 +64,11 @@ describe('a trace is read the same', () => {
       'with events in capitals',
       each((line) => line.replace(/"ev":"\w+"/, (ev) => ev.toUpperCase().replace('EV', 'ev'))),
     ],
-  ])('%s', (_, text) => {
+  ])('has the same steps: %s', (_, text) => {
     expect(withoutPlaces(text)).toEqual(withoutPlaces(run));
   });
 
-  it('with the true place of each line', () => {
+  it('keeps the original location of each step', () => {
     expect(placesOf(`\n${each((line) => `app-1  | ${line}\nother-1 | words`)}`)).toEqual([
       { file: 1, line: 2 },
       { file: 1, line: 4 },
@@ -82,7 +82,7 @@ describe('a trace is read the same', () => {
     );
   });
 
-  it('and an object that is cut off in a list costs no other', () => {
+  it('loses no other step when one object in a list is cut off', () => {
     const lines = JSON.stringify(SAID, null, 2).split('\n');
     const second = lines.indexOf('  {', 3);
     const cut = lines.toSpliced(second + 3, lines.indexOf('  },', second) - second - 2).join('\n');
@@ -105,13 +105,13 @@ const initState = (ts: unknown) =>
     event: { name: 'InitState', nid: '1', log: 0, role: 'StateFollower', state: { term: 0 } },
   });
 
-it('Every line that should tell something and cannot be read is counted', () => {
+it('Unreadable lines are counted if they look like steps', () => {
   const [first = '', second = '', third = ''] = plain;
   const text = [first, second.slice(0, 30), 'a test says: 1', `x ${third}`, '{"node":1,"ev":"z"}'];
   expect(readAll(text.join('\n')).unread.map(({ line }) => line)).toEqual([2, 4, 5]);
 });
 
-describe('times', () => {
+describe('timestamps', () => {
   it.each([
     ['six digits', '001000 LEAD S2 becomes leader T1\n030000 TIMR S1 timer T1', 2900],
     ['seven digits', '0010000 LEAD S2 becomes leader T1\n0300000 TIMR S1 timer T1', 2900],
@@ -120,7 +120,7 @@ describe('times', () => {
       '000000 LEAD S2 leader T1\n1000000 TIMR S1 timer T1',
       100_000,
     ],
-  ])('of a course’s log are read by their digits: %s', (_, text, ms) => {
+  ])('in a student’s log get their unit from the number of digits: %s', (_, text, ms) => {
     expect(lasts(text)).toBe(ms);
   });
 
@@ -128,18 +128,18 @@ describe('times', () => {
     ['text', ['2026-01-02T10:00:00.5Z', '2026-01-02T10:00:02Z']],
     ['µs', [1_790_000_000_000_000, 1_790_000_001_500_000]],
     ['ns', [1_790_000_000_000_000_000, 1_790_000_001_500_000_000]],
-  ])('may be %s', (_, [from, to]) => {
+  ])('can be given as %s', (_, [from, to]) => {
     const text = [from, to].map((t) => JSON.stringify({ t, node: 1, ev: 'start' })).join('\n');
     expect(lasts(text)).toBe(1500);
   });
 
-  it('of a state trace of etcd-raft may be text', () => {
+  it('in a state trace of etcd-raft can be text', () => {
     expect(
       lasts([initState('2026-01-02T10:00:00.5Z'), initState('2026-01-02T10:00:02Z')].join('\n')),
     ).toBe(1500);
   });
 
-  it('that count from the start of each process are put on one clock', () => {
+  it('are aligned when each process counts from its own start', () => {
     const early = [0, 3000, 6000];
     const text = [
       [1, 0],
@@ -181,12 +181,12 @@ describe('the log of hashicorp/raft', () => {
     ['2026-01-02T10:00:01.000Z [DEBUG] raft/raft.go:288: core.raft: '],
     ['Jan 02 10:00:01 host consul[9]: 2026-01-02T10:00:01.000Z [INFO]  agent.server.raft: '],
     ['consul-1  | 2026-01-02T10:00:01.000Z [INFO]  agent.server.raft: '],
-  ])('is known by what it says, whatever its logger is called: %s', (prefix) => {
+  ])('is recognized under any logger name: %s', (prefix) => {
     const { sources, recordings } = readAll(stood('192.0.2.1:8300', prefix));
     expect([sources, recordings[0]?.servers]).toEqual([['hashicorp'], ['192.0.2.1:8300']]);
   });
 
-  it('tells servers apart whose loggers have one name', () => {
+  it('distinguishes servers whose loggers have the same name', () => {
     const prefix = '2026-01-02T10:00:01.000Z [INFO]  agent.server.raft: ';
     const both = ['192.0.2.1:8300', '192.0.2.2:8300'].map((address) => stood(address, prefix));
     for (const texts of [both, [both.join('\n')]]) {
@@ -195,7 +195,7 @@ describe('the log of hashicorp/raft', () => {
     }
   });
 
-  it('calls a server by its ID in all files where one tells it', () => {
+  it('uses a server’s ID in all files when one file contains it', () => {
     const time = '2026-01-02T10:00:01.000Z [INFO]  raft: ';
     const members = `${time}initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:192.0.2.1:8300} {Suffrage:Voter ID:b Address:192.0.2.2:8300}]"`;
     const texts = [`${members}\n${stood('192.0.2.1:8300', time)}`, stood('192.0.2.2:8300', time)];
@@ -216,7 +216,7 @@ const ccfLine = (number: number, function_: string, role: string, more: object =
     },
   });
 
-describe('a present trace of CCF', () => {
+describe('a trace from a current version of CCF', () => {
   it('is read in the order in which its process wrote it', () => {
     const packet = {
       msg: 'request_vote',
@@ -238,7 +238,7 @@ describe('a present trace of CCF', () => {
   });
 });
 
-it('JSON of an unknown kind is called that', () => {
+it('JSON in an unknown format is rejected as unknown', () => {
   const text = '{"level":"info","ts":1.5,"msg":"aa became leader at term 4"}\n{"level":"info"}';
   expect(readTrace([{ name: 'a', text }])).toMatchObject({
     ok: false,

@@ -33,7 +33,7 @@ const cluster = (nodes: readonly number[], boot: number, term: number) =>
     .concat([{ node: 0, boot, ev: 'other', state: { currentTerm: term, log: [] } }]);
 
 describe('our own format', () => {
-  it('takes what a line does not name from the line before, and nothing from before the start', () => {
+  it('takes omitted fields from the previous line, but not across a restart', () => {
     const text = lines(
       { node: 1, ev: 'start', state: { currentTerm: 3, votedFor: 2 } },
       { node: 1, ev: 'other', state: { commitIndex: 4 } },
@@ -44,19 +44,19 @@ describe('our own format', () => {
     expect(steps?.[2]?.state).toMatchObject({ currentTerm: 3, votedFor: undefined });
   });
 
-  it('reads a list of lines as the lines by themselves, with any ends and however far they are indented', () => {
+  it('reads an indented JSON list with CR line ends like separate lines', () => {
     const all = cluster([0, 1, 2], 1, 1).map((line) => JSON.stringify(line));
     const inList = `[\r${all.map((line) => `  ${line}`).join(',\r')}\r]`;
     expect(statesIn(inList)).toEqual(statesIn(all.join('\n')));
   });
 
-  it('does not take for told what it cannot read: a role as a number, a map that JSON leaves empty', () => {
+  it('does not count unreadable values as recorded', () => {
     const state = { role: 2, currentTerm: 1, nextIndex: {}, deadline: 'soon' };
     const { tells } = readAll(lines({ node: 1, ev: 'start', state }));
     expect([...tells]).toEqual(['currentTerm', 'start']);
   });
 
-  it('knows fields however they are spelled, and entries in all their forms', () => {
+  it('accepts any spelling of field names, and entries as objects, pairs or terms', () => {
     const [, a, b, c] = states(
       { CurrentTerm: 2, voted_for: -1, Log: [{ Term: 1, Command: 'x' }] },
       {
@@ -74,7 +74,7 @@ describe('our own format', () => {
     expect([c?.currentTerm, logOf(c)]).toEqual([4, ['1:', '3:', '4:']]);
   });
 
-  it('passes over the dummy at the beginning of a log', () => {
+  it('skips a dummy entry at the beginning of a log', () => {
     const [, whole, later] = states(
       { log: [{ Term: 0 }, { Term: 1, Command: 7 }] },
       { from: 2, log: [{ Term: 2, Command: 8 }] },
@@ -82,7 +82,7 @@ describe('our own format', () => {
     expect([logOf(whole), logOf(later)]).toEqual([['1:7'], ['1:7', '2:8']]);
   });
 
-  it('reads a log that is counted from 0 as the paper counts', () => {
+  it('converts indexes that count from 0 to the paper’s', () => {
     const text = lines(
       { node: 1, ev: 'start', state: { commitIndex: -1, log: [] } },
       {
@@ -98,7 +98,7 @@ describe('our own format', () => {
     expect([steps[2]?.state.commitIndex, logOf(steps[2]?.state)]).toEqual([1, ['1:x']]);
   });
 
-  it('keeps what it has seen where a snapshot takes the place of entries, and invents none', () => {
+  it('keeps earlier entries when a line omits them, and marks missing ones as unknown', () => {
     const [, , kept, gap] = states(
       {
         log: [
@@ -120,7 +120,7 @@ describe('our own format', () => {
     expect([gap?.unknownUpTo, gap?.log?.last()?.term]).toEqual([5, 3]);
   });
 
-  it('leaves out what a life still does after it is over', () => {
+  it('ignores lines from an incarnation that has stopped', () => {
     const text = lines(
       { node: 1, boot: 1, ev: 'start' },
       { node: 1, boot: 1, ev: 'stop' },
@@ -133,7 +133,7 @@ describe('our own format', () => {
     expect(trace.lines).toBe(5);
   });
 
-  it('reads the clusters of a program of tests one after the other', () => {
+  it('splits the output of several tests into separate clusters', () => {
     const text = lines(...cluster([0, 1, 2, 3, 4], 0, 2), ...cluster([0, 1, 2], 10, 1));
     const { recordings } = readAll(text);
     expect(recordings.map(({ servers }) => servers.length)).toEqual([5, 3]);
@@ -146,7 +146,7 @@ describe('several files', () => {
     .trim()
     .split('\n');
 
-  it('of machines whose clocks differ are put in one order', () => {
+  it('are merged in order when their machines’ clocks differ', () => {
     const ahead = [0, 70_000, -1234];
     const files = ahead.map((ms, node) =>
       sample
@@ -166,18 +166,18 @@ describe('several files', () => {
   });
 });
 
-describe('a file that is damaged', () => {
+describe('a damaged file', () => {
   it.each([
     ['', 'empty'],
     ['\n \n', 'empty'],
     ['Dear diary', 'unknown'],
     ['{"some":"json"}', 'unknown'],
     ['{"node":1,"ev":"sleep"}', 'damaged'],
-  ] as const)('says why it tells nothing: %j', (text, why) => {
+  ] as const)('is rejected with a reason: %j', (text, why) => {
     expect(readTrace([{ name: 'a', text }])).toEqual({ ok: false, problem: { file: 'a', why } });
   });
 
-  it('says so where every answer was recorded before the request was handled', () => {
+  it('is rejected when every reply was recorded before the request was handled', () => {
     const text = readFileSync('tests/external/judge/samples/right.ndjson', 'utf8')
       .replaceAll(/"(VoteGranted|Success)":true/g, '"$1":false')
       .replaceAll(/"res":\{"Term":\d+/g, '"res":{"Term":0');
@@ -185,14 +185,14 @@ describe('a file that is damaged', () => {
     expect(readTrace([{ name: 'a', text }])).toEqual({ ok: false, problem });
   });
 
-  it('takes empty answers for what they are where nobody has begun a term', () => {
+  it('is accepted with blank replies when no term has begun', () => {
     const req = { term: 0, candidateId: 2, lastLogIndex: 0, lastLogTerm: 0 };
     const refused = { node: 1, ev: 'request', peer: 2, req, res: { term: 0, voteGranted: false } };
     const text = lines({ node: 1, ev: 'start' }, ...Array.from({ length: 12 }, () => refused));
     expect(readTrace([{ name: 'a', text }]).ok).toBe(true);
   });
 
-  it('that is cut off is read as far as it goes', () => {
+  it('is read up to the point where it is cut off', () => {
     const text = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8').slice(0, 5000);
     const trace = readAll(text);
     expect(trace.unread).toEqual([{ file: 1, line: text.split('\n').length }]);
@@ -200,7 +200,7 @@ describe('a file that is damaged', () => {
   });
 
   // Ten thousand with `SEED=1` to `SEED=20`.
-  it('never stops the program', () => {
+  it('never makes the parser or the judge throw', () => {
     const text = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8');
     const odd = fc.constantFrom('null', '-1', '1e300', '"x"', '[]', '{}', '9007199254740991', '');
     const blow = fc.record({

@@ -44,10 +44,10 @@ const reigns = (all: readonly Step[]) => {
   return [...new Set(names)];
 };
 
-describe.each(Object.entries(WRITERS))('a run as it is written by %s', (name, write) => {
+describe.each(Object.entries(WRITERS))('a run in the format of %s', (name, write) => {
   const trace = readAll(write(steps));
 
-  it('is recognised by what stands in it', () => {
+  it('is recognized by its content', () => {
     expect(trace.sources).toEqual([name.split(' ')[0]]);
     expect(trace.unread).toEqual([]);
   });
@@ -56,7 +56,7 @@ describe.each(Object.entries(WRITERS))('a run as it is written by %s', (name, wr
     expect(reigns(trace.recordings[0]!.steps)).toEqual(reigns(steps));
   });
 
-  it('is not accused of anything', () => {
+  it('has no findings', () => {
     expect(told(judged(write(steps)))).toEqual([]);
   });
 });
@@ -74,7 +74,7 @@ describe('a wrong step', () => {
     expect(told(judged(inEtcd(wrong(mistake))))[0]).toMatch(new RegExp(`^\\d+ ${found}$`));
   });
 
-  it('is found by what came of it where little is told: two leaders of one term', () => {
+  it('is found through its violation when the log has only roles and terms', () => {
     const [finding] = judged(inHashicorpText(wrong('half-is-majority'))).findings;
     expect(finding?.what).toMatchObject({
       kind: 'promise-broken',
@@ -83,8 +83,8 @@ describe('a wrong step', () => {
   });
 });
 
-describe('events that were saved', () => {
-  it('are read as the run that they tell of', () => {
+describe('saved events', () => {
+  it('are parsed into a trace with the same leaders and no findings', () => {
     const processes = new Processes({ seed: 2, agenda }).pass(2000);
     const told = processes.arrivals.flatMap(({ heard }) =>
       heard.kind === 'step' ? heard.step : [],
@@ -96,7 +96,7 @@ describe('events that were saved', () => {
     expect(judged(text).findings).toEqual([]);
   });
 
-  it('leave out requests that only look like those of Figure 2', () => {
+  it('ignore a request with an unknown path, even if its fields are those of an RPC', () => {
     const processes = new Processes({ seed: 2, agenda }).pass(2000);
     const told = processes.arrivals.flatMap(({ heard }) =>
       heard.kind === 'step' ? `data: ${JSON.stringify(heard.step)}\n` : [],
@@ -110,7 +110,7 @@ describe('events that were saved', () => {
 });
 
 describe('a text log', () => {
-  it('may word things in its own way, if somebody says how', () => {
+  it('can use unusual wording when a pattern is given', () => {
     const text = inCourseLog(steps, 'I am the king now');
     const patterns = { leader: /\bking\b/ };
     const reading = readTrace([{ name: 'a', text }], { patterns });

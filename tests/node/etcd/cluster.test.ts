@@ -33,13 +33,13 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
       nodes.every((id) => commandsOf(id).includes(command)) ? true : null,
     );
 
-  it('elects a leader, and names the entries that it writes for itself', async () => {
+  it('elects a leader, and has readable text for its internal entries', async () => {
     await leader(0);
     await onAll('S2 is ready');
     expect(commandsOf('S1').slice(0, 3).toSorted()).toEqual(['S1 joins', 'S2 joins', 'S3 joins']);
   });
 
-  it('takes commands from the page and from other clients, which read the same', async () => {
+  it('shows commands from the page and from other clients in the same form', async () => {
     const member = watched.member('S2');
     const said = await member.command('client', 'SET x = 5', member.newExchange());
     expect(said).toMatchObject({ status: 200, body: { result: '5' } });
@@ -50,15 +50,18 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
     await onAll('SET y = 7');
   });
 
-  it('writes, reads and deletes any text, and refuses what etcd cannot do', async () => {
+  it('writes, reads and deletes Unicode text', async () => {
     const reply = { status: 200, body: { result: '值é' } };
     expect(await watched.send('S1', 'SET 键 = 值é')).toMatchObject(reply);
     expect(await watched.send('S2', 'GET 键')).toMatchObject(reply);
     expect(await watched.send('S3', 'DEL 键')).toMatchObject(reply);
+  });
+
+  it('rejects ADD, which etcd does not have', async () => {
     expect(await watched.send('S3', 'ADD x 1')).toMatchObject({ status: 400 });
   });
 
-  it('shows two leaders after a cut, and what becomes of the entry of the first', async () => {
+  it('elects a second leader after a cut, and overwrites the first one’s uncommitted entry', async () => {
     const first = await leader(0);
     const cutOff = watched.member(first.id);
     cutOff.fault('cut', null);
@@ -74,7 +77,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
     );
   });
 
-  it('loses its leader, elects another one, and gets the first back with its log', async () => {
+  it('elects a new leader after a crash, and the restarted one catches up', async () => {
     const first = await leader(0);
     watched.member(first.id).fault('stop', null);
     const second = await leader(first.node.currentTerm);
@@ -96,7 +99,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
     await expect.poll(handOver, { timeout: 20_000 }).toBe(true);
   });
 
-  it('agrees with what etcd reports, and is accused of nothing', async () => {
+  it('is shown with the state that etcd reports, and has no findings', async () => {
     await expect.poll(() => watched.disagreements(), { timeout: 20_000 }).toEqual([]);
     expect(watched.accusations()).toEqual([]);
     expect(watched.saved.join()).toContain('"kind":"pre-vote-granted"');

@@ -20,12 +20,12 @@ const first = put(1, 1, 'one');
 const led = [first, put(2, 3, 'secret'), state(3, 2)];
 
 describe('data directories of etcd', () => {
-  it('agree where one is only behind', () => {
+  it('agree when one is only behind', () => {
     const { lines, isRight } = compared(led, [first]);
     expect([isRight, ...lines.slice(2)]).toEqual([true, words.agree(1, 1), words.lacks(B, 2, 2)]);
   });
 
-  it('are not accused for the longer log of a leader that was cut off', () => {
+  it('are not broken when a cut-off leader has a longer log', () => {
     const { lines, isRight } = compared(led, [first, put(2, 2, 'a'), put(3, 2, 'b'), state(2, 1)]);
     expect([isRight, ...lines.slice(3)]).toEqual([true, words.repairable, words.lacks(B, 2, 2)]);
   });
@@ -38,14 +38,14 @@ describe('data directories of etcd', () => {
     expect([isRight, lines[3]]).toEqual([false, words.broken]);
   });
 
-  it.each([false, true])('tell nothing about values unless asked (JSON: %s)', (json) => {
+  it.each([false, true])('reveal no values without --values (JSON: %s)', (json) => {
     const told = (value: string, values: boolean) =>
       compared(led, [first, put(2, 2, value)], { json, values }).lines.join();
     expect(told('a', false)).toBe(told('b', false));
     expect(told('a', true)).toContain('SET x = secret');
   });
 
-  it('forget entries that were overwritten, or replaced by a snapshot', () => {
+  it('are compared without entries that were overwritten or replaced by a snapshot', () => {
     const stale = [first, put(2, 2, 'a'), put(3, 2, 'b')];
     expect(compared(led, [...stale, ...led.slice(1)]).lines.at(-1)).toBe(words.agree(1, 2));
     expect(compared(led, [...stale, snapshot(2, 3)]).lines.at(-1)).toBe(words.apart);
@@ -57,7 +57,7 @@ describe('data directories of etcd', () => {
     expect(compared(late, late.slice(1)).lines.at(-1)).toBe(words.agree(1e10 + 1, 1e10 + 1));
   });
 
-  it('can belong to different clusters', () => {
+  it('are rejected when they belong to different clusters', () => {
     const { lines, isRight } = compared(led, [identity(2, 9), ...led]);
     expect([isRight, lines.at(-1)]).toEqual([false, words.otherClusters]);
   });

@@ -11,7 +11,7 @@ import { installedEtcd, WatchedCluster } from './watched-cluster.js';
 const program = await installedEtcd();
 const SOON = { timeout: 20_000 };
 
-// It starts alone, because etcd refuses changes until all members have been connected for 5 s.
+// It starts with one member, because etcd rejects changes until all members have been connected for 5 s.
 describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, () => {
   let folder: string;
   let url: string | undefined;
@@ -53,7 +53,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     expect(watched.saved.join()).toContain('"kind":"snapshot-installed"');
   });
 
-  it('ignores a change that etcd logs and then refuses', async () => {
+  it('ignores a change that etcd logs and then rejects', async () => {
     expect(await watched.add('S1', true, watched.place.seats['S1']?.url)).toBe(false);
     await expect.poll(() => watched.disagreements(), SOON).toEqual([]);
   });
@@ -69,7 +69,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     expect(watched.accusations()).toEqual([]);
   });
 
-  it('continues from its data with the present members', async () => {
+  it('restarts only the current members from its data folder', async () => {
     await watched.end();
     await start();
     expect(watched.cluster.members.map(({ isRunning }) => isRunning)).toEqual([true, false, true]);

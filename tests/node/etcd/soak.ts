@@ -15,7 +15,7 @@ import { WatchedCluster } from './watched-cluster.js';
 
 /*
  * `node scripts/program.mjs tests/node/etcd/soak.ts --seconds 600 --etcd PATH`: random faults against a real etcd under load,
- * with snapshots and changes of members. Checks that what the page shows agrees with etcd, accuses it of nothing, and is
+ * with snapshots and changes of members. Checks that what the page shows agrees with etcd, has no findings, and is
  * true. A run with findings is saved; `--keep FILE` saves any run.
  */
 

@@ -17,7 +17,7 @@ function either(...lists: readonly (readonly Claim[])[]): readonly Claim[] {
   return [...claims.values()];
 }
 
-/** Checks the sentences that the page says about a watched etcd. */
+/** Checks the sentences that the page shows for a live etcd cluster. */
 export function untrueIn({ run, heartbeats, stalls }: WatchedCluster): {
   readonly said: number;
   readonly untrue: readonly string[];

@@ -41,7 +41,7 @@ interface Report {
 
 const decoded = (text: string) => Buffer.from(text, 'base64').toString();
 
-/** Real members of etcd, and what an attached page knows of them. */
+/** Real etcd members, with the run that an attached page would show. */
 export class WatchedCluster {
   readonly cluster: EtcdCluster;
   readonly run: LiveRun;
@@ -52,7 +52,7 @@ export class WatchedCluster {
   readonly heartbeats = new WeakSet<object>();
   readonly #stalls: (readonly [from: number, to: number])[] = [];
   #listenedAt = performance.now();
-  /** This program's time at the run's time 0. The run is at least `DELAY` behind. */
+  /** This program's time at the run's time 0. The run is at least the display delay behind. */
   #origin = Infinity;
   /** The heartbeats' senders, receivers, times of arrival and indexes. Two messages can arrive at the same time. */
   readonly #beats = new Set<string>();
@@ -155,7 +155,7 @@ export class WatchedCluster {
     return shown === real ? [] : [`${id} is shown as ${shown}, etcd says ${real}`];
   }
 
-  /** Everything that the page or the judge holds against etcd, or cannot read. */
+  /** All violations and findings that are reported for etcd, and all events that cannot be parsed. */
   accusations(): readonly string[] {
     return [
       ...this.run.tip.safety.violations.map((violation) => JSON.stringify(violation)),

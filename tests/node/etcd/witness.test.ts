@@ -16,7 +16,7 @@ const BEGUN = [...[1, 2, 3].map((n) => change(n, 1, n, true)), state(1, 3)];
 /** Entry 4 removes the leader, S1. */
 const REMOVAL = [change(4, 2, 1, false), state(2, 3)];
 
-describe('The witness of an etcd', () => {
+describe('The observer of an etcd cluster', () => {
   let folder: string;
   let witness: Witness;
   const account = (id: string) => witness.accounts.get(id) as Account;
@@ -65,13 +65,13 @@ describe('The witness of an etcd', () => {
     );
   }
 
-  it('tells a removed leader’s last commit, although the reply is never seen', () => {
+  it('reports a removed leader’s last commit, although the reply is never seen', () => {
     pass({ commit: 4 });
     expect(factsAfter(200).map(({ kind }) => kind)).toContain('commit-learned');
     expect(configurationOf(account('S2').node).voters).toEqual([['S2', 'S3']]);
   });
 
-  it('tells the last entry of a leader that has ended, if the follower has saved it', () => {
+  it('reports the last entry from a stopped leader if the follower has saved it', () => {
     save('S1', put(5, 2, 'a'), put(6, 2, 'b'));
     pass({ entries: 1 });
     pass({ index: 5, entries: 1 });
@@ -100,12 +100,12 @@ describe('The witness of an etcd', () => {
     expect(kinds.slice(-2)).toEqual(['stepped-down', 'pre-vote-granted']);
   });
 
-  it('waits for the reply to a leader that is still there', () => {
+  it('reports no request from a running leader until its reply is seen', () => {
     pass({});
     expect(factsAfter(1000)).toEqual([]);
   });
 
-  it('claims a comparison of the logs for an empty request, but not for a heartbeat', () => {
+  it('says that logs were compared for an empty AppendEntries, but not for a heartbeat', () => {
     for (const type of ['Heartbeat', 'App'] as const) {
       pass({ type });
       pass({ type: `${type}Resp`, from: 'S2', to: 'S1' });

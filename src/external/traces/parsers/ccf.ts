@@ -146,7 +146,7 @@ function requestIn(packet: Fields, from: NodeId): RecordedRequest | null {
   }
 }
 
-/** Limit for the entries of a message; more are not believed. */
+/** A message that claims more entries is probably damaged. */
 const MOST = 100_000;
 
 function replyIn(packet: Fields): RecordedReply | null {

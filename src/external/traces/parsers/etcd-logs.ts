@@ -5,7 +5,7 @@ import { Log } from '../../../core/raft/log.js';
 import type { Changes, Rewrites } from '../trace-builder.js';
 import { UNTOLD_ENTRY } from '../trace.js';
 
-/** An event with our names. */
+/** An event in a state trace of etcd-raft, with our field names. */
 export interface Event {
   readonly name: string;
   readonly at: number;
@@ -133,7 +133,7 @@ export class Logs {
   }
 }
 
-/** Limit for the growth of a log at once; more is not believed. */
+/** A log that grows by more at once is probably damaged. */
 const MOST = 1_000_000;
 
 const unknown = (count: number, entry: Entry): readonly Entry[] =>

@@ -147,7 +147,7 @@ class Reader {
 
   /**
    * The start of a step without an earlier event: a new set of voters, a leader without contact to its followers
-   * (CheckQuorum), or an unrecorded message such as a refused pre-vote.
+   * (CheckQuorum), or an unrecorded message such as a rejected pre-vote.
    */
   #beginsAlone({ name, term, changes }: Event, last: Event): 'other' | 'request' | null {
     // A starting server reports everything it read, step by step.

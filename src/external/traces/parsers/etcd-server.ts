@@ -106,7 +106,7 @@ class Reader {
     if (lost !== undefined && peer !== undefined && this.#self !== undefined) {
       this.#outcomes.begin(line, { node: this.#self, at: this.#at, event: 'other', peer });
     }
-    // A server becomes a follower before it logs its start.
+    // etcd logs "became follower" before it logs its start.
     if (next !== undefined && STARTED.test(next.text)) return;
     for (const [pattern, tell] of this.#sayings) {
       const values = pattern.exec(text)?.groups;
@@ -166,7 +166,7 @@ class Reader {
       this.#outcomes.begin(line, { node, at: this.#at, event: 'timeout', changes: stands });
       return;
     }
-    // The line with its decision contains everything.
+    // The later line with its vote contains all changes.
     if (this.#deciding.has(node)) return;
     const isPart = role === 'leader' || by !== undefined;
     if (isPart && this.#outcomes.show(node, changes)) return;

@@ -28,13 +28,14 @@ export const events: Source = {
   },
 };
 
-/** Reads one event after the other. */
 class Reader {
   readonly #notebook: Notebook;
   readonly #structs: Structs;
   /** The request of each call, because replies don't repeat it. */
   readonly #calls = new Map<string, RecordedRequest | null>();
-  /** The latest life of each run. One also begins after a snapshot, because earlier steps are missing. */
+  /**
+   * The current incarnation for each boot ID. A `snapshot` event also begins one, because earlier steps are missing.
+   */
   readonly #lives = new Map<string, string>();
 
   constructor(notebook: Notebook) {
@@ -92,7 +93,7 @@ class Reader {
       case 'compact':
         return { event: 'snapshot' };
       case 'deadline': {
-        // Otherwise it sends heartbeats, or asks again.
+        // Without a new term, it only sends heartbeats or repeats its requests.
         const isNew = countOf(state['currentTerm']) !== this.#notebook.stateOf(node).currentTerm;
         if (isNew) return { event: roleIn(state) === 'follower' ? 'other' : 'timeout' };
         const { role } = this.#notebook.stateOf(node);
@@ -160,7 +161,7 @@ function roleIn({ leadership, candidacy, currentTerm }: Fields): string {
   return (candidacy['term'] ?? currentTerm) === currentTerm ? 'candidate' : 'pre-candidate';
 }
 
-/** A step that changes neither term nor log, so that only its facts tell what it is. */
+/** Identifies a step by its facts, if it changes neither term nor log. */
 function aloneIn(facts: readonly Fields[]): Pick<Note, 'event'> | null {
   const has = (kind: string) => facts.some((fact) => fact['kind'] === kind);
   if (has('pre-vote-started')) return { event: 'timeout' };

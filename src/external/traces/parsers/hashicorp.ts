@@ -124,7 +124,7 @@ function selfIn({ text, value }: Message): NodeId | undefined {
 
 /** Interprets lines about elections. */
 class Campaigns {
-  /** True if candidates first ask whether they would be elected, as they do since version 1.7. */
+  /** The default since version 1.7. */
   readonly #asksFirst: boolean;
   /** The latest term for which each server was a candidate, and whether it has begun. */
   readonly #terms = new Map<NodeId, { readonly term: number; readonly hasBegun: boolean }>();

@@ -27,7 +27,7 @@ function stand(raft: Raft): void {
 
 const asked = (candidateId: number) => ({ term: 1, candidateId, lastLogIndex: 0, lastLogTerm: 0 });
 
-/** Whoever asks gets a vote: that is the mistake. */
+/** The bug: every candidate gets a vote. */
 function vote(raft: Raft, candidate: number): void {
   Object.assign(raft, { currentTerm: 1, votedFor: candidate });
   record(raft, 'request', candidate, asked(candidate), { term: 1, voteGranted: true });
