@@ -9,5 +9,5 @@ it('tests find a caption by its key, with the values that they know', () => {
   expect(title).toMatch(caption('applies'));
   expect(title).toMatch(caption('applies', { node: 'S2' }));
   expect(title).not.toMatch(caption('applies', { node: 'S3' }));
-  expect(languages.en.facts.texts['no-leader']).toMatch(situation('no-leader'));
+  expect(languages.en.facts.texts.leaderless).toMatch(situation('leaderless'));
 });

@@ -81,7 +81,7 @@ export const standing: readonly Claim[] = [
     ),
   ),
   claim('need-leader', (scene) => scene.after.servers.length > 1 && leadersIn(scene).length === 0),
-  claim('no-leader', (scene) => leadersIn(scene).length === 0),
+  claim('leaderless', (scene) => leadersIn(scene).length === 0),
   // A general rule, which needs a node that it can apply to.
   claim('timer-starts-election', hasTimer),
   claim(
@@ -94,7 +94,7 @@ export const standing: readonly Claim[] = [
     ({ after }, { needed, nodes: size }) =>
       size === after.servers.length && needed === majorityOf(after.servers.length),
   ),
-  claim('one-vote', () => true),
+  claim('one-vote-each', () => true),
   ...(['split', 'no-winner'] as const).map((text) =>
     claim(
       text,
@@ -131,7 +131,7 @@ export const standing: readonly Claim[] = [
   claim('own-copy', (scene) => nextToCommit(scene)?.copies === 1),
   claim('copies', (scene, { copies }) => nextToCommit(scene)?.copies === copies),
   claim(
-    'leads',
+    'is-leading',
     ({ is }, { leader: node, term }) =>
       is(node).leadership !== null && is(node).currentTerm === term,
   ),
@@ -154,7 +154,7 @@ export const standing: readonly Claim[] = [
     return last !== null && scene.past.hasCommitted(last.index, last.term);
   }),
   claim(
-    'from-earlier-term',
+    'entry-from-earlier-term',
     (scene, { entryTerm: term, leader, term: its }) =>
       lastWithheld(scene, leader)?.term === term &&
       scene.is(leader).currentTerm === its &&
@@ -171,7 +171,7 @@ export const standing: readonly Claim[] = [
         hearersOf(scene, node).map(({ id }) => id),
       ),
   ),
-  claim('stands-still', ({ it, processIs }) => !isUp(processIs(it))),
+  claim('leader-frozen', ({ it, processIs }) => !isUp(processIs(it))),
   claim(
     'hearers',
     (scene, { nodes: size, hearers }) =>

@@ -2,6 +2,7 @@ import type { Flaw } from '../../teaching/explain/proof-gap.js';
 import type { Step } from '../../teaching/explain/steps.js';
 import type { Entry } from '../../core/raft/node.js';
 import type { Property } from '../../core/safety/safety.js';
+import type { Fact } from '../../core/simulation/facts.js';
 import { sayingsOf } from '../facts.js';
 import { shortCommand } from '../short.js';
 import { say, type Saying, type SayingsOf } from '../texts.js';
@@ -110,8 +111,12 @@ const inRead = (flaw: Flaw) =>
 export type StepSaying = SayingsOf<typeof steps>;
 export type ArgumentSaying = SayingsOf<{ argument: typeof argument }>;
 
+/** A step that carries its fact is described by that fact's headline, so it needs the headline texts. */
+export const isDescribedByFact = (step: Step): step is Step & { readonly fact: Fact } =>
+  'fact' in step && step.fact !== undefined;
+
 export const stepSayings = (step: Step): readonly Saying[] =>
-  'fact' in step && step.fact !== undefined
+  isDescribedByFact(step)
     ? sayingsOf(step.fact).slice(0, 1)
     : (steps[step.kind as keyof typeof steps] as (step: Step) => readonly Saying[])(step);
 export const argumentSayings: (

@@ -19,29 +19,29 @@ export const situations = {
       ? [say('no-winner', s), say('one-left', { ...s, candidate: only })]
       : [say('split', s), say('votes-split', s), say('next-timer')];
   },
-  campaign: (s: Of<'campaign'>) => [say('campaign', s), say('needs', s), say('one-vote')],
-  'no-leader': () => [say('no-leader'), say('timer-starts-election')],
+  campaign: (s: Of<'campaign'>) => [say('campaign', s), say('needs', s), say('one-vote-each')],
+  'no-leader': () => [say('leaderless'), say('timer-starts-election')],
   replicating: (s: Of<'replicating'>) => [
     say('replicating', { ...s, command: commandInText(s.command) }),
     say(s.copies === 1 ? 'own-copy' : 'copies', s),
   ],
   withheld: (s: Of<'withheld'>) => [
     say('withheld', { ...s, command: commandInText(s.command) }),
-    say('from-earlier-term', s),
+    say('entry-from-earlier-term', s),
     ...(s.isCommitted ? [say('committed-before', s)] : []),
   ],
   steady: (s: Of<'steady'>) => {
-    if (s.nodes === 1) return [say('leads', s), say('only-node')];
+    if (s.nodes === 1) return [say('is-leading', s), say('only-node')];
     return s.followers.length === 0
-      ? [say('leads', s), say('no-followers', s)]
+      ? [say('is-leading', s), say('no-followers', s)]
       : [
-          say('leads', s),
+          say('is-leading', s),
           say('followers', { ...s, count: s.followers.length }),
           say('heartbeats', s),
         ];
   },
   unheard: (s: Of<'unheard'>) => [
     say('unheard', s),
-    say(s.hearers === 0 ? 'stands-still' : 'hearers', s),
+    say(s.hearers === 0 ? 'leader-frozen' : 'hearers', s),
   ],
 };

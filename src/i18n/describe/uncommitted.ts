@@ -51,9 +51,6 @@ const reasons = {
 
 export type UncommittedSaying = SayingsOf<typeof reasons>;
 
-/** The counts of voters have their texts with the situations. */
-export type OwnSaying = Exclude<UncommittedSaying, SayingsOf<{ counted: typeof counted }>>;
-
 export function uncommittedSayings(entry: Uncommitted): readonly UncommittedSaying[] {
   return (reasons[entry.kind] as (entry: Uncommitted) => readonly UncommittedSaying[])(entry);
 }

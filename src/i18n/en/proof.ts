@@ -4,12 +4,14 @@ import type { Entry } from '../../core/raft/node.js';
 import type { Property } from '../../core/safety/safety.js';
 import {
   argumentSayings,
+  isDescribedByFact,
   stepSayings,
   type ArgumentSaying,
   type StepSaying,
 } from '../describe/proof.js';
 import { shortCommand } from '../short.js';
 import { inWordsAll } from '../texts.js';
+import { enCaptions } from './captions.js';
 import { english } from './grammar.js';
 import { enLosses } from './losses.js';
 import { enMistakes } from './mistakes.js';
@@ -144,7 +146,7 @@ export const enProof: ProofWords = {
   evidence: 'Evidence',
   goThere: 'click a line to go there',
   wrongStep: 'wrong step',
-  step: (step) => inWordsAll(steps, stepSayings(step)),
+  step: (step) => inWordsAll(isDescribedByFact(step) ? enCaptions : steps, stepSayings(step)),
   mistake: (name) => `The bug: ${name}`,
   memoryOnly: 'The bug: everything is kept only in memory',
   noMistake: 'The code has no bug. Raft guarantees this property only if no node loses its disk.',

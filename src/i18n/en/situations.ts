@@ -21,23 +21,23 @@ export const enSituations = english<PaperSituationSaying>()({
 
   campaign: '{candidate} asks for votes in term {term}.',
   needs: 'It needs {needed} of {nodes} votes, including its own.',
-  'one-vote': 'Each node has one vote per term.',
-  'no-leader': 'There is no leader.',
+  'one-vote-each': 'Each node has one vote per term.',
+  leaderless: 'There is no leader.',
 
   replicating: '{command} must be on {needed} of {nodes} nodes.',
   'own-copy': 'So far the leader knows of one copy, its own.',
   copies: 'So far the leader knows of {copies} copies.',
   withheld: '{leader} cannot commit {command} yet, even though a majority of the servers have it.',
   'committed-before': 'An earlier leader committed it, but {leader} cannot know that yet.',
-  'from-earlier-term':
+  'entry-from-earlier-term':
     'It is from term {entryTerm}. {leader} can commit it only together with an entry from its own term, {term}.',
 
-  leads: '{leader} leads term {term}.',
+  'is-leading': '{leader} leads term {term}.',
   'only-node': 'It is the only node.',
   'no-followers': 'Nobody follows it yet.',
   followers: '{followers} {count|follows|follow} it.',
   heartbeats: 'Its heartbeats show that it is still alive.',
   unheard: '{leader} leads term {term}, but cannot reach a majority.',
-  'stands-still': 'It is frozen and sends nothing.',
+  'leader-frozen': 'It is frozen and sends nothing.',
   hearers: 'Its messages reach {hearers} of {nodes} nodes, including itself.',
 });

@@ -1,8 +1,9 @@
-import type { OwnSaying } from '../describe/uncommitted.js';
+import type { UncommittedSaying } from '../describe/uncommitted.js';
 import { english } from './grammar.js';
+import { enVoterCounts } from './voter-counts.js';
 
 /** Why an entry is not committed. */
-export const enUncommitted = english<OwnSaying>()({
+export const enUncommitted = english<UncommittedSaying>()({
   uncommitted: '{command} is not committed yet.',
   withheld: '{command} is not committed yet, although a majority of the servers have it.',
   unaware: '{node} does not know yet that {command} is committed.',
@@ -21,4 +22,5 @@ export const enUncommitted = english<OwnSaying>()({
   'committed-before': 'An earlier leader committed it, but {leader} cannot know that yet.',
   'from-earlier-term':
     'It is from term {entryTerm}, so {leader} can commit it only together with an entry from term {term}.',
+  ...enVoterCounts,
 });

@@ -3,12 +3,14 @@ import type { Property } from '../../core/safety/safety.js';
 import type { ProofWords } from '../en/proof.js';
 import {
   argumentSayings,
+  isDescribedByFact,
   stepSayings,
   type ArgumentSaying,
   type StepSaying,
 } from '../describe/proof.js';
 import { shortCommand } from '../short.js';
 import { inWordsAll } from '../texts.js';
+import { zhCaptions } from './captions.js';
 import { chinese } from './grammar.js';
 import { zhLosses } from './losses.js';
 import { zhMistakes } from './mistakes.js';
@@ -91,7 +93,11 @@ export const zhProof: ProofWords = {
   evidence: '证据',
   goThere: '点击一行，跳到那一刻',
   wrongStep: '错误的一步',
-  step: (step) => inWordsAll(steps, stepSayings(step)).replace(/。?$/, '。'),
+  step: (step) =>
+    inWordsAll(isDescribedByFact(step) ? zhCaptions : steps, stepSayings(step)).replace(
+      /。?$/,
+      '。',
+    ),
   mistake: (name) => `错误：${name}`,
   memoryOnly: '错误：所有状态都只保存在内存中',
   noMistake: '代码里没有错误。但 Raft 保证这条性质的前提是磁盘上的数据不丢失。',

@@ -19,23 +19,23 @@ export const zhSituations = chinese<PaperSituationSaying>()({
 
   campaign: '{candidate} 在任期 {term} 请求投票',
   needs: '共 {nodes} 票，它需要 {needed} 票，包括自己的一票。',
-  'one-vote': '每个节点在一个任期内只能投一票。',
-  'no-leader': '当前没有领导者',
+  'one-vote-each': '每个节点在一个任期内只能投一票。',
+  leaderless: '当前没有领导者',
 
   replicating: '共 {nodes} 个节点，{command} 需要存到其中 {needed} 个',
   'own-copy': '领导者目前只知道自己存有这个条目。',
   copies: '领导者目前已确认 {copies} 份副本。',
   withheld: '多数派已存有 {command}，但 {leader} 还不能提交',
   'committed-before': '这个条目已由之前的领导者提交，但 {leader} 还无从得知。',
-  'from-earlier-term':
+  'entry-from-earlier-term':
     '它属于任期 {entryTerm}。{leader} 是任期 {term} 的领导者，只能把它和任期 {term} 的条目一起提交。',
 
-  leads: '{leader} 是任期 {term} 的领导者',
+  'is-leading': '{leader} 是任期 {term} 的领导者',
   'only-node': '它是唯一的节点。',
   'no-followers': '它还没有跟随者。',
   followers: '{followers} 是它的跟随者。',
   heartbeats: '领导者定期发送心跳，表明自己仍在工作。',
   unheard: '{leader} 是任期 {term} 的领导者，但它的消息到不了多数派',
-  'stands-still': '它已被冻结，不发送消息。',
+  'leader-frozen': '它已被冻结，不发送消息。',
   hearers: '{nodes} 个节点中有 {hearers} 个能收到它的消息，包括它自己。',
 });

@@ -1,7 +1,8 @@
-import type { OwnSaying } from '../describe/uncommitted.js';
+import type { UncommittedSaying } from '../describe/uncommitted.js';
 import { chinese } from './grammar.js';
+import { zhVoterCounts } from './voter-counts.js';
 
-export const zhUncommitted = chinese<OwnSaying>()({
+export const zhUncommitted = chinese<UncommittedSaying>()({
   uncommitted: '{command} 还没有提交',
   withheld: '多数派已存有 {command}，但它还没有提交',
   unaware: '{node} 还不知道 {command} 已经提交',
@@ -20,4 +21,5 @@ export const zhUncommitted = chinese<OwnSaying>()({
   'committed-before': '该条目已由之前的领导者提交，但 {leader} 还无从得知。',
   'from-earlier-term':
     '它属于任期 {entryTerm}，所以 {leader} 只能把它和任期 {term} 的条目一起提交。',
+  ...zhVoterCounts,
 });

@@ -87,7 +87,7 @@ describe('The captions of a playing run', () => {
     tickUntil(() => caption('starts-election').test(title()));
     tickUntil(() => raftarium.playhead().moment.world.event.facts[0]?.kind === 'heartbeat-sent');
     raftarium.pause();
-    expect(title()).toMatch(situation('leads'));
+    expect(title()).toMatch(situation('is-leading'));
   });
 
   it('are never left over from seconds ago at the highest speed', () => {
@@ -104,7 +104,7 @@ describe('The captions of a playing run', () => {
       return captionOf(raftarium, en).title;
     };
     expect(next()).toMatch(caption('crashes'));
-    expect(next()).toMatch(situation('leads'));
+    expect(next()).toMatch(situation('is-leading'));
   });
 
   it('answer each action of the user at once', () => {

@@ -56,14 +56,14 @@ export const situations = {
     if (title !== null) return [title, ...counted(s)];
     return [
       say('not-committed-yet', s),
-      ...(s.entryTerm < s.term ? [say('from-earlier-term', s)] : counted(s)),
+      ...(s.entryTerm < s.term ? [say('entry-from-earlier-term', s)] : counted(s)),
     ];
   },
   leading: (s: Of<'leading'>) =>
     s.counts.some(isShort)
       ? [say('unheard', s), say('reaches-voters', shared(s))]
       : [
-          say('leads', s),
+          say('is-leading', s),
           ...about('voters-are', s.voters, s),
           ...about('learners-are', s.learners, s),
         ],

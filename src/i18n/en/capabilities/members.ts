@@ -1,9 +1,9 @@
+import { enVoterCounts } from '../voter-counts.js';
+
 /** Texts about clusters whose members can change. */
 export const members = {
   // Counting
-  'of-nodes': '{count} of {size} {size|node|nodes}',
-  'of-voters': '{count} of {size} {size|voter|voters}',
-  'of-both': '{oldCount} of {oldSize} old and {count} of {size} new {size|voter|voters}',
+  ...enVoterCounts,
   'says-yes': '{voter} says yes to {node}.',
   'says-no': '{voter} says no to {node}.',
   'yes-in-both':
@@ -71,9 +71,6 @@ export const members = {
   either: '{one} or {other}',
   'some-of': '{more} of {lacking}',
   'not-committed-yet': '{leader} cannot commit entry {index} yet.',
-  'confirmed-by': 'By the leader’s count, entry {index} is on {share}.',
-  'not-running': '{ids} {count|is|are} not running, so a majority is out of reach.',
-  'not-counted': '{ids} {count|has|have} the entry too, but {count|is not a voter|are not voters}.',
   'waits-for-learners': '{leader} waits for {learners} to catch up.',
   'reaches-voters': 'Its messages reach {share}.',
   'voters-are': '{count|The only voter is|The voters are} {ids}.',

@@ -1,9 +1,9 @@
+import { zhVoterCounts } from '../voter-counts.js';
+
 /** Texts about clusters whose members can change. */
 export const members = {
   // Counting
-  'of-nodes': '{size} 个节点中的 {count} 个',
-  'of-voters': '{size} 个投票成员中的 {count} 个',
-  'of-both': '{oldSize} 个旧成员中的 {oldCount} 个、{size} 个新成员中的 {count} 个',
+  ...zhVoterCounts,
   'says-yes': '{voter} 支持 {node}',
   'says-no': '{voter} 拒绝 {node}',
   'yes-in-both':
@@ -65,9 +65,6 @@ export const members = {
   either: '{one} 或 {other}',
   'some-of': '{lacking} 中的 {more} 个',
   'not-committed-yet': '{leader} 还不能提交索引 {index} 的条目',
-  'confirmed-by': '{share}已确认存有条目 {index}。',
-  'not-running': '{ids} 没有在运行，所以凑不齐多数派。',
-  'not-counted': '{ids} 也存有这个条目，但不是投票成员。',
   'waits-for-learners': '{leader} 在等 {learners} 补齐日志',
   'reaches-voters': '它的消息能送达 {share}。',
   'voters-are': '投票成员是 {ids}。',
