@@ -1,65 +1,63 @@
 import type { Situation } from '../teaching/explain/situation-types.js';
 import type { Violation } from '../core/safety/safety.js';
 import type { Fact } from '../core/simulation/facts.js';
-import { beyond, type Beyond, type BeyondKind } from './describe/capabilities/all.js';
+import { leadership } from './describe/capabilities/leadership.js';
+import { members } from './describe/capabilities/members.js';
+import { otherRafts } from './describe/capabilities/other-rafts.js';
+import { capabilitySituationPhrases } from './describe/capabilities/situations.js';
+import { snapshots } from './describe/capabilities/snapshots.js';
+import { violationPhrases } from './describe/capabilities/violations.js';
 import { clients } from './describe/clients.js';
 import { controls } from './describe/controls.js';
 import { elections } from './describe/elections.js';
-
 import { network } from './describe/network.js';
 import { processes } from './describe/processes.js';
 import { replication } from './describe/replication.js';
 import { situations } from './describe/situations.js';
 import { told, type Saying, type SayingsOf, type Texts, type Told } from './texts.js';
 
-/** A title and its reasons for each kind of fact. A missing kind fails the type check. */
-const facts = {
-  ...elections,
+/** For each kind, a function that chooses a title and then its reasons. A missing kind fails the type check. */
+type PhrasesByKind<Subject extends { readonly kind: string }> = {
+  readonly [Kind in Subject['kind']]: (
+    subject: Extract<Subject, { kind: Kind }>,
+  ) => readonly Saying[];
+};
 
+const byFactKind = {
+  ...elections,
   ...replication,
   ...processes,
   ...network,
   ...clients,
   ...controls,
-} satisfies {
-  readonly [Kind in Exclude<Fact['kind'], BeyondKind>]: (
-    fact: Extract<Fact, { kind: Kind }>,
-  ) => readonly Saying[];
-};
+  ...leadership,
+  ...snapshots,
+  ...members,
+  ...otherRafts,
+} satisfies PhrasesByKind<Fact>;
 
-/** The texts about Figure 2. Those that end in `-wrong` need a bug. */
-export type PaperFactSaying = Exclude<SayingsOf<typeof facts>, Saying<`${string}-wrong`>>;
-export type PaperSituationSaying = SayingsOf<typeof situations>;
+const bySituationKind = {
+  ...situations,
+  ...capabilitySituationPhrases,
+} satisfies PhrasesByKind<Situation>;
 
-/** All possible texts about facts and situations. */
-export type FactSaying = SayingsOf<typeof facts> | SayingsOf<Beyond['facts']>;
-export type SituationSaying = PaperSituationSaying | SayingsOf<Beyond['situations']>;
-export type ViolationSaying = SayingsOf<Pick<Beyond, 'violation'>>;
+export type FactSaying = SayingsOf<typeof byFactKind>;
+export type SituationSaying = SayingsOf<typeof bySituationKind>;
+export type ViolationSaying = SayingsOf<{ violation: typeof violationPhrases }>;
 
-/** The texts that only capabilities, bugs and real nodes need. */
-export type BeyondSaying =
-  | Exclude<FactSaying, Pick<PaperFactSaying, 'text'>>
-  | Exclude<SituationSaying, Pick<PaperSituationSaying, 'text'>>
-  | ViolationSaying;
+/** Every phrase that a language's headline texts must define. */
+export type HeadlinePhrase = FactSaying | SituationSaying | ViolationSaying;
 
-/** The choice of a table; nothing if it leaves the choice to another. */
-function chosen(table: object, about: Fact | Situation) {
-  type Table = Partial<Record<string, (about: Fact | Situation) => readonly Saying[] | null>>;
-  return (table as Table)[about.kind]?.(about);
-}
-
-/** The text about a fact in any language: its title, then its reasons. */
+/** The title, then its reasons. */
 export function sayingsOf(fact: Fact): readonly Saying[] {
-  return chosen(beyond.facts, fact) ?? chosen(facts, fact) ?? [];
+  const choose = byFactKind[fact.kind] as (fact: Fact) => readonly Saying[];
+  return choose(fact);
 }
 
-/** The same for a situation. */
+/** The title, then its reasons. */
 export function situationSayings(situation: Situation): readonly Saying[] {
-  return chosen(beyond.situations, situation) ?? chosen(situations, situation) ?? [];
-}
-
-export function tellViolation(texts: Texts, violation: Violation): Told {
-  return told(texts, beyond.violation(violation));
+  const choose = bySituationKind[situation.kind] as (situation: Situation) => readonly Saying[];
+  return choose(situation);
 }
 
 export function tell(texts: Texts, fact: Fact): Told {
@@ -68,4 +66,8 @@ export function tell(texts: Texts, fact: Fact): Told {
 
 export function tellSituation(texts: Texts, situation: Situation): Told {
   return told(texts, situationSayings(situation));
+}
+
+export function tellViolation(texts: Texts, violation: Violation): Told {
+  return told(texts, violationPhrases(violation));
 }

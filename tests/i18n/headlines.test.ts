@@ -16,8 +16,8 @@ import { languages } from '../support/languages.js';
 describe('The headline texts', () => {
   it('define each key in only one file, so that no text replaces another', () => {
     const keys = [
-      enFacts.texts,
-      enSituations.texts,
+      enFacts,
+      enSituations,
       leadership,
       members,
       otherRafts,

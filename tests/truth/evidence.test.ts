@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { evidenceOf } from '../../src/teaching/explain/evidence.js';
 import { flawOf } from '../../src/teaching/explain/proof-gap.js';
 import { proofOf } from '../../src/teaching/explain/proof.js';
-import { beyond } from '../../src/i18n/describe/capabilities/all.js';
+import { violationPhrases } from '../../src/i18n/describe/capabilities/violations.js';
 import { argumentSayings, stepSayings } from '../../src/i18n/describe/proof.js';
 import { hasFixedMembers } from '../../src/core/raft/node.js';
 import { Remembered } from '../support/remembered.js';
@@ -34,7 +34,7 @@ for (const { name, run } of brokenRuns(SEED * 10_000, RUNS)) {
     flaw,
     servers.every(({ node }) => hasFixedMembers(node)) ? servers.length : null,
   );
-  const verdict = [...beyond.violation(violation), ...why];
+  const verdict = [...violationPhrases(violation), ...why];
   const worlds = remembered.moments.map(({ world }) => world);
   for (const scene of scenesOf(worlds)) {
     const { events } = scene.after;

@@ -1,16 +1,19 @@
-import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 import { shortCommand } from '../short.js';
 import { say } from '../texts.js';
-
-type Of<Kind extends WorldFact['kind'] | 'not-leader'> = Extract<Fact, { kind: Kind }>;
+import type { Of } from './capabilities/parts.js';
 
 /** Texts about clients and their commands. */
 export const clients = {
-  'not-leader': (f: Of<'not-leader'>) =>
-    f.leader === null
+  'not-leader': (f: Of<'not-leader'>) => {
+    if (f.successor !== undefined) return [say('takes-none-now', { ...f, successor: f.successor })];
+    return f.leader === null
       ? [say('knows-no-leader', f)]
-      : [say('does-not-lead', { ...f, leader: f.leader })],
-  'client-asked': (f: Of<'client-asked'>) => [say('client-asks', f)],
+      : [say('does-not-lead', { ...f, leader: f.leader })];
+  },
+  'client-asked': ({ client, sequence, ...f }: Of<'client-asked'>) =>
+    client === undefined || sequence === undefined
+      ? [say('client-asks', f)]
+      : [say('sends-numbered', { ...f, client, sequence })],
   'client-forwarded': (f: Of<'client-forwarded'>) => [
     say('passes-on', { ...f, command: shortCommand(f.command) }),
     say('only-leader-takes', f),
@@ -40,8 +43,12 @@ export const clients = {
         return [say('answers-overwritten', f), say('was-overwritten', f)];
       case 'unreachable':
         return [say('answers-unreachable', f)];
-      default:
-        return [];
+      case 'outcome-unknown':
+        return [say('answers-unknown', f), say('may-have-happened', f)];
+      case 'transferring':
+        return [say('answers-transferring', f)];
+      case 'old-sequence':
+        return [say('answers-old-sequence', f)];
     }
   },
 };

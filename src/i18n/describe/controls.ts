@@ -1,8 +1,6 @@
-import type { WorldFact } from '../../core/simulation/facts.js';
 import { say } from '../texts.js';
+import type { Of } from './capabilities/parts.js';
 import { span } from './network.js';
-
-type Of<Kind extends WorldFact['kind']> = Extract<WorldFact, { kind: Kind }>;
 
 /** Texts about the whole run, and about rejected commands. */
 export const controls = {
@@ -11,12 +9,18 @@ export const controls = {
     const values = { ...f, every: f.every };
     return [say(f.to === 'leader' ? 'stream-to-leader' : 'stream-to-node', values)];
   },
-  'cluster-begun': (f: Of<'cluster-begun'>) => [
-    say(f.preset === 'figure-2' ? 'another-cluster' : 'another-cluster-in-memory', f),
-
-    say('new-nodes', f),
-    say('old-cluster-stays', f),
-  ],
+  'cluster-begun': (f: Of<'cluster-begun'>) => {
+    const consequences = [say('new-nodes', f), say('old-cluster-stays', f)];
+    if (f.capabilities === undefined) {
+      const title = say(
+        f.preset === 'figure-2' ? 'another-cluster' : 'another-cluster-in-memory',
+        f,
+      );
+      return [title, ...consequences];
+    }
+    const names = f.capabilities.map((name) => say(name));
+    return [say('extended-cluster', f), say('with-capabilities', { names }), ...consequences];
+  },
   'settings-changed': (f: Of<'settings-changed'>) => {
     const { heartbeatInterval, electionTimeout, latency, loss } = f.settings;
     return [
@@ -35,8 +39,6 @@ export const controls = {
     if (f.reason === 'node-down') return [say('node-down', values), say('restart-first', f)];
     if (f.reason === 'node-paused') return [say('node-paused', values), say('thaw-first', f)];
     if (f.reason === 'no-leader') return [say('no-leader', values), say('wait-or-choose', f)];
-    if (f.reason === 'not-applied' || f.reason === 'nothing-to-compact') return [];
-    if (f.reason === 'leads-already' || f.reason === 'not-a-voter') return [];
     return [say(f.reason, values)];
   },
 };

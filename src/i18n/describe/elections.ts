@@ -1,13 +1,40 @@
-import type { RaftFact } from '../../core/raft/facts.js';
 import { say } from '../texts.js';
+import {
+  countedInBoth,
+  ending,
+  isAmongVoters,
+  lastHeard,
+  share,
+  type Of,
+} from './capabilities/parts.js';
 
-type Of<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>;
+const electionReason = (f: Of<'election-started'>) => {
+  if (f.rule === 'pre-vote') return say('has-support', f);
+  if (f.rule === 'transfer') return say('was-asked-to-lead', f);
+  const values = { ...f, ms: Math.round(f.waited) };
+  return f.rule === 'candidates-4'
+    ? say(f.waited > 0 ? 'no-majority-within' : 'no-majority-so-far', values)
+    : say(f.waited > 0 ? 'timer-ran-out' : 'timer-ran-out-at-once', values);
+};
 
-/** The end of a compared log. */
-export const ending = (index: number, term: number) =>
-  index === 0 ? say('was-empty') : say('ended', { index, term });
+const winAmongVoters = (f: Of<'became-leader'>) => {
+  const title = say('wins-among', { ...f, share: share(f.votes, f.clusterSize, f) });
+  if (f.despite === 'late-vote') return [title, say('late-vote-wrong', f)];
+  return f.old === undefined
+    ? [title, say(f.despite ? 'too-few-votes-wrong' : 'is-majority', f)]
+    : [title, say(f.despite ? 'one-majority-wrong' : 'both-majorities', f)];
+};
 
 const refusal = (f: Of<'vote-refused'>) => {
+  if (f.reason === 'not-a-voter') return [say('denies-non-voter', f), say('non-voter-wrong', f)];
+  if (f.reason === 'has-leader') {
+    return [
+      f.leader === f.node
+        ? say('ignores-as-leader', f)
+        : say('ignores-for-leader', { ...f, heard: lastHeard(f) }),
+      say(f.despite === undefined ? 'cannot-depose' : 'adopts-term-wrong', f),
+    ];
+  }
   if (f.reason === 'stale-term') return [say('vote-term-over', f), say('is-in-term', f)];
   if (f.reason === 'already-voted') {
     return [
@@ -15,7 +42,6 @@ const refusal = (f: Of<'vote-refused'>) => {
       say('one-vote', f),
     ];
   }
-  if (f.reason !== 'log-behind') return [];
   const logs = {
     ...f,
     theirs: ending(f.lastLogIndex, f.lastLogTerm),
@@ -28,24 +54,17 @@ const refusal = (f: Of<'vote-refused'>) => {
 
 /** Texts about elections: a title for each fact, then its reasons. */
 export const elections = {
-  'election-started': (f: Of<'election-started'>) => {
-    const ms = Math.round(f.waited);
-    const values = { ...f, ms };
-
-    return [
-      say('starts-election', f),
-      f.rule === 'candidates-4'
-        ? say(f.waited > 0 ? 'no-majority-within' : 'no-majority-so-far', values)
-        : say(f.waited > 0 ? 'timer-ran-out' : 'timer-ran-out-at-once', values),
-      f.term === f.before
-        ? say('same-term', f)
-        : say(f.asked === 0 ? 'new-term-alone' : 'new-term', f),
-    ];
-  },
-  'votes-requested-again': (f: Of<'votes-requested-again'>) => [
-    say('asks-again', f),
-    say('no-answer-yet', f),
+  'election-started': (f: Of<'election-started'>) => [
+    say('starts-election', f),
+    electionReason(f),
+    f.term === f.before
+      ? say('same-term', f)
+      : say(f.asked === 0 ? 'new-term-alone' : 'new-term', f),
   ],
+  'votes-requested-again': (f: Of<'votes-requested-again'>) =>
+    f.isPreVote
+      ? [say('asks-for-support-again', f)]
+      : [say('asks-again', f), say('no-answer-yet', f)],
   'vote-granted': (f: Of<'vote-granted'>) => {
     const title = say(f.votedFor === f.candidate ? 'confirms-vote' : 'votes-for', f);
     if (f.despite === 'already-voted') {
@@ -56,17 +75,21 @@ export const elections = {
     return f.restartsTimer ? [title, why, say('timer-reset', f)] : [title, why];
   },
   'vote-refused': (f: Of<'vote-refused'>) =>
-    f.resetsTimer === undefined ? refusal(f) : [...refusal(f), say('timer-reset-wrong', f)],
+    f.resetsTimer === undefined || f.reason === 'has-leader' || f.reason === 'not-a-voter'
+      ? refusal(f)
+      : [...refusal(f), say('timer-reset-wrong', f)],
   'vote-counted': (f: Of<'vote-counted'>) => {
     const title = !f.granted
       ? say('hears-refusal', f)
       : say(f.again && f.despite !== 'twice' ? 'hears-vote-again' : 'counts-vote', f);
-    if (f.despite === undefined) return [title];
+    const count = countedInBoth(f) ?? [title];
+    if (f.despite === undefined) return count;
     return f.despite === 'twice'
-      ? [title, say('counted-twice-wrong', f)]
-      : [title, say('old-vote-wrong', { ...f, requestTerm: f.despite.requestTerm })];
+      ? [...count, say('counted-twice-wrong', f)]
+      : [...count, say('old-vote-wrong', { ...f, requestTerm: f.despite.requestTerm })];
   },
   'became-leader': (f: Of<'became-leader'>) => {
+    if (isAmongVoters(f) && (f.votes > 0 || f.despite !== undefined)) return winAmongVoters(f);
     if (f.votes === 0) return [say('leads', f)];
     return f.despite === undefined
       ? [say('wins', f), say('is-majority', f)]
@@ -87,9 +110,18 @@ export const elections = {
     say('was-in-term', f),
     say('higher-term-wins', f),
   ],
-  'leader-recognised': (f: Of<'leader-recognised'>) => [say('follows', f), say('is-leader', f)],
-  'reply-ignored': (f: Of<'reply-ignored'>) =>
-    f.reason === 'older-term'
-      ? [say('ignores-late-reply', f), say('reply-of-older-term', f)]
-      : [say('no-longer-needs-vote', f), say('late-vote', f)],
+  'leader-recognised': (f: Of<'leader-recognised'>) => [
+    say('follows', f),
+    say(f.bySnapshot ? 'sent-snapshot' : 'is-leader', f),
+  ],
+  'reply-ignored': (f: Of<'reply-ignored'>) => {
+    switch (f.reason) {
+      case 'older-term':
+        return [say('ignores-late-reply', f), say('reply-of-older-term', f)];
+      case 'election-over':
+        return [say('no-longer-needs-vote', f), say('late-vote', f)];
+      case 'asked-already':
+        return [say('no-longer-asks', f), say('answer-is-no-vote', f)];
+    }
+  },
 };

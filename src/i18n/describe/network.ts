@@ -1,9 +1,8 @@
 import type { CallPath, CLIENT } from '../../core/simulation/exchange.js';
-import type { MessageRef, WorldFact } from '../../core/simulation/facts.js';
+import type { MessageRef } from '../../core/simulation/facts.js';
 import { RPC_NAMES } from '../rpcs.js';
 import { say } from '../texts.js';
-
-type Of<Kind extends WorldFact['kind']> = Extract<WorldFact, { kind: Kind }>;
+import type { Of } from './capabilities/parts.js';
 
 const nameOf = (path: CallPath) =>
   path === '/request' ? say('client-request') : say('rpc', { rpc: RPC_NAMES[path] });

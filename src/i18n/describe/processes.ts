@@ -1,8 +1,6 @@
 import type { Lost } from '../../core/server/server.js';
-import type { WorldFact } from '../../core/simulation/facts.js';
 import { say } from '../texts.js';
-
-type Of<Kind extends WorldFact['kind']> = Extract<WorldFact, { kind: Kind }>;
+import type { Of } from './capabilities/parts.js';
 
 /** A lost part of a process's disk. */
 const part = (what: Lost) => {
@@ -23,13 +21,19 @@ export const lost = (loses: readonly Lost[]) => {
 export const processes = {
   killed: (f: Of<'killed'>) => {
     const title = say(f.by === 'you' ? 'you-crashed' : 'crashes', f);
-    const disk = say(f.entries === 0 ? 'disk-without-entries' : 'disk-with-entries', f);
+    const { snapshot } = f;
+    const disk =
+      snapshot === undefined
+        ? say(f.entries === 0 ? 'disk-without-entries' : 'disk-with-entries', f)
+        : say('disk-with-snapshot', { ...f, snapshot, entries: f.entries - snapshot });
     return f.loses.length === 0 ? [title, disk] : [title, lost(f.loses), disk];
   },
   panicked: (f: Of<'panicked'>) => [say('panicked', f), say('own-error', f)],
   restarted: (f: Of<'restarted'>) => [
     say(f.by === 'you' ? 'you-restarted' : 'is-restarted', f),
-    say(f.entries === 0 ? 'log-is-empty' : 'finds-entries', f),
+    f.snapshot === undefined
+      ? say(f.entries === 0 ? 'log-is-empty' : 'finds-entries', f)
+      : say('finds-snapshot', { ...f, snapshot: f.snapshot, entries: f.entries - f.snapshot }),
   ],
   wiped: (f: Of<'wiped'>) => [
     say(f.by === 'you' ? 'you-wiped' : 'is-wiped', f),

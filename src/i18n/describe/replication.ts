@@ -1,18 +1,19 @@
-import type { RaftFact } from '../../core/raft/facts.js';
-import { commandInText } from '../short.js';
 import { say } from '../texts.js';
+import { isAmongVoters, range, share, short, type Of } from './capabilities/parts.js';
 
-type Of<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>;
-
-export const range = (first: number, last: number) =>
-  say(first === last ? 'one-index' : 'indexes', { first, last });
-
-export const accepted = (f: Of<'append-accepted'>) => {
+const accepted = (f: Of<'append-accepted'>) => {
   const sent = range(f.prevLogIndex + 1, f.prevLogIndex + f.entries);
   if (f.entries === 0) return say('accepts-heartbeat', f);
   return f.stored === 0
     ? say('has-already', { ...f, range: sent })
     : say('stores', { ...f, range: range(f.from, f.from - 1 + f.stored) });
+};
+
+const commitTitle = (f: Of<'committed'>) => {
+  if (isAmongVoters(f))
+    return say('commits-among', { ...f, share: share(f.copies, f.clusterSize, f) });
+  if (f.clusterSize === 1) return say('commits-alone', f);
+  return say(f.to === f.from + 1 ? 'commits' : 'commits-all', f);
 };
 
 /** Texts about logs: a title for each fact, then its reasons. */
@@ -22,12 +23,19 @@ export const replication = {
       const said = [say('append-term-over', f), say('says-its-term', f)];
       return f.resetsTimer === undefined ? said : [...said, say('timer-reset-wrong', f)];
     }
-    return f.reason === 'no-entry'
-      ? [
-          say('no-entry-there', f),
-          say(f.lastLogIndex === 0 ? 'log-empty-so-earlier' : 'last-index-so-earlier', f),
-        ]
-      : [say('other-term-there', { ...f, ownTerm: f.ownTerm ?? 0 }), say('so-earlier', f)];
+    if (f.reason === 'no-entry') {
+      return [
+        say('no-entry-there', f),
+        say(f.lastLogIndex === 0 ? 'log-empty-so-earlier' : 'last-index-so-earlier', f),
+      ];
+    }
+    const values = { ...f, ownTerm: f.ownTerm ?? 0 };
+    return [
+      say('other-term-there', values),
+      f.conflictIndex === undefined
+        ? say('so-earlier', f)
+        : say('tells-conflict', { ...values, conflictIndex: f.conflictIndex }),
+    ];
   },
   'entries-deleted': (f: Of<'entries-deleted'>) => {
     const title = say(f.from === f.to ? 'deletes-entry' : 'deletes-entries', f);
@@ -39,6 +47,16 @@ export const replication = {
   },
   'append-accepted': (f: Of<'append-accepted'>) => {
     const title = accepted(f);
+    const { snapshot } = f;
+    if (snapshot !== undefined && f.despite === undefined) {
+      return [
+        f.entries > 0 && f.stored === 0 ? say('stores-nothing', f) : title,
+        say(f.prevLogIndex === snapshot ? 'snapshot-matches' : 'snapshot-covers', {
+          ...f,
+          snapshot,
+        }),
+      ];
+    }
     // etcd's heartbeats compare no logs (src/external/trace-replay/heartbeats.ts).
     if ('uncompared' in f) return [title];
     if (f.despite === 'no-match') return [title, say('no-match-wrong', f)];
@@ -48,7 +66,13 @@ export const replication = {
   },
   'heartbeat-sent': (f: Of<'heartbeat-sent'>) => [say('sends-heartbeats', f)],
   'entry-stored': (f: Of<'entry-stored'>) => {
-    const title = say('stores-command', { ...f, command: commandInText(f.command) });
+    if (f.rule === 'members') return [say('stores-configuration', f)];
+    if (f.rule === 'no-op')
+      return [say('stores-no-op', f), say(f.despite ? 'no-op-term-wrong' : 'no-op-commits', f)];
+    const title = say('stores-command', short(f));
+    // Other systems store entries of their own, which no client has sent.
+    if (f.rule === 'leaders-2' && !/^(SET|GET|DEL|ADD) /.test(f.command)) return [title];
+    if (f.despite) return [title, say('stores-in-transfer-wrong', f)];
     const left = f.others - f.sent;
     if (f.others === 0) return [title, say('appends-alone', f)];
     if (left === 0) return [title, say('appends-and-sends', f)];
@@ -66,19 +90,19 @@ export const replication = {
       : [title, say('vouches-for-less-wrong', { ...f, vouched: f.despite.vouched })];
   },
   'commit-withheld': (f: Of<'commit-withheld'>) => [
-    say('does-not-commit', { ...f, command: commandInText(f.command) }),
+    isAmongVoters(f)
+      ? say('withholds-among', { ...short(f), share: share(f.copies, f.clusterSize, f) })
+      : say('does-not-commit', short(f)),
     say('from-earlier-term', f),
   ],
-  'next-index-lowered': (f: Of<'next-index-lowered'>) => [
-    say('next-index-lowered', f),
-    say('refused-from', f),
-    say('gets-from', f),
-  ],
+  'next-index-lowered': (f: Of<'next-index-lowered'>) =>
+    f.snapshot === undefined
+      ? [say('next-index-lowered', f), say('refused-from', f), say('gets-from', f)]
+      : [say('next-index-lowered', f), say('entry-is-gone', f)],
   committed: (f: Of<'committed'>) => {
-    const title = say(
-      f.clusterSize === 1 ? 'commits-alone' : f.to === f.from + 1 ? 'commits' : 'commits-all',
-      f,
-    );
+    const title = commitTitle(f);
+    if (f.old !== undefined && f.despite !== 'earlier-term')
+      return [title, say(f.despite ? 'one-majority-wrong' : 'both-majorities', f)];
     const count = f.to - f.from - 1;
     const so =
       count > 0

@@ -1,12 +1,7 @@
-import type { PaperFactSaying } from '../facts.js';
-import { english } from './grammar.js';
 import { enLosses } from './losses.js';
 
-/** The reply to a client's successful command. */
-export const enAnswer = (index: number, result: string | null) =>
-  `200, index ${index}, ${result === null ? 'no value' : `value ${result}`}`;
-
-export const enFacts = english<PaperFactSaying>()({
+/** Texts about the facts of Figure 2, faults and clients. */
+export const enFacts = {
   // Elections
   'starts-election': '{node} starts an election in term {term}.',
   'no-majority-within': 'It did not get a majority within {ms} ms.',
@@ -267,4 +262,4 @@ export const enFacts = english<PaperFactSaying>()({
   'unreadable-line': 'That line of Figure 2 does not exist, or the edit cannot be read.',
   'capability-off': 'This cluster does not have that feature.',
   'no-such-mistake': 'There is no bug with that name.',
-});
+} as const;

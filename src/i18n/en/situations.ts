@@ -1,7 +1,5 @@
-import type { PaperSituationSaying } from '../facts.js';
-import { english } from './grammar.js';
-
-export const enSituations = english<PaperSituationSaying>()({
+/** Texts about the state of a cluster without capabilities. */
+export const enSituations = {
   'one-node': 'One node, no leader yet.',
   'three-nodes': 'Three nodes, no leader yet.',
   nodes: '{nodes} nodes, no leader yet.',
@@ -40,4 +38,4 @@ export const enSituations = english<PaperSituationSaying>()({
   unheard: '{leader} leads term {term}, but cannot reach a majority.',
   'leader-frozen': 'It is frozen and sends nothing.',
   hearers: 'Its messages reach {hearers} of {nodes} nodes, including itself.',
-});
+} as const;

@@ -1,8 +1,7 @@
-import type { PaperFactSaying } from '../facts.js';
-import { chinese } from './grammar.js';
 import { zhLosses } from './losses.js';
 
-export const zhFacts = chinese<PaperFactSaying>()({
+/** Texts about the facts of Figure 2, faults and clients. */
+export const zhFacts = {
   // Elections
   'starts-election': '{node} 在任期 {term} 发起选举',
   'no-majority-within': '{ms} 毫秒内，它的得票未过半数。',
@@ -243,4 +242,4 @@ export const zhFacts = chinese<PaperFactSaying>()({
   'unreadable-line': '没有这一行，或者内容无法读取',
   'capability-off': '这个集群没有启用这项扩展',
   'no-such-mistake': '找不到该名称的错误',
-});
+} as const;

@@ -1,7 +1,5 @@
-import type { PaperSituationSaying } from '../facts.js';
-import { chinese } from './grammar.js';
-
-export const zhSituations = chinese<PaperSituationSaying>()({
+/** Texts about the state of a cluster without capabilities. */
+export const zhSituations = {
   'one-node': '一个节点，还没有领导者',
   'three-nodes': '三个节点，还没有领导者',
   nodes: '{nodes} 个节点，还没有领导者',
@@ -38,4 +36,4 @@ export const zhSituations = chinese<PaperSituationSaying>()({
   unheard: '{leader} 是任期 {term} 的领导者，但它的消息到不了多数派',
   'leader-frozen': '它已被冻结，不发送消息。',
   hearers: '{nodes} 个节点中有 {hearers} 个能收到它的消息，包括它自己。',
-});
+} as const;

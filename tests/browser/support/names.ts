@@ -1,4 +1,3 @@
-import { enAnswer } from '../../../src/i18n/en/facts.js';
 import { say } from '../../../src/i18n/texts.js';
 import { words } from '../../support/words.js';
 
@@ -17,7 +16,8 @@ export const cell = (
 ): string => log.cell(index, command, term, log.states[state]);
 
 /** The answer to a client: `200, index 1, value 5`. */
-export const answer: (index: number, result: string | null) => string = enAnswer;
+export const answer = (index: number, result: string | null): string =>
+  `200, index ${index}, ${result === null ? 'no value' : `value ${result}`}`;
 
 /** A range of one entry in captions. */
 export const atIndex = (last: number) => say('one-index', { last });

@@ -81,8 +81,8 @@ const isShortOfVotes = ({ it, was }: Scene) =>
   !isQuorum(configurationIn(was(it)), was(it).candidacy?.granted ?? []);
 
 /** True if a text names its node in every language, so it makes no statement about the whole cluster. */
-const namesNode = (key: keyof typeof enFacts.texts) =>
-  [enFacts, zhFacts].every(({ texts }) => texts[key].includes('{node}'));
+const namesNode = (key: keyof typeof enFacts) =>
+  [enFacts, zhFacts].every((texts) => texts[key].includes('{node}'));
 
 /** Claims about elections, votes and terms (§5.1, §5.2, §5.4.1). */
 export const elections: readonly Claim[] = [

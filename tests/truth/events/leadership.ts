@@ -1,4 +1,4 @@
-import type { lastHeard } from '../../../src/i18n/describe/capabilities/leadership.js';
+import type { lastHeard } from '../../../src/i18n/describe/capabilities/parts.js';
 import { endedCalls } from '../calls.js';
 import type { Claim } from '../claims.js';
 import {

@@ -1,17 +1,5 @@
 import { say } from '../../texts.js';
-import { ending } from '../elections.js';
-import { countedInBoth, share, short, type Of } from './parts.js';
-
-const rounded = (ms: number) => Math.round(ms);
-
-/** With leases, a node treats its own start like a message from a leader that it has forgotten. */
-export const lastHeard = ({
-  leader,
-  ago,
-}: {
-  readonly leader: string | null;
-  readonly ago: number;
-}) => say(leader === null ? 'heard-or-started' : 'heard-leader', { ago: rounded(ago) });
+import { countedInBoth, ending, lastHeard, share, short, type Of } from './parts.js';
 
 /** Texts about what leaders and candidates do beyond Figure 2: pre-vote, CheckQuorum, transfer and reads. */
 export const leadership = {
@@ -22,7 +10,7 @@ export const leadership = {
           say('asks-first', f),
           say(f.waited > 0 ? 'timer-ran-out' : 'timer-ran-out-at-once', {
             ...f,
-            ms: rounded(f.waited),
+            ms: Math.round(f.waited),
           }),
           say('stays-in-term', f),
         ],
@@ -66,7 +54,7 @@ export const leadership = {
       : [
           say('steps-down-alone', {
             ...f,
-            within: rounded(f.within),
+            within: Math.round(f.within),
             share: share(f.heard, f.clusterSize, f),
           }),
           say('could-not-commit', f),
@@ -90,7 +78,7 @@ export const leadership = {
   ],
   'transfer-given-up': (f: Of<'transfer-given-up'>) => [
     say('gives-up-transfer', f),
-    say('has-not-taken-over', { ...f, ms: rounded(f.waited) }),
+    say('has-not-taken-over', { ...f, ms: Math.round(f.waited) }),
   ],
 
   'read-taken': (f: Of<'read-taken'>) => [

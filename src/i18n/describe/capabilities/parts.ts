@@ -24,3 +24,24 @@ export const countedInBoth = ({ old, ...f }: Of<'vote-counted' | 'pre-vote-count
   const counts = say('yes-in-both', { ...f, oldCount: old.count, oldNeeded: old.needed });
   return hasOld === hasNew ? [reply, counts] : [say(hasOld ? 'lacks-new' : 'lacks-old', f), counts];
 };
+
+/** True if the count is among the voters of a configuration, rather than among all nodes. */
+export const isAmongVoters = ({ ofVoters, old }: Joint): boolean =>
+  ofVoters === true || old !== undefined;
+
+/** `entry 4`, or `entries 4 to 6`. */
+export const range = (first: number, last: number) =>
+  say(first === last ? 'one-index' : 'indexes', { first, last });
+
+/** `was empty`, or `ended at index 4 in term 2`. */
+export const ending = (index: number, term: number) =>
+  index === 0 ? say('was-empty') : say('ended', { index, term });
+
+/** With leases, a node treats its own start like a message from a leader that it has forgotten. */
+export const lastHeard = ({
+  leader,
+  ago,
+}: {
+  readonly leader: string | null;
+  readonly ago: number;
+}) => say(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });

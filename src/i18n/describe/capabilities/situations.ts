@@ -44,7 +44,7 @@ export const waitsFor = (s: Awaited) => {
 };
 
 /** Texts about the situations that only capabilities cause. */
-export const situations = {
+export const capabilitySituationPhrases = {
   asking: (s: Of<'asking'>) => [say('asks-first', s), say('stays-in-term', s)],
   'handing-over': (s: Of<'handing-over'>) => [say('hands-over', s), say('takes-no-commands', s)],
   'catching-up': (s: Of<'catching-up'>) => [
@@ -82,4 +82,4 @@ export const situations = {
     say('too-few-voters', s),
     ...about('not-running', s.down, s),
   ],
-} satisfies Record<BeyondSituation['kind'], unknown>;
+};

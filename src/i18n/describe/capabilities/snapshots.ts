@@ -1,6 +1,5 @@
 import { say } from '../../texts.js';
-import { range } from '../replication.js';
-import { short, type Of } from './parts.js';
+import { range, short, type Of } from './parts.js';
 
 const logAfter = (f: Of<'snapshot-installed'>) => {
   if (f.despite !== undefined) return [say(`snapshot-${f.despite}-wrong`, f)];

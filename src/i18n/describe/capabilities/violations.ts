@@ -11,7 +11,7 @@ const HAPPENED = {
 } as const;
 
 /** What happened, then the rule that it breaks. */
-export function violation({ property, nodes, term, index, first = 0, differs }: Violation) {
+export function violationPhrases({ property, nodes, term, index, first = 0, differs }: Violation) {
   const [a = '', b = a] = nodes;
   const about = { a, b, nodes: [...new Set([a, b])], term, index: index ?? 0 };
   const rule = say(`rule-${property}`);
