@@ -2,8 +2,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { Agent, request } from 'node:http';
-import { join } from 'node:path';
-import { buildPrograms } from '../scripts/processes.mjs';
+import { buildProgram, CLI_ENTRY } from '../scripts/bundle.mjs';
 import { Cluster, freePlaces } from '../src/node/http/cluster.js';
 import { median, type Figure } from './figures.js';
 
@@ -20,14 +19,15 @@ const MEASURE = 1500;
 const WARM_UP = 3000;
 
 export async function measureHttp(): Promise<readonly Figure[]> {
-  const programs = await buildPrograms({ echo: 'bench/echo.ts' });
+  const cliFile = await buildProgram(CLI_ENTRY);
+  const echoFile = await buildProgram('bench/echo.ts');
   const [echoPlace, ...places] = await freePlaces(7);
   const echoUrl = echoPlace?.url as string;
-  const echo = fork(join(programs, 'echo.js'), [new URL(echoUrl).port], { execArgv: [] });
-  const cluster = new Cluster(join(programs, 'node.js'), places.slice(0, 3));
+  const echo = fork(echoFile, [new URL(echoUrl).port], { execArgv: [] });
+  const cluster = new Cluster(cliFile, places.slice(0, 3));
   // Not among the temporary files, which may be in memory.
   const folder = mkdtempSync('node_modules/.cache/disks-');
-  const durable = new Cluster(join(programs, 'node.js'), places.slice(3), [], folder);
+  const durable = new Cluster(cliFile, places.slice(3), [], folder);
   try {
     await Promise.all([once(echo, 'message'), cluster.startAll(), durable.startAll()]);
     const leaderUrl = async (one = cluster) => one.urlOf((await one.settled()).leader.id);

@@ -8,6 +8,7 @@ import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from '
 import { basename, join } from 'node:path';
 import { argv, env, execPath, exit } from 'node:process';
 import { brotliCompressSync, constants } from 'node:zlib';
+import { bundleForNode, CLI_ENTRY } from './bundle.mjs';
 
 const FOLDER = 'package';
 
@@ -31,35 +32,15 @@ const params = { [constants.BROTLI_PARAM_QUALITY]: 11 };
 writeFileSync(join(page, 'assets.json.br'), brotliCompressSync(JSON.stringify(texts), { params }));
 for (const name of names) rmSync(join(assets, name));
 
-await build({
-  configFile: false,
-  logLevel: 'warn',
-  ssr: { noExternal: true },
-  build: {
-    ssr: true,
-    outDir: FOLDER,
-    emptyOutDir: false,
-    copyPublicDir: false,
-    minify: true,
-    rolldownOptions: {
-      input: {
-        raftarium: 'src/node/cli/main.ts',
-        judge: 'src/node/cli/judge.ts',
-        scenario: 'src/node/cli/scenario.ts',
-        survives: 'src/node/cli/survives.ts',
-        node: 'src/node/cli/node.ts',
-        cluster: 'src/node/cli/cluster.ts',
-        demo: 'src/node/cli/demo.ts',
-        etcd: 'src/node/cli/etcd.ts',
-        'exports/raft': 'src/api/raft.ts',
-        'exports/simulation': 'src/api/simulation.ts',
-        'exports/judge': 'src/api/judge.ts',
-        'exports/element': 'src/api/element/element.ts',
-      },
-      output: { chunkFileNames: 'shared/[name]-[hash].js' },
-    },
-  },
-});
+const entries = {
+  raftarium: CLI_ENTRY,
+  'exports/raft': 'src/api/raft.ts',
+  'exports/simulation': 'src/api/simulation.ts',
+  'exports/judge': 'src/api/judge.ts',
+  'exports/element': 'src/api/element/element.ts',
+};
+// The package has no dependencies.
+await bundleForNode(entries, FOLDER, { includeLibraries: true });
 
 const tsc = ['node_modules/typescript/bin/tsc', '-b', 'src/api'];
 if (spawnSync(execPath, tsc, { stdio: 'inherit' }).status !== 0) exit(1);

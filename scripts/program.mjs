@@ -1,43 +1,34 @@
-/**
- * Runs a TypeScript program: `node scripts/program.mjs src/node/cli/judge.ts …`. Rebuilds it only if a source has changed.
- */
-import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, readdirSync, realpathSync, renameSync, rmSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { argv } from 'node:process';
-import { pathToFileURL } from 'node:url';
+/** Builds a TypeScript program if needed, and runs it: `node scripts/program.mjs src/node/cli/main.ts judge FILE`. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { constants } from 'node:os';
+import { argv, execArgv, execPath, exit } from 'node:process';
+import { buildProgram, CLI_ENTRY } from './bundle.mjs';
 
-const CACHE = 'node_modules/.cache/programs';
+const [entry = '', ...args] = argv.slice(2);
+const file = await buildProgram(entry);
 
-/** Identifies the state of all sources, which names the folder of the build. */
-function stateOfSources() {
-  const hash = createHash('sha256');
-  for (const folder of ['src', 'scripts', 'tests', 'bench']) {
-    for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
-      const { mtimeMs, size } = statSync(join(folder, file));
-      hash.update(`${file} ${mtimeMs} ${size}\n`);
-    }
-  }
-  return hash.digest('hex').slice(0, 16);
+// A checkout has no built page, so the link that `npm run etcd` prints opens one that is served from the sources.
+const needsPage =
+  entry === CLI_ENTRY &&
+  args[0] === 'etcd' &&
+  !args.some((arg) => /^(?:--page\b.*|--help|-h)$/.test(arg));
+if (needsPage) args.push('--page', await startDevServer());
+
+const program = spawn(execPath, [...execArgv, file, ...args], { stdio: 'inherit' });
+for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
+  process.on(signal, () => program.kill(signal));
 }
+const [exitCode, signal] = /** @type {[number | null, NodeJS.Signals]} */ (
+  await once(program, 'exit')
+);
+// Shells report a signal in the same way.
+exit(exitCode ?? 128 + constants.signals[signal]);
 
-/** Builds a program into a folder. Safe to run several times at once. */
-async function build(/** @type {string} */ program, /** @type {string} */ place) {
-  const vite = await import('vite');
-  const outDir = join(CACHE, randomUUID());
-  await vite.build({ logLevel: 'warn', build: { ssr: program, outDir, copyPublicDir: false } });
-  try {
-    renameSync(outDir, place);
-  } catch (error) {
-    if (!existsSync(place)) throw error;
-    rmSync(outDir, { recursive: true });
-  }
+/** Returns the page's URL. */
+async function startDevServer() {
+  const { createServer } = await import('vite');
+  const server = await createServer({ logLevel: 'warn', server: { port: 5173 } });
+  await server.listen();
+  return server.resolvedUrls?.local[0] ?? '';
 }
-
-const [program = ''] = argv.splice(2, 1);
-const name = basename(program, '.ts');
-const place = join(CACHE, `${name}-${stateOfSources()}`);
-if (!existsSync(place)) await build(program, place);
-// Programs compare this path with their own address, which has links resolved.
-argv[1] = join(realpathSync(place), `${name}.js`);
-await import(pathToFileURL(argv[1]).href);

@@ -11,7 +11,7 @@ import {
   elect,
   ownPlaces,
   PATIENT,
-  programFile,
+  buildCli,
   startCluster,
 } from '../support/real-processes.js';
 import { ANY, like } from '../support/like.js';
@@ -191,7 +191,7 @@ test('A real cluster beyond Figure 2 takes a snapshot, gains a member, hands ove
   const places = (await ownPlaces(4)).map((place, i) => ({ ...place, joins: i >= 2 }));
   const capabilities = '--capabilities=snapshots,joint-consensus,transfer,read-index';
   const options = [capabilities, '--election=60000-60000', `--cors=${baseURL}`];
-  const real = new Cluster(await programFile('node'), places, options, folder);
+  const real = new Cluster(await buildCli(), places, options, folder);
   const first = clientOf(real.urlOf('S1'));
   const press = (name: string) => app.panel.getByRole('button', { name }).click();
   try {

@@ -1,9 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { join } from 'node:path';
-import { buildPrograms } from '../../scripts/processes.mjs';
 import { findEtcd } from '../../src/node/etcd/program.js';
 import { areFree } from '../../src/node/http/cluster.js';
+import { buildCli } from '../support/real-processes.js';
 import { words } from '../support/words.js';
 import { passesAxe } from './support/axe.js';
 import { expect, test } from './support/test.js';
@@ -19,7 +18,7 @@ test('A real etcd is stopped and restarted on the page, and ends with its progra
   const { path, version } = etcd!;
   const { bar, actions, etcd: about } = words.live;
   const args = ['--nodes=1', `--page=${baseURL}`, ...(path === 'etcd' ? [] : [`--etcd=${path}`])];
-  const program = spawn(process.execPath, [join(await buildPrograms(), 'etcd.js'), ...args]);
+  const program = spawn(process.execPath, [await buildCli(), 'etcd', ...args]);
   const printed = String(await once(program.stdout, 'data'));
   const [link = '', client = ''] = printed.match(/http\S+/g) ?? [];
   // By key: the page ignores a click on a button that has only just replaced another, as Restart does.

@@ -1,7 +1,6 @@
 import { randomInt } from 'node:crypto';
-import { join } from 'node:path';
 import { env } from 'node:process';
-import { buildPrograms } from '../../scripts/processes.mjs';
+import { buildProgram, CLI_ENTRY } from '../../scripts/bundle.mjs';
 import {
   areFree,
   argumentsOf,
@@ -20,12 +19,12 @@ export const PATIENT = ['--heartbeat', '100', '--election', '1000-2000'] as cons
 /** Settings for nodes that must do nothing by themselves during a test. */
 export const QUIET = ['--heartbeat', '60000', '--election', '60000-60000'] as const;
 
-let built: Promise<string> | null = null;
+let cliBuild: Promise<string> | null = null;
 
-/** The file of a built program. */
-export async function programFile(name: 'node' | 'cluster' | 'demo'): Promise<string> {
-  built ??= buildPrograms();
-  return join(await built, `${name}.js`);
+/** Returns the JavaScript file of the `raftarium` command. */
+export function buildCli(): Promise<string> {
+  cliBuild ??= buildProgram(CLI_ENTRY);
+  return cliBuild;
 }
 
 /** Number of ports for each test worker. Vitest and Playwright number their workers. */
@@ -46,7 +45,7 @@ export async function startCluster(
   options: readonly string[],
   folder: string | null = null,
 ): Promise<Cluster> {
-  const cluster = new Cluster(await programFile('node'), await ownPlaces(nodes), options, folder);
+  const cluster = new Cluster(await buildCli(), await ownPlaces(nodes), options, folder);
   await cluster.startAll();
   await hurry(clientOf(cluster.urlOf('S1')));
   return cluster;

@@ -1,5 +1,4 @@
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { makeFolder, optionsIn, saveOptions } from '../http/cluster-folder.js';
@@ -17,7 +16,6 @@ import {
 import { print } from '../http/printing.js';
 import { changesMembers } from '../http/settings.js';
 import { words } from '../http/words.js';
-import { runProgram } from './run-program.js';
 
 const options = {
   nodes: { type: 'string', default: '3' },
@@ -35,13 +33,13 @@ const SAVED = [...PASSED, 'nodes', 'members', 'port'] as const;
 
 const parse = (...args: string[]) => parsing(() => parseArgs({ args, options }).values);
 
-/** `npm run cluster`: starts several processes on this machine, and prints the link to watch them. */
-await runProgram(async (args) => {
+/** `raftarium cluster`: starts several processes on this machine, and prints the link to watch them. */
+export async function runClusterCommand(args: readonly string[], cliFile: string): Promise<number> {
   const saved = optionsIn(parse(...args).data);
   const values = parse(...saved, ...args);
   if (values.help) {
     print(words.clusterHelp);
-    return;
+    return 0;
   }
   const nodes = readNumber('--nodes', values.nodes, 1, 9);
   const { nodes: before } = parse(...saved);
@@ -59,7 +57,7 @@ await runProgram(async (args) => {
     names.flatMap((name) => (values[name] === undefined ? [] : `--${name}=${values[name]}`));
   const nodeOptions = [...lineOf(PASSED), '--allow-faults', '--cors', page.origin];
   const folder = makeFolder(values.data);
-  const cluster = new Cluster(join(import.meta.dirname, 'node.js'), places, nodeOptions, folder);
+  const cluster = new Cluster(cliFile, places, nodeOptions, folder);
 
   const lines = createInterface({ input: process.stdin });
   const end = () => {
@@ -69,10 +67,9 @@ await runProgram(async (args) => {
   };
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => void end());
   if (!(await cluster.startAll())) {
-    process.exitCode = 1;
     await end();
     if (values.data === undefined) rmSync(folder, { recursive: true });
-    return;
+    return 1;
   }
   saveOptions(folder, lineOf(SAVED));
   cluster.onEnd = (id) => print(words.ended(id));
@@ -92,7 +89,8 @@ await runProgram(async (args) => {
       void (cluster.isRunning(id) ? cluster.end(id, 'SIGKILL') : cluster.start(id));
     }
   });
-});
+  return 0;
+}
 
 /** Makes the nodes that `--members` does not list wait to be added. */
 function withMembers(places: readonly Place[], list: string | undefined): readonly Place[] {

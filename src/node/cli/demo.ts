@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Cluster, freePlaces, until } from '../http/cluster.js';
@@ -6,7 +5,6 @@ import { parsing, readTiming, timingOptions } from '../http/options.js';
 import type { State } from '../http/state.js';
 import { print } from '../http/printing.js';
 import { words } from '../http/words.js';
-import { runProgram } from './run-program.js';
 
 const options = {
   ...timingOptions,
@@ -17,27 +15,27 @@ const options = {
 const STABLE = 1500;
 
 /**
- * `npm run demo:http`: three processes elect a leader, replicate, lose the leader and get it back. Each step is
+ * `raftarium demo`: three processes elect a leader, replicate, lose the leader and get it back. Each step is
  * checked.
  */
-await runProgram(async (args) => {
+export async function runDemoCommand(args: readonly string[], cliFile: string): Promise<number> {
   const { values } = parsing(() => parseArgs({ args: [...args], options }));
   if (values.help) {
     print(words.demo.help);
-    return;
+    return 0;
   }
   readTiming(values);
   const { heartbeat, election } = values;
   const nodeOptions = ['--heartbeat', heartbeat, '--election', election];
-  const program = join(import.meta.dirname, 'node.js');
-  const cluster = new Cluster(program, await freePlaces(3), nodeOptions);
+  const cluster = new Cluster(cliFile, await freePlaces(3), nodeOptions);
   try {
     await cluster.startAll();
     await play(cluster);
   } finally {
     await cluster.endAll();
   }
-});
+  return 0;
+}
 
 async function play(cluster: Cluster): Promise<void> {
   const { demo } = words;

@@ -1,7 +1,6 @@
 import { parseArgs } from 'node:util';
 import { parsing, readNumber, readPage } from '../http/options.js';
 import { print } from '../http/printing.js';
-import { runProgram } from './run-program.js';
 import { EtcdCluster, MOST_SERVERS } from '../etcd/cluster.js';
 import { prepare } from '../etcd/places.js';
 import { findEtcd } from '../etcd/program.js';
@@ -27,12 +26,12 @@ const SLOW = {
   latency: [240, 360],
 } as const;
 
-/** `npm run etcd`: starts real members of etcd on this machine, and prints the link to watch them. */
-await runProgram(async (args) => {
+/** `raftarium etcd`: starts real members of etcd on this machine, and prints the link to watch them. */
+export async function runEtcdCommand(args: readonly string[]): Promise<number> {
   const { values } = parsing(() => parseArgs({ args: [...args], options }));
   if (values.help) {
     print(words.help);
-    return;
+    return 0;
   }
   const nodes =
     values.nodes === undefined ? null : readNumber('--nodes', values.nodes, 1, MOST_SERVERS);
@@ -55,4 +54,5 @@ await runProgram(async (args) => {
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(signal, () => void end());
-});
+  return 0;
+}

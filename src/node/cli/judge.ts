@@ -1,9 +1,6 @@
-import { argv, stdout } from 'node:process';
-import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { membersIn } from '../etcd/comparison.js';
 import { calledAs } from '../http/called-as.js';
-import { complain, print } from '../http/printing.js';
 import { LANGUAGES, loadLanguage, sentencesIn, type Language } from '../../i18n/languages.js';
 import type { Where } from '../../i18n/en/judge.js';
 import { citedSentence, judgeWords } from '../../i18n/catalogs/judge.js';
@@ -14,9 +11,9 @@ import { readTrace, type TraceFile } from '../../external/traces/reading.js';
 import type { Place, Trace } from '../../external/traces/trace.js';
 import { open, placeOf } from './input-files.js';
 import { judgeFolders } from './saved-logs.js';
-import type { Output } from './scenario.js';
+import type { CliOutput } from './output.js';
 
-/* `npm run -s judge -- FILE…`: compares a recorded run with the paper, and reports where it goes wrong. */
+/* `raftarium judge FILE…`: compares a recorded run with the paper, and reports where it goes wrong. */
 
 /** Exit codes: nothing is wrong, something is wrong, or there was nothing to judge. */
 const RIGHT = 0;
@@ -30,8 +27,18 @@ const options = {
   language: { type: 'string' },
 } as const;
 
-/** Runs the program with its arguments, and returns its exit code. */
-export async function judged(args: readonly string[], { out, err }: Output): Promise<number> {
+/** Returns the exit code. */
+export async function judged(args: readonly string[], output: CliOutput): Promise<number> {
+  try {
+    return await judgeArguments(args, output);
+  } catch (error) {
+    // Uncaught, it would exit with 1, which means that the run is wrong.
+    output.err(error instanceof Error ? (error.stack ?? error.message) : String(error));
+    return UNREADABLE;
+  }
+}
+
+async function judgeArguments(args: readonly string[], { out, err }: CliOutput): Promise<number> {
   let parsed;
   try {
     parsed = parseArgs({ args: [...args], options, allowPositionals: true });
@@ -64,7 +71,7 @@ async function judgeFiles(
   names: readonly string[],
   asJson: boolean,
   language: Language,
-  { out, err }: Output,
+  { out, err }: CliOutput,
 ): Promise<number> {
   const files: TraceFile[] = [];
   for (const name of names) {
@@ -166,22 +173,3 @@ The exit code is 0 if nothing is wrong, 1 if something is, and 2 if a file canno
   noFile: 'Which run? Name one or more trace files. See --help.',
   language: `--language must be one of ${Object.keys(LANGUAGES).join(', ')}.`,
 };
-
-const output: Output = { out: print, err: complain };
-
-async function main(): Promise<void> {
-  try {
-    process.exitCode = await judged(argv.slice(2), output);
-  } catch (error) {
-    // An error in this program is no verdict on the run.
-    output.err(error instanceof Error ? (error.stack ?? error.message) : String(error));
-    process.exitCode = UNREADABLE;
-  }
-}
-
-if (import.meta.url === pathToFileURL(argv[1] ?? '').href) {
-  // A reader such as `head` closes the pipe early.
-  stdout.on('error', () => process.exit());
-  // Not awaited, because its modules can import this file, which would then wait for itself.
-  void main();
-}

@@ -1,30 +1,62 @@
 #!/usr/bin/env node
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { argv } from 'node:process';
-import { pathToFileURL } from 'node:url';
+import { argv, stdout } from 'node:process';
+import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { version } from '../../../package.json';
-import { parsing, readNumber } from '../http/options.js';
+import { Complaint, parsing, readNumber } from '../http/options.js';
 import { complain, print } from '../http/printing.js';
-import { runProgram } from './run-program.js';
 import { openInBrowser } from './open-browser.js';
-import { servePage } from './serve-page.js';
+import type { CliOutput } from './output.js';
 
-/*
- * `npx raftarium` serves the page; `npx raftarium judge FILE` and so on run the programs that `npm run` runs in a
- * checkout. The package has all of them and the built page beside this file.
- */
+/* The entry point of `npx raftarium`, and of `npm run judge`, `npm run cluster` and so on in a checkout. */
 
-const PROGRAMS = ['cluster', 'etcd', 'node', 'demo', 'judge', 'scenario', 'survives'];
-/** Programs whose link opens the page. */
-const WITH_PAGE = ['cluster', 'etcd'];
-const PAGE = join(import.meta.dirname, 'page');
+/** This file as it was built. A cluster starts its nodes with it. */
+const CLI_FILE = fileURLToPath(import.meta.url);
+/** The built page, which only the package has. */
+const PAGE_FOLDER = join(import.meta.dirname, 'page');
 /** The first port tried for the page. Nodes start from 7001. */
-const PORT = '4747';
+const PAGE_PORT = 4747;
+
+/** Resolves with the exit code. Servers that it has started keep the process running. */
+type Subcommand = (args: readonly string[]) => Promise<number>;
+
+/** Each is loaded on demand, so that a node starts without the simulator and its texts. */
+const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
+  async cluster(args) {
+    const { runClusterCommand } = await import('./cluster.js');
+    return runClusterCommand(await servePageFor(args), CLI_FILE);
+  },
+  async etcd(args) {
+    const { runEtcdCommand } = await import('./etcd.js');
+    return runEtcdCommand(await servePageFor(args));
+  },
+  async node(args) {
+    const { runNodeCommand } = await import('./node.js');
+    return runNodeCommand(args);
+  },
+  async demo(args) {
+    const { runDemoCommand } = await import('./demo.js');
+    return runDemoCommand(args, CLI_FILE);
+  },
+  async judge(args) {
+    const { judged } = await import('./judge.js');
+    return judged(args, openOutput());
+  },
+  async scenario(args) {
+    const { scenario } = await import('./scenario.js');
+    return scenario(args, openOutput());
+  },
+  async survives(args) {
+    const { survives } = await import('./survives.js');
+    return survives(args, openOutput());
+  },
+};
 
 const help = `Raft, live in your browser.
 
-  npx raftarium [--port ${PORT}] [--no-open]
+  npx raftarium [--port ${PAGE_PORT}] [--no-open]
                              serves the page on this machine and opens it
   npx raftarium cluster      starts real nodes and serves the page that shows them
   npx raftarium etcd         does the same with real members of etcd
@@ -39,13 +71,14 @@ const help = `Raft, live in your browser.
 Each program has its own --help.`;
 
 const options = {
-  port: { type: 'string', default: PORT },
+  port: { type: 'string', default: String(PAGE_PORT) },
   'no-open': { type: 'boolean', default: false },
   version: { type: 'boolean', short: 'v', default: false },
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-async function serve(args: readonly string[]): Promise<void> {
+/** `npx raftarium` without a subcommand. */
+async function runDefaultCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parsing(() =>
     parseArgs({ args: [...args], options, allowPositionals: true }),
   );
@@ -53,34 +86,45 @@ async function serve(args: readonly string[]): Promise<void> {
   if (values.help) print(help);
   else if (values.version) print(version);
   else if (unknown !== undefined) {
-    complain(
-      `There is no program "${unknown}". Choose one of ${PROGRAMS.join(', ')}, or see --help.`,
-    );
-    process.exitCode = 1;
+    const names = Object.keys(SUBCOMMANDS).join(', ');
+    throw new Complaint(`There is no program "${unknown}". Choose one of ${names}, or see --help.`);
   } else {
-    const { url } = await servePage(PAGE, readNumber('--port', values.port, 1, 65_000));
+    const { servePage } = await import('./serve-page.js');
+    const { url } = await servePage(PAGE_FOLDER, readNumber('--port', values.port, 1, 65_000));
     print(`Raftarium is running at ${url.href} (press Ctrl-C to stop it)`);
     if (!values['no-open']) openInBrowser(url);
   }
+  return 0;
 }
 
-/** Runs a program of this folder as if it had been started itself. */
-async function run(program: string): Promise<void> {
-  const file = join(import.meta.dirname, `${program}.js`);
-  argv.splice(1, 2, file);
-  await import(pathToFileURL(file).href);
-}
-
-/** The link that a cluster prints opens this package's page, unless another one is named. */
-async function addPage(): Promise<void> {
-  if (argv.some((word) => /^(?:--page\b.*|--help|-h)$/.test(word))) return;
-  const { server, url } = await servePage(PAGE, Number(PORT));
+/** Serves the package's page, unless the arguments name another one. Returns the arguments with `--page`. */
+async function servePageFor(args: readonly string[]): Promise<readonly string[]> {
+  const needsPage = !args.some((arg) => /^(?:--page\b.*|--help|-h)$/.test(arg));
+  if (!needsPage || !existsSync(PAGE_FOLDER)) return args;
+  const { servePage } = await import('./serve-page.js');
+  const { server, url } = await servePage(PAGE_FOLDER, PAGE_PORT);
   // The page is served as long as the nodes run.
   server.unref();
-  argv.push('--page', url.href);
+  return [...args, '--page', url.href];
 }
 
-const [program = ''] = argv.slice(2);
-if (WITH_PAGE.includes(program)) await runProgram(addPage);
-if (PROGRAMS.includes(program)) await run(program);
-else await runProgram(serve);
+function openOutput(): CliOutput {
+  // A reader such as `head` closes the pipe early.
+  stdout.on('error', () => process.exit());
+  return { out: print, err: complain };
+}
+
+async function main(args: readonly string[]): Promise<void> {
+  const [name = '', ...subcommandArgs] = args;
+  const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
+  try {
+    process.exitCode = await (subcommand ? subcommand(subcommandArgs) : runDefaultCommand(args));
+  } catch (error) {
+    if (!(error instanceof Complaint)) throw error;
+    complain(error.message);
+    process.exitCode = 1;
+  }
+}
+
+// Not awaited: the bundler puts shared code into this file, and a subcommand that imports it would wait forever.
+void main(argv.slice(2));

@@ -1,12 +1,9 @@
 import { statSync } from 'node:fs';
-import { argv, stdout } from 'node:process';
-import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { bounds } from '../../core/history/run-schema.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { Problem, Read } from '../../core/history/schema.js';
 import { calledAs } from '../http/called-as.js';
-import { complain, print } from '../http/printing.js';
 import { notesSentences, problemSentence, problemWords } from '../../i18n/catalogs/problems.js';
 import { countOf } from '../../teaching/scenarios/claim.js';
 import {
@@ -27,9 +24,10 @@ import { fromFile, isMeantAsRun } from '../../formats/run-file.js';
 import { garbledIn } from '../../formats/json-errors.js';
 import { TraceWriter } from '../../external/traces/writing.js';
 import { open, placeOf, STANDARD_INPUT } from './input-files.js';
+import type { CliOutput } from './output.js';
 
 /*
- * `npm run scenario -- FILE`: plays a scenario without a page. Prints its events as lines of JSON, and the results of
+ * `raftarium scenario FILE`: plays a scenario without a page. Prints its events as lines of JSON, and the results of
  * its expectations.
  */
 
@@ -38,14 +36,8 @@ const MET = 0;
 const MISSED = 1;
 const WRONG = 2;
 
-/** Destinations for a program's output. */
-export interface Output {
-  readonly out: (line: string) => void;
-  readonly err: (line: string) => void;
-}
-
-/** Runs the program with its arguments, and returns its exit code. */
-export async function scenario(args: readonly string[], { out, err }: Output): Promise<number> {
+/** Returns the exit code. */
+export async function scenario(args: readonly string[], { out, err }: CliOutput): Promise<number> {
   let parsed;
   try {
     parsed = parseArgs({ args: [...args], options, allowPositionals: true });
@@ -77,7 +69,7 @@ async function playOne(
   name: string,
   until: number,
   asTrace: boolean,
-  { out, err }: Output,
+  { out, err }: CliOutput,
 ): Promise<number> {
   const read = await find(name);
   if ('complaints' in read) {
@@ -107,7 +99,7 @@ async function playOne(
 }
 
 /** Reports problems with the steps of a lesson. Garbled letters count as one, since students would see them. */
-function checkSteps(name: string, lesson: Lesson, isGarbled: boolean, err: Output['err']): number {
+function checkSteps(name: string, lesson: Lesson, isGarbled: boolean, err: CliOutput['err']): number {
   const faults = faultsIn(lesson);
   say(name, { ignored: [], difference: null, faults }, err);
   const steps = lesson.parts.reduce((sum, part) => sum + part.steps.length, 0);
@@ -122,7 +114,7 @@ function playRun(
   expectations: readonly Expectation[],
   until: number,
   asTrace: boolean,
-  { out, err }: Output,
+  { out, err }: CliOutput,
 ): number {
   const writer = new TraceWriter();
   const linesOf = (moment: Moment) =>
@@ -145,7 +137,7 @@ function playRun(
   return met === standings.length ? MET : MISSED;
 }
 
-function say(name: string, notes: Notes, err: Output['err']): void {
+function say(name: string, notes: Notes, err: CliOutput['err']): void {
   for (const sentence of notesSentences(notes, problemWords.en)) err(`${name}: ${sentence}`);
 }
 
@@ -226,14 +218,3 @@ The exit code is 0 if everything is as expected, 1 if not, and 2 if there was no
   steps: (name: string, steps: number, faults: number) =>
     `${name}: ${counted(steps, 'step')}, ${faults === 0 ? 'no problems' : counted(faults, 'problem')}.`,
 };
-
-async function main(): Promise<void> {
-  process.exitCode = await scenario(argv.slice(2), { out: print, err: complain });
-}
-
-if (import.meta.url === pathToFileURL(argv[1] ?? '').href) {
-  // A reader such as `head` closes the pipe early.
-  stdout.on('error', () => process.exit());
-  // Not awaited, because its modules can import this file, which would then wait for itself.
-  void main();
-}

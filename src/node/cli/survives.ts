@@ -1,5 +1,3 @@
-import { argv } from 'node:process';
-import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { lines, needsOf } from '../../core/edits/lines.js';
 import { isLine, readLine } from '../../core/edits/read-line.js';
@@ -8,7 +6,6 @@ import { usual } from '../../core/history/run-schema.js';
 import { legible, meantBy, nearestOf } from '../../core/history/did-you-mean.js';
 import { Run } from '../../core/history/run.js';
 import { calledAs } from '../http/called-as.js';
-import { complain, print } from '../http/printing.js';
 import { enSlips } from '../../i18n/en/slips.js';
 import { enSurvival } from '../../i18n/en/survival.js';
 import {
@@ -32,10 +29,10 @@ import {
   type Question,
   type Survival,
 } from '../../teaching/model-check/find-counterexample.js';
-import type { Output } from './scenario.js';
+import type { CliOutput } from './output.js';
 
 /*
- * `npm run survives -- LINE='…'`: edits lines of Figure 2, and looks for a run that breaks a safety property.
+ * `raftarium survives LINE='…'`: edits lines of Figure 2, and looks for a run that breaks a safety property.
  */
 
 /** Exit codes: nothing was found, something breaks, or the arguments cannot be read. */
@@ -46,8 +43,8 @@ const WRONG = 2;
 /** More nodes would take minutes for two steps. */
 const MOST_NODES = 7;
 
-/** Runs the program with its arguments, and returns its exit code. */
-export function survives(args: readonly string[], { out, err }: Output): number {
+/** Returns the exit code. */
+export function survives(args: readonly string[], { out, err }: CliOutput): number {
   let parsed;
   try {
     parsed = parseArgs({ args: [...args], options, allowPositionals: true });
@@ -181,7 +178,3 @@ The exit code is 0 if nothing was found, 1 if a run breaks something, and 2 if t
   cost: (what: string, figure2: string, edited: string) =>
     `  ${`${what}:`.padEnd(23)} ${figure2} → ${edited}`,
 };
-
-if (import.meta.url === pathToFileURL(argv[1] ?? '').href) {
-  process.exitCode = survives(argv.slice(2), { out: print, err: complain });
-}

@@ -21,7 +21,7 @@ export interface Place {
 /** Node processes on this machine, which end together with this process. */
 export class Cluster {
   readonly places: readonly Place[];
-  readonly #program: string;
+  readonly #cliFile: string;
   readonly #options: readonly string[];
   readonly #folder: string | null;
   readonly #processes = new Map<NodeId, ChildProcess>();
@@ -29,17 +29,17 @@ export class Cluster {
   onEnd: (id: NodeId) => void = () => undefined;
 
   /**
-   * `program` is the built program for one node; `options` are added to each command line. Each node has its disk in
+   * `cliFile` is the built `raftarium` command; `options` are added to each command line. Each node has its disk in
    * `folder`, if there is one.
    */
   constructor(
-    program: string,
+    cliFile: string,
     places: readonly Place[],
     options: readonly string[] = [],
     folder: string | null = null,
   ) {
     this.#folder = folder;
-    this.#program = program;
+    this.#cliFile = cliFile;
     this.places = places;
     this.#options = options;
   }
@@ -53,8 +53,8 @@ export class Cluster {
   /** Starts a process. Resolves when it listens, or has ended before it could. */
   async start(id: NodeId): Promise<boolean> {
     const data = this.#folder === null ? [] : ['--data', join(this.#folder, id)];
-    const args = [...argumentsOf(id, this.places), ...data, ...this.#options];
-    const child = fork(this.#program, args, { execArgv: [] });
+    const args = ['node', ...argumentsOf(id, this.places), ...data, ...this.#options];
+    const child = fork(this.#cliFile, args, { execArgv: [] });
     this.#processes.set(id, child);
     child.once('exit', () => this.onEnd(id));
     await Promise.race([once(child, 'message'), once(child, 'exit')]);

@@ -5,7 +5,7 @@ import type { State } from '../../../src/node/http/state.js';
 import {
   clientOf,
   ownPlaces,
-  programFile,
+  buildCli,
   QUIET,
   withNode,
   type Client,
@@ -17,7 +17,7 @@ let node: Client;
 
 beforeAll(async () => {
   const options = [...QUIET, '--cors', 'http://page.test'];
-  cluster = new Cluster(await programFile('node'), await ownPlaces(3), options);
+  cluster = new Cluster(await buildCli(), await ownPlaces(3), options);
   await cluster.start('S1');
   node = clientOf(cluster.urlOf('S1'));
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../../src/node/http/cluster.js';
 import { readNodeOptions } from '../../../src/node/http/options.js';
-import { ownPlaces, programFile } from '../../support/real-processes.js';
+import { ownPlaces, buildCli } from '../../support/real-processes.js';
 
 const text = readFileSync('docs/http.md', 'utf8');
 
@@ -26,7 +26,7 @@ let cluster: Cluster;
 
 beforeAll(async () => {
   const more = options.replace(/--id \S+ --peers \S+ /, '').split(' ');
-  cluster = new Cluster(await programFile('node'), await ownPlaces(3), more);
+  cluster = new Cluster(await buildCli(), await ownPlaces(3), more);
   await cluster.start('S1');
 });
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { describe, expect, it } from 'vitest';
 import { until } from '../../../src/node/http/cluster.js';
-import { clientOf, ownPlaces, programFile } from '../../support/real-processes.js';
+import { clientOf, ownPlaces, buildCli } from '../../support/real-processes.js';
 import { newFolder } from './nodes.js';
 import { words } from '../../../src/node/http/words.js';
 
@@ -27,7 +27,7 @@ async function start(args: readonly string[]) {
 }
 
 const run = async (name: 'node' | 'cluster' | 'demo', ...args: readonly string[]) =>
-  (await start([await programFile(name), ...args])).ended;
+  (await start([await buildCli(), name, ...args])).ended;
 
 const isGone = (url: string) =>
   until(`${url} to be gone`, async () => {
@@ -65,7 +65,7 @@ describe('npm run node', () => {
   });
 
   it('explains itself', async () => {
-    const { code, out } = await start(['scripts/processes.mjs', 'node', '--help']).then(
+    const { code, out } = await start(['scripts/program.mjs', 'src/node/cli/main.ts', 'node', '--help']).then(
       ({ ended }) => ended,
     );
     expect(code).toBe(0);
@@ -77,8 +77,8 @@ describe('npm run node', () => {
   it('listens, leads a cluster of one, and ends in good order with Ctrl-C', async () => {
     const [place] = await ownPlaces(1);
     const { url } = place as { url: string };
-    const file = await programFile('node');
-    const { child, said, ended } = await start([file, '--id', 'A', '--listen', new URL(url).host]);
+    const file = await buildCli();
+    const { child, said, ended } = await start([file, 'node', '--id', 'A', '--listen', new URL(url).host]);
     await until('the node to listen', () =>
       said.out === `${words.listens('A', [url], [])}\n` ? true : null,
     );
@@ -94,7 +94,7 @@ describe('npm run node', () => {
     const [place] = await ownPlaces(1);
     const { url } = place as { url: string };
     const args = ['--id', 'A', '--listen', new URL(url).host, '--allow-faults'];
-    const { said, ended } = await start([await programFile('node'), ...args]);
+    const { said, ended } = await start([await buildCli(), 'node', ...args]);
     await until('the node to listen', () => (said.out === '' ? null : true));
     const answer = await fetch(`${url}/fault/stop`, { method: 'POST' });
     expect(answer.status).toBe(200);
@@ -107,7 +107,7 @@ describe('npm run cluster', () => {
     const places = await ownPlaces(3);
     const urls = places.map(({ url }) => url);
     const port = new URL(urls[0] as string).port;
-    const { child, said, ended } = await start([await programFile('cluster'), '--port', port]);
+    const { child, said, ended } = await start([await buildCli(), 'cluster', '--port', port]);
     const link = `http://localhost:5173/#attach=${urls.join(',')}`;
     await until('the link', () => (said.out.includes(link) ? true : null));
     for (const { id, url } of places) expect(said.out).toContain(`${id}  ${url}\n`);
@@ -124,7 +124,7 @@ describe('npm run cluster', () => {
     const places = await ownPlaces(3);
     const { url } = places[1] as { url: string };
     const port = new URL(places[0]?.url as string).port;
-    const { child, said, ended } = await start([await programFile('cluster'), '--port', port]);
+    const { child, said, ended } = await start([await buildCli(), 'cluster', '--port', port]);
     await until('the link', () => (said.out.includes('#attach=') ? true : null));
     const bootOf = async () =>
       ((await (await fetch(`${url}/state`)).json()) as { boot: string }).boot;
@@ -146,7 +146,7 @@ describe('npm run cluster', () => {
     const [place] = await ownPlaces(1);
     const node = clientOf(place?.url as string);
     const serve = async (command: string, ...args: string[]) => {
-      const { child, said, ended } = await start([await programFile('cluster'), ...args]);
+      const { child, said, ended } = await start([await buildCli(), 'cluster', ...args]);
       const folder = await until(
         'the folder',
         () => /data is in (.*)\n/.exec(said.out)?.[1] ?? null,
@@ -167,7 +167,7 @@ describe('npm run cluster', () => {
   it('leaves no process behind where it is killed itself', async () => {
     const places = await ownPlaces(3);
     const port = new URL(places[0]?.url as string).port;
-    const { child, said } = await start([await programFile('cluster'), '--port', port]);
+    const { child, said } = await start([await buildCli(), 'cluster', '--port', port]);
     await until('the link', () => (said.out.includes('#attach=') ? true : null));
     child.kill('SIGKILL');
     const gone = await Promise.all(places.map(({ url }) => isGone(url)));

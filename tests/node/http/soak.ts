@@ -7,7 +7,7 @@ import { Cluster, freePlaces, until, type Place } from '../../../src/node/http/c
 import { complain, print } from '../../../src/node/http/printing.js';
 import { AS_ETCD } from '../../../src/core/raft/capabilities.js';
 import type { ReadWay } from '../../../src/core/server/reads.js';
-import { clientOf, programFile } from '../../support/real-processes.js';
+import { clientOf, buildCli } from '../../support/real-processes.js';
 import { Load, pick } from './load.js';
 
 /* Long runs of real processes: `node scripts/program.mjs tests/node/http/soak.ts kills 1000`. See docs/http.md. */
@@ -29,7 +29,7 @@ async function begin(spare: number): Promise<Cluster> {
     '--election=300-600',
     ...options,
   ];
-  const cluster = new Cluster(await programFile('node'), places, all, folder);
+  const cluster = new Cluster(await buildCli(), places, all, folder);
   if (!(await cluster.startAll())) throw new Error('a process did not start');
   return cluster;
 }

@@ -1,0 +1,89 @@
+/** Bundles TypeScript programs for Node.js. */
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { basename, isAbsolute, join, resolve } from 'node:path';
+
+/** The entry point of the `raftarium` command. */
+export const CLI_ENTRY = 'src/node/cli/main.ts';
+
+const CACHE = 'node_modules/.cache/programs';
+
+/**
+ * The latest build of a program. `startedAt` is in ms since the Unix epoch.
+ *
+ * @typedef {{ file: string, startedAt: number, sources: string[] }} BuildRecord
+ */
+
+/**
+ * Bundles each entry into `outDir/NAME.js`. Returns the source files that were read.
+ *
+ * @param {Record<string, string>} entries Source files by NAME.
+ * @param {string} outDir
+ * @param {{ includeLibraries: boolean }} options
+ * @returns {Promise<string[]>}
+ */
+export async function bundleForNode(entries, outDir, { includeLibraries }) {
+  // Loading Vite takes longer than most programs run.
+  const { build } = await import('vite');
+  /** @type {string[]} */
+  let moduleIds = [];
+  await build({
+    configFile: false,
+    logLevel: 'warn',
+    ssr: includeLibraries ? { noExternal: true } : {},
+    plugins: [
+      {
+        name: 'list-modules',
+        buildEnd() {
+          moduleIds = [...this.getModuleIds()];
+        },
+      },
+    ],
+    build: {
+      ssr: true,
+      outDir,
+      emptyOutDir: false,
+      copyPublicDir: false,
+      rolldownOptions: { input: entries, output: { chunkFileNames: 'shared/[name]-[hash].js' } },
+    },
+  });
+  return moduleIds.filter((id) => isAbsolute(id)).map((id) => id.replace(/\?.*/, ''));
+}
+
+/**
+ * Returns the JavaScript file of a program, and rebuilds it first if a file that it imports has changed. Safe to call
+ * from several processes at once.
+ *
+ * @param {string} entry
+ * @returns {Promise<string>}
+ */
+export async function buildProgram(entry) {
+  const name = basename(entry, '.ts');
+  const pathHash = createHash('sha256').update(resolve(entry)).digest('hex').slice(0, 16);
+  const recordFile = join(CACHE, `${name}-${pathHash}.json`);
+  if (existsSync(recordFile)) {
+    /** @type {BuildRecord} */
+    const latest = JSON.parse(readFileSync(recordFile, 'utf8'));
+    if (isUpToDate(latest)) return latest.file;
+  }
+
+  // Each build gets its own folder, because a running cluster restarts its nodes from the old one.
+  const folder = resolve(CACHE, randomUUID());
+  const startedAt = Date.now();
+  // Nodes start faster without looking up their libraries.
+  const includeLibraries = resolve(entry) === resolve(CLI_ENTRY);
+  const imported = await bundleForNode({ [name]: entry }, folder, { includeLibraries });
+  const file = join(folder, `${name}.js`);
+  const sources = [...imported, 'scripts/bundle.mjs', 'package-lock.json'];
+  const draft = join(folder, 'record.json');
+  writeFileSync(draft, JSON.stringify({ file, startedAt, sources }));
+  renameSync(draft, recordFile);
+  return file;
+}
+
+/** Compares `ctime`, because a file that was moved or restored keeps its old `mtime`. */
+function isUpToDate(/** @type {BuildRecord} */ { file, startedAt, sources }) {
+  const changedAt = (/** @type {string} */ source) =>
+    statSync(source, { throwIfNoEntry: false })?.ctimeMs ?? Infinity;
+  return existsSync(file) && sources.every((source) => changedAt(source) < startedAt);
+}
