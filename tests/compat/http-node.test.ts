@@ -1,0 +1,147 @@
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { CAPABILITIES } from '../../src/core/raft/capabilities.js';
+import { Cluster, until, type Place } from '../../src/node/http/cluster.js';
+import { newFolder } from '../node/http/nodes.js';
+import { readEvents, type Reader } from '../support/events.js';
+import { buildCli, clientOf, elect, ownPlaces, type Client } from '../support/real-processes.js';
+import { listFieldPaths } from './field-paths.js';
+
+/* Other programs and later releases read this JSON. A field may be added to a snapshot, but never renamed or removed. */
+
+/** Only the test starts elections. */
+const TIMING = ['--heartbeat=50', '--election=60000-60000'];
+
+/** Real processes, with all events that they report. */
+class ObservedNodes {
+  readonly folder = newFolder();
+  readonly #readers: Reader[] = [];
+  readonly #cluster: Cluster;
+
+  constructor(cliFile: string, places: readonly Place[], options: readonly string[]) {
+    this.#cluster = new Cluster(
+      cliFile,
+      places,
+      [...TIMING, '--allow-faults', ...options],
+      this.folder,
+    );
+    onTestFinished(() => this.#cluster.endAll());
+  }
+
+  async start(id: string): Promise<Client> {
+    expect(await this.#cluster.start(id)).toBe(true);
+    const url = this.#cluster.urlOf(id);
+    this.#readers.push(await readEvents(url, '?after=0'));
+    return clientOf(url);
+  }
+
+  /** Lists the fields of `GET /state`, of `GET /events` and of the data folders. */
+  async listFields(): Promise<string> {
+    await until('a heartbeat and a failed call', () => {
+      const kinds = this.#readers.flatMap(({ events }) => events.map(({ input }) => input.kind));
+      return (kinds.includes('deadline') && kinds.includes('failure')) || null;
+    });
+    const states = await this.#cluster.states();
+    // A reader without a position gets the whole state first.
+    const lateReaders = await Promise.all(
+      states.map(({ id }) => readEvents(this.#cluster.urlOf(id))),
+    );
+    const readers = [...this.#readers, ...lateReaders];
+    await until('the events up to these states', () => {
+      const hasReached = ({ events }: Reader) =>
+        states.every(
+          ({ boot, seq }) =>
+            events.length > 0 && (events[0]?.boot !== boot || (events.at(-1)?.seq ?? 0) >= seq),
+        );
+      return readers.every(hasReached) || null;
+    });
+    const events = readers.flatMap((reader) => reader.events);
+    const records = states.flatMap(({ id }) => readRecords(join(this.folder, id)));
+    return [
+      `GET /state\n${listFieldPaths(states)}`,
+      // Which facts and bodies occur depends on timing. `raftarium scenario` and docs/http.md pin their fields.
+      `GET /events\n${listFieldPaths(events, ['facts', 'body'])}`,
+      `raft.log\n${listFieldPaths(records)}`,
+    ].join('\n');
+  }
+}
+
+function readRecords(dataFolder: string): unknown[] {
+  const lines = readFileSync(join(dataFolder, 'raft.log'), 'utf8').split('\n').slice(0, -1);
+  return lines.map((line): unknown => JSON.parse(line.replace(/^[\da-f]{8} /, '')));
+}
+
+async function postOk(node: Client, path: string, body: object): Promise<unknown> {
+  const response = await node.post(path, body);
+  expect(response).toMatchObject({ status: 200 });
+  return response.body;
+}
+
+const waitForLeader = (node: Client, id: string) =>
+  until(`the leader ${id}`, async () => (await node.state()).leaderId === id || null);
+
+describe('GET /state, GET /events and the data folder', () => {
+  it('have the released fields when nodes run plain Raft', async () => {
+    const nodes = new ObservedNodes(await buildCli(), await ownPlaces(3), []);
+    // Calls to S3 fail, because it never starts.
+    const [s1, s2] = await Promise.all([nodes.start('S1'), nodes.start('S2')]);
+    await elect(s1);
+    await waitForLeader(s2, 'S1');
+    await postOk(s2, '/request', { command: 'SET x = 1' });
+    await postOk(s1, '/fault/cut', { peer: 'S3' });
+    await expect(await nodes.listFields()).toMatchFileSnapshot('fields/node.txt');
+  });
+
+  it('have the released fields when nodes use all capabilities', async () => {
+    const places = (await ownPlaces(4)).map((place) => ({ ...place, joins: place.id === 'S4' }));
+    const capabilities = CAPABILITIES.filter((name) => name !== 'single-server');
+    const nodes = new ObservedNodes(await buildCli(), places, [
+      `--capabilities=${capabilities.join()}`,
+    ]);
+    const [s1, s2, s4] = await Promise.all([
+      nodes.start('S1'),
+      nodes.start('S2'),
+      nodes.start('S4'),
+    ]);
+    await elect(s1);
+    await waitForLeader(s2, 'S1');
+    await postOk(s2, '/request', { command: 'ADD n 1', client: 'C1', sequence: 1 });
+    await postOk(s1, '/request', { command: 'GET n', read: 'index' });
+    await postOk(s1, '/compact', { index: 2 });
+    // S3 never starts, so each majority needs the other three. S4 catches up from the snapshot.
+    const members = { voters: ['S1', 'S2', 'S3', 'S4'], addresses: { S4: s4.url }, catchUp: true };
+    await postOk(s1, '/members', members);
+    await postOk(s1, '/compact', {});
+    await postOk(s1, '/transfer', { to: 'S2' });
+    await postOk(s2, '/request', { command: 'ADD n 1', client: 'C1', sequence: 2 });
+    await expect(await nodes.listFields()).toMatchFileSnapshot('fields/node-capabilities.txt');
+  });
+});
+
+/** Starts a single node on a copy of a data folder that release 0.1.0 wrote. */
+async function startOnReleasedFolder(): Promise<Client> {
+  const options = ['--capabilities=snapshots,sessions', '--snapshot-after=20', '--election=10-10'];
+  const nodes = new ObservedNodes(await buildCli(), await ownPlaces(1), options);
+  cpSync('tests/compat/data-folder', join(nodes.folder, 'S1'), { recursive: true });
+  const node = await nodes.start('S1');
+  await waitForLeader(node, 'S1');
+  // Entries from earlier terms are committed along with the first new one (§5.4.2).
+  await postOk(node, '/request', { command: 'GET n' });
+  return node;
+}
+
+describe('a node started on a data folder from an earlier release', () => {
+  it('restores the keys from the snapshot and from the log', async () => {
+    const node = await startOnReleasedFolder();
+    const keys = Array.from({ length: 30 }, (_, i) => [`k${i + 1}`, `${i + 1}`]);
+    expect((await node.state()).machine).toEqual({ ...Object.fromEntries(keys), n: '1' });
+  });
+
+  it('does not apply a command twice when its client repeats it', async () => {
+    const node = await startOnReleasedFolder();
+    const retry = { command: 'ADD n 1', client: 'C1', sequence: 1 };
+    expect(await postOk(node, '/request', retry)).toMatchObject({ result: '1' });
+    expect((await node.state()).machine['n']).toBe('1');
+  });
+});
