@@ -4,10 +4,9 @@
  * none of it.
  */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { argv, env, execPath, exit } from 'node:process';
-import { brotliCompressSync, constants } from 'node:zlib';
 import { bundleForNode, CLI_ENTRY } from './bundle.mjs';
 
 const FOLDER = 'package';
@@ -21,16 +20,8 @@ rmSync(FOLDER, { recursive: true, force: true });
 
 const page = join(FOLDER, 'page');
 await build({ logLevel: 'warn', build: { outDir: page } });
-// The package's own server answers these addresses.
+// These copies of index.html would add about 1 MB, so the package's server generates them on request.
 for (const kind of ['scenario', 'lesson']) rmSync(join(page, kind), { recursive: true });
-
-// Compressed together, these files take a quarter less than in npm's archive. The server unpacks them.
-const assets = join(page, 'assets');
-const names = readdirSync(assets).filter((name) => /\.(js|css|md)$/.test(name));
-const texts = names.map((name) => [name, readFileSync(join(assets, name), 'utf8')]);
-const params = { [constants.BROTLI_PARAM_QUALITY]: 11 };
-writeFileSync(join(page, 'assets.json.br'), brotliCompressSync(JSON.stringify(texts), { params }));
-for (const name of names) rmSync(join(assets, name));
 
 const entries = {
   raftarium: CLI_ENTRY,

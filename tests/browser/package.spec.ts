@@ -50,7 +50,7 @@ async function started(pattern: RegExp, ...args: readonly string[]): Promise<str
 }
 
 test('The package is small and brings nothing else', () => {
-  expect(statSync(packed).size).toBeLessThan(1_000_000);
+  expect(statSync(packed).size).toBeLessThan(2_000_000);
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(
     ['raftarium'],
   );

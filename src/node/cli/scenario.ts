@@ -99,7 +99,12 @@ async function playOne(
 }
 
 /** Reports problems with the steps of a lesson. Garbled letters count as one, since students would see them. */
-function checkSteps(name: string, lesson: Lesson, isGarbled: boolean, err: CliOutput['err']): number {
+function checkSteps(
+  name: string,
+  lesson: Lesson,
+  isGarbled: boolean,
+  err: CliOutput['err'],
+): number {
   const faults = faultsIn(lesson);
   say(name, { ignored: [], difference: null, faults }, err);
   const steps = lesson.parts.reduce((sum, part) => sum + part.steps.length, 0);

@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliDecompressSync } from 'node:zlib';
 import { serve } from '@hono/node-server';
 import { serveStatic } from '@hono/node-server/serve-static';
 import { Hono } from 'hono';
-import { getMimeType } from 'hono/utils/mime';
 import { Complaint } from '../http/options.js';
 import { lessons } from '../../teaching/scenarios/lessons.js';
 import { scenarioNames } from '../../teaching/scenarios/names.js';
@@ -40,11 +38,6 @@ function addressesOf(folder: string): Hono {
     app.get(`/lesson/${name}/`, async (c) =>
       c.html(lessonPage(page, (await fetchLesson()).default)),
     );
-  }
-  const assets = brotliDecompressSync(readFileSync(join(folder, 'assets.json.br'))).toString();
-  for (const [name, text] of JSON.parse(assets) as [string, string][]) {
-    const headers = { 'Content-Type': getMimeType(name) ?? 'text/plain; charset=utf-8' };
-    app.get(`/assets/${name}`, (c) => c.body(text, 200, headers));
   }
   app.use(serveStatic({ root: folder }));
   app.notFound((c) => c.html(file('404.html'), 404));

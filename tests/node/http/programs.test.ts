@@ -65,9 +65,12 @@ describe('npm run node', () => {
   });
 
   it('explains itself', async () => {
-    const { code, out } = await start(['scripts/program.mjs', 'src/node/cli/main.ts', 'node', '--help']).then(
-      ({ ended }) => ended,
-    );
+    const { code, out } = await start([
+      'scripts/program.mjs',
+      'src/node/cli/main.ts',
+      'node',
+      '--help',
+    ]).then(({ ended }) => ended);
     expect(code).toBe(0);
     for (const option of ['--id', '--listen', '--peers', '--cors', '--allow-faults']) {
       expect(out).toContain(option);
@@ -78,7 +81,14 @@ describe('npm run node', () => {
     const [place] = await ownPlaces(1);
     const { url } = place as { url: string };
     const file = await buildCli();
-    const { child, said, ended } = await start([file, 'node', '--id', 'A', '--listen', new URL(url).host]);
+    const { child, said, ended } = await start([
+      file,
+      'node',
+      '--id',
+      'A',
+      '--listen',
+      new URL(url).host,
+    ]);
     await until('the node to listen', () =>
       said.out === `${words.listens('A', [url], [])}\n` ? true : null,
     );
