@@ -81,9 +81,11 @@ export async function buildProgram(entry) {
   return file;
 }
 
-/** Compares `ctime`, because a file that was moved or restored keeps its old `mtime`. */
 function isUpToDate(/** @type {BuildRecord} */ { file, startedAt, sources }) {
-  const changedAt = (/** @type {string} */ source) =>
-    statSync(source, { throwIfNoEntry: false })?.ctimeMs ?? Infinity;
   return existsSync(file) && sources.every((source) => changedAt(source) < startedAt);
+}
+
+/** Uses `ctime`, because a file that was moved or restored keeps its old `mtime`. */
+function changedAt(/** @type {string} */ file) {
+  return statSync(file, { throwIfNoEntry: false })?.ctimeMs ?? Infinity;
 }

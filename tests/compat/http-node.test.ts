@@ -30,7 +30,7 @@ class ObservedNodes {
   }
 
   async start(id: string): Promise<Client> {
-    expect(await this.#cluster.start(id)).toBe(true);
+    if (!(await this.#cluster.start(id))) throw new Error(`${id} did not start`);
     const url = this.#cluster.urlOf(id);
     this.#readers.push(await readEvents(url, '?after=0'));
     return clientOf(url);
@@ -49,12 +49,11 @@ class ObservedNodes {
     );
     const readers = [...this.#readers, ...lateReaders];
     await until('the events up to these states', () => {
-      const hasReached = ({ events }: Reader) =>
-        states.every(
-          ({ boot, seq }) =>
-            events.length > 0 && (events[0]?.boot !== boot || (events.at(-1)?.seq ?? 0) >= seq),
-        );
-      return readers.every(hasReached) || null;
+      const latest = readers.map(({ events }) => events.at(-1));
+      const isCaughtUp = latest.every((event) =>
+        states.some(({ id, seq }) => event?.node === id && event.seq >= seq),
+      );
+      return isCaughtUp || null;
     });
     const events = readers.flatMap((reader) => reader.events);
     const records = states.flatMap(({ id }) => readRecords(join(this.folder, id)));
