@@ -4,11 +4,10 @@ import type { Plugin } from 'vite';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
 import {
   ABOUT,
-  escaped,
   introduced,
   lessonPage,
+  renderRecordedRunPage,
   scenarioPage,
-  twoFoldersDown,
   type LessonFile,
 } from '../../src/node/cli/page-html.js';
 import { scenarioNames } from '../../src/teaching/scenarios/names.js';
@@ -34,8 +33,8 @@ export const addresses: Plugin = {
         const source = scenarioPage(html, name);
         this.emitFile({ type: 'asset', fileName: `scenario/${name}/index.html`, source });
       }
-      for (const [name, { title, about }] of Object.entries(enScenarios.recorded.stories)) {
-        const source = twoFoldersDown(html, escaped(`${title} · Raftarium`), escaped(about));
+      for (const [name, story] of Object.entries(enScenarios.recorded.stories)) {
+        const source = renderRecordedRunPage(html, story);
         this.emitFile({ type: 'asset', fileName: `scenario/${name}/index.html`, source });
       }
       for (const file of readdirSync(LESSONS)) {

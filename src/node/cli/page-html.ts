@@ -13,6 +13,14 @@ export function scenarioPage(page: string, name: ScenarioName): string {
   return twoFoldersDown(page, title, about);
 }
 
+/** The page that opens a recorded run from the list of scenarios. */
+export function renderRecordedRunPage(
+  page: string,
+  { title, about }: Readonly<Record<'title' | 'about', string>>,
+): string {
+  return twoFoldersDown(page, escaped(`${title} · Raftarium`), escaped(about));
+}
+
 /** The part of a lesson's file that its address needs. */
 export type LessonFile = Readonly<Record<'title' | 'watch', { readonly en: string }>>;
 
@@ -21,7 +29,7 @@ export function lessonPage(page: string, { title, watch }: LessonFile): string {
   return twoFoldersDown(page, escaped(`${title.en} · Raftarium`), escaped(watch.en));
 }
 
-export function twoFoldersDown(page: string, title: string, about: string): string {
+function twoFoldersDown(page: string, title: string, about: string): string {
   return introduced(page, title, about)
     .replace('<base href="./"', '<base href="../../"')
     .replace(/<title>.*<\/title>/, `<title>${title}</title>`);
@@ -43,6 +51,6 @@ export function introduced(page: string, title: string, about: string): string {
   );
 }
 
-export function escaped(text: string): string {
+function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 }

@@ -4,9 +4,10 @@ import { serve } from '@hono/node-server';
 import { serveStatic } from '@hono/node-server/serve-static';
 import { Hono } from 'hono';
 import { Complaint } from '../http/options.js';
+import { enScenarios } from '../../i18n/en/scenarios.js';
 import { lessons } from '../../teaching/scenarios/lessons.js';
 import { scenarioNames } from '../../teaching/scenarios/names.js';
-import { lessonPage, scenarioPage } from './page-html.js';
+import { lessonPage, renderRecordedRunPage, scenarioPage } from './page-html.js';
 
 /** Ports tried in turn if the first is taken. */
 const TRIES = 20;
@@ -33,6 +34,9 @@ function addressesOf(folder: string): Hono {
   const app = new Hono();
   for (const name of scenarioNames) {
     app.get(`/scenario/${name}/`, (c) => c.html(scenarioPage(page, name)));
+  }
+  for (const [name, story] of Object.entries(enScenarios.recorded.stories)) {
+    app.get(`/scenario/${name}/`, (c) => c.html(renderRecordedRunPage(page, story)));
   }
   for (const [name, fetchLesson] of Object.entries(lessons)) {
     app.get(`/lesson/${name}/`, async (c) =>
