@@ -34,8 +34,8 @@ export class Processes {
   readonly arrivals: Arrival[] = [];
   readonly #boots = new Map<NodeId, number>();
   readonly #seqs = new Map<NodeId, number>();
-  readonly #ahead: NonNullable<Telling['ahead']>;
-  readonly #takes: NonNullable<Telling['takes']>;
+  readonly #ahead: Readonly<Record<NodeId, number>>;
+  readonly #takes: (node: NodeId, event: number) => number;
   #world: World;
 
   constructor(origin: Origin, { ahead = {}, takes = () => 2 }: Telling = {}) {

@@ -6,9 +6,7 @@ import { problemWords } from '../../i18n/catalogs/problems.js';
 import { decode } from '../../formats/text-encoding.js';
 
 /** A file's text and its size in bytes, or a sentence that explains why it cannot be read. */
-export type Opened =
-  | { readonly text: string; readonly size: number }
-  | { readonly complaint: string };
+export type Opened = { readonly text: string; readonly size: number } | { readonly error: string };
 
 export const STANDARD_INPUT = '-';
 
@@ -21,10 +19,10 @@ export async function open(name: string): Promise<Opened> {
     const bytes = name === STANDARD_INPUT ? await input() : readFileSync(placeOf(name));
     const decoded = await decode(new Uint8Array(bytes), constants.MAX_STRING_LENGTH);
     if ('text' in decoded) return { text: decoded.text, size: bytes.length };
-    return { complaint: decoded.why === 'packed' ? problemWords.en.unreadable.packed : TOO_LARGE };
+    return { error: decoded.why === 'packed' ? problemWords.en.unreadable.packed : TOO_LARGE };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-    return { complaint: UNOPENED[code] ?? 'this file cannot be opened.' };
+    return { error: UNOPENED[code] ?? 'this file cannot be opened.' };
   }
 }
 

@@ -77,8 +77,8 @@ async function judgeFiles(
   for (const name of names) {
     // oxlint-disable-next-line no-await-in-loop
     const opened = await open(name);
-    if ('complaint' in opened) {
-      err(`${name}: ${opened.complaint}`);
+    if ('error' in opened) {
+      err(`${name}: ${opened.error}`);
       return UNREADABLE;
     }
     files.push({ name, text: opened.text });

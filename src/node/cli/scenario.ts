@@ -72,8 +72,8 @@ async function playOne(
   { out, err }: CliOutput,
 ): Promise<number> {
   const read = await find(name);
-  if ('complaints' in read) {
-    for (const complaint of read.complaints) err(`${name}: ${complaint}`);
+  if ('errors' in read) {
+    for (const error of read.errors) err(`${name}: ${error}`);
     return WRONG;
   }
   const { document, ignored = [], garbled = null } = read;
@@ -149,7 +149,7 @@ function say(name: string, notes: Notes, err: CliOutput['err']): void {
 /** A run, or the reasons why there is none. */
 type Found =
   | ({ readonly document: ScenarioDocument } & Partial<Notes>)
-  | { readonly complaints: readonly string[] };
+  | { readonly errors: readonly string[] };
 
 /** Finds a file, or a lesson or scenario by its name. */
 async function find(name: string): Promise<Found> {
@@ -161,15 +161,15 @@ async function find(name: string): Promise<Found> {
       ([one]) => one === name,
     );
     return lesson === undefined
-      ? { complaints: [words.noFile] }
+      ? { errors: [words.noFile] }
       : documentOf(readScenario((await lesson[1]()).default));
   }
   const opened = await open(name);
-  if ('complaint' in opened) return { complaints: [opened.complaint] };
+  if ('error' in opened) return { errors: [opened.error] };
   const { text, size } = opened;
   if (!isMeantAsRun(text)) {
     const why = text.trim() === '' ? 'empty' : 'unknown';
-    return { complaints: [problemWords.en.unreadable[why]] };
+    return { errors: [problemWords.en.unreadable[why]] };
   }
   return { ...documentOf(fromFile(text, size)), garbled: garbledIn(text) };
 }
@@ -177,7 +177,7 @@ async function find(name: string): Promise<Found> {
 const documentOf = (read: Read<ScenarioDocument>): Found =>
   read.ok
     ? { document: read.value, ...(read.ignored && { ignored: read.ignored }) }
-    : { complaints: read.problems.map(said) };
+    : { errors: read.problems.map(said) };
 
 const said = (problem: Problem) => problemSentence(problem, problemWords.en);
 

@@ -62,8 +62,8 @@ export function survives(args: readonly string[], { out, err }: CliOutput): numb
     return SURVIVES;
   }
   const question = questionIn(positionals, values.nodes, values.capabilities);
-  if ('complaints' in question) {
-    for (const complaint of question.complaints) err(complaint);
+  if ('errors' in question) {
+    for (const error of question.errors) err(error);
     return WRONG;
   }
   const { broken, searched } = atOnce(survivalOf(question));
@@ -85,9 +85,9 @@ function questionIn(
   written: readonly string[],
   sizes = USUAL_NODES.join(),
   added?: string,
-): Question | { readonly complaints: readonly string[] } {
+): Question | { readonly errors: readonly string[] } {
   const edits: Record<string, string> = {};
-  const complaints = written.flatMap((one) => {
+  const errors = written.flatMap((one) => {
     const at = one.indexOf('=');
     const name = at < 0 ? one : one.slice(0, at).trim();
     if (!isLine(name)) return words.noLine(name, nearestOf(name, Object.keys(lines)));
@@ -100,17 +100,17 @@ function questionIn(
   });
   const nodes = sizes.split(',').map(Number);
   if (!nodes.every((size) => Number.isInteger(size) && size >= 1 && size <= MOST_NODES)) {
-    complaints.push(words.nodes);
+    errors.push(words.nodes);
   }
   const names = added?.split(',').filter((name) => name !== '') ?? needsOf(edits);
   const capabilities = names.filter((name): name is CapabilityName =>
     CAPABILITIES.some((one) => one === name),
   );
-  if (capabilities.length < names.length) complaints.push(words.capabilities);
-  if (!areCompatible(capabilities)) complaints.push(words.excluded);
-  if (written.length === 0) complaints.push(words.noEdit);
-  return complaints.length > 0
-    ? { complaints }
+  if (capabilities.length < names.length) errors.push(words.capabilities);
+  if (!areCompatible(capabilities)) errors.push(words.excluded);
+  if (written.length === 0) errors.push(words.noEdit);
+  return errors.length > 0
+    ? { errors }
     : {
         edits,
         capabilities: complete(capabilities),

@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Said } from '../http/clients.js';
 import { now } from '../http/clock.js';
 import type { Fault } from '../http/driver.js';
+import type { Past } from '../http/event-buffer.js';
 import type { Served } from '../http/served.js';
 import { formatCommand, parseCommand, type Command } from '../../core/kv/command.js';
 import { AS_ETCD } from '../../core/raft/capabilities.js';
@@ -79,7 +80,7 @@ export class Member implements Served {
     return this.account.boot;
   }
 
-  get past(): Served['past'] {
+  get past(): Past {
     return this.account.past;
   }
 

@@ -23,9 +23,11 @@ export function failedAt(leader: NodeId, { failure }: Failed): ClientSaid {
   return { status: 503, body: { error, leader } };
 }
 
+type Respond = (response: ClientSaid) => void;
+
 interface Client {
   readonly exchange: string;
-  readonly tell: (answer: ClientSaid) => void;
+  readonly respond: Respond;
   readonly timer: NodeJS.Timeout;
 }
 
@@ -37,10 +39,10 @@ export class Clients {
   readonly #watching = new Set<() => void>();
 
   /** Registers a client. `tell` sends its reply, `giveUp` is called after a timeout. Returns the call's number. */
-  wait(exchange: string, tell: Client['tell'], giveUp: (call: number) => void): number {
+  wait(exchange: string, respond: Respond, giveUp: (call: number) => void): number {
     const call = ++this.#calls;
     const timer = setTimeout(() => giveUp(call), PATIENCE);
-    this.#waiting.set(call, { exchange, tell, timer });
+    this.#waiting.set(call, { exchange, respond, timer });
     return call;
   }
 
@@ -50,7 +52,7 @@ export class Clients {
     if (client === undefined) return null;
     this.#waiting.delete(call);
     clearTimeout(client.timer);
-    this.#answers.push(() => client.tell({ status, body }));
+    this.#answers.push(() => client.respond({ status, body }));
     return { exchange: client.exchange, status, body };
   }
 
@@ -77,7 +79,7 @@ export class Clients {
   tell(): void {
     const answers = this.#answers;
     this.#answers = [];
-    for (const tell of answers) tell();
+    for (const send of answers) send();
     for (const check of this.#watching) check();
   }
 }

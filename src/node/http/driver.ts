@@ -22,6 +22,7 @@ import { Outbox, type Letter } from './outbox.js';
 import { Past } from './event-buffer.js';
 import { Peers } from './peers.js';
 import { readClientReply, readOrderReply } from './schemas.js';
+import type { Served } from './served.js';
 import { serverOf, type Settings } from './settings.js';
 import { observationOf, stateOf, type Faults, type Taken } from './event-encoding.js';
 
@@ -43,7 +44,7 @@ export interface Host {
  * of the event loop's turn, after the state has been saved. Commands from many clients that arrive together thus share
  * one sync and one request to each peer, and requests leave before the replies to waiting clients.
  */
-export class Driver {
+export class Driver implements Served {
   /** Identifies this run of the process; different after each start. */
   readonly boot = randomBytes(3).toString('hex');
   readonly past = new Past();

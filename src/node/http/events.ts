@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Observation } from '../../core/server/event-stream.js';
-import type { Driver } from './driver.js';
+import type { EventPublisher } from './served.js';
 
 /** Number of events written at a time. */
 const AT_ONCE = 50;
@@ -20,7 +20,7 @@ interface Out {
  * position, also gets a snapshot first.
  */
 export async function eventsOf(
-  driver: Pick<Driver, 'past' | 'boot' | 'snapshot'>,
+  driver: EventPublisher,
   out: Out,
   after: string | undefined,
   boot = driver.boot,

@@ -63,7 +63,7 @@ export async function startNode(
       ended(0);
     }, LAST_WORDS);
   };
-  const access = { origins, names: namesOf(options), faults: faults ? FAULTS : [] };
+  const access: Access = { origins, names: namesOf(options), faults: faults ? FAULTS : [] };
   answerAt(server, driver, access, stop);
   return { urls, stop };
 }

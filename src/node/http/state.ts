@@ -14,7 +14,7 @@ interface LogPart {
  * now.
  */
 export function stateOf(
-  { server, settings, boot, past, faults }: Omit<Served, 'request'>,
+  { server, settings, boot, past, faults }: Served,
   allowsFaults: boolean,
   { from, limit }: LogPart,
 ) {
