@@ -14,7 +14,6 @@ import { median, type Figure } from './figures.js';
 
 const CLIENTS = [1, 8, 64];
 const ROUNDS = 7;
-/** Duration of a measurement and of its warm-up, in ms. */
 const MEASURE = 1500;
 const WARM_UP = 3000;
 
@@ -25,7 +24,7 @@ export async function measureHttp(): Promise<readonly Figure[]> {
   const echoUrl = echoPlace?.url as string;
   const echo = fork(echoFile, [new URL(echoUrl).port], { execArgv: [] });
   const cluster = new Cluster(cliFile, places.slice(0, 3));
-  // Not among the temporary files, which may be in memory.
+  // Not in the system's temporary folder, which may be in memory.
   const folder = mkdtempSync('node_modules/.cache/disks-');
   const durable = new Cluster(cliFile, places.slice(3), [], folder);
   try {
@@ -70,7 +69,6 @@ async function load(clients: number, duration: number, url: string): Promise<Loa
   const client = async (number: number) => {
     for (let i = 0; performance.now() < begin + duration; i++) {
       const before = performance.now();
-      // One after the other.
       // oxlint-disable-next-line no-await-in-loop
       const status = await post(agent, url, JSON.stringify({ command: `SET k${number} = ${i}` }));
       if (status === 200) times.push(performance.now() - before);

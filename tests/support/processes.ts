@@ -19,7 +19,7 @@ import {
 export interface Arrival {
   readonly heard: Heard;
   readonly now: number;
-  /** The world at that event. */
+  /** The world after that event. */
   readonly world: World;
 }
 
@@ -117,7 +117,7 @@ export class Processes {
       state: this.#state(server, input.kind === 'start' ? null : was, this.#ahead[node] ?? 0),
     } satisfies Observation;
     this.#seqs.set(node, step.seq);
-    // Converted as over the network.
+    // Serialized, as it would be over the network.
     this.#hear({ kind: 'step', step: JSON.parse(JSON.stringify(step)) as Observation }, node);
   }
 
@@ -155,7 +155,7 @@ export class Processes {
     this.arrivals.push({ heard, now, world: this.#world });
   }
 
-  /** Events within one ms get different thousandths. */
+  /** Events within one ms get different fractions. */
   #now(): number {
     return this.#world.time + this.#world.events / 100_000;
   }

@@ -32,14 +32,14 @@ const RANGE = 2000;
 const worker = Number(env['VITEST_POOL_ID'] ?? env['TEST_PARALLEL_INDEX'] ?? 0);
 let port = 15_000 + (worker % 8) * RANGE + randomInt(RANGE / 2);
 
-/** Free ports that no other test gets, even while nobody listens there. */
+/** Free ports that no other test gets, even while they are unused. */
 export async function ownPlaces(nodes: number): Promise<readonly Place[]> {
   const places = placesFrom(port, nodes);
   port += nodes;
   return (await areFree(places)) ? places : ownPlaces(nodes);
 }
 
-/** Starts this number of nodes on free ports, and their first election. With a folder, they have disks. */
+/** Starts nodes on free ports, and triggers their first election. With a folder, they keep their data there. */
 export async function startCluster(
   nodes: number,
   options: readonly string[],
@@ -52,8 +52,8 @@ export async function startCluster(
 }
 
 /**
- * Runs a test against S1 of three nodes, which does nothing by itself, while the test plays S2 and S3. It replies like
- * any process but runs in this one, which saves starting another.
+ * Runs a test against S1 of three nodes. Its timers never expire, and the test acts as S2 and S3. S1 runs in the
+ * test's own process, which is faster than starting another.
  */
 export async function withNode(
   test: (node: Client) => Promise<void>,
@@ -76,7 +76,7 @@ async function hurry(node: Client): Promise<void> {
   await node.post('/timeout_now', { term, leaderId: Object.keys(peers)[0] });
 }
 
-/** The same, and waits until it has won. */
+/** Makes a node start an election, and waits until it has won. */
 export async function elect(node: Client): Promise<void> {
   await hurry(node);
   await until('a leader', async () => (await node.state()).role === 'leader' || null);
@@ -88,7 +88,7 @@ export interface Said {
   readonly headers: Headers;
 }
 
-/** A caller, as another node or as a client. */
+/** Sends requests to a node, as a peer or as a client. */
 export interface Client {
   readonly url: string;
   readonly post: (path: string, body: unknown, headers?: Record<string, string>) => Promise<Said>;

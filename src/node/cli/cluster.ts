@@ -27,7 +27,7 @@ const options = {
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-/** Options that each node gets too, and those that the cluster's folder remembers. */
+/** Flags that are passed on to each node, and flags that are saved in the cluster's folder. */
 const PASSED = ['heartbeat', 'election', 'capabilities', 'snapshot-after'] as const;
 const SAVED = [...PASSED, 'nodes', 'members', 'port'] as const;
 
@@ -92,7 +92,7 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   return 0;
 }
 
-/** Makes the nodes that `--members` does not list wait to be added. */
+/** Nodes that `--members` does not list wait to be added. */
 function withMembers(places: readonly Place[], list: string | undefined): readonly Place[] {
   const ids = places.map(({ id }) => id);
   const members = list?.split(',').map((id) => id.trim()) ?? ids;

@@ -11,7 +11,7 @@ const options = {
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-/** Time in ms after which a leader counts as stable: more than ten heartbeats. */
+/** More than ten heartbeats. */
 const STABLE = 1500;
 
 /**
@@ -85,7 +85,7 @@ function request(cluster: Cluster, { id }: State, command: string): Promise<Entr
   });
 }
 
-/** Checks that this number of nodes have applied this entry. */
+/** Waits until exactly `nodes` nodes have applied the entry. */
 function haveApplied(cluster: Cluster, nodes: number, { index, term, command }: Entry) {
   return until(words.demo.onAll(command), async () => {
     const states = await cluster.states();

@@ -16,7 +16,7 @@ const options = {
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-/** Times in ms: etcd's own settings with a usual network, and slow enough to watch each message. */
+/** Times in ms: etcd's own settings with a typical network, and settings slow enough to watch each message. */
 const USUAL = {
   timing: { heartbeatInterval: 100, electionTimeout: 1000 },
   latency: [12, 18],

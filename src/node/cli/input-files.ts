@@ -35,7 +35,6 @@ async function input(): Promise<Buffer> {
 const TOO_LARGE =
   'this file is too large: at most half a gigabyte can be read. Record a shorter run, or cut it where it went wrong.';
 
-/** Reasons why a file cannot be opened, by error code. */
 const UNOPENED: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file.',
   EISDIR: 'this is a folder. Name the files in it.',

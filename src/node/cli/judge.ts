@@ -99,7 +99,7 @@ async function judgeFiles(
 }
 
 /**
- * The report for programs: every wrong step by its line, and the number of unreadable lines. With several files, each
+ * Lists every wrong step by its line, and the number of unreadable lines. With several files, each
  * is named.
  */
 function inJson({ lines: steps, unread }: Trace, { findings }: Verdict, names: readonly string[]) {
@@ -114,10 +114,10 @@ function inJson({ lines: steps, unread }: Trace, { findings }: Verdict, names: r
   return { steps, unread: unread.length, wrong };
 }
 
-/** Number of further lines named for the same problem. */
+/** The report lists this many further lines with the same problem. */
 const NAMED = 5;
 
-/** The report for people: the first of each kind of problem, starting with those that can break a safety property. */
+/** Lists the first problem of each kind, starting with those that can break a safety property. */
 function report(
   { lines: steps, sources, unread }: Trace,
   { findings, harms, mistakes, gaps }: Verdict,

@@ -5,7 +5,7 @@ import { isChallenge, type ScenarioName } from '../../teaching/scenarios/names.j
 /** The page's description for search engines and link previews. */
 export const ABOUT = /<meta\s+name="description"\s+content="([^"]*)"\s*\/>/;
 
-/** The page that opens a scenario, two folders down. */
+/** The HTML for `scenario/NAME/`. */
 export function scenarioPage(page: string, name: ScenarioName): string {
   const { stories, tasks } = enScenarios;
   const title = escaped(`${titleOf(name, enScenarios)} · Raftarium`);
@@ -13,7 +13,7 @@ export function scenarioPage(page: string, name: ScenarioName): string {
   return twoFoldersDown(page, title, about);
 }
 
-/** The page that opens a recorded run from the list of scenarios. */
+/** The HTML for `scenario/NAME/`, if that is a recorded run. */
 export function renderRecordedRunPage(
   page: string,
   { title, about }: Readonly<Record<'title' | 'about', string>>,
@@ -21,21 +21,22 @@ export function renderRecordedRunPage(
   return twoFoldersDown(page, escaped(`${title} · Raftarium`), escaped(about));
 }
 
-/** The part of a lesson's file that its address needs. */
+/** The fields of a lesson file that link previews show. */
 export type LessonFile = Readonly<Record<'title' | 'watch', { readonly en: string }>>;
 
-/** The page that opens a lesson. */
+/** The HTML for `lesson/NAME/`. */
 export function lessonPage(page: string, { title, watch }: LessonFile): string {
   return twoFoldersDown(page, escaped(`${title.en} · Raftarium`), escaped(watch.en));
 }
 
+/** Adapts the page to an address two folders below the site's root. */
 function twoFoldersDown(page: string, title: string, about: string): string {
   return introduced(page, title, about)
     .replace('<base href="./"', '<base href="../../"')
     .replace(/<title>.*<\/title>/, `<title>${title}</title>`);
 }
 
-/** The page with its title and description for link previews; both are HTML. */
+/** `title` and `description` must already be escaped. */
 export function introduced(page: string, title: string, about: string): string {
   const said = [
     ['name', 'description', about],

@@ -2,7 +2,7 @@ import { compareLogs, type Comparison } from '../etcd/comparison.js';
 import type { Language } from '../../i18n/languages.js';
 import { savedLogsWords } from '../../i18n/catalogs/saved-logs.js';
 
-/** Compares the logs in the data directories of etcd members. Returns the report, and whether they can belong together. */
+/** Compares the logs in the data directories of etcd members. Returns the report, and whether correct Raft can produce them. */
 export function judgeFolders(
   folders: readonly string[],
   language: Language,

@@ -62,7 +62,6 @@ const options = {
   trace: { type: 'boolean' },
 } as const;
 
-/** Limit for a run, in ms. */
 const LONGEST = 600_000;
 
 async function playOne(
@@ -181,7 +180,6 @@ const documentOf = (read: Read<ScenarioDocument>): Found =>
 
 const said = (problem: Problem) => problemSentence(problem, problemWords.en);
 
-/** The printed form of an event. */
 function told({ world: { time, events, event } }: Moment) {
   const { facts, ...rest } = event;
   const { exchange, ...kind } = { exchange: null, ...rest };
@@ -194,7 +192,6 @@ function told({ world: { time, events, event } }: Moment) {
   };
 }
 
-/** The printed form of an expectation's result. */
 function outcome(expect: Expectation, { is, event, at, count }: Standing) {
   return { expect, outcome: is, event, at, ...(countOf(expect) !== null && { count }) };
 }

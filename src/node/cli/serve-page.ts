@@ -9,7 +9,6 @@ import { lessons } from '../../teaching/scenarios/lessons.js';
 import { scenarioNames } from '../../teaching/scenarios/names.js';
 import { lessonPage, renderRecordedRunPage, scenarioPage } from './page-html.js';
 
-/** Ports tried in turn if the first is taken. */
 const TRIES = 20;
 
 /** Serves the package's page on loopback, from the given port or the next free one. */
@@ -27,7 +26,7 @@ export async function servePage(folder: string, port: number) {
   }
 }
 
-/** The addresses of the published page, where each scenario and lesson is a separate file. */
+/** Serves the same addresses as the site, where each scenario and lesson is a separate file. */
 function addressesOf(folder: string): Hono {
   const file = (name: string) => readFileSync(join(folder, name), 'utf8');
   const page = file('index.html');

@@ -169,7 +169,7 @@ The exit code is 0 if nothing was found, 1 if a run breaks something, and 2 if t
   noEdit: `Which line do you want to change? For example: majority='floor(n / 2)'. --list shows all lines.`,
   noLine: (name: string, nearest: string | null) =>
     `${legible(name)}: there is no such line. ${nearest === null ? '--list shows all lines.' : `Did you mean ${nearest}?`}`,
-  /** Marks the place below the text. */
+  /** Puts a caret below the error. */
   slip: (name: string, typed: string, at: number, slip: string) =>
     `${name}=${typed.replaceAll(/\s/g, ' ')}\n${' '.repeat(name.length + 1 + at)}^ ${slip}`,
   nodes: `--nodes must be numbers from 1 to ${MOST_NODES}, such as 3,4,5.`,

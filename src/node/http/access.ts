@@ -7,18 +7,17 @@ import { MAX_BODY } from './call.js';
 import type { Fault } from './driver.js';
 import { words } from './words.js';
 
-/** Node's own objects, passed through Hono. */
+/** Gives handlers the request and response objects of Node.js. */
 export interface Env {
   readonly Bindings: HttpBindings;
 }
 
-/** Access rules. */
 export interface Access {
-  /** The only origins whose pages may call. */
+  /** The only origins whose pages may send requests. */
   readonly origins: readonly string[];
   /** The only host names accepted, in lower case. IP addresses are always accepted. */
   readonly names: readonly string[];
-  /** The faults that callers may cause. */
+  /** The faults that callers may inject. */
   readonly faults: readonly Fault[];
 }
 
@@ -33,7 +32,7 @@ export function guard(
 ): MiddlewareHandler<Env> {
   const share = cors({ origin: [...origins], allowMethods: ['GET', 'POST'], maxAge: 600 });
   return async (c, next) => {
-    // Node's own object, because creating a Fetch API request takes a good part of the time of a reply.
+    // Reads the request of Node.js, because creating a Fetch API request would slow down every response.
     const { method, headers } = c.env.incoming;
     const { host = '', origin } = headers;
     const isPeer = method === 'POST' && namesPeer(headers['x-from']);
@@ -45,10 +44,10 @@ export function guard(
   };
 }
 
-/** `node.test:7001` without its port, in small letters. */
+/** `node.test:7001` without its port, in lower case. */
 const nameIn = (host: string) => host.replace(/:\d+$/, '').toLowerCase();
 
-/** `127.0.0.1:7001`, `[::1]:7001`: addresses that no page can take over. */
+/** `127.0.0.1:7001`, `[::1]:7001`: DNS rebinding cannot produce these. */
 const isAddress = (host: string) => isIP(nameIn(host).replace(/^\[(.*)\]$/, '$1')) !== 0;
 
 const tooLarge = (c: Context) => c.json({ error: words.tooLarge }, 413);

@@ -13,7 +13,7 @@ import { refusal, type Said } from './clients.js';
 import type { Call } from './peers.js';
 import { words } from './words.js';
 
-/** A process at the time of an operator's order. */
+/** The node when an admin request (`/transfer`, `/compact` or `/members`) arrives. */
 interface Situation {
   readonly node: RaftNode;
   readonly rules: Rules;
@@ -21,7 +21,7 @@ interface Situation {
   readonly addressOf: (id: NodeId) => string | undefined;
 }
 
-/** A reply at once, a call to the leader, or a step, after which `outcome` finds the reply as soon as it is known. */
+/** An immediate response, a request to forward to the leader, or a step to run. `findResponse` is null until that step's result is known. */
 type Plan =
   | Said
   | Call
@@ -32,7 +32,7 @@ type Of<Kind> = Extract<Order, { kind: Kind }>;
 /** Limit for old and new members together, so that their list fits into an entry. */
 const MOST_MEMBERS = 18;
 
-/** The reply to a client that asks for a capability that is off; null if all are on. */
+/** Returns an error response if the read needs a capability that is off, and otherwise null. */
 export function objectionTo({ read }: Wishes, rules: Rules): Said | null {
   if (read === undefined || hasWay(read, rules)) return null;
   return refusal(words.needs(`A read by ${read}`, read === 'lease' ? 'lease-reads' : 'read-index'));

@@ -25,14 +25,14 @@ import { words } from './words.js';
 
 type Handler = (context: Context<Env>) => Response | Promise<Response>;
 
-/** Handles the body of a POST. Null means that there must be no reply. */
+/** Handles the body of a POST. Null means that the caller must get no response. */
 type Act<T> = (body: T, context: Context<Env>) => Said | null | Promise<Said | null>;
 
-/** The HTTP interface of a process, described in docs/http.md. `stop` ends the process. */
+/** A node's HTTP interface, described in docs/http.md. `stop` ends the process. */
 export function apiOf(driver: Served, access: Access, stop: () => void): Hono<Env> {
   const app = new Hono<Env>();
   const peers = () => [...driver.settings.peers.keys()];
-  // D§4.1: where members can change, a node answers servers that it does not know yet.
+  // D§4.1: where members can change, a node accepts RPCs from servers that it does not know yet.
   const isOpen = () => !hasFixedMembers(driver.server.node);
   const isPeer = (name: unknown): name is NodeId =>
     isName(name) && (isOpen() || driver.settings.peers.has(name));
@@ -45,7 +45,7 @@ export function apiOf(driver: Served, access: Access, stop: () => void): Hono<En
 
   const route = (method: 'GET' | 'POST', path: string, handler: Handler) => {
     const refuse: Handler = (c) => c.json({ error: words.method(method) }, 405, { Allow: method });
-    // Hono would answer HEAD like GET without a body: endless events that nobody reads.
+    // Hono would treat HEAD as GET, and start an endless event stream that is never read.
     app.on(method, path, (c) => (c.req.method === method ? handler(c) : refuse(c)));
     app.all(path, refuse);
   };
@@ -56,7 +56,7 @@ export function apiOf(driver: Served, access: Access, stop: () => void): Hono<En
     hasQuery = false,
   ) =>
     route('POST', path, async (c) => {
-      // A process behind two names would count twice in a majority.
+      // A process that is listed under two names would count twice in a majority.
       const { 'x-to': to = id } = c.env.incoming.headers;
       if (to !== id) return c.json({ error: words.misdirected(id) }, 421);
       const body = read(schema, await c.req.text(), hasQuery ? c.req.query() : null);
@@ -131,13 +131,13 @@ export function apiOf(driver: Served, access: Access, stop: () => void): Hono<En
   return app;
 }
 
-/** The caller's name for its call, or a new one. */
+/** The ID that the caller has given its request, or a new one. */
 function exchangeOf(c: Context<Env>, driver: Served): string {
   const name = c.env.incoming.headers['x-exchange'];
   return typeof name === 'string' && /^[\w.:-]{1,64}$/.test(name) ? name : driver.newExchange();
 }
 
-/** Sends nothing until the caller gives up. */
+/** Sends nothing until the caller closes the connection. */
 function silence(c: Context<Env>): Promise<Response> {
   const { outgoing } = c.env;
   return new Promise((resolve) => {

@@ -1,22 +1,22 @@
 import { Agent, request } from 'node:http';
 import type { Observed } from '../../core/server/event-stream.js';
 
-/** The result of a call: an HTTP reply, or the reason why there is none. */
+/** An HTTP response, or the reason why there is none. */
 export type Outcome =
   | { readonly status: number; readonly text: string; readonly capabilities: string }
   | Failed;
 
 export type Failed = Pick<Extract<Observed, { kind: 'failure' }>, 'failure'>;
 
-/** Limit in bytes for the body of a request or reply. */
+/** Applies to requests and responses. */
 export const MAX_BODY = 1024 * 1024;
 
-/** The header in which a reply lists the capabilities of its sender, if it has any. */
+/** The header in which a response lists its sender's capabilities, if it has any. */
 export const CAPABILITIES_HEADER = 'x-capabilities';
 
 const agent = new Agent({ keepAlive: true, noDelay: true });
 
-/** Posts a JSON body and waits for the reply, up to a time in ms. Never rejects. */
+/** Never rejects: a failure is part of the result. */
 export function post(
   url: URL,
   body: string,

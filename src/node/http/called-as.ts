@@ -1,6 +1,6 @@
 import { env } from 'node:process';
 
-/** The command line of a program: `npm run …` in a checkout, otherwise the package's. */
+/** For help texts: `npm run -s judge --` in a checkout, otherwise `npx raftarium judge`. */
 export function calledAs(program: string): string {
   return env['npm_lifecycle_event'] === program
     ? `npm run -s ${program} --`

@@ -2,7 +2,6 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Answered } from '../../core/server/event-stream.js';
 import type { Failed } from './call.js';
 
-/** The reply to a caller. */
 export interface Said {
   readonly status: number;
   readonly body: object;
@@ -10,14 +9,14 @@ export interface Said {
 
 type ClientSaid = Pick<Answered, 'status' | 'body'>;
 
-/** Time in ms that a client waits for the result of its command. */
+/** A client gets 503 if its command has no result after this time. */
 export const PATIENCE = 3000;
 
 export const refusal = (error: string): Said => ({ status: 400, body: { error } });
 
 export const TIMED_OUT: ClientSaid = { status: 503, body: { error: 'timed-out' } };
 
-/** The reply to a client whose call could not be forwarded to the leader. */
+/** The response to a client whose request could not be forwarded to the leader. */
 export function failedAt(leader: NodeId, { failure }: Failed): ClientSaid {
   const error = failure === 'connection-refused' ? 'unreachable' : 'timed-out';
   return { status: 503, body: { error, leader } };
@@ -31,14 +30,14 @@ interface Client {
   readonly timer: NodeJS.Timeout;
 }
 
-/** Callers without a reply. Replies leave with `tell`, which the driver calls once its state is saved. */
+/** Callers that wait for a response. The driver calls `flushResponses` only after it has saved the node's state. */
 export class Clients {
   #waiting = new Map<number, Client>();
   #calls = 0;
   #answers: (() => void)[] = [];
   readonly #watching = new Set<() => void>();
 
-  /** Registers a client. `tell` sends its reply, `giveUp` is called after a timeout. Returns the call's number. */
+  /** Returns the number that identifies the client's call. */
   wait(exchange: string, respond: Respond, giveUp: (call: number) => void): number {
     const call = ++this.#calls;
     const timer = setTimeout(() => giveUp(call), PATIENCE);
@@ -46,7 +45,7 @@ export class Clients {
     return call;
   }
 
-  /** Stores the reply for a client; returns null if it no longer waits. */
+  /** Returns null if the client is no longer waiting. */
   answer(call: number, { status, body }: ClientSaid): Answered | null {
     const client = this.#waiting.get(call);
     if (client === undefined) return null;
@@ -56,12 +55,12 @@ export class Clients {
     return { exchange: client.exchange, status, body };
   }
 
-  /** Stores a reply that is already known. */
+  /** Resolves with the response at the next flush. */
   hold(said: Said): Promise<Said> {
     return new Promise((resolve) => this.#answers.push(() => resolve(said)));
   }
 
-  /** Waits until `look` finds a reply, or time is up. */
+  /** Calls `findResponse` at each flush, until it returns a response or the client times out. */
   watch(look: () => Said | null): Promise<Said> {
     return new Promise((resolve) => {
       const check = (said = look()) => {
@@ -75,7 +74,6 @@ export class Clients {
     });
   }
 
-  /** Sends all stored replies. */
   tell(): void {
     const answers = this.#answers;
     this.#answers = [];

@@ -2,8 +2,8 @@ import { LATEST_TERM } from '../../core/raft/terms.js';
 
 /**
  * The highest term that a cluster can have reached: elections take longer than a ms, so no term exceeds the ms since
- * 1970. This limit grows faster than terms do. After a message with a fixed limit as its term, no node could start the
- * next one.
+ * 1970. The limit must keep growing: if it were fixed, a message with that term would leave no term for the next
+ * election.
  */
 export function latestTerm(): number {
   return Math.min(Date.now(), LATEST_TERM);
@@ -14,7 +14,7 @@ export function now(): number {
   return performance.timeOrigin + performance.now();
 }
 
-/** Rings once, at the time it was last set to. It is set after every step, usually to the same time or a later one. */
+/** Fires once, at the deadline that was set last. It is set after every step, usually to the same time or a later one. */
 export class Alarm {
   readonly #ring: () => void;
   #at = Infinity;

@@ -5,7 +5,7 @@ import { array, is, string } from 'valibot';
 import { Complaint, inFolder } from './options.js';
 import { words } from './words.js';
 
-/* The folder of `npm run cluster` has a folder for each node, and the options with which the cluster last ran. */
+/* The folder of `raftarium cluster` has a folder for each node, and the options with which the cluster last ran. */
 
 const fileIn = (folder: string): string => join(folder, 'options.json');
 
@@ -25,7 +25,7 @@ export function saveOptions(folder: string, options: readonly string[]): void {
   inFolder(folder, () => writeFileSync(fileIn(folder), `${JSON.stringify(options)}\n`));
 }
 
-/** Creates the folder if needed; without a name, a new one among the temporary files. */
+/** Creates the folder if needed; without a name, creates a temporary one. */
 export function makeFolder(folder: string | undefined): string {
   return inFolder(folder ?? tmpdir(), () => {
     if (folder === undefined) return mkdtempSync(join(tmpdir(), 'raftarium-cluster-'));

@@ -7,14 +7,14 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeId } from '../../core/raft/node.js';
 import type { State } from './state.js';
 
-/** Message from a process to its parent once it accepts calls. */
+/** A node sends this to its parent process once it accepts requests. */
 export const LISTENING = 'listening';
 
 /** A node's name and address. */
 export interface Place {
   readonly id: NodeId;
   readonly url: string;
-  /** True if it waits to be added. */
+  /** True if the node is not an initial member, and waits to be added. */
   readonly joins?: boolean;
 }
 
@@ -25,11 +25,10 @@ export class Cluster {
   readonly #options: readonly string[];
   readonly #folder: string | null;
   readonly #processes = new Map<NodeId, ChildProcess>();
-  /** Called when a process has ended. */
   onEnd: (id: NodeId) => void = () => undefined;
 
   /**
-   * `cliFile` is the built `raftarium` command; `options` are added to each command line. Each node has its disk in
+   * `cliFile` is the built `raftarium` command; `extraArgs` are added to each node's command line. Each node keeps its data in
    * `folder`, if there is one.
    */
   constructor(
@@ -44,13 +43,13 @@ export class Cluster {
     this.#options = options;
   }
 
-  /** Starts all processes. Returns true if all run; the others have printed the reason. */
+  /** Returns true if all nodes are running. A node that failed has printed the reason. */
   async startAll(): Promise<boolean> {
     const started = await Promise.all(this.places.map(({ id }) => this.start(id)));
     return !started.includes(false);
   }
 
-  /** Starts a process. Resolves when it listens, or has ended before it could. */
+  /** Resolves with true when the node listens, or with false if it exits first. */
   async start(id: NodeId): Promise<boolean> {
     const data = this.#folder === null ? [] : ['--data', join(this.#folder, id)];
     const args = ['node', ...argumentsOf(id, this.places), ...data, ...this.#options];
@@ -66,7 +65,7 @@ export class Cluster {
     return child !== undefined && child.exitCode === null && child.signalCode === null;
   }
 
-  /** Ends a process by a signal, and resolves when it is gone. */
+  /** Resolves when the process has exited. */
   async end(id: NodeId, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
     const child = this.#processes.get(id);
     if (child === undefined || !this.isRunning(id)) return;
@@ -83,7 +82,7 @@ export class Cluster {
     return urlAmong(this.places, id);
   }
 
-  /** States of all nodes that can be reached. */
+  /** Leaves out nodes that cannot be reached. */
   async states(): Promise<readonly State[]> {
     const states = await Promise.all(this.places.map(({ url }) => stateAt(url)));
     return states.filter((state) => state !== null);
@@ -128,14 +127,13 @@ async function stateAt(url: string): Promise<State | null> {
   }
 }
 
-/** Time in ms after which a silent node counts as unreachable. */
+/** After this time, a silent node counts as unreachable. */
 const PATIENCE = 2000;
 
-/** Repeats `look` until it returns something; throws after a minute. */
+/** Repeats `check` until its result is not null; throws after a minute. */
 export async function until<T>(what: string, look: () => Promise<T | null> | T | null): Promise<T> {
   const end = performance.now() + 60_000;
   while (performance.now() < end) {
-    // Each look comes after the one before.
     // oxlint-disable no-await-in-loop
     const seen = await look();
     if (seen !== null) return seen;
@@ -145,7 +143,7 @@ export async function until<T>(what: string, look: () => Promise<T | null> | T |
   throw new Error(`timed out after a minute, waiting for ${what}`);
 }
 
-/** Addresses for a number of nodes, on loopback with consecutive ports. */
+/** S1, S2 and so on, on loopback. */
 export function placesFrom(port: number, nodes: number): readonly Place[] {
   return Array.from({ length: nodes }, (_, i) => ({
     id: `S${i + 1}`,
@@ -153,13 +151,12 @@ export function placesFrom(port: number, nodes: number): readonly Place[] {
   }));
 }
 
-/** Such addresses where nobody listens now, below the ports that systems use for outgoing connections. */
+/** Stays below the ports that operating systems use for outgoing connections. */
 export async function freePlaces(nodes: number): Promise<readonly Place[]> {
   const places = placesFrom(randomInt(15_000, 32_000), nodes);
   return (await areFree(places)) ? places : freePlaces(nodes);
 }
 
-/** True if nobody listens at any of these addresses. */
 export async function areFree(places: readonly Place[]): Promise<boolean> {
   const free = await Promise.all(places.map(({ url }) => isFree(Number(new URL(url).port))));
   return !free.includes(false);

@@ -18,11 +18,11 @@ interface Label {
   /** Random, so that observers can tell a restart from a new cluster. */
   readonly name: string;
   readonly id: NodeId;
-  /** The other first members; null if the node joined later. */
+  /** The other initial members; null if the node joined later. */
   readonly peers: readonly NodeId[] | null;
 }
 
-/** One record: term and vote, and the entries that replace those from index `from` on. Only the first has a snapshot. */
+/** Term and vote, and the entries that replace those from index `from` on. Only the first has a snapshot. */
 type Change = Disk & { readonly from: number };
 
 /** The folder of `--data`, with a node's persistent state (Figure 2, D§3.8). */
@@ -32,7 +32,7 @@ export class DataFolder {
   readonly #release: () => void;
   #saved: Server;
 
-  /** Opens or creates it, for the process that listens at `address`. */
+  /** Opens or creates the folder, for the process that listens at `address`. */
   constructor(path: string, settings: Settings, address: string, warn: (sentence: string) => void) {
     mkdirSync(path, { recursive: true });
     this.#release = lock(path, address);
@@ -60,7 +60,7 @@ export class DataFolder {
     return this.#label.name;
   }
 
-  /** The server as it was last saved or found. */
+  /** The server as it was last saved or loaded. */
   get saved(): Server {
     return this.#saved;
   }
@@ -74,7 +74,7 @@ export class DataFolder {
     this.#saved = server;
   }
 
-  /** A snapshot and the entries after it replace the file in one step, so that they always fit together. */
+  /** A snapshot and the entries after it replace the file in one step, so that they are always consistent. */
   #rewrite(node: OnDisk): void {
     const { start, snapshot } = node.log;
     this.#records.replace({
@@ -98,7 +98,7 @@ function labelOf(settings: Settings): Label {
 /** Votes and entries only mean something for the node and the cluster that they were stored for. */
 function check(path: string, found: Label, own: Label, { log }: OnDisk): void {
   if (found.id !== own.id) throw new Complaint(words.disk.ofAnother(path, found.id, own.id));
-  // Once the log names the members, the command line no longer does.
+  // Once the log has a configuration, `--peers` no longer defines the members.
   if (log.configured === null && found.peers !== null && found.peers.join() !== own.peers?.join()) {
     throw new Complaint(words.disk.otherPeers(path, found.peers));
   }

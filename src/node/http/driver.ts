@@ -28,11 +28,11 @@ import { observationOf, stateOf, type Faults, type Taken } from './event-encodin
 
 export type { Fault };
 
-/** The process around a driver. */
+/** The services that a driver needs from its process. */
 export interface Host {
   /** Null if everything stays in memory. */
   readonly disk: Pick<DataFolder, 'name' | 'saved' | 'save'> | null;
-  /** Where peers can call it; missing if it listens on several addresses. */
+  /** The URL at which peers reach the node; missing if it listens on several addresses. */
   readonly address?: string | undefined;
   readonly warn: (sentence: string) => void;
   /** Called if the disk has failed. The driver has stopped by then. */
@@ -40,16 +40,14 @@ export interface Host {
 }
 
 /**
- * Drives a server with a real clock, real randomness and real HTTP. Steps run at once; their output leaves at the end
- * of the event loop's turn, after the state has been saved. Commands from many clients that arrive together thus share
- * one sync and one request to each peer, and requests leave before the replies to waiting clients.
+ * Drives a server with a real clock, real randomness and real HTTP. Steps run immediately. Their output is flushed
+ * at the end of the event loop's iteration, after the state has been saved. Commands that arrive together thus share
+ * one sync and one RPC to each peer, and RPCs are sent before the responses to waiting clients.
  */
 export class Driver implements Served {
-  /** Identifies this run of the process; different after each start. */
   readonly boot = randomBytes(3).toString('hex');
   readonly past = new Past();
   readonly settings: Settings;
-  /** Further fields of `GET /state`. */
   readonly about: object;
   #server: Server;
   #turn: Taken[] = [];
@@ -86,7 +84,6 @@ export class Driver implements Served {
     return this.#gate.faults;
   }
 
-  /** The whole state, for a reader who missed earlier events. */
   snapshot(): Observation {
     this.#endTurn();
     return {
@@ -102,7 +99,7 @@ export class Driver implements Served {
     };
   }
 
-  /** Handles a peer's request. Null if the peer is cut off and must not get a reply. */
+  /** Resolves with null if the peer is cut off and must not get a reply. */
   async request(from: NodeId, request: RaftRequest, exchange: string): Promise<Said | null> {
     if (!(await this.#gate.admits(from))) return null;
     const observed = { kind: 'request', exchange, from, ...request } as const;
@@ -112,7 +109,7 @@ export class Driver implements Served {
 
   /**
    * Handles a command from a client (`from` is `client`) or from a peer that forwards one. Resolves when its result is
-   * known or time is up.
+   * known or the client times out.
    */
   async command(
     from: NodeId,
@@ -133,7 +130,7 @@ export class Driver implements Served {
     return this.#gate.isCut(from) ? null : said;
   }
 
-  /** Handles an operator's order, which a follower forwards like a command. Resolves when its outcome is known. */
+  /** A follower forwards an admin request like a command. Resolves when its outcome is known. */
   async order(from: NodeId, order: Order): Promise<Said | null> {
     if (!(await this.#gate.admits(from))) return null;
     const { node } = this.#server;
@@ -155,7 +152,7 @@ export class Driver implements Served {
     return 'failure' in reply ? failedAt(plan.to, reply) : reply;
   }
 
-  /** Applies a fault; without a peer, to all of them. */
+  /** Without a peer, the fault applies to all peers. */
   fault(fault: Fault, peer: NodeId | null): void {
     this.#gate.apply(fault, peer === null ? [...this.settings.peers.keys()] : [peer]);
     this.#note({ kind: 'fault', fault, peer });
@@ -214,7 +211,7 @@ export class Driver implements Served {
       this.#take({ kind: 'deadline' }, { kind: 'deadline' });
   }
 
-  /** Records an event. Readers get it at the end of the turn, when it is known which of `sends` were sent. */
+  /** Readers get the event at the next flush, when it is known which of `sends` were sent. */
   #note(input: Observed, before = this.#server, at = now(), facts: Taken['facts'] = []): Taken {
     const [after, faults] = [this.#server, this.faults];
     const taken = { at, input, sends: [], answers: [], facts, before: before.node, after, faults };
@@ -232,7 +229,7 @@ export class Driver implements Served {
     try {
       this.#host.disk?.save(this.#server);
     } catch (error) {
-      // After a failed sync, nobody knows what the disk holds, so trying again would be unsafe.
+      // After a failed sync, the disk's contents are unknown, so trying again would be unsafe.
       this.stop();
       this.#host.fail(error);
       return;
@@ -260,9 +257,7 @@ export class Driver implements Served {
 
   // Calls to peers
 
-  /**
-   * Sends a letter. It is reported with its own step, or with the last step of the turn if that was already reported.
-   */
+  /** The RPC is reported with the step that caused it. If that was in an earlier flush, it goes with the latest step. */
   async #send(letter: Letter, outbox: Outbox, turn: readonly Taken[]): Promise<void> {
     const { send, taken } = letter;
     const exchange = this.newExchange();

@@ -1,6 +1,6 @@
 import type { Observation } from '../../core/server/event-stream.js';
 
-/** Number of events kept for readers who reconnect. */
+/** Events are kept for readers that reconnect. */
 const KEPT = 1000;
 
 /** Limit for the keys of all kept state machines together; with large ones, fewer events are kept. */
@@ -9,7 +9,7 @@ const KEPT_KEYS = 500_000;
 /** The latest events of a process in order, and readers that wait for the next one. */
 export class Past {
   #kept: Observation[] = [];
-  /** Number of events to keep; cleaned up at twice as many. */
+  /** Number of events to keep; older ones are removed when there are twice as many. */
   #room = KEPT / 10;
   #last = 0;
   #waiting: (() => void)[] = [];
@@ -36,13 +36,12 @@ export class Past {
     for (const wake of waiting) wake();
   }
 
-  /** Up to `most` events after `seq`; null if they are no longer kept or have not happened yet. */
+  /** Up to `limit` events after `seq`; null if they are no longer kept or have not happened yet. */
   after(seq: number, most: number): readonly Observation[] | null {
     const from = this.#kept.length - (this.#last - seq);
     return from < 0 || seq > this.#last ? null : this.#kept.slice(from, from + most);
   }
 
-  /** Resolves at the next event. */
   next(): Promise<void> {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }

@@ -11,15 +11,14 @@ import type {
 import type { Server } from '../../core/server/server.js';
 import { emptyState } from '../../core/server/state.js';
 
-/** Faults that are in effect. */
 export interface Faults {
   readonly paused: boolean;
   readonly cut: readonly NodeId[];
-  /** True for a process that has ended, if its address still answers. */
+  /** True if the process has exited, and another one responds for it. */
   readonly down?: boolean;
 }
 
-/** One step of a process, kept until the end of the turn, when it is known which of `sends` were sent. */
+/** A step that waits for the driver's next flush, when it is known which of `sends` were sent. */
 export interface Taken {
   readonly at: number;
   readonly input: Observed;
@@ -38,7 +37,7 @@ export function observationOf(taken: Taken, boot: string, seq: number): Observat
   return { seq, boot, node: after.id, at, input, sends, answers, facts, state };
 }
 
-/** A server's state, with its log entries from index `from` on, and its snapshot unless that is `known`. */
+/** Includes the log entries from index `from` on, and the snapshot unless it is `previousSnapshot`. */
 export function stateOf(
   { node, machine, sessions }: Server,
   from: number,
@@ -74,10 +73,7 @@ function withoutSent({ nextIndex, matchIndex, heartbeatTimer, beyond }: Leadersh
   return { nextIndex, matchIndex, heartbeatTimer, ...(beyond !== null && { beyond }) };
 }
 
-/**
- * Length of the common beginning of two versions of a log. By Log Matching (§5.3), entries before an equal term are
- * equal too.
- */
+/** By Log Matching (§5.3), two logs are equal up to any index at which their terms are equal. */
 export function lengthInCommon(before: Log, after: Log): number {
   if (before.start > after.start) return 0;
   let length = Math.min(before.length, after.length);

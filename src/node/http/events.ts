@@ -2,10 +2,8 @@ import { setImmediate as turn } from 'node:timers/promises';
 import type { Observation } from '../../core/server/event-stream.js';
 import type { EventPublisher } from './served.js';
 
-/** Number of events written at a time. */
 const AT_ONCE = 50;
 
-/** Number of log entries written at a time. */
 const ENTRIES_AT_ONCE = 1000;
 
 /** A reader's stream. A write resolves when there is room for another one. */
@@ -15,9 +13,8 @@ interface Out {
 }
 
 /**
- * Sends a reader every step after `after`. A reader is only a position in the process's past: if it is slow, it falls
- * behind, and if its next event is gone, it continues from a snapshot. A reader who names another run (`boot`), or no
- * position, also gets a snapshot first.
+ * Sends a reader every event after the `seq` in `after`. Nothing is queued for a slow reader: if its next event has left
+ * the buffer, it gets the whole state instead. So does a reader that names another `boot`, or no position.
  */
 export async function eventsOf(
   driver: EventPublisher,
@@ -30,7 +27,7 @@ export async function eventsOf(
   while (!out.aborted) {
     const news = past.after(seen, AT_ONCE);
     const latest = news?.at(-1);
-    // One after the other: the next ones are looked up when the reader has taken these.
+    // Backpressure: the next events are looked up only when the reader has taken these.
     // oxlint-disable no-await-in-loop
     if (news === null) {
       seen = await tellAll(driver.snapshot(), out);
@@ -49,7 +46,7 @@ function asEvent(observation: Observation): string {
 }
 
 /**
- * Writes a snapshot and returns its `seq`. A long log takes several lines of data, which the reader joins; the node can
+ * Returns the event's `seq`. A long log takes several lines of data, which the reader joins; the node can
  * do other work between them.
  */
 async function tellAll({ state, ...observation }: Observation, out: Out): Promise<number> {

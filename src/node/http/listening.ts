@@ -17,19 +17,20 @@ import { complain } from './printing.js';
 import type { Served } from './served.js';
 import { words } from './words.js';
 
+/** Responses that were just sent get this long to arrive. */
 const LAST_WORDS = 50;
 
 const FAULTS: readonly Fault[] = ['pause', 'resume', 'cut', 'heal', 'stop'];
 
-/** Limits for callers, who may be anyone. Times in ms. */
+/** Limits for untrusted callers. */
 const usual = {
-  /** Unfinished requests are dropped then, because their data is kept in memory. */
+  /** In ms. Unfinished requests are dropped after this time, because their data is kept in memory. */
   requestTimeout: 5000,
   connections: 500,
 };
 
 /**
- * Starts a process's HTTP server, then its node once it has the port. Returns its addresses and a function to stop it.
+ * Starts the HTTP server, and then the node once it has the port. Returns its addresses and a function to stop it.
  */
 export async function startNode(
   options: NodeOptions,
@@ -57,7 +58,6 @@ export async function startNode(
     driver.stop();
     disk?.close();
     server.close();
-    // Replies that were just sent still have to arrive.
     setTimeout(() => {
       server.closeAllConnections();
       ended(0);
@@ -68,7 +68,7 @@ export async function startNode(
   return { urls, stop };
 }
 
-/** Opens a port that limits its callers. */
+/** Listens with limits on connections and on unfinished requests, but has no routes yet. */
 export async function openServer(
   address: Address,
   { requestTimeout, connections } = usual,
@@ -83,7 +83,6 @@ export async function openServer(
   return { server, port };
 }
 
-/** Answers all calls to an open port with the interface of a node. */
 export function answerAt(server: Server, node: Served, access: Access, stop: () => void): void {
   const answer = getRequestListener(apiOf(node, access, stop).fetch);
   server.on('request', (incoming, outgoing) => void answer(incoming, outgoing));
@@ -98,7 +97,7 @@ function listening(server: Server, { host, port }: Address): Promise<Address> {
   });
 }
 
-/** Accepted host names: those of this machine, also with `.local`, and those on the command line. */
+/** This machine's names, also with `.local`, and those on the command line. */
 function namesOf({ settings, listen, origins }: NodeOptions): readonly string[] {
   const own = hostname();
   const told = [...settings.peers.values(), ...origins.map((origin) => new URL(origin))];
@@ -109,7 +108,6 @@ function namesOf({ settings, listen, origins }: NodeOptions): readonly string[] 
   ];
 }
 
-/** Addresses that others can use. */
 function urlsOf({ host, port }: Address): readonly string[] {
   if (!isAny(host)) return [`http://${host.includes(':') ? `[${host}]` : host}:${port}`];
   const outside = ownAddresses().filter(({ family, internal }) => family === 'IPv4' && !internal);

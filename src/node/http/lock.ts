@@ -5,7 +5,7 @@ import { words } from './words.js';
 
 /**
  * Claims a folder for the process that listens at `address`, and returns a function that releases it. A killed process
- * leaves its lock behind. It is known to be gone if its number is free, or if this process has got its address.
+ * leaves its lock behind. The lock is stale if its PID is unused, or if this process now has its address.
  */
 export function lock(folder: string, address: string): () => void {
   const file = join(folder, 'lock');

@@ -28,14 +28,14 @@ export interface Address {
 export interface NodeOptions {
   readonly settings: Settings;
   readonly listen: Address;
-  /** Origins whose pages may call. */
+  /** Origins whose pages may send requests. */
   readonly origins: readonly string[];
   readonly faults: boolean;
   /** The folder for its persistent state; null if it keeps everything in memory. */
   readonly data: string | null;
 }
 
-/** Turns errors of the file system into complaints. */
+/** Turns file system errors into usage errors. */
 export function inFolder<T>(folder: string, act: () => T): T {
   try {
     return act();
@@ -45,7 +45,7 @@ export function inFolder<T>(folder: string, act: () => T): T {
   }
 }
 
-/** Turns errors from Node's command-line parser into complaints. */
+/** Turns errors from `parseArgs` into usage errors. */
 export function parsing<T>(parse: () => T): T {
   try {
     return parse();
@@ -83,7 +83,7 @@ export const raftOptions = {
 /** As in the simulation: often enough to watch it. */
 const SNAPSHOT_AFTER = '20';
 
-/** The listed capabilities with those that they need, and their settings. */
+/** Adds the capabilities that the listed ones depend on. */
 export function readRaft(values: {
   readonly capabilities: string;
   readonly 'snapshot-after'?: string | undefined;
@@ -114,7 +114,7 @@ const nodeOptions = {
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-/** Reads the command line of one process; null if it asks for help. */
+/** Returns null for `--help`. */
 export async function readNodeOptions(args: readonly string[]): Promise<NodeOptions | null> {
   const values = parsing(() => parseArgs({ args: [...args], options: nodeOptions }).values);
   if (values.help) return null;
@@ -163,7 +163,7 @@ function readPeers(text: string, self: NodeId): ReadonlyMap<NodeId, URL> {
 
 /**
  * Looks up the peers' addresses. An unknown name is probably mistyped, not a node that starts later. A node that its
- * peers cannot call is refused too: it would start one election after another and keep them from having a leader.
+ * peers cannot reach is rejected too: it would start one election after another and keep them from having a leader.
  */
 async function findAll(peers: ReadonlyMap<NodeId, URL>, { host, port }: Address): Promise<void> {
   const isClosed = isLoopback(await addressOf(host).catch(() => host));
@@ -218,10 +218,9 @@ export function readPage(text: string): URL {
 /** True for addresses that only this machine can reach. */
 const isLoopback = (address: string) => address === '::1' || address.startsWith('127.');
 
-/** True for addresses that stand for all of the machine's own. */
+/** True for addresses that mean all of this machine's interfaces. */
 export const isAny = (address: string) => address === '0.0.0.0' || address === '::';
 
-/** True for this machine's addresses. */
 function isHere(address: string): boolean {
   return (
     isLoopback(address) || isAny(address) || ownAddresses().some((own) => own.address === address)

@@ -1,18 +1,17 @@
 import type { Send } from '../../core/raft/messages.js';
 import type { Taken } from './event-encoding.js';
 
-/** A message that a step wants to send. */
+/** An RPC with the step that caused it. */
 export interface Letter {
   readonly send: Send;
   readonly taken: Taken;
 }
 
-/** Limit for open calls to one peer. */
 const MOST_OPEN = 4;
 
 /**
- * Outgoing messages for one peer, which wait while it has too many open calls. A message replaces a waiting one of the
- * same sort, which is lost to the protocol (§5.1). Many reads thus share one heartbeat (D§6.4).
+ * RPCs for one peer, which wait while too many are in flight. An RPC replaces a waiting one of the same kind, which
+ * Raft treats as a lost message (§5.1). Many reads thus share one heartbeat (D§6.4).
  */
 export class Outbox {
   #letters: Letter[] = [];
@@ -25,14 +24,14 @@ export class Outbox {
     this.#letters = [...this.#letters.filter((one) => sortOf(one) !== sort), letter];
   }
 
-  /** The messages to send now. Each counts as an open call until `closed`. */
+  /** Each counts as in flight until `markFinished`. */
   take(): readonly Letter[] {
     const letters = this.#letters.splice(0, MOST_OPEN - this.#open.size);
     for (const letter of letters) this.#open.add(letter);
     return letters;
   }
 
-  /** Ends a call, with or without a reply. */
+  /** Called when an RPC has got its reply or has failed. */
   closed(letter: Letter): void {
     this.#open.delete(letter);
   }

@@ -17,7 +17,7 @@ export interface Call {
   readonly body: object;
 }
 
-/** Calls the other processes, and warns about those that run a different Raft. */
+/** Sends requests to the other nodes, and warns about those with other capabilities or an older release. */
 export class Peers {
   /** From the command line and from configurations. Removed members stay, because they may still lead. */
   readonly addresses: Map<NodeId, URL>;
@@ -45,7 +45,7 @@ export class Peers {
     }
   }
 
-  /** Makes an RPC, and returns the reply as input for the node. */
+  /** Returns the reply as input for the node. */
   async send(exchange: string, send: Send, sentAt: number): Promise<ReturnType<typeof readReply>> {
     const [, timeout] = this.#settings.electionTimeout;
     if (send.path !== '/install_snapshot') {
@@ -61,7 +61,6 @@ export class Peers {
     return reply;
   }
 
-  /** `patience` is in ms. */
   async call(exchange: string, { to, path, body }: Call, patience: number): Promise<Outcome> {
     const headers = { 'X-Exchange': exchange, 'X-From': this.#settings.id, 'X-To': to };
     const until = now() + patience;

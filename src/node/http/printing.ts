@@ -10,6 +10,6 @@ export const visible = (text: string): string =>
 
 const COMMANDING = /(?![\t\n])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
-/** All programs here print with these two functions. */
+/** All subcommands print with these two functions. */
 export const print = (text: string): boolean => stdout.write(`${visible(text)}\n`);
 export const complain = (text: string): boolean => stderr.write(`${visible(text)}\n`);

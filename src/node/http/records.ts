@@ -15,7 +15,7 @@ import { Complaint } from './options.js';
 import { words } from './words.js';
 
 /**
- * A file of JSON records, one on each line behind its checksum. Every record is synced before the next is written, so a
+ * A file of JSON records, one per line, each after its checksum. Every record is synced before the next is written, so a
  * crash can only tear the last one, on which nothing has relied yet.
  */
 export class Records {
@@ -26,7 +26,7 @@ export class Records {
     this.path = path;
   }
 
-  /** All records; none if there is no file. Cuts off a torn last line, and refuses any other damage. */
+  /** Returns all records, or none if there is no file. Removes a torn last line, and throws for any other damage. */
   recover(warn: (sentence: string) => void): readonly unknown[] {
     if (!existsSync(this.path)) return [];
     const bytes = readFileSync(this.path);
@@ -79,7 +79,7 @@ const DIGITS = 8;
 const lineOf = (json: string): string =>
   `${crc32(json).toString(16).padStart(DIGITS, '0')} ${json}\n`;
 
-/** Makes the names in a folder durable. Windows cannot sync folders. */
+/** Makes a folder's entries durable. Windows cannot sync folders. */
 export function syncFolder(path: string): void {
   if (process.platform !== 'win32') sync(path, 'r');
 }

@@ -13,18 +13,18 @@ export interface Settings {
   readonly capabilities: readonly CapabilityName[];
   /** Number of applied entries after which it takes a snapshot; 0 for never. */
   readonly snapshotAfter: number;
-  /** True if it waits to be added to a cluster. `peers` are then only addresses. */
+  /** True if the node waits to be added to a cluster. `peers` then gives addresses, not members. */
   readonly joins: boolean;
 }
 
 export const changesMembers = (name: CapabilityName): boolean =>
   name === 'learners' || name === 'joint-consensus' || name === 'single-server';
 
-/** The other members of the cluster that a node begins; null if it joins one. */
+/** Null if the node joins an existing cluster. */
 export const firstPeersOf = ({ peers, joins }: Settings): readonly NodeId[] | null =>
   joins ? null : [...peers.keys()].toSorted();
 
-/** A process before its start. */
+/** The server has not been started yet. */
 export function serverOf(settings: Settings, peers = firstPeersOf(settings), disk?: Disk): Server {
   const { id, capabilities } = settings;
   if (peers === null) return newServer(id, [], disk, NO_MEMBERS);

@@ -3,10 +3,9 @@ import { state } from './fields.js';
 import { read, type Read } from './schemas.js';
 import { words } from './words.js';
 
-/** In characters. Even if each takes six bytes in JSON, a piece fits into a body. */
+/** A chunk fits into a request body even if each character takes six bytes in JSON. */
 const PIECE = 128 * 1024;
 
-/** Limit in characters for a snapshot that arrives in pieces. */
 const MOST = 512 * PIECE;
 
 /** Figure 13: `data` is the part of the snapshot's JSON text that starts at the character `offset`. */
@@ -16,7 +15,7 @@ export interface Piece extends InstallSnapshot {
   readonly done: boolean;
 }
 
-/** The bodies in which a snapshot travels. A small one stays as it is. */
+/** A small snapshot is sent unchanged. */
 export function piecesOf(request: InstallSnapshot): readonly InstallSnapshot[] {
   const text = JSON.stringify(request.data);
   if (text.length <= PIECE) return [request];
@@ -26,12 +25,12 @@ export function piecesOf(request: InstallSnapshot): readonly InstallSnapshot[] {
   });
 }
 
-/** Joins the pieces of one snapshot at a time (Figure 13, steps 2 to 4). */
+/** Joins the chunks of one snapshot at a time (Figure 13, steps 2 to 4). */
 export class Assembly {
   #about = '';
   #text = '';
 
-  /** The whole request after its last piece, and null before. */
+  /** Returns the whole request after its last chunk, and null before. */
   add({ offset, data, done, ...rest }: Piece): Read<InstallSnapshot | null> {
     const about = JSON.stringify(rest);
     if (offset === 0) [this.#about, this.#text] = [about, ''];

@@ -3,7 +3,7 @@ import { configurationOf, hasFixedMembers, roleOf } from '../../core/raft/node.j
 import { now } from './clock.js';
 import type { Served } from './served.js';
 
-/** A part of the log: up to `limit` entries from an index on. */
+/** Up to `limit` entries from the index `from` on. */
 interface LogPart {
   readonly from: number;
   readonly limit: number;

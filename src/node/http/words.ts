@@ -7,7 +7,7 @@ interface Place {
   readonly url: string;
 }
 
-/** A command and its place in the log. */
+/** A command and its index in the log. */
 interface Placed {
   readonly index: number;
   readonly command: string;
@@ -19,7 +19,7 @@ const listOf = (places: readonly Place[]) =>
 const capabilityList = `Capabilities (docs/capabilities.md):
   ${CAPABILITIES.join(', ').replaceAll(/(.{70,}?,) /g, '$1\n  ')}`;
 
-/** All text of the processes, over HTTP and in the terminal. English only. */
+/** All text that nodes and clusters produce, over HTTP and in the terminal. English only. */
 export const words = {
   // Descriptions of a valid field: each completes “… must be …”
   whole: (least: number) => `a whole number, ${least} or more`,

@@ -7,7 +7,7 @@ import { elect, ownPlaces } from '../../support/real-processes.js';
 import { Nodes } from './nodes.js';
 
 describe('reads over HTTP', () => {
-  it('need a log entry only if the client asks for one, also through a follower', async () => {
+  it('append a log entry only when the client asks for one, also through a follower', async () => {
     const nodes = await Nodes.led('lease-reads');
     await nodes.ask('S1', 'SET x = 1');
     const ways = [{}, { read: 'index' }, { read: 'lease' }];
@@ -18,7 +18,7 @@ describe('reads over HTTP', () => {
     expect(await nodes.ask('S1', 'GET x')).toMatchObject({ result: '1' });
   });
 
-  it('are stale at a replaced leader only on request', async () => {
+  it('return a stale value from a deposed leader only when the client asks for a local read', async () => {
     const nodes = await Nodes.led('read-index');
     await nodes.ask('S1', 'SET x = old');
     await nodes.when('S2', ({ lastApplied }) => lastApplied === 2);
@@ -33,7 +33,7 @@ describe('reads over HTTP', () => {
     expect(await read).not.toMatchObject({ result: 'old' });
   });
 
-  it('do not wait for the heartbeat timer, even in a crowd', async () => {
+  it('do not wait for the heartbeat timer when many arrive at once', async () => {
     const nodes = await Nodes.led('read-index', '--heartbeat', '60000');
     const commands = Array.from({ length: 40 }, (_, i) => (i % 10 === 9 ? 'SET x = 1' : 'GET x'));
     const replies = await Promise.all(commands.map((command) => nodes.ask('S1', command)));
@@ -42,7 +42,7 @@ describe('reads over HTTP', () => {
 });
 
 describe('POST /transfer', () => {
-  it('replies when the other node leads, whichever node is asked', async () => {
+  it('responds once the target leads, whichever node gets the request', async () => {
     const nodes = await Nodes.led('transfer,pre-vote,check-quorum');
     const transfer = async (at: string, to: string) =>
       (await nodes.at(at).post('/transfer', { to })).body;
@@ -52,7 +52,7 @@ describe('POST /transfer', () => {
     expect(await transfer('S3', 'S9')).toEqual({ error: 'to must be one of S3, S1, S2.' });
   });
 
-  it('tells if the leader has given up', async () => {
+  it('responds with 503 when the target is down and the leader gives up', async () => {
     const nodes = new Nodes(await ownPlaces(3), ['--capabilities', 'transfer']);
     await nodes.start('S2');
     await nodes.start('S1', ['--election', '50-300']);
@@ -62,7 +62,7 @@ describe('POST /transfer', () => {
   });
 });
 
-it('a node warns once about each peer that runs a different Raft', async () => {
+it('a node warns once about each peer with other capabilities or an older release', async () => {
   const said: unknown[] = [];
   const stderr = vi
     .spyOn(process.stderr, 'write')

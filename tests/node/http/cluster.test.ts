@@ -44,7 +44,7 @@ function applied(cluster: Cluster, index: number, nodes = 3): Promise<State['log
 }
 
 describe.concurrent('three processes', () => {
-  it('elect one leader, whom the others follow (§5.2)', () =>
+  it('elect one leader that the others follow (§5.2)', () =>
     withCluster(async (cluster) => {
       const { leader, followers } = await until('all three to settle', async () => {
         const settled = await cluster.settled();
@@ -60,7 +60,7 @@ describe.concurrent('three processes', () => {
       }
     }));
 
-  it('carry out what a client asks of any of them (§5.3, §8)', () =>
+  it('apply a command that is sent to the leader or to a follower (§5.3, §8)', () =>
     withCluster(async (cluster) => {
       const { leader, followers } = await cluster.settled();
       const atLeader = await request(cluster, leader.id, 'set x 5');
@@ -77,7 +77,7 @@ describe.concurrent('three processes', () => {
       expect(machines).toEqual([{ x: '5' }, { x: '5' }, { x: '5' }]);
     }));
 
-  it('survive kill -9 of the leader, and take it back', () =>
+  it('elect a new leader after kill -9, and catch the old one up when it restarts', () =>
     withCluster(async (cluster) => {
       const { leader } = await cluster.settled();
       await request(cluster, leader.id, 'SET x = 1');
@@ -94,7 +94,7 @@ describe.concurrent('three processes', () => {
       expect(await applied(cluster, index)).toHaveLength(index);
     }));
 
-  it('give a follower that comes back with nothing all of it again, however long the log', () =>
+  it('replicate a long log in full when a follower restarts with an empty one', () =>
     withCluster(async (cluster) => {
       const { leader, followers } = await cluster.settled();
       const commands = Array.from({ length: 2 * MAX_ENTRIES + 50 }, (_, i) => `SET x = ${i}`);
@@ -106,7 +106,7 @@ describe.concurrent('three processes', () => {
       expect(await applied(cluster, log.length)).toEqual(log);
     }));
 
-  it('take a leader back that was cut off, and overwrite what only it had (§5.3)', () =>
+  it('overwrite a partitioned leader’s uncommitted entry when it rejoins (§5.3)', () =>
     withCluster(async (cluster) => {
       const { leader } = await cluster.settled();
       expect(await post(cluster, leader.id, '/fault/cut')).toMatchObject({ status: 200 });
@@ -133,7 +133,7 @@ describe.concurrent('three processes', () => {
       expect(['overwritten', 'timed-out']).toContain((body as { error: string }).error);
     }));
 
-  it('go on after a stranger has named the latest term that they take', () =>
+  it('keep committing after an RPC with the highest accepted term', () =>
     withCluster(async (cluster) => {
       const { leader, followers } = await cluster.settled();
       const { id } = followers[0] as State;
@@ -152,7 +152,7 @@ describe.concurrent('three processes', () => {
       await applied(cluster, index);
     }));
 
-  it('go on without one that is paused, and take it back', () =>
+  it('replace a paused leader, and catch it up when it resumes', () =>
     withCluster(async (cluster) => {
       const { leader } = await cluster.settled();
       await post(cluster, leader.id, '/fault/pause');
@@ -170,7 +170,7 @@ describe.concurrent('three processes', () => {
     }));
 });
 
-describe.concurrent('200 requests from 8 clients at once, with a leader killed in between', () => {
+describe.concurrent('200 requests from 8 concurrent clients, with the leader killed midway', () => {
   const CLIENTS = 8;
   const EACH = 25;
 
@@ -180,7 +180,7 @@ describe.concurrent('200 requests from 8 clients at once, with a leader killed i
     readonly term: number;
   }
 
-  it('are on all nodes at one place each, as they were acknowledged', () =>
+  it('are stored on all nodes at the index and term that were acknowledged', () =>
     withCluster(async (cluster) => {
       const { leader } = await cluster.settled();
       const acknowledged: Acknowledged[] = [];

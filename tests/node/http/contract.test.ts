@@ -48,7 +48,7 @@ const without = (body: object, field: string) =>
   Object.fromEntries(Object.entries(body).filter(([key]) => key !== field));
 
 describe('GET /state', () => {
-  it('shows a node that has just been started as Figure 2 has it', async () => {
+  it('shows the initial state of Figure 2 when the node has just started', async () => {
     const { status, body, headers } = await node.call('/state');
     expect(status).toBe(200);
     expect(headers.get('content-type')).toContain('application/json');
@@ -83,7 +83,7 @@ describe('GET /state', () => {
     expect(electionDeadline).toBeLessThanOrEqual(60_000);
   });
 
-  it('tells a thousand entries of the log and how long it is, and others where they are asked for', async () => {
+  it('returns the first 1000 entries by default, and the range given by ?from and ?limit', async () => {
     await withNode(async (one) => {
       const entries = Array.from({ length: 1200 }, (_, i) => ({
         term: 1,
@@ -106,12 +106,12 @@ describe('GET /state', () => {
     ['from=1e3', `from must be ${words.whole(1)}.`],
     ['limit=-1', `limit must be ${words.whole(0)}.`],
     ['limit=', `limit must be ${words.whole(0)}.`],
-  ])('?%s: 400', async (query, error) => {
+  ])('responds with 400 to ?%s', async (query, error) => {
     expect(await node.call(`/state?${query}`)).toMatchObject({ status: 400, body: { error } });
   });
 });
 
-describe('a body that cannot be', () => {
+describe('a node that gets an invalid body', () => {
   const cases: readonly [path: string, body: unknown, error: string][] = [
     ...['/request_vote', '/append_entries', '/request'].flatMap(
       (path): [string, unknown, string][] => [
@@ -178,7 +178,7 @@ describe('a body that cannot be', () => {
     ['/request', { command: `SET x = ${'5'.repeat(40)}` }, 'command must be at most 40 characters'],
   ];
 
-  it.each(cases)('%s %j: 400, %s', async (path, body, error) => {
+  it.each(cases)('%s rejects %j with 400 and the error: %s', async (path, body, error) => {
     const before = await stateOf(node);
     const said = await node.post(path, body);
     expect(said.status).toBe(400);
@@ -186,24 +186,27 @@ describe('a body that cannot be', () => {
     expect(await stateOf(node)).toEqual(before);
   });
 
-  it.each(['', '{', 'term=1', '{"term":1}x', '\u0000'])('no JSON, %j: 400', async (body) => {
-    const before = await stateOf(node);
-    const said = await node.call('/request_vote', { method: 'POST', body });
-    expect(said).toMatchObject({ status: 400, body: { error: 'The body must be JSON.' } });
-    expect(await stateOf(node)).toEqual(before);
-  });
+  it.each(['', '{', 'term=1', '{"term":1}x', '\u0000'])(
+    'responds with 400 when the body %j is not JSON',
+    async (body) => {
+      const before = await stateOf(node);
+      const said = await node.call('/request_vote', { method: 'POST', body });
+      expect(said).toMatchObject({ status: 400, body: { error: 'The body must be JSON.' } });
+      expect(await stateOf(node)).toEqual(before);
+    },
+  );
 
   it.each([
-    ['with its length said', false],
+    ['with Content-Length', false],
     ['in chunks', true],
-  ])('over 1 MiB, %s: 413', async (_, chunked) => {
+  ])('responds with 413 when a body over 1 MiB is sent %s', async (_, chunked) => {
     const before = await stateOf(node);
     const command = 'x'.repeat(1024 * 1024);
     expect(await sendAll(JSON.stringify({ command }), chunked)).toBe(413);
     expect(await stateOf(node)).toEqual(before);
   });
 
-  it('just below 1 MiB is read', async () => {
+  it('reads a body of exactly 1 MiB', async () => {
     const padded = JSON.stringify({ command: 'PUT x' }).padEnd(1024 * 1024);
     expect(await sendAll(padded, false)).toBe(400);
     expect(await sendAll(padded, true)).toBe(400);
@@ -224,9 +227,9 @@ function sendAll(body: string, chunked: boolean): Promise<number> {
   });
 }
 
-describe('a call that leads nowhere', () => {
+describe('a node that gets an unknown route or method', () => {
   it.each(['/', '/states', '/state/', '/fault/pause', '/request_vote/1'])(
-    '%s is not there: 404',
+    'responds with 404 to %s',
     async (path) => {
       const { status, body } = await node.post(path, vote);
       expect({ status, body }).toEqual({
@@ -243,7 +246,7 @@ describe('a call that leads nowhere', () => {
     ['POST', '/state', 'GET'],
     ['POST', '/events', 'GET'],
     ['OPTIONS', '/request', 'POST'],
-  ])('%s %s: 405, and Allow says %s', async (method, path, allowed) => {
+  ])('responds to %s %s with 405 and Allow: %s', async (method, path, allowed) => {
     const before = await stateOf(node);
     const { status, body, headers } = await node.call(path, { method });
     expect({ status, body }).toEqual({
@@ -254,7 +257,7 @@ describe('a call that leads nowhere', () => {
     expect(await stateOf(node)).toEqual(before);
   });
 
-  it('HEAD is not taken for GET: 405', async () => {
+  it('responds with 405 to HEAD instead of treating it as GET', async () => {
     for (const path of ['/state', '/events']) {
       // oxlint-disable-next-line no-await-in-loop
       expect((await fetch(node.url + path, { method: 'HEAD' })).status).toBe(405);
@@ -262,8 +265,8 @@ describe('a call that leads nowhere', () => {
   });
 });
 
-describe('a page of another origin', () => {
-  it('is let in where the command line names it', async () => {
+describe('a page from another origin', () => {
+  it('is allowed when --cors names its origin', async () => {
     const { status, headers } = await node.call('/state', {
       headers: { Origin: 'http://page.test' },
     });
@@ -271,7 +274,7 @@ describe('a page of another origin', () => {
     expect(headers.get('access-control-allow-origin')).toBe('http://page.test');
   });
 
-  it('may ask before it posts JSON', async () => {
+  it('gets a successful preflight response for posting JSON', async () => {
     const answer = await fetch(`${node.url}/request`, {
       method: 'OPTIONS',
       headers: {
@@ -285,7 +288,7 @@ describe('a page of another origin', () => {
     expect(answer.headers.get('access-control-allow-headers')).toContain('content-type');
   });
 
-  it('is refused otherwise, and what it posts is not done: 403', async () => {
+  it('gets 403 and changes nothing when --cors does not name its origin', async () => {
     const before = await stateOf(node);
     const said = await node.post('/request_vote', vote, { Origin: 'http://evil.test' });
     expect(said.status).toBe(403);
@@ -293,7 +296,7 @@ describe('a page of another origin', () => {
     expect(await stateOf(node)).toEqual(before);
   });
 
-  it('does not get in by a name of its own for this address (DNS rebinding): 403', async () => {
+  it('gets 403 when it uses its own host name for this address (DNS rebinding)', async () => {
     const status = await new Promise((resolve, reject) => {
       const headers = { Host: 'evil.test:7001' };
       const call = request(`${node.url}/state`, { headers }, ({ statusCode }) =>

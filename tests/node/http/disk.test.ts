@@ -34,8 +34,8 @@ function written() {
   return { records, bytes, last: bytes.lastIndexOf('\n', -2) + 1 };
 }
 
-describe('a file of records', () => {
-  it('loses only a write that was torn, at any byte, and can be continued', () => {
+describe('a record file', () => {
+  it('drops only the last record when it is torn at any byte, and can be appended to', () => {
     const { records, bytes, last } = written();
     for (let end = last; end < bytes.length; end++) {
       for (const torn of [bytes.subarray(0, end), Buffer.from(bytes).fill(0, end)]) {
@@ -48,7 +48,7 @@ describe('a file of records', () => {
     }
   });
 
-  it('is refused and left alone if any earlier line is damaged', () => {
+  it('throws and leaves the file unchanged when an earlier line is damaged', () => {
     const { records, bytes, last } = written();
     for (let at = 0; at < last - 1; at++) {
       const damaged = Buffer.from(bytes).fill('?', at, at + 1);
@@ -87,7 +87,7 @@ describe('a driver with a disk', () => {
     expect(Array.from(open().saved.node.log, ({ command }) => command)).toEqual(['a', 'd']);
   });
 
-  it('stops without a reply if the disk fails', async () => {
+  it('stops without replying when a sync fails', async () => {
     const heard: unknown[] = [];
     const { append, sync } = await follower((error) => heard.push(error));
     const full = new Error('ENOSPC');
@@ -111,7 +111,7 @@ describe('--data', () => {
     expect(await nodes.ask('S1', 'GET x')).toEqual({ index: 2, term: 2, result: '1' });
   });
 
-  it('refuses a folder that is in use, of another node or cluster, or no folder', async () => {
+  it('rejects a folder that is in use, belongs to another node or cluster, or is a file', async () => {
     const nodes = new Nodes(await ownPlaces(2), []);
     const folder = join(nodes.folder, 'S1');
     await nodes.start('S1');

@@ -47,7 +47,7 @@ function run(line: string): Promise<string> {
   });
 }
 
-/** The same without times, names and ports, which vary. */
+/** Parses JSON, and replaces the times, IDs and ports that vary between runs. */
 function timeless(json: string): unknown {
   const varies = ['electionDeadline', 'boot', 'seq', 'now', 'at', 'deadline', 'exchange'];
   return JSON.parse(json.replaceAll(/127\.0\.0\.1:\d+/g, ''), (key, value: unknown) =>
@@ -75,11 +75,11 @@ function firstEvent(text: string) {
 describe('docs/http.md', () => {
   const commands = text.match(/(?<=^npm run node -- ).*$/gm) ?? [];
 
-  it.each(commands)('has a node started in a way that can be: %s', async (line) => {
+  it.each(commands)('starts a node with valid arguments: %s', async (line) => {
     expect(await readNodeOptions(line.split(' '))).not.toBeNull();
   });
 
-  it('has examples of every call', () => {
+  it('has an example for every route', () => {
     const calls = new Set(examples.map(({ curl }) => /:7001(?<path>\/\w+)/.exec(curl)?.[1]));
     expect(calls).toEqual(
       new Set([
@@ -99,7 +99,7 @@ describe('docs/http.md', () => {
     );
   });
 
-  it.each(examples)('is right: $curl', async ({ curl, form, answer }) => {
+  it.each(examples)('shows the actual response to $curl', async ({ curl, form, answer }) => {
     const out = await run(curl);
     expect(received[form]?.(out)).toEqual(documented[form]?.(answer));
   });

@@ -31,8 +31,8 @@ const hasRead = (reader: Reader, count: number) =>
 
 const seqs = ({ events }: Reader) => events.map(({ seq }) => seq);
 
-describe.concurrent('GET /events of a node that does nothing by itself', () => {
-  it('begins with a snapshot, and goes on step by step', async () => {
+describe.concurrent('GET /events of a single node', () => {
+  it('sends the whole state first, and then one event for each step', async () => {
     await withNode(async (node) => {
       await append(node, 1, [0, 0], 2);
       const reader = await readEvents(node.url);
@@ -81,7 +81,7 @@ describe.concurrent('GET /events of a node that does nothing by itself', () => {
     });
   });
 
-  it('begins after the event that a reader names, by ?after or by Last-Event-ID, which counts more', async () => {
+  it('resumes after the event in ?after or Last-Event-ID, and prefers the header', async () => {
     await withNode(async (node) => {
       for (const count of [0, 1, 2]) {
         // oxlint-disable-next-line no-await-in-loop
@@ -103,10 +103,10 @@ describe.concurrent('GET /events of a node that does nothing by itself', () => {
   });
 
   it.each([
-    ['of another run', '?after=1&boot=other'],
-    ['that have not happened here', '?after=77'],
-    ['that cannot be', '?after=-1'],
-  ])('begins with a snapshot for a reader who asks for steps %s', async (_, query) => {
+    ['belongs to another boot', '?after=1&boot=other'],
+    ['is in the future', '?after=77'],
+    ['is invalid', '?after=-1'],
+  ])('starts with the whole state when the reader’s position %s', async (_, query) => {
     await withNode(async (node) => {
       await append(node, 1, [0, 0], 1);
       const reader = await readEvents(node.url, query);
@@ -116,7 +116,7 @@ describe.concurrent('GET /events of a node that does nothing by itself', () => {
     });
   });
 
-  it('tells of the log what has changed, so that a reader has it whole', async () => {
+  it('sends only the changed entries, from which a reader can rebuild the log', async () => {
     await withNode(async (node) => {
       const reader = await readEvents(node.url, '?after=0');
       await append(node, 1, [0, 0], 3);
@@ -134,7 +134,7 @@ describe.concurrent('GET /events of a node that does nothing by itself', () => {
     });
   });
 
-  it('tells of faults', async () => {
+  it('reports cut and healed links', async () => {
     await withNode(
       async (node) => {
         const reader = await readEvents(node.url, '?after=1');
@@ -154,7 +154,7 @@ describe.concurrent('GET /events of a node that does nothing by itself', () => {
   });
 });
 
-/** The log of a reader after these events. */
+/** The log that a reader has after these events. */
 function logOf(events: readonly Observation[]): readonly Entry[] {
   let log: readonly Entry[] = [];
   for (const { state } of events) log = [...log.slice(0, state.log.from - 1), ...state.log.entries];
@@ -188,7 +188,7 @@ describe('the events of three nodes', () => {
     await cluster.endAll();
   });
 
-  it('have no gaps and lead to the states of the nodes', async () => {
+  it('have consecutive sequence numbers, and rebuild each node’s log', async () => {
     for (const reader of readers) {
       expect(seqs(reader)).toEqual(reader.events.map((_, i) => i + 1));
       expect(logOf(reader.events).map(({ command }) => command)).toEqual([
@@ -198,7 +198,7 @@ describe('the events of three nodes', () => {
     }
   });
 
-  it('tell of each call by one name at both ends', async () => {
+  it('give an RPC the same exchange ID at its sender and its receiver', async () => {
     const soFar = readers.flatMap(({ events }) => events);
     const received = soFar.filter(({ input }) => input.kind === 'request');
     const heard = soFar.flatMap(({ input }) => (input.kind === 'reply' ? [input] : []));
@@ -223,7 +223,7 @@ describe('the events of three nodes', () => {
     }
   });
 
-  it('follow a command that is passed on: from the client to the leader and back', () => {
+  it('trace a forwarded command from the client to the leader and back', () => {
     const all = readers.flatMap(({ events }) => events);
     const first = all.find(
       ({ input }) => input.kind === 'command' && input.exchange === 'a-client',
@@ -262,8 +262,8 @@ function recorded(count: number, keys = 0): Past {
   return past;
 }
 
-describe('a reader that is slow', () => {
-  it('finds the latest thousand events and more, and nothing of what was before', () => {
+describe('a slow reader of events', () => {
+  it('can fetch at least the latest 1000 events, but not much older ones', () => {
     const past = recorded(5000);
     expect(past.last).toBe(5000);
     expect(past.after(5000, 10)).toEqual([]);
@@ -273,13 +273,13 @@ describe('a reader that is slow', () => {
     expect(past.after(5001, 1)).toBeNull();
   });
 
-  it('finds fewer of them where the states are large', () => {
+  it('can fetch fewer events when the state machine is large', () => {
     const past = recorded(1000, 10_000);
     expect(past.after(990, 10)).toHaveLength(10);
     expect(past.after(890, 1)).toBeNull();
   });
 
-  it('is not waited for and has nothing kept for it: it goes on from a snapshot', async () => {
+  it('gets the whole state when its next event has left the buffer', async () => {
     const past = recorded(3);
     const written: string[] = [];
     let goOn: () => void = nothing;
@@ -306,7 +306,7 @@ describe('a reader that is slow', () => {
     await done;
   });
 
-  it('gets a long log in several lines of data, and the node has its turn between them', async () => {
+  it('gets a long log in several data lines, between which the event loop runs', async () => {
     const entries = Array.from({ length: 2500 }, (_, i) => entry(1, i + 1));
     const { state, ...rest } = observation(7);
     const log = { length: 2500, from: 1, entries };

@@ -11,7 +11,7 @@ const voteOf = (candidateId: string, term: number) => ({
   lastLogTerm: 0,
 });
 
-/** S1's reply, or its silence for this time in ms. */
+/** Returns S1's reply, or 'nothing' after a timeout. */
 async function answerTo(node: Client, candidate: string, term: number, patience = 500) {
   const body = JSON.stringify(voteOf(candidate, term));
   const signal = AbortSignal.timeout(patience);
@@ -23,7 +23,7 @@ async function answerTo(node: Client, candidate: string, term: number, patience 
 }
 
 describe.concurrent('a peer that is cut off', () => {
-  it('hears nothing and is not heard, until the line is healed; the others are', async () => {
+  it('gets no reply until its link is healed, while other peers do', async () => {
     await withNode(async (node) => {
       expect((await node.post('/fault/cut', { peer: 'S2' })).body).toEqual({
         paused: false,
@@ -37,7 +37,7 @@ describe.concurrent('a peer that is cut off', () => {
     }, FAULTS);
   });
 
-  it('must be one of the peers: 400', async () => {
+  it('must be one of the node’s peers, or the fault gets 400', async () => {
     await withNode(async (node) => {
       const error = 'peer must be one of S2, S3.';
       for (const peer of ['S1', 'S9', '']) {
@@ -50,8 +50,8 @@ describe.concurrent('a peer that is cut off', () => {
   });
 });
 
-describe.concurrent('a fault with a body that is no object', () => {
-  it('is not taken for one against all peers: 400', async () => {
+describe.concurrent('a fault whose body is not an object', () => {
+  it('gets 400 instead of applying to all peers', async () => {
     await withNode(async (node) => {
       const call = (fault: string, body: string) =>
         node.call(`/fault/${fault}`, { method: 'POST', body });
@@ -66,8 +66,8 @@ describe.concurrent('a fault with a body that is no object', () => {
   });
 });
 
-describe.concurrent('a process that is paused', () => {
-  it('does nothing, and answers who waited when it goes on', async () => {
+describe.concurrent('a paused node', () => {
+  it('handles no RPC until it resumes, and then replies to the waiting callers', async () => {
     await withNode(async (node) => {
       await node.post('/fault/pause', {});
       let answered = false;
@@ -80,7 +80,7 @@ describe.concurrent('a process that is paused', () => {
     }, FAULTS);
   });
 
-  it('holds only so much: a hundred calls', async () => {
+  it('queues at most 100 RPCs and drops the rest', async () => {
     const driver = new Driver(
       {
         id: 'S1',

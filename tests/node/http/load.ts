@@ -18,12 +18,12 @@ export class Load {
   readonly counts = { writes: 0, retries: 0, reads: 0, staleLocalReads: 0 };
   /** The nodes that clients choose from. */
   urls: readonly string[];
-  /** For each writer: the highest value that any client has been told. */
+  /** For each writer: the highest value that any client has seen. */
   readonly #told: number[];
   readonly #clients: Promise<void>[];
   #isOver = false;
 
-  /** `rest` is the time between two requests of a client, in ms. */
+  /** `pauseMs` is the time between a client's requests. */
   constructor(urls: readonly string[], writers: number, ways: readonly ReadWay[], rest: number) {
     this.urls = urls;
     this.#told = Array.from({ length: writers }, () => 0);
@@ -80,7 +80,7 @@ export class Load {
     this.#told[writer] = Math.max(value, this.#told[writer] ?? 0);
   }
 
-  /** Clients differ in patience: some outwait a pause, others retry early. */
+  /** Timeouts vary, so that some requests outlast a paused node and others are retried early. */
   async #ask(request: object): Promise<number | null> {
     const url = new URL('/request', pick(this.urls));
     const outcome = await post(url, JSON.stringify(request), {}, pick([200, 1000, 3000]));

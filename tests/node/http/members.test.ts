@@ -20,7 +20,7 @@ describe('POST /members', () => {
     expect((await nodes.at('S5').post('/members', members)).body).toEqual(members);
   });
 
-  it('says what is wrong with a change, and stores nothing', async () => {
+  it('responds with 400 and appends nothing when a change is invalid', async () => {
     const nodes = await Nodes.led('single-server');
     await nodes.ask('S1', 'SET x = 1');
     const four = ['S1', 'S2', 'S3', 'S4'];
@@ -40,10 +40,14 @@ describe('POST /members', () => {
     ] as const;
     const replies = await Promise.all(wrong.map(([body]) => nodes.at('S3').post('/members', body)));
     expect(replies).toMatchObject(wrong.map(([, error]) => ({ status: 400, body: { error } })));
-    const misdirected = await nodes
-      .at('S1')
-      .post('/request', { command: 'DEL x' }, { 'X-To': 'S4' });
-    expect(misdirected.status).toBe(421);
     expect((await nodes.at('S1').state()).lastLogIndex).toBe(2);
   });
+});
+
+it('a node responds with 421 and appends nothing when X-To names another node', async () => {
+  const nodes = await Nodes.led('single-server');
+  await nodes.ask('S1', 'SET x = 1');
+  const misdirected = await nodes.at('S1').post('/request', { command: 'DEL x' }, { 'X-To': 'S4' });
+  expect(misdirected.status).toBe(421);
+  expect((await nodes.at('S1').state()).lastLogIndex).toBe(2);
 });

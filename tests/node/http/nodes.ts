@@ -55,7 +55,7 @@ export class Nodes {
     });
   }
 
-  /** Starts further nodes that know nobody, and returns their addresses. */
+  /** Starts further nodes without peers, and returns their addresses. */
   async join(...ids: readonly string[]): Promise<Record<string, string>> {
     const free = await ownPlaces(ids.length);
     this.places.push(...ids.map((id, i) => ({ id, url: free[i]?.url ?? '', joins: true })));

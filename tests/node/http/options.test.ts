@@ -5,8 +5,8 @@ import { words } from '../../../src/node/http/words.js';
 /** Too long for a name server, so none is asked. */
 const NOBODY = `${'x'.repeat(64)}.invalid`;
 
-describe('the command line of a node', () => {
-  it('may leave out all but the name', async () => {
+describe('parsing a node’s arguments', () => {
+  it('uses defaults when only --id is given', async () => {
     expect(await readNodeOptions(['--id', 'S1'])).toEqual({
       settings: {
         id: 'S1',
@@ -24,7 +24,7 @@ describe('the command line of a node', () => {
     });
   });
 
-  it('can say everything', async () => {
+  it('reads every option', async () => {
     const line =
       '--id S2 --listen [::1]:0 --peers S1=http://127.0.0.1:1,S3=http://localhost:3 --heartbeat 50 ' +
       '--election 500-500 --cors http://a.test --cors https://b.test:8443 --allow-faults ' +
@@ -49,7 +49,7 @@ describe('the command line of a node', () => {
     });
   });
 
-  it('can ask for help, with nothing else', async () => {
+  it('returns null for --help, even without --id', async () => {
     expect(await readNodeOptions(['--help'])).toBeNull();
   });
 
@@ -65,61 +65,65 @@ describe('the command line of a node', () => {
       words.needsData('--capabilities snapshots'),
     ],
     ['joining without a disk', ['--id=S1', '--join'], words.needsData('--join')],
-    ['joining fixed members', ['--id=S1', '--join', '--data=here'], words.needsChanges('--join')],
-    ['an interval without snapshots', ['--id=S1', '--snapshot-after=5'], words.needsSnapshots],
     [
-      'both ways to change',
+      '--join without a membership capability',
+      ['--id=S1', '--join', '--data=here'],
+      words.needsChanges('--join'),
+    ],
+    ['--snapshot-after without snapshots', ['--id=S1', '--snapshot-after=5'], words.needsSnapshots],
+    [
+      'both single-server and joint-consensus',
       ['--id=S1', '--capabilities=single-server,joint-consensus'],
       words.incompatible,
     ],
-    ['no name', [], words.noId],
-    ['a name that cannot be', ['--id', 'S 1'], words.badId('S 1')],
-    ['an option that is not there', ['--id', 'S1', '--port', '1'], "Unknown option '--port'."],
+    ['a missing --id', [], words.noId],
+    ['an invalid name', ['--id', 'S 1'], words.badId('S 1')],
+    ['an unknown option', ['--id', 'S1', '--port', '1'], "Unknown option '--port'."],
     [
       'an address without a port',
       ['--id', 'S1', '--listen', '127.0.0.1'],
       words.badAddress('127.0.0.1'),
     ],
     [
-      'a port that cannot be',
+      'a port above 65535',
       ['--id', 'S1', '--listen', 'localhost:70000'],
       words.badAddress('localhost:70000'),
     ],
     ['a peer without an address', ['--id', 'S1', '--peers', 'S2'], words.badPeer('S2')],
     [
-      'a peer at no HTTP address',
+      'a peer whose URL is not HTTP',
       ['--id', 'S1', '--peers', 'S2=ftp://a:1'],
       words.badPeer('S2=ftp://a:1'),
     ],
     ['itself as a peer', ['--id', 'S1', '--peers', 'S1=http://127.0.0.1:1'], words.ownPeer('S1')],
     [
-      'a peer twice',
+      'a duplicate peer',
       ['--id', 'S1', '--peers', 'S2=http://127.0.0.1:1,S2=http://127.0.0.1:2'],
       words.twice('S2'),
     ],
     [
-      'a peer that nobody knows',
+      'a peer whose host cannot be resolved',
       ['--id', 'S1', '--peers', `S2=http://${NOBODY}:7002`],
       words.unknownPeer('S2', NOBODY),
     ],
     [
-      'a heartbeat that cannot be',
+      'a heartbeat that is not a number',
       ['--id', 'S1', '--heartbeat', 'often'],
       words.badNumber('--heartbeat', 'often', 10, 60_000),
     ],
-    ['a timeout that is no range', ['--id', 'S1', '--election', '300'], words.badRange('300')],
     [
-      'a range the wrong way round',
-      ['--id', 'S1', '--election', '300-150'],
-      words.badRange('300-150'),
+      'an election timeout that is not a range',
+      ['--id', 'S1', '--election', '300'],
+      words.badRange('300'),
     ],
+    ['a reversed range', ['--id', 'S1', '--election', '300-150'], words.badRange('300-150')],
     [
-      'peers elsewhere, where only this machine can call it',
+      'a remote peer when the node listens only on loopback',
       ['--id', 'S1', '--peers', 'S2=http://localhost:7002,S3=http://192.0.2.1:7001'],
       words.outOfReach('127.0.0.1', 7001, 'S3'),
     ],
-    ['an origin that cannot be', ['--id', 'S1', '--cors', '*'], words.badOrigin('*')],
-  ])('is refused with %s', async (_, args, sentence) => {
+    ['an invalid origin', ['--id', 'S1', '--cors', '*'], words.badOrigin('*')],
+  ])('throws a one-sentence usage error for %s', async (_, args, sentence) => {
     const refused = await readNodeOptions(args).catch((error: unknown) => error);
     expect(refused).toBeInstanceOf(Complaint);
     expect((refused as Complaint).message).toContain(sentence);

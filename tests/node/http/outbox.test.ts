@@ -11,15 +11,15 @@ function append(leaderCommit: number, ...commands: string[]): Letter {
   };
 }
 
-describe('what goes out to a peer', () => {
-  it('is the latest message of each sort, once; heartbeats do not replace entries', () => {
+describe('a peer’s outbox', () => {
+  it('sends only the latest RPC of each kind, and a heartbeat does not replace entries', () => {
     const outbox = new Outbox();
     for (const letter of [append(1), append(2, 'a'), append(3), append(4)]) outbox.put(letter);
     expect(outbox.take()).toEqual([append(2, 'a'), append(4)]);
     expect(outbox.take()).toEqual([]);
   });
 
-  it('waits while four calls are open', () => {
+  it('holds RPCs back while four are in flight', () => {
     const outbox = new Outbox();
     const sent = [1, 2, 3, 4, 5, 6].flatMap((number) => {
       outbox.put(append(number));

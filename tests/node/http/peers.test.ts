@@ -54,7 +54,7 @@ class Stage {
     return clientOf(urls[0] ?? '');
   }
 
-  /** Starts S1 beside S3, a normal peer. */
+  /** Starts S1, with S3 as a normal peer. */
   async startBeside(): Promise<Client> {
     await this.play('S3', willing);
     return this.start();
@@ -90,7 +90,7 @@ async function withStage(test: (stage: Stage) => Promise<void>): Promise<void> {
   }
 }
 
-/** S1's reply to a client once it leads. */
+/** Elects S1, and returns its response to a write. */
 async function served(node: Client): Promise<Said> {
   await elect(node);
   return node.post('/request', { command: 'SET x = 1' });
@@ -107,25 +107,25 @@ const failures = (reader: Reader, failure: string, count: number) =>
     return seen.length >= count ? true : null;
   });
 
-describe.concurrent('a peer that answers nonsense does not stop the node', () => {
+describe.concurrent('a peer with invalid replies', () => {
   it.each([
-    ['no JSON', 200, 'OK'],
-    ['JSON that is no answer', 200, '[]'],
+    ['not JSON', 200, 'OK'],
+    ['JSON of the wrong shape', 200, '[]'],
     [
-      'a field of a wrong kind',
+      'an object with a field of the wrong type',
       200,
       '{"term":"1","voteGranted":true,"success":true,"matchIndex":0}',
     ],
-    ['an answer without its term', 200, '{"voteGranted":true,"success":true,"matchIndex":0}'],
+    ['an object without a term', 200, '{"voteGranted":true,"success":true,"matchIndex":0}'],
     [
-      'a term that no cluster can have reached',
+      'an object with an impossibly high term',
       200,
       `{"term":${Number.MAX_SAFE_INTEGER},"voteGranted":true,"success":true,"matchIndex":0}`,
     ],
-    ['an error', 500, '{"term":1,"voteGranted":true,"success":true,"matchIndex":0}'],
-    ['a page that is not there', 404, '<html>'],
-    ['more than 1 MiB', 200, ' '.repeat(2 * 1024 * 1024)],
-  ])('%s', (_, status, body) =>
+    ['a 500 response', 500, '{"term":1,"voteGranted":true,"success":true,"matchIndex":0}'],
+    ['a 404 page', 404, '<html>'],
+    ['larger than 1 MiB', 200, ' '.repeat(2 * 1024 * 1024)],
+  ])('does not stop the node when its reply is %s', (_, status, body) =>
     withStage(async (stage) => {
       await stage.play('S2', (_, reply) => reply(status, body));
       const node = await stage.startBeside();
@@ -137,7 +137,7 @@ describe.concurrent('a peer that answers nonsense does not stop the node', () =>
     }),
   );
 
-  it('something that is not even HTTP', () =>
+  it('does not stop the node when its reply is not HTTP', () =>
     withStage(async (stage) => {
       const server = createTcpServer((socket) => {
         socket.on('error', () => undefined);
@@ -152,7 +152,7 @@ describe.concurrent('a peer that answers nonsense does not stop the node', () =>
     }));
 });
 
-describe.concurrent('a peer that breaks off', () => {
+describe.concurrent('a peer that resets its connections', () => {
   it('is called again with the next heartbeat', () =>
     withStage(async (stage) => {
       await stage.play('S2', (incoming) => incoming.socket.destroy());
@@ -164,8 +164,8 @@ describe.concurrent('a peer that breaks off', () => {
     }));
 });
 
-describe.concurrent('a peer that says nothing', () => {
-  it('has at most four calls open at a time, and each is given up', () =>
+describe.concurrent('a peer that never replies', () => {
+  it('has at most four RPCs in flight, each of which times out', () =>
     withStage(async (stage) => {
       let open = 0;
       let most = 0;
@@ -188,7 +188,7 @@ describe.concurrent('a peer that says nothing', () => {
 });
 
 describe.concurrent('a peer that is down', () => {
-  it('is called twice a heartbeat interval at the most, whatever there is to send', () =>
+  it('gets at most two RPCs per heartbeat interval, however many commands arrive', () =>
     withStage(async (stage) => {
       const node = await stage.startBeside();
       const reader = await readEvents(node.url, '?after=0');
@@ -208,8 +208,8 @@ describe.concurrent('a peer that is down', () => {
     }));
 });
 
-describe.concurrent('a leader whom no majority confirms', () => {
-  it('says in time that the outcome is not known: 503', () =>
+describe.concurrent('a leader that cannot replicate to a majority', () => {
+  it('responds to the client with 503 timed-out, and does not commit', () =>
     withStage(async (stage) => {
       await stage.play('S3', (incoming, reply) => {
         if (incoming.url === '/request_vote') willing(incoming, reply);

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { visible } from '../../../src/node/http/printing.js';
 
-it('What would command a terminal is printed as text, and JSON stays JSON', () => {
+it('escapes control characters, keeps JSON valid and leaves other text alone', () => {
   const name = 'S1\u001B]0;title\u0007\u009B31m\u202E\u2028';
   const json = visible(JSON.stringify({ name }));
   expect(JSON.parse(json)).toEqual({ name });
@@ -11,7 +11,7 @@ it('What would command a terminal is printed as text, and JSON stays JSON', () =
 });
 
 it.each([...readdirSync('src/node/cli').map((name) => `src/node/cli/${name}`), 'tests/soak.ts'])(
-  '%s prints nothing by another way',
+  '%s prints only through the functions that escape control characters',
   (path) => {
     expect(readFileSync(path, 'utf8')).not.toMatch(/console\.|(?:stdout|stderr)\.write/);
   },

@@ -39,19 +39,19 @@ const isGone = (url: string) =>
     }
   });
 
-describe('npm run node', () => {
-  it('with an option that cannot be says one sentence, and ends with 1', async () => {
+describe('raftarium node', () => {
+  it('prints one sentence and exits with 1 when an option is invalid', async () => {
     const { code, out, err } = await run('node', '--id', 'S1', '--peers', 'S2');
     expect([code, out]).toEqual([1, '']);
     expect(err).toBe(`${words.badPeer('S2')}\n`);
   });
 
-  it('with an address of another machine says so, and ends with 1', async () => {
+  it('prints an error and exits with 1 when --listen is not an address of this machine', async () => {
     const { code, err } = await run('node', '--id', 'S1', '--listen', '192.0.2.1:7001');
     expect([code, err]).toEqual([1, `${words.cannotListen('192.0.2.1', 7001, 'EADDRNOTAVAIL')}\n`]);
   });
 
-  it('at a port that is in use says so, and ends with 1', async () => {
+  it('prints an error and exits with 1 when its port is in use', async () => {
     const [place] = await ownPlaces(1);
     const { port, host } = new URL(place?.url as string);
     const server = createServer().listen(Number(port), '127.0.0.1');
@@ -64,7 +64,7 @@ describe('npm run node', () => {
     ]);
   });
 
-  it('explains itself', async () => {
+  it('prints its options for --help when run from a checkout', async () => {
     const { code, out } = await start([
       'scripts/program.mjs',
       'src/node/cli/main.ts',
@@ -77,7 +77,7 @@ describe('npm run node', () => {
     }
   });
 
-  it('listens, leads a cluster of one, and ends in good order with Ctrl-C', async () => {
+  it('serves requests as a cluster of one, and exits with 0 on Ctrl-C', async () => {
     const [place] = await ownPlaces(1);
     const { url } = place as { url: string };
     const file = await buildCli();
@@ -100,7 +100,7 @@ describe('npm run node', () => {
     expect(await ended).toMatchObject({ code: 0, err: '' });
   });
 
-  it('stops when it is told to, where faults are allowed', async () => {
+  it('exits with 0 on POST /fault/stop when faults are allowed', async () => {
     const [place] = await ownPlaces(1);
     const { url } = place as { url: string };
     const args = ['--id', 'A', '--listen', new URL(url).host, '--allow-faults'];
@@ -112,8 +112,8 @@ describe('npm run node', () => {
   });
 });
 
-describe('npm run cluster', () => {
-  it('starts three, says where they are and how to look at them, and ends all with Ctrl-C', async () => {
+describe('raftarium cluster', () => {
+  it('starts three nodes, prints their URLs and the link, and stops them on Ctrl-C', async () => {
     const places = await ownPlaces(3);
     const urls = places.map(({ url }) => url);
     const port = new URL(urls[0] as string).port;
@@ -130,7 +130,7 @@ describe('npm run cluster', () => {
     await Promise.all(urls.map(isGone));
   });
 
-  it('kills a process that is named, and starts it again', async () => {
+  it('kills a node when its name is typed, and restarts it when it is typed again', async () => {
     const places = await ownPlaces(3);
     const { url } = places[1] as { url: string };
     const port = new URL(places[0]?.url as string).port;
@@ -152,7 +152,7 @@ describe('npm run cluster', () => {
     expect((await ended).code).toBe(0);
   });
 
-  it('continues an old cluster from its folder, with its options', async () => {
+  it('restores a cluster’s data and options when given its folder', async () => {
     const [place] = await ownPlaces(1);
     const node = clientOf(place?.url as string);
     const serve = async (command: string, ...args: string[]) => {
@@ -174,7 +174,7 @@ describe('npm run cluster', () => {
     expect(err).toBe(`${words.disk.otherSize('1')}\n`);
   });
 
-  it('leaves no process behind where it is killed itself', async () => {
+  it('leaves no node running when it is killed', async () => {
     const places = await ownPlaces(3);
     const port = new URL(places[0]?.url as string).port;
     const { child, said } = await start([await buildCli(), 'cluster', '--port', port]);
@@ -184,7 +184,7 @@ describe('npm run cluster', () => {
     expect(gone).toEqual([true, true, true]);
   });
 
-  it('with a port in use says which, starts nothing, and ends with 1', async () => {
+  it('names the port, stops the other nodes and exits with 1 when a port is in use', async () => {
     const places = await ownPlaces(3);
     const ports = places.map(({ url }) => new URL(url).port);
     const server = createServer().listen(Number(ports[1]), '127.0.0.1');
@@ -202,15 +202,15 @@ describe('npm run cluster', () => {
     [['--nodes', '10'], words.badNumber('--nodes', '10', 1, 9)],
     [['--election', 'never'], words.badRange('never')],
     [['--page', 'here'], words.badOrigin('here')],
-  ])('with %j says one sentence, and ends with 1', async (args, sentence) => {
+  ])('prints one sentence and exits with 1 when given %j', async (args, sentence) => {
     const { code, err } = await run('cluster', ...args);
     expect([code, err]).toEqual([1, expect.stringContaining(sentence)]);
     expect(err.trimEnd().split('\n')).toHaveLength(1);
   });
 });
 
-describe('npm run demo:http', () => {
-  it('plays an election, a replication, a crash and a return, and finds all as it should be', async () => {
+describe('raftarium demo', () => {
+  it('passes all five steps: election, replication, crash, new request and restart', async () => {
     const { code, out, err } = await run('demo', '--election', '1000-2000');
     expect([code, err]).toEqual([0, '']);
     expect(out.match(/✓/g)).toHaveLength(5);

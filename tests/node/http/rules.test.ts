@@ -20,7 +20,7 @@ function vote(
   return { path: '/request_vote', body, answer: { term, voteGranted }, ...(state && { state }) };
 }
 
-/** `at` is [prevLogIndex, prevLogTerm], followed by the terms of the entries. */
+/** The second argument is [prevLogIndex, prevLogTerm], followed by the terms of the entries. */
 function append(
   term: number,
   [prevLogIndex, prevLogTerm, ...terms]: readonly [number, number, ...number[]],
@@ -63,27 +63,27 @@ const having = (...terms: [number, ...number[]]): Call => {
 const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]>> = {
   'RequestVote (Figure 2, §5.2, §5.4.1)': [
     [
-      '1: refuses a candidate of an older term, with its own term',
+      '1: rejects a candidate from an older term, and replies with its own term',
       vote({ term: 5 }, [5, true]),
       vote({ term: 4, candidateId: 'S3' }, [5, false], { currentTerm: 5, votedFor: 'S2' }),
     ],
     [
-      '2: grants its vote to the first who asks in a term, and to no other',
+      '2: votes only for the first candidate in a term',
       vote({}, [1, true], { currentTerm: 1, votedFor: 'S2' }),
       vote({ candidateId: 'S3' }, [1, false], { votedFor: 'S2' }),
     ],
     [
-      '2: grants it again to the same candidate, whose answer may have been lost',
+      '2: grants its vote again when the same candidate repeats its request',
       vote({}, [1, true]),
       vote({}, [1, true], { votedFor: 'S2' }),
     ],
     [
-      'has its vote free again in a higher term',
+      'can vote again in a higher term',
       vote({}, [1, true]),
       vote({ term: 2, candidateId: 'S3' }, [2, true], { currentTerm: 2, votedFor: 'S3' }),
     ],
     [
-      '2: refuses a log with an older last term, however long it is',
+      '2: rejects a longer log with an older last term',
       having(1, 3),
       vote({ term: 4, lastLogIndex: 9, lastLogTerm: 2 }, [4, false], {
         currentTerm: 4,
@@ -91,22 +91,22 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
       }),
     ],
     [
-      '2: refuses a shorter log of the same last term',
+      '2: rejects a shorter log with the same last term',
       having(1, 1),
       vote({ term: 2, lastLogIndex: 1, lastLogTerm: 1 }, [2, false], { votedFor: null }),
     ],
     [
-      '2: grants to a log that is just as up to date',
+      '2: votes for a candidate whose log is equally up to date',
       having(1, 1),
       vote({ term: 2, lastLogIndex: 2, lastLogTerm: 1 }, [2, true], { votedFor: 'S2' }),
     ],
     [
-      '2: grants to a shorter log with a later last term',
+      '2: votes for a candidate with a shorter log and a later last term',
       having(1, 1, 1),
       vote({ term: 3, lastLogIndex: 1, lastLogTerm: 2 }, [3, true], { votedFor: 'S2' }),
     ],
     [
-      'keeps its vote for another who is up to date, after it has refused one who is not',
+      'can still vote for an up-to-date candidate after rejecting another',
       having(1),
       vote({ term: 2, candidateId: 'S2' }, [2, false]),
       vote({ term: 2, candidateId: 'S3', lastLogIndex: 1, lastLogTerm: 1 }, [2, true], {
@@ -117,7 +117,7 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
 
   'AppendEntries (Figure 2, §5.3)': [
     [
-      '1: is refused from a leader of an older term, and changes nothing',
+      '1: rejects a leader from an older term, and changes nothing',
       having(2),
       append(1, [1, 2, 1], [2, false, 0], {
         leaderId: 'S3',
@@ -125,43 +125,43 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
       }),
     ],
     [
-      'without entries is a heartbeat: its sender is the leader',
+      'recognizes the sender of a heartbeat as the leader',
       append(3, [0, 0], [3, true, 0], {
         state: { currentTerm: 3, leaderId: 'S2', votedFor: null },
       }),
     ],
     [
-      '2: is refused where the log is too short, and told how long it is',
+      '2: rejects entries when its log is too short, and replies with its length',
       having(1),
       append(1, [2, 1, 1], [1, false, 0, 1], { state: { log: log(1) } }),
     ],
     [
-      '2: is refused where the entry before is of another term',
+      '2: rejects entries when the previous entry has another term',
       having(1, 1),
       append(2, [2, 2, 2], [2, false, 0], { state: { log: log(1, 1) } }),
     ],
     [
-      '2: holds for a heartbeat too',
+      '2: rejects a heartbeat when its log is too short',
       append(1, [1, 1], [1, false, 0, 0], { state: { currentTerm: 1, leaderId: 'S2' } }),
     ],
     [
-      '3: deletes an entry of another term and all that follow it',
+      '3: deletes a conflicting entry and all that follow it',
       having(1, 1, 1, 1),
       append(2, [1, 1, 2], [2, true, 2], { state: { log: log(1, 2) } }),
     ],
     [
-      '3: deletes nothing that the request does not contradict: a late one may be shorter than the log',
+      '3: deletes nothing when a late request has fewer entries than its log',
       having(1, 1, 1),
       append(1, [0, 0, 1], [1, true, 1], { state: { log: log(1, 1, 1) } }),
     ],
     [
-      '4: appends what is new, and not what is there already',
+      '4: appends only the entries that it does not have yet',
       having(1, 1),
       append(1, [1, 1, 1, 1], [1, true, 3], { state: { log: log(1, 1, 1) } }),
       append(1, [1, 1, 1, 1], [1, true, 3], { state: { log: log(1, 1, 1) } }),
     ],
     [
-      'entries of older terms come along with their own terms',
+      'stores entries from older terms with their original terms',
       append(4, [0, 0, 1, 1, 3], [4, true, 3], { state: { log: log(1, 1, 3), currentTerm: 4 } }),
     ],
     [
@@ -173,18 +173,18 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
       }),
     ],
     [
-      '5: commits no further than the last entry that the request vouches for',
+      '5: commits no further than the last entry that the request confirms',
       having(1, 1, 1),
       append(2, [1, 1], [2, true, 1], { leaderCommit: 3, state: { commitIndex: 1 } }),
     ],
     [
-      '5: never takes a commit back',
+      '5: never lowers its commitIndex',
       having(1, 1),
       append(1, [2, 1], [1, true, 2], { leaderCommit: 2 }),
       append(1, [2, 1], [1, true, 2], { leaderCommit: 1, state: { commitIndex: 2 } }),
     ],
     [
-      'makes the vote of a lost election void: who leads is whom the majority has elected',
+      'follows the term’s leader even if it voted for another candidate',
       vote({ term: 2, candidateId: 'S3' }, [2, true]),
       append(2, [0, 0], [2, true, 0], { state: { leaderId: 'S2', votedFor: 'S3' } }),
     ],
@@ -195,7 +195,6 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
 async function take(node: Client, calls: readonly Call[]) {
   const seen: { readonly answer: unknown; readonly state: object }[] = [];
   for (const { path, body } of calls) {
-    // In this order.
     // oxlint-disable no-await-in-loop
     const said = await node.post(path, body);
     seen.push({ answer: said.body, state: await node.state() });
@@ -217,7 +216,7 @@ describe.concurrent.each(Object.entries(cases))('%s over HTTP', (_, rows) => {
 });
 
 describe.concurrent('a client’s request', () => {
-  it('is refused where no leader is known: 503', async () => {
+  it('gets 503 when the node knows no leader', async () => {
     await withNode(async (node) => {
       const said = await node.post('/request', { command: 'GET x' });
       expect(said).toMatchObject({ status: 503, body: { error: 'no-leader' } });
@@ -225,7 +224,7 @@ describe.concurrent('a client’s request', () => {
     });
   });
 
-  it('is refused where the leader that is known cannot be reached: 503', async () => {
+  it('gets 503 when the leader cannot be reached', async () => {
     await withNode(async (node) => {
       await take(node, [append(1, [0, 0], [1, true, 0])]);
       const said = await node.post('/request', { command: 'GET x' });
@@ -233,7 +232,7 @@ describe.concurrent('a client’s request', () => {
     });
   });
 
-  it('is not passed on a second time: 503 with the leader’s name', async () => {
+  it('gets 503 with the leader’s name when it has already been forwarded once', async () => {
     await withNode(async (node) => {
       await take(node, [append(1, [0, 0], [1, true, 0])]);
       const said = await node.post('/request', { command: 'GET x' }, { 'X-From': 'S3' });

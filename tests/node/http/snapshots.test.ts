@@ -15,7 +15,7 @@ const snapshotOf = (machine: object) => ({
   data: { machine, sessions: {} },
 });
 
-/** Larger than a body may be, with characters that a piece can split. */
+/** Larger than a body may be, with characters that a chunk boundary can split. */
 const LARGE = snapshotOf({ x: '"😀a'.repeat(200_000) });
 
 describe('snapshots over HTTP', () => {
@@ -42,7 +42,7 @@ describe('snapshots over HTTP', () => {
     expect(await nodes.ask('S3', 'GET __proto__')).toMatchObject({ result: '1' });
   });
 
-  it('are taken by hand, up to lastApplied', async () => {
+  it('are taken on POST /compact, up to lastApplied', async () => {
     const nodes = await Nodes.led('snapshots,no-op');
     await nodes.ask('S1', 'SET x = 1');
     const compact = async (body: object) => (await nodes.at('S1').post('/compact', body)).body;
@@ -51,7 +51,7 @@ describe('snapshots over HTTP', () => {
     expect(await compact({})).toEqual({ lastIncludedIndex: 2 });
   });
 
-  it('travel in pieces if they are large', async () => {
+  it('are sent in chunks when they are large', async () => {
     const nodes = new Nodes(await ownPlaces(3), ['--capabilities', 'snapshots']);
     await Promise.all([nodes.start('S1'), nodes.start('S2')]);
     // oxlint-disable-next-line no-await-in-loop
@@ -61,7 +61,7 @@ describe('snapshots over HTTP', () => {
     expect(machine).toEqual(LARGE.data.machine);
   });
 
-  it('are not joined from pieces that do not belong together', () => {
+  it('are not assembled from chunks that are out of order or from another request', () => {
     const [first, second, third] = piecesOf(LARGE) as [Piece, Piece, Piece];
     const assembly = new Assembly();
     const pieces = [second, first, third, { ...second, term: 2 }, second, { ...third, done: true }];
@@ -82,7 +82,7 @@ describe('snapshots over HTTP', () => {
     ['/request', { command: 'ADD x 1', client: 'C1' }, 'sequence'],
     ['/request', { command: 'GET x', read: 'lease' }, 'A read by lease'],
     ['/compact', {}, 'A snapshot'],
-  ])('%s refuses %j', (path, body, subject) =>
+  ])('%s responds with 400 to %j', (path, body, subject) =>
     withNode(async (node) => {
       const error: unknown = expect.stringMatching(`^${subject} `);
       expect(await node.post(path, body)).toMatchObject({ status: 400, body: { error } });

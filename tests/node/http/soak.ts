@@ -68,7 +68,7 @@ async function reads(cluster: Cluster, faults: number): Promise<Load> {
   return load;
 }
 
-/** Kills one to five processes at a time, while writes are under way. */
+/** Kills one to five processes at a time, while writes are in flight. */
 async function kills(cluster: Cluster, total: number): Promise<Load> {
   const load = new Load(urlsOf(cluster.places), 6, ['lease'], 10);
   for (let done = 0; done < total;) {

@@ -21,7 +21,6 @@ async function startOpen(limits?: Parameters<typeof startNode>[2]): Promise<read
   return node.urls;
 }
 
-/** The same, but returns only the port. */
 async function start(limits?: Parameters<typeof startNode>[2]): Promise<number> {
   const [url] = await startOpen(limits);
   return Number(new URL(url as string).port);
@@ -38,22 +37,22 @@ const status = (port: number, path: string, headers: Record<string, string>, bod
     call.on('error', reject).end(body);
   });
 
-describe('a node that others can reach', () => {
-  it('says at which addresses, and 0.0.0.0 is none', async () => {
+describe('a node that listens on all interfaces', () => {
+  it('reports URLs that work, instead of 0.0.0.0', async () => {
     const urls = await startOpen();
     expect(urls.map((url) => new URL(url).hostname)).not.toContain('0.0.0.0');
     const answers = await Promise.all(urls.map((url) => fetch(`${url}/state`)));
     expect(answers.map((answer) => answer.status)).toEqual(urls.map(() => 200));
   });
 
-  it('answers to addresses, to its machine’s names and to those it was told of', async () => {
+  it('accepts IP addresses, the machine’s names and configured names as Host', async () => {
     const port = await start();
     const hosts = ['192.0.2.1', '[::1]', 'localhost', hostname(), 'PAGE.test'];
     const answers = hosts.map((host) => status(port, '/state', { Host: `${host}:${port}` }));
     expect(await Promise.all(answers)).toEqual(hosts.map(() => 200));
   });
 
-  it('answers to no other name, as a page may give one to its address (DNS rebinding): 403', async () => {
+  it('responds with 403 to any other Host (DNS rebinding)', async () => {
     const port = await start();
     const hosts = [
       'evil.test',
@@ -69,7 +68,7 @@ describe('a node that others can reach', () => {
     expect(new Set(await Promise.all(answers))).toEqual(new Set([403]));
   });
 
-  it('hears its peers, whatever they call it', async () => {
+  it('accepts any Host from a peer, unless the request has a foreign Origin', async () => {
     const port = await start();
     const vote = { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0 };
     const headers = { Host: 'node-1.test', 'X-From': 'S2' };
@@ -79,8 +78,8 @@ describe('a node that others can reach', () => {
   });
 });
 
-describe('whoever takes and does not give', () => {
-  it('is not waited for where a body lacks its end: 408', async () => {
+describe('a node with limits on callers', () => {
+  it('responds with 408 when a body is not completed in time', async () => {
     const port = await start({ requestTimeout: 100, connections: 10 });
     const socket = connect(port, '127.0.0.1');
     socket.write('POST /request HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n{');
@@ -89,7 +88,7 @@ describe('whoever takes and does not give', () => {
     await once(socket, 'close');
   });
 
-  it('has only so many connections', async () => {
+  it('closes a connection that exceeds the maximum number', async () => {
     const port = await start({ requestTimeout: 60_000, connections: 2 });
     const sockets = [1, 2].map(() => connect(port, '127.0.0.1'));
     await Promise.all(sockets.map((socket) => once(socket, 'connect')));
