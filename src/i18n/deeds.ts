@@ -1,6 +1,6 @@
 import type { Command } from '../core/simulation/command.js';
 
-/** The words on a button for each command. A missing one fails the type check. */
+/** A button label for each command. A missing one fails the type check. */
 export type Deeds = {
   readonly [Do in Command['do']]: (command: Extract<Command, { do: Do }>) => string;
 };

@@ -1,6 +1,6 @@
 import type { Messages } from './en/messages.js';
 
-/** The languages' own names. */
+/** Each in its own language. */
 export const LANGUAGES = { en: 'English', zh: '中文' } as const;
 
 export type Language = keyof typeof LANGUAGES;
@@ -17,7 +17,7 @@ export async function loadLanguage(language: Language): Promise<void> {
   if (!loaded.has(language)) loaded.set(language, await loaders[language]());
 }
 
-/** The text of a loaded language. */
+/** Throws unless `loadLanguage` has finished. */
 export function sentencesIn(language: Language): Messages {
   const messages = loaded.get(language);
   if (messages === undefined) throw new Error(`${LANGUAGES[language]} has not been loaded`);

@@ -15,14 +15,14 @@ export function commandInText(command: string): string {
   return short === command && /^[^=]+ /.test(command) ? `“${command}”` : short;
 }
 
-/** A short range for the bar. Long times are in seconds with one decimal. */
+/** A compact range of ms for the top bar. Long times are in seconds with one decimal. */
 export function shortRange(min: number, max: number): string {
   const inSeconds = min >= 1000 && max >= 10_000;
   const [from, to] = [min, max].map((ms) => (inSeconds ? Math.round(ms / 100) / 10 : ms));
   return `${from === to ? from : `${from}–${to}`} ${inSeconds ? 's' : 'ms'}`;
 }
 
-/** The value in a command: `SET x = 5` becomes `x = 5`. */
+/** `SET x = 5` becomes `x = 5`. */
 export function asValue(command: string): string {
   return command.replace(/^SET /, '');
 }

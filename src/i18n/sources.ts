@@ -1,4 +1,4 @@
-/** Figures and sections of the extended Raft paper for each name. */
+/** Figures and sections of the extended Raft paper for each glossary entry. */
 export const SOURCES = {
   // State, as Figure 2 lists it
   currentTerm: 'Figure 2, §5.1',
@@ -66,10 +66,9 @@ export const SOURCES = {
   marks: '§5.2, §5.3, §5.5, §8',
 } as const;
 
-/** A name on the page with an explanation. */
+/** A name on the page that has a tooltip. */
 export type FieldId = keyof typeof SOURCES;
 
-/** The meaning of each name. */
 export interface FieldWords {
   /** Formats a list of figures and sections. */
   readonly source: (cited: string) => string;

@@ -17,7 +17,7 @@ interface Outcome {
   readonly why: string;
 }
 
-/** For each capability, what happens in both runs, and how each of them ends. */
+/** For each capability, the setup that both runs share, and the outcome of each. */
 export type DifferenceWords = Readonly<
   Record<
     CapabilityName,

@@ -1,4 +1,4 @@
-/** A text in any language, by its key and its values. */
+/** A sentence without a language: the key of a template, and values for its placeholders. */
 export interface Saying<Key extends string = string, Values = unknown> {
   readonly text: Key;
   readonly values: Values;
@@ -6,7 +6,7 @@ export interface Saying<Key extends string = string, Values = unknown> {
 
 type SayingOf<Key, Values> = Key extends string ? Saying<Key, Values> : never;
 
-/** A text with its possible values. Another text among them becomes a part of the sentence. */
+/** A value can itself be a phrase, which becomes part of the sentence. */
 export function say<const Key extends string, Values = object>(
   text: Key,
   values?: Values,
@@ -14,7 +14,7 @@ export function say<const Key extends string, Values = object>(
   return { text, values: values ?? {} } as SayingOf<Key, Values>;
 }
 
-/** Values in a text. Lists become `S1, S2 and S3`. */
+/** Lists become `S1, S2 and S3`. */
 type Value = string | number | Saying | readonly Value[];
 
 /** A language's rules for combining texts. */
@@ -26,7 +26,7 @@ export interface Grammar {
   readonly tidy?: (text: string) => string;
 }
 
-/** A language's texts for a topic, with placeholders for values: `{node} leads term {term}.` */
+/** A language's templates for a topic, by key: `{node} leads term {term}.` */
 export interface Texts<Key extends string = string> {
   readonly grammar: Grammar;
   readonly texts: Readonly<Record<Key, string>>;
@@ -38,20 +38,16 @@ export interface Texts<Key extends string = string> {
  */
 const PLACE = /\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g;
 
-/** Puts a text into a language. */
-export function inWords(language: Texts, saying: Saying): string {
-  const values = saying.values as Readonly<Record<string, Value>>;
-  const wording = language.texts[saying.text];
-  const text = (wording ?? saying.text).replace(
-    PLACE,
-    (_, name: string, one?: string, many?: string) => {
-      const value = values[name];
-      if (one !== undefined) return (value === 1 ? one : many) ?? '';
-      if (value !== undefined) return written(language, value);
-      const small = written(language, values[name.charAt(0).toLowerCase() + name.slice(1)] ?? '');
-      return small.charAt(0).toUpperCase() + small.slice(1);
-    },
-  );
+export function inWords(language: Texts, { text: key, values: untyped }: Saying): string {
+  const values = untyped as Readonly<Record<string, Value>>;
+  const wording = language.texts[key];
+  const text = (wording ?? key).replace(PLACE, (_, name: string, one?: string, many?: string) => {
+    const value = values[name];
+    if (one !== undefined) return (value === 1 ? one : many) ?? '';
+    if (value !== undefined) return written(language, value);
+    const small = written(language, values[name.charAt(0).toLowerCase() + name.slice(1)] ?? '');
+    return small.charAt(0).toUpperCase() + small.slice(1);
+  });
   return language.grammar.tidy?.(text) ?? text;
 }
 
@@ -61,17 +57,16 @@ function written(language: Texts, value: Value): string {
   return language.grammar.list(value.map((one) => written(language, one)));
 }
 
-/** A sentence that stands alone, with optional reasons for a headline. */
+/** A sentence that stands alone, and optionally its reasons. */
 export interface Told {
   readonly title: string;
   readonly why?: string;
 }
 
-/** Puts several sentences into the words of a language. */
 export const inWordsAll = (language: Texts, all: readonly Saying[]): string =>
   all.map((one) => inWords(language, one)).join(language.grammar.gap);
 
-/** Puts a title and its reasons into a language. */
+/** The first phrase is the title; the others are its reasons. */
 export function told(language: Texts, [title, ...reasons]: readonly Saying[]): Told {
   return {
     title: title === undefined ? '' : inWords(language, title),
@@ -81,7 +76,7 @@ export function told(language: Texts, [title, ...reasons]: readonly Saying[]): T
 
 /* The type check reports each missing text, and each placeholder without a value. */
 
-/** All texts that some functions can return, including nested ones. */
+/** All phrases that some functions can return, including nested ones. */
 export type SayingsOf<Functions> = Within<
   { [Name in keyof Functions]: ResultOf<Functions[Name]> }[keyof Functions]
 >;
@@ -99,7 +94,6 @@ type WithinValues<Values> = Values extends unknown
   ? { [Name in keyof Values]-?: Within<Values[Name]> }[keyof Values]
   : never;
 
-/** The placeholders in a text. */
 type Named<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
   ? (Name extends `${infer Before}|${string}` ? Before : Name) | Named<Rest>
   : never;
@@ -112,11 +106,11 @@ type Checked<Said extends Saying, All> = {
   readonly [Key in keyof All]: Key extends Said['text']
     ? [NoValue<All[Key], ValuesFor<Said, Key>>] extends [never]
       ? All[Key]
-      : `nobody gives a value for {${NoValue<All[Key], ValuesFor<Said, Key>> & string}}`
-    : 'nobody says this text';
+      : `no phrase provides a value for {${NoValue<All[Key], ValuesFor<Said, Key>> & string}}`
+    : 'no phrase uses this text';
 };
 
-/** Takes a language's texts for everything in `Said`. */
+/** Defines a language's templates: exactly one for each key in `Phrases`. */
 export type TakeTexts = <Said extends Saying>() => <
   const All extends Readonly<Record<Said['text'], string>>,
 >(

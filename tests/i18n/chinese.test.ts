@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
-/** Stiff expressions, with the common ones. */
+/** Unnatural expressions, each with the one to use instead. */
 const STIFF: Readonly<Record<string, string>> = {
   拉票: '请求投票',
   末条: '最后一条',
@@ -11,7 +11,7 @@ const STIFF: Readonly<Record<string, string>> = {
   要闻: '事件',
 };
 
-it.each(Object.entries(STIFF))('Chinese does not say %s, but %s', (stiff) => {
+it.each(Object.entries(STIFF))('The Chinese text avoids %s in favour of %s', (stiff) => {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.(ts|tsx|json)$/.test(file))
     .map((file) => join('src', file));

@@ -445,8 +445,8 @@ function sentences(language: Language): readonly string[] {
   });
 }
 
-describe('Every kind of fact', () => {
-  it('has its sentence in English, which ends as one, and so does its reason', () => {
+describe('The headline of every kind of fact', () => {
+  it('ends its title and its reason with a full stop in English', () => {
     for (const fact of facts) {
       const { title, why = '.' } = tell(languages.en.facts, fact);
       expect(title).toMatch(/^\S.*[^.]\.$/);
@@ -454,7 +454,7 @@ describe('Every kind of fact', () => {
     }
   });
 
-  it('has its sentence in Chinese, without a full stop where it is a headline', () => {
+  it('ends its reason but not its title with a full stop in Chinese', () => {
     for (const fact of facts) {
       const { title, why = '。' } = tell(languages.zh.facts, fact);
       expect(title).toMatch(/^\S.*[^。\s]$/);
@@ -462,12 +462,12 @@ describe('Every kind of fact', () => {
     }
   });
 
-  it('is told without a gap where a value should stand', () => {
+  it('contains no raw value such as undefined or NaN', () => {
     const both = [...sentences('en'), ...sentences('zh')];
     expect(both.filter((told) => /undefined|NaN|null|\[object|true|false/.test(told))).toEqual([]);
   });
 
-  it('names who did it, and to whom', () => {
+  it('names every node that the fact involves', () => {
     const names = ['node', 'candidate', 'follower', 'voter', 'votedFor'] as const;
     const silent = facts.filter((fact) => {
       // Rejected commands and clients' replies may name no node.

@@ -31,37 +31,42 @@ function namesOnTheWire(): ReadonlySet<string> {
   return names;
 }
 
-describe('A name that can be asked for its meaning', () => {
-  it('is every field of every body on the wire', () => {
+describe('The glossary', () => {
+  it('covers every field of the requests and replies', () => {
     const names = namesOnTheWire();
     expect(names.size).toBeGreaterThanOrEqual(13);
     expect([...names].filter((name) => !(name in SOURCES))).toEqual([]);
   });
 
-  it('is every field of Figure 2’s state', () => {
+  it('covers every field of Figure 2’s state', () => {
     const { node } = new Run({ seed: 1 }).server('S1');
     const state = ['currentTerm', 'votedFor', 'log', 'commitIndex', 'lastApplied'];
     expect(Object.keys(node)).toEqual(expect.arrayContaining(state));
     expect(FIELDS).toEqual(expect.arrayContaining([...state, 'nextIndex', 'matchIndex']));
   });
 
-  it('is every property that is promised, and every kind of Raft', () => {
+  it('covers every safety property and every preset', () => {
     expect(FIELDS).toEqual(expect.arrayContaining([...PROPERTIES, ...Object.keys(presets)]));
   });
 
-  it.each(Object.keys(LANGUAGES) as Language[])('cites the paper in %s, in short', (language) => {
-    const words = fieldWords[language];
-    const width = language === 'zh' ? 80 : 160;
-    const source = language === 'zh' ? /^(图 \d|§\d)/ : /^(Figure \d|§\d)/;
-    const amiss = FIELDS.filter((field) => {
-      const meaning = words.meanings[field];
-      const whole = field === 'marks' ? /▼.*△/ : /^\S.{4,}[.。]$/;
-      return !whole.test(meaning) || meaning.length > width || !source.test(sourceOf(field, words));
-    });
-    expect(amiss).toEqual([]);
-  });
+  it.each(Object.keys(LANGUAGES) as Language[])(
+    'gives each entry a short sentence and a citation in %s',
+    (language) => {
+      const words = fieldWords[language];
+      const width = language === 'zh' ? 80 : 160;
+      const source = language === 'zh' ? /^(图 \d|§\d)/ : /^(Figure \d|§\d)/;
+      const amiss = FIELDS.filter((field) => {
+        const meaning = words.meanings[field];
+        const whole = field === 'marks' ? /▼.*△/ : /^\S.{4,}[.。]$/;
+        return (
+          !whole.test(meaning) || meaning.length > width || !source.test(sourceOf(field, words))
+        );
+      });
+      expect(amiss).toEqual([]);
+    },
+  );
 
-  it('has no word of English in its Chinese meaning but names of the field', () => {
+  it('uses no English in Chinese except Raft’s own names', () => {
     const names = new RegExp(`${FIELDS.join('|')}|AppendEntries|Raft`, 'g');
     for (const field of FIELDS) {
       expect(fieldWords.zh.meanings[field].replace(names, '')).not.toMatch(/[a-z]/i);

@@ -5,7 +5,7 @@ import { members } from '../../src/i18n/en/capabilities/members.js';
 import { otherRafts } from '../../src/i18n/en/capabilities/other-rafts.js';
 import { snapshots } from '../../src/i18n/en/capabilities/snapshots.js';
 import { violations } from '../../src/i18n/en/capabilities/violations.js';
-import { enCapabilities } from '../../src/i18n/en/capabilities.js';
+import { enCapabilityNames } from '../../src/i18n/en/capabilities.js';
 import { enCaptions } from '../../src/i18n/en/captions.js';
 import { enFacts } from '../../src/i18n/en/facts.js';
 import { enMistakes } from '../../src/i18n/en/mistakes.js';
@@ -23,7 +23,7 @@ describe('The headline texts', () => {
       otherRafts,
       snapshots,
       violations,
-      enCapabilities,
+      enCapabilityNames,
       enMistakes,
     ].flatMap(Object.keys);
     expect(keys.toSorted()).toEqual(Object.keys(enCaptions.texts).toSorted());

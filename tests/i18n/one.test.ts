@@ -18,9 +18,9 @@ const FOR_SEVERAL = [
   /\bfacts\.(?:commits|commits-all|lines-edited|newest-entries)$/,
   /\bfacts\.(?:nodes|split|no-winner|needs|replicating|copies|hearers)$/,
   /\bgreeting\.now\./,
-  /\btop\.mistakesOn$/,
+  /\btop\.bugCount$/,
   /\bsafety\.hold$/,
-  /\bguide\.(?:invitation|teaching)\.text$/,
+  /\.(?:invitation|teaching)\.text$/,
   /\blesson\.check\.attempts$/,
   /\btoo-?(?:many|long|far|manyServers)\b/i,
 ];
@@ -76,8 +76,8 @@ function saidOf(
   }
 }
 
-describe('One thing is never named in the plural', () => {
-  it('in any English text that can count it', () => {
+describe('A count of one takes a singular noun', () => {
+  it('in every English text', () => {
     const all = [...ofOne(words, '')];
     expect(all.length).toBeGreaterThan(1800);
     const wrong = all.filter(
@@ -86,7 +86,7 @@ describe('One thing is never named in the plural', () => {
     expect(wrong.map((one) => one.join(': '))).toEqual([]);
   });
 
-  it('in a cluster of one, which still has an old entry after a restart', () => {
+  it('in the headlines of a single node that restarts with an old entry', () => {
     const run = new Run({ seed: 1, nodes: 1 });
     const said = new Set<string>();
     const listen = () => {

@@ -13,7 +13,7 @@ import { elected, logs } from '../support/figure-7.js';
 import { comeback, figure8 } from '../support/figure-8.js';
 import { languages } from '../support/languages.js';
 
-/** Facts as they are read: the text, its reason, and the rule. */
+/** Facts as the event list shows them: the title, its reason, and the rule. */
 function story(facts: readonly Fact[], language: Language): readonly string[] {
   const words = languages[language];
   return facts.map((fact) => {
@@ -26,7 +26,7 @@ function story(facts: readonly Fact[], language: Language): readonly string[] {
   });
 }
 
-/** The facts in the opening run's event list for a period in ms. */
+/** The facts in the default run's event list for a period in ms. */
 function ofOpening(from: number, to: number): readonly Fact[] {
   let moment = begin(opening);
   while (moment.world.time < to) moment = next(moment);
@@ -59,15 +59,15 @@ const STORIES = {
   'Figure 8, under the paper’s rules': ofFigure8(),
 };
 
-describe.each(Object.entries(STORIES))('The story of %s', (_, facts) => {
-  it('says the same things as ever, whatever the words', () => {
+describe.each(Object.entries(STORIES))('The headlines of %s', (_, facts) => {
+  it('match the recorded phrase keys', () => {
     const said = facts.map((fact) =>
       [fact.kind, ...sayingsOf(fact).map(({ text }) => text)].join(' '),
     );
     expect(said).toMatchSnapshot();
   });
 
-  it('leaves no word of English in a Chinese sentence but names of the field', () => {
+  it('use no English in Chinese except Raft’s own names', () => {
     const allowed =
       /S\d|x=\d|SET|GET|DEL|AppendEntries|RequestVote|POST|(commit|next|prevLog)Index|x|y|\/\w+/g;
     for (const line of story(facts, 'zh')) {
@@ -77,7 +77,7 @@ describe.each(Object.entries(STORIES))('The story of %s', (_, facts) => {
 });
 
 describe('Figure 7’s follower f', () => {
-  it('refuses seven times, and each refusal names the index that it was asked for', () => {
+  it('rejects prevLogIndex 10 down to 4, one index at a time', () => {
     const asked = ofFollowerF().flatMap((fact) =>
       fact.kind === 'append-refused' && 'prevLogIndex' in fact ? [fact.prevLogIndex] : [],
     );

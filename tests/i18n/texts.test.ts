@@ -10,7 +10,7 @@ type Said =
   | Saying<'lost', { message: Saying }>
   | Saying<'message', { from: string }>;
 
-describe('A text', () => {
+describe('A phrase', () => {
   const texts = english<Said>()({
     leads: '{node} leads term {term}.',
     copies: '{copies} {copies|copy|copies}: {nodes}.',
@@ -18,17 +18,27 @@ describe('A text', () => {
     message: 'the message from {from}',
   });
 
-  it('names its values, counts them, and can begin with one', () => {
-    const inEnglish = (saying: Said) => inWords(texts, saying);
+  const inEnglish = (saying: Said) => inWords(texts, saying);
+  const lost = say('lost', { message: say('message', { from: 'S1' }) });
+
+  it('fills its placeholders', () => {
     expect(inEnglish(say('leads', { node: 'S1', term: 2 }))).toBe('S1 leads term 2.');
+  });
+
+  it('chooses singular or plural, and joins lists', () => {
     expect(inEnglish(say('copies', { copies: 1, nodes: ['S1'] }))).toBe('1 copy: S1.');
     expect(inEnglish(say('copies', { copies: 3, nodes: ['S1', 'S2', 'S3'] }))).toBe(
       '3 copies: S1, S2 and S3.',
     );
-    const message = say('message', { from: 'S1' });
-    expect(inEnglish(say('lost', { message }))).toBe('The message from S1 is lost.');
-    const all = [say('leads', { node: 'S1', term: 2 }), say('lost', { message })];
-    expect(told(texts, all).why).toBe('The message from S1 is lost.');
+  });
+
+  it('capitalizes a nested phrase when its placeholder is capitalized', () => {
+    expect(inEnglish(lost)).toBe('The message from S1 is lost.');
+  });
+
+  it('becomes the reason of a headline when it follows the title', () => {
+    const title = say('leads', { node: 'S1', term: 2 });
+    expect(told(texts, [title, lost]).why).toBe('The message from S1 is lost.');
   });
 
   it('has spaces in Chinese only beside Latin letters and digits', () => {
@@ -37,14 +47,14 @@ describe('A text', () => {
     expect(inWords(zh, say('voted', { whom: '自己' }))).toBe('投给自己的票');
   });
 
-  it('that is missing, or names a value that nobody gives, fails the type check', () => {
+  it('fails the type check when its template is missing, unused or has an unknown placeholder', () => {
     // @ts-expect-error `message` is missing.
     english<Said>()({ leads: '', copies: '', lost: '' });
     english<Saying<'leads', { node: string }>>()({
-      // @ts-expect-error Nobody gives a value for {term}.
+      // @ts-expect-error No phrase provides {term}.
       leads: '{node} leads term {term}.',
     });
-    // @ts-expect-error Nobody says `follows`.
+    // @ts-expect-error No phrase uses `follows`.
     english<Saying<'leads', { node: string }>>()({ leads: '{node} leads.', follows: '' });
     expect.assertions(0);
   });
@@ -55,7 +65,7 @@ const placesIn = (text: string) =>
     name.replace(/^./, (first) => first.toLowerCase()),
   );
 
-/** Names in the English text that are missing in the Chinese one. */
+/** Placeholders in the English text that are missing in the Chinese one. */
 function missingIn({ texts: english }: Texts, { texts: other }: Texts): readonly string[] {
   return Object.entries(english).flatMap(([key, text]) => {
     const there = placesIn(other[key] ?? '');
@@ -63,7 +73,7 @@ function missingIn({ texts: english }: Texts, { texts: other }: Texts): readonly
   });
 }
 
-it('Chinese names every node and number that English names', () => {
+it('The Chinese headlines use every placeholder that the English ones use', () => {
   const { en, zh } = languages;
   expect(missingIn(en.facts, zh.facts)).toEqual([]);
 });

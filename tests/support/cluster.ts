@@ -88,7 +88,7 @@ export class Cluster {
     for (let delivered = 0; ; delivered++) {
       const message = this.messages.find(among);
       if (message === undefined) break;
-      if (delivered > 1000) throw new Error('these nodes never come to rest');
+      if (delivered > 1000) throw new Error('these nodes never stop sending messages');
       this.deliver(message);
     }
     this.messages = [];

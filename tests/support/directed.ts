@@ -5,7 +5,7 @@ import { runs } from '../../src/teaching/bug-lab/repros.js';
 import type { MistakeName } from '../../src/core/edits/bugs.js';
 import type { Violation } from '../../src/core/safety/safety.js';
 
-/** Plays the run of a bug until a property breaks, or for this many ms if none does. */
+/** Plays the repro of a bug until a property breaks, or for this many ms if none does. */
 export function shown(
   mistake: MistakeName,
   most = 600,
@@ -18,7 +18,7 @@ export function shown(
   return { run, moment, violation: moment.safety.violations[0] };
 }
 
-/** The same for bugs that break a property. */
+/** Throws if the bug breaks no property. */
 export function broken(mistake: MistakeName) {
   const { run, moment, violation } = shown(mistake);
   if (violation === undefined) throw new Error(`${mistake} breaks nothing`);

@@ -214,7 +214,7 @@ export const documents: fc.Arbitrary<RunDocument> = fc.integer({ min: 1, max: 9 
 export const fewDocuments = fc.sample(documents, { seed: 1, numRuns: 40 });
 export const someDocument = fc.constantFrom(...fewDocuments);
 
-/** The result of reading: `run`, or `problem` if it can be explained. */
+/** Throws if a problem has no well-formed sentence. */
 export function ending(result: Read<unknown>): 'run' | 'problem' {
   if (result.ok) return 'run';
   result.problems.forEach(said);
@@ -226,7 +226,7 @@ export function said(problem: Problem): readonly string[] {
   return Object.values(problemWords).map((words) => {
     const sentence = problemSentence(problem, words);
     if (!/^\S.*[.。?？]$/.test(sentence) || /undefined|NaN|null[^,，]/.test(sentence)) {
-      throw new Error(`badly said: ${sentence}`);
+      throw new Error(`malformed sentence: ${sentence}`);
     }
     return sentence;
   });

@@ -51,7 +51,7 @@ export class EtcdTrace {
     return this;
   }
 
-  /** Sends a message, and receives it if the receiver's state is given. */
+  /** Records the sending of a message and, by default, its arrival. */
   message(from: number, { type, to, ...rest }: Message, comes = true): this {
     const { term = 1 } = this.#states.get(from) ?? {};
     const ends = { from: String(from), to: String(to) };

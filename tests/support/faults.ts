@@ -160,7 +160,7 @@ function commandOf({ world }: Run, blow: Blow, value: number): Command | null {
   }
 }
 
-/** Carries out a script. A `Witness` checks every event, and throws if something breaks. */
+/** Carries out a script. An `InvariantChecker` checks every event, and throws if something breaks. */
 export function play({ seed, nodes, blows }: Script, run = new Run({ seed, nodes })): Run {
   blows.forEach(([after, blow], i) => strike(run.pass(after), blow, i));
   return run.pass(500);

@@ -4,7 +4,6 @@ import { applyCommand, emptyMachine } from '../../src/core/kv/machine.js';
 import type { State } from '../../src/core/server/state.js';
 import type { World } from '../../src/core/simulation/world.js';
 
-/** A violation in a run. */
 class Broken extends Error {
   override readonly name = 'Broken';
 }
@@ -95,7 +94,7 @@ export class Witness {
       must(term >= previous, `a term falls along ${id}'s log`);
       previous = term;
     }
-    must(log.length === 0 || previous <= currentTerm, `${id} has an entry of a later term`);
+    must(log.length === 0 || previous <= currentTerm, `${id} has an entry from a later term`);
   }
 
   #checkIndices(was: RaftNode, is: RaftNode, down: boolean): void {
@@ -166,7 +165,7 @@ export class Witness {
       is.commitIndex > was.commitIndex ||
         open.length <= 1 ||
         this.#committed.some(({ by }) => by > currentTerm),
-      `${id} has two changes of members under way`,
+      `${id} has two membership changes in progress`,
     );
   }
 

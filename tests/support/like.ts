@@ -1,6 +1,6 @@
 /** Placeholder in a text for any value. */
 export const ANY = '\u0000' as never;
 
-/** A text as a pattern: `like(words.page.acts.crashLeader(ANY))` matches "Crash S1, the leader". */
+/** A text as a pattern: `textPattern(words.page.actions.crashLeader(ANY_VALUE))` matches "Crash S1, the leader". */
 export const like = (text: string): RegExp =>
   new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`).replaceAll(ANY, '.+?'));

@@ -85,7 +85,7 @@ export function leaderWith(
   };
 }
 
-/** Takes a node through one input, at `AT` and with correct rules. */
+/** By default at `AT` and with correct rules. */
 export function take(
   node: RaftNode,
   input: Input,

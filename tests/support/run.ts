@@ -26,7 +26,7 @@ export function endsOfMessage({ phase, from, to }: Exchange): string {
 
 export type TimedFact = Fact & { readonly at: number };
 
-/** A simulated run with helpers for tests. A `Witness` checks it until a disk is lost or a rule is replaced. */
+/** A simulated run with helpers for tests. An `InvariantChecker` checks it until a disk is lost or a rule is replaced. */
 export class Run {
   readonly facts: TimedFact[] = [];
   readonly #origin: Origin;

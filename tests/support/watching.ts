@@ -20,7 +20,6 @@ export function watched(arrivals: readonly Arrival[], mostKept?: number): LiveRu
   return run;
 }
 
-/** Every moment of a watched run. */
 export function momentsOf(run: LiveRun): readonly Moment[] {
   const moments = [run.at(0, 0)];
   for (;;) {
@@ -31,7 +30,7 @@ export function momentsOf(run: LiveRun): readonly Moment[] {
   }
 }
 
-/** The facts of one kind in a watched run, oldest first. */
+/** Oldest first. */
 export function seen(run: LiveRun, kind: string) {
   return momentsOf(run)
     .flatMap(({ world }) => world.event.facts.map((fact) => ({ ...fact, at: world.time })))

@@ -40,17 +40,16 @@ import { ANY, like } from './like.js';
  * The English text of the page, for tests. A test names a text by its place in the language files, so rewording a text changes no
  * test:
  *
- *     page.getByRole('button', { name: words.page.acts.names.crash })     // "Crash"
- *     page.getByText(words.page.acts.crashLeader('S1'))             // "Crash S1, the leader"
+ *     page.getByRole('button', { name: words.page.actions.names.crash })     // "Crash"
+ *     page.getByText(words.page.actions.crashLeader('S1'))             // "Crash S1, the leader"
  *     page.getByText(words.lesson.runs)
  *
- * A caption goes by its key in `en/facts.ts`, or with `situation` by one in `en/situations.ts`. A value that is left out can be
- * anything:
+ * `factPattern` and `situationPattern` find a headline by its key in `en/headlines`. A value that is left out can be anything:
  *
- *     expect(app.headline).toContainText(caption('wins', { node: 'S3', term: 1 }))     // "S3 leads term 1 with 2 of 3 votes."
+ *     expect(app.headline).toContainText(factPattern('wins', { node: 'S3', term: 1 }))     // "S3 leads term 1 with 2 of 3 votes."
  *
- * `words.page` is what the page opens with; the others are named after their files in `src/i18n/en`. A lesson's own text stands in its
- * file: `titleOfLesson('majority')`.
+ * `words.page` is the text of the first screen; the others are named after their files in `src/i18n/en`. A lesson's own text is in its
+ * file: `lessonTitle('majority')`.
  */
 export const words = {
   operations: enOperations,

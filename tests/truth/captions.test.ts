@@ -50,13 +50,13 @@ function standingIn(world: World, value: string): Said {
 const letters = (all: object) =>
   Object.entries(all).map(([name, said]) => [name, Object.keys(said as object)]);
 
-describe('What is said where a scenario pauses', () => {
-  it('is known here', () => {
+describe('The captions at a scenario’s bookmarks', () => {
+  it('all have an expected state in this test', () => {
     expect(letters(CAPTIONS)).toEqual(letters(enScenarios.captions));
   });
 
   it.each(Object.entries(CAPTIONS) as [ScenarioName, Readonly<Record<string, Said>>][])(
-    'is true of %s',
+    'match the state of the run in %s',
     (name, captions) => {
       const { run: data, subject } = scenarioCalled(name);
       const { run } = Replay.of(data);

@@ -25,7 +25,7 @@ type Said<Sentence extends string> = Sentence extends `${string}{${infer P}}${in
     : Said<`${P}}${Rest}`>
   : [];
 
-/** A text by its key with its values, or in words if it does not come from the language files. */
+/** A phrase, or plain text if it does not come from the templates. */
 export type Heard = string | Saying;
 
 /** A possible sentence about a run, with a check of its truth. */
@@ -33,7 +33,7 @@ export interface Claim {
   readonly sentence: string;
   /** The values in a text; null if it is another sentence. */
   readonly read: (heard: Heard) => readonly unknown[] | null;
-  /** Null for statements about the future, which nobody can check. */
+  /** Null for statements about the future, which cannot be checked. */
   readonly holds: ((scene: Scene, said: readonly unknown[]) => boolean) | null;
 }
 

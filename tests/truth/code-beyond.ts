@@ -9,7 +9,7 @@ import { configurationIn, isAlike, termIn } from './paper.js';
 import type { Scene } from './scene.js';
 import { compared, comparedVotes, confirmers, inContact } from './shares.js';
 
-/** A line that only a bug or an edit makes a node depart from. */
+/** A node deviates from such a line only with a bug or an edit. */
 const departs = (sentence: string) =>
   claim(
     sentence,

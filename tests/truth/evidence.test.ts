@@ -46,16 +46,16 @@ for (const { name, run } of brokenRuns(SEED * 10_000, RUNS)) {
 }
 
 describe.each([
-  { name: 'what led to a broken promise', judge: steps },
-  { name: 'why a promise could be broken', judge: reasons },
-])('What the page says of $name', ({ name, judge }) => {
+  { name: 'the steps that led to a violation', judge: steps },
+  { name: 'a violation and the gap in Raft’s argument', judge: reasons },
+])('The text about $name', ({ name, judge }) => {
   if (process.env['RUNS'] !== undefined) console.log(`${name}: ${report(judge)}`);
 
-  it('is said in sentences that are checked here', () => {
+  it('uses only sentences that have a claim', () => {
     expect(judge.unknown).toEqual([]);
   });
 
-  it('is true', () => {
-    expect(judge.findings.filter(({ wrong }) => wrong > 0)).toEqual([]);
+  it('is true in every event', () => {
+    expect(judge.findings.filter(({ failures }) => failures > 0)).toEqual([]);
   });
 });

@@ -67,7 +67,7 @@ export const inspector: readonly Claim[] = [
   claim(
     pattern('{nodes}{number}', contact.heard(['S8', 'S9'], 7)),
     (scene, ids, ms) =>
-      // A buggy node goes by its own idea of a majority.
+      // A buggy node uses its own idea of a majority.
       (isQuorum(configurationIn(own(scene)), ids) ||
         scene.actor in scene.after.oddities.mistakes) &&
       ids.every((id) => heardWithin(scene, ms).includes(id)),

@@ -6,8 +6,8 @@ import type { Scene } from './scene.js';
 export interface Finding {
   readonly sentence: string;
   /** The number of times it appeared, and the number of times it was false. */
-  readonly said: number;
-  readonly wrong: number;
+  readonly occurrences: number;
+  readonly failures: number;
   /** The first false cases, each from another run. */
   readonly examples: readonly Example[];
 }
@@ -20,7 +20,7 @@ interface Example {
 
 type Growing = { -readonly [Field in keyof Finding]: Finding[Field] };
 
-/** Limit for the examples of a false sentence. */
+/** For each sentence. */
 const EXAMPLES = 3;
 
 /** Checks every sentence against the events, and counts the results. */
@@ -37,7 +37,12 @@ export class Judge {
     this.#claims = claims;
     this.#texts = texts;
     for (const claim of claims) {
-      this.#findings.set(claim, { sentence: claim.sentence, said: 0, wrong: 0, examples: [] });
+      this.#findings.set(claim, {
+        sentence: claim.sentence,
+        occurrences: 0,
+        failures: 0,
+        examples: [],
+      });
     }
   }
 
@@ -50,7 +55,7 @@ export class Judge {
     return [...this.#unknown.values()];
   }
 
-  /** Checks a text about an event. After the first sentence, `it` refers to that sentence's node. */
+  /** Checks a text about an event. After the first sentence, `scene.subject` refers to that sentence's node. */
   hear(text: string | readonly Saying[], scene: Scene, run: string): void {
     const sentences = typeof text === 'string' ? sentencesOf(text) : text;
     sentences.forEach((sentence, i) => {
@@ -64,9 +69,9 @@ export class Judge {
       const { claim, said } = found;
       if (i === 0) scene.title = said;
       const finding = this.#findings.get(claim) as Growing;
-      finding.said++;
+      finding.occurrences++;
       if (claim.holds?.(scene, said) === true) return;
-      finding.wrong++;
+      finding.failures++;
       if (finding.examples.length < EXAMPLES && finding.examples.at(-1)?.run !== run) {
         const example = {
           run,

@@ -177,7 +177,7 @@ export const purposes: Readonly<Record<string, Origin>> = {
   'better log refused': originOf('longer-log-wins', betterLogRefused),
   'long tail': originOf('tail-kept', longTail),
   'voted for itself, too': originOf('term-forgotten', votedForItselfToo),
-  'committed untold': originOf(null, committedUntold),
+  'commit not announced': originOf(null, committedUntold),
   'many conflicts': { ...originOf(null, manyConflicts), capabilities: ['fast-backup'] },
   'half commits': originOf('half-is-majority', halfCommits),
   'many clusters': originOf(null, manyClusters),

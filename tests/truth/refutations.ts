@@ -16,15 +16,17 @@ import { claimOn } from './said.js';
 import type { Scene } from './scene.js';
 import { inContact } from './shares.js';
 
-type Refuted = Saying<'refuted', { readonly question: Question; readonly said: Outcome }>;
+type Refuted = Saying<'refuted', { readonly question: Question; readonly answer: Outcome }>;
 
 /** Every wrong answer that capabilities add to an event's question. */
 export function wrongAnswers({ before, after }: Scene): readonly (readonly Saying[])[] {
   const question = after.capabilities.length === 0 ? null : questionOf(before, after);
   if (question === null || question.byPaper !== question.outcome) return [];
   return OUTCOMES[question.decision]
-    .filter((said) => said !== question.outcome && ('given' in question || said === 'has-leader'))
-    .map((said) => [say('refuted', { question, said })]);
+    .filter(
+      (answer) => answer !== question.outcome && ('given' in question || answer === 'has-leader'),
+    )
+    .map((answer) => [say('refuted', { question, answer })]);
 }
 
 /** The servers that count towards a decision. */
@@ -36,10 +38,10 @@ function supporters(scene: Scene, question: Question): readonly string[] {
   return 'index' in given ? scene.holders(node, given.index) : scene.ballots(node);
 }
 
-function isTrue(scene: Scene, { question, said }: Refuted['values']): boolean {
+function isTrue(scene: Scene, { question, answer }: Refuted['values']): boolean {
   const { before, now } = scene;
   const [was, is] = [scene.was(question.node), scene.is(question.node)];
-  const r = refutationOf(question, before, said);
+  const r = refutationOf(question, before, answer);
   switch (r?.kind) {
     case undefined:
     case 'commits-in-order':
@@ -51,7 +53,7 @@ function isTrue(scene: Scene, { question, said }: Refuted['values']): boolean {
       const old = r.kind === 'counts' ? [] : [r.oldCount, r.oldSize];
       return (
         String(tallies(configuration, ids)) === String([...old, r.count, r.size]) &&
-        isQuorum(configuration, ids) === (said === 'resigns')
+        isQuorum(configuration, ids) === (answer === 'resigns')
       );
     }
     case 'no-election-timer':
@@ -90,9 +92,9 @@ function isTrue(scene: Scene, { question, said }: Refuted['values']): boolean {
       );
     }
     case 'too':
-      return said === 'ignores'
+      return answer === 'ignores'
         ? (offered(scene)?.lastIncludedIndex ?? NaN) <= was.commitIndex
-        : Reflect.get(objections(scene), said) === true;
+        : Reflect.get(objections(scene), answer) === true;
     default:
       return false;
   }

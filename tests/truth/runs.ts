@@ -241,7 +241,7 @@ function* scripted(origin: Origin, more: number): Generator<World> {
   while (nextEventAt(world) <= until) yield (world = advance(world));
 }
 
-/** Runs with a purpose: those of the lab and the library, and rare situations. */
+/** The bug repros, the rare runs and the scenarios. */
 export function* knownRuns(): Generator<Played> {
   for (const name of MISTAKES) {
     yield { name: `lab ${name}`, worlds: scripted(originOf(name, directed[name]), 400) };
@@ -262,7 +262,7 @@ export function* wildRuns(seed: number, count: number, events = 400): Generator<
 }
 
 /**
- * Runs that may break a safety property, played until one breaks: those of the lab and the library, and random ones.
+ * Runs that may break a safety property, played until one breaks: the known runs, then random ones.
  */
 export function* brokenRuns(
   seed: number,

@@ -7,7 +7,7 @@ type ValuesOf<Said extends Saying, Key> = Extract<Said, { readonly text: Key }>[
 
 type Holds<Values> = (scene: Scene, values: Values) => boolean;
 
-/** A claim about a text by its key, whatever its wording, with the condition for the worlds around its event. */
+/** Returns a function that pairs a phrase's key with the condition under which the phrase is true. */
 export const claimOn =
   <Said extends Saying>() =>
   <Key extends Said['text']>(text: Key, holds: Holds<ValuesOf<Said, Key>>): Claim =>
@@ -21,7 +21,7 @@ const keyed = (text: string, holds: Holds<unknown>): Claim => ({
 
 export const claim = claimOn<FactSaying>();
 
-/** Two texts for the same thing with the same values: one if the user did it, one if it happened otherwise. */
+/** Two phrases for the same thing with the same values: one if the user did it, one if it happened otherwise. */
 export const done = <Key extends FactSaying['text']>(
   yours: Key,
   others: FactSaying['text'],

@@ -68,7 +68,7 @@ const linesOf = Object.fromEntries(
 
 export const surfaces: readonly Surface[] = [
   {
-    name: 'what has happened',
+    name: 'facts',
     claims: [
       ...elections,
       ...replication,
@@ -84,7 +84,7 @@ export const surfaces: readonly Surface[] = [
     textsOf: ({ after }) => after.event.facts.map(sayingsOf),
   },
   {
-    name: 'how things stand',
+    name: 'situations',
     claims: [...standing, ...standingBeyond],
     texts: enCaptions,
     textsOf: ({ after, past }) => [
@@ -92,7 +92,7 @@ export const surfaces: readonly Surface[] = [
     ],
   },
   {
-    name: 'an entry that is only stored',
+    name: 'an uncommitted entry',
     claims: [...uncommitted, ...copies],
     texts: enUncommitted,
     textsOf: (scene) =>
@@ -106,7 +106,7 @@ export const surfaces: readonly Surface[] = [
       ),
   },
   {
-    name: 'the cluster to a newcomer',
+    name: 'the cluster in the greeting',
     claims: greeting,
     texts: en.greeting.now,
     textsOf({ after }) {
@@ -116,7 +116,7 @@ export const surfaces: readonly Surface[] = [
     },
   },
   {
-    name: 'by which rules a request was decided',
+    name: 'the rules that decided a request',
     claims: checks,
     textsOf(scene) {
       const arrival = arrivalIn(scene);
@@ -128,7 +128,7 @@ export const surfaces: readonly Surface[] = [
     },
   },
   {
-    name: 'what will be made of an answer',
+    name: 'a reply that has not arrived yet',
     claims: sequels,
     textsOf(scene) {
       const arrival = arrivalIn(scene);
@@ -150,7 +150,7 @@ export const surfaces: readonly Surface[] = [
   { name: 'a wrong answer to a question', claims: refutations, textsOf: wrongAnswers },
   { name: 'a node’s capabilities in the inspector', claims: inspector, textsOf: inspected },
   {
-    name: 'which lines of the pseudocode have run',
+    name: 'the executed lines of pseudocode',
     claims: [...code, ...codeBeyond],
     textsOf: ({ after }) =>
       [

@@ -37,18 +37,20 @@ for (const { name, worlds } of [...knownRuns(), ...wildRuns(SEED * 10_000, RUNS)
   }
 }
 
-describe.each(judged)('What the page says of $name', ({ name, judge }) => {
+describe.each(judged)('The text about $name', ({ name, judge }) => {
   if (isThorough) console.log(`${name}: ${report(judge)}`);
 
-  it('is said in sentences that are checked here', () => {
+  it('uses only sentences that have a claim', () => {
     expect(judge.unknown).toEqual([]);
   });
 
-  it('is said at all', () => {
-    expect(judge.findings.flatMap((one) => (one.said === 0 ? [one.sentence] : []))).toEqual([]);
+  it('uses each sentence in at least one run', () => {
+    expect(judge.findings.flatMap((one) => (one.occurrences === 0 ? [one.sentence] : []))).toEqual(
+      [],
+    );
   });
 
-  it('is true', () => {
-    expect(judge.findings.filter(({ wrong }) => wrong > 0)).toEqual([]);
+  it('is true in every event', () => {
+    expect(judge.findings.filter(({ failures }) => failures > 0)).toEqual([]);
   });
 });

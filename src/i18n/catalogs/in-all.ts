@@ -1,6 +1,6 @@
 import type { Language } from '../languages.js';
 
-/** One text of a topic in every language, as a file of a run contains it. */
+/** One text of a catalog in every language, in the form that run files use. */
 export const inAllLanguages = <Words>(
   topic: Readonly<Record<Language, Words>>,
   text: (words: Words) => string,

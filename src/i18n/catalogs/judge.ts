@@ -7,7 +7,6 @@ import { feedWords } from './feed.js';
 /** Loaded with the verdict on a recorded run. */
 export const judgeWords: Readonly<Record<Language, JudgeWords>> = { en: enJudge, zh: zhJudge };
 
-/** A finding with the deciding values and its rule. */
 export function citedSentence(
   finding: Finding,
   language: Language,

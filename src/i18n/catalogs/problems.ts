@@ -12,7 +12,6 @@ export const problemWords: Readonly<Record<Language, ProblemWords>> = {
   zh: zhProblems,
 };
 
-/** Describes a problem with a document and its place. */
 export function problemSentence(problem: Problem, words: ProblemWords): string {
   const meant = (sentence: string, nearest?: string) =>
     nearest === undefined ? sentence : words.meant(sentence, nearest);
@@ -67,14 +66,12 @@ export function problemSentence(problem: Problem, words: ProblemWords): string {
   }
 }
 
-/** Limit for the names of ignored fields. */
 const MOST_NAMES = 12;
 
-/** Describes a problem with a step of a lesson, and its place. */
 export const faultSentence = ({ run, step, fault }: StepFault, words: ProblemWords): string =>
   words.faultAt(run, step, words.faults[fault]);
 
-/** Describes everything about an opened file that its author should know. */
+/** Warnings for the author of a file that could be opened. */
 export function notesSentences(notes: Notes, words: ProblemWords): readonly string[] {
   const { ignored, difference, garbled = null, faults = [] } = notes;
   return [

@@ -13,7 +13,7 @@ export const survivalWords: Readonly<Record<Language, SurvivalWords>> = {
 
 const name = (position: number) => `S${position + 1}`;
 
-/** What happens in a step, and who hears of it. */
+/** The step's action, the nodes that it reaches, and any network fault. */
 export function stepSentences(
   { move: { deed, node, group, delay, trips } }: Pick<PlayedStep, 'move'>,
   words: SurvivalWords,
@@ -29,7 +29,7 @@ export function stepSentences(
   ];
 }
 
-/** What a step leads to. */
+/** The elections won and entries committed in a step. */
 export function resultSentences(
   { results, lines }: PlayedStep,
   words: SurvivalWords,
@@ -44,14 +44,14 @@ export function resultSentences(
   ];
 }
 
-/** The costs in order, each with the way to write it. */
+/** In display order. */
 export const costRows: readonly (readonly [keyof Cost, (value: number) => string])[] = [
   ['committed', String],
   ['leaderless', (ms) => `${(ms / 1000).toFixed(1)} s`],
   ['elections', String],
 ];
 
-/** Says if a cluster with edits still does its work. */
+/** Compares the edited rules' performance with Figure 2's. */
 export function usefulness({ figure2, edited }: Costs, words: SurvivalWords): string {
   if (edited.committed === 0) return words.nothing;
   const isAlike =

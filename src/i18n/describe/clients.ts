@@ -2,7 +2,7 @@ import { shortCommand } from '../short.js';
 import { say } from '../texts.js';
 import type { Of } from './capabilities/parts.js';
 
-/** Texts about clients and their commands. */
+/** Phrases about clients and their commands. */
 export const clients = {
   'not-leader': (f: Of<'not-leader'>) => {
     if (f.successor !== undefined) return [say('takes-none-now', { ...f, successor: f.successor })];

@@ -2,7 +2,7 @@ import { say } from '../texts.js';
 import type { Of } from './capabilities/parts.js';
 import { span } from './network.js';
 
-/** Texts about the whole run, and about rejected commands. */
+/** Phrases about the whole run, and about rejected commands. */
 export const controls = {
   'stream-set': (f: Of<'stream-set'>) => {
     if (f.every === null) return [say('no-stream', f)];

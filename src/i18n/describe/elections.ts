@@ -52,7 +52,7 @@ const refusal = (f: Of<'vote-refused'>) => {
     : [say('log-up-to-date-wrong', f), say('logs-ended-wrong', logs)];
 };
 
-/** Texts about elections: a title for each fact, then its reasons. */
+/** Phrases about elections: a title for each fact, then its reasons. */
 export const elections = {
   'election-started': (f: Of<'election-started'>) => [
     say('starts-election', f),

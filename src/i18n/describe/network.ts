@@ -35,7 +35,7 @@ export const span = ([from, to]: readonly [number, number]): string =>
 
 const percent = (share: number) => Math.round(share * 100);
 
-/** Texts about links and messages in flight. */
+/** Phrases about links and messages in flight. */
 export const network = {
   'link-cut': (f: Of<'link-cut'>) => [
     say(f.by === 'you' ? 'you-cut-link' : 'link-is-cut', { ...f, link: arrow(f) }),

@@ -3,7 +3,6 @@ import type { MessageQuestion, Question } from '../../teaching/explain/question.
 import type { Refutation } from '../../teaching/explain/refutation.js';
 import { say, type Saying, type SayingsOf } from '../texts.js';
 
-/** The end of a log. */
 const ending = (index: number, term: number) =>
   index === 0 ? say('empty') : say('ending', { index, term });
 

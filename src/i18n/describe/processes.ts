@@ -2,7 +2,6 @@ import type { Lost } from '../../core/server/server.js';
 import { say } from '../texts.js';
 import type { Of } from './capabilities/parts.js';
 
-/** A lost part of a process's disk. */
 const part = (what: Lost) => {
   if (typeof what === 'string') {
     return say(({ currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const)[what]);
@@ -10,14 +9,13 @@ const part = (what: Lost) => {
   return say(what.newest === 1 ? 'newest-entry' : 'newest-entries', what);
 };
 
-/** All lost parts of a process's disk. */
 export const lost = (loses: readonly Lost[]) => {
   const last = loses.at(-1);
   const count = typeof last === 'object' ? loses.length - 1 + last.newest : loses.length;
   return say('is-lost', { loses, parts: loses.map(part), count });
 };
 
-/** Texts about processes, their disks, clocks and timers. */
+/** Phrases about processes, their disks, clocks and timers. */
 export const processes = {
   killed: (f: Of<'killed'>) => {
     const title = say(f.by === 'you' ? 'you-crashed' : 'crashes', f);

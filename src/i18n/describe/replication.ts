@@ -16,7 +16,7 @@ const commitTitle = (f: Of<'committed'>) => {
   return say(f.to === f.from + 1 ? 'commits' : 'commits-all', f);
 };
 
-/** Texts about logs: a title for each fact, then its reasons. */
+/** Phrases about logs: a title for each fact, then its reasons. */
 export const replication = {
   'append-refused': (f: Of<'append-refused'>) => {
     if (f.reason === 'stale-term') {

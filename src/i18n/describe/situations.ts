@@ -4,7 +4,7 @@ import { say } from '../texts.js';
 
 type Of<Kind extends Situation['kind']> = Extract<Situation, { kind: Kind }>;
 
-/** Texts about situations: a title, then its reasons. */
+/** Phrases about situations: a title, then its reasons. */
 export const situations = {
   'not-begun': (s: Of<'not-begun'>) => {
     const title = say(s.nodes === 1 ? 'one-node' : s.nodes === 3 ? 'three-nodes' : 'nodes', s);

@@ -12,7 +12,7 @@ const short = <Entry extends Uncommitted>(e: Entry) => ({
 
 const title = (e: Uncommitted) => say(e.isCommitted ? 'unaware' : 'uncommitted', short(e));
 
-/** An earlier leader's commit is news for the node that asks, and for the current leader. */
+/** Neither the selected node nor the current leader knows of an earlier leader's commit. */
 const earlier = (e: Led) => (e.isCommitted ? [say('committed-before', e)] : []);
 
 /** Why an entry is not committed: a title, then its reasons. */

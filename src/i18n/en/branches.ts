@@ -1,4 +1,4 @@
-/** Loaded with the list of branches. */
+/** The list of branches, and the comparison of two. */
 export const enBranches = {
   name: 'Name of the branch',
   start: 'from the start',

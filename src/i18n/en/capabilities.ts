@@ -1,7 +1,7 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 
-/** Capabilities beyond Figure 2, as parts of a sentence. */
-export const enCapabilities: Readonly<Record<CapabilityName, string>> = {
+/** Written to fit inside a sentence. */
+export const enCapabilityNames: Readonly<Record<CapabilityName, string>> = {
   'no-op': 'no-op entries',
   'fast-backup': 'fast log backup',
   'pre-vote': 'pre-vote',

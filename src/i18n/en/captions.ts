@@ -1,5 +1,5 @@
 import type { HeadlinePhrase } from '../facts.js';
-import { enCapabilities } from './capabilities.js';
+import { enCapabilityNames } from './capabilities.js';
 import { leadership } from './capabilities/leadership.js';
 import { members } from './capabilities/members.js';
 import { otherRafts } from './capabilities/other-rafts.js';
@@ -19,6 +19,6 @@ export const enCaptions = english<HeadlinePhrase>()({
   ...members,
   ...otherRafts,
   ...violations,
-  ...enCapabilities,
+  ...enCapabilityNames,
   ...enMistakes,
 });

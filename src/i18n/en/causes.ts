@@ -1,7 +1,7 @@
 import type { Matter } from '../../teaching/explain/cause-search.js';
 import type { Ending } from '../../teaching/explain/causal-chain.js';
 
-/** Loaded when the user asks for causes. */
+/** The panel that traces an event back to its causes. */
 export const enCauses = {
   hint: 'Select an event: a line in the list, a mark on the timeline or a cell in the log. Its causes light up.',
   ask: 'Why did this happen?',

@@ -1,7 +1,7 @@
 import type { Amount, Count, On } from '../../teaching/scenarios/claim.js';
 import type { Standing } from '../../core/server/server.js';
 
-/** An upper limit from here on counts as none. */
+/** An upper limit this high is worded as "or more". */
 export const MANY = 90;
 
 const amount = (value: Amount): string => {

@@ -6,7 +6,7 @@ interface ProcedureWords {
   readonly why: string;
 }
 
-/** Text beside the pseudocode, loaded with the panel. */
+/** Text beside the pseudocode. */
 export interface CodeWords {
   readonly ran: string;
   /** For lines where the node did something else. */

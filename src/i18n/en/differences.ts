@@ -1,6 +1,6 @@
 import type { DifferenceWords } from '../stories.js';
 
-/** The results that `tests/teaching/scenarios/differences.test.ts` checks against the runs. */
+/** `tests/teaching/scenarios/differences.test.ts` checks these results against the runs. */
 export const enDifferences: DifferenceWords = {
   'no-op': {
     setup: 'S1 replicates x = 1 and crashes before committing it. There are no further writes.',

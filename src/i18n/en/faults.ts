@@ -1,4 +1,4 @@
-/** Loaded when the page is idle. */
+/** Controls that break nodes, links and timers. */
 export const enFaults = {
   gone: 'Select a node or a message.',
   breakIt: {

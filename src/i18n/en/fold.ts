@@ -1,7 +1,7 @@
 const counted = (count: number, one: string, many: string) =>
   `${count} ${count === 1 ? one : many}`;
 
-/** Loaded with the log beside the table. */
+/** The view that shows a log beside the values that it produces. */
 export const enFold = {
   name: 'Log and values',
   close: 'Back to the cluster',

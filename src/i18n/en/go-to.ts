@@ -1,4 +1,4 @@
-/** Loaded with the list of places to go to. */
+/** Controls that jump through a run. */
 export const enGoTo = {
   none: 'There are none in this run so far.',
   start: 'To the start',

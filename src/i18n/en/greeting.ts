@@ -1,7 +1,7 @@
 import type { GreetingSaying } from '../describe/greeting.js';
 import { english } from './grammar.js';
 
-/** The description of a running cluster for newcomers, in English. */
+/** The description of a running cluster for newcomers. */
 export const enGreeting = english<GreetingSaying>()({
   'copies-to': 'Right now, {leader} is the leader and is copying {value} to {others}.',
   'safe-once': 'The value is safe once {needed} of the {nodes} servers have it.',

@@ -1,4 +1,4 @@
-/** Loaded with the help or the invitation. */
+/** The help dialog, its legend, and the invitations for newcomers. */
 export const enGuide = {
   invitation: {
     label: 'For newcomers',

@@ -1,4 +1,4 @@
-/** For screen readers: what changed, and how to go on. */
+/** Announcements for screen readers. */
 export const enHints = {
   paused: 'Paused. Press Play to continue, or the right arrow to take one step.',
   groups: (all: readonly (readonly string[])[], button: string) =>

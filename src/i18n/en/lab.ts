@@ -3,7 +3,6 @@ import type { Figures } from '../../teaching/bug-lab/metrics.js';
 import type { GroupName } from '../../teaching/bug-lab/repros.js';
 import type { MistakeName } from '../../core/edits/bugs.js';
 
-/** Loaded with the bug lab. */
 export interface LabWords {
   readonly title: string;
   readonly intro: string;
@@ -15,7 +14,7 @@ export interface LabWords {
   /** Says what adding a bug does to a cluster that lacks its capability. */
   readonly restarts: string;
   readonly breaks: string;
-  /** The damage if no property of Figure 3 breaks. */
+  /** For bugs that break no property of Figure 3. */
   readonly harms: Readonly<Record<Extract<Harm, 'panic' | keyof Figures>, string>>;
   readonly code: string;
   readonly wrong: string;

@@ -1,4 +1,4 @@
-/** Loaded with the connection to real nodes. */
+/** The dialog, bar and notices for real nodes. */
 export const enLive = {
   dialog: {
     title: 'Attach to real nodes',

@@ -1,4 +1,4 @@
-/** Loaded with the table of votes, and with the logs of a cluster that goes beyond Figure 2. */
+/** The table of votes, and the marks that capabilities add to the logs. */
 export const enLog = {
   snapshot: 'snapshot',
   values: (count: number) => `${count} ${count === 1 ? 'value' : 'values'}`,

@@ -1,4 +1,4 @@
-/** The parts of its disk that a node lost, in English. */
+/** The parts of its disk that a node lost. */
 export const enLosses = {
   'is-lost': 'Its {parts} {count|is|are} lost.',
   'the-term': 'term',

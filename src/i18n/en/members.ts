@@ -6,7 +6,7 @@ const [and, or] = [listed('and'), listed('or')];
 const doing = (ids: Ids, one: string, several: string) =>
   `${and(ids)} ${ids.length === 1 ? one : several}`;
 
-/** The pictures of changing members, the form for a change, and the bet. */
+/** The diagrams of a membership change, the form that starts one, and the quorum quiz. */
 export const enMembers = {
   sets: { old: 'Old', new: 'New', only: 'Voters' },
   count: (count: number, size: number) => `${count} of ${size}`,

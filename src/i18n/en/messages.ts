@@ -3,7 +3,7 @@ import { enCaptions } from './captions.js';
 import { enMistakes } from './mistakes.js';
 import { enGreeting } from './greeting.js';
 
-/** The text that the page needs at once. Other languages have the same structure. */
+/** The text of the first screen; the rest is in `src/i18n/catalogs`. Other languages have the same structure. */
 export const en = {
   language: 'en' as 'en' | 'zh',
   title: 'Raftarium: Raft, live in your browser',
@@ -35,7 +35,7 @@ export const en = {
 
   top: {
     lab: 'Bug lab',
-    mistakesOn: (count: number) => `${count} bugs`,
+    bugCount: (count: number) => `${count} bugs`,
     edited: (count: number) => (count === 1 ? '1 line changed' : `${count} lines changed`),
     skip: 'Skip to the controls',
     details: 'Details',

@@ -1,4 +1,4 @@
-/** Loaded with pictures and clips. */
+/** Export of pictures and clips. */
 export const enPicture = {
   title: 'A picture for a slide',
   subject: 'Shows',

@@ -59,7 +59,7 @@ const refuted = english<AgainstSaying>()({
   ...logs,
 });
 
-/** Loaded with predictions. */
+/** The mode in which the user predicts each decision. */
 export const enPredict = {
   title: 'Predict',
   about: 'The run pauses before each decision, and you say what will happen.',

@@ -1,4 +1,4 @@
-/** Text for a lecture, in English. */
+/** Presenter mode. */
 export const enPresenting = {
   wayHome: {
     aside: 'This is a new branch.',
@@ -43,5 +43,4 @@ export const enPresenting = {
   black: 'Black screen. Press any key to return.',
 };
 
-/** The shape of these words in a language. */
 export type PresentingWords = typeof enPresenting;

@@ -4,7 +4,7 @@ import { enSlips } from './slips.js';
 
 type TooManyServers = Extract<Problem, { readonly kind: 'too-many-servers' }>;
 
-/** What to change in a file that is not valid JSON. */
+/** Advice for a file that is not valid JSON. */
 const jsonMistakes: Readonly<Record<JsonMistake, string>> = {
   'extra-comma': 'there is one comma too many. Delete it.',
   'missing-comma': 'a comma is missing before this point.',
@@ -27,7 +27,7 @@ const faults: Readonly<Record<Fault, string>> = {
   'not-in-all-languages': 'Some text is missing in one of the languages.',
 };
 
-/** Loaded when a link or file has problems. */
+/** Errors and warnings about a link or file. */
 export const enProblems = {
   title: 'Could not open this',
   dismiss: 'Dismiss',
@@ -87,7 +87,7 @@ export const enProblems = {
   andMore: (count: string) => `and ${count} more`,
   differs: (time: string, events: string, saved: string) =>
     `This run no longer plays exactly as it did when saved. The number of events up to ${time} ms was ${saved}, and is now ${events}.`,
-  /** An edited line of Figure 2; `place` counts its characters from 1. */
+  /** An edited line of Figure 2; `column` counts from 1. */
   line: (path: string, place: number, slip: string) => `${path}, character ${place}: ${slip}`,
   slips: enSlips,
   unknown: (path: string, nearest: string | null) =>

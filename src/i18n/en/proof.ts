@@ -22,7 +22,6 @@ export interface Argument {
   readonly text: string;
 }
 
-/** Loaded when a safety property breaks. */
 export interface ProofWords {
   readonly title: string;
   readonly evidence: string;

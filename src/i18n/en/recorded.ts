@@ -1,6 +1,6 @@
-/** Loaded with recorded runs. */
+/** The report on a run recorded from another implementation. */
 export const enRecorded = {
-  /** What to watch in the recordings that come with the page. */
+  /** Notes for the recordings that come with the page. */
   watch: {
     'real-etcd':
       'Three real etcd members elect a leader, which is then killed. Watch the other two choose a new leader. A member asks for pre-votes before it starts an election.',

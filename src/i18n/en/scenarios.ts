@@ -12,7 +12,7 @@ export interface Task {
   readonly hint: string;
 }
 
-/** Captions by their letters, for some scenarios. */
+/** Captions by bookmark, for some scenarios. */
 type Captions = Readonly<
   Partial<Record<ScenarioName, Readonly<Record<string, Required<Told> | undefined>>>>
 >;
@@ -29,7 +29,7 @@ const figure8 = {
   },
 };
 
-/** Scenarios and challenges of the library, loaded when the user opens them. */
+/** Scenarios and challenges of the library. */
 export const enScenarios = {
   topics: {
     elections: 'Elections',
@@ -369,7 +369,7 @@ export const enScenarios = {
     others: 'Other challenges',
   },
 
-  /** Captions of the pauses, by letter; those of Figure 8 are the paper's. */
+  /** Captions of the pauses, by bookmark; those of Figure 8 are the paper's. */
   captions: {
     'figure-8': {
       ...figure8,
@@ -418,7 +418,7 @@ export const enScenarios = {
   /** The link from (d) of Figure 8 to (e), which is a different continuation. */
   instead: 'See (e)',
 
-  /** The puzzle of the members, repeated with joint consensus. */
+  /** The membership challenge, replayed with joint consensus. */
   joint: {
     replay: 'Play it with joint consensus',
     title: 'The same moves with joint consensus',

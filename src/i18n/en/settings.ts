@@ -1,4 +1,4 @@
-/** Loaded with the fields for settings. */
+/** The fields for timers and the network. */
 export const enSettings = {
   heartbeat: 'Heartbeat interval',
   electionMin: 'Election timeout from',

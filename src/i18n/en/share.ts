@@ -1,4 +1,4 @@
-/** Loaded with the share sheet. */
+/** Links, files and embed code. */
 export const enShare = {
   link: 'Link to this run',
   copy: 'Copy link',

@@ -1,4 +1,4 @@
-/** Loaded when the user looks at one node's knowledge. */
+/** The cluster as one node knows it. */
 export const enSight = {
   title: (id: string) => `The cluster as ${id} sees it.`,
   why: 'You see this node’s state. For the others, you see only what they told it, and how long ago. Anything it cannot know is faded.',
@@ -33,7 +33,7 @@ export const enSight = {
     index === 0 ? 'has committed nothing' : `has committed up to index ${index}`,
   list: (parts: readonly string[]) => parts.join(', '),
   cell: (index: number) => `index ${index}: an entry it has not seen`,
-  /** Its place in the configuration that the viewing node goes by. */
+  /** Its membership in the viewing node's configuration. */
   places: {
     voter: 'a voter',
     old: 'only an old voter',

@@ -1,7 +1,7 @@
 import type { Reason } from '../../core/edits/expression-error.js';
 import type { Type } from '../../core/edits/types.js';
 
-/** What a type is called in the middle of a sentence. */
+/** Written to fit inside a sentence. */
 const types: Readonly<Record<Type, string>> = {
   number: 'a number',
   truth: 'true or false',
@@ -13,7 +13,7 @@ const types: Readonly<Record<Type, string>> = {
   pair: 'a pair',
 };
 
-/** What is wrong with an edited line. */
+/** Explains the error in an edited line of Figure 2. */
 export const enSlips = (reason: Reason, nearest: string | null): string => {
   switch (reason.kind) {
     case 'empty':

@@ -1,4 +1,4 @@
-/** Loaded with space-time. */
+/** The space-time diagram. */
 export const enSpaceTime = {
   label: 'Space-time diagram',
   follow: 'Follow the playhead',

@@ -7,7 +7,7 @@ const steps = (count: number) => (count === 1 ? '1 step' : `${count} steps`);
 const and = (names: readonly string[]) =>
   [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(' and ');
 
-/** What a broken run shows, between "No." and the number of steps. */
+/** Shown between "No." and the number of steps. */
 const harms: Readonly<Record<Harm, string>> = {
   'election-safety': 'One term has two leaders',
   'leader-append-only': 'A leader rewrites its own log',

@@ -1,4 +1,4 @@
-/** What a message does, and the sentence about a message in flight. */
+/** Short descriptions of messages in flight. */
 export const enVerbs = {
   preVote: {
     request: 'asks whether it would get a vote',

@@ -1,6 +1,6 @@
-import { enCapabilities } from './capabilities.js';
+import { enCapabilityNames } from './capabilities.js';
 
-/** Loaded with the setup of a run. */
+/** The choice of capabilities, and the comparison of a run with and without one. */
 export const enWhichRaft = {
   title: 'Which Raft',
   inMenu: 'Snapshots and more',
@@ -17,7 +17,7 @@ export const enWhichRaft = {
   asEtcd: 'as etcd runs it',
   additions: (count: number) => `${count} additions`,
   /** Each name as it stands inside a sentence. */
-  names: enCapabilities,
+  names: enCapabilityNames,
   does: {
     'no-op': 'A new leader’s empty entry commits earlier entries.',
     'fast-backup': 'To repair a log, a leader backs up a term at a time.',

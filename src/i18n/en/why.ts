@@ -56,7 +56,7 @@ const sequels = english<ExpectedSaying>()({
   'not-passed-on': '{to} replies once it has the leader’s answer.',
 });
 
-/** Explanations of an exchange, loaded when one is opened. */
+/** The details of a selected request and its reply. */
 export const enWhy = {
   sent: (sent: number, arrives: number, done: boolean) =>
     `sent ${sent}, ${done ? 'arrived' : 'arrives'} ${arrives}`,

@@ -1,7 +1,7 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 
-/** Capabilities beyond Figure 2, as parts of a sentence. */
-export const zhCapabilities: Readonly<Record<CapabilityName, string>> = {
+/** Written to fit inside a sentence. */
+export const zhCapabilityNames: Readonly<Record<CapabilityName, string>> = {
   'no-op': '空操作条目（no-op）',
   'fast-backup': '日志快速回退',
   'pre-vote': '预投票（PreVote）',

@@ -1,5 +1,5 @@
 import type { HeadlinePhrase } from '../facts.js';
-import { zhCapabilities } from './capabilities.js';
+import { zhCapabilityNames } from './capabilities.js';
 import { leadership } from './capabilities/leadership.js';
 import { members } from './capabilities/members.js';
 import { otherRafts } from './capabilities/other-rafts.js';
@@ -19,6 +19,6 @@ export const zhCaptions = chinese<HeadlinePhrase>()({
   ...members,
   ...otherRafts,
   ...violations,
-  ...zhCapabilities,
+  ...zhCapabilityNames,
   ...zhMistakes,
 });

@@ -1,7 +1,7 @@
 import type { GreetingSaying } from '../describe/greeting.js';
 import { chinese } from './grammar.js';
 
-/** The description of a running cluster for newcomers, in Chinese. */
+/** The description of a running cluster for newcomers. */
 export const zhGreeting = chinese<GreetingSaying>()({
   'copies-to': '现在，领导者 {leader} 正在把 {value} 复制到 {others}。',
   'safe-once': '只要 {nodes} 台服务器中有 {needed} 台存有这个值，它就不会丢失。',

@@ -1,4 +1,4 @@
-/** The parts of its disk that a node lost, in Chinese. */
+/** The parts of its disk that a node lost. */
 export const zhLosses = {
   'is-lost': '{parts}已丢失。',
   'the-term': '任期',

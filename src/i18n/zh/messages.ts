@@ -36,7 +36,7 @@ export const zh: Messages = {
 
   top: {
     lab: '错误实验室',
-    mistakesOn: (count) => `${count} 个错误`,
+    bugCount: (count) => `${count} 个错误`,
     edited: (count) => `改动了 ${count} 行`,
     skip: '跳到播放控制',
     details: '详情',

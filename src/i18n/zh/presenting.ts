@@ -1,6 +1,6 @@
 import type { PresentingWords } from '../en/presenting.js';
 
-/** Text for a lecture, in Chinese. */
+/** Presenter mode. */
 export const zhPresenting: PresentingWords = {
   wayHome: {
     aside: '这是新的分支',

@@ -1,5 +1,5 @@
 import type { WhichRaftWords } from '../en/which-raft.js';
-import { zhCapabilities } from './capabilities.js';
+import { zhCapabilityNames } from './capabilities.js';
 
 /** Names are Chinese or Latin, and only Latin ones need spaces. */
 const spaced = (text: string) =>
@@ -19,7 +19,7 @@ export const zhWhichRaft: WhichRaftWords = {
   inBar: (name) => `，${name}`,
   asEtcd: 'etcd 的做法',
   additions: (count) => `${count} 项扩展`,
-  names: zhCapabilities,
+  names: zhCapabilityNames,
   does: {
     'no-op': '新领导者追加空操作条目，连带提交旧条目。',
     'fast-backup': '修复日志时，领导者每次跳过一整个任期。',

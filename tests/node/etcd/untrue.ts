@@ -41,13 +41,13 @@ export function untrueIn({ run, heartbeats, stalls }: WatchedCluster): {
   }
   const findings = judges.flatMap((judge) => judge.findings);
   return {
-    said: findings.reduce((sum, { said }) => sum + said, 0),
+    said: findings.reduce((sum, { occurrences }) => sum + occurrences, 0),
     untrue: [
       ...Array.from(errors, ([error, event]) => `event ${event}: ${error}`),
       ...judges.flatMap(({ unknown }) => unknown.map((sentence) => `not checked: ${sentence}`)),
-      ...findings.flatMap(({ wrong, said, sentence, examples }) =>
+      ...findings.flatMap(({ failures, occurrences, sentence, examples }) =>
         examples.map(
-          ({ event, text }) => `${wrong} of ${said} ${sentence}, event ${event}: ${text}`,
+          ({ event, text }) => `${failures} of ${occurrences} ${sentence}, event ${event}: ${text}`,
         ),
       ),
     ],

@@ -43,7 +43,7 @@ const hasAnswered = (scene: Scene, voter: string, candidate: string, voteGranted
 /** The candidate's log in the request that is being decided. */
 const askedWith = (scene: Scene) => {
   const asked = scene.taken('/request_vote', 'request') ?? scene.taken('/pre_vote', 'request');
-  if (asked === null) throw new Error('nobody has asked for a vote');
+  if (asked === null) throw new Error('no vote request arrives in this event');
   return asked.request;
 };
 

@@ -18,7 +18,7 @@ import { isShort } from './replication.js';
 /** The pre-vote request that a node reads. */
 const asked = (scene: Scene) => {
   const taken = scene.taken('/pre_vote', 'request');
-  if (taken === null) throw new Error('nobody has asked for a pre-vote');
+  if (taken === null) throw new Error('no PreVote arrives in this event');
   return taken.request;
 };
 
@@ -86,7 +86,7 @@ const hasLease = (scene: Scene, id: string) =>
 
 const isStill = ({ was, is }: Scene, id: string) => is(id).currentTerm === was(id).currentTerm;
 
-/** Claims about pre-votes, CheckQuorum, transfers and reads beyond Figure 2. */
+/** Claims about pre-votes, CheckQuorum, transfers and reads. */
 export const leadership: readonly Claim[] = [
   // Pre-vote
   claim(

@@ -25,11 +25,11 @@ const moved = (a: readonly string[], b: readonly string[]) =>
 
 const catchUpOf = ({ was, it }: Scene) => was(it).leadership?.beyond?.catchUp;
 
-/** The servers behind an election or a commit. */
+/** The servers that count towards an election or a commit. */
 const behind = (scene: Scene, f: { readonly node: string; readonly to?: number }) =>
   f.to === undefined ? scene.ballots(f.node) : scene.holders(f.node, f.to);
 
-/** For each reason, whether it speaks against the change that is asked for. */
+/** For each reason, whether it applies to the requested change. */
 export function objections(scene: Scene): Readonly<Record<ChangeRefusal, boolean>> {
   const { voters = [], learners = [] } = scene.command('reconfigure') ?? {};
   const { capabilities } = scene.before;
@@ -69,7 +69,7 @@ const REFUSALS = [
   'no-commit-in-term',
 ] as const;
 
-/** Claims about changes of members (§6, D§4). */
+/** Claims about membership changes (§6, D§4). */
 export const members: readonly Claim[] = [
   ...(['says-yes', 'says-no'] as const).map((text) =>
     claim(text, (scene, { voter }) => {

@@ -13,7 +13,7 @@ const isAbout = ({ exchange }: Scene, { from, to, path, leg }: MessageRef) =>
 
 /** The exchange of the event's message. */
 const exchangeIn = ({ exchange }: Scene): Exchange => {
-  if (exchange === null) throw new Error('nothing happens with a message');
+  if (exchange === null) throw new Error('this event has no message');
   return exchange;
 };
 

@@ -24,7 +24,7 @@ export function MistakeMark() {
       title={all}
       onClick={() => (isEdited ? raftarium.turnTo('code') : raftarium.openAbove('lab'))}
     >
-      {names.length < 2 ? all : words.top.mistakesOn(names.length)}
+      {names.length < 2 ? all : words.top.bugCount(names.length)}
     </button>
   );
 }

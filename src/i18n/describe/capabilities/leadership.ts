@@ -1,7 +1,7 @@
 import { say } from '../../texts.js';
 import { countedInBoth, ending, lastHeard, share, short, type Of } from './parts.js';
 
-/** Texts about what leaders and candidates do beyond Figure 2: pre-vote, CheckQuorum, transfer and reads. */
+/** Phrases about pre-vote, CheckQuorum, leadership transfer and reads. */
 export const leadership = {
   'pre-vote-started': (f: Of<'pre-vote-started'>) =>
     f.term <= f.currentTerm

@@ -6,7 +6,6 @@ const counting = <F extends { readonly learners: readonly string[] }>(f: F) => (
   count: f.learners.length,
 });
 
-/** What has changed in a node's configuration. */
 const changed = ({ node, how, configuration, before }: Of<'configured'>) => {
   const {
     voters: [voters = [], next],
@@ -37,7 +36,7 @@ const REASONS = {
   applied: 'counts-once-applied',
 } as const;
 
-/** Texts about changes of members (§6, D§4). */
+/** Phrases about membership changes (§6, D§4). */
 export const members = {
   'reconfigure-by-hand': (f: Of<'reconfigure-by-hand'>) => [
     say(f.by === 'you' ? 'you-reconfigure' : 'is-to-reconfigure', f),

@@ -1,7 +1,7 @@
 import { say } from '../../texts.js';
 import type { Of } from './parts.js';
 
-/** Texts about nodes that are not correct simulated ones: edited, buggy or real. */
+/** Phrases about nodes that are not correct simulated ones: edited, buggy or real. */
 export const otherRafts = {
   'lines-edited': (f: Of<'lines-edited'>) => {
     const count = Object.keys(f.edits).length;

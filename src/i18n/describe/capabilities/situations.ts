@@ -27,7 +27,7 @@ const enough = ({ lacking, count, needed }: Count) => {
 const about = <const Key extends string, S>(key: Key, ids: readonly string[], s: S) =>
   ids.length === 0 ? [] : [say(key, { ...s, ids, count: ids.length })];
 
-/** The count of an entry's copies, and what it lacks. */
+/** The leader's count of an entry's copies, and the servers that cannot add to it. */
 export const counted = (s: Awaited) => [
   say('confirmed-by', shared(s)),
   ...about('not-running', s.down, { node: s.leader }),
@@ -43,7 +43,7 @@ export const waitsFor = (s: Awaited) => {
     : say('waits-for-both', { ...s, first, second });
 };
 
-/** Texts about the situations that only capabilities cause. */
+/** Phrases about the situations that only capabilities cause. */
 export const capabilitySituationPhrases = {
   asking: (s: Of<'asking'>) => [say('asks-first', s), say('stays-in-term', s)],
   'handing-over': (s: Of<'handing-over'>) => [say('hands-over', s), say('takes-no-commands', s)],

@@ -7,7 +7,7 @@ const logAfter = (f: Of<'snapshot-installed'>) => {
   return f.discarded > 0 ? [say('replaces-log', f)] : [];
 };
 
-/** Texts about snapshots (§7) and client sessions (D§6.3). */
+/** Phrases about snapshots (§7) and client sessions (D§6.3). */
 export const snapshots = {
   'compact-by-hand': (f: Of<'compact-by-hand'>) => [
     say(f.by === 'you' ? 'you-compact' : 'is-to-compact', f),

@@ -1,7 +1,7 @@
 import type { Violation } from '../../../core/safety/safety.js';
 import { say } from '../../texts.js';
 
-/** What happened in a violation of each property, unless two values differ. */
+/** For violations in which no two values differ. */
 const HAPPENED = {
   'election-safety': 'two-leaders',
   'leader-append-only': 'rewrote-log',
@@ -10,7 +10,7 @@ const HAPPENED = {
   'state-machine-safety': 'applied-different',
 } as const;
 
-/** What happened, then the rule that it breaks. */
+/** The event, then the rule that it breaks. */
 export function violationPhrases({ property, nodes, term, index, first = 0, differs }: Violation) {
   const [a = '', b = a] = nodes;
   const about = { a, b, nodes: [...new Set([a, b])], term, index: index ?? 0 };

@@ -1,4 +1,4 @@
-/** Texts about leaders and reads beyond Figure 2. */
+/** No-ops, pre-vote, CheckQuorum, leadership transfer and reads. */
 export const leadership = {
   'stores-no-op': '{node} starts its term with an empty entry at index {index}.',
   'no-op-commits': 'Once that entry is committed, so is everything before it.',

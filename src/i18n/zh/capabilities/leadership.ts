@@ -1,4 +1,4 @@
-/** Texts about leaders and reads beyond Figure 2. */
+/** No-ops, pre-vote, CheckQuorum, leadership transfer and reads. */
 export const leadership = {
   'stores-no-op': '{node} 在任期开始时写入一个空操作条目，索引为 {index}',
   'no-op-commits': '空操作条目一提交，之前的条目也随之提交。',
