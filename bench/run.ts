@@ -6,6 +6,7 @@ import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
 import { measureLinks } from './link.js';
 import { measurePage } from './page.js';
+import { measureSearch } from './search.js';
 import { measureStrangers } from './strangers.js';
 import { measureTraces } from './traces.js';
 
@@ -13,6 +14,7 @@ import { measureTraces } from './traces.js';
 const groups: Readonly<Record<string, () => readonly Figure[] | Promise<readonly Figure[]>>> = {
   engine: measureEngine,
   history: measureHistory,
+  search: measureSearch,
   link: measureLinks,
   traces: measureTraces,
   page: measurePage,
