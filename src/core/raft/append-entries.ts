@@ -83,9 +83,9 @@ function acceptsEntries(turn: Turn, request: AppendEntries): boolean {
     entries: entries.length,
     from,
     stored,
+    ...(log.start > 0 && prevLogIndex <= log.start && { snapshot: log.start }),
   } as const;
-  if (log.start > 0 && prevLogIndex <= log.start) Object.assign(fact, { snapshot: log.start });
-  if (rules !== figure2 && !figure2.logMatches(log, rest.prevLogIndex, rest.prevLogTerm)) {
+  if (!figure2.logMatches(log, rest.prevLogIndex, rest.prevLogTerm)) {
     turn.tell({ ...fact, despite: 'no-match' });
   } else if (from + stored - 1 > prevLogIndex + entries.length) {
     turn.tell({ ...fact, despite: 'stored-already' });

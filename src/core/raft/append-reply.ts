@@ -16,14 +16,14 @@ export function receiveAppendReply(turn: Turn, answered: Answered): void {
   const { from, request, body } = answered;
   if (heedReply(turn, body.term, '/append_entries')) return;
   if (!isCurrentReply(turn, from, '/append_entries', request.term)) return;
-  if (turn.node.leadership?.beyond != null) noteContact(turn, from, answered.sentAt);
+  noteContact(turn, from, answered.sentAt);
   const { leadership, log } = turn.node;
   const next = leadership?.nextIndex[from];
   // A server can be removed while its reply is in flight.
   if (leadership === null || next === undefined) return;
   if (turn.rules.isSuccess(body)) acknowledge(turn, leadership, answered, next);
   else if (next > log.start) stepBack(turn, leadership, answered);
-  if (log.snapshot !== null) offerSnapshot(turn, from, answered.sentAt);
+  offerSnapshot(turn, from, answered.sentAt);
 }
 
 function acknowledge(turn: Turn, leadership: Leadership, answered: Answered, next: number): void {

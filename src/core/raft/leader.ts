@@ -40,17 +40,13 @@ export const NO_OP = '';
  * (§5.3).
  */
 export function sendHeartbeat(turn: Turn): void {
-  if (turn.node.leadership?.beyond != null) {
-    giveUpTransfer(turn);
-    stepDownAlone(turn);
-  }
+  giveUpTransfer(turn);
+  stepDownAlone(turn);
   const { id, currentTerm, leadership } = turn.node;
   if (leadership === null) return;
   if (followersOf(turn.node).length > 0)
     turn.tell({ kind: 'heartbeat-sent', rule: 'leaders-1', node: id, term: currentTerm });
-  const { nextIndex, matchIndex, sent, beyond } = leadership;
-  const heartbeatTimer = turn.heartbeatTimer();
-  turn.edit().leadership = { nextIndex, matchIndex, heartbeatTimer, sent, beyond };
+  turn.edit().leadership = { ...leadership, heartbeatTimer: turn.heartbeatTimer() };
   sendHeartbeats(turn);
 }
 

@@ -51,14 +51,13 @@ export class Log implements Iterable<Entry> {
   static readonly empty: Log = new Log(Sequence.empty, null, null);
 
   readonly #entries: Sequence<Entry>;
-  // Declared for the reason given at `Turn`.
-  declare readonly snapshot: Snapshot | null;
-  /** The index before the first entry: 0, or the snapshot's lastIncludedIndex. */
-  declare readonly start: number;
+  readonly snapshot: Snapshot | null;
   /** The latest configuration, committed or not. It changes with the entries, so the two cannot disagree. */
-  declare readonly configured: Configured | null;
+  readonly configured: Configured | null;
+  /** The index before the first entry: 0, or the snapshot's lastIncludedIndex. */
+  readonly start: number;
   /** The last index, whether an entry or the snapshot has it. */
-  declare readonly length: number;
+  readonly length: number;
 
   private constructor(
     entries: Sequence<Entry>,

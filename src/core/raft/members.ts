@@ -12,7 +12,14 @@ import { amend } from './follower-contact.js';
 import type { ChangeRefusal } from './capability-facts.js';
 import { replicate } from './leader.js';
 import type { Input } from './messages.js';
-import { configurationOf, termAt, type Indexes, type NodeId, type RaftNode } from './node.js';
+import {
+  configurationOf,
+  hasFixedMembers,
+  termAt,
+  type Indexes,
+  type NodeId,
+  type RaftNode,
+} from './node.js';
 import { canLead, followersOf } from './quorum.js';
 import type { Rules } from './rules.js';
 import type { Turn } from './step-context.js';
@@ -177,11 +184,12 @@ function continueCatchUp(turn: Turn): void {
 /** D§4.1: a follower goes by the latest configuration in its log, also after entries were deleted. */
 export function followConfiguration(turn: Turn, was: RaftNode): void {
   const { node, rules } = turn;
+  if (hasFixedMembers(was) && hasFixedMembers(node)) return;
   const [before, configuration] = [configurationOf(was), configurationOf(node)];
-  const text = formatConfiguration;
-  if (node.log !== was.log && text(configuration) !== text(before)) {
+  if (node.log !== was.log && formatConfiguration(configuration) !== formatConfiguration(before)) {
     const hadIt =
-      text(configurationOf(was, node.log.configured?.index ?? 0)) === text(configuration);
+      formatConfiguration(configurationOf(was, node.log.configured?.index ?? 0)) ===
+      formatConfiguration(configuration);
     tellConfigured(turn, before, hadIt ? 'fell-back' : 'received');
   }
   if (canLead(node, rules) === (node.electionTimer !== null)) return;

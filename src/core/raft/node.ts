@@ -202,28 +202,9 @@ export function onDisk(node: RaftNode): RaftNode {
 /** A node under construction. */
 export type NodeDraft = { -readonly [Field in keyof RaftNode]: RaftNode[Field] };
 
-/**
- * A copy that may be changed until it is returned. All fields are written out in the order of `emptyNode`, so that all
- * nodes have one hidden class in V8. Each spread in the source would create another one, which slows down every access
- * to a field several times.
- */
+/** A copy that may be changed until it is returned. */
 export function draftOf(node: RaftNode): NodeDraft {
-  return {
-    id: node.id,
-    peers: node.peers,
-    firstConfiguration: node.firstConfiguration,
-    currentTerm: node.currentTerm,
-    votedFor: node.votedFor,
-    log: node.log,
-    commitIndex: node.commitIndex,
-    lastApplied: node.lastApplied,
-    leaderId: node.leaderId,
-    electionTimer: node.electionTimer,
-    candidacy: node.candidacy,
-    leadership: node.leadership,
-    rememberedMatch: node.rememberedMatch,
-    leaderHeardAt: node.leaderHeardAt,
-  };
+  return { ...node };
 }
 
 /** Derived, because two stored fields that must agree will one day disagree. */

@@ -18,47 +18,37 @@ export const MAX_ENTRIES = 100;
  * flight.
  */
 export function sendEntries(turn: Turn, followers: readonly NodeId[]): void {
-  send(turn, followers, false);
+  for (const to of followers) sendAppendEntries(turn, to, false);
 }
 
 /** Leaders 1: the same for all followers, with an empty request if there is nothing to send. */
 export function sendHeartbeats(turn: Turn): void {
-  send(turn, followersOf(turn.node), true);
+  for (const to of followersOf(turn.node)) sendAppendEntries(turn, to, true);
 }
 
-function send(turn: Turn, followers: readonly NodeId[], isHeartbeat: boolean): void {
+function sendAppendEntries(turn: Turn, to: NodeId, isHeartbeat: boolean): void {
   const { node, at, rules } = turn;
   const { leadership, log } = node;
   if (leadership === null) return;
-  const { nextIndex, matchIndex, heartbeatTimer, beyond } = leadership;
-  let sent: Record<NodeId, Sent> | null = null;
-  let body: AppendEntries | null = null;
-  for (const to of followers) {
-    const next = nextIndex[to] ?? 1;
-    if (next <= log.start) {
-      // The entries are gone. If the follower rejects this heartbeat, it gets the snapshot.
-      if (isHeartbeat)
-        turn.send({ to, path: '/append_entries', body: requestAfter(node, log.start, []) });
-      continue;
-    }
-    const before = leadership.sent[to];
-    const isAgain = before !== undefined && before.upTo >= next;
-    const isOnItsWay = isAgain && !isLate(before, at);
-    const upTo = isOnItsWay ? next - 1 : Math.min(next - 1 + MAX_ENTRIES, log.length);
-    if (upTo < next && !isHeartbeat) continue;
-    // Followers that lack the same entries share one request body.
-    if (body?.prevLogIndex !== next - 1 || body.entries.length !== upTo + 1 - next) {
-      const missing = log.slice(next, upTo);
-      body = requestAfter(node, next - 1, isHeartbeat ? rules.heartbeatEntries(missing) : missing);
-    }
-    turn.send({ to, path: '/append_entries', body });
-    if (body.entries.length === 0) continue;
-    sent ??= { ...leadership.sent };
-    sent[to] = { upTo, since: isAgain ? before.since : at.now, at: at.now };
+  const nextIndex = leadership.nextIndex[to] ?? 1;
+  if (nextIndex <= log.start) {
+    // The entries are gone. If the follower rejects this heartbeat, it gets the snapshot.
+    if (isHeartbeat)
+      turn.send({ to, path: '/append_entries', body: requestAfter(node, log.start, []) });
+    return;
   }
-  if (sent !== null) {
-    turn.edit().leadership = { nextIndex, matchIndex, heartbeatTimer, sent, beyond };
-  }
+  const lastSent = leadership.sent[to];
+  const isResend = lastSent !== undefined && lastSent.upTo >= nextIndex;
+  const isInFlight = isResend && !isLate(lastSent, at);
+  const prevLogIndex = nextIndex - 1;
+  const upTo = isInFlight ? prevLogIndex : Math.min(prevLogIndex + MAX_ENTRIES, log.length);
+  if (upTo < nextIndex && !isHeartbeat) return;
+  const missing = log.slice(nextIndex, upTo);
+  const entries = isHeartbeat ? rules.heartbeatEntries(missing) : missing;
+  turn.send({ to, path: '/append_entries', body: requestAfter(node, prevLogIndex, entries) });
+  if (entries.length === 0) return;
+  const sent = { upTo, since: isResend ? lastSent.since : at.now, at: at.now };
+  turn.edit().leadership = { ...leadership, sent: { ...leadership.sent, [to]: sent } };
 }
 
 /** §5.1, "servers retry RPCs": entries without a reply after a heartbeat interval count as lost. */
@@ -95,13 +85,10 @@ export function advanceTo(
   const passesSnapshot =
     start > 0 && nextIndex > start && (leadership.nextIndex[follower] ?? 1) <= start;
   turn.edit().leadership = {
-    nextIndex: withValue(leadership.nextIndex, follower, nextIndex),
-    matchIndex: withValue(leadership.matchIndex, follower, matchIndex),
-    heartbeatTimer: leadership.heartbeatTimer,
-    sent: passesSnapshot
-      ? withValue(leadership.sent, follower, nothingSince(turn.at))
-      : leadership.sent,
-    beyond: leadership.beyond,
+    ...leadership,
+    nextIndex: { ...leadership.nextIndex, [follower]: nextIndex },
+    matchIndex: { ...leadership.matchIndex, [follower]: matchIndex },
+    ...(passesSnapshot && { sent: { ...leadership.sent, [follower]: nothingSince(turn.at) } }),
   };
 }
 
@@ -113,23 +100,10 @@ export function goBackTo(
   nextIndex: number,
 ): void {
   turn.edit().leadership = {
-    nextIndex: withValue(leadership.nextIndex, follower, nextIndex),
-    matchIndex: leadership.matchIndex,
-    heartbeatTimer: leadership.heartbeatTimer,
-    sent: withValue(leadership.sent, follower, nothingSince(turn.at)),
-    beyond: leadership.beyond,
+    ...leadership,
+    nextIndex: { ...leadership.nextIndex, [follower]: nextIndex },
+    sent: { ...leadership.sent, [follower]: nothingSince(turn.at) },
   };
 }
 
 const nothingSince = ({ now }: At): Sent => ({ upTo: 0, since: now, at: now });
-
-function withValue<T>(
-  values: Readonly<Record<NodeId, T>>,
-  follower: NodeId,
-  value: T,
-): Readonly<Record<NodeId, T>> {
-  // In two steps, because a computed key after a spread takes V8 twice as long.
-  const changed = { ...values };
-  changed[follower] = value;
-  return changed;
-}

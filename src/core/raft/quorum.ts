@@ -31,7 +31,6 @@ export function otherVotersOf(node: RaftNode, rules: Rules = figure2): readonly 
  * because its log may be needed (D§4.2.2).
  */
 export function canLead(node: RaftNode, rules: Rules = figure2): boolean {
-  if (hasFixedMembers(node)) return true;
   const { id, log, commitIndex } = node;
   const configuration = configurationOf(node);
   if (isVoter(configuration, id)) return true;

@@ -165,8 +165,8 @@ export const figure2: Rules = {
     if (entries.length === 0) return log;
     const conflict = firstConflict(log, prevLogIndex, entries);
     let stored = conflict === null ? log : log.truncate(conflict - 1);
-    const known = stored.length - prevLogIndex;
-    for (const entry of known === 0 ? entries : entries.slice(known)) stored = stored.append(entry);
+    const newEntries = entries.slice(stored.length - prevLogIndex);
+    for (const entry of newEntries) stored = stored.append(entry);
     return stored;
   },
 

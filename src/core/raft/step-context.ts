@@ -21,55 +21,39 @@ export interface SettledRead {
   readonly readIndex: number | null;
 }
 
-const NONE: never[] = [];
-
-/** Most steps have up to three facts or messages. A push onto such a list would reserve room for 17 more. */
-function withItem<T>(list: T[], item: T): T[] {
-  if (list.length === 0) return [item];
-  if (list.length === 1) return [list[0] as T, item];
-  if (list.length === 2) return [list[0] as T, list[1] as T, item];
-  list.push(item);
-  return list;
-}
-
-/** A step in progress, which collects the results during a call to `step`. It changes a copy of the node. */
+/** A step in progress: its time and rules, the node's state so far, and the results that it has collected. */
 export class Turn {
-  // `declare` leaves all assignments to the constructor. V8 runs field initializers in an extra call.
-  declare node: RaftNode;
-  declare sends: Send[];
-  declare facts: RaftFact[];
-  declare reads: SettledRead[];
-  declare reply: RaftReply | null;
-  declare readonly at: At;
-  declare readonly rules: Rules;
-  declare private readonly given: RaftNode;
+  readonly at: At;
+  readonly rules: Rules;
+  node: RaftNode;
+  reply: RaftReply | null = null;
+  readonly sends: Send[] = [];
+  readonly facts: RaftFact[] = [];
+  readonly reads: SettledRead[] = [];
+  readonly #original: RaftNode;
 
   constructor(node: RaftNode, at: At, rules: Rules) {
-    this.given = node;
-    this.node = node;
-    this.sends = NONE;
-    this.facts = NONE;
-    this.reads = NONE;
-    this.reply = null;
     this.at = at;
     this.rules = rules;
+    this.node = node;
+    this.#original = node;
   }
 
   tell(fact: RaftFact): void {
-    this.facts = withItem(this.facts, fact);
+    this.facts.push(fact);
   }
 
-  send(send: Send): void {
-    this.sends = withItem(this.sends, send);
+  send(request: Send): void {
+    this.sends.push(request);
   }
 
   settle(read: SettledRead): void {
-    this.reads = [...this.reads, read];
+    this.reads.push(read);
   }
 
-  /** Returns a copy of the node that may be changed. Read the old state before the first call. */
+  /** The node, for changing it. The first call makes a copy, so a step that changes nothing returns the same node. */
   edit(): NodeDraft {
-    if (this.node === this.given) this.node = draftOf(this.given);
+    if (this.node === this.#original) this.node = draftOf(this.#original);
     return this.node;
   }
 

@@ -3,7 +3,7 @@ import { receiveAppendReply } from './append-reply.js';
 import { receiveCommand, sendHeartbeat } from './leader.js';
 import { continueChange, followConfiguration, reconfigure } from './members.js';
 import type { At, Input, RaftRequest, ReplyInput } from './messages.js';
-import { hasFixedMembers, type RaftNode } from './node.js';
+import type { RaftNode } from './node.js';
 import { receivePreVote, receivePreVoteReply, startPreVote } from './pre-vote.js';
 import { receiveRead, settleReads } from './reads.js';
 import { receiveRequestVote, receiveVote, retryVotes, startElection } from './request-vote.js';
@@ -22,10 +22,9 @@ import { continueTransfer, startTransfer } from './transfer.js';
 export function step(node: RaftNode, input: Input, at: At, rules: Rules): Step {
   const turn = new Turn(node, at, rules);
   receiveInput(turn, input);
-  const isBeyond =
-    turn.node.leadership?.beyond != null || !hasFixedMembers(turn.node) || !hasFixedMembers(node);
-  if (isBeyond) continuePendingWork(turn, node);
-  return turn;
+  continuePendingWork(turn, node);
+  const { sends, reply, facts, reads } = turn;
+  return { node: turn.node, sends, reply, facts, reads };
 }
 
 function receiveInput(turn: Turn, input: Input): void {

@@ -23,7 +23,7 @@ export class Sequence<T> implements Iterable<T> {
   /** All items, or all but the last. */
   readonly #items: Pages<T>;
   readonly #last: T | undefined;
-  declare readonly length: number;
+  readonly length: number;
 
   private constructor(items: Pages<T>, length: number, last: T | undefined) {
     this.#items = items;
