@@ -213,7 +213,6 @@ class Compiler {
 
 type Comparison = keyof typeof ORDER;
 
-/** Each operator has a closure of its own, which V8 can optimise for its operands. */
 type Operators<T extends Type> = Record<
   string,
   (a: Compute<'number'>, b: Compute<'number'>) => Compute<T>

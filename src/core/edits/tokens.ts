@@ -38,7 +38,7 @@ const SPELLINGS: Readonly<Record<string, string>> = {
 };
 
 const PARTS =
-  /(?<space>\s+)|(?<number>\d+(?:\.\d+)?)|(?<name>[A-Za-z_]\w*)|(?<sign>[!=]==?|[<>]=|<>|&&|\|\||[-+*/()[\]{}<>=!,.|≥≤≠∈∉⌊⌋⌈⌉∧∨¬−–·×÷（），])/uy;
+  /(?<space>\s+)|(?<number>\d+(?:\.\d+)?)|(?<name>[A-Za-z_]\w*)|(?<sign>[!=]==?|[<>]=|<>|&&|\|\||[-+*/()[\]{}<>=!,.|≥≤≠∈∉⌊⌋⌈⌉∧∨¬−–·×÷（），])/u;
 
 /** Splits an expression into words, numbers and signs. */
 export function tokensOf(text: string): readonly Token[] {
@@ -46,15 +46,16 @@ export function tokensOf(text: string): readonly Token[] {
   if (text.trim() === '') throw new Wrong(all, { kind: 'empty' });
   if (text.length > MAX_LENGTH) throw new Wrong(all, { kind: 'too-long', most: MAX_LENGTH });
   const tokens: Token[] = [];
+  // A sticky pattern remembers its position, so each call has its own.
+  const pattern = new RegExp(PARTS, 'uy');
   let from = 0;
   while (from < text.length) {
-    PARTS.lastIndex = from;
-    const groups = PARTS.exec(text)?.groups;
+    const groups = pattern.exec(text)?.groups;
     if (groups === undefined) {
       const sign = String.fromCodePoint(text.codePointAt(from) ?? 0);
       throw new Wrong({ from, to: from + sign.length }, { kind: 'strange', sign });
     }
-    const to = PARTS.lastIndex;
+    const to = pattern.lastIndex;
     const written = text.slice(from, to);
     const spelling = Object.hasOwn(SPELLINGS, written) ? SPELLINGS[written] : undefined;
     if (groups['space'] === undefined) {

@@ -359,15 +359,7 @@ function after({ node, from, to }: Of<'committed' | 'commit-learned' | 'applied'
   return { node, from: from + 1, to };
 }
 
-/** A map, because V8 finds one of so many properties more slowly. It is read several times for each event. */
-const ROWS = new Map<string, unknown>(
-  // Written out, so that all rows have one hidden class.
-  Object.entries(TRAITS).map(([kind, { weight, topic, mark, entries, does }]) => [
-    kind,
-    { weight, topic, mark, entries, does },
-  ]),
-);
-export const traitsOf = ({ kind }: Fact): Row<Fact> => ROWS.get(kind) as Row<Fact>;
+const traitsOf = ({ kind }: Fact): Row<Fact> => TRAITS[kind] as Row<Fact>;
 
 /** A trait of a fact. */
 export function traitOf<T extends Exclude<keyof Traits, 'does'>>(fact: Fact, trait: T): Traits[T] {

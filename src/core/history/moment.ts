@@ -6,7 +6,7 @@ import type { Timed } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
 import { beginsCluster, createWorld, type Origin, type World } from '../simulation/world.js';
 import { beginTimeline, withLanes, withMark, type Timeline } from './timeline.js';
-import { traitOf, traitsOf } from './fact-traits.js';
+import { traitOf } from './fact-traits.js';
 import { countVotes, type Votes } from './votes.js';
 
 /** A fact with its time in ms and the number of its event. */
@@ -64,20 +64,16 @@ export function remember(moment: Moment, world: World): Moment {
 export function noted(moment: Moment, world: World, safety: Safety): Moment {
   let { votes, timeline, feed, answers } = moment;
   if (beginsCluster(world)) votes = Sequence.empty;
-  const { facts } = world.event;
   let isRoutine = true;
-  for (let i = 0; i < facts.length; i++) {
-    const fact = facts[i] as Fact;
-    // Looked up once, because this runs for every fact.
-    const traits = traitsOf(fact);
-    const weight = typeof traits.weight === 'function' ? traits.weight(fact) : traits.weight;
+  for (const fact of world.event.facts) {
+    const weight = traitOf(fact, 'weight');
     if (weight === null) continue;
     isRoutine = false;
-    if (traits.topic === 'elections') votes = countVotes(votes, fact, world.time, world);
+    if (traitOf(fact, 'topic') === 'elections') votes = countVotes(votes, fact, world.time, world);
     const told = { at: world.time, event: world.events, fact };
     if (weight > 0) {
       feed = feed.append(told);
-      if (traits.mark !== null) timeline = withMark(timeline, traitOf(fact, 'mark'), world);
+      timeline = withMark(timeline, traitOf(fact, 'mark'), world);
     } else if (fact.kind === 'client-answered') answers = answers.append(told);
   }
   // Routine heartbeats change no role or term.

@@ -45,22 +45,20 @@ export function beginTimeline(world: World): Timeline {
 
 /** The timeline after an event; the same object if no node has changed its term or role. */
 export function withLanes(timeline: Timeline, world: World): Timeline {
-  const { marks } = timeline;
   const lanes = drawLanes(timeline.lanes, world);
   // The lanes show the leader of each term, so unchanged lanes mean an unchanged reign.
   return lanes === timeline.lanes
     ? timeline
-    : { lanes, reigns: drawReign(timeline.reigns, world), marks };
+    : { ...timeline, lanes, reigns: drawReign(timeline.reigns, world) };
 }
 
 /** Adds a mark for this event, unless its kind is null. */
 export function withMark(timeline: Timeline, kind: MarkKind | null, world: World): Timeline {
   if (kind === null) return timeline;
-  const { lanes, reigns } = timeline;
   const marks = timeline.marks.slice();
   const row = MARKS.indexOf(kind);
   marks[row] = (marks[row] ?? Sequence.empty).append({ at: world.time, event: world.events });
-  return { lanes, reigns, marks };
+  return { ...timeline, marks };
 }
 
 function drawLanes(lanes: Timeline['lanes'], world: World): Timeline['lanes'] {

@@ -35,14 +35,6 @@ export type Parsed =
  * keys and values cannot contain white space.
  */
 export function parseCommand(text: string): Parsed {
-  if (last.text !== text) last = { text, parsed: read(text) };
-  return last.parsed;
-}
-
-/** Cache of the last command, because the same text is usually parsed again at once to carry it out. */
-let last: { readonly text: string; readonly parsed: Parsed } = { text: '', parsed: read('') };
-
-function read(text: string): Parsed {
   const parsed = readAsWritten(text);
   if (parsed.ok || parsed.error === 'empty' || parsed.error === 'too-long') return parsed;
   const plain = halfWidth(text);
@@ -66,23 +58,18 @@ export function halfWidth(text: string): string {
     .replaceAll('\u3000', ' ');
 }
 
+/** A verb, a key, an optional equals sign, a value, and anything after it. Each part can be empty. */
+const COMMAND_PATTERN = /^([^\s=]*)\s*([^\s=]*)\s*=?\s*([^\s=]*)(.*)$/s;
+
 function readAsWritten(text: string): Parsed {
   const trimmed = text.trim();
   if (trimmed === '') return { ok: false, error: 'empty' };
-  const verbEnd = wordEnd(trimmed, 0);
-  const keyStart = spaceEnd(trimmed, verbEnd);
-  const keyEnd = wordEnd(trimmed, keyStart);
-  const equals = spaceEnd(trimmed, keyEnd);
-  const valueStart = trimmed.charCodeAt(equals) === EQUALS ? spaceEnd(trimmed, equals + 1) : equals;
-  const valueEnd = wordEnd(trimmed, valueStart);
-  const verb = verbOf(trimmed.slice(0, verbEnd));
-  const key = trimmed.slice(keyStart, keyEnd);
-  const value = trimmed.slice(valueStart, valueEnd);
+  const [, word = '', key = '', value = '', rest = ''] = COMMAND_PATTERN.exec(trimmed) ?? [];
+  const verb = verbOf(word);
   if (verb === null) return { ok: false, error: 'unknown-verb' };
   if (key === '') return { ok: false, error: 'no-key' };
   const hasValue = verb === 'SET' || verb === 'ADD';
-  if (valueEnd < trimmed.length || (!hasValue && value !== ''))
-    return { ok: false, error: 'extra' };
+  if (rest !== '' || (!hasValue && value !== '')) return { ok: false, error: 'extra' };
   if (verb === 'SET' && value === '') return { ok: false, error: 'no-value' };
   if (verb === 'ADD' && !isWholeNumber(value)) return { ok: false, error: 'no-number' };
   const command: Command = hasValue ? { do: verb, key, value } : { do: verb, key };
@@ -94,37 +81,11 @@ function readAsWritten(text: string): Parsed {
 
 export const isWholeNumber = (text: string): boolean => /^[+-]?\d+$/.test(text);
 
+const VERBS = ['SET', 'ADD', 'GET', 'DEL'] as const;
+
 function verbOf(word: string): Command['do'] | null {
-  if (word === 'SET' || word === 'GET' || word === 'DEL' || word === 'ADD') return word;
-  const verb = word.toUpperCase();
-  return verb === word ? null : verbOf(verb);
+  return VERBS.find((verb) => verb === word.toUpperCase()) ?? null;
 }
-
-/**
- * Finds the end of a word: white space or an equals sign. Twice as fast as a regular expression, which matters because
- * every node parses every entry of its log.
- */
-function wordEnd(text: string, start: number): number {
-  let end = start;
-  while (end < text.length && text.charCodeAt(end) !== EQUALS && !isSpace(text, end)) end++;
-  return end;
-}
-
-function spaceEnd(text: string, start: number): number {
-  let end = start;
-  while (end < text.length && isSpace(text, end)) end++;
-  return end;
-}
-
-function isSpace(text: string, index: number): boolean {
-  const code = text.charCodeAt(index);
-  if (code === SPACE) return true;
-  return (code < SPACE || code > LAST_ASCII) && text.charAt(index).trim() === '';
-}
-
-const EQUALS = '='.charCodeAt(0);
-const SPACE = ' '.charCodeAt(0);
-const LAST_ASCII = 127;
 
 /** The only form in which a command is stored: `SET x = 5`, `ADD x 1`, `GET x`, `DEL x`. */
 export function formatCommand(command: Command): string {

@@ -1,13 +1,5 @@
 import { termAt, type Log, type RaftNode } from '../raft/node.js';
-import {
-  agrees,
-  broken,
-  holds,
-  remembering,
-  type Safety,
-  type Settled,
-  type Sight,
-} from './safety-state.js';
+import { agrees, broken, holds, type Safety, type Settled, type Sight } from './safety-state.js';
 
 /**
  * Logs that were compared with everything applied up to an entry, and agree with it. A cache: restarted nodes apply
@@ -52,7 +44,7 @@ export function checkApply(safety: Safety, was: RaftNode, is: RaftNode, world: S
     const entry = index <= is.log.length ? is.log.at(index) : { term: 0, command: '' };
     if (index > seen.applied.length) {
       const settled = { entry, node: is.id, term: is.currentTerm };
-      seen = remembering(seen, { applied: seen.applied.append(settled) });
+      seen = { ...seen, applied: seen.applied.append(settled) };
     } else if (!agrees(seen.applied.at(index), entry)) {
       const first = seen.applied.at(index).node;
       seen = broken(seen, world, 'state-machine-safety', [first, is.id], entry.term, index);

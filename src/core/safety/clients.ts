@@ -4,7 +4,6 @@ import { sessionOf } from '../server/state.js';
 import type { Fact } from '../simulation/facts.js';
 import {
   broken,
-  remembering,
   UNSEEN,
   type Clients,
   type Safety,
@@ -12,8 +11,10 @@ import {
   type Sighted,
 } from './safety-state.js';
 
-const noting = (safety: Safety, part: Partial<Clients>) =>
-  remembering(safety, { clients: { ...safety.clients, ...part } });
+const noting = (safety: Safety, part: Partial<Clients>): Safety => ({
+  ...safety,
+  clients: { ...safety.clients, ...part },
+});
 
 /**
  * With snapshots and sessions, the same entries no longer imply the same state, so the states are compared too.
@@ -28,9 +29,7 @@ export function checkState(safety: Safety, before: Safety, server: Sighted, worl
   const first = safety.applied.at(index);
   if (first === UNSEEN) return safety;
   if (index > before.applied.length) {
-    const seen = remembering(safety, {
-      applied: safety.applied.with(index, { ...first, machine }),
-    });
+    const seen = { ...safety, applied: safety.applied.with(index, { ...first, machine }) };
     return checkOnce(seen, before.applied.length + 1, server, world);
   }
   const other = first.machine ?? machine;

@@ -137,19 +137,7 @@ export function broken(
     index,
     ...details,
   };
-  return remembering(safety, { violations: [...safety.violations, violation] });
-}
-
-/** Fields are written out for the reason given at a node's `draftOf`. */
-export function remembering(safety: Safety, part: Partial<Safety>): Safety {
-  return {
-    leaders: part.leaders ?? safety.leaders,
-    stored: part.stored ?? safety.stored,
-    committed: part.committed ?? safety.committed,
-    applied: part.applied ?? safety.applied,
-    clients: part.clients ?? safety.clients,
-    violations: part.violations ?? safety.violations,
-  };
+  return { ...safety, violations: [...safety.violations, violation] };
 }
 
 /** Stands for an entry that was already in a snapshot when the check first saw a real cluster. */

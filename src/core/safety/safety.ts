@@ -8,7 +8,6 @@ import {
   broken,
   holds,
   nothingSeen,
-  remembering,
   UNSEEN,
   type Elected,
   type Safety,
@@ -36,7 +35,7 @@ export function seenIn(world: World, disks: readonly Pick<FirstDisk, 'committed'
     const stored = checkLogMatching(upToSnapshot(seen, node), emptied(node), node, world);
     const committed = withSettled(stored.committed, node, disks[i]?.committed ?? 0);
     const applied = withSettled(stored.applied, node, node.lastApplied);
-    return remembering(stored, { committed, applied });
+    return { ...stored, committed, applied };
   }, nothingSeen);
 }
 
@@ -88,11 +87,12 @@ function upToSnapshot(safety: Safety, { log }: RaftNode): Safety {
     return all;
   };
   const { stored, committed, applied } = safety;
-  return remembering(safety, {
+  return {
+    ...safety,
     stored: filled(stored, []),
     committed: filled(committed, UNSEEN),
     applied: filled(applied, UNSEEN),
-  });
+  };
 }
 
 function observeNode(safety: Safety, was: RaftNode, is: RaftNode, world: Sight): Safety {
@@ -130,7 +130,7 @@ function checkElection(safety: Safety, leader: RaftNode, world: Sight): Safety {
     const by = safety.committed.at(lacks).node;
     seen = broken(seen, world, 'leader-completeness', [by, id], term, lacks);
   }
-  return remembering(seen, { leaders: withLeader(seen, { node: id, term, log }) });
+  return { ...seen, leaders: withLeader(seen, { node: id, term, log }) };
 }
 
 /** The leaders from a term on. */
@@ -165,7 +165,7 @@ function checkCommit(safety: Safety, leader: RaftNode, world: Sight): Safety {
   let seen = safety;
   for (let index = safety.committed.length + 1; index <= leader.commitIndex; index++) {
     const settled = { entry: log.at(index), node, term };
-    seen = remembering(seen, { committed: seen.committed.append(settled) });
+    seen = { ...seen, committed: seen.committed.append(settled) };
     for (const other of later) {
       if (holds(other.log, index, settled)) continue;
       seen = broken(seen, world, 'leader-completeness', [node, other.node], other.term, index);
@@ -192,7 +192,7 @@ function checkLogMatching(safety: Safety, was: RaftNode, is: RaftNode, world: Si
       const all = [...known, { entry, previousTerm, node: is.id }];
       const stored =
         index <= seen.stored.length ? seen.stored.with(index, all) : seen.stored.append(all);
-      seen = remembering(seen, { stored });
+      seen = { ...seen, stored };
     } else if (!sameEntry(twin.entry, entry) || twin.previousTerm !== previousTerm) {
       seen = broken(seen, world, 'log-matching', [twin.node, is.id], entry.term, index);
     }

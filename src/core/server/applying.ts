@@ -6,7 +6,7 @@ import { execute, sessionOf, type Executed } from './state.js';
 import type { Answer, Served, Server, Waiting } from './server.js';
 
 /** A value under construction. */
-export type Made<T> = { -readonly [Field in keyof T]: T[Field] };
+type Made<T> = { -readonly [Field in keyof T]: T[Field] };
 export type ServedDraft = Made<Omit<Served, 'server'>> & { readonly server: Made<Server> };
 
 /** A restarted server applies this many of its last entries one by one, and takes the rest from a checkpoint. */

@@ -1,9 +1,8 @@
 import { Log } from '../raft/log.js';
 import type { At, Input } from '../raft/messages.js';
-import type { RaftNode } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { step } from '../raft/step.js';
-import { applyEntries, type Made, type ServedDraft } from './applying.js';
+import { applyEntries, type ServedDraft } from './applying.js';
 import { stateAt } from './checkpoints.js';
 import type { SettledRead, Step } from '../raft/step-context.js';
 import { readFrom, wayOf } from './reads.js';
@@ -11,8 +10,6 @@ import { emptyState, stateOf, type State } from './state.js';
 import type { Answer, ClientReply, Served, Server, ServerInput } from './server.js';
 
 type ClientInput = Extract<ServerInput, { kind: 'command' }>;
-
-const NONE: readonly never[] = [];
 
 /** Takes a running server through one input. Pure, like `step`. */
 export function serve(server: Server, input: ServerInput, at: At, rules: Rules): Served {
@@ -41,9 +38,9 @@ function withData(server: Server, wanted: number | undefined, rules: Rules): Inp
 /** Passes on the results of the node's step, with what follows for the state machine and the clients. */
 function carryOn(server: Server, taken: Step, rules: Rules, client?: ClientInput): Served {
   const { node, sends, reply, facts, reads } = taken;
-  // Most replies change nothing. Taking a command or applying an entry always changes the node.
-  const next = node === server.node ? server : withNode(server, node);
-  const served: ServedDraft = { server: next, sends, reply, answers: NONE, forward: null, facts };
+  // An unchanged server stays the same object. Taking a command or applying an entry always changes the node.
+  const next = node === server.node ? server : { ...server, node };
+  const served: ServedDraft = { server: next, sends, reply, answers: [], forward: null, facts };
   if (client !== undefined) takeCommand(served, client, server.node.log);
   // A snapshot that comes with a request is the leader's.
   if (reply !== null && node.log.snapshot !== server.node.log.snapshot) {
@@ -52,12 +49,8 @@ function carryOn(server: Server, taken: Step, rules: Rules, client?: ClientInput
   } else if (node.lastApplied !== server.node.lastApplied) {
     applyEntries(served, server.node.lastApplied, rules);
   }
-  if (reads.length > 0) answerReads(served, reads);
-  if (
-    server.waiting.length > 0 &&
-    node.leadership === null &&
-    facts.some(({ kind }) => kind === 'stepped-down')
-  ) {
+  answerReads(served, reads);
+  if (node.leadership === null && facts.some(({ kind }) => kind === 'stepped-down')) {
     leaveClients(served, Infinity);
   }
   return served;
@@ -78,7 +71,7 @@ function serveClient(server: Server, input: ClientInput, at: At, rules: Rules): 
       lastApplied,
     } as const;
     const answers = [{ call, status: 200, body } as const];
-    return { server, sends: NONE, reply: null, answers, forward: null, facts: [fact] };
+    return { server, sends: [], reply: null, answers, forward: null, facts: [fact] };
   }
   const read = { kind: 'read', call, command, by } as const;
   return carryOn(server, step(server.node, read, at, rules), rules, input);
@@ -138,10 +131,4 @@ function leaveClients(served: ServedDraft, upTo: number): void {
     }));
   served.answers = [...served.answers, ...left];
   server.waiting = server.waiting.filter(({ index }) => index > upTo);
-}
-
-/** Fields are written out for the reason given at `draftOf`. */
-function withNode(server: Server, node: RaftNode): Made<Server> {
-  const { id, status, machine, sessions, waiting, panic } = server;
-  return { id, status, node, machine, sessions, waiting, panic };
 }

@@ -207,8 +207,7 @@ function request(world: World, draft: Draft, asked: Extract<Command, { do: 'requ
       abandoned: false,
       onBehalfOf: null,
     };
-    const fact = { kind: 'client-asked', call: exchange.id, node: id, command } as const;
-    draft.tell((read ?? client) === undefined ? fact : { ...fact, ...body });
+    draft.tell({ kind: 'client-asked', call: exchange.id, node: id, ...body });
     if (exchange.held) draft.put(exchange);
     else if (status === 'down') draft.replyWith(exchange, failed('connection-refused'));
     else serveClient(draft, exchange, index);

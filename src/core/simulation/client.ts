@@ -5,15 +5,5 @@ import { CLIENT, type ClientExchange } from './exchange.js';
 export function serveClient(draft: Draft, exchange: ClientExchange, index: number): void {
   draft.put(exchange);
   const { id: call, from, request } = exchange;
-  const input = {
-    kind: 'command',
-    call,
-    command: request.command,
-    forwarded: from !== CLIENT,
-  } as const;
-  // Most requests have only a command, and a spread is slow.
-  draft.serve(
-    index,
-    (request.read ?? request.client) === undefined ? input : { ...input, ...request },
-  );
+  draft.serve(index, { kind: 'command', call, forwarded: from !== CLIENT, ...request });
 }

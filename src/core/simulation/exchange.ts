@@ -60,31 +60,6 @@ export type VoteExchange = Exchange<'/request_vote'>;
 export type AppendExchange = Exchange<'/append_entries'>;
 export type ClientExchange = Exchange<'/request'>;
 
-/** An exchange under construction. */
-export type ExchangeDraft = { -readonly [Field in keyof Exchange]: Exchange[Field] };
-
-/**
- * A copy that may be changed until it is in the list. Fields are written out for the reason given at a node's
- * `draftOf`.
- */
-export function draftOf(exchange: Exchange): ExchangeDraft {
-  return {
-    id: exchange.id,
-    from: exchange.from,
-    to: exchange.to,
-    path: exchange.path,
-    request: exchange.request,
-    sentAt: exchange.sentAt,
-    arrivesAt: exchange.arrivesAt,
-    reply: exchange.reply,
-    phase: exchange.phase,
-    lost: exchange.lost,
-    held: exchange.held,
-    abandoned: exchange.abandoned,
-    onBehalfOf: exchange.onBehalfOf,
-  };
-}
-
 /** The caller of exchanges from outside the cluster. */
 export const CLIENT = 'client';
 

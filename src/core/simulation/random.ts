@@ -35,8 +35,6 @@ function mix(hash: number, value: number): number {
 }
 
 /** Maps a random value from 0 to 1 to a whole number between `min` and `max`, both included. */
-export function within(range: readonly [number, number], drawn: number): number {
-  // Not `[min, max]`, which would create an iterator for every value.
-  const { 0: min, 1: max } = range;
+export function within([min, max]: readonly [number, number], drawn: number): number {
   return min + Math.floor(drawn * (max - min + 1));
 }

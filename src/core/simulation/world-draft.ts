@@ -6,7 +6,6 @@ import { crash, lostSince, withoutNewest } from '../server/server.js';
 import type { Actor } from './command.js';
 import {
   CLIENT,
-  draftOf,
   dueAt,
   isWithReceiver,
   type ClientExchange,
@@ -17,45 +16,32 @@ import {
 } from './exchange.js';
 import type { Fact, MessageRef } from './facts.js';
 import { draw, Purpose, within } from './random.js';
-import { timing, UsualTiming } from './timing.js';
-import {
-  linkName,
-  nothingOdd,
-  rulesOf,
-  type Event,
-  type LinkQuality,
-  type World,
-} from './world.js';
+import { timing } from './timing.js';
+import { linkName, rulesOf, type Event, type World } from './world.js';
 
 /** The parts of a world that only commands change. */
 export type Changes = Partial<
   Pick<World, 'edits' | 'settings' | 'cuts' | 'oddities' | 'stream' | 'weather'>
 >;
 
-const NO_FACTS: readonly Fact[] = [];
-
-const DIGIT_ONE = '1'.charCodeAt(0);
-
 /**
  * The next world under construction. It exists for one event and copies the parts that change, so worlds are immutable.
  */
 export class Draft {
-  // Declared for the reason given at `Turn`.
-  declare facts: readonly Fact[];
-  declare servers: readonly Server[];
-  declare readonly exchanges: Exchange[];
-  declare readonly now: number;
+  readonly now: number;
   /** The source of this event's command, if it has one. */
-  declare readonly by: Actor;
-  declare private readonly base: World;
-  declare private nextExchangeId: number;
+  readonly by: Actor;
+  servers: readonly Server[];
+  readonly exchanges: Exchange[];
+  readonly facts: Fact[] = [];
+  private readonly base: World;
+  private nextExchangeId: number;
 
   constructor(base: World, now: number, by: Actor = 'you') {
     this.base = base;
     this.now = now;
     this.by = by;
     this.servers = base.servers;
-    this.facts = NO_FACTS;
     this.exchanges = base.exchanges.slice();
     this.nextExchangeId = base.nextExchangeId;
   }
@@ -84,39 +70,24 @@ export class Draft {
   }
 
   tell(fact: Fact): void {
-    this.facts = this.facts.length === 0 ? [fact] : [...this.facts, fact];
-  }
-
-  private tellAll(facts: readonly Fact[]): void {
-    this.facts = this.facts.length === 0 ? facts : [...this.facts, ...facts];
+    this.facts.push(fact);
   }
 
   indexOf(id: NodeId): number {
-    // The digit of a name such as S3 usually gives its position, which saves a search for every message.
-    const usual = id.charCodeAt(1) - DIGIT_ONE;
-    if (this.servers[usual]?.id === id) return usual;
-    let index = this.servers.length - 1;
-    while (index >= 0 && (this.servers[index] as Server).id !== id) index--;
-    return index;
+    return this.servers.findIndex((server) => server.id === id);
   }
 
   // Processes
 
   setServer(index: number, server: Server): void {
-    if (server === this.servers[index]) return;
-    const servers = this.servers.slice();
-    servers[index] = server;
-    this.servers = servers;
+    if (server !== this.servers[index]) this.servers = this.servers.with(index, server);
   }
 
   /** The clock and random values for a server, by its index. */
   timing(index: number): At {
     const { seed, settings, oddities } = this.base;
-    const rate =
-      oddities === nothingOdd ? undefined : oddities.clocks[(this.servers[index] as Server).id];
-    return rate === undefined
-      ? new UsualTiming(seed, settings, index, this.now)
-      : timing(seed, settings, index, this.now, rate);
+    const { id } = this.servers[index] as Server;
+    return timing(seed, settings, index, this.now, oddities.clocks[id]);
   }
 
   /** Passes an input to a server, then sends its messages and replies. */
@@ -130,18 +101,13 @@ export class Draft {
       return null;
     }
     this.setServer(index, served.server);
-    this.tellAll(served.facts);
-    const { sends, answers, forward } = served;
-    if (sends.length + answers.length > 0 || forward !== null) this.sendAll(index, served);
-    return served;
-  }
-
-  private sendAll(index: number, served: Served): void {
-    for (const send of served.sends) this.send(index, send, null);
+    for (const fact of served.facts) this.tell(fact);
+    for (const send of served.sends) this.send(server.id, send, null);
     for (const { call, status, body } of served.answers) {
       this.answer(call, { status, body, failure: null });
     }
-    if (served.forward !== null) this.forward(index, served.forward);
+    if (served.forward !== null) this.forward(server.id, served.forward);
+    return served;
   }
 
   /** Crashes the process by command; its newest `entries` are lost. */
@@ -185,13 +151,7 @@ export class Draft {
 
   // Messages
 
-  private send(
-    index: number,
-    { to, path, body }: Send | PassedOn,
-    onBehalfOf: number | null,
-  ): void {
-    const from = (this.servers[index] as Server).id;
-    const toIndex = this.indexOf(to);
+  private send(from: NodeId, { to, path, body }: Send | PassedOn, onBehalfOf: number | null): void {
     this.put({
       id: this.newExchangeId(),
       from,
@@ -199,20 +159,19 @@ export class Draft {
       path,
       request: body,
       sentAt: this.now,
-      arrivesAt: this.now + this.latency(index, toIndex),
+      arrivesAt: this.now + this.latency(from, to),
       reply: null,
       phase: 'request',
-      lost: this.lossOn(index, toIndex),
+      lost: this.lossOn(from, to),
       held: false,
       abandoned: false,
       onBehalfOf,
     } as Exchange);
   }
 
-  private forward(index: number, { call, to, ...request }: Forward): void {
-    const node = (this.servers[index] as Server).id;
+  private forward(node: NodeId, { call, to, ...request }: Forward): void {
     this.tell({ kind: 'client-forwarded', call, node, leader: to, command: request.command });
-    this.send(index, { to, path: '/request', body: request }, call);
+    this.send(node, { to, path: '/request', body: request }, call);
   }
 
   /** Sends a reply or a failure to the caller of an exchange that was taken out of the list. */
@@ -223,21 +182,15 @@ export class Draft {
       this.tellClient(exchange, answer);
       return;
     }
-    const from = this.indexOf(exchange.to);
-    const to = this.indexOf(exchange.from);
-    const reply = {
-      status: answer.status,
-      body: answer.body,
-      failure: answer.failure,
-      sentAt: this.now,
-      arrivesAt: this.now + this.latency(from, to),
-    };
-    const replied = draftOf(exchange);
-    replied.reply = reply as Exchange['reply'];
-    replied.phase = 'reply';
-    replied.lost = this.lossOn(from, to);
-    replied.held = false;
-    this.put(replied as Exchange);
+    const { from: caller, to: callee } = exchange;
+    const arrivesAt = this.now + this.latency(callee, caller);
+    this.put({
+      ...exchange,
+      reply: { ...answer, sentAt: this.now, arrivesAt },
+      phase: 'reply',
+      lost: this.lossOn(callee, caller),
+      held: false,
+    } as Exchange);
   }
 
   /** Answers a client's call by its number; ignores calls that nobody waits for. */
@@ -271,23 +224,13 @@ export class Draft {
   /** Inserts an exchange by its due time; at equal times, the older one comes first. */
   put(exchange: Exchange): void {
     const due = dueAt(exchange);
-    const { exchanges } = this;
-    let at = exchanges.push(exchange) - 1;
-    for (; at > 0; at--) {
-      const before = exchanges[at - 1] as Exchange;
-      if (dueAt(before) <= due) break;
-      exchanges[at] = before;
-    }
-    exchanges[at] = exchange;
+    const position = this.exchanges.findLastIndex((other) => dueAt(other) <= due) + 1;
+    this.exchanges.splice(position, 0, exchange);
   }
 
-  /** Removes an exchange, which is usually the first. */
   take(exchange: Exchange): void {
-    const { exchanges } = this;
-    const at = exchanges.indexOf(exchange);
-    if (at < 0) return;
-    for (let i = at + 1; i < exchanges.length; i++) exchanges[i - 1] = exchanges[i] as Exchange;
-    exchanges.pop();
+    const position = this.exchanges.indexOf(exchange);
+    if (position >= 0) this.exchanges.splice(position, 1);
   }
 
   replace(exchange: Exchange, by: Exchange): void {
@@ -295,26 +238,22 @@ export class Draft {
     this.put(by);
   }
 
-  private latency(from: number, to: number): number {
-    const { seed, settings } = this.base;
-    const latency = this.quality(from, to)?.latency ?? settings.latency;
-    return within(latency, draw(seed, Purpose.latency, from, to, this.now));
+  private latency(from: NodeId, to: NodeId): number {
+    const { settings, oddities } = this.base;
+    const latency = oddities.links[linkName(from, to)]?.latency ?? settings.latency;
+    return within(latency, this.randomOnLink(Purpose.latency, from, to));
   }
 
-  private lossOn(from: number, to: number): Loss | null {
-    const { seed, settings, cuts } = this.base;
-    if (cuts.length > 0 && cuts.includes(this.link(from, to))) return 'cut';
-    const loss = this.quality(from, to)?.loss ?? settings.loss;
-    return loss > 0 && draw(seed, Purpose.loss, from, to, this.now) < loss ? 'chance' : null;
+  private lossOn(from: NodeId, to: NodeId): Loss | null {
+    const { settings, cuts, oddities } = this.base;
+    const link = linkName(from, to);
+    if (cuts.includes(link)) return 'cut';
+    const loss = oddities.links[link]?.loss ?? settings.loss;
+    return this.randomOnLink(Purpose.loss, from, to) < loss ? 'chance' : null;
   }
 
-  private quality(from: number, to: number): LinkQuality | undefined {
-    const { oddities } = this.base;
-    return oddities === nothingOdd ? undefined : oddities.links[this.link(from, to)];
-  }
-
-  private link(from: number, to: number): string {
-    return linkName((this.servers[from] as Server).id, (this.servers[to] as Server).id);
+  private randomOnLink(purpose: Purpose, from: NodeId, to: NodeId): number {
+    return draw(this.base.seed, purpose, this.indexOf(from), this.indexOf(to), this.now);
   }
 }
 

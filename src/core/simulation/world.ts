@@ -1,7 +1,6 @@
 import type { Edits } from '../edits/lines.js';
 import { NO_EDITS, withEdits } from '../edits/with-edits.js';
-import type { MistakeName } from '../edits/bugs.js';
-import { withMistake } from '../edits/bugs.js';
+import { withMistake, type MistakeName } from '../edits/bugs.js';
 import {
   resolveCapabilities,
   withCapabilities,
@@ -159,7 +158,6 @@ export function areCapabilities(names: readonly CapabilityName[]): boolean {
   return resolveCapabilities(names) !== null;
 }
 
-/** Literals, because V8 stores each once and compares them by address. */
 const NAMES: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9'];
 
 /** The parts of a world that belong to a cluster, with all nodes just started and nothing in flight. */
@@ -200,58 +198,31 @@ export function freshCluster(
 }
 
 /** The rules of the cluster, or of one node, which may have a bug. */
-export function rulesOf(world: World, id?: NodeId): Rules {
-  const isPlain =
-    world.oddities === nothingOdd && world.edits === NO_EDITS && world.capabilities.length === 0;
-  return isPlain ? presets[world.preset] : changedRules(world, id);
-}
-
-function changedRules({ preset, capabilities, edits, oddities }: World, id?: NodeId): Rules {
+export function rulesOf({ preset, capabilities, edits, oddities }: World, id?: NodeId): Rules {
   const rules = withEdits(withCapabilities(presets[preset], capabilities), edits);
-  if (id === undefined || oddities === nothingOdd) return rules;
-  const mistake = oddities.mistakes[id];
+  const mistake = id === undefined ? undefined : oddities.mistakes[id];
   return mistake === undefined ? rules : withMistake(rules, mistake);
 }
 
-/** Cache for the latest world, because players of a run ask for its next event several times. */
-let asked: World | null = null;
-let nextOfAsked = Infinity;
-
 /** The time of the next event; Infinity if there will be none. */
 export function nextEventAt(world: World): number {
-  if (asked !== world) {
-    asked = world;
-    nextOfAsked = earliestIn(world);
-  }
-  return nextOfAsked;
-}
-
-/** A server that is about to take a snapshot by itself. That is an event of its own, so that checks see each entry. */
-export function compacting(world: World): Server | undefined {
-  return world.capabilities.length === 0 ? undefined : firstFull(world);
-}
-
-function firstFull({ capabilities, servers, settings }: World): Server | undefined {
-  if (!capabilities.includes('snapshots')) return undefined;
-  return servers.find((server) => isSnapshotDue(server, settings.snapshotAfter ?? SNAPSHOT_AFTER));
-}
-
-function earliestIn(world: World): number {
   if (compacting(world) !== undefined) return world.time;
-  let next = Math.min(
+  const exchange = world.exchanges[0];
+  const next = Math.min(
     world.agenda[0]?.at ?? Infinity,
     world.stream?.next ?? Infinity,
     world.weather?.next ?? Infinity,
+    exchange === undefined ? Infinity : dueAt(exchange),
+    ...world.servers.map(deadlineOf),
   );
-  const first = world.exchanges[0];
-  if (first !== undefined) next = Math.min(next, dueAt(first));
-  const { servers } = world;
-  for (let i = 0; i < servers.length; i++) {
-    const deadline = deadlineOf(servers[i] as Server);
-    if (deadline < next) next = deadline;
-  }
   // Events that became due while a process was frozen happen when it resumes.
   return Math.max(world.time, next);
+}
+
+/** A server that is about to take a snapshot by itself. That is an event of its own, so that checks see each entry. */
+export function compacting({ capabilities, servers, settings }: World): Server | undefined {
+  if (!capabilities.includes('snapshots')) return undefined;
+  return servers.find((server) => isSnapshotDue(server, settings.snapshotAfter ?? SNAPSHOT_AFTER));
 }
 
 /** The time of a process's next timer. A frozen process has none. */

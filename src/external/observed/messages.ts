@@ -1,9 +1,9 @@
-import {
-  draftOf,
-  type Exchange,
-  type ExchangeDraft,
-  type Failure,
-  type Loss,
+import type {
+  CallPath,
+  Exchange,
+  ExchangeOf,
+  Failure,
+  Loss,
 } from '../../core/simulation/exchange.js';
 import type { World } from '../../core/simulation/world.js';
 
@@ -112,7 +112,7 @@ export class Messages {
     return opened(call, this.#now);
   }
 
-  #put(exchange: Exchange, changes: Partial<ExchangeDraft>): void {
+  #put(exchange: Exchange, changes: Partial<ExchangeOf<CallPath>>): void {
     const open = this.#open.filter(({ id }) => id !== exchange.id);
     open.push(changed(exchange, changes));
     this.#open = open;
@@ -137,6 +137,6 @@ function opened(call: Call, now: number): Exchange {
   } as Exchange;
 }
 
-function changed(exchange: Exchange, changes: Partial<ExchangeDraft>): Exchange {
-  return Object.assign(draftOf(exchange), changes) as Exchange;
+function changed(exchange: Exchange, changes: Partial<ExchangeOf<CallPath>>): Exchange {
+  return { ...exchange, ...changes } as Exchange;
 }
