@@ -4,6 +4,8 @@ import type { Type } from './types.js';
 
 /** A line that can be edited: an expression, and the names that it can use. */
 export interface Line<T extends Type> {
+  /** The pseudocode before the expression. */
+  readonly label: string;
   readonly type: T;
   readonly text: string;
   readonly scope: Scope;
@@ -14,7 +16,13 @@ export interface Line<T extends Type> {
 /** Makes the lines that some capabilities bring. */
 export const lineOf =
   (...needs: readonly CapabilityName[]) =>
-  <T extends Type>(type: T, text: string, scope: Readonly<Record<string, Type>> = {}): Line<T> => ({
+  <T extends Type>(
+    label: string,
+    type: T,
+    text: string,
+    scope: Readonly<Record<string, Type>> = {},
+  ): Line<T> => ({
+    label,
     type,
     text,
     scope: Object.entries(scope),

@@ -1,4 +1,3 @@
-import { LABELS } from '../../core/edits/labels.js';
 import { lines, type Edits, type LineName } from '../../core/edits/lines.js';
 import { mistakes, type MistakeName } from '../../core/edits/bugs.js';
 
@@ -12,7 +11,7 @@ export interface DiffLine {
 /** Edited lines beside the correct ones. */
 export function diffOf(edits: Edits): readonly DiffLine[] {
   return Object.entries(edits).flatMap(([name, text]): readonly DiffLine[] => [
-    { sign: ' ', depth: 0, text: LABELS[name as LineName] },
+    { sign: ' ', depth: 0, text: lines[name as LineName].label },
     { sign: '-', depth: 1, text },
     { sign: '+', depth: 1, text: lines[name as LineName].text },
   ]);

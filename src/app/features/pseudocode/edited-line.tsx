@@ -1,5 +1,4 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
-import { LABELS } from '../../../core/edits/labels.js';
 import { lines, type Edits, type LineName } from '../../../core/edits/lines.js';
 import { readLine } from '../../../core/edits/read-line.js';
 import type { Type } from '../../../core/edits/types.js';
@@ -65,7 +64,7 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
   return (
     <div className={decides ? 'edited decides' : 'edited'} translate="no">
       <label htmlFor={id}>
-        <code lang="en">{LABELS[name]}</code>
+        <code lang="en">{lines[name].label}</code>
       </label>
       {decides && <span className="in-words">{words.decides}</span>}
       <span className="edited-field">
