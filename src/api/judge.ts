@@ -37,9 +37,9 @@ export interface Report {
 
 const anyText = text(Infinity);
 const someFiles = list(Infinity, object({ name: anyText, text: anyText }));
-const files: Reader<readonly TraceFile[]> = (value, path) => {
+const files: Reader<readonly TraceFile[]> = (value, path, ctx) => {
   if (typeof value === 'string') return [{ name: path, text: value }];
-  if (Array.isArray(value) && value.length > 0) return someFiles(value, path);
+  if (Array.isArray(value) && value.length > 0) return someFiles(value, path, ctx);
   throw new TypeError('judge takes the text of a recorded run, or a list of { name, text }.');
 };
 

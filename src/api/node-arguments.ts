@@ -86,10 +86,10 @@ const request = oneOfThese<Request>(
 
 const send: Reader<Send> = together(object({ to: anyText, sentAt: ms }), request);
 
-const reply: Reader<Input> = (value, at, asked) => {
+const reply: Reader<Input> = (value, at, ctx) => {
   const parts = { kind: word('reply'), send };
-  const { path: asks } = object({ ...parts, body: (body) => body })(value, at, asked).send;
-  return object({ ...parts, body: rpcs[asks].reply })(value, at, asked);
+  const { path: asks } = object({ ...parts, body: (body) => body })(value, at, ctx).send;
+  return object({ ...parts, body: rpcs[asks].reply })(value, at, ctx);
 };
 
 const kind = object({ kind: word('timeout', 'request', 'reply', 'command') });

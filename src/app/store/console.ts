@@ -74,7 +74,7 @@ export function consoleApi(raftarium: Raftarium): ConsoleApi {
         );
       }
       const nodes = raftarium.playhead().moment.world.servers.length;
-      const read = attempt(() => commandIn(nodes)(command, ''));
+      const read = attempt((ctx) => commandIn(nodes)(command, '', ctx));
       const unknown = read.ok ? (read.ignored ?? []) : [];
       if (!read.ok || unknown.length > 0) {
         const problems = read.ok

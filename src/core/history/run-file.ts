@@ -9,13 +9,13 @@ import {
   attempt,
   field,
   isObject,
-  nothing,
   object,
   refuse,
   together,
   under,
   whole,
   within,
+  wrong,
   type Read,
   type Reader,
 } from './schema.js';
@@ -134,16 +134,16 @@ function canonical({
  * Reads a run from `toDocument` or from a person. Checks every field, and that the branches fit together. Never throws.
  */
 export function readDocument(value: unknown): Read<RunDocument> {
-  return attempt(() => readRun(value, ''));
+  return attempt((ctx) => readRun(value, '', ctx));
 }
 
 const form = object({ raftarium: whole(1, VERSION) });
 
 /** The same as a `Reader`. */
-export const readRun: Reader<RunDocument> = (value, path, asked) => {
+export const readRun: Reader<RunDocument> = (value, path, ctx) => {
   checkVersion(value);
   const readers = together(form, together(origin, course(mostNodes(value))));
-  const { seed, edits, cluster, agenda, branches, view } = readers(value, path, asked);
+  const { seed, edits, cluster, agenda, branches, view } = readers(value, path, ctx);
   fitTogether(branches);
   inBranch(view, branches);
   return { run: { origin: canonical({ seed, edits, ...cluster, agenda }), branches }, view };
@@ -179,8 +179,8 @@ function fitTogether(branches: readonly BranchData[]): void {
   if (branches.length === 0) refuse({ kind: 'wrong', path: 'branches', expected: 'branch' });
   branches.forEach((branch, i) => {
     const path = under('branches', i);
-    if (i === 0) nothing(branch.parent, under(path, 'parent'));
-    else within(branch.parent ?? -1, under(path, 'parent'), 0, i - 1);
+    if (i > 0) within(branch.parent ?? -1, under(path, 'parent'), 0, i - 1);
+    else if (branch.parent !== null) wrong(under(path, 'parent'), 'nothing');
     const shared = branch.parent === null ? 0 : (branches[branch.parent]?.events ?? 0);
     within(branch.fork, under(path, 'fork'), 0, shared);
     inOrder(branch, path);

@@ -100,8 +100,8 @@ export const usual = {
 const name = text(bounds.characters);
 
 /** A client's command that the key-value store knows. */
-export const clientCommand: Reader<ClientCommand> = (value, path) => {
-  const written = text(MAX_TYPED_LENGTH, 'command')(value, path);
+export const clientCommand: Reader<ClientCommand> = (value, path, ctx) => {
+  const written = text(MAX_TYPED_LENGTH, 'command')(value, path, ctx);
   const parsed = parseCommand(written);
   if (parsed.ok) return parsed.command;
   return refuse(
@@ -118,22 +118,22 @@ export const clientCommand: Reader<ClientCommand> = (value, path) => {
 };
 
 /** The same, but as the author wrote it, so that every release can read the run after it is saved again. */
-const line: Reader<string> = (value, path) => {
-  clientCommand(value, path);
+const line: Reader<string> = (value, path, ctx) => {
+  clientCommand(value, path, ctx);
   return readByAll(value as string);
 };
 
 const time = whole(0, bounds.time);
 const eventNumber = whole(0, bounds.events);
 
-export const settings: Reader<Partial<Settings>> = (value, path) => {
+export const settings: Reader<Partial<Settings>> = (value, path, ctx) => {
   const read = some<Required<Settings>>({
     heartbeatInterval: anyNumber,
     electionTimeout: pair,
     latency: pair,
     loss: anyNumber,
     snapshotAfter: anyNumber,
-  })(value, path);
+  })(value, path, ctx);
   const setting = wrongSetting({ ...defaultSettings, ...read });
   if (setting === null) return read;
   const [least, most] = limits[setting];
@@ -142,40 +142,40 @@ export const settings: Reader<Partial<Settings>> = (value, path) => {
 
 const preset = oneOf(Object.keys(presets) as PresetName[], 'preset');
 
-export const capabilities: Reader<readonly CapabilityName[]> = (value, path) => {
-  const names = list(CAPABILITIES.length, oneOf(CAPABILITIES, 'capability'))(value, path);
+export const capabilities: Reader<readonly CapabilityName[]> = (value, path, ctx) => {
+  const names = list(CAPABILITIES.length, oneOf(CAPABILITIES, 'capability'))(value, path, ctx);
   return areCompatible(names) ? names : wrong(path, 'compatible');
 };
 
 /** Adds the optional `members` to a cluster. */
 export const withMembers =
   <T extends { nodes: number }>(cluster: Reader<T>): Reader<T & { members?: readonly NodeId[] }> =>
-  (value, path, asked) => {
+  (value, path, ctx) => {
     const members = list(limits.nodes[1], text(bounds.characters, 'node'));
-    const read = together(cluster, some({ members }))(value, path, asked);
+    const read = together(cluster, some({ members }))(value, path, ctx);
     return areMembers(read.members, read.nodes) ? read : wrong(under(path, 'members'), 'members');
   };
 
 /** A client's name and number: both or neither. */
-const numbered: Reader<Partial<Numbered>> = (value, path, asked) => {
+const numbered: Reader<Partial<Numbered>> = (value, path, ctx) => {
   const fields = {
     client: text(MAX_CLIENT_LENGTH, 'client'),
     sequence: whole(0, Number.MAX_SAFE_INTEGER),
   };
-  const read = some<Numbered>(fields)(value, path, asked);
+  const read = some<Numbered>(fields)(value, path, ctx);
   if (read.client?.trim() === '') return wrong(under(path, 'client'), 'client');
-  return Object.keys(read).length === 0 ? read : object<Numbered>(fields)(value, path, asked);
+  return Object.keys(read).length === 0 ? read : object<Numbered>(fields)(value, path, ctx);
 };
 
 /** The initial content of a node's disk, with the number of committed entries. */
-const disk: Reader<FirstDisk> = (value, path, asked) => {
+const disk: Reader<FirstDisk> = (value, path, ctx) => {
   const onDisk = object<Disk>({
     currentTerm: usually(0, whole(0, bounds.term)),
     votedFor: usually(null, orNull(text(2, 'node'))),
     log: usually([], list(bounds.entries, entry)),
   });
   const before = some({ committed: whole(0, bounds.entries) });
-  const read = together(onDisk, before)(value, path, asked);
+  const read = together(onDisk, before)(value, path, ctx);
   within(read.committed ?? 0, under(path, 'committed'), 0, read.log.length);
   return read;
 };
@@ -183,8 +183,8 @@ const disk: Reader<FirstDisk> = (value, path, asked) => {
 const entry = object<Entry>({ term: whole(1, bounds.term), command: line });
 
 /** The disks of a cluster. They must agree on committed entries. */
-const disks: Reader<readonly FirstDisk[]> = (value, path) => {
-  const read = list(limits.nodes[1], disk)(value, path);
+const disks: Reader<readonly FirstDisk[]> = (value, path, ctx) => {
+  const read = list(limits.nodes[1], disk)(value, path, ctx);
   const committed: Entry[] = [];
   read.forEach(({ log, committed: count = 0 }, i) => {
     log.slice(0, count).forEach((one, index) => {
@@ -197,14 +197,14 @@ const disks: Reader<readonly FirstDisk[]> = (value, path) => {
 };
 
 /** Edited lines of Figure 2, in the paper's signs. A line that says what the paper says is not edited. */
-const edits: Reader<Edits> = (value, path) => {
+const edits: Reader<Edits> = (value, path, ctx) => {
   if (!isObject(value)) return wrong(path, 'object');
   const read = Object.entries(value).map(([name, typed]: [string, unknown]) => {
     const place = under(path, legible(name));
     if (!isLine(name)) {
       return refuse({ kind: 'unknown', path: place, nearest: nearestOf(name, Object.keys(lines)) });
     }
-    const line = readLine(name, text(bounds.characters)(typed, place));
+    const line = readLine(name, text(bounds.characters)(typed, place, ctx));
     return line.ok
       ? ([name, line.text] as const)
       : refuse({ kind: 'line', path: place, slip: line.slip, nearest: meantBy(line.slip) });
@@ -244,9 +244,9 @@ export function commandIn(nodes: number): Reader<Command> {
   const node = oneOf(ids, 'node');
   const whom = oneOf([...ids, LEADER], 'node-or-leader');
   const ends = object({ from: node, to: node });
-  const link: Reader<Link> = (value, path, asked) => {
+  const link: Reader<Link> = (value, path, ctx) => {
     const either = object({ both: usually(false, flag) });
-    const { both, ...rest } = together(ends, either)(value, path, asked);
+    const { both, ...rest } = together(ends, either)(value, path, ctx);
     return { ...rest, ...(both && { both }) };
   };
   const none = object({});
@@ -307,12 +307,12 @@ export function commandIn(nodes: number): Reader<Command> {
 export function course(nodes: number) {
   const command = commandIn(nodes);
   const node = oneOf(idsOf(nodes), 'node');
-  const timed: Reader<Timed> = (value, path, asked) => {
-    const { at, ...rest } = together(object({ at: time }), command)(value, path, asked);
+  const timed: Reader<Timed> = (value, path, ctx) => {
+    const { at, ...rest } = together(object({ at: time }), command)(value, path, ctx);
     return { at, command: rest };
   };
-  const action: Reader<Action> = (value, path, asked) => {
-    const { after, ...rest } = together(object({ after: eventNumber }), timed)(value, path, asked);
+  const action: Reader<Action> = (value, path, ctx) => {
+    const { after, ...rest } = together(object({ after: eventNumber }), timed)(value, path, ctx);
     return { after, timed: rest };
   };
   const branch = object<BranchData>({
@@ -344,15 +344,17 @@ function linkQuality(
     latency: usually(null, orNull(pair)),
     loss: usually(null, orNull(anyNumber)),
   });
-  return (value, path, asked) => {
-    const { latency, loss, ...link } = together(ends, own)(value, path, asked);
-    settings({ ...(latency !== null && { latency }), ...(loss !== null && { loss }) }, path);
+  return (value, path, ctx) => {
+    const { latency, loss, ...link } = together(ends, own)(value, path, ctx);
+    settings({ ...(latency !== null && { latency }), ...(loss !== null && { loss }) }, path, {
+      ignored: ctx.ignored,
+    });
     return { ...link, latency, loss };
   };
 }
 
-const eventCount: Reader<number> = (value, path) =>
-  enough(whole(0, Number.MAX_SAFE_INTEGER)(value, path));
+const eventCount: Reader<number> = (value, path, ctx) =>
+  enough(whole(0, Number.MAX_SAFE_INTEGER)(value, path, ctx));
 
 /** Rejects more events than a run can have. */
 export function enough(events: number): number {

@@ -134,14 +134,16 @@ export type Problem =
   /** An address that returned nothing. */
   | { readonly kind: 'not-fetched'; readonly address: string };
 
-/** Field names that an object's readers have requested. */
-type Asked = Set<string>;
+/** The state that the readers of one document share. */
+export interface ReadContext {
+  /** Collects the unknown fields. */
+  readonly ignored: Ignored[];
+  /** Set if several readers share an object. Each adds its fields, and the outermost one reports all others. */
+  readonly knownFields?: Set<string>;
+}
 
-/**
- * Turns the value at a path into a `T`, or throws a `Refused`. If several readers share an object, each adds its fields
- * to `asked`; otherwise, the reader records the fields that it ignores.
- */
-export type Reader<T> = (value: unknown, path: string, asked?: Asked) => T;
+/** Turns the value at a path into a `T`, or throws a `ValidationError`. */
+export type Reader<T> = (value: unknown, path: string, ctx: ReadContext) => T;
 
 /** A field with an unknown name, which was ignored; `nearest` is the one that was probably meant. */
 export interface Ignored {
@@ -172,21 +174,15 @@ export function refuse(...problems: readonly Problem[]): never {
 export const wrong = (path: string, expected: Expected, nearest: string | null = null): never =>
   refuse({ kind: 'wrong', path, expected, ...(nearest !== null && { nearest }) });
 
-/** Fields ignored so far in the innermost `attempt`. */
-let ignored: Ignored[] = [];
-
-/** The result of `read`, or its problems. */
-export function attempt<T>(read: () => T): Read<T> {
-  const outer = ignored;
-  ignored = [];
+/** The result of `read` with the fields that it ignored, or its problems. */
+export function attempt<T>(read: (ctx: ReadContext) => T): Read<T> {
+  const ignored: Ignored[] = [];
   try {
-    const value = read();
+    const value = read({ ignored });
     return { ok: true, value, ...(ignored.length > 0 && { ignored }) };
   } catch (error) {
     if (error instanceof Refused) return { ok: false, problems: error.problems };
     throw error;
-  } finally {
-    ignored = outer;
   }
 }
 
@@ -200,10 +196,8 @@ function all<T>(reads: readonly (() => T)[]): T[] {
   for (const one of reads) {
     if (problems.length >= MOST_PROBLEMS) break;
     const read = attempt(one);
-    if (read.ok) {
-      values.push(read.value);
-      for (const one of read.ignored ?? []) ignored.push(one);
-    } else problems.push(...read.problems);
+    if (read.ok) values.push(read.value);
+    else problems.push(...read.problems);
   }
   return problems.length === 0 ? values : refuse(...problems.slice(0, MOST_PROBLEMS));
 }
@@ -232,8 +226,8 @@ export function within(value: number, path: string, least: number, most: number)
 
 export const number =
   (least: number, most: number): Reader<number> =>
-  (value, path) =>
-    within(anyNumber(value, path), path, least, most);
+  (value, path, ctx) =>
+    within(anyNumber(value, path, ctx), path, least, most);
 
 export const whole =
   (least: number, most: number): Reader<number> =>
@@ -248,9 +242,9 @@ export const anyNumber: Reader<number> = (value, path) =>
 export const flag: Reader<boolean> = (value, path) =>
   typeof value === 'boolean' ? value : wrong(path, 'flag');
 
-export const pair: Reader<readonly [number, number]> = (value, path) => {
+export const pair: Reader<readonly [number, number]> = (value, path, ctx) => {
   if (!Array.isArray(value) || value.length !== 2) return wrong(path, 'pair');
-  const [from, to] = all(value.map((one: unknown, i) => () => anyNumber(one, under(path, i))));
+  const [from, to] = all(value.map((one: unknown, i) => () => anyNumber(one, under(path, i), ctx)));
   return [from as number, to as number];
 };
 
@@ -283,37 +277,37 @@ export const nothing: Reader<null> = (value, path) =>
 
 export const orNull =
   <T>(read: Reader<T>): Reader<T | null> =>
-  (value, path) =>
-    value === null ? null : read(value, path);
+  (value, path, ctx) =>
+    value === null ? null : read(value, path, ctx);
 
 /** A field with a default. */
 export const usually =
   <T>(usual: T, read: Reader<T>): Reader<T> =>
-  (value, path) =>
-    value === undefined ? usual : read(value, path);
+  (value, path, ctx) =>
+    value === undefined ? usual : read(value, path, ctx);
 
 export const list =
   <T>(most: number, read: Reader<T>): Reader<readonly T[]> =>
-  (value, path) => {
+  (value, path, { ignored }) => {
     if (!Array.isArray(value)) return wrong(path, 'list');
     const count = value.length;
     if (count > most) refuse({ kind: 'too-many', path, of: 'items', count, most });
-    return all(value.map((item: unknown, i) => () => read(item, under(path, i))));
+    return all(value.map((item: unknown, i) => () => read(item, under(path, i), { ignored })));
   };
 
 /** Reads an object with several readers. The outermost one then records the fields that none of them requested. */
 function inParts<T>(
   value: object,
   path: string,
-  asked: Asked | undefined,
-  parts: (asked: Asked) => readonly (() => T)[],
+  { ignored, knownFields }: ReadContext,
+  parts: (ctx: Required<ReadContext>) => readonly (() => T)[],
 ): T[] {
-  if (asked !== undefined) return all(parts(asked));
-  const known: Asked = new Set();
-  const read = attempt(() => all(parts(known)));
+  if (knownFields !== undefined) return all(parts({ ignored, knownFields }));
+  const known = new Set<string>();
+  const read = attempt(() => all(parts({ ignored, knownFields: known })));
   const others = othersIn(value, path, known);
   if (read.ok) {
-    for (const one of [...(read.ignored ?? []), ...others]) ignored.push(one);
+    for (const one of others) ignored.push(one);
     return read.value;
   }
   // An unknown name may stand for the missing one.
@@ -324,7 +318,7 @@ function inParts<T>(
 }
 
 /** The fields with unknown names. */
-function othersIn(value: object, path: string, known: Asked): readonly Ignored[] {
+function othersIn(value: object, path: string, known: ReadonlySet<string>): readonly Ignored[] {
   const names = Object.keys(value).filter((name) => !known.has(name));
   const free = [...known].filter((name) => !Object.hasOwn(value, name));
   // One unknown and one missing name probably belong together.
@@ -339,12 +333,13 @@ function othersIn(value: object, path: string, known: Asked): readonly Ignored[]
 /** An object with these required fields. */
 export const object =
   <T extends object>(readers: { readonly [Key in keyof T]: Reader<T[Key]> }): Reader<T> =>
-  (value, path, asked) => {
+  (value, path, ctx) => {
     if (!isObject(value)) return wrong(path, 'object');
-    const fields = inParts(value, path, asked, (known) =>
+    const fields = inParts(value, path, ctx, ({ ignored, knownFields }) =>
       Object.keys(readers).map((key) => {
-        known.add(key);
-        return () => [key, readers[key as keyof T](field(value, key), under(path, key))] as const;
+        knownFields.add(key);
+        return () =>
+          [key, readers[key as keyof T](field(value, key), under(path, key), { ignored })] as const;
       }),
     );
     return Object.fromEntries(fields) as T;
@@ -353,11 +348,11 @@ export const object =
 /** Combines several readers of one object. */
 export const together =
   <A extends object, B extends object>(one: Reader<A>, other: Reader<B>): Reader<A & B> =>
-  (value, path, asked) => {
+  (value, path, ctx) => {
     if (!isObject(value)) return wrong(path, 'object');
-    const parts = inParts<object>(value, path, asked, (known) => [
-      () => one(value, path, known),
-      () => other(value, path, known),
+    const parts = inParts<object>(value, path, ctx, (shared) => [
+      () => one(value, path, shared),
+      () => other(value, path, shared),
     ]);
     return Object.assign({}, ...parts) as A & B;
   };
@@ -365,11 +360,11 @@ export const together =
 /** An object with optional fields. */
 export const some =
   <T extends object>(readers: { readonly [Key in keyof T]: Reader<T[Key]> }): Reader<Partial<T>> =>
-  (value, path, asked) => {
+  (value, path, ctx) => {
     const perhaps = Object.entries<Reader<unknown>>(readers).map(
       ([key, read]) => [key, usually(undefined, read)] as const,
     );
-    const fields = Object.entries(object(Object.fromEntries(perhaps))(value, path, asked));
+    const fields = Object.entries(object(Object.fromEntries(perhaps))(value, path, ctx));
     return Object.fromEntries(fields.filter(([, one]) => one !== undefined)) as Partial<T>;
   };
 
@@ -382,13 +377,14 @@ export const oneOfThese =
     readers: Readonly<Record<string, Reader<T>>>,
     choose: Reader<string>,
   ): Reader<T> =>
-  (value, path, asked) => {
+  (value, path, ctx) => {
     if (!isObject(value)) return wrong(path, 'object');
-    const [read] = inParts(value, path, asked, (known) => [
+    const [read] = inParts(value, path, ctx, (shared) => [
       () => {
-        const chosen = attempt(() => choose(value, path, known));
-        if (chosen.ok) return (readers[chosen.value] as Reader<T>)(value, path, known);
-        for (const reader of Object.values(readers)) attempt(() => reader(value, path, known));
+        const chosen = attempt(({ ignored }) => choose(value, path, { ...shared, ignored }));
+        if (chosen.ok) return (readers[chosen.value] as Reader<T>)(value, path, shared);
+        for (const reader of Object.values(readers))
+          attempt(({ ignored }) => reader(value, path, { ...shared, ignored }));
         return refuse(...chosen.problems);
       },
     ]);

@@ -92,10 +92,10 @@ export interface ScenarioDocument extends RunDocument {
 
 /** Reads a scenario file (docs/scenarios.md, docs/lessons.md) or a plain run file. Never throws. */
 export function readScenario(value: unknown): Read<ScenarioDocument> {
-  return attempt(() => {
+  return attempt((ctx) => {
     checkVersion(value);
     const readers = together(readRun, together(more(mostNodes(value)), about));
-    const read = readers(value, '');
+    const read = readers(value, '', ctx);
     const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = read;
     const { challenge: task, version, ...first } = rest;
     const named = version === null ? {} : { version };
@@ -152,10 +152,10 @@ type More = Omit<Part, 'expect'> & { readonly expect: readonly Expectation[] | n
 const toPart = ({ expect, ...rest }: More): Part => ({ ...rest, expect: expect ?? [] });
 
 /** A later run of a lesson: a scenario without its own name. The first run has the version already. */
-const further: Reader<Part> = (value, path, asked) => {
+const further: Reader<Part> = (value, path, ctx) => {
   if (!isObject(value)) return wrong(path, 'object');
   const run = { raftarium: VERSION, ...value };
-  return toPart(together(readRun, more(mostNodes(run)))(run, path, asked));
+  return toPart(together(readRun, more(mostNodes(run)))(run, path, ctx));
 };
 
 const challenge = object<Omit<Challenge, 'from'>>({

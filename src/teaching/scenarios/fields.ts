@@ -36,9 +36,9 @@ const ROLES: readonly Role[] = ['leader', 'candidate', 'follower', 'down'];
 const time = whole(0, most.time);
 const term = whole(0, bounds.term);
 
-const amount: Reader<Amount> = (value, path) => {
-  if (!Array.isArray(value)) return aCount(value, path);
-  const [from, to] = [0, 1].map((i) => aCount(value[i], path)) as [number, number];
+const amount: Reader<Amount> = (value, path, ctx) => {
+  if (!Array.isArray(value)) return aCount(value, path, ctx);
+  const [from, to] = [0, 1].map((i) => aCount(value[i], path, ctx)) as [number, number];
   return value.length === 2 && from <= to ? [from, to] : wrong(path, 'amount');
 };
 
@@ -46,10 +46,11 @@ const aCount: Reader<number> = (value, path) =>
   Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : wrong(path, 'amount');
 
 /** A client's command, converted to its log form. */
-const command: Reader<string> = (value, path) => formatCommand(clientCommand(value, path));
+const command: Reader<string> = (value, path, ctx) =>
+  formatCommand(clientCommand(value, path, ctx));
 
-const logEntry: Reader<number | string> = (value, path) =>
-  typeof value === 'number' ? term(value, path) : command(value, path);
+const logEntry: Reader<number | string> = (value, path, ctx) =>
+  typeof value === 'number' ? term(value, path, ctx) : command(value, path, ctx);
 
 const whens: Readonly<Record<string, Reader<When>>> = {
   at: object({ at: time }),
@@ -85,14 +86,14 @@ export const expectationsOf = (nodes: number): Reader<readonly Expectation[]> =>
 export function claimOf(nodes: number): Reader<Claim> {
   const ids = idsOf(nodes);
   const these = list(nodes, oneOf(ids, 'node'));
-  const on: Reader<On> = (value, path) => {
-    if (Array.isArray(value)) return these(value, path);
-    return Number.isSafeInteger(value) ? whole(1, nodes)(value, path) : wrong(path, 'nodes');
+  const on: Reader<On> = (value, path, ctx) => {
+    if (Array.isArray(value)) return these(value, path, ctx);
+    return Number.isSafeInteger(value) ? whole(1, nodes)(value, path, ctx) : wrong(path, 'nodes');
   };
-  const voters: Reader<readonly string[] | readonly (readonly string[])[]> = (value, path) =>
+  const voters: Reader<readonly string[] | readonly (readonly string[])[]> = (value, path, ctx) =>
     Array.isArray(value) && value.length === 2 && Array.isArray(value[0])
-      ? list(2, these)(value, path)
-      : these(value, path);
+      ? list(2, these)(value, path, ctx)
+      : these(value, path, ctx);
   const leader = orNull(oneOf([...ids, ANY], 'leader'));
   const counts = Object.keys(counted).map(
     (name) =>

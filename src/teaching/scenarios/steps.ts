@@ -76,11 +76,15 @@ const LIMITS = { parts: 9, steps: 50, answers: 4, rows: 9 } as const;
 /** A text with a limit in characters, or one for each language. */
 export const wording =
   (characters: number): Reader<Wording> =>
-  (value, path) => {
-    if (!isObject(value)) return text(characters)(value, path);
+  (value, path, ctx) => {
+    if (!isObject(value)) return text(characters)(value, path, ctx);
     const languages = Object.keys(value);
     if (languages.length === 0) refuse({ kind: 'wrong', path, expected: 'text' });
-    return object(Object.fromEntries(languages.map((one) => [one, text(characters)])))(value, path);
+    return object(Object.fromEntries(languages.map((one) => [one, text(characters)])))(
+      value,
+      path,
+      ctx,
+    );
   };
 
 const words = wording(most.watch);
@@ -98,8 +102,8 @@ const answer: Reader<Answer> = together(
 
 const row = object<FigureRow>({
   name: text(most.title),
-  log: list(most.columns, (value, path) =>
-    value === null ? nothing(value, path) : whole(1, bounds.term)(value, path),
+  log: list(most.columns, (value, path, ctx) =>
+    value === null ? nothing(value, path, ctx) : whole(1, bounds.term)(value, path, ctx),
   ),
 });
 
@@ -107,10 +111,10 @@ const row = object<FigureRow>({
 export function stepsOf(nodes: number): Reader<readonly Step[]> {
   const claim = claimOf(nodes);
   const time = object({ at: whole(0, most.time) });
-  const until: Reader<Until> = (value, path, asked) =>
+  const until: Reader<Until> = (value, path, ctx) =>
     isObject(value) && Object.hasOwn(value, 'at')
-      ? time(value, path, asked)
-      : claim(value, path, asked);
+      ? time(value, path, ctx)
+      : claim(value, path, ctx);
   const step = some<Required<Step>>({
     id,
     shows: oneOf(PARTS, 'page-part'),
