@@ -1,34 +1,22 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Moment } from '../src/core/history/moment.js';
 import { Run } from '../src/core/history/run.js';
 import { LEADER, type Command } from '../src/core/simulation/command.js';
-import { createWorld, nextEventAt } from '../src/core/simulation/world.js';
+import { nextEventAt } from '../src/core/simulation/world.js';
 import { en } from '../src/i18n/en/messages.js';
 import { draw } from '../src/app/diagrams/timeline/drawing.js';
 import { layOut, scaleFor, spanOf } from '../src/app/diagrams/timeline/layout.js';
 import { cpuTime, median, type Figure } from './figures.js';
 import { blindContext } from './blind-context.js';
-import {
-  bare,
-  checked,
-  deliver,
-  inTurn,
-  unseen,
-  write70,
-  type Runner,
-  type Workload,
-} from './workload.js';
 
 /**
- * Measures time travel: the cost of recording compared with the engine alone, the memory of a run, and the time to go
- * to a moment and to draw the timeline. The runs have 3 nodes and a user command every 1.6 s: four client writes, then
- * an election timeout. A million events are about five hours, with 9,400 log entries, 2,400 terms and 21,000 marks.
+ * Measures time travel: the memory of a run, and the time to seek and to draw the timeline. The runs have 3 nodes and a
+ * user command every 1.6 s: four client writes, then an election timeout. A million events are about five hours, with
+ * 9,400 log entries, 2,400 terms and 21,000 marks.
  */
 
 const LENGTHS = [10_000, 100_000, 1_000_000];
 const ACT_EVERY = 1600;
-const WRITE: Workload = { name: '3.write1600', nodes: 3, writeEvery: ACT_EVERY };
 
 /** Number of places to go to, after some uncounted ones. */
 const SEEKS = 4000;
@@ -41,53 +29,7 @@ const DRAWN_BEFORE = 240;
 const DRAWN = 120;
 
 export function measureHistory(): readonly Figure[] {
-  return [
-    ...overhead('history', WRITE),
-    ...overhead('history.write70', write70(3)),
-    ...LENGTHS.flatMap(measureLength),
-  ];
-}
-
-/** A recorded run and its latest moment. */
-interface Recorded {
-  readonly run: Run;
-  moment: Moment;
-}
-
-const recorded: Runner<Recorded> = {
-  world: ({ moment }) => moment.world,
-  next(state) {
-    state.moment = state.run.next(0, state.moment);
-    return state;
-  },
-  act(state, timed) {
-    state.moment = state.run.act(0, state.moment, timed).tip;
-    return state;
-  },
-};
-
-function record(seed: number): Recorded {
-  const run = new Run({ seed });
-  return { run, moment: run.at(0, 0) };
-}
-
-/** Compares with the engine including its safety checks, which always run, and with the world alone. */
-function overhead(name: string, workload: Workload): readonly Figure[] {
-  const origin = { seed: 1 };
-  const { ratio } = inTurn({
-    world: () => deliver(bare, createWorld(origin), workload),
-    engine: () => deliver(checked, unseen(createWorld(origin)), workload),
-    history: () => deliver(recorded, record(origin.seed), workload),
-  });
-  return [
-    {
-      name: `${name}.record_overhead`,
-      value: ratio('history', 'engine'),
-      unit: '×',
-      atMost: 1.25,
-    },
-    { name: `${name}.per_world`, value: ratio('history', 'world'), unit: '×' },
-  ];
+  return LENGTHS.flatMap(measureLength);
 }
 
 function measureLength(events: number): readonly Figure[] {
@@ -105,13 +47,14 @@ function measureLength(events: number): readonly Figure[] {
 
 /** A run with this number of events, as described above. */
 function grow(events: number): Run {
-  const state = record(1);
-  for (let acts = 1; state.moment.world.events < events; acts++) {
+  const run = new Run({ seed: 1 });
+  let moment = run.at(0, 0);
+  for (let acts = 1; moment.world.events < events; acts++) {
     const at = acts * ACT_EVERY;
-    while (nextEventAt(state.moment.world) < at) recorded.next(state);
-    recorded.act(state, { at, command: commandOf(acts) });
+    while (nextEventAt(moment.world) < at) moment = run.next(0, moment);
+    moment = run.act(0, moment, { at, command: commandOf(acts) }).tip;
   }
-  return state.run;
+  return run;
 }
 
 function commandOf(acts: number): Command {

@@ -4,7 +4,7 @@ import { createRaftarium } from '../src/app/store/store.js';
 import { openTraces } from '../src/app/store/traces.js';
 import { TraceWriter } from '../src/external/traces/writing.js';
 import { cpuTime, median, type Figure } from './figures.js';
-import { bare, play, write70 } from './workload.js';
+import { play, write70 } from './workload.js';
 
 /**
  * Measures opening a long recorded run: CPU time until it is visible, read and judged, and until its last event has
@@ -44,7 +44,7 @@ export async function measureTraces(): Promise<readonly Figure[]> {
 function linesOf(from: World): readonly string[] {
   const writer = new TraceWriter();
   const lines = [...writer.linesOf(from)];
-  play(bare, from, write70(3), (world) => {
+  play(from, write70(3), (world) => {
     if (world !== from) lines.push(...writer.linesOf(world));
     return lines.length >= LINES;
   });

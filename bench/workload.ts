@@ -1,43 +1,12 @@
-import { observe, seenIn, type Safety } from '../src/core/safety/safety.js';
 import { advance } from '../src/core/simulation/advance.js';
 import { apply } from '../src/core/simulation/apply.js';
-import type { Timed } from '../src/core/simulation/command.js';
 import { nextEventAt, type World } from '../src/core/simulation/world.js';
 import { cpuTime, median } from './figures.js';
 
 const ROUNDS = 25;
 const WARM_UP = 8;
 /** Messages per measurement. */
-export const MESSAGES = 8000;
-
-/** A way to advance a run: the bare world, a checked one, or a recorded run. */
-export interface Runner<Run> {
-  readonly world: (run: Run) => World;
-  readonly next: (run: Run) => Run;
-  readonly act: (run: Run, timed: Timed) => Run;
-}
-
-export const bare: Runner<World> = { world: (world) => world, next: advance, act: apply };
-
-/** The engine with its safety checks, which run after every event, recorded or not. */
-export interface Checked {
-  readonly world: World;
-  readonly safety: Safety;
-}
-
-export const checked: Runner<Checked> = {
-  world: ({ world }) => world,
-  next: (before) => check(before, advance(before.world)),
-  act: (before, timed) => check(before, apply(before.world, timed)),
-};
-
-export function unseen(world: World): Checked {
-  return { world, safety: seenIn(world) };
-}
-
-function check({ world: before, safety }: Checked, world: World): Checked {
-  return { world, safety: observe(safety, before, world) };
-}
+const MESSAGES = 8000;
 
 export interface Workload {
   readonly name: string;
@@ -52,37 +21,35 @@ export const write70 = (nodes: number): Workload => ({
   writeEvery: 70,
 });
 
-/** Advances a run until `done`, with the workload's writes. */
-export function play<Run>(
-  runner: Runner<Run>,
-  from: Run,
+/** Advances a world until `isDone`, with the workload's writes. */
+export function play(
+  from: World,
   { writeEvery }: Workload,
-  done: (world: World) => boolean,
-): Run {
-  let run = from;
-  let world = runner.world(run);
+  isDone: (world: World) => boolean,
+): World {
+  let world = from;
   let writeAt = world.time + writeEvery;
-  for (let writes = 1; !done(world); world = runner.world(run)) {
+  for (let writes = 1; !isDone(world);) {
     if (nextEventAt(world) < writeAt) {
-      run = runner.next(run);
+      world = advance(world);
     } else {
       const command = `SET ${'xyz'[writes % 3]} = ${writes}`;
-      run = runner.act(run, { at: writeAt, command: { do: 'request', to: 'leader', command } });
+      world = apply(world, { at: writeAt, command: { do: 'request', to: 'leader', command } });
       writeAt += writeEvery;
       writes++;
     }
   }
-  return run;
+  return world;
 }
 
 export function hasLeader(world: World): boolean {
   return world.servers.some(({ node }) => node.leadership !== null);
 }
 
-/** Advances a run until this number of messages has arrived. */
-export function deliver<Run>(runner: Runner<Run>, from: Run, workload: Workload): void {
+/** Advances a world until the messages of one measurement have arrived. */
+export function deliver(from: World, workload: Workload): void {
   let messages = 0;
-  play(runner, from, workload, ({ event }) => {
+  play(from, workload, ({ event }) => {
     if (event.kind === 'message') messages++;
     return messages === MESSAGES;
   });
