@@ -17,7 +17,17 @@ import {
   type ScriptBeyond,
 } from '../../support/faults-beyond.js';
 import { getsOver } from '../../support/faults.js';
-import { entriesFrom } from '../../support/nodes.js';
+import {
+  appendReply,
+  AT,
+  DEADLINE,
+  entriesFrom,
+  leaderWith,
+  logOf,
+  nodeWith,
+  OLD_TIMER,
+  take,
+} from '../../support/nodes.js';
 import { Run } from '../../support/run.js';
 
 describe('capabilities', () => {
@@ -135,5 +145,26 @@ describe('fast log backup (§5.3)', () => {
     expect(triesOn(['fast-backup'], 1, 4, 4, 4, 4, 4)).toEqual([6]);
     expect(triesOn(['fast-backup'], 1, 2, 2, 3, 3, 3)).toEqual([6, 3]);
     expect(triesOn(['fast-backup'], 1)).toEqual([6]);
+  });
+
+  it('stops at the leader’s snapshot and sends it when the conflict begins inside it', () => {
+    const snapshot = { lastIncludedIndex: 4, lastIncludedTerm: 2, lastConfig: null, data: null };
+    const leader = leaderWith({ currentTerm: 2, log: logOf(2, 2, 2, 2, 2, 2).after(snapshot) });
+    const rejection = { term: 2, success: false, conflictTerm: 1, conflictIndex: 1 };
+    const { node, sends } = take(leader, appendReply('S2', rejection, { prevLogIndex: 6 }), {
+      rules: withCapabilities(figure2, ['fast-backup', 'snapshots']),
+    });
+    expect(node.leadership?.nextIndex['S2']).toBe(4);
+    expect(sends).toMatchObject([{ to: 'S2', path: '/install_snapshot' }]);
+  });
+});
+
+describe('pre-vote (D§9.6)', () => {
+  it('makes a follower forget its leader, but keep its term, when its timer expires', () => {
+    const { node } = take(nodeWith({ currentTerm: 2, leaderId: 'S2' }), DEADLINE, {
+      at: { ...AT, now: OLD_TIMER.deadline },
+      rules: withCapabilities(figure2, ['pre-vote']),
+    });
+    expect(node).toMatchObject({ leaderId: null, currentTerm: 2, candidacy: { term: 3 } });
   });
 });
