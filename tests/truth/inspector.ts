@@ -37,7 +37,7 @@ function leaseOf({ after, is, actor, now }: Scene): number {
 }
 
 const keepsSnapshot = (scene: Scene) =>
-  rulesOf(scene.after, scene.actor).keepsOnRestart(own(scene)).log.snapshot !== null;
+  rulesOf(scene.after, scene.actor).stateAfterCrash(own(scene)).log.snapshot !== null;
 
 const { preVote, transfer, contact, noOp, reads, snapshot, persistentMemory } = enInspector;
 

@@ -17,16 +17,16 @@ export const makersBeyond: Makers = {
 
   appliesNoOp: (ask) => ask('skips-no-op'),
   isTooShort: (ask) => ask('too-short'),
-  tellsConflict: (ask, base) => ifOn(base.tellsConflict(), ask('tells-conflict')),
+  hintsConflict: (ask, base) => ifOn(base.hintsConflict(), ask('tells-conflict')),
 
-  isLateRefusal(ask) {
+  isLateRejection(ask) {
     const isLate = ask('late-rejection');
     return ({ prevLogIndex }, ...others) => isLate(prevLogIndex, ...others);
   },
 
   checksQuorum: (ask, base) => ifOn(base.checksQuorum(), ask('checks-quorum')),
-  hearsLeader: (ask) => ask('hears-leader'),
-  answersQuestion: (ask) => ask('pre-vote-answer'),
+  hasRecentLeader: (ask) => ask('hears-leader'),
+  isExpectedVoteReply: (ask) => ask('pre-vote-answer'),
   preVoteRestartsTimer: (ask) => ask('pre-vote-resets-timer'),
   adoptsIgnoredTerm: (ask) => ask('adopts-ignored-term'),
   contactAt: (ask) => ask('leader-contact'),
@@ -35,10 +35,10 @@ export const makersBeyond: Makers = {
   givesUpTransfer: (ask) => ask('transfer-fails'),
   knowsCommitted: (ask) => ask('knows-committed'),
   confirmsRead: (ask) => ask('confirms-read'),
-  leaseFor: (ask) => ask('lease'),
+  leaseDuration: (ask) => ask('lease'),
   keepsLeaseInTransfer: (ask) => ask('lease-in-transfer'),
-  respectsForgottenLease: (ask, base) =>
-    ifOn(base.respectsForgottenLease(), ask('lease-after-restart')),
+  assumesLeaderAfterRestart: (ask, base) =>
+    ifOn(base.assumesLeaderAfterRestart(), ask('lease-after-restart')),
 
   snapshotStateAt(ask) {
     const index = ask('snapshot-state');
@@ -52,12 +52,12 @@ export const makersBeyond: Makers = {
   recordsSession: (ask) => ask('records-session'),
   snapshotHasSessions: (ask) => ask('snapshot-sessions'),
   countsLearners: (ask) => ask('counts-learners'),
-  learnerStands: (ask) => ask('learner-election'),
+  learnerCampaigns: (ask) => ask('learner-election'),
   considersVote: (ask) => ask('considers-vote'),
   needsJoint: (ask) => ask('needs-joint'),
   needsBothMajorities: (ask) => ask('both-majorities'),
   outsiderCountsItself: (ask) => ask('outsider-counts'),
-  isChangeOpen: (ask) => ask('change-open'),
+  isChangeInProgress: (ask) => ask('change-open'),
   isSmallChange: (ask) => ask('small-change'),
   isReadyToChange: (ask) => ask('ready-to-change'),
 };

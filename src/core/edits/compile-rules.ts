@@ -23,7 +23,7 @@ const makers: Makers = {
   isStale: (ask) => ask('stale'),
   isNewer: (ask) => ask('newer-request'),
 
-  heedsReply(ask) {
+  replyHasNewerTerm(ask) {
     const [reply, preVote] = [ask('newer-reply'), ask('newer-pre-vote')];
     return (term, currentTerm, path) => (path === '/pre_vote' ? preVote : reply)(term, currentTerm);
   },
@@ -105,12 +105,12 @@ const makers: Makers = {
     return ({ success }) => isSuccess(success);
   },
 
-  tellsLength(ask, base) {
+  hintsLogLength(ask, base) {
     const tells = ask('tells-length');
-    return () => base.tellsLength() || tells();
+    return () => base.hintsLogLength() || tells();
   },
 
-  nextAfterRefusal(ask, base) {
+  nextIndexAfterRejection(ask, base) {
     const [next, hinted] = [ask('next-index'), ask('after-hint')];
     return (request, reply, log) => {
       const { prevLogIndex } = request;
@@ -119,7 +119,9 @@ const makers: Makers = {
       const plain = whole(next(nextIndex, lastLogIndex ?? prevLogIndex), 1);
       if (lastLogIndex === undefined && conflictTerm === undefined) return plain;
       const hint =
-        lastLogIndex === undefined ? base.nextAfterRefusal(request, reply, log) : lastLogIndex + 1;
+        lastLogIndex === undefined
+          ? base.nextIndexAfterRejection(request, reply, log)
+          : lastLogIndex + 1;
       // A leader that goes back by more than one index also does so after a hint.
       return whole(hinted(nextIndex, hint), 1, plain < prevLogIndex ? plain : log.length + 1);
     };
@@ -156,12 +158,12 @@ const makers: Makers = {
     return (missing) => missing.slice(0, whole(count(missing.length), 0));
   },
 
-  logAfterOffice(ask) {
+  logAfterStepDown(ask) {
     const last = ask('log-after-leading');
     return (log, commitIndex) => log.truncate(whole(last(log.length, commitIndex)));
   },
 
-  remembersMatch(ask) {
+  matchIndexAfterStepDown(ask) {
     const first = ask('first-match');
     return (matchIndex) => {
       const matches = Object.entries(matchIndex).map(([id, match]) => [id, whole(first(match), 0)]);
@@ -170,10 +172,10 @@ const makers: Makers = {
     };
   },
 
-  keepsOnRestart(ask) {
+  stateAfterCrash(ask) {
     const [term, vote, last] = [ask('disk-term'), ask('disk-vote'), ask('disk-log')];
     return (node) => ({
-      ...figure2.keepsOnRestart(node),
+      ...figure2.stateAfterCrash(node),
       currentTerm: whole(term(node.currentTerm), 0, LATEST_TERM),
       votedFor: vote(node.votedFor),
       log: node.log.truncate(whole(last(node.log.length, node.commitIndex))),

@@ -21,7 +21,7 @@ export interface Client {
   /** Its own name and number, in a cluster with sessions. */
   readonly session?: Numbered;
   /** Set for a read that needs no log entry. */
-  readonly onlyLooks?: true;
+  readonly skipsLog?: true;
   /** Null while it waits. */
   readonly end: End | null;
 }
@@ -102,7 +102,7 @@ function clientsIn(news: readonly Told[], before: number, world: World): readonl
         tries: 1 + (again?.tries ?? 0),
         end: null,
         ...(session && { session }),
-        ...(wayOf(command, read, rules) !== 'log' && { onlyLooks: true }),
+        ...(wayOf(command, read, rules) !== 'log' && { skipsLog: true }),
       };
       clients.set(call, client);
       if (key !== null) numbered.set(key, client);

@@ -6,20 +6,20 @@ import { traitOf } from './fact-traits.js';
  * role, log or commit has changed.
  */
 export function isRoutine(fact: Fact): boolean {
-  return traitOf(fact, 'weight') === null;
+  return traitOf(fact, 'priority') === null;
 }
 
 /** The importance of a fact for a viewer; 0 if it changes nothing or follows from another fact of the event. */
 export function weightOf(fact: Fact): number {
-  return traitOf(fact, 'weight') ?? 0;
+  return traitOf(fact, 'priority') ?? 0;
 }
 
 /** The most important fact of an event; null if there is none worth mentioning. */
 export function headlineOf(facts: readonly Fact[]): Fact | null {
   let best: Fact | null = null;
   for (const fact of facts) {
-    const weight = weightOf(fact);
-    if (weight > 0 && weight > (best === null ? 0 : weightOf(best))) best = fact;
+    const priority = weightOf(fact);
+    if (priority > 0 && priority > (best === null ? 0 : weightOf(best))) best = fact;
   }
   return best;
 }

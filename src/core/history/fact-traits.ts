@@ -8,7 +8,7 @@ interface Traits {
    * Its importance for a viewer. 0 if it changes nothing or follows from another fact of the event. Null if it is
    * routine: every heartbeat causes it, and it is not recorded.
    */
-  readonly weight: number | null;
+  readonly priority: number | null;
   readonly topic: Topic;
   /** Its mark on the timeline. */
   readonly mark: MarkKind | null;
@@ -71,9 +71,9 @@ const log = { ...plain, topic: 'log' } as const;
 const client = { ...plain, topic: 'clients' } as const;
 const fault = { ...plain, topic: 'faults' } as const;
 /** A change of the network or of a setting. */
-const change = { ...fault, weight: 2 } as const;
+const change = { ...fault, priority: 2 } as const;
 /** A change that affects a whole process or the cluster. */
-const strike = { ...fault, weight: 11 } as const;
+const strike = { ...fault, priority: 11 } as const;
 
 const FAULT_MARKS = {
   pause: null,
@@ -88,7 +88,7 @@ const FAULT_MARKS = {
 const TRAITS = {
   'election-started': {
     ...election,
-    weight: 8,
+    priority: 8,
     mark: 'election',
     does: [
       'sends /request_vote',
@@ -100,27 +100,27 @@ const TRAITS = {
   },
   'votes-requested-again': {
     ...election,
-    weight: 4,
+    priority: 4,
     does: ['sends /request_vote', 'sends /pre_vote', 'recurs'],
   },
   'vote-granted': {
     ...election,
-    weight: 6,
+    priority: 6,
     does: ['decides', 'sets votedFor', 'sets electionTimer'],
   },
   'vote-refused': {
     ...election,
-    weight: 7,
+    priority: 7,
     entries: (fact) =>
       fact.reason === 'log-behind' && fact.ownLastLogIndex > 0
         ? only(fact.node, fact.ownLastLogIndex)
         : null,
     does: ['decides', 'recurs'],
   },
-  'vote-counted': { ...election, weight: ofCount, does: ['reacts', 'sets granted'] },
+  'vote-counted': { ...election, priority: ofCount, does: ['reacts', 'sets granted'] },
   'became-leader': {
     ...election,
-    weight: 11,
+    priority: 11,
     does: [
       'reacts',
       'sends /append_entries',
@@ -133,134 +133,134 @@ const TRAITS = {
   'term-adopted': {
     ...election,
     // A leader that steps down matters more than its next step as a follower.
-    weight: ({ role }) => ({ follower: 0, candidate: 3, leader: 11 })[role],
+    priority: ({ role }) => ({ follower: 0, candidate: 3, leader: 11 })[role],
     does: ['reacts', 'sets currentTerm', 'sets electionTimer'],
   },
   'leader-recognised': {
     ...election,
-    weight: 3,
+    priority: 3,
     does: ['sets leaderId', 'sets electionTimer', 'sets leaderHeardAt'],
   },
   'reply-ignored': {
     ...election,
-    weight: ({ reason }) => (reason === 'older-term' ? 3 : 1),
+    priority: ({ reason }) => (reason === 'older-term' ? 3 : 1),
     does: ['reacts', 'passes', 'recurs'],
   },
-  'timed-out-by-hand': { ...election, weight: 1 },
-  'timers-met': { ...election, weight: 2 },
-  'timers-spread': { ...election, weight: 2 },
+  'timed-out-by-hand': { ...election, priority: 1 },
+  'timers-met': { ...election, priority: 2 },
+  'timers-spread': { ...election, priority: 2 },
 
   // Leaders and candidates beyond Figure 2
   'pre-vote-started': {
     ...election,
-    weight: 7,
+    priority: 7,
     does: ['sends /pre_vote', 'sets candidacy', 'sets electionTimer'],
   },
-  'pre-vote-granted': { ...election, weight: 5, does: ['decides'] },
+  'pre-vote-granted': { ...election, priority: 5, does: ['decides'] },
   'pre-vote-refused': {
     ...election,
-    weight: 6,
+    priority: 6,
     entries: (fact) =>
       fact.reason === 'log-behind' && fact.ownLastLogIndex > 0
         ? only(fact.node, fact.ownLastLogIndex)
         : null,
     does: ['decides'],
   },
-  'pre-vote-counted': { ...election, weight: ofCount, does: ['reacts', 'sets granted'] },
+  'pre-vote-counted': { ...election, priority: ofCount, does: ['reacts', 'sets granted'] },
   'stepped-down': {
     ...election,
-    weight: 11,
+    priority: 11,
     does: ['answers', 'sets leaderId', 'sets electionTimer'],
   },
-  'transfer-by-hand': { ...election, weight: 1 },
-  'transfer-started': { ...election, weight: 9, does: ['sends /append_entries'] },
-  'timeout-now-sent': { ...election, weight: 8, does: ['reacts', 'sends /timeout_now'] },
-  'timeout-now-ignored': { ...election, weight: 4, does: ['decides'] },
-  'transfer-given-up': { ...election, weight: 8 },
+  'transfer-by-hand': { ...election, priority: 1 },
+  'transfer-started': { ...election, priority: 9, does: ['sends /append_entries'] },
+  'timeout-now-sent': { ...election, priority: 8, does: ['reacts', 'sends /timeout_now'] },
+  'timeout-now-ignored': { ...election, priority: 4, does: ['decides'] },
+  'transfer-given-up': { ...election, priority: 8 },
 
   'append-refused': {
     ...log,
-    weight: 7,
+    priority: 7,
     entries: (fact) => ('prevLogIndex' in fact ? only(fact.node, fact.prevLogIndex) : null),
     does: ['decides', 'sets electionTimer', 'sets leaderHeardAt', 'recurs'],
   },
   'entries-deleted': {
     ...log,
-    weight: 7,
+    priority: 7,
     entries: ({ node, from, to }) => ({ node, from, to }),
     does: ['sets log'],
   },
   'append-accepted': {
     ...log,
-    weight: ({ stored, despite }) => (stored > 0 ? 5 : despite === undefined ? null : 0),
+    priority: ({ stored, despite }) => (stored > 0 ? 5 : despite === undefined ? null : 0),
     entries: ({ node, from, stored }) =>
       stored === 0 ? null : { node, from, to: from + stored - 1 },
     does: ['decides', 'sets log', 'sets electionTimer', 'sets leaderHeardAt'],
   },
-  'heartbeat-sent': { ...log, weight: null, does: ['sends /append_entries'] },
+  'heartbeat-sent': { ...log, priority: null, does: ['sends /append_entries'] },
   'entry-stored': {
     ...log,
-    weight: 7,
+    priority: 7,
     entries: ({ node, index }) => only(node, index),
     does: ['decides', 'sends /append_entries', 'sets log'],
   },
   'append-acknowledged': {
     ...log,
-    weight: null,
+    priority: null,
     entries: ({ follower, before, matchIndex }) =>
       matchIndex === before ? null : { node: follower, from: before + 1, to: matchIndex },
     does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex'],
   },
   'next-index-lowered': {
     ...log,
-    weight: 4,
+    priority: 4,
     does: ['reacts', 'sends /append_entries', 'sets nextIndex', 'recurs'],
   },
   committed: {
     ...log,
-    weight: 9,
+    priority: 9,
     mark: 'commit',
     entries: after,
     does: ['reacts', 'answers', 'sets commitIndex'],
   },
-  'commit-withheld': { ...log, weight: 9, entries: ({ node, index }) => only(node, index) },
-  'commit-learned': { ...log, weight: 6, entries: after, does: ['answers', 'sets commitIndex'] },
-  applied: { ...log, weight: null, entries: after },
+  'commit-withheld': { ...log, priority: 9, entries: ({ node, index }) => only(node, index) },
+  'commit-learned': { ...log, priority: 6, entries: after, does: ['answers', 'sets commitIndex'] },
+  applied: { ...log, priority: null, entries: after },
 
-  'client-asked': { ...client, weight: 1, mark: 'request' },
-  'client-forwarded': { ...client, weight: 6, does: ['sends /request'] },
+  'client-asked': { ...client, priority: 1, mark: 'request' },
+  'client-forwarded': { ...client, priority: 6, does: ['sends /request'] },
   'client-answered': {
     ...client,
     // A success only repeats what the commit said.
-    weight: ({ answer }) => ('index' in answer ? 0 : 10),
+    priority: ({ answer }) => ('index' in answer ? 0 : 10),
     does: ['reacts'],
   },
-  'read-taken': { ...client, weight: 7, does: ['decides', 'sends /append_entries'] },
-  'read-waits': { ...client, weight: 7, does: ['decides', 'sends /append_entries'] },
-  'read-confirmed': { ...client, weight: 8, does: ['reacts', 'answers'] },
-  'read-by-lease': { ...client, weight: 8, does: ['decides', 'answers'] },
-  'read-locally': { ...client, weight: 8, does: ['decides', 'answers'] },
-  'not-leader': { ...client, weight: 0, does: ['decides'] },
-  'stream-set': { ...client, weight: 2 },
+  'read-taken': { ...client, priority: 7, does: ['decides', 'sends /append_entries'] },
+  'read-waits': { ...client, priority: 7, does: ['decides', 'sends /append_entries'] },
+  'read-confirmed': { ...client, priority: 8, does: ['reacts', 'answers'] },
+  'read-by-lease': { ...client, priority: 8, does: ['decides', 'answers'] },
+  'read-locally': { ...client, priority: 8, does: ['decides', 'answers'] },
+  'not-leader': { ...client, priority: 0, does: ['decides'] },
+  'stream-set': { ...client, priority: 2 },
 
   // Snapshots and sessions
-  'compact-by-hand': { ...log, weight: 1 },
-  'snapshot-taken': { ...log, weight: 8, entries: folded, does: ['sets snapshot'] },
+  'compact-by-hand': { ...log, priority: 1 },
+  'snapshot-taken': { ...log, priority: 8, entries: folded, does: ['sets snapshot'] },
   'snapshot-sent': {
     ...log,
-    weight: 8,
+    priority: 8,
     entries: folded,
     does: ['reacts', 'sends /install_snapshot'],
   },
-  'snapshot-refused': { ...log, weight: 7, does: ['decides'] },
+  'snapshot-refused': { ...log, priority: 7, does: ['decides'] },
   'snapshot-ignored': {
     ...log,
-    weight: 7,
+    priority: 7,
     does: ['decides', 'sets electionTimer', 'sets leaderHeardAt'],
   },
   'snapshot-installed': {
     ...log,
-    weight: 9,
+    priority: 9,
     entries: folded,
     does: [
       'decides',
@@ -274,27 +274,27 @@ const TRAITS = {
   },
   'snapshot-acknowledged': {
     ...log,
-    weight: 3,
+    priority: 3,
     does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex'],
   },
-  'client-registered': { ...client, weight: 3, entries: ({ node, index }) => only(node, index) },
-  'duplicate-skipped': { ...client, weight: 10, entries: ({ node, index }) => only(node, index) },
+  'client-registered': { ...client, priority: 3, entries: ({ node, index }) => only(node, index) },
+  'duplicate-skipped': { ...client, priority: 10, entries: ({ node, index }) => only(node, index) },
 
   // Members
-  'reconfigure-by-hand': { ...log, weight: 1 },
+  'reconfigure-by-hand': { ...log, priority: 1 },
   configured: {
     ...log,
-    weight: ({ how }) => (how === 'received' ? 7 : 10),
+    priority: ({ how }) => (how === 'received' ? 7 : 10),
     entries: ({ node, index }) => (index > 0 ? only(node, index) : null),
     does: ['sets configuration'],
   },
-  'configuration-refused': { ...log, weight: 11 },
-  'catch-up-started': { ...log, weight: 10 },
-  'caught-up': { ...log, weight: 11 },
-  'catch-up-failed': { ...log, weight: 10 },
+  'configuration-refused': { ...log, priority: 11 },
+  'catch-up-started': { ...log, priority: 10 },
+  'caught-up': { ...log, priority: 11 },
+  'catch-up-failed': { ...log, priority: 10 },
 
   // Processes
-  panicked: { ...fault, weight: 12, mark: 'crash', does: ['decides', 'answers', 'sets status'] },
+  panicked: { ...fault, priority: 12, mark: 'crash', does: ['decides', 'answers', 'sets status'] },
   killed: { ...strike, mark: 'crash', does: ['answers', 'sets status'] },
   wiped: { ...strike, mark: 'crash', does: ['sets status'] },
   restarted: { ...strike, mark: 'restart', does: ['sets status', 'sets electionTimer'] },
@@ -305,7 +305,7 @@ const TRAITS = {
   'cluster-begun': strike,
   'command-refused': strike,
   'clock-set': change,
-  'beat-by-hand': { ...fault, weight: 1 },
+  'beat-by-hand': { ...fault, priority: 1 },
 
   // The network
   'link-cut': { ...change, mark: 'cut', does: ['sets cuts'] },
@@ -323,11 +323,11 @@ const TRAITS = {
   'message-lost': {
     ...fault,
     // The cut itself was reported. Its lost messages would hide everything else.
-    weight: ({ loss }) => (loss === 'cut' ? 0 : 4),
+    priority: ({ loss }) => (loss === 'cut' ? 0 : 4),
     does: ['decides', 'reacts', 'passes', 'recurs'],
   },
-  'call-refused': { ...fault, weight: 4, does: ['decides', 'passes', 'recurs'] },
-  'call-failed': { ...fault, weight: 0, does: ['reacts', 'recurs'] },
+  'call-refused': { ...fault, priority: 4, does: ['decides', 'passes', 'recurs'] },
+  'call-failed': { ...fault, priority: 0, does: ['reacts', 'recurs'] },
 
   // Real processes
   'node-seen': { ...strike, mark: ({ how }) => (how === 'restarted' ? 'restart' : null) },

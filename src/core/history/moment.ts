@@ -66,12 +66,12 @@ export function noted(moment: Moment, world: World, safety: Safety): Moment {
   if (beginsCluster(world)) votes = Sequence.empty;
   let isRoutine = true;
   for (const fact of world.event.facts) {
-    const weight = traitOf(fact, 'weight');
-    if (weight === null) continue;
+    const priority = traitOf(fact, 'priority');
+    if (priority === null) continue;
     isRoutine = false;
     if (traitOf(fact, 'topic') === 'elections') votes = countVotes(votes, fact, world.time, world);
     const told = { at: world.time, event: world.events, fact };
-    if (weight > 0) {
+    if (priority > 0) {
       feed = feed.append(told);
       timeline = withMark(timeline, traitOf(fact, 'mark'), world);
     } else if (fact.kind === 'client-answered') answers = answers.append(told);

@@ -21,8 +21,8 @@ export function receiveAppendEntries(turn: Turn, request: AppendEntries): void {
 function hintFor({ node, rules }: Turn, { term, prevLogIndex }: AppendEntries): Hint {
   const { currentTerm, log } = node;
   if (rules.isTooShort(prevLogIndex, log.length))
-    return rules.tellsLength() ? { lastLogIndex: log.length } : {};
-  if (rules.isStale(term, currentTerm) || !rules.tellsConflict() || !log.has(prevLogIndex))
+    return rules.hintsLogLength() ? { lastLogIndex: log.length } : {};
+  if (rules.isStale(term, currentTerm) || !rules.hintsConflict() || !log.has(prevLogIndex))
     return {};
   const conflictTerm = termAt(log, prevLogIndex);
   let conflictIndex = prevLogIndex;

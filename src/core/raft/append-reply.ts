@@ -78,8 +78,8 @@ function stepBack(
   const { node, rules } = turn;
   const before = leadership.nextIndex[follower] ?? 1;
   const since = leadership.sent[follower]?.since ?? 0;
-  if (rules.isLateRefusal(request, sentAt, before, since)) return;
-  const nextIndex = rules.nextAfterRefusal(request, body, node.log);
+  if (rules.isLateRejection(request, sentAt, before, since)) return;
+  const nextIndex = rules.nextIndexAfterRejection(request, body, node.log);
   if (nextIndex === before) return;
   turn.tell({
     kind: 'next-index-lowered',

@@ -52,13 +52,13 @@ export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
   'fast-backup': {
     needs: [],
     rules: {
-      tellsLength: () => true,
-      tellsConflict: () => true,
+      hintsLogLength: () => true,
+      hintsConflict: () => true,
       // The follower has only entries of `conflictTerm` from `conflictIndex` on, so the logs can match there at most
       // where the leader has one too.
-      nextAfterRefusal: (request, reply, log) => {
+      nextIndexAfterRejection: (request, reply, log) => {
         const { conflictTerm, conflictIndex = 1 } = reply;
-        let next = figure2.nextAfterRefusal(request, reply, log);
+        let next = figure2.nextIndexAfterRejection(request, reply, log);
         if (conflictTerm === undefined) return next;
         const least = Math.max(conflictIndex, log.start);
         while (next > least && termAt(log, next - 1) !== conflictTerm) next--;
@@ -67,7 +67,7 @@ export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
     },
   },
   /** D§9.6: a node asks whether it would win before it starts a new term. */
-  'pre-vote': { needs: [], rules: { asksFirst: () => true } },
+  'pre-vote': { needs: [], rules: { usesPreVote: () => true } },
   /**
    * D§6.2, D§4.2.3: a leader that no majority answers steps down, and a node that hears from a leader ignores other
    * candidates. They belong together: nobody could depose a deaf leader otherwise.
@@ -83,7 +83,7 @@ export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
   /** D§6.4.1: a leader answers reads at once as long as no other node can be elected. */
   'lease-reads': {
     needs: ['read-index', 'check-quorum'],
-    rules: { readsByLease: () => true, respectsForgottenLease: () => true },
+    rules: { readsByLease: () => true, assumesLeaderAfterRestart: () => true },
   },
   /** §7: each node replaces applied entries with the state that they produced. */
   snapshots: { needs: [], rules: { compacts: () => true } },

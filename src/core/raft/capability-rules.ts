@@ -5,15 +5,15 @@
 export interface BeyondRules {
   // Pre-vote, D§9.6
   /** Decides if a node asks whether it would win before it starts a new term. */
-  asksFirst(): boolean;
+  usesPreVote(): boolean;
   /** Decides if an answer counts: one to a pre-vote only while the node asks, a vote only in an election. */
-  answersQuestion(isPreVote: boolean, isAsking: boolean): boolean;
+  isExpectedVoteReply(isPreVote: boolean, isAsking: boolean): boolean;
   /** Decides if a node that would vote for the candidate resets its election timer. */
   preVoteRestartsTimer(): boolean;
 
   // Leader stickiness and CheckQuorum, D§4.2.3 and D§6.2
   /** Detects that a node has heard from a leader too recently to support another candidate. */
-  hearsLeader(ago: number, leastElectionTimeout: number): boolean;
+  hasRecentLeader(ago: number, leastElectionTimeout: number): boolean;
   /** Decides if a node that hears from a leader ignores RequestVote. */
   ignoresCandidates(): boolean;
   /** Decides if it adopts the term of the request that it ignores. */
@@ -43,11 +43,11 @@ export interface BeyondRules {
   /** Decides if a leader answers reads at once while it has a lease. */
   readsByLease(): boolean;
   /** The time for which a reply secures the leadership. Clocks differ, so it is shorter than any election timeout. */
-  leaseFor(leastElectionTimeout: number): number;
+  leaseDuration(leastElectionTimeout: number): number;
   /** Decides if a leader trusts its lease after it has asked another node to take over. */
   keepsLeaseInTransfer(): boolean;
   /** Decides if a restarted node, which has forgotten its leader, behaves as if it had just heard from one. */
-  respectsForgottenLease(): boolean;
+  assumesLeaderAfterRestart(): boolean;
 
   // Snapshots, §7 and Figure 13
   /** Decides if a node replaces applied entries with snapshots. */
@@ -77,7 +77,7 @@ export interface BeyondRules {
   /** Decides if learners count in majorities. */
   countsLearners(): boolean;
   /** Decides if a learner starts elections. */
-  learnerStands(): boolean;
+  learnerCampaigns(): boolean;
   /** Decides if a node considers a request for its vote. It may have become a voter without knowing. */
   considersVote(isVoter: boolean, isCandidateVoter: boolean): boolean;
 
@@ -85,7 +85,7 @@ export interface BeyondRules {
   /** How the voters change: by joint consensus, one at a time, or not at all. */
   changesVoters(): 'joint' | 'single' | null;
   /** Decides if a leader refuses a change because of an earlier one. */
-  isChangeOpen(isChanging: boolean): boolean;
+  isChangeInProgress(isChanging: boolean): boolean;
   /** Decides if adding and removing this many voters needs a configuration with both sets first. */
   needsJoint(changed: number): boolean;
   /** Decides if each set of a joint configuration needs its own majority. */
@@ -103,11 +103,11 @@ const LEASE_SHARE = 0.8;
 
 /** All capabilities off. What is true here does not matter while its capability is off. */
 export const beyond: BeyondRules = {
-  asksFirst: () => false,
-  answersQuestion: (isPreVote, isAsking) => isPreVote === isAsking,
+  usesPreVote: () => false,
+  isExpectedVoteReply: (isPreVote, isAsking) => isPreVote === isAsking,
   preVoteRestartsTimer: () => false,
 
-  hearsLeader: (ago, leastElectionTimeout) => ago < leastElectionTimeout,
+  hasRecentLeader: (ago, leastElectionTimeout) => ago < leastElectionTimeout,
   ignoresCandidates: () => false,
   adoptsIgnoredTerm: () => false,
   checksQuorum: () => false,
@@ -122,9 +122,9 @@ export const beyond: BeyondRules = {
   knowsCommitted: (termAtCommitIndex, currentTerm) => termAtCommitIndex === currentTerm,
   confirmsRead: (heardAt, askedAt) => heardAt >= askedAt,
   readsByLease: () => false,
-  leaseFor: (leastElectionTimeout) => LEASE_SHARE * leastElectionTimeout,
+  leaseDuration: (leastElectionTimeout) => LEASE_SHARE * leastElectionTimeout,
   keepsLeaseInTransfer: () => false,
-  respectsForgottenLease: () => false,
+  assumesLeaderAfterRestart: () => false,
 
   compacts: () => false,
   snapshotStateAt: (lastIncludedIndex) => lastIncludedIndex,
@@ -139,11 +139,11 @@ export const beyond: BeyondRules = {
 
   hasLearners: () => false,
   countsLearners: () => false,
-  learnerStands: () => false,
+  learnerCampaigns: () => false,
   considersVote: () => true,
 
   changesVoters: () => null,
-  isChangeOpen: (isChanging) => isChanging,
+  isChangeInProgress: (isChanging) => isChanging,
   needsJoint: () => true,
   needsBothMajorities: () => true,
   outsiderCountsItself: () => false,

@@ -29,5 +29,5 @@ export function heardLeader(turn: Turn): number | null {
   const { node, rules, at } = turn;
   const [least] = turn.electionTimeouts();
   const ago = node.leadership === null ? at.now - (node.leaderHeardAt ?? -Infinity) : 0;
-  return rules.hearsLeader(ago, least) ? ago : null;
+  return rules.hasRecentLeader(ago, least) ? ago : null;
 }

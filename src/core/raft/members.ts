@@ -58,7 +58,7 @@ export function objectionToChange(
   if (learners.length > 0 && !rules.hasLearners()) return 'no-learners';
   if (changed > 0 && rules.changesVoters() === null) return 'fixed-voters';
   if (leadership.beyond?.transfer != null) return 'transferring';
-  if (rules.isChangeOpen(isChanging(node))) return 'under-way';
+  if (rules.isChangeInProgress(isChanging(node))) return 'under-way';
   if (changed + difference(configuration.learners, learners) === 0) return 'unchanged';
   if (rules.changesVoters() !== 'single') return null;
   if (!rules.isSmallChange(changed)) return 'too-many';

@@ -88,7 +88,7 @@ export function receivePreVoteReply(turn: Turn, reply: ReplyInput<'/pre_vote'>):
   const isOpen =
     candidacy !== null &&
     candidacy.term === request.term &&
-    rules.answersQuestion(true, isAsking(node));
+    rules.isExpectedVoteReply(true, isAsking(node));
   if (!isOpen) {
     turn.tell({
       kind: 'reply-ignored',

@@ -34,7 +34,7 @@ export function canLead(node: RaftNode, rules: Rules = figure2): boolean {
   const { id, log, commitIndex } = node;
   const configuration = configurationOf(node);
   if (isVoter(configuration, id)) return true;
-  if (configuration.learners.includes(id) && rules.learnerStands()) return true;
+  if (configuration.learners.includes(id) && rules.learnerCampaigns()) return true;
   const index = log.configured?.index ?? 0;
   return index > commitIndex && isVoter(configurationOf(node, index - 1), id);
 }

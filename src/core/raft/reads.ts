@@ -64,7 +64,7 @@ function leaseLeft(turn: Turn, rules = turn.rules): number {
   const beyond = node.leadership?.beyond;
   if (beyond == null || (beyond.hasYielded && !rules.keepsLeaseInTransfer())) return 0;
   const [least] = turn.electionTimeouts();
-  const lease = rules.leaseFor(least);
+  const lease = rules.leaseDuration(least);
   const contacts = [at.now, ...Object.values(beyond.heardAt)].toSorted((a, b) => b - a);
   const sure = contacts.find((time) => {
     const heard = inContact(node, (heardAt) => heardAt >= time);

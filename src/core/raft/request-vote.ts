@@ -213,7 +213,7 @@ export function receiveVote(
   if (!isCurrentReply(turn, voter, '/request_vote', request.term)) return;
   const { node, rules } = turn;
   const { candidacy } = node;
-  if (candidacy === null || !rules.answersQuestion(false, isAsking(node))) {
+  if (candidacy === null || !rules.isExpectedVoteReply(false, isAsking(node))) {
     turn.tell({
       kind: 'reply-ignored',
       rule: 'stale-reply',

@@ -29,7 +29,7 @@ export interface Rules extends BeyondRules {
   /** §5.1, All servers 2: detects a higher term, which the node adopts. */
   isNewer(term: number, currentTerm: number): boolean;
   /** §5.1, All servers 2: detects a higher term in a reply. */
-  heedsReply(term: number, currentTerm: number, path: RpcPath): boolean;
+  replyHasNewerTerm(term: number, currentTerm: number, path: RpcPath): boolean;
   /** §5.2, RequestVote 2: one vote per term, first come, first served. */
   mayVoteFor(votedFor: NodeId | null, candidateId: NodeId): boolean;
   /** §5.4.1, RequestVote 2: the later last term wins, then the longer log. Equal logs are good enough. */
@@ -60,15 +60,20 @@ export interface Rules extends BeyondRules {
    * D§4.2.1: decides if a follower with too short a log reports its length, which saves the leader from
    * trying every index.
    */
-  tellsLength(): boolean;
+  hintsLogLength(): boolean;
   /** D§4.2.1: detects a rejection for which the follower reports its length instead of a conflict. */
   isTooShort(prevLogIndex: number, lastLogIndex: number): boolean;
   /** §5.3, end; D§4.2.1: decides if a follower with a conflicting entry reports where the entry's term begins. */
-  tellsConflict(): boolean;
+  hintsConflict(): boolean;
   /** §5.3, Leaders 3: detects a rejection of entries that the leader has already stopped sending. */
-  isLateRefusal(request: AppendEntries, sentAt: number, nextIndex: number, since: number): boolean;
+  isLateRejection(
+    request: AppendEntries,
+    sentAt: number,
+    nextIndex: number,
+    since: number,
+  ): boolean;
   /** §5.3, Leaders 3: the leader's next try after a rejection. */
-  nextAfterRefusal(request: AppendEntries, reply: AppendEntriesReply, log: Log): number;
+  nextIndexAfterRejection(request: AppendEntries, reply: AppendEntriesReply, log: Log): number;
   /** §5.3, §5.4.2, Leaders 4: the leader's new commitIndex, from how far each server's log matches its own. */
   leaderCommit(
     commitIndex: number,
@@ -86,15 +91,15 @@ export interface Rules extends BeyondRules {
   /** §5.2, §5.3, Leaders 1: the missing entries that a heartbeat carries. All of them, as a retry. */
   heartbeatEntries(missing: readonly Entry[]): readonly Entry[];
   /** §5.3: the log of a leader after it steps down. Correct Raft keeps all of it, committed or not. */
-  logAfterOffice(log: Log, commitIndex: number): Log;
+  logAfterStepDown(log: Log, commitIndex: number): Log;
   /** Figure 2, "Reinitialized after election": what a leader remembers about its followers after it steps down. */
-  remembersMatch(matchIndex: Indexes): Indexes | null;
+  matchIndexAfterStepDown(matchIndex: Indexes): Indexes | null;
   /** §8: the term of the empty entry that a new leader appends, which commits earlier entries; null if it appends none. */
   firstEntryTerm(currentTerm: number, log: Log): number | null;
   /** §8: decides if the state machine accepts that entry. If not, the process crashes. */
   appliesNoOp(): boolean;
   /** Figure 2, "Persistent state": the part of a node that survives a crash. */
-  keepsOnRestart(node: RaftNode): RaftNode;
+  stateAfterCrash(node: RaftNode): RaftNode;
 }
 
 export interface LastEntry {
@@ -144,7 +149,7 @@ export const figure2: Rules = {
     candidate.term > voter.term ||
     (candidate.term === voter.term && candidate.index >= voter.index),
 
-  heedsReply: (term, currentTerm) => term > currentTerm,
+  replyHasNewerTerm: (term, currentTerm) => term > currentTerm,
 
   isCurrentReply: (requestTerm, currentTerm) => requestTerm === currentTerm,
 
@@ -180,17 +185,17 @@ export const figure2: Rules = {
 
   isSuccess: (reply) => reply.success,
 
-  tellsLength: () => false,
+  hintsLogLength: () => false,
 
   isTooShort: (prevLogIndex, lastLogIndex) => prevLogIndex > lastLogIndex,
 
-  tellsConflict: () => false,
+  hintsConflict: () => false,
 
   // Earlier confirmations don't count, because the follower's disk may have lost those entries.
-  isLateRefusal: ({ prevLogIndex }, sentAt, nextIndex, since) =>
+  isLateRejection: ({ prevLogIndex }, sentAt, nextIndex, since) =>
     sentAt < since || prevLogIndex !== nextIndex - 1,
 
-  nextAfterRefusal: ({ prevLogIndex }, { lastLogIndex = prevLogIndex }) =>
+  nextIndexAfterRejection: ({ prevLogIndex }, { lastLogIndex = prevLogIndex }) =>
     Math.max(1, Math.min(prevLogIndex, lastLogIndex + 1)),
 
   leaderCommit(commitIndex, matches, majority, log, term) {
@@ -210,23 +215,23 @@ export const figure2: Rules = {
 
   heartbeatEntries: (missing) => missing,
 
-  logAfterOffice: (log) => log,
+  logAfterStepDown: (log) => log,
 
-  remembersMatch: () => null,
+  matchIndexAfterStepDown: () => null,
 
   firstEntryTerm: () => null,
 
   appliesNoOp: () => true,
 
-  keepsOnRestart: onDisk,
+  stateAfterCrash: onDisk,
 };
 
 /** The smallest possible node, which saves nothing to disk. Unsafe after a crash: it can vote twice in one term. */
 export const memoryOnly: Rules = {
   ...figure2,
-  keepsOnRestart: emptied,
+  stateAfterCrash: emptied,
   // After a restart, the log is empty. Finding that out one index at a time would take minutes for a long log.
-  tellsLength: () => true,
+  hintsLogLength: () => true,
 };
 
 /** The paper's objection to committing an index with this number of copies (§5.3, §5.4.2); null if it has none. */

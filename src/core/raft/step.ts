@@ -84,7 +84,7 @@ function passDeadline(turn: Turn): void {
   const { leadership, electionTimer } = turn.node;
   if (leadership !== null) sendHeartbeat(turn);
   else if (electionTimer === null || electionTimer.deadline > turn.at.now) retryVotes(turn);
-  else if (turn.rules.asksFirst()) startPreVote(turn);
+  else if (turn.rules.usesPreVote()) startPreVote(turn);
   else startElection(turn, 'timeout');
 }
 

@@ -33,7 +33,7 @@ export function adoptTerm(turn: Turn, term: number): void {
 
 /** §5.1: adopts a higher term from a reply. Returns true if that ends the matter. */
 export function heedReply(turn: Turn, term: number, path: RpcPath): boolean {
-  const heeds = turn.rules.heedsReply(term, turn.node.currentTerm, path);
+  const heeds = turn.rules.replyHasNewerTerm(term, turn.node.currentTerm, path);
   if (heeds) adoptTerm(turn, term);
   return heeds;
 }
@@ -45,8 +45,8 @@ export function giveUpLeadership(turn: Turn): void {
   for (const { call, command } of node.leadership.beyond?.reads ?? []) {
     turn.settle({ call, command, readIndex: null });
   }
-  node.rememberedMatch = turn.rules.remembersMatch(node.leadership.matchIndex);
-  node.log = turn.rules.logAfterOffice(node.log, node.commitIndex);
+  node.rememberedMatch = turn.rules.matchIndexAfterStepDown(node.leadership.matchIndex);
+  node.log = turn.rules.logAfterStepDown(node.log, node.commitIndex);
   node.leadership = null;
 }
 

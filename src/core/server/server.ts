@@ -140,7 +140,7 @@ function stopped(node: RaftNode, panic: string | null = null): Server {
 
 /** Ends the process and loses everything that was only in memory. */
 export function crash(server: Server, rules: Rules, panic: string | null = null): Server {
-  return stopped(rules.keepsOnRestart(server.node), panic);
+  return stopped(rules.stateAfterCrash(server.node), panic);
 }
 
 /** A crashed process without its newest log entries, which had not reached the disk. */
@@ -181,7 +181,7 @@ export function start(server: Server, at: At, rules: Rules): Server {
     snapshot !== null && rules.restoresState() ? stateOf(snapshot) : server;
   if (snapshot !== null) node.commitIndex = node.lastApplied = snapshot.lastIncludedIndex;
   if (canLead(node, rules)) node.electionTimer = { deadline: at.now + duration, duration };
-  if (rules.respectsForgottenLease() && node.currentTerm > 0) node.leaderHeardAt = at.now;
+  if (rules.assumesLeaderAfterRestart() && node.currentTerm > 0) node.leaderHeardAt = at.now;
   return { id, status: 'up', node, machine, sessions, waiting, panic: null };
 }
 

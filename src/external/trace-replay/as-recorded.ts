@@ -109,8 +109,8 @@ function rulesOf(
   const isSupport = isPreVote && reply !== null && isYes(reply);
   return {
     ...figure2,
-    asksFirst: () => state.isPreCandidate === true,
-    hearsLeader: () => false,
+    usesPreVote: () => state.isPreCandidate === true,
+    hasRecentLeader: () => false,
     ...(log !== undefined && {
       isOldSnapshot: (index) => index !== log.start || index === before.log.start,
       keepsAfterSnapshot: () => log.length > log.start,
@@ -127,7 +127,7 @@ function rulesOf(
     }),
     electionTerm: (term) => currentTerm ?? figure2.electionTerm(term),
     isNewer: (term, own) => rises && figure2.isNewer(term, own),
-    heedsReply: (...terms) => rises && !isSupport && figure2.heedsReply(...terms),
+    replyHasNewerTerm: (...terms) => rises && !isSupport && figure2.replyHasNewerTerm(...terms),
     majority: (size) =>
       role === undefined || (isPreVote && rises)
         ? figure2.majority(size)
@@ -138,7 +138,7 @@ function rulesOf(
     isCurrentReply: (asked, own, path) =>
       figure2.isCurrentReply(asked, own, path) ||
       (path === '/request_vote' && role === 'leader' && before.leadership === null),
-    logAfterOffice: (own) => (request?.path === '/request_vote' ? (log ?? own) : own),
+    logAfterStepDown: (own) => (request?.path === '/request_vote' ? (log ?? own) : own),
     store: (own, prevLogIndex, entries) => {
       if (log !== undefined) return log;
       const filled = filledUpTo(own, prevLogIndex);
@@ -157,8 +157,11 @@ function rulesOf(
       // Entries that it appends in the same step are reported afterwards.
       return to > now.length && log?.has(to) === true ? byPaper : to;
     },
-    nextAfterRefusal: (...refused) =>
-      Math.min(state.nextIndex?.[peer ?? ''] ?? Infinity, figure2.nextAfterRefusal(...refused)),
+    nextIndexAfterRejection: (...refused) =>
+      Math.min(
+        state.nextIndex?.[peer ?? ''] ?? Infinity,
+        figure2.nextIndexAfterRejection(...refused),
+      ),
     matchAfter: (request, now) => {
       const vouched = figure2.matchAfter(request, now);
       const known = Math.max(vouched, before.leadership?.matchIndex[peer ?? ''] ?? 0);

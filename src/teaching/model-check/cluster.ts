@@ -16,7 +16,7 @@ export interface Cluster {
 }
 
 /** True if nodes that have heard from a leader lately support no candidate, so that time matters. */
-export const isSticky = (rules: Rules): boolean => rules.asksFirst() || rules.ignoresCandidates();
+export const isSticky = (rules: Rules): boolean => rules.usesPreVote() || rules.ignoresCandidates();
 
 /** The shortest election timeout of a sticky cluster in ms. A call that is late must outlast it. */
 export const SILENCE = 400;

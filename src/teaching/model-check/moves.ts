@@ -99,7 +99,7 @@ function phasesOf({ what }: Deed, rules: Rules): number {
   if (what === 'reconfigure')
     return 1 + Number(rules.hasLearners()) + Number(rules.changesVoters() === 'joint');
   if (what !== 'time-out' && what !== 'silence') return 1;
-  return 1 + Number(rules.asksFirst()) + Number(rules.firstEntryTerm(1, Log.empty) !== null);
+  return 1 + Number(rules.usesPreVote()) + Number(rules.firstEntryTerm(1, Log.empty) !== null);
 }
 
 /** The same step, with one of its messages late or doubled. */

@@ -158,7 +158,7 @@ describe('With sessions and ReadIndex', () => {
     const again = answered(add(answered(add(first)), session));
     expect(clientsOf(answered(ask(again, 'GET x')))).toMatchObject([
       { session, tries: 2, end: { result: '1' } },
-      { onlyLooks: true, end: { result: '1' } },
+      { skipsLog: true, end: { result: '1' } },
     ]);
   });
 });

@@ -42,9 +42,9 @@ function both<T>(
 const candidate = () => candidateWith({ electionTimer: OLD_TIMER });
 
 describe('the engine decides nothing by itself: it asks', () => {
-  it('heedsReply, whether a reply’s term ends an office', () => {
+  it('replyHasNewerTerm, whether a reply’s term ends an office', () => {
     const input = appendReply('S2', { term: 4, success: false }, { term: 1 });
-    const changed = { heedsReply: () => false };
+    const changed = { replyHasNewerTerm: () => false };
     expect(both(leaderWith(), input, changed, ({ node }) => node.currentTerm)).toEqual([4, 1]);
   });
 
@@ -133,8 +133,8 @@ describe('the engine decides nothing by itself: it asks', () => {
     ]);
   });
 
-  it('remembersMatch, what a deposed leader takes along to its next office', () => {
-    const changed: Partial<Rules> = { remembersMatch: (match) => match };
+  it('matchIndexAfterStepDown, what a deposed leader takes along to its next office', () => {
+    const changed: Partial<Rules> = { matchIndexAfterStepDown: (match) => match };
     const deposed = both(
       leaderWith({}, { match: { S2: 3 } }),
       requestVote({ term: 2 }),

@@ -113,9 +113,9 @@ describe('the rules of Figure 2, one by one', () => {
   it('goes one back on a refusal of what is sent now, never below the first index (§5.3)', () => {
     const refusal = { term: 1, success: false, matchIndex: 0 };
     const next = (before: number, prevLogIndex: number, lastLogIndex?: number) =>
-      figure2.isLateRefusal(refused(prevLogIndex), 5, before, 5)
+      figure2.isLateRejection(refused(prevLogIndex), 5, before, 5)
         ? before
-        : figure2.nextAfterRefusal(
+        : figure2.nextIndexAfterRejection(
             refused(prevLogIndex),
             { ...refusal, ...(lastLogIndex !== undefined && { lastLogIndex }) },
             logOf(),
@@ -160,7 +160,7 @@ describe('the rules of Figure 2, one by one', () => {
   });
 
   it('heeds the term of a reply only if it is higher (§5.1)', () => {
-    expect([2, 3, 4].map((term) => figure2.heedsReply(term, 3, '/request_vote'))).toEqual([
+    expect([2, 3, 4].map((term) => figure2.replyHasNewerTerm(term, 3, '/request_vote'))).toEqual([
       false,
       false,
       true,
@@ -204,7 +204,7 @@ describe('the rules of Figure 2, one by one', () => {
   });
 
   it('remembers nothing of an earlier office (Figure 2, “Reinitialized after election”)', () => {
-    expect(figure2.remembersMatch({ S2: 5, S3: 4 })).toBeNull();
+    expect(figure2.matchIndexAfterStepDown({ S2: 5, S3: 4 })).toBeNull();
   });
 });
 
@@ -217,17 +217,17 @@ describe('what a restart keeps (Figure 2, "Persistent state")', () => {
   });
 
   it('keeps currentTerm, votedFor and log, and nothing else', () => {
-    expect(figure2.keepsOnRestart(dying)).toEqual(
+    expect(figure2.stateAfterCrash(dying)).toEqual(
       nodeWith({ currentTerm: 7, votedFor: 'S1', log: dying.log, electionTimer: null }),
     );
   });
 
   it('forgets a candidacy', () => {
-    const { candidacy, votedFor } = figure2.keepsOnRestart(candidateWith());
+    const { candidacy, votedFor } = figure2.stateAfterCrash(candidateWith());
     expect({ candidacy, votedFor }).toEqual({ candidacy: null, votedFor: 'S1' });
   });
 
   it('keeps nothing at all with the memory-only preset', () => {
-    expect(memoryOnly.keepsOnRestart(dying)).toEqual(nodeWith({ electionTimer: null }));
+    expect(memoryOnly.stateAfterCrash(dying)).toEqual(nodeWith({ electionTimer: null }));
   });
 });

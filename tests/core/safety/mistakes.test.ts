@@ -96,7 +96,7 @@ const mistakes: readonly Mistake[] = [
   },
   {
     what: 'a restart forgets the log (Figure 2, persistent state)',
-    wrong: { keepsOnRestart: (node) => ({ ...figure2.keepsOnRestart(node), log: logOf() }) },
+    wrong: { stateAfterCrash: (node) => ({ ...figure2.stateAfterCrash(node), log: logOf() }) },
     breaks: 'leader-completeness',
     nodes: 3,
     run(cluster) {

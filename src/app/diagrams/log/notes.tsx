@@ -84,7 +84,7 @@ export function DiskLine({ server: { id, node }, x }: Props) {
   const isShown = useSlice(
     ({ watched, moment: { world } }) =>
       (watched !== null || world.capabilities.includes('snapshots')) &&
-      rulesOf(world, id).keepsOnRestart(node).log.length === node.log.length,
+      rulesOf(world, id).stateAfterCrash(node).log.length === node.log.length,
   );
   if (!isShown || node.log.length === 0) return null;
   return (

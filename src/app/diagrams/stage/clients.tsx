@@ -155,7 +155,7 @@ export function Clients({ clients, spot, geometry }: Props) {
             key={client.call}
             look={client === first ? look : client.end === null ? 'behind' : 'gone'}
             letter={letterOf(client)}
-            hasEye={client.onlyLooks === true}
+            hasEye={client.skipsLog === true}
             x={at}
             y={middle + 0.02 * em}
             size={em}
@@ -199,7 +199,7 @@ function Brief({
         look={alone(look)}
         {...(isBare ? mark : last)}
         size={(isBare ? 0.8 : 0.65) * em}
-        hasEye={client.onlyLooks === true}
+        hasEye={client.skipsLog === true}
       />
       {look === 'refused' || look === 'gone' ? (
         <path

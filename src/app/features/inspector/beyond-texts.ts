@@ -36,6 +36,6 @@ export const readNote = (words: InspectorWords, { readIndex }: PendingRead): str
 
 export function snapshotNote(words: InspectorWords, world: World, node: RaftNode): string {
   if (node.log.snapshot === null) return words.snapshot.none;
-  const kept = rulesOf(world, node.id).keepsOnRestart(node);
+  const kept = rulesOf(world, node.id).stateAfterCrash(node);
   return kept.log.snapshot === null ? words.persistentMemory : words.snapshot.note;
 }

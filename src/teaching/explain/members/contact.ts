@@ -39,7 +39,7 @@ export function contactOf(world: World, node: RaftNode, time: number): Contact |
   return {
     majority: at === undefined ? null : { ids: since(at).toSorted(), ago: Math.max(0, time - at) },
     lease: rules.readsByLease()
-      ? remaining(rules.leaseFor(least), hasLease ? at : undefined)
+      ? remaining(rules.leaseDuration(least), hasLease ? at : undefined)
       : null,
     patience: remaining(most, Math.max(at ?? -Infinity, beyond.since)),
   };
