@@ -2,7 +2,7 @@ import { attempt, refuse, type Reader } from '../core/history/schema.js';
 import { enProblems } from '../i18n/en/problems.js';
 import { problemSentence } from '../i18n/catalogs/problems.js';
 
-/** Reads an argument. Throws a TypeError that names each wrong field. */
+/** Throws a TypeError that names each wrong field. */
 export function given<T>(name: string, read: Reader<T>, value: unknown): T {
   const result = attempt((ctx) => read(value, name, ctx));
   if (result.ok) return result.value;
@@ -11,7 +11,7 @@ export function given<T>(name: string, read: Reader<T>, value: unknown): T {
   );
 }
 
-/** Rejects unknown names too. Otherwise, a misspelt option would have no effect. */
+/** Without this, a misspelled option would silently have no effect. */
 export const exactly =
   <T>(read: Reader<T>): Reader<T> =>
   (value, path) => {

@@ -20,9 +20,9 @@ export interface WrongStep {
   readonly node: string;
   /** The rule in Figure 2, such as `request-vote-2`. */
   readonly rule: string;
-  /** It can break a safety property, it only costs time, or it is allowed and unusual. */
+  /** The severity: `promise` can break a safety property, `time` only costs time, `remark` is allowed but unusual. */
   readonly weight: 'promise' | 'time' | 'remark';
-  /** Which node did what, with the values that decide. */
+  /** A description of the step, with the values that the rule compares. */
   readonly sentence: string;
 }
 

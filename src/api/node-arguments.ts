@@ -38,7 +38,7 @@ export const time: Reader<Time> = together(
   some({ heartbeatInterval: ms }),
 );
 
-/** The word with which an object names its kind. */
+/** Accepts only the given strings, such as the values of a `kind` field. */
 const word =
   <T extends string>(...words: readonly T[]): Reader<T> =>
   (value, path) => {

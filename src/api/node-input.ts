@@ -48,7 +48,7 @@ export type Input =
   | ({ readonly kind: 'request' } & Request)
   | { readonly kind: 'reply'; readonly send: Send; readonly body: Reply };
 
-/** The clock and the dice of one step, in ms: a node has neither. */
+/** The current time and the random timeout for one step, in ms. A node has no clock or random source of its own. */
 export interface Time {
   readonly now: number;
   /** Used if this step resets the election timer. Draw it at random for every step. */

@@ -35,7 +35,7 @@ export interface Settings {
   readonly electionTimeout?: Range;
   /** `[10, 25]` by default, one way. */
   readonly latency?: Range;
-  /** The share of messages that get lost, 0 to 0.9. 0 by default. */
+  /** The fraction of messages that get lost, 0 to 0.9. 0 by default. */
   readonly loss?: number;
   /** With snapshots: the number of applied entries after which a node takes one. 20 by default, 0 for never. */
   readonly snapshotAfter?: number;
@@ -60,12 +60,12 @@ export interface ServerState extends NodeState {
   /** The last entry that its snapshot replaces; both are 0 without one. */
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** The members that it goes by: one set of voters, or the old and the new one. */
+  /** The voters in its latest configuration: one set, or the old and the new one. */
   readonly voters: readonly (readonly string[])[];
   readonly learners: readonly string[];
 }
 
-/** A message on its way. */
+/** A message in flight. */
 export interface Message {
   readonly id: number;
   /** A server, or `client`. */

@@ -1,12 +1,12 @@
-/** Compresses a text into letters that are safe in a link; null if there would be more than `most`. */
+/** Null if the result would have more than `maxChars` characters. */
 export async function deflate(text: string, most: number): Promise<string | null> {
   const deflating = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-  // Four letters encode three bytes.
+  // Four characters encode three bytes.
   const bytes = await atMost(Math.floor((most * 3) / 4), deflating);
   return bytes && toBase64Url(new Uint8Array(bytes));
 }
 
-/** Restores the text from `deflate`. Null if it has more than `most` bytes; rejects if the letters are invalid. */
+/** Null if the text has more than `maxBytes` bytes. Rejects if the input is invalid. */
 export async function inflate(letters: string, most: number): Promise<string | null> {
   const inflating = new Blob([fromBase64Url(letters)])
     .stream()
@@ -15,7 +15,7 @@ export async function inflate(letters: string, most: number): Promise<string | n
   return bytes && new TextDecoder('utf-8', { fatal: true }).decode(bytes);
 }
 
-/** Collects the output of a stream. Returns null, and stops the stream, if there are more than `most` bytes. */
+/** Returns null, and cancels the stream, if it has more than `maxBytes` bytes. */
 export async function atMost(
   most: number,
   stream: ReadableStream<Uint8Array<ArrayBuffer>>,
@@ -37,7 +37,6 @@ export async function atMost(
 /** Number of arguments that a function accepts in every browser. */
 const PORTION = 8192;
 
-/** Encodes bytes as base64url, which is safe in a link. */
 export function toBase64Url(bytes: Uint8Array): string {
   let binary = '';
   for (let at = 0; at < bytes.length; at += PORTION) {
@@ -47,7 +46,7 @@ export function toBase64Url(bytes: Uint8Array): string {
   return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** Decodes base64url. Throws if the text is invalid. */
+/** Throws if the text is invalid. */
 export function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
   if (!/^[\w-]+$/.test(text)) throw new RangeError('not base64url');
   const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));

@@ -1,6 +1,6 @@
 import type { JsonMistake, Place, Read } from '../core/history/schema.js';
 
-/** Parses JSON, or finds the position of the first error and, if possible, the mistake behind it. */
+/** On failure, reports the position of the first error and, if possible, its likely cause. */
 export function parseJson(text: string): Read<unknown> {
   try {
     return { ok: true, value: JSON.parse(text) as unknown };
@@ -11,19 +11,19 @@ export function parseJson(text: string): Read<unknown> {
   }
 }
 
-/** Line and column of a character, counted from 1. */
+/** Both are counted from 1. */
 function placeIn(text: string, position: number): Place {
   const lines = text.slice(0, position).split('\n');
   return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
 
-/** The first character that its encoding could not express; null if the whole text is legible. */
+/** The position of the first replacement character (U+FFFD); null if there is none. */
 export function garbledIn(text: string): Place | null {
   const at = text.indexOf('\uFFFD');
   return at < 0 ? null : placeIn(text, at);
 }
 
-/** Marks that word processors and Chinese keyboards write instead of those of JSON. */
+/** Characters that word processors and Chinese keyboards produce in place of JSON's. */
 const MISTAKES: readonly (readonly [JsonMistake, RegExp])[] = [
   ['quotes', /^[“”„‟‘’'«»「」『』＂`]/],
   ['full-width', /^[，、：；。｛｝［］【】（）０-９－]/],
@@ -31,7 +31,7 @@ const MISTAKES: readonly (readonly [JsonMistake, RegExp])[] = [
   ['comment', /^(?:\/\/|\/\*|#)/],
 ];
 
-/** Finds the mistake behind an error. It can be earlier in the line. */
+/** Finds the likely cause of an error, which can be earlier in the line. */
 function mistakeIn(
   text: string,
   { at, wants }: { readonly at: number; readonly wants: string },
@@ -44,7 +44,7 @@ function mistakeIn(
     return { at: before.length - 1, mistake: 'extra-comma' };
   }
   if (wants.startsWith(',') && /^["{[]/.test(here)) return { at, mistake: 'missing-comma' };
-  // A text that ends with a curly mark swallows what follows, up to the next straight one.
+  // A string that is closed with a curly quote continues up to the next straight one.
   const line = text.lastIndexOf('\n', at - 1) + 1;
   const curly = (text.slice(line).split('\n', 1)[0] ?? '').search(
     /[“”„＂](?=\s*(?:[,:}\]，：]|$))/,
@@ -59,7 +59,7 @@ const TOKEN =
   /(?<mark>[{}[\],:])|(?<text>"(?:[ !#-[\]-\uffff]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*")|(?<word>-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.])|(?:true|false|null)\b)/y;
 const BLANKS = /[ \t\n\r]*/y;
 
-/** The first characters of possible values: an object, a list, a string or another word. */
+/** Token kinds that can start a value: `{`, `[`, `t` for a string, `w` for a number or keyword. */
 const VALUE = '{[tw';
 
 /**

@@ -8,14 +8,14 @@ import { fromLink } from './link.js';
 
 /** A submitted result: a line of text with the student, the lesson and the answers. */
 export interface Result {
-  /** The lasting name of the lesson or challenge. Old lines contain the English title of the lesson instead. */
+  /** The stable name of the lesson or challenge. Old lines contain the English title of the lesson instead. */
   readonly about: string;
   readonly who: string;
   /** The code that the teacher gave to the class. */
   readonly word: string;
-  /** The first answer to each question, both by their lasting numbers; null if there was none. */
+  /** The id of the first answer to each question, indexed by question id; null if there was none. */
   readonly first: readonly (number | null)[];
-  /** The correct answers; null if no question has this number. */
+  /** The ids of the correct answers; null if no question has this id. */
   readonly right: readonly (number | null)[];
   readonly minutes: number;
   /** The run that solves a challenge, in the format of a link. */
@@ -24,7 +24,7 @@ export interface Result {
   readonly at?: number;
   /** The version of a lesson or challenge that is not part of the page. */
   readonly version?: string;
-  /** The questions of such a lesson with the chosen answer, in words; null for unused numbers. */
+  /** The texts of such a lesson's questions and chosen answers; null for unused ids. */
   readonly told?: readonly (ToldAnswer | null)[];
   /** Its title, and the questions that the student answered in their own words. */
   readonly title?: string;
@@ -36,7 +36,6 @@ export interface Result {
 /** A question and the chosen answer, in the student's language. The answer is empty if there was none. */
 export type ToldAnswer = readonly [ask: string, said: string];
 
-/** The beginning of each line. */
 export const MARK = 'R1.';
 
 /** Formats a result as a line with a prefix, the content, and a checksum against damage. */
@@ -52,7 +51,7 @@ export function toLine(result: Result): string {
   return `${MARK}${text}.${sumOf(text)}`;
 }
 
-/** Reads a submitted line. Null if it is not a result, or if it was changed. */
+/** Null if the line is not a result, or if it was changed. */
 export function fromLine(line: string): Result | null {
   const [mark, text = '', sum] = line.trim().split('.');
   if (`${mark}.` !== MARK || sum !== sumOf(text)) return null;

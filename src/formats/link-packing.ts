@@ -9,7 +9,7 @@ import type { Settings } from '../core/simulation/settings.js';
  * needs validation. Anything that cannot be unpacked is passed on unchanged.
  */
 
-/** Two forms of the same value. Neither direction throws for any JSON. */
+/** Converts between the readable and the packed form of a value. Neither direction throws for any JSON. */
 interface Packing {
   readonly pack: (readable: unknown) => unknown;
   readonly unpack: (packed: unknown) => unknown;
@@ -49,7 +49,7 @@ const SETTINGS: Readonly<Record<keyof Settings, Packing>> = {
   snapshotAfter: asIs,
 };
 
-/** True or missing. */
+/** Writes true as 1, and leaves out anything else. */
 const yes: Packing = {
   pack: (value) => (value === true ? 1 : null),
   unpack: (packed) => packed === 1,
@@ -126,7 +126,7 @@ function deed(stamps: readonly string[]): Packing {
   };
 }
 
-/** Writes a list of items. The given numbers are differences from the previous item. */
+/** Stores the fields in `deltaFields` as differences from the previous item. */
 function list(item: Packing, ...steps: readonly string[]): Packing {
   return {
     pack: (readable) => {
@@ -156,7 +156,6 @@ function list(item: Packing, ...steps: readonly string[]): Packing {
   };
 }
 
-/** Changes some numbers of an object, if it has them. */
 function withNumbers(
   thing: unknown,
   keys: readonly string[],

@@ -6,7 +6,6 @@ import { packing } from './link-packing.js';
 /** Maximum number of characters after `#run=`. */
 export const LONGEST_LINK = 8_000;
 
-/** Maximum number of bytes in an unpacked link. */
 export const MOST_UNPACKED = 1_000_000;
 
 /**
@@ -17,7 +16,7 @@ export async function toLink(document: ScenarioDocument): Promise<string | null>
   return deflate(JSON.stringify(packing.pack(toScenario(document))), LONGEST_LINK);
 }
 
-/** Reads the text from `toLink`. Never rejects. */
+/** Reads the text from `encodeRunLink`. Never rejects. */
 export async function fromLink(text: string): Promise<Read<ScenarioDocument>> {
   const found = await inflated(text);
   return 'kind' in found

@@ -12,7 +12,7 @@ export interface Submitted {
   readonly who: string | null;
 }
 
-/** Characters between those of a line: breaks and quotation marks from e-mail, and its soft breaks, `=`. */
+/** Characters that e-mail inserts into a line: line breaks, `>` for quoting, and `=` for soft breaks. */
 const GAPS = /[\s>=]/g;
 
 const LINE = /R1\.([\w\s>=-]*)\.([\w\s>=-]*)/y;
@@ -66,16 +66,16 @@ function wholeLineAt(text: string, at: number): { line: string; end: number } | 
 const WRAP = String.raw`(?<![\w.-]{81}|\.\w{1,7})=?[^\S\n]*\n(?:>|[^\S\n])*(?!R1\.)`;
 const PIECE = String.raw`[\w-]{24,}(?:\.\w{1,7})?`;
 
-/** The beginning of a line, or a word that is too long to be one, with what follows on further lines. */
+/** A result's prefix or a word too long for prose, with its continuation on further lines. */
 const DAMAGED = new RegExp(String.raw`(?:R1\.[\w.-]*|${PIECE})(?:${WRAP}${PIECE})*`, 'g');
 
-/** The legible content of a damaged line. If letters are missing at its beginning, the rest has to be shifted. */
+/** If characters are missing at the beginning, base64 is misaligned, so all four offsets are tried. */
 function contentsOf(line: string): readonly string[] {
   const [packed = ''] = line.replace(MARK, '').split('.');
   return [0, 1, 2, 3].map((shift) => {
     const letters = packed.slice(shift);
     try {
-      // A single letter at the end encodes nothing.
+      // A single character at the end encodes nothing.
       const whole = letters.length % 4 === 1 ? letters.slice(0, -1) : letters;
       return new TextDecoder().decode(fromBase64Url(whole));
     } catch {
@@ -84,11 +84,11 @@ function contentsOf(line: string): readonly string[] {
   });
 }
 
-/** Whether a long word is part of a result, not of an address or another message. */
+/** Tells a part of a result from other long words, such as URLs. */
 const isPart = (line: string): boolean =>
   contentsOf(line).some((text) => /","|",\[|\],\[/.test(text));
 
-/** The second text of the content, or the last but one before the first list. */
+/** The name is the second string of the content, which is also the last but one before the first list. */
 function nameIn(line: string): string | null {
   const name = /^\["[^"]*","([^"\uFFFD]+)"|"([^"\uFFFD]+)","[^"]*",\[/;
   const [, first, last] =

@@ -2,7 +2,6 @@ import { field, isObject, type Problem, type Read } from '../core/history/schema
 import { readScenario, toScenario, type ScenarioDocument } from '../teaching/scenarios/document.js';
 import { parseJson } from './json-errors.js';
 
-/** Maximum size of a file, in bytes. */
 export const LARGEST_FILE = 5_000_000;
 
 /** Formats a run as JSON that people can read and edit. */
@@ -39,10 +38,7 @@ export function outgrown(text: string): readonly Problem[] {
   return read.ok ? [] : [{ kind: 'outgrown' }, ...read.problems];
 }
 
-/**
- * Whether a text was meant as a run, even if it is damaged. JSON without a run's fields is something else, and so
- * are several values in a row.
- */
+/** True even for a damaged run file. False for JSON without a run's fields, and for several JSON values in a row. */
 export function isMeantAsRun(text: string): boolean {
   if (!/^\s*\{/.test(text)) return text.includes('"raftarium":');
   if (text.length > LARGEST_FILE) return true;

@@ -1,11 +1,11 @@
 import { atMost } from './deflate.js';
 
-/** The reason why bytes cannot be decoded. */
+/** `packed` means that the gzip data is damaged. */
 export type Undecoded = 'too-large' | 'packed';
 
 /**
- * Decodes a file in UTF-8, or in UTF-16 as PowerShell writes it, with or without a byte order mark, and unpacks
- * gzip. `most` limits the number of unpacked bytes.
+ * Decodes UTF-8, or UTF-16 as PowerShell writes it, with or without a byte order mark, and unpacks gzip. `maxBytes`
+ * limits the unpacked size.
  */
 export async function decode(
   bytes: Uint8Array<ArrayBuffer>,

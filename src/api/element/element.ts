@@ -1,4 +1,4 @@
-/** A frame's messages about its run (docs/embed.md). Times in simulated ms. */
+/** The state that a frame reports about its run (docs/embed.md). Times in simulated ms. */
 export interface RunState {
   readonly time: number;
   readonly events: number;
@@ -41,7 +41,7 @@ const Base = globalThis.HTMLElement ?? (Object as unknown as typeof HTMLElement)
 /** The script tag that fetched this file, if it is not a module. */
 const script = globalThis.document?.currentScript ?? null;
 
-/** The page beside the script tag, or null where a bundler has taken this file in. */
+/** The page in the script's folder; null if a bundler has included this file. */
 function pageBesideScript(): string | null {
   const tags = script instanceof HTMLScriptElement ? [script] : Array.from(document.scripts);
   const tag = tags.find(({ src }) => /\/element\.js(?:[?#]|$)/.test(src));
@@ -54,8 +54,8 @@ interface Call {
 }
 
 /**
- * `<raftarium-run scenario="figure-8" parts="stage,log">` shows a run in a frame, which pauses when it goes out of view.
- * A `moment` event tells that the run has moved on; its `detail` is the new `state`.
+ * `<raftarium-run scenario="figure-8" parts="stage,log">` shows a run in a frame, which pauses when it goes out of
+ * view. A `moment` event fires when the run has advanced; its `detail` is the new `state`.
  */
 export class RaftariumRun extends Base {
   static readonly observedAttributes: readonly string[] = [
@@ -67,11 +67,10 @@ export class RaftariumRun extends Base {
     ...PARAMETERS,
   ];
 
-  /** The run as it is; null until its page has opened. */
+  /** The current state; null until the page has opened. */
   state: RunState | null = null;
   #frame: HTMLIFrameElement | null = null;
   #watch: IntersectionObserver | null = null;
-  /** Calls that the page has not answered yet. */
   readonly #calls = new Map<number, Call>();
   /** Calls that wait for the page to open. */
   readonly #waiting: (() => void)[] = [];
@@ -90,7 +89,7 @@ export class RaftariumRun extends Base {
     return this.#call('seek', time);
   }
 
-  /** Runs on by this many ms at once, and pauses there. */
+  /** Advances by this many ms without playing, and pauses there. */
   advance(ms: number): Promise<RunState> {
     return this.#call('advance', ms);
   }
@@ -122,14 +121,14 @@ export class RaftariumRun extends Base {
     if (before !== now && this.isConnected) this.#show();
   }
 
-  /** The address of the page as the attributes ask for it; null where no page is known. */
+  /** The page's URL for the current attributes; null if no page is known. */
   #address(): string | null {
     const page = this.getAttribute('src') ?? pageBesideScript();
     if (page === null || !URL.canParse(page, document.baseURI)) return null;
     const url = new URL(page, document.baseURI);
     for (const kind of ['scenario', 'lesson']) {
       const name = this.getAttribute(kind);
-      // The address of a lesson's file, seen from this page.
+      // The URL of a lesson's file, relative to the embedding page.
       if (name?.includes('/') === true || name?.endsWith('.json') === true)
         url.searchParams.set('lesson', new URL(name, document.baseURI).href);
       else if (name !== null) {
@@ -141,7 +140,7 @@ export class RaftariumRun extends Base {
       const value = this.getAttribute(name);
       if (value !== null) url.searchParams.set(name, value);
     }
-    // A link from Share, or only what stands behind its #.
+    // A link from Share, or only the part after its #.
     const run = this.getAttribute('run');
     if (run !== null) url.hash = run.slice(run.indexOf('#') + 1);
     return url.href;
@@ -181,7 +180,7 @@ export class RaftariumRun extends Base {
     });
   }
 
-  /** The page in the frame has gone, and with it the replies that it owed. */
+  /** Rejects the pending calls, because the page that would have replied is gone. */
   #leave(): void {
     this.state = null;
     for (const { failed } of this.#calls.values()) failed(new Error(GONE));

@@ -22,7 +22,7 @@ export interface Figures {
   readonly repeated: number;
   /** Time without a leader, in ms. */
   readonly leaderless: number;
-  /** Time for which a node kept leading after a reply from a later term, in ms. */
+  /** Time during which a node kept leading after a reply from a later term, in ms. */
   readonly stale: number;
   /** The highest commitIndex of all nodes. */
   readonly committed: number;
@@ -30,7 +30,6 @@ export interface Figures {
   readonly votes: number;
 }
 
-/** The measured period in ms. */
 const STRETCH = 10_000;
 
 /** Plays the first ten seconds of a run, which takes a few ms. */
@@ -38,10 +37,9 @@ export function figuresOf(origin: Origin): Figures {
   return atOnce(measuring(origin));
 }
 
-/** Events between two pauses. */
 const AT_ONCE = 128;
 
-/** The same with pauses. */
+/** Like `measureRun`, but yields regularly so that the page stays responsive. */
 export function* measuring(origin: Origin): Generator<undefined, Figures> {
   const count = new Count();
   let world = createWorld(origin);
@@ -63,7 +61,7 @@ class Count {
   #leaderless = 0;
   #stale = 0;
   #committed = 0;
-  /** The highest term in a reply to each node. */
+  /** By the node that received the reply. */
   readonly #told = new Map<string, number>();
   /** The candidates that each voter voted for, by voter and term. */
   readonly #votes = new Map<string, Set<string>>();
@@ -133,7 +131,7 @@ class Count {
   }
 }
 
-/** True if a message reached nobody: it was lost, came too late, or waits at a frozen process. */
+/** True if a message was lost, came too late, or waits at a frozen process. */
 function isUnheard({ kind }: Fact): boolean {
   return kind === 'message-lost' || kind === 'call-failed' || kind === 'message-held';
 }

@@ -39,7 +39,6 @@ export interface Directed {
 /** S1 leads from 40 ms on, and has the replies to its first heartbeats at 60. */
 export const elected = { at: 20, do: 'time-out', node: 'S1' } as const satisfies Act;
 
-/** A disk with entries from these terms. */
 export function diskWith(...terms: readonly number[]): Disk {
   const log = terms.map((term, i) => ({ term, command: `SET x = ${term}${i + 1}` }));
   return { currentTerm: terms.at(-1) ?? 0, votedFor: null, log };

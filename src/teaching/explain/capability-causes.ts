@@ -19,7 +19,7 @@ import {
 
 const asked = (effect: Effect) => effect.sibling('act', 'client-asked');
 
-/** Further causes of the facts that only capabilities have. */
+/** Causes of the facts that only capabilities emit, besides the message or timer behind the event. */
 export const BEYOND: { readonly [K in BeyondFact['kind']]: More<Of<K>> | null } = {
   'pre-vote-started': (f, effect) => [configured(f.node, effect)],
   'pre-vote-granted': null,
@@ -107,7 +107,7 @@ function catchingUp(id: NodeId, effect: Effect): Cause | null {
   );
 }
 
-/** The reason for which a leader continues a change of members by itself. */
+/** The reason why a leader continues a membership change by itself. */
 export function nextStep(node: NodeId, effect: Effect): Cause | null {
   if (effect.act?.fact?.kind === 'reconfigure-by-hand') return null;
   return effect.sibling('act', 'caught-up', node) ?? committing(node, effect);
@@ -150,7 +150,7 @@ function committedUpTo(node: NodeId, index: number, effect: Effect): Cause | nul
   return effect.since('commit', node, ({ commitIndex }) => commitIndex >= index, 'commitIndex');
 }
 
-/** The step that put a client's number into a node's sessions. */
+/** The step that recorded a client's sequence number in a node's sessions. */
 function executed(
   { node, client, sequence }: Of<'duplicate-skipped'>,
   effect: Effect,

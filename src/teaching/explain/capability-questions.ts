@@ -42,7 +42,7 @@ export const BEYOND_OUTCOMES = {
 
 type Outcomes = typeof BEYOND_OUTCOMES;
 
-/** A decision with its outcome, the fact that shows it, and the values that the question gives. */
+/** `fact` shows the outcome, and `given` has the values that the question's text mentions. */
 const decided = <D extends keyof Outcomes, Given extends object>(
   decision: D,
   outcome: Outcomes[D][number],
@@ -55,7 +55,7 @@ export type BeyondDecided = NonNullable<ReturnType<typeof decidedBeyond>>;
 const told = <K extends Fact['kind']>({ event }: World, ...kinds: readonly K[]) =>
   event.facts.find((fact): fact is Of<K> => kinds.includes(fact.kind as K));
 
-/** The most telling decision of a capability in an event; null if there is none. */
+/** The most important decision of a capability in an event; null if there is none. */
 export function decidedBeyond(before: World, after: World) {
   const id = after.event.facts.find((fact) => 'rule' in fact)?.node ?? '';
   const [was, is] = [before, after].map((world) => serverOf(world, id)?.node);
@@ -88,7 +88,7 @@ function onSnapshot(world: World, { commitIndex }: RaftNode) {
   );
 }
 
-/** Every server decides the same, so only the leader is asked about. */
+/** Every server decides the same, so the question is only asked for the leader. */
 function onSession(world: World, { log }: RaftNode) {
   const commit = told(world, 'committed');
   const { session, command = '' } = entryAt(log, commit?.to ?? 0) ?? {};
@@ -150,7 +150,7 @@ function onChange(world: World, was: RaftNode) {
   return outcome === undefined ? null : decided('change', outcome, fact, { voters: wanted.voters });
 }
 
-/** The majorities of a joint configuration that these servers are not. */
+/** Names the majorities of a joint configuration that these servers fall short of. */
 function lacksOf(node: RaftNode, ids: readonly NodeId[]) {
   const [old, next] = countsOf(node, ids).map(isShort);
   return old === next ? 'lacks-both' : old === true ? 'lacks-old' : 'lacks-new';

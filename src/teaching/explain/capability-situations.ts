@@ -31,19 +31,18 @@ export function capabilitySituationOf(world: World): Situation | null {
   );
 }
 
-/** True if every server takes all servers for its voters, so that elections work as in Figure 2. */
+/** Elections then work as in Figure 2. */
 function allVote({ servers }: World): boolean {
   const ids = servers.map(({ id }) => id);
   return servers.every(({ node }) => areSameSets(configurationOf(node).voters, [ids]));
 }
 
-/** True if the running nodes could elect one of them. */
 function hasMajority(up: readonly RaftNode[]): boolean {
   const ids = up.map(({ id }) => id);
   return up.some((node) => canLead(node) && !countsOf(node, ids).some(isShort));
 }
 
-/** A pre-vote, unless an election is under way. */
+/** Null if a real election is in progress. */
 function asking(candidates: readonly RaftNode[]): Situation | null {
   const [first] = candidates;
   if (first?.candidacy == null || !candidates.every(isAsking)) return null;

@@ -17,9 +17,9 @@ export interface Step {
   readonly at: number;
   /** The relevant facts; empty for the start of the run. */
   readonly facts: readonly Fact[];
-  /** The later events of the trail that it led to, and how. */
+  /** The later events of the chain that it led to, and how. */
   readonly leads: readonly Lead[];
-  /** Why the trail ends here; null if it continues. */
+  /** Why the chain ends here; null if it continues. */
   readonly ends: Ending | null;
 }
 
@@ -31,8 +31,8 @@ export interface Lead {
 }
 
 /**
- * Why a trail ends: at an action from outside, at the start of the run, at the setting of a timer, at a routine
- * heartbeat, or because earlier events are too far back or were not seen.
+ * A chain ends at an action from outside, at the start of the run, at a timer reset, at a routine heartbeat, or
+ * because earlier events are too far back or were not recorded.
  */
 export type Ending = 'outside' | 'start' | 'timer' | 'routine' | 'far';
 
@@ -51,13 +51,12 @@ export interface Trail {
   };
 }
 
-/** Maximum number of steps in a trail. */
 const MOST_STEPS = 60;
 
 /**
  * Follows the causes of an event back. `kind` selects one of its facts; by default, the most important one. Null if
- * nothing happened. The setting of a timer and routine heartbeats end the trail, since they would lead back to the
- * start of the run without explaining anything.
+ * nothing happened. Timer resets and routine heartbeats end the chain, because they would lead back to the start of
+ * the run without explaining anything.
  */
 export function trailOf(
   run: Chronicle,
@@ -126,7 +125,7 @@ function newestBefore(event: number, found: ReadonlyMap<number, unknown>): numbe
   return Math.max(-1, ...[...found.keys()].filter((other) => other < event));
 }
 
-/** Finds the causes of a step, or the reason why there are none. */
+/** Adds a step's causes to the chain. Returns the reason if the chain ends at this step. */
 function explain(past: Past, event: number, step: Found, found: Map<number, Found>): Ending | null {
   let ends: Ending | null = 'outside';
   // Causes in the same event are found along the way.
@@ -142,7 +141,7 @@ function explain(past: Past, event: number, step: Found, found: Map<number, Foun
       }
     }
   }
-  // A real node can act by itself for reasons that were not seen.
+  // A real node can act by itself for reasons that were not recorded.
   return ends === 'outside' && past.at(event).event.kind === 'timer' ? 'far' : ends;
 }
 

@@ -18,13 +18,13 @@ export interface Cause {
   readonly way: Way;
 }
 
-/** The way from a cause to its effect: by a message, by a timer, or by a state that it created. */
+/** A cause leads to its effect through a message, a timer, or a state that it created. */
 export type Way =
   | { readonly by: 'message'; readonly flight: Flight }
   | { readonly by: 'timer' }
   | { readonly by: 'state'; readonly matter: Matter };
 
-/** A value that a rule compared, and that an earlier event had set. */
+/** The kind of value that a rule compared, and that an earlier event had set. */
 export type Matter =
   | 'act'
   | 'candidacy'
@@ -55,7 +55,7 @@ export type Matter =
 
 type Kind = Fact['kind'];
 
-/** An event whose causes are being searched: its message or timer, and the origin of the state that it met. */
+/** Searches for the causes of one event: its message or timer, and the origin of the state that its rules read. */
 export class Effect {
   readonly past: Past;
   readonly event: number;
@@ -77,7 +77,6 @@ export class Effect {
     return this.trigger?.event ?? this.event;
   }
 
-  /** The user's action behind this event. */
   get act(): Cause | null {
     const fact = this.world.event.facts.find((one) => 'by' in one);
     return fact === undefined
@@ -114,7 +113,7 @@ export class Effect {
     );
   }
 
-  /** The same as `since`, for any condition on the world. */
+  /** Like `causeOfNodeState`, for any condition on the world. */
   sinceWorld(
     matter: Matter,
     holds: (world: World) => boolean,
@@ -160,7 +159,10 @@ export class Effect {
     return { event, fact, way: { by: 'timer' } };
   }
 
-  /** The step that sent the message in flight until after event `at`. In other clusters, it may not have been seen. */
+  /**
+   * The step that sent a message that is still in flight after event `at`. For real nodes, it may not have been
+   * recorded.
+   */
   #message(exchange: Exchange, at: number): Cause {
     const { id, phase } = exchange;
     const isReply = phase === 'reply';
@@ -187,7 +189,7 @@ function sentBy(world: World, { phase, path }: Exchange, from: NodeId): Fact | n
   return decisionOf(world.event.facts) ?? told(world, from, 'answers');
 }
 
-/** The fact of an event that has a part for a node. If there is none, the most important fact. */
+/** The node's last fact with this trait or, if there is none, the event's most important fact. */
 function told({ event: { facts } }: World, node: NodeId, deed: Deed): Fact | null {
   const fact = facts.findLast((one) => does(one, deed) && isOf(one, node));
   return fact ?? headlineOf(facts) ?? facts[0] ?? null;

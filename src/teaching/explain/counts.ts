@@ -7,7 +7,7 @@ export interface Count extends Tally {
   readonly lacking: readonly NodeId[];
 }
 
-/** Counts servers in each set of voters that a node goes by, the old one first. */
+/** One tally for each set of voters in the node's configuration, the old set first. */
 export function countsOf(node: RaftNode, ids: readonly NodeId[]): readonly Count[] {
   return votersOf(node).map((set) => ({
     ...tallyIn(set, ids),
@@ -17,7 +17,7 @@ export function countsOf(node: RaftNode, ids: readonly NodeId[]): readonly Count
 
 export const isShort = ({ count, needed }: Tally): boolean => count < needed;
 
-/** The voters that keep a node from a majority, because they are neither counted already nor running. */
+/** The voters that are down and not yet counted, if a majority is impossible without them. */
 export function downIn(world: World, counts: readonly Count[]): readonly NodeId[] {
   const down = counts.flatMap(({ lacking, size, needed }) => {
     const stopped = lacking.filter((id) => serverOf(world, id)?.status !== 'up');

@@ -48,7 +48,7 @@ export function evidenceOf(
     : ofEntry(witness.seen, violation);
 }
 
-/** Watches while a run is replayed, and records every step that could matter to a violation. */
+/** Records every step that could matter to a violation while a run is replayed. */
 class Witness {
   seen: Evidence[] = [];
   readonly #violation: Violation;
@@ -99,7 +99,7 @@ class Witness {
         return 'index' in answer ? { kind: 'answer', node, command, ...answer } : null;
       }
       case 'committed':
-        // A miscounted configuration can do its harm at a later index.
+        // A miscounted configuration can cause a violation at a later index.
         return fact.ofVoters && fact.despite && fact.to < (this.#violation.index ?? Infinity)
           ? { kind: 'beyond', node: fact.node, fact }
           : null;
@@ -161,7 +161,6 @@ class Witness {
     return events === this.#violation.event;
   }
 
-  /** True if a process restarted without something that was on its disk. */
   #hasLost(node: NodeId): boolean {
     const end = this.seen.findLast(({ step }) => step.kind === 'end' && step.node === node);
     return end?.wrong === true;
@@ -203,8 +202,7 @@ function ofElections(
 }
 
 /**
- * Whether a vote from an earlier term was the voter's last reply to this candidate, so it was counted in a later
- * term.
+ * True if a vote from an earlier term was the voter's last reply to this candidate, so it was counted in a later term.
  */
 function isLate(vote: Extract<Step, { kind: 'vote' }>, seen: readonly Evidence[], term: number) {
   const last = seen.findLast(
@@ -214,7 +212,7 @@ function isLate(vote: Extract<Step, { kind: 'vote' }>, seen: readonly Evidence[]
   return last?.step === vote && vote.term < term;
 }
 
-/** The fate of an entry, and the election of a leader without it. */
+/** The history of an entry, and the election of a leader without it. */
 function ofEntry(seen: readonly Evidence[], violation: Violation): readonly Evidence[] {
   const { property, nodes, term } = violation;
   const [, leader] = nodes;
@@ -240,7 +238,7 @@ function ofEntry(seen: readonly Evidence[], violation: Violation): readonly Evid
             other.step.node === step.node,
         );
       case 'loss':
-        // The end of the process explains it already.
+        // The crash explains it already.
         return !seen.some((other) => other.event === event && other.step.kind === 'end');
       case 'apply':
         return property === 'state-machine-safety' && nodes.includes(step.node);
@@ -260,7 +258,7 @@ function ofEntry(seen: readonly Evidence[], violation: Violation): readonly Evid
   });
 }
 
-/** The configurations that these nodes went by, and any that correct Raft would not have appended. */
+/** The latest configurations of these nodes, and any that correct Raft would not have appended. */
 function lastConfigurations(
   seen: readonly Evidence[],
   nodes: readonly NodeId[],

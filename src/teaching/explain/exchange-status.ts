@@ -5,7 +5,7 @@ import { broughtTo } from './event-exchange.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { Chronicle } from '../../core/history/run-source.js';
 
-/** The end of a message: its event, time and facts. */
+/** The time in ms and the facts of the event in which a message arrived or was lost. */
 export interface Arrival {
   readonly at: number;
   readonly facts: readonly Fact[];
@@ -13,7 +13,7 @@ export interface Arrival {
 
 /** The state of an exchange at a moment. */
 export interface Fate {
-  /** Its current state, or its last one on the bus. */
+  /** Its current state, or its last one before it ended. */
   readonly exchange: Exchange;
   readonly status: 'not-sent' | 'open' | 'over';
   /** The end of the request: it arrived, was lost, or reached nobody. Null while it is in flight. */
@@ -95,7 +95,7 @@ function isAlike(one: Exchange, other: Exchange): boolean {
   return one.sentAt === other.sentAt && isOnLink(one, other);
 }
 
-/** A version of `fateOf` that reuses its last result while it is still valid. */
+/** Returns a `replayExchangeStatus` that reuses its last result while it is still valid. */
 export function rememberedFate(): typeof fateOf {
   let asked: Parameters<typeof fateOf> | null = null;
   let known: Fate | null = null;

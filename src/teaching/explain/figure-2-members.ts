@@ -11,7 +11,7 @@ const refusal = (text: string, ...reasons: readonly ChangeRefusal[]) =>
     reasons.includes(f.reason) ? '' : null,
   );
 
-/** Changes of members (§6, D§4). */
+/** §6 and D§4. */
 export const MEMBERS: readonly Procedure[] = [
   {
     id: 'members',

@@ -435,7 +435,7 @@ export const PROCEDURES: readonly Procedure[] = [
   ...MEMBERS,
 ];
 
-/** The procedures as a cluster with these capabilities runs them. */
+/** Leaves out the lines of capabilities that the cluster lacks. */
 export function proceduresWith(capabilities: readonly CapabilityName[]): readonly Procedure[] {
   const isRun = ({ beyond: capability }: Line) =>
     capability === undefined || capability.some((one) => capabilities.includes(one));

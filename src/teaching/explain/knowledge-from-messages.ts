@@ -74,7 +74,7 @@ export function ofTerm(known: Known, { reply }: Exchange<'/pre_vote' | '/timeout
   return term === null ? known : inTerm(known, term, null);
 }
 
-/** A leader that hands over has nothing new to say. */
+/** TimeoutNow only shows that its sender leads this term. */
 export function ofPredecessor(known: Known, { request, from }: Exchange<'/timeout_now'>): Known {
   return { ...inTerm(known, request.term, 'leader'), votedFor: from };
 }
@@ -144,15 +144,13 @@ export function ofFollower(known: Known, { request, reply }: AppendExchange, { l
   return { ...now, log: held, reaches: { index, exactly: false } };
 }
 
-/** Facts about another term no longer hold: neither vote nor role. */
+/** The vote and the role from another term no longer hold. */
 function inTerm(known: Known, term: number, role: Role | null): Known {
   const same = known.term === term;
   return { ...known, term, role, votedFor: same ? known.votedFor : null };
 }
 
-/**
- * The beginning of the first log that has an entry with this term at this index, up to that entry; null if none has.
- */
+/** The prefix up to this index of the first log whose entry there has this term; null if there is none. */
 function upTo(index: number, term: number, ...logs: readonly Log[]): Log | null {
   if (index === 0) return Log.empty;
   const log = logs.find((one) => termIn(one, index) === term);

@@ -11,14 +11,16 @@ import type { Moment } from '../../core/history/moment.js';
 /** The cluster as one node knows it. */
 export interface Knowledge {
   readonly node: NodeId;
-  /** The beginning of its known messages, in ms. Before that, the node was down, or it is too long ago to replay. */
+  /**
+   * The time in ms since which its messages are known. Before that, the node was down, or it is too long ago to
+   * replay.
+   */
   readonly since: number;
   /** True if the node received no messages before that. */
   readonly whole: boolean;
   readonly others: readonly Known[];
 }
 
-/** Number of events that are searched for messages. */
 export const LISTEN = 4096;
 
 /**
@@ -30,7 +32,7 @@ export function knowledgeOf(run: Chronicle, branch: number, node: NodeId, upTo: 
   return listen(run, branch, from, nothingHeard(node, from.world), upTo);
 }
 
-/** A version of `knowledgeOf` that continues from its last result if the run has only grown. */
+/** Returns a `replayNodeKnowledge` that continues from its last result if the run has only grown. */
 export function rememberedKnowledge(): typeof knowledgeOf {
   let last: { run: Chronicle; branch: number; moment: Moment; known: Knowledge } | null = null;
   return (run, branch, node, upTo) => {
@@ -100,7 +102,6 @@ function hear(known: Knowledge, before: World, world: World): Knowledge {
   return known;
 }
 
-/** Changes the knowledge about one other node. */
 function of(known: Knowledge, id: NodeId, change: (other: Known) => Known): Knowledge {
   const others = known.others.map((other) => (other.id === id ? change(other) : other));
   return { ...known, others };

@@ -1,7 +1,7 @@
 import { termAt, type NodeId } from '../../core/raft/node.js';
 import { leaderOf, rulesOf, type World } from '../../core/simulation/world.js';
 
-/** The cluster's work with a client's data, as beginners see it. */
+/** The progress of a client's write, in the terms used for beginners. */
 export type AtWork =
   | {
       readonly kind: 'copying';

@@ -12,7 +12,7 @@ export interface Sight {
   readonly world: World;
 }
 
-/** Another node's place in the configuration that the viewing node goes by; null if the members are fixed. */
+/** Another node's membership in the viewing node's configuration; null if the members are fixed. */
 export function placeOf(
   { world, knowledge }: Sight,
   id: NodeId,
@@ -28,7 +28,7 @@ export function placeOf(
 
 export type See = (run: Chronicle, branch: number, node: NodeId, moment: Moment) => Sight;
 
-/** A version that reuses its last result, because several panels need the same moment. */
+/** Caches the last view, because several panels need the same moment. */
 export function rememberedSight(): See {
   const knowledgeOf = rememberedKnowledge();
   let last: { readonly moment: Moment; readonly node: NodeId; readonly sight: Sight } | null = null;

@@ -5,7 +5,7 @@ import { serverOf } from '../../core/simulation/world.js';
 import type { Cause, Effect } from './cause-search.js';
 import { covers, termIn } from './entries.js';
 
-/* The origins of the values that rules compare. */
+/* Finds the events that set the values that rules compare. */
 
 export type Of<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 export type Found = readonly (Cause | null)[];
@@ -81,7 +81,6 @@ export function stored(
   return effect.since(matter, node, holds, 'log', at);
 }
 
-/** The commit in the same event. */
 export function committing(node: NodeId, effect: Effect): Cause | null {
   return (
     effect.sibling('commit', 'committed', node) ?? effect.sibling('commit', 'commit-learned', node)

@@ -2,22 +2,20 @@ import type { World } from '../../core/simulation/world.js';
 import type { Chronicle } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 
-/** Maximum number of events that are searched. */
 export const LOOK_BACK = 32_768;
-/** Maximum number of events that are searched one by one. Before that, only stored moments are checked. */
+/** Further back, only the first moment of each block is checked. */
 const CLOSELY = 1024;
 
-/** Number of events that are replayed and cached together. */
+/** The events of a block are replayed and cached together. */
 const STRETCH = 128;
 
-/** The history of a branch while one question about it is being answered. */
+/** Random access to the worlds of a branch. It caches what it replays, so it is made for one query and then dropped. */
 export class Past {
   readonly #run: Chronicle;
   readonly #branch: number;
-  /** The first and the last known event. */
   readonly begin: number;
   readonly #end: number;
-  /** The moments of each stretch that were needed so far, by the first event of the stretch. */
+  /** The moments replayed so far, by the first event of their block. */
   readonly #known = new Map<number, Moment[]>();
 
   constructor(run: Chronicle, branch: number) {
@@ -46,7 +44,7 @@ export class Past {
 
   /**
    * The event since which a condition has held without interruption until the given event: 0 if it held from the
-   * start, null if it began before the searched part. Long ago, interruptions shorter than a stretch can be missed.
+   * start, null if it began before the searched part. Far back, interruptions shorter than a block can be missed.
    */
   since(event: number, holds: (world: World) => boolean): number | null {
     const closely = Math.max(this.begin, event - CLOSELY);

@@ -30,7 +30,7 @@ export type Flaw =
   | { readonly kind: 'lost'; readonly nodes: readonly NodeId[] }
   /** Nodes had a committed entry and voted for a candidate without it. */
   | { readonly kind: 'voted-behind'; readonly nodes: readonly NodeId[] }
-  /** Where the members can change: a node won or committed without the majorities of its own configuration. */
+  /** With changing members: a node won or committed without the majorities of its own configuration. */
   | { readonly kind: 'miscounted'; readonly node: NodeId }
   /** Two nodes each had a majority, but of different voters. */
   | { readonly kind: 'other-voters'; readonly nodes: readonly NodeId[] }

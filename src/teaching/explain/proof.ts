@@ -5,7 +5,7 @@ import { serverOf } from '../../core/simulation/world.js';
 import type { Moment } from '../../core/history/moment.js';
 import { entryAt } from './entries.js';
 
-/** The section of the paper for each property. */
+/** A section with D is in the dissertation. */
 export const SECTIONS: Readonly<Record<Property, string>> = {
   'election-safety': '§5.2',
   'leader-append-only': '§5.3',

@@ -7,24 +7,21 @@ import type { Fact } from '../../core/simulation/facts.js';
 type Kind = RaftFact['kind'];
 type Of<K extends Kind> = Extract<RaftFact, { kind: K }>;
 
-/**
- * The result of a line for a node: whether the node did what the line says, and the values with the names of Figure
- * 2, if any.
- */
+/** How a node executed a line: whether it did what the line says, and any values, with the names of Figure 2. */
 export interface Mark {
   readonly asWritten: boolean;
   readonly values: string;
 }
 
-/** A line of Figure 2 as pseudocode. It ran if a fact cites one of its rules and `told` knows that fact. */
+/** A line ran if a fact cites one of its rules and `markFor` returns a mark for that fact. */
 export interface Line {
   readonly depth: number;
   readonly text: string;
   readonly rules: readonly RuleId[];
   readonly told: (fact: RaftFact) => Mark | null;
-  /** A line that Figure 2 lacks: the capabilities, any of which brings it. */
+  /** The line is shown only if the cluster has one of these capabilities. */
   readonly beyond?: readonly CapabilityName[];
-  /** A capability that rightly does something else here, and has its own line for that. */
+  /** A capability that does something else here by design, and has its own line for that. */
   readonly unless?: CapabilityName;
   /** The rules that the user can edit at this line. */
   readonly editable?: readonly LineName[];
@@ -60,7 +57,7 @@ export type ProcedureId =
   | 'learners';
 
 /**
- * A line that runs with certain kinds of facts. `told` returns its values, null if the line did not run after all,
+ * A line that runs with certain kinds of facts. `describe` returns its values, null if the line did not run after all,
  * or a mark if the node did something else.
  */
 export function line<K extends Kind>(

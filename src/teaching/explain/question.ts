@@ -14,7 +14,7 @@ import { decisionOf } from './rpc-decision.js';
 const ON_MESSAGES = {
   /** A voter replies to a candidate (RequestVote 1 and 2). */
   vote: ['granted', 'stale-term', 'already-voted', 'log-behind'],
-  /** The same where nodes that hear from a leader ignore candidates (D§4.2.3). */
+  /** The same, in a cluster whose nodes ignore candidates while they hear from a leader (D§4.2.3). */
   loyalVote: ['granted', 'stale-term', 'already-voted', 'log-behind', 'has-leader'],
   /** A node says whether it would vote (D§9.6). */
   preVote: ['granted', 'stale-term', 'log-behind', 'has-leader'],
@@ -32,7 +32,6 @@ export const OUTCOMES = { ...ON_MESSAGES, ...BEYOND_OUTCOMES };
 
 export type Decision = keyof typeof OUTCOMES;
 export type Outcome = (typeof OUTCOMES)[Decision][number];
-/** A value for each outcome of each decision. */
 export type OutcomesOf<T> = {
   readonly [D in Decision]: Readonly<Record<(typeof OUTCOMES)[D][number], T>>;
 };
@@ -92,7 +91,6 @@ function decidedIn(world: World): Omit<MessageQuestion, 'byPaper'> | null {
 
 type Decided = Pick<MessageQuestion, 'decision' | 'outcome' | 'fact'>;
 
-/** The reply to a request. */
 function answered(facts: readonly Fact[], world: World): Decided | null {
   const fact = decisionOf(facts);
   const vote = rulesOf(world).ignoresCandidates() ? 'loyalVote' : 'vote';
@@ -134,7 +132,7 @@ function answered(facts: readonly Fact[], world: World): Decided | null {
   }
 }
 
-/** The reaction to a reply. The last fact about it says most. */
+/** The last fact about the reply is the most informative. */
 function heard(path: AskedPath, facts: readonly Fact[], world: World): Decided | null {
   for (const fact of facts.toReversed()) {
     if (fact.kind === 'commit-withheld') {

@@ -78,7 +78,7 @@ function againstAnswer(
       if (term <= node.currentTerm)
         return outcome === 'stale-term' ? null : { kind: 'only-higher-term' };
       if ('transfer' in exchange.request) return { kind: 'invited' };
-      // A real node that counts ticks may answer a little before the timeout.
+      // A real node that counts ticks may reply a little before the timeout.
       const silence = exchange.arrivesAt - (node.leaderHeardAt ?? -Infinity);
       return silence < settings.electionTimeout[0] ? null : { kind: 'no-recent-leader' };
     }

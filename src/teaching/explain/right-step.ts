@@ -30,7 +30,7 @@ export function rightStep(before: World, { event, time }: World): World {
     : advance(mended);
 }
 
-/** True if two nodes made the same promises and know the same about others. Their timers can differ. */
+/** Compares persistent state, role, votes and matchIndex. Timers can differ. */
 function isAlike(a: RaftNode, b: RaftNode): boolean {
   return (
     a.currentTerm === b.currentTerm &&

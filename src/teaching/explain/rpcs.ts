@@ -26,10 +26,10 @@ export type Expected =
 
 type Hear<Path extends RpcPath> = (known: Known, exchange: Exchange<Path>, ear: Ear) => Known;
 
-/** What the explanations have to know about each RPC. */
+/** How to interpret the request and the reply of each RPC. */
 export const rpcs: {
   readonly [Path in RpcPath]: {
-    /** What the request tells its receiver about the sender, and the reply about the receiver. */
+    /** A request tells its receiver about the sender, and a reply tells the caller about the receiver. */
     readonly request: Hear<Path>;
     readonly reply: Hear<Path>;
     /** The meaning of a reply from the same term. */

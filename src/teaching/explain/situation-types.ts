@@ -27,7 +27,7 @@ export type BeyondSituation = { readonly rule: RuleId } & (
       readonly learners: readonly NodeId[];
     })
   | (Standing & { readonly kind: 'standing' })
-  /** It has one of two majorities. The voters of the other set have said no, or nothing. */
+  /** It has one of two majorities. The voters of the other set have rejected it or not replied. */
   | (Standing & {
       readonly kind: 'one-majority';
       readonly refused: readonly NodeId[];
@@ -38,7 +38,7 @@ export type BeyondSituation = { readonly rule: RuleId } & (
   | { readonly kind: 'voters-down'; readonly node: NodeId; readonly down: readonly NodeId[] }
 );
 
-/** The current situation of a cluster, with its figures. */
+/** The overall state of a cluster, with the numbers needed to describe it. */
 export type Situation =
   | BeyondSituation
   | { readonly kind: 'not-begun'; readonly nodes: number }

@@ -93,7 +93,7 @@ export function leaderStep(fact: Of<'became-leader'>, before: World, after: Worl
   };
 }
 
-/** A process ends. Correct Raft loses nothing that was on its disk. */
+/** Correct Raft loses nothing that was on its disk. */
 export function endStep(node: NodeId, before: World, after: World): Step {
   const was = serverOf(before, node)?.node;
   const is = serverOf(after, node)?.node;
@@ -101,7 +101,7 @@ export function endStep(node: NodeId, before: World, after: World): Step {
   return { kind: 'end', node, loses };
 }
 
-/** True if a process lost entries when it ended: its whole log or the newest part. */
+/** Either the whole log or its newest part. */
 export function losesEntries({ loses }: Extract<Step, { kind: 'end' }>): boolean {
   return loses.some((what) => what === 'log' || typeof what === 'object');
 }

@@ -4,7 +4,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import type { Told } from '../../core/history/moment.js';
 import { does, traitOf, type Topic } from '../../core/history/fact-traits.js';
 
-/** Filters the feed; null selects everything. */
+/** Null selects everything. */
 export interface Wanted {
   readonly node: NodeId | null;
   readonly topic: Topic | null;

@@ -15,7 +15,7 @@ export interface Flight {
   readonly sentAt: number;
   /** The time when it arrives, or would have arrived. */
   readonly arrivesAt: number;
-  /** The time when it left the bus: on arrival, or earlier if its caller was gone. */
+  /** The time when it disappeared: on arrival, or earlier if its caller had crashed. */
   readonly endsAt: number;
   readonly lost: boolean;
 }
@@ -51,7 +51,7 @@ export interface Traffic {
   readonly events: readonly LaneEvent[];
 }
 
-/** Maximum number of events in a window. The rest is left out. */
+/** Later events of the window are left out. */
 const MOST_EVENTS = 5000;
 
 interface Known {
@@ -144,7 +144,6 @@ class Recorder {
   }
 }
 
-/** A running election timer. */
 interface Running {
   readonly node: NodeId;
   readonly from: number;
@@ -170,7 +169,7 @@ function flightsOf({ exchanges }: World): Map<string, Flight> {
   return new Map(flights.map((flight) => [legOf(flight.exchange), flight]));
 }
 
-/** The key of a message: its exchange and direction. */
+/** A request and its reply have different keys. */
 export function legOf({ id, phase }: Exchange): string {
   return `${id} ${phase}`;
 }

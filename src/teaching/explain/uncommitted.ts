@@ -47,7 +47,7 @@ export type Uncommitted =
   /** A majority has it, but it must wait for an entry from the leader's own term (§5.4.2). */
   | (Led & { readonly kind: 'earlier-term'; readonly entryTerm: number });
 
-/** Explains an entry in a node's log; null if a node that runs knows that it is committed, or if it is down. */
+/** Null if the node knows that the entry is committed, or if the node is down. */
 export function uncommittedIn(
   world: World,
   id: NodeId,

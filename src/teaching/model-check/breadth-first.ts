@@ -5,7 +5,7 @@ import type { Move } from './move.js';
 import { movesFrom } from './moves.js';
 import { after, firstState, type State } from './state.js';
 
-/** A state with the steps that lead to it, as a list from the last one to the first. */
+/** A state with the moves that lead to it, as a linked list from the last move to the first. */
 interface Reached {
   readonly state: State;
   readonly last: Move | null;
@@ -19,15 +19,15 @@ interface Scope {
   readonly canBeLate: CanBeLate | null;
 }
 
-/** Steps between two pauses of a search, which take about 1 ms. */
+/** About 1 ms of work. */
 const AT_ONCE = 64;
 
-/** Limit for the steps that are tried to make all runs one step longer. With capabilities, each takes longer. */
+/** With capabilities, each move takes longer. */
 const MOST_TRIES = { figure2: 500_000, beyond: 100_000 };
 
 /**
- * All runs of a cluster, the shortest first. States that differ only in the names of nodes count as one, so there are few
- * enough of them.
+ * Explores all runs of a cluster, the shortest first. States that differ only in the names of nodes count as one,
+ * which keeps their number manageable.
  */
 export class AllRuns {
   readonly scope: Scope;
@@ -45,7 +45,7 @@ export class AllRuns {
     return this.#reached.length > 0;
   }
 
-  /** Makes all runs one step longer. Yields those that break something, and null for a pause. */
+  /** Extends all runs by one move. Yields each run that ends in a violation, and null for a pause. */
   *longer(): Generator<readonly Move[] | null, void> {
     const { cluster, steps, canBeLate } = this.scope;
     const most = MOST_TRIES[cluster.world.capabilities.length === 0 ? 'figure2' : 'beyond'];
@@ -53,7 +53,7 @@ export class AllRuns {
     let [tried, toTry] = [0, 0];
     const next: Reached[] = [];
     for (const before of this.#reached) {
-      // A message that is late arrives in another step, so a last one has none.
+      // A delayed message arrives in a later move, so the last move delays none.
       for (const last of movesFrom(before.state, isLast ? null : canBeLate)) {
         if (++tried % AT_ONCE === 0) yield null;
         const state = after(before.state, last);

@@ -18,10 +18,10 @@ export interface Cluster {
 /** True if nodes that have heard from a leader lately support no candidate, so that time matters. */
 export const isSticky = (rules: Rules): boolean => rules.usesPreVote() || rules.ignoresCandidates();
 
-/** The shortest election timeout of a sticky cluster in ms. A call that is late must outlast it. */
+/** The minimum election timeout of a cluster with leader stickiness. A delayed call must outlast it. */
 export const SILENCE = 400;
 
-/** In ms, for every message. */
+/** The same for every message. */
 export const LATENCY = 10;
 
 export function clusterOf(

@@ -6,17 +6,17 @@ import { Scene } from './script-builder.js';
 import { after, firstState, mailOf, type Harm, type State } from './state.js';
 import { withResults, type PlayedStep, type TimedStep } from './steps.js';
 
-/** A run that breaks something, as the page plays it. */
+/** A run that ends in a violation, in the form that the page plays. */
 export interface Played {
   readonly origin: Origin;
   readonly steps: readonly PlayedStep[];
   readonly harm: Harm;
 }
 
-/** Pauses before a step in ms. The first one that leads to the same nodes as in the search is taken. */
+/** Pauses to try before a move. The first one that leads to the same node states as in the model is taken. */
 const PAUSES = [10, 20, 30, 40, 50, 60, 70, 80, 90, 100, 110, 120, 130];
 
-/** Plays steps in the simulation, which has times and heartbeats. Null if nothing breaks there. */
+/** Plays moves in the simulation, which has real timers and heartbeats. Null if no violation occurs there. */
 export function* play(cluster: Cluster, moves: readonly Move[]): Generator<void, Played | null> {
   const { origin } = cluster;
   const steps: TimedStep[] = [];
@@ -41,7 +41,6 @@ export function* play(cluster: Cluster, moves: readonly Move[]): Generator<void,
   return null;
 }
 
-/** Cuts all links. */
 function silenced(scene: Scene, at: number): Scene {
   const groups = scene.world.servers.map(({ id }) => [id]);
   return scene.until(at).doing(at, [{ do: 'partition', groups }]);
@@ -52,7 +51,7 @@ interface Staged {
   readonly from: number;
 }
 
-/** Looks for the time and the cut links with which a step has the same result as in the search. */
+/** Looks for a time and a set of cut links with which a move has the same result as in the model. */
 function* staged(scene: Scene, state: State, move: Move): Generator<void, Staged | null> {
   const target = after(state, move);
   const mail = move.delay === null ? [] : mailOf(state, move);
@@ -77,7 +76,7 @@ function* staged(scene: Scene, state: State, move: Move): Generator<void, Staged
   return null;
 }
 
-/** Ways to let only some nodes talk: the present links, two groups, or everybody else alone. */
+/** Ways to restrict a move to its group: keep the current links, split into two groups, or isolate every other node. */
 function linksFor(
   { world }: Scene,
   { deed, group }: Move,
@@ -85,7 +84,7 @@ function linksFor(
   const ids = world.servers.map(({ id }) => id);
   const inside = ids.filter((_, i) => (group & (1 << i)) !== 0);
   const outside = ids.filter((id) => !inside.includes(id));
-  // The sentence about the step says who hears it, so the present links only do if exactly those can.
+  // The move's description names the nodes that it reaches, so the current links only do if they reach exactly those.
   const isCut = (id: string) => world.cuts.includes(linkName(inside[0] ?? '', id));
   const present = isSolitary(deed) || (outside.every(isCut) && !inside.some(isCut)) ? [[]] : [];
   if (outside.length === 0) return [...present, [{ do: 'heal-all' }]];

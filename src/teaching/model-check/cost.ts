@@ -4,7 +4,7 @@ import type { Timed } from '../../core/simulation/command.js';
 import { createWorld, leaderOf, nextEventAt, type Origin } from '../../core/simulation/world.js';
 import type { Question } from './find-counterexample.js';
 
-/** What ordinary use of a cluster costs, over ten seconds. Each value is the median of several runs. */
+/** Metrics for ten seconds of an ordinary workload. Each value is the median of several runs. */
 export type Cost = Pick<Figures, 'committed' | 'leaderless' | 'elections'>;
 
 /** An edit can be safe because nothing ever happens, so its cost is always compared with that of Figure 2. */
@@ -15,7 +15,7 @@ export interface Costs {
 
 const RUNS = 9;
 
-/** The period that `measuring` covers, in ms. */
+/** Must equal the period that `measureRunInSlices` covers. */
 const STRETCH = 10_000;
 
 /** A request every 100 ms, a crash, a link that fails and, if the cluster has transfers, one that fails too. */

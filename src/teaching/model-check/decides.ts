@@ -17,7 +17,7 @@ function again(before: World, { event, time }: World): World {
     : advance(before);
 }
 
-/** A log can be long, and the facts tell how it has changed. */
+/** Leaves out the entries, because a log can be long and the facts show how it has changed. */
 const resultOf = ({ servers, event }: World) =>
   JSON.stringify([
     event.facts,

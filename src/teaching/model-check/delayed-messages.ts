@@ -2,10 +2,10 @@ import type { LineName } from '../../core/edits/lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { Mail } from './state.js';
 
-/** A kind of message that does harm only if it arrives late or twice. */
+/** Kinds of messages that can cause a violation only if they arrive late or twice. */
 type Kind = 'vote' | 'entries' | 'success' | 'acknowledgement' | 'timeout-now' | 'snapshot';
 
-/** The messages that an edited line judges. For other lines, late messages make no difference worth searching for. */
+/** The messages that each line decides about. For other lines, delays make no difference worth searching for. */
 const judged: Readonly<Partial<Record<LineName, Kind>>> = {
   'vote-reply': 'vote',
   'count-vote': 'vote',
@@ -23,7 +23,6 @@ const judged: Readonly<Partial<Record<LineName, Kind>>> = {
   'confirms-read': 'success',
 };
 
-/** The messages that a capability adds. */
 const added: Readonly<Partial<Record<CapabilityName, Kind>>> = {
   transfer: 'timeout-now',
   snapshots: 'snapshot',
@@ -38,10 +37,13 @@ const isOf: { readonly [K in Kind]: (mail: Mail) => boolean } = {
   snapshot: ({ request, reply }) => reply === null && request.path === '/install_snapshot',
 };
 
-/** Chooses the messages that can be late in a search. */
+/** Selects the messages that a search may delay. */
 export type CanBeLate = (mail: Mail) => boolean;
 
-/** Null for Figure 2 if no edited line judges messages: faults within a step then make no difference. */
+/**
+ * Null if there are no capabilities and no edited line decides about messages: faults within a move then make no
+ * difference.
+ */
 export function lateMessagesFor(
   edited: readonly LineName[],
   capabilities: readonly CapabilityName[],

@@ -7,7 +7,6 @@ import { play, type Played } from './confirm-in-simulation.js';
 import { RandomRuns } from './random.js';
 import { shrink } from './shrink.js';
 
-/** What to search. */
 export interface Question {
   readonly edits: Edits;
   readonly capabilities: readonly CapabilityName[];
@@ -15,7 +14,6 @@ export interface Question {
   readonly nodes: readonly number[];
 }
 
-/** How far a search went. */
 export interface Searched {
   readonly nodes: readonly number[];
   /** All runs with this number of steps were played with the smallest cluster. */
@@ -23,10 +21,10 @@ export interface Searched {
   readonly randomRuns: number;
 }
 
-/** The news during a search, and its result. */
+/** The progress of a search, and finally its result. */
 export interface Survival {
   readonly searched: Searched;
-  /** The shortest run so far that breaks something. */
+  /** The shortest counterexample so far. */
   readonly broken: Played | null;
 }
 
@@ -34,19 +32,20 @@ export const USUAL_NODES = [3, 4, 5] as const;
 
 export const MOST_STEPS = 6;
 
-/** The longest runs of which all are searched, by the number of nodes. Each further step takes 5 to 10 times as long. */
+/**
+ * The depth of the exhaustive search, indexed by the number of nodes. Each further step takes 5 to 10 times as long.
+ */
 const STEPS = [0, 6, 6, 6, 4, 3, 2, 2, 2, 2];
 
-/** The same with late messages. */
 const STEPS_WITH_LATE = [0, 5, 5, 5, 3, 3, 1, 1, 1, 1];
 
-/** Random runs before all others, to find something at once, and after them. */
+/** Some random runs come before the exhaustive search, to find something quickly. The rest come after it. */
 const [FIRST_RUNS, RANDOM_RUNS] = [500, 10_000];
 
-/** The seed of the random runs. Every search of the same question is the same. */
+/** Fixed, so that the same query always has the same result. */
 const SEED = 1;
 
-/** Limit for the broken runs of one kind that are tried in the simulation, whose timers can rule them out. */
+/** The simulation's timers can rule out a counterexample of the model, so several are tried, up to this limit. */
 const MOST_PLAYED = 60;
 
 /**
@@ -63,7 +62,7 @@ class Search {
   survival: Survival;
   readonly #random: readonly RandomRuns[];
   readonly #all: readonly AllRuns[];
-  /** Random runs that broke something, but not in the simulation. They count neither way. */
+  /** Random runs with a violation in the model but not in the simulation. They count neither way. */
   #doubtful = 0;
 
   constructor({ edits, capabilities, nodes }: Question) {
@@ -94,7 +93,7 @@ class Search {
     yield* this.#randomly(RANDOM_RUNS);
   }
 
-  /** Plays all runs of a length. Returns true if one breaks something. */
+  /** Returns true if a run of this length is a counterexample. */
   *#longer(runs: AllRuns, steps: number): Generator<void, boolean> {
     let found = 0;
     for (const moves of runs.longer()) {
@@ -110,7 +109,7 @@ class Search {
     return false;
   }
 
-  /** Plays random runs until there are this many in all, or until one breaks something. */
+  /** Plays random runs until there are `total` in all, or until one is a counterexample. */
   *#randomly(total: number): Generator<void, void> {
     let { randomRuns } = this.survival.searched;
     while (this.survival.broken === null && randomRuns < total && this.#doubtful < MOST_PLAYED) {

@@ -5,7 +5,7 @@ import type { ClientRequest } from '../../core/server/server.js';
 
 /** Something that happens to a node. */
 export type Deed =
-  /** `silence` is a timeout after nobody has heard anything for an election timeout. */
+  /** `silence` is a timeout after no node has received anything for an election timeout. */
   | { readonly what: 'time-out' | 'silence' | 'beat' | 'restart' | 'late' }
   | { readonly what: 'request' | 'retry' | 'read' }
   | { readonly what: 'transfer'; readonly to: NodeId }
@@ -13,13 +13,13 @@ export type Deed =
   | { readonly what: 'reconfigure'; readonly members: Members };
 
 /**
- * One step of a run: something happens to a node, and some nodes hear of it, with everything that follows among them.
- * Messages to the others are lost.
+ * One step of the model: an action at a node, and all messages that follow from it within a group of nodes. Messages
+ * to the others are lost.
  */
 export interface Move {
   readonly deed: Deed;
   readonly node: number;
-  /** A bit for each node that hears it, the node itself included. */
+  /** A bit for each node that can be reached, including the acting node. */
   readonly group: number;
   /** The message of this step that arrives in a later one; null if there is none. */
   readonly delay: Delay | null;
@@ -34,10 +34,12 @@ interface Delay {
   readonly isCopy: boolean;
 }
 
-/** True if a deed sends no messages. */
+/** True if an action sends no messages. */
 export const isSolitary = ({ what }: Deed): boolean => what === 'restart' || what === 'compact';
 
-/** A client's request after a number of writes. Where a command could be executed twice, it is one that shows it. */
+/**
+ * The request that follows a number of writes. It uses ADD if a command could be executed twice, so that this shows.
+ */
 export function requestFor(
   what: 'request' | 'retry' | 'read',
   writes: number,

@@ -8,7 +8,7 @@ import type { CanBeLate } from './delayed-messages.js';
 import { isSolitary, type Deed, type Move } from './move.js';
 import { mailOf, nodeAt, receiverOf, type State } from './state.js';
 
-/** All steps that can come next. At most one message of a run is late at a time. */
+/** At most one message of a run is delayed at a time. */
 export function movesFrom(state: State, canBeLate: CanBeLate | null): readonly Move[] {
   const moves: Move[] = [];
   for (let node = 0; node < state.servers.length; node++) {
@@ -26,7 +26,6 @@ export function movesFrom(state: State, canBeLate: CanBeLate | null): readonly M
     : moves.flatMap((move) => [move, ...mishapsOf(state, move, canBeLate)]);
 }
 
-/** Everything that can happen to a node. */
 export function deedsOf(state: State, at: number): readonly Deed[] {
   const node = nodeAt(state, at);
   const deeds = node.leadership === null ? timeoutsOf(state, node) : dutiesOf(state, node);
@@ -84,7 +83,7 @@ function changesOf({ servers, cluster: { rules } }: State, leader: RaftNode): re
   return deeds;
 }
 
-/** The same step with a fault in the middle of it. */
+/** Variants of a move in which the network fails or delays a message midway. */
 export function mishapsOf(state: State, move: Move, canBeLate: CanBeLate): readonly Move[] {
   if (move.group === 1 << move.node) return [];
   const cuts = Array.from({ length: phasesOf(move.deed, state.cluster.rules) - 1 }, (_, i) => ({
@@ -94,7 +93,10 @@ export function mishapsOf(state: State, move: Move, canBeLate: CanBeLate): reado
   return state.late === null ? [...cuts, ...delaysOf(state, move, canBeLate)] : cuts;
 }
 
-/** With capabilities, one step can go through several phases, such as pre-vote, election and no-op. Each is a round trip. */
+/**
+ * With capabilities, one move can go through several phases, such as pre-vote, election and no-op. Each is a round
+ * trip.
+ */
 function phasesOf({ what }: Deed, rules: Rules): number {
   if (what === 'reconfigure')
     return 1 + Number(rules.hasLearners()) + Number(rules.changesVoters() === 'joint');
@@ -102,7 +104,7 @@ function phasesOf({ what }: Deed, rules: Rules): number {
   return 1 + Number(rules.usesPreVote()) + Number(rules.firstEntryTerm(1, Log.empty) !== null);
 }
 
-/** The same step, with one of its messages late or doubled. */
+/** Variants of a move in which one of its messages is delayed or duplicated. */
 function delaysOf(state: State, move: Move, canBeLate: CanBeLate): readonly Move[] {
   return mailOf(state, move).flatMap((mail, message) =>
     (move.group & (1 << receiverOf(mail))) !== 0 && canBeLate(mail)

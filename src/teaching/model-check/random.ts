@@ -6,32 +6,31 @@ import { isSolitary, type Deed, type Move } from './move.js';
 import { deedsOf, mishapsOf } from './moves.js';
 import { after, firstState, receiverOf, type State } from './state.js';
 
-/** A state and the steps that lead to it. */
+/** A state and the moves that lead to it. */
 interface Reached {
   readonly state: State;
   readonly moves: readonly Move[];
 }
 
-/** What is typical of one random run: shares from 0 to 1. */
+/** Probabilities that are drawn once for each run, so that runs differ in character. */
 interface Habits {
-  /** Weights of the deeds that are more or less likely than others. */
+  /** Actions that are not listed have a default weight. */
   readonly deeds: Partial<Record<Deed['what'], number>>;
   readonly company: number;
   readonly delays: number;
 }
 
-/** Random runs are longer than those that are all searched. */
+/** Longer than the runs that the exhaustive search covers. */
 const SHORTEST = 7;
 
-/** Runs are not continued beyond this number of steps. */
 const LONGEST = 14;
 
-/** Random runs, always the same ones. Many of them go on from the most dangerous states so far. */
+/** Plays seeded random runs. Many of them continue from the riskiest states found so far. */
 export class RandomRuns {
   readonly cluster: Cluster;
   readonly #canBeLate: CanBeLate | null;
   readonly #seen = new Set<number>();
-  /** The dangerous states so far, by their danger. */
+  /** Indexed by risk score. */
   readonly #dangerous: readonly Reached[][] = [[], [], [], []];
   #state: number;
 
@@ -41,7 +40,7 @@ export class RandomRuns {
     this.#state = seed;
   }
 
-  /** Plays the next run. Returns its steps if it breaks something. */
+  /** Plays the next run. Returns its moves if it ends in a violation. */
   next(): readonly Move[] | null {
     let danger = 3;
     while (danger > 0 && (this.#dangerous[danger]?.length === 0 || this.#draw() < 0.35)) danger--;
@@ -68,7 +67,7 @@ export class RandomRuns {
     return null;
   }
 
-  /** Remembers a dangerous state. The dangers of capabilities are too varied to list, so any effect of an edit is one. */
+  /** The risks of capabilities are too varied to list, so with them any effect of an edit counts as one. */
   #note(reached: Reached, before: State, move: Move): void {
     if (reached.moves.length >= LONGEST - 1) return;
     const isBeyond = this.cluster.world.capabilities.length > 0;
@@ -145,6 +144,6 @@ export class RandomRuns {
   }
 }
 
-/** True if correct Raft would have reached another state with this step. */
+/** True if correct Raft would have reached another state with this move. */
 const matters = (before: State, move: Move, reached: State) =>
   keyOf(reached) !== keyOf(after(before, move, before.cluster.correct));

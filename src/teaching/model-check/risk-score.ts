@@ -4,12 +4,12 @@ import { hasQuorum, votersOf } from '../../core/raft/quorum.js';
 import { holds } from '../../core/safety/safety-state.js';
 import type { State } from './state.js';
 
-/** How near a state is to a broken property, as a guide for random runs. */
+/** How close a state is to a violation. It guides the random search. */
 export type Danger = 0 | 1 | 2 | 3;
 
 /**
- * Raft's proof rests on acknowledgements: an acknowledged entry is in the follower's log, and a committed one is in most
- * logs. Runs that go on from where this is no longer true soon break a property.
+ * Raft's proof rests on acknowledgements: an acknowledged entry is in the follower's log, and a committed one is on a
+ * majority. Runs that continue from a state in which this is false soon violate a property.
  */
 export function dangerOf({ servers, late, safety }: State): Danger {
   const nodes = servers.map(({ node }) => node);

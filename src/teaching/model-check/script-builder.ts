@@ -8,10 +8,9 @@ import { createWorld, nextEventAt, type Origin, type World } from '../../core/si
 import { requestFor, type Move } from './move.js';
 import type { Harm, Mail, State } from './state.js';
 
-/** Time for everything that follows from a step, in ms. */
+/** Time for all messages that follow from a move. */
 const LONGEST = 150;
 
-/** Delay of a message that arrives in a later step, in ms. */
 const LATE = 900;
 
 interface Parts {
@@ -20,7 +19,7 @@ interface Parts {
   /** The commands so far. */
   readonly agenda: readonly Timed[];
   readonly harm: Harm | null;
-  /** The number of the message that is late. */
+  /** The id of the delayed exchange. */
   readonly late: number | null;
 }
 
@@ -66,12 +65,11 @@ export class Scene {
     }, this);
   }
 
-  /** The time of a leader's next heartbeat in ms. */
+  /** In ms; null unless the node leads. */
   nextBeatOf(node: number): number | null {
     return this.world.servers[node]?.node.leadership?.heartbeatTimer.deadline ?? null;
   }
 
-  /** Begins a step. */
   with({ deed, node: position }: Move, { writes, cluster }: State, at: number): Scene {
     const node = this.world.servers[position]?.id ?? '';
     const { late } = this.#parts;
@@ -104,8 +102,8 @@ export class Scene {
   }
 
   /**
-   * Plays until no message is in flight, except for one that a step keeps back. `first` is the number of the step's first
-   * message.
+   * Plays until no message is in flight, except for one that the move delays. `first` is the id of the move's first
+   * exchange.
    */
   settled({ delay }: Move, mail: readonly Mail[], first: number): Scene {
     const awaited = delay === null ? undefined : mail[delay.message];
@@ -134,7 +132,7 @@ export class Scene {
     );
   }
 
-  /** The open exchanges between the nodes of a message in the search. */
+  /** The open exchanges with the same sender, receiver and path as a message of the model. */
   #like(mail: Mail | undefined): readonly Exchange[] {
     const { servers, exchanges } = this.world;
     return exchanges.filter(
@@ -146,7 +144,9 @@ export class Scene {
     );
   }
 
-  /** The exchange of a message in the search, while that message is in flight. `known` are all like it, by number. */
+  /**
+   * The exchange for a message of the model, while that message is in flight. `matchingIds` has all exchanges like it.
+   */
   #inFlight(
     mail: Mail | undefined,
     before: readonly Mail[],
@@ -183,7 +183,7 @@ export class Scene {
     return new Scene({ ...this.#parts, late });
   }
 
-  /** True if every node is as in the search. Timers can differ. */
+  /** Timers can differ. */
   isLike({ servers }: State): boolean {
     return servers.every(
       ({ node }, i) => detailsOf(node) === detailsOf(this.world.servers[i]?.node),

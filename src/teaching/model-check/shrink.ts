@@ -3,7 +3,7 @@ import type { Move } from './move.js';
 import { deedsOf } from './moves.js';
 import { after, firstState } from './state.js';
 
-/** Leaves out steps, delays, and nodes that need not hear of a step, as long as something still breaks. */
+/** Removes moves, delays and receivers as long as a violation still occurs. */
 export function* shrink(
   cluster: Cluster,
   moves: readonly Move[],
@@ -16,7 +16,7 @@ export function* shrink(
   return moves;
 }
 
-/** The same steps up to the one that breaks something; null if none does, or if one is not possible. */
+/** Null if no violation occurs, or if a move is not possible. */
 function untilHarm(cluster: Cluster, moves: readonly Move[]): readonly Move[] | null {
   let state = firstState(cluster);
   for (const [i, move] of moves.entries()) {

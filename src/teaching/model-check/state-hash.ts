@@ -4,8 +4,8 @@ import { isSticky, SILENCE } from './cluster.js';
 import type { State } from './state.js';
 
 /**
- * A number for a state that ignores the names of its nodes, so that runs that differ only in names are searched once.
- * Two different states practically never share one: it has 53 bits.
+ * The hash ignores the names of nodes, so that runs that differ only in names are searched once. With 53 bits,
+ * collisions are negligible.
  */
 export function keyOf(state: State): number {
   const nodes = state.servers.map(({ node }) => node);
@@ -59,7 +59,7 @@ function ownPart(node: RaftNode): string {
   return hasFixedMembers(node) ? text : node.id + text;
 }
 
-/** The number of silences since a time, if the cluster cares. */
+/** The number of election timeouts since a time. It only matters with leader stickiness. */
 const ageOf = ({ cluster, now }: State, time: number | null) =>
   time === null || !isSticky(cluster.rules) ? '' : String(Math.floor((now - time) / SILENCE));
 

@@ -8,7 +8,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { SILENCE, type Cluster } from './cluster.js';
 import { requestFor, type Move } from './move.js';
 
-/** A message on its way, with the positions of both nodes. Without a `reply`, it is the request. */
+/** A message in flight, with the positions of both nodes. Without a `reply`, it is the request. */
 export interface Mail {
   readonly request: RaftRequest;
   readonly from: number;
@@ -20,7 +20,7 @@ export interface Mail {
 /** The position of the node that the message in flight goes to. */
 export const receiverOf = ({ reply, from, to }: Mail): number => (reply === null ? to : from);
 
-/** A cluster between two steps. Nothing is in flight, except for one message that is late. */
+/** A cluster between two moves. Nothing is in flight, except for one delayed message. */
 export interface State {
   readonly cluster: Cluster;
   readonly servers: readonly Server[];
@@ -28,7 +28,7 @@ export interface State {
   readonly late: Mail | null;
   /** The number of writes so far, so that each writes something else. */
   readonly writes: number;
-  /** The time of the last step in ms. */
+  /** The time of the last move in ms. */
   readonly now: number;
   readonly harm: Harm | null;
 }
@@ -36,10 +36,10 @@ export interface State {
 /** A broken property, or a node that crashes through its own error. */
 export type Harm = Property | 'panic';
 
-/** Time between two steps in ms. It is also the heartbeat interval, after which a leader sends entries again. */
+/** Also the heartbeat interval, after which a leader sends entries again. */
 const STEP = 30;
 
-/** More messages or round trips than this in one step mean that it never ends. */
+/** A move that exceeds these limits would never end. */
 const [MOST_MESSAGES, MOST_TRIPS] = [200, 20];
 
 export const nodeAt = ({ servers }: State, at: number): RaftNode => (servers[at] as Server).node;
@@ -49,12 +49,12 @@ export function firstState(cluster: Cluster): State {
   return { cluster, servers, safety: nothingSeen, late: null, writes: 0, now: 0, harm: null };
 }
 
-/** Plays one step, with everything that follows from it. */
+/** Plays one move, with all messages that follow from it. */
 export function after(state: State, move: Move, rules: Rules = state.cluster.rules): State {
   return new Playing(state, move, rules).state();
 }
 
-/** The messages of a step, in the order in which they were sent. */
+/** In the order in which they were sent. */
 export function mailOf(state: State, move: Move): readonly Mail[] {
   const playing = new Playing(state, move, state.cluster.rules);
   playing.state();
@@ -170,7 +170,7 @@ class Playing {
     if (late !== null && receiverOf(late) === at) this.#late = null;
   }
 
-  /** A message arrives, unless its receiver cannot be reached or it is the one that is late. */
+  /** Drops a message whose receiver is outside the move's group. */
   #arrive(mail: Mail, position: number): void {
     const { delay, group } = this.#move;
     if ((group & (1 << receiverOf(mail))) === 0) return;
@@ -242,7 +242,7 @@ class Playing {
     this.#check([], [], [fact]);
   }
 
-  /** Checks every property after a change of servers, or after news about clients. */
+  /** Checks every property after a change of servers, or after a fact about a client. */
   #check(were: readonly Server[], servers: readonly Server[], facts: readonly Fact[]): void {
     const { capabilities } = this.#before.cluster.world;
     this.#safety = observe(

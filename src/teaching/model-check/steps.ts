@@ -6,11 +6,11 @@ import { createWorld, nextEventAt, type Origin } from '../../core/simulation/wor
 import { decidingLines } from './decides.js';
 import type { Move } from './move.js';
 
-/** A step of a run on the page, with its times in ms. */
+/** A move with its times in the simulation, in ms. */
 export interface TimedStep {
   readonly move: Move;
   readonly from: number;
-  /** When nothing more follows from it. */
+  /** The time of its last message. */
   readonly to: number;
 }
 
@@ -19,13 +19,13 @@ export type Result = Extract<Fact, { kind: 'became-leader' | 'committed' }>;
 export interface PlayedStep extends TimedStep {
   /** Elections won and entries committed since the step before. */
   readonly results: readonly Result[];
-  /** The number of the event that the step is about: the harm, or else its last result, or else its last event. */
+  /** The number of the event that the step is about: the violation, or else its last result, or else its last event. */
   readonly event: number;
   /** The edited lines that decided differently from correct Raft. */
   readonly lines: readonly LineName[];
 }
 
-/** Plays a run, to tell what each of its steps leads to. It ends with the harm. */
+/** Plays a run up to its violation, and records what each move leads to. */
 export function withResults(origin: Origin, steps: readonly TimedStep[]): readonly PlayedStep[] {
   let world = createWorld(origin);
   let safety = nothingSeen;

@@ -33,7 +33,6 @@ import withoutSingleServer from './library/without-single-server.json';
 import withoutSnapshots from './library/without-snapshots.json';
 import withoutTransfer from './library/without-transfer.json';
 
-/** The library's files about capabilities. */
 export const filesBeyond = {
   'without-no-op': withoutNoOp,
   'with-no-op': withNoOp,

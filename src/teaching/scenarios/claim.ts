@@ -31,7 +31,7 @@ export type Count =
   | 'changes'
   | 'changesRefused';
 
-/** The facts that each count includes. */
+/** The facts that each counter includes. */
 export const counted: Readonly<Record<Count, (fact: Fact) => boolean>> = {
   elections: (fact: Fact) => fact.kind === 'election-started',
   wins: (fact: Fact) => fact.kind === 'became-leader',
@@ -64,7 +64,10 @@ export type Claim =
   | AnswerClaim
   /** The snapshot's `lastIncludedIndex`; 0 if there is none. */
   | { readonly snapshot: Amount; readonly on?: On }
-  /** The voters that the node goes by, in any order. Two lists are the old and the new ones of a joint configuration; one list also matches those taken together. */
+  /**
+   * The voters in the node's configuration, in any order. Two lists are the old and the new voters of a joint
+   * configuration; one list also matches their union.
+   */
   | { readonly members: readonly NodeId[] | Voters; readonly on?: On }
   /** This property has been broken; `any`: at least one has. */
   | { readonly violation: Property | typeof ANY }
@@ -86,12 +89,11 @@ export type CountClaim = {
   };
 }[Count];
 
-/** The count that a claim uses; null if it is only about the moment. */
+/** Null if the claim is only about the current moment. */
 export function countOf(claim: Claim): Count | null {
   return (Object.keys(counted) as Count[]).find((name) => name in claim) ?? null;
 }
 
-/** The number of these facts that a claim counts. */
 export function countedIn(claim: Claim, facts: readonly Fact[]): number {
   const name = countOf(claim);
   const counts = 'answered' in claim ? answers(claim) : name && counted[name];

@@ -30,7 +30,7 @@ import type { RecordingName } from './recordings.js';
 import { parts, stepsOf, wording, type Step, type Wording } from './steps.js';
 import { isLaterClaim, isLaterStep, LATER_NAMES } from './versions.js';
 
-/** The subject of a run. A null field means: as the library says for the scenario of this name. */
+/** A run's title, description and expectations. A null field is taken from the library's scenario of this name. */
 export interface Subject {
   readonly name: ScenarioName | null;
   /** The name of a recording that comes with the page. */
@@ -45,7 +45,7 @@ export interface Subject {
   readonly lesson?: Lesson;
   /** The task, if this is a challenge that someone has written. Its goals are the expectations. */
   readonly challenge?: Challenge;
-  /** The author's name for this state of the file, which results contain. */
+  /** The author's version label, which submitted results contain. */
   readonly version?: string;
 }
 
@@ -64,7 +64,7 @@ export type Marks = Readonly<Record<string, number>>;
 
 /** One or more runs with steps. */
 export interface Lesson {
-  /** Finds progress and results even if the title changes; null if the file has none. */
+  /** Identifies progress and results even if the title changes; null if the file has none. */
   readonly name: string | null;
   readonly parts: readonly Part[];
   /** The position of the open run. */
@@ -131,7 +131,6 @@ export function inLesson(about: Subject, lesson: Lesson): ScenarioDocument {
   return { run, view, from, subject: { ...subject, ...(marks && { marks }), lesson } };
 }
 
-/** Names for bookmarks. */
 export const LETTERS: readonly string[] = 'abcdefghi'.split('');
 
 const time = whole(0, most.time);
@@ -178,7 +177,7 @@ const about = object({
   part: usually(0, whole(0, most.time)),
 });
 
-/** The same as JSON that people can read and write. */
+/** The inverse of `parseScenario`: JSON that people can read and write. */
 export function toScenario({ run, view, subject, says }: ScenarioDocument): unknown {
   const { name: scenario = null, lesson, marks, challenge, ...rest } = subject ?? {};
   const all = Object.entries({ scenario, ...rest, says: says ?? null });
@@ -206,7 +205,6 @@ export function toScenario({ run, view, subject, says }: ScenarioDocument): unkn
   };
 }
 
-/** The JSON of a challenge. */
 const writtenTask = ({ goal, hint, fewest, from }: Challenge) => ({
   challenge: { goal, ...(hint !== null && { hint }), ...(fewest !== null && { fewest }) },
   ...(from > 0 && { from }),
@@ -222,7 +220,6 @@ function isLater({ name, expect, lesson, challenge, version }: Subject): boolean
 const isLaterPart = ({ expect, steps }: Part) =>
   expect.some(isLaterClaim) || steps.some(isLaterStep);
 
-/** The JSON of a run in a lesson. */
 function written({ run, view, from, steps, expect, marks }: Part): object {
   return {
     ...toDocument(run, view),

@@ -73,7 +73,7 @@ export function dueAt(when: When): number {
   return 'never' in when ? when.never : 0;
 }
 
-/** Updates each status, which can depend on the previous expectation. */
+/** Each status can depend on that of the previous expectation. */
 function each(
   expectations: readonly Expectation[],
   standingOf: (expectation: Expectation, before: Standing | undefined, i: number) => Standing,
@@ -85,7 +85,7 @@ function each(
   return all;
 }
 
-/** Applies a moment that is not too late to an open expectation. */
+/** Applies a moment within the deadline to an open expectation. */
 function seen(
   expectation: Expectation,
   standing: Standing,

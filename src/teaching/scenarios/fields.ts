@@ -72,17 +72,16 @@ const theOne = <T extends object>(
     return name !== '' && others.length === 0 ? name : wrong(path, expected);
   });
 
-/** An object with required and optional fields. */
 const saying = <A extends object, B extends object>(needed: Readers<A>, more: Readers<B>) =>
   together(object(needed), some(more));
 
 type Readers<T> = { readonly [Key in keyof T]: Reader<T[Key]> };
 
-/** The expectations of a run whose clusters have at most this number of nodes. */
+/** `nodes` is the size of the run's largest cluster. */
 export const expectationsOf = (nodes: number): Reader<readonly Expectation[]> =>
   list(most.expectations, together(theOne(whens, 'when'), claimOf(nodes)));
 
-/** A claim about such a run. */
+/** `nodes` is the size of the run's largest cluster. */
 export function claimOf(nodes: number): Reader<Claim> {
   const ids = idsOf(nodes);
   const these = list(nodes, oneOf(ids, 'node'));

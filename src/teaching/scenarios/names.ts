@@ -16,7 +16,7 @@ const COMPARED: readonly CapabilityName[] = [
   'single-server',
 ];
 
-/** Each capability has two scenarios on one seed: the harm without it, and the fix with it. */
+/** Each capability has two scenarios on one seed: the problem without it, and the fix with it. */
 const HALVES = ['without', 'with'] as const;
 
 export type Half = (typeof HALVES)[number];
@@ -74,7 +74,7 @@ export const topics = {
   ],
 } as const;
 
-/** All challenges, with the fewest steps known to solve each. */
+/** These are the shortest known solutions, not proven minimums. */
 export const challenges = {
   'two-leaders': 1,
   'three-splits': 3,
@@ -102,7 +102,7 @@ export function isChallenge(name: ScenarioName | null): name is ChallengeName {
   return name !== null && Object.hasOwn(challenges, name);
 }
 
-/** Whether the user has a goal to reach in a run: a challenge of the page, or from a file. */
+/** True for a built-in challenge, and for one from a file. */
 export function isTask(subject: {
   readonly name: ScenarioName | null;
   readonly challenge?: object;

@@ -2,7 +2,7 @@ import type { Ignored, Place } from '../../core/history/schema.js';
 import type { Difference } from '../../core/history/replay.js';
 import type { StepFault } from './validate-lesson.js';
 
-/** Messages about a file or link that could be opened. */
+/** Warnings about a file or link that could be opened nevertheless. */
 export interface Notes {
   readonly ignored: readonly Ignored[];
   readonly difference: Difference | null;

@@ -1,7 +1,7 @@
 import type { Lesson } from './document.js';
 import type { Answer, Step } from './steps.js';
 
-/** A question with its answers. Their numbers stay the same when they are reworded or moved. */
+/** The ids of a question and its answers stay the same when they are reworded or moved. */
 export interface Question {
   readonly id: number;
   /** The number of its step, counted from 0 through all runs of the lesson. */
@@ -11,7 +11,7 @@ export interface Question {
   readonly answers: readonly (Answer & { readonly id: number })[];
 }
 
-/** The questions that count: those with answers to choose from. */
+/** Only multiple-choice questions are scored, so open questions are left out. */
 export function questionsIn({ parts }: Pick<Lesson, 'parts'>): readonly Question[] {
   return parts
     .flatMap(({ steps }) => steps)

@@ -5,7 +5,7 @@ import { countedIn, holds } from './claim.js';
 import type { Part } from './document.js';
 import type { Until } from './steps.js';
 
-/** The place of a step in its run, in events since the run began. */
+/** The start, action and end of a step, in events since the run began. */
 export interface Stretch {
   readonly begins: number;
   /** The event of the learner's action; null if there is none. */
@@ -18,12 +18,12 @@ export interface Stretch {
   readonly lacks: 'do' | 'until' | null;
 }
 
-/** Longest time in simulated ms that a step waits. */
+/** In simulated time. */
 const LONGEST_STEP = 10_000;
 
 /**
- * Plays a run of a lesson and finds the place of each step. Each begins at the end of the previous one. A step whose
- * end never comes ends after its action, so nobody waits for it. Throws a RangeError if that takes too many events.
+ * Plays a run of a lesson and finds the range of each step. Each begins at the end of the previous one. A step whose
+ * end condition never holds ends after its action. Throws a RangeError if that takes too many events.
  */
 export function stretchesOf({ run: data, view, from, steps }: Part): readonly Stretch[] {
   const run = Replay.of(data).run;
@@ -40,7 +40,7 @@ export function stretchesOf({ run: data, view, from, steps }: Part): readonly St
     while (run.nextAt(id, moment) <= time) goOn();
   }
 
-  /** Continues until `isSo` holds. If that takes too long, returns to where it was. */
+  /** Advances until `predicate` holds. If it does not by the deadline, returns to where it was. */
   function goOnUntil(isSo: (moment: Moment) => boolean, latest: number): boolean {
     const before = moment;
     const known = facts.length;

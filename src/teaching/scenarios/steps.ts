@@ -21,11 +21,10 @@ import { claimOf, most } from './fields.js';
 /** A text, or one for each language: `{ "en": …, "zh": … }`. */
 export type Wording = string | Readonly<Record<string, string>>;
 
-/** A text in the first language of its file. */
 export const firstText = (wording: Wording): string =>
   typeof wording === 'string' ? wording : (Object.values(wording)[0] ?? '');
 
-/** An answer to a question, with the reply to whoever chooses it. */
+/** An answer to a question, with the feedback for a learner who chooses it. */
 export interface Answer {
   /** Identifies the answer in results when it is reworded or moved. Default: its position. */
   readonly id?: number;
@@ -107,7 +106,7 @@ const row = object<FigureRow>({
   ),
 });
 
-/** The steps of a run whose clusters have at most this number of nodes. */
+/** `nodes` is the size of the run's largest cluster. */
 export function stepsOf(nodes: number): Reader<readonly Step[]> {
   const claim = claimOf(nodes);
   const time = object({ at: whole(0, most.time) });

@@ -68,7 +68,7 @@ function stepsWithSameId(lesson: Pick<Lesson, 'parts'>): ReadonlySet<number> {
   return new Set(repeated.map(({ step }) => step));
 }
 
-/** All problems with a step, given its place in the run. Answers in a test need no replies. */
+/** Answers in a test need no replies. */
 export function faultsOf(step: Step, { lacks }: Stretch, isTest = false): readonly Fault[] {
   const { ask, answers, points, do: deed } = step;
   const faults: readonly (readonly [Fault, boolean])[] = [

@@ -2,7 +2,7 @@ import type { Directed } from '../repro-builders.js';
 
 const x = { term: 1, command: 'SET x = 1' };
 
-/** The most likely bugs in a first Raft. */
+/** The bugs that are most likely in someone's first Raft implementation. */
 export const first = {
   // No commands are needed.
   'one-timer': { breaks: 'elections', settings: { latency: [10, 25] } },

@@ -50,7 +50,7 @@ export const leaders = {
     agenda: [{ at: 0, do: 'kill', node: 'S3' }],
   },
 
-  // S1 hears no answer, so it keeps asking.
+  // S1 gets no reply, so it keeps asking.
   'pre-vote-restarts-timer': {
     breaks: 'leaderless',
     agenda: [

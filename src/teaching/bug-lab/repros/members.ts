@@ -2,7 +2,7 @@ import { elected, type Directed } from '../repro-builders.js';
 
 const three = ['S1', 'S2', 'S3'] as const;
 
-/** A majority of the old voters hears nothing of what follows. */
+/** Cuts off a majority of the old voters. */
 const apart = { at: 65, do: 'partition', groups: [['S2', 'S3']] } as const;
 
 /** Bugs in learners, joint consensus and changes of one server at a time. */

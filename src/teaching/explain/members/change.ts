@@ -33,7 +33,7 @@ export const areSameSets = (a: Voters, b: Voters): boolean =>
 
 const latestVoters = (node: RaftNode) => newVoters(configurationOf(node));
 
-/** Servers can disagree about the members, so pictures go by the leader or, without one, by the most up-to-date log. */
+/** Servers can disagree about the members, so diagrams follow the leader or, without one, the most up-to-date log. */
 function guideOf(world: World): RaftNode | undefined {
   const members = world.servers.filter(
     (one) => !isUnknown(one) && latestVoters(one.node).length > 0,
@@ -88,7 +88,7 @@ function rivalSets(nodes: readonly RaftNode[]): Change | null {
   return changeBetween(able[0] ?? NO_MEMBERS, able.at(-1) ?? NO_MEMBERS);
 }
 
-/** The change that led to a node's voters within the last `ms`. */
+/** The change that led to a node's voters within the last `ms` ms. */
 function recentChange(guide: RaftNode, { feed, world }: Moment, ms: number): Change | null {
   for (let i = feed.length; i > 0 && feed.at(i).at > world.time - ms; i--) {
     const { fact } = feed.at(i);
@@ -100,7 +100,7 @@ function recentChange(guide: RaftNode, { feed, world }: Moment, ms: number): Cha
   return null;
 }
 
-/** The change of voters that is under way, or whose last step was taken within `lingers` ms; null if there is none. */
+/** The change that is in progress, or whose last step was taken within `lingerMs`; null if there is none. */
 export function changeAt(moment: Moment, lingers: number): Change | null {
   const { world } = moment;
   if (world.servers.every(({ node }) => hasFixedMembers(node))) return null;
@@ -120,7 +120,6 @@ export function changeAt(moment: Moment, lingers: number): Change | null {
 
 export type Step = 'old' | 'joint' | 'new' | 'none' | 'other';
 
-/** The step of a change that a configuration belongs to. */
 export function stepOf({ voters }: Configuration, change: Change): Step {
   if (voters.flat().length === 0) return 'none';
   if (areSameSets(voters, change)) return 'joint';
@@ -133,7 +132,7 @@ export function partIn(members: Configuration, id: NodeId): 'voter' | 'learner' 
   return members.learners.includes(id) ? 'learner' : 'outsider';
 }
 
-/** Running servers that have a log but are no members any more. Until the change is committed, they may be needed. */
+/** Running servers that have a log but are no longer members. Until the change is committed, they may be needed. */
 export function removedAt(moment: Moment): Ids {
   const { world } = moment;
   if (changeAt(moment, 0) !== null) return [];

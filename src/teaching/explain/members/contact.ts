@@ -3,13 +3,13 @@ import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { hasQuorum, votersOf } from '../../../core/raft/quorum.js';
 import { rulesOf, timing, type World } from '../../../core/simulation/world.js';
 
-/** A stretch of time in ms, and how much of it remains. */
+/** A period in ms, and how much of it remains. */
 interface Remaining {
   readonly left: number;
   readonly of: number;
 }
 
-/** What a leader has heard from a majority, and what depends on it. */
+/** A leader's latest contact with a majority, and the two timeouts that depend on it. */
 export interface Contact {
   /** The majority that it has heard from most recently, and within how many ms; null if there is none yet. */
   readonly majority: { readonly ids: readonly NodeId[]; readonly ago: number } | null;

@@ -4,7 +4,7 @@ import { holdersOf } from '../../../core/raft/quorum.js';
 import { isRunning } from '../../../core/server/server.js';
 import { isSameSet, type Ids } from './change.js';
 
-/** What a leader or a candidate has counted: the copies of the entry at `index`, or else its votes. */
+/** A leader's count of the copies of the entry at `index` or, if that is null, a node's count of its votes. */
 export interface Counting {
   readonly by: NodeId;
   readonly index: number | null;
@@ -26,7 +26,7 @@ export function awaitedIndex({ log, commitIndex, currentTerm }: RaftNode): numbe
 const rankOf = (node: RaftNode) =>
   2 * configurationOf(node).voters.length + Number(node.leadership !== null);
 
-/** The count that matters most in a set of voters; null if no leader or candidate goes by that set. */
+/** The most important count in a set of voters; null if the set is in no leader's or candidate's configuration. */
 export function countingIn(set: Ids, { world, votes }: Moment): Counting | null {
   const active = world.servers
     .filter(isRunning)

@@ -20,7 +20,7 @@ export interface Phase {
 
 export interface Plan {
   readonly phases: readonly Phase[];
-  /** The members to ask the leader for now. One at a time, that is only the first step. */
+  /** The members to request now. With single-server changes, that is only the first step. */
   readonly next: Members;
   /** The first phase that would not end, by its position, with the servers that it waits for; null if there is none. */
   readonly stuck: { readonly at: number; readonly silent: Ids } | null;
@@ -41,7 +41,7 @@ export function answering({ servers, cuts }: World, to: NodeId): Ids {
 export const toggled = (ids: Ids, id: NodeId): Ids =>
   ids.includes(id) ? without(ids, [id]) : [...ids, id].toSorted();
 
-/** What it takes a leader to reach the wanted members, if no server or link changes meanwhile. */
+/** The phases in which a leader reaches the target members, if no server or link changes meanwhile. */
 export function planOf(
   world: World,
   leader: RaftNode,

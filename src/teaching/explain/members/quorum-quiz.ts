@@ -59,7 +59,7 @@ export function startOf({ leader }: Question, { feed, world }: Moment): number {
   return world.events;
 }
 
-/** The commands that let the leader reach exactly the chosen servers. */
+/** The commands that let the leader reach exactly the selected servers. */
 export function trialOf(chosen: Ids, world: World): readonly Command[] {
   const revived = chosen.flatMap((node): readonly Command[] => {
     const status = serverOf(world, node)?.status;
@@ -80,7 +80,10 @@ export function trialOf(chosen: Ids, world: World): readonly Command[] {
   ];
 }
 
-/** What has become of the entry: it is `stuck` if all chosen servers have it in vain, and `helped` if others got it too. */
+/**
+ * `stuck` means that all selected servers have the entry and it is still uncommitted; `helped`, that other servers got
+ * it too.
+ */
 export function outcomeOf(
   { leader, term, index, change }: Question,
   chosen: Ids,
