@@ -53,8 +53,8 @@ const played = { runs: 0, events: 0, commands: 0, leaders: 0, commits: 0, nodes:
 const judgedAs = { same: 0, elsewhere: 0, never: 0 };
 
 /**
- * Writes a run down as its nodes would have recorded it, reads it and judges it: no error may be found. Then does the
- * same with each mistake in turn.
+ * Writes a run as a trace and judges it: no error may be found. Then does the same with a bug, a different one each
+ * time.
  */
 function holdsOnPaper({ seed, nodes, blows }: Script): void {
   const right = new Noted({ seed, nodes });

@@ -54,7 +54,7 @@ const WRONG: readonly [call: (...given: never[]) => unknown, given: unknown[], n
 ];
 
 describe('The package’s modules', () => {
-  it.each(WRONG)('%o names what is wrong with %j', (call, given, named) => {
+  it.each(WRONG)('%o throws an error that names the invalid field of %j', (call, given, named) => {
     let said = '';
     try {
       call(...(given as never[]));

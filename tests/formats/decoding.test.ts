@@ -7,7 +7,7 @@ const text = '{"node":"é 服务器"}\n';
 const wide = Buffer.from(text, 'utf16le');
 const big = Buffer.from(wide).swap16();
 
-describe('a file', () => {
+describe('Decoding a text file', () => {
   it.each([
     ['UTF-8', Buffer.from(text)],
     ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${text}`)],
@@ -15,18 +15,22 @@ describe('a file', () => {
     ['UTF-16 the other way round', Buffer.concat([Buffer.from([0xfe, 0xff]), big])],
     ['UTF-16 without a mark', wide],
     ['UTF-16 the other way round without a mark', big],
-  ])('is read as %s, packed or not', async (_, bytes) => {
+  ])('reads %s, with and without gzip', async (_, bytes) => {
     expect(await decode(new Uint8Array(bytes), 1000)).toEqual({ text });
     expect(await decode(new Uint8Array(gzipSync(bytes)), 1000)).toEqual({ text });
   });
 
-  it('that is empty is an empty text', async () => {
+  it('returns an empty text for an empty file', async () => {
     expect(await decode(new Uint8Array(0), 1000)).toEqual({ text: '' });
   });
 
-  it('is not unpacked further than it may be, nor where it is damaged', async () => {
+  it('reports a gzip file that unpacks to more than the limit', async () => {
     const packed = gzipSync('x'.repeat(1_000_000));
     expect(await decode(new Uint8Array(packed), 10_000)).toEqual({ why: 'too-large' });
+  });
+
+  it('reports a gzip file that is cut off', async () => {
+    const packed = gzipSync('x'.repeat(1_000_000));
     expect(await decode(new Uint8Array(packed.subarray(0, 200)), 1e7)).toEqual({ why: 'packed' });
   });
 });

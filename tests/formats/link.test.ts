@@ -70,8 +70,8 @@ const named = (characters: number): RunDocument => {
   return { run: { origin: { seed: 1 }, branches }, view: usual.view };
 };
 
-describe('The runs in these tests', () => {
-  it('have several branches, and every kind of command', () => {
+describe('The generated test runs', () => {
+  it('include several branches and every kind of command', () => {
     const runs = fewDocuments.map(({ run }) => run);
     expect(runs.filter(({ branches }) => branches.length > 2).length).toBeGreaterThan(5);
     const deeds = runs.flatMap(({ branches, origin: { agenda = [] } }) => [
@@ -83,7 +83,7 @@ describe('The runs in these tests', () => {
 });
 
 describe('A link', () => {
-  it('gives back the run and the view', async () => {
+  it('restores the run and the view', async () => {
     await fc.assert(
       fc.asyncProperty(documents, async (document) => {
         expect(await fromLink(await linkTo(document))).toEqual({ ok: true, value: document });
@@ -91,7 +91,7 @@ describe('A link', () => {
     );
   });
 
-  it('is made of letters, digits, - and _', async () => {
+  it('contains only letters, digits, - and _', async () => {
     await fc.assert(
       fc.asyncProperty(documents, async (document) => {
         expect(await linkTo(document)).toMatch(/^[\w-]+$/);
@@ -100,7 +100,7 @@ describe('A link', () => {
     );
   });
 
-  it('is short: a run with 20 commands has one of less than 500 characters', async ({
+  it('stays under 300, 500 and 2,000 characters for 10, 20 and 100 commands', async ({
     annotate,
   }) => {
     for (const [commands, most] of [
@@ -114,7 +114,7 @@ describe('A link', () => {
     }
   });
 
-  it('is there up to its greatest length, and not beyond', async () => {
+  it('is made up to the maximum length, and is null beyond it', async () => {
     const lengths = await Promise.all(
       Array.from({ length: 100 }, async (_, i) => (await toLink(named(100 + i)))?.length ?? null),
     );
@@ -125,7 +125,7 @@ describe('A link', () => {
     expect(lengths.slice(beyond)).toEqual(lengths.slice(beyond).fill(null));
   });
 
-  it('is not there for a run that is too long for it, but a file is', async () => {
+  it('is null for a very long run, which still fits in a file', async () => {
     const long = runOf(2000);
     expect(await toLink(long)).toBeNull();
     expect(fromFile(toFile(long), 0)).toEqual({ ok: true, value: long });
@@ -139,7 +139,7 @@ const problemIn = async (text: string) => {
 };
 
 describe('A link of version 1', () => {
-  it('is read for ever: the documented one is the documented run', async () => {
+  it('opens the documented run from the documented example', async () => {
     const page = readFileSync('docs/run-file.md', 'utf8');
     const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
     const link = /#run=([\w-]+)/.exec(page)?.[1] ?? '';
@@ -148,7 +148,7 @@ describe('A link of version 1', () => {
     expect(result).toEqual(fromFile(example, example.length));
   });
 
-  it('has a letter for every kind of command, and times as steps', async () => {
+  it('decodes command letters, and times that are stored as differences', async () => {
     const agenda = [
       ['r', 5, 'GET x'],
       ['r', 5, 'GET x', 2],
@@ -179,14 +179,14 @@ describe('A link of version 1', () => {
   });
 });
 
-describe('A text that is no link to a run', () => {
-  it('is refused unread where it is too long', async () => {
+describe('An invalid link', () => {
+  it('is rejected without decoding when it is too long', async () => {
     const problem = { kind: 'too-large', most: LONGEST_LINK };
     expect(await problemIn('A'.repeat(LONGEST_LINK + 1))).toEqual(problem);
     expect(await problemIn('A'.repeat(LONGEST_LINK))).toEqual({ kind: 'damaged' });
   });
 
-  it('is not unpacked to more than a megabyte', async () => {
+  it('is rejected when it unpacks to more than a megabyte', async () => {
     const bomb = linkOf(new Uint8Array(5 * MOST_UNPACKED));
     expect(bomb.length).toBeLessThan(LONGEST_LINK);
     expect(await problemIn(bomb)).toEqual({ kind: 'too-large', most: MOST_UNPACKED });
@@ -202,11 +202,11 @@ describe('A text that is no link to a run', () => {
     ['is not deflated', Buffer.from('{"raftarium":1,"seed":1}').toString('base64url')],
     ['is not UTF-8', linkOf(Uint8Array.of(0x22, 0xff, 0x22))],
     ['is not JSON', linkOf('[1,1')],
-  ])('is damaged where it %s', async (_, text) => {
+  ])('is reported as damaged when it %s', async (_, text) => {
     expect(await problemIn(text)).toEqual({ kind: 'damaged' });
   });
 
-  it('is damaged wherever it is cut off', async () => {
+  it('is reported as damaged when it is cut off at any position', async () => {
     const link = await linkTo(runOf(5));
     for (let length = 0; length < link.length - 1; length++) {
       expect(await problemIn(link.slice(0, length))).toEqual({ kind: 'damaged' });
@@ -214,7 +214,7 @@ describe('A text that is no link to a run', () => {
   });
 
   it.each([{ seed: 1 }, { raftarium: 0, seed: 1 }, { raftarium: '1', seed: 1 }, { steps: [] }])(
-    'names the missing version of a file: %j',
+    'is reported as lacking a version when it is the file %j',
     (value) => {
       expect(fromFile(JSON.stringify(value), 0)).toEqual({
         ok: false,
@@ -224,17 +224,17 @@ describe('A text that is no link to a run', () => {
   );
 
   it.each(['1', '"raftarium"', 'null', '{}', '[]', '[null,1]', '["1",1]', '[0,1]'])(
-    'is not a run: %s',
+    'is reported as not a run when it contains %s',
     async (json) => {
       expect(await problemIn(linkOf(json))).toEqual({ kind: 'not-a-run' });
     },
   );
 
-  it('may be of a later version', async () => {
+  it('is reported as newer when it has a later version', async () => {
     expect(await problemIn(linkOf('[3,"other"]'))).toEqual({ kind: 'newer', version: 3 });
   });
 
-  it('is checked as a file is', async () => {
+  it('is reported with the path of the wrong field, like a file', async () => {
     const branches = [[9, [['k', 4, 10, 7]]]];
     expect(await problemIn(linkOf(JSON.stringify([1, 1, null, null, branches])))).toEqual({
       kind: 'wrong',
@@ -251,7 +251,7 @@ describe('A text that is no link to a run', () => {
 });
 
 describe('A damaged link', () => {
-  it('is a run or a problem, whichever of its bits is another', async () => {
+  it('yields a run or a problem when any bit is flipped', async () => {
     await fc.assert(
       fc.asyncProperty(someDocument, fc.nat(), fc.nat(7), async (document, where, bit) => {
         const bytes = Buffer.from(await linkTo(document), 'base64url');
@@ -262,7 +262,7 @@ describe('A damaged link', () => {
     );
   });
 
-  it('is a run or a problem, where what is packed has changed', async () => {
+  it('yields a run or a problem when a character of its JSON is changed', async () => {
     const changed = fc.tuple(
       documents,
       fc.nat(),
@@ -280,7 +280,7 @@ describe('A damaged link', () => {
     );
   });
 
-  it('is a run or a problem, whatever is packed in it', async () => {
+  it('yields a run or a problem for any packed JSON', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.jsonValue(), { maxLength: 6 }), async (rest) => {
         expect(ENDINGS).toContain(ending(await fromLink(linkOf(JSON.stringify([1, 1, ...rest])))));
@@ -288,7 +288,7 @@ describe('A damaged link', () => {
     );
   });
 
-  it('is a run or a problem, for any text', async () => {
+  it('yields a run or a problem for any text', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.oneof(fc.string({ unit: 'binary' }), fc.base64String(), fc.stringMatching(/^[\w-]*$/)),
@@ -302,7 +302,7 @@ describe('A damaged link', () => {
 });
 
 describe('A file', () => {
-  it('gives back the run and the view', () => {
+  it('restores the run and the view', () => {
     fc.assert(
       fc.property(documents, (document) => {
         const text = toFile(document);
@@ -311,14 +311,14 @@ describe('A file', () => {
     );
   });
 
-  it('is JSON on many lines, the last one ended', () => {
+  it('is indented JSON that ends with a newline', () => {
     const document = runOf(2);
     const text = toFile(document);
     expect(JSON.parse(text)).toEqual(toDocument(document.run, document.view));
     expect(text).toMatch(/^\{\n {2}"raftarium": 1,\n {2}"seed": 123456,\n[\s\S]*\}\n$/);
   });
 
-  it('is refused unread where it is too large', () => {
+  it('is rejected without parsing when it is too large', () => {
     const text = '{"raftarium":1,"seed":1}';
     const problem = { kind: 'too-large', most: LARGEST_FILE };
     expect(fromFile(text, LARGEST_FILE).ok).toBe(true);
@@ -352,14 +352,14 @@ describe('A file', () => {
     ['{ "a": "one\ntwo" }', 1, 8],
     ['{}\n{}', 2, 1],
     ['[1] // one', 1, 5, 'comment'],
-  ])('tells from where on it is no JSON: %j', (text, line, column, mistake) => {
+  ])('reports the line and column of the JSON error in %j', (text, line, column, mistake) => {
     expect(fromFile(text, text.length)).toEqual({
       ok: false,
       problems: [{ kind: 'no-json', line, column, ...(mistake && { mistake }) }],
     });
   });
 
-  it('is no JSON wherever it is cut off', () => {
+  it('is reported as invalid JSON when it is cut off at any position', () => {
     const text = toFile(runOf(3));
     for (let length = 0; length < text.length - 2; length++) {
       const cut = text.slice(0, length);
@@ -368,7 +368,7 @@ describe('A file', () => {
     }
   });
 
-  it('is a run or a problem, whichever of its characters is another', () => {
+  it('yields a run or a problem when any character is changed', () => {
     fc.assert(
       fc.property(someDocument, fc.nat(), fc.string({ maxLength: 2 }), (document, where, by) => {
         const text = toFile(document);

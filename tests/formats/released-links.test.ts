@@ -29,7 +29,7 @@ it.each(links)('the released link "%s" opens the state that it showed', async (_
   expect(raftarium.store.getState().notes).toBeNull();
 });
 
-it('a link with a command of 40 typed characters opens, whatever spaces the log adds', async () => {
+it('a link with a 40-character command opens, although the log’s form of it is longer', async () => {
   const command = `SET key=${'v'.repeat(32)}`;
   const timed = { at: 500, command: { do: 'request', to: 'leader', command } } as const;
   const link = await toLink({
@@ -40,7 +40,7 @@ it('a link with a command of 40 typed characters opens, whatever spaces the log 
   expect(read.ok && read.value.run.origin.agenda).toEqual([timed]);
 });
 
-it('a link from a release that sent more messages has its crash at the same time', async () => {
+it('a link from a release that sent more messages keeps the times of its actions', async () => {
   const text =
     'izbUMTbUySvNyYEQ0dEWpkBCqUhJx9BSx9TAQEcp2DVEIVHBVsFQKVYHIqFjDBFNAooaYYgmA0WNwaLZSjrGJjrGQEOMYoFAB2S2oYmBGZJ9hrGxAA';
   const read = await fromLink(text);

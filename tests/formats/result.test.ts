@@ -44,7 +44,7 @@ async function handedIn({ isDone = true, seed = null as number | null }): Promis
 }
 
 describe('A result', () => {
-  it('is one line that says it all, and none once anything in it has changed', () => {
+  it('is restored from its line, and rejected when the line is changed or cut off', () => {
     const line = toLine(result);
     expect(line).toMatch(/^[\w.-]{60,200}$/);
     expect(fromLine(` ${line}\n`)).toEqual(result);
@@ -55,14 +55,14 @@ describe('A result', () => {
     }
   });
 
-  it('is found in a mail that has wrapped and quoted it, and nothing else is', () => {
+  it('is found once in an e-mail that wraps, quotes or repeats it', () => {
     const [one, two] = [toLine(result), toLine({ ...result, who: 'Bo' })];
     const wrapped = one.replaceAll(/(.{40})/g, '$1\n> ');
     const mail = `Dear Ms Lang,\n\nhere it is: ${wrapped}\nRegards, Ada\n\n${two} ${two}`;
     expect(submittedIn(mail).map(({ line }) => line)).toEqual([one, two]);
   });
 
-  it('contains more for lessons that are not part of the page', () => {
+  it('keeps its optional time, version and answer texts', () => {
     const own = {
       ...result,
       at: 1_800_000_000,
@@ -73,14 +73,14 @@ describe('A result', () => {
     expect(fromLine(toLine({ ...result, at: 5 }))).toEqual({ ...result, at: 5 });
   });
 
-  it('is found with the soft breaks of e-mail, and where two lines have run together', () => {
+  it('is found despite soft line breaks, and when two lines run together', () => {
     const [one, two] = [toLine(result), toLine({ ...result, who: 'Bo' })];
     const text = `${one.replaceAll(/(.{70})/g, '$1=\r\n')}\n${one.slice(0, 50)}${two}`;
     const whole = submittedIn(text).filter((found) => found.result !== null);
     expect(whole.map(({ line }) => line)).toEqual([one, two]);
   });
 
-  it('is named with its place and student if it is damaged', () => {
+  it('is reported with its line number and student when it is damaged', () => {
     const names = ['Ann Lee', '王小明', 'Zoë'];
     const lines = names.map((who) => toLine({ ...result, who, at: 1_800_000_000 }));
     const damage: readonly ((line: string) => string)[] = [
@@ -104,12 +104,15 @@ describe('A result', () => {
     }
     const wrapped = lines.map((line) => line.slice(6).replaceAll(/.{50}/g, '$&\n> '));
     expect(submittedIn(wrapped.join('\n\n')).map(({ at }) => at)).toHaveLength(3);
+  });
+
+  it('is not found in a web address or another long word', () => {
     const address =
       'https://moodle.example/mod/assign/view.php?id=4711&sesskey=a8Fk2LmQ0zX7tYb3RvN1';
     expect(submittedIn(`Dear all,\n${address}\n${'long'.repeat(12)}`)).toEqual([]);
   });
 
-  it('of a challenge counts where its run comes to the goal when it is played again', async () => {
+  it('of a challenge counts only if replaying its run reaches the goal', async () => {
     expect(await stepsOf(await handedIn({}))).toBe(solutions[NAME].steps.length);
     // The run's own expectations and the author of the line don't matter.
     expect(await stepsOf(await handedIn({ isDone: false }))).toBeNull();
@@ -118,7 +121,7 @@ describe('A result', () => {
     expect(await stepsOf(result)).toBeNull();
   });
 
-  it('of a challenge from a file is checked in the same way', async () => {
+  it('of a challenge from a file counts only if its run reaches the goal', async () => {
     const task = scenarioCalled(NAME);
     const read = readScenario({
       ...(toScenario({

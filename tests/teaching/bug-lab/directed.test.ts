@@ -54,22 +54,22 @@ function caughtBy(mistake: MistakeName, run: Directed): string | undefined {
   return isBad[run.breaks](wrong, right) ? run.breaks : undefined;
 }
 
-describe('every mistake', () => {
-  it('has its place in one group, the five first ones first', () => {
+describe('Every bug', () => {
+  it('is in exactly one group, with the five beginners’ bugs in the first', () => {
     const grouped = Object.values(GROUPS).flat();
     expect(grouped.toSorted()).toEqual(Object.keys(mistakes).toSorted());
     expect(GROUPS.first).toEqual(FIRST_FIVE);
   });
 
-  it.each(all)('%s is caught by its directed run', (mistake, run) => {
+  it.each(all)('%s: its repro shows the declared symptom', (mistake, run) => {
     expect(caughtBy(mistake, run)).toBe(run.breaks);
   });
 
-  it.each(all)('%s: by the paper’s rules nothing breaks in the same run', (_, run) => {
+  it.each(all)('%s: its repro breaks nothing in correct Raft', (_, run) => {
     expect(harmIn(null, run)).toEqual([]);
   });
 
-  it.each(all)('%s: every command of its run finds what it is for', (mistake, run) => {
+  it.each(all)('%s: no command of its repro is rejected', (mistake, run) => {
     let moment = begin(originOf(mistake, run));
     const last = run.agenda?.at(-1)?.at ?? 0;
     while (nextEventAt(moment.world) <= last) {
@@ -78,7 +78,7 @@ describe('every mistake', () => {
     }
   });
 
-  it.each(all)('%s: its run can be written down and read', (mistake, run) => {
+  it.each(all)('%s: its repro can be saved and read back', (mistake, run) => {
     const origin = originOf(mistake, run);
     const branch = { name: null, parent: null, fork: 0, actions: [], events: 0 };
     const view = { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null };
@@ -88,7 +88,7 @@ describe('every mistake', () => {
     );
   });
 
-  it('that a figure does not show breaks a safety property, or a node', () => {
+  it('that no metric shows causes a panic or a violation, and together they cover the properties', () => {
     const harms = new Set(all.map(([, { breaks }]) => breaks).filter((harm) => !isFigure(harm)));
     // No bug in the lab makes a leader overwrite its own log.
     const known = propertiesOf(CAPABILITIES).filter(
@@ -103,7 +103,7 @@ it.each(CAPABILITIES)('%s has at least two bugs of its own', (capability) => {
   expect(own.length).toBeGreaterThanOrEqual(2);
 });
 
-it('turns on what a bug needs, and keeps the rest of the cluster', () => {
+it('the cluster for a bug gains the capabilities that it needs, and keeps the rest', () => {
   const cluster = { nodes: 4, members: ['S1', 'S2'] };
   const world = createWorld({ seed: 1, ...cluster, capabilities: ['pre-vote', 'single-server'] });
   expect(clusterFor('pre-vote-is-vote', world)).toBeNull();
@@ -124,20 +124,20 @@ describe('a cluster that is left alone for ten seconds', () => {
   it.each([
     ['one-timer', 26, 32],
     ['heartbeats-do-not-count', 52, 58],
-  ] as const)('with %s has elections all the time', (mistake, least, most) => {
+  ] as const)('keeps holding elections with the bug %s', (mistake, least, most) => {
     const elections = mean('elections', mistake, runs[mistake]);
     expect(elections).toBeGreaterThan(least);
     expect(elections).toBeLessThan(most);
     expect(mean('elections', null, runs[mistake])).toBe(0);
   });
 
-  it('is without a leader longer where refused votes restart the timer', () => {
+  it('is leaderless for longer when rejected vote requests reset the timer', () => {
     const name = 'refusals-restart-timer';
     const wrong = mean('leaderless', name, runs[name]);
     expect(wrong).toBeGreaterThan(2 * mean('leaderless', null, runs[name]));
   });
 
-  it('has no leader for ever where all time out together', () => {
+  it('never elects a leader when all nodes time out together', () => {
     expect(mean('leaderless', 'timeouts-not-random', runs['timeouts-not-random'])).toBe(10_000);
   });
 });

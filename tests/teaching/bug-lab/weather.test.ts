@@ -98,12 +98,12 @@ describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
     ['commits-blindly', 'panic'],
     ['match-is-last-index', 'leader-completeness'],
     ['heartbeats-unchecked', 'panic'],
-  ] as const)('find %s by %s', (mistake, property) => {
+  ] as const)('expose the bug %s through %s', (mistake, property) => {
     expect(found(mistake, RUNS, property)).toContain(property);
   });
 
   it.each([null, 'commits-old-terms', 'late-acks-counted', 'match-not-reset'] as const)(
-    'find nothing with %s: that takes a script',
+    'break nothing with the bug %s, which needs a scripted run or is no bug',
     (mistake) => {
       expect([...found(mistake, 10, null)]).toEqual([]);
     },
@@ -114,21 +114,21 @@ describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
     ['heartbeats-do-not-count', 'elections', 2],
     ['timeouts-not-random', 'leaderless', 1.5],
     ['candidate-keeps-term', 'leaderless', 2],
-  ] as const)('show %s in %s', (mistake, figure, times) => {
+  ] as const)('with the bug %s raise the metric %s', (mistake, figure, times) => {
     expect(sum(figure, mistake)).toBeGreaterThan(times * sum(figure, null));
   });
 
-  it('show refusals-restart-timer in clusters that are longer without a leader', () => {
+  it('with refusals-restart-timer leave the cluster leaderless for longer', () => {
     const wrong = sum('leaderless', 'refusals-restart-timer', storm, 40);
     expect(wrong).toBeGreaterThan(1.1 * sum('leaderless', null, storm, 40));
   });
 
-  it('show reply-term-ignored in leaders that lead on after an answer from a later term', () => {
+  it('with reply-term-ignored keep a leader in place after a reply from a later term', () => {
     expect(sum('stale', 'reply-term-ignored')).toBeGreaterThan(0);
     expect(sum('stale', null)).toBe(0);
   });
 
-  it('show log-from-zero in a request that nobody commits', () => {
+  it('with log-from-zero leave a request uncommitted', () => {
     expect(sum('committed', 'log-from-zero')).toBe(0);
     expect(sum('committed', null)).toBeGreaterThan(15);
   });

@@ -20,8 +20,8 @@ function evidenceFor(mistake: MistakeName): readonly Evidence[] {
   return evidenceOf(run, 0, violation);
 }
 
-describe('the evidence', () => {
-  it('of a vote that was not on disk: both votes, and the crash between them (Election Safety)', () => {
+describe('The evidence for a violation', () => {
+  it('lists both votes and the crash between them when a vote was not on disk', () => {
     const evidence = evidenceFor('vote-forgotten');
     expect(told(evidence)).toEqual([
       '· 0 mistake',
@@ -43,7 +43,7 @@ describe('the evidence', () => {
     ]);
   });
 
-  it('of a late vote: the vote of the earlier term, which was counted in a later one', () => {
+  it('lists the earlier term’s vote when it was counted in a later term', () => {
     expect(told(evidenceFor('late-votes-counted'))).toEqual([
       '· 0 mistake',
       '· 30 S3 vote for S1 in 1',
@@ -53,14 +53,14 @@ describe('the evidence', () => {
     ]);
   });
 
-  it('of a vote that was counted twice: three votes of two voters', () => {
+  it('shows three votes from two voters when a vote was counted twice', () => {
     expect(evidenceFor('votes-counted-twice').at(-1)).toMatchObject({
       wrong: true,
       step: { kind: 'leader', node: 'S1', votes: 3, voters: 2, nodes: 5 },
     });
   });
 
-  it('of Figure 8: the commit is wrong, though two of three hold the entry (Leader Completeness)', () => {
+  it('marks the commit in Figure 8 as wrong, although 2 of 3 nodes have the entry', () => {
     const evidence = evidenceFor('commits-old-terms');
     expect(told(evidence)).toEqual([
       '· 0 mistake',
@@ -79,7 +79,7 @@ describe('the evidence', () => {
     ['match-is-last-index', 1, 3],
     ['late-acks-counted', 2, 5],
     ['match-not-reset', 2, 5],
-  ] as const)('of %s: a commit with too few copies', (mistake, copies, nodes) => {
+  ] as const)('shows a commit with too few copies for %s', (mistake, copies, nodes) => {
     const wrong = evidenceFor(mistake).filter((one) => one.wrong);
     expect(wrong.map(({ step }) => step)).toMatchObject([
       { kind: 'commit', copies, nodes },
@@ -88,14 +88,14 @@ describe('the evidence', () => {
   });
 
   it.each(['no-up-to-date-check', 'longer-log-wins', 'later-term-wins'] as const)(
-    'of %s: votes of those who hold the entry for one who does not',
+    'marks the votes for a candidate without the entry as wrong for %s',
     (mistake) => {
       const wrong = evidenceFor(mistake).filter((one) => one.wrong);
       expect(wrong.map(({ step }) => step.kind)).toEqual(['vote', 'vote', 'leader']);
     },
   );
 
-  it('of a log that was cut, or lost in a crash: who has lost the entry', () => {
+  it('names the node that lost the entry through truncation or a crash', () => {
     expect(told(evidenceFor('always-truncates'))).toContain('× 185 S2 loss');
     expect(told(evidenceFor('log-forgotten'))).toEqual(
       expect.arrayContaining(['× 100 S2 end', '× 110 S2 restart', '· 130 S2 vote for S3 in 2']),
@@ -107,19 +107,19 @@ describe('the evidence', () => {
     ['appends-blindly', 'entry'],
     ['heartbeats-unchecked', 'apply'],
     ['commits-own-tail', 'apply'],
-  ] as const)('of %s: the last step alone is wrong', (mistake, kind) => {
+  ] as const)('marks only the last step as wrong for %s', (mistake, kind) => {
     const evidence = evidenceFor(mistake);
     expect(evidence.filter(({ wrong }) => wrong)).toEqual(evidence.slice(-1));
     expect(evidence.at(-1)?.step.kind).toBe(kind);
   });
 
-  it.each(Object.keys(runs) as MistakeName[])('of %s: ends with the violation', (mistake) => {
+  it.each(Object.keys(runs) as MistakeName[])('ends with the violating event for %s', (mistake) => {
     const { run, violation } = shown(mistake);
     const last = violation === undefined ? undefined : evidenceOf(run, 0, violation).at(-1);
     expect([last?.event, last?.wrong ?? true]).toEqual([violation?.event, true]);
   });
 
-  it('of a cluster that keeps everything in memory: what the crash has taken', () => {
+  it('marks the crash as wrong when the cluster keeps everything in memory', () => {
     const { agenda = [] } = runs['vote-forgotten'];
     const run = new Run({
       seed: 1,
@@ -146,8 +146,8 @@ function proofFor(mistake: MistakeName) {
   return proofOf(moment, violation);
 }
 
-describe('the proof', () => {
-  it('of two leaders: two majorities, and who is in both', () => {
+describe('The proof of a violation', () => {
+  it('names both majorities and their overlap when a term has two leaders', () => {
     expect(proofFor('vote-forgotten')).toEqual({
       kind: 'majorities',
       term: 1,
@@ -160,7 +160,7 @@ describe('the proof', () => {
     expect(proofFor('half-is-majority')).toMatchObject({ shared: [] });
   });
 
-  it('of everything else: the entry that counts, and what somebody has instead', () => {
+  it('names the right entry and the other node’s entry when logs disagree', () => {
     expect(proofFor('commits-old-terms')).toEqual({
       kind: 'entries',
       index: 1,
@@ -172,7 +172,7 @@ describe('the proof', () => {
     expect(proofFor('log-forgotten')).toMatchObject({ index: 1, other: 'S3', instead: null });
   });
 
-  it('of logs that part before an entry that they share: the entry where they do', () => {
+  it('names the first differing entry when logs differ before an entry that they share', () => {
     const { violation } = broken('tail-kept');
     expect(violation.index).toBe(2);
     expect(proofFor('tail-kept')).toMatchObject({

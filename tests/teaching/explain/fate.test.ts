@@ -40,8 +40,8 @@ function endedIn(run: Run): readonly Ended[] {
   });
 }
 
-describe('the fate of an exchange', () => {
-  it('is that which the events of its arrivals tell', { timeout: 600_000 }, () => {
+describe('The status of an exchange', () => {
+  it('has the time and the facts of each arrival', { timeout: 600_000 }, () => {
     fc.assert(
       fc.property(fc.nat(9999), (seed) => {
         const run = lived(seed, 260);
@@ -55,7 +55,7 @@ describe('the fate of an exchange', () => {
     );
   });
 
-  it('is open while a message is under way, and not begun before it was sent', () => {
+  it('is open while the message is in flight, and not-sent before that', () => {
     const run = lived(1, 200, 0);
     const { moment, exchange } = endedIn(run).find(({ exchange: { id } }) => id === 9)!;
     const earlier = run.at(0, moment.world.events - 1);
@@ -70,7 +70,7 @@ describe('the fate of an exchange', () => {
     expect(fateOf(run, 0, flying, run.at(0, 0)).status).toBe('not-sent');
   });
 
-  it('is found for a message that was last seen before somebody delayed it', () => {
+  it('has the later arrival time after the user delays the message', () => {
     const run = lived(1, 60, 0);
     const { tip } = run.branch(0);
     const seen = tip.world.exchanges.find(({ phase }) => phase === 'request')!;
@@ -81,7 +81,7 @@ describe('the fate of an exchange', () => {
     expect(fate.status).toBe('over');
   });
 
-  it('is known too where somebody delivered it by hand, both ways', () => {
+  it('follows a request and a reply that the user delivers by hand', () => {
     const run = new Run({ seed: 1 });
     const hand = (command: Command) => run.act(0, run.branch(0).tip, { at: 0, command });
     hand({ do: 'time-out', node: 'S2' });
@@ -97,7 +97,7 @@ describe('the fate of an exchange', () => {
     expect(over.heard?.facts.at(-1)).toMatchObject({ kind: 'became-leader', node: 'S2' });
   });
 
-  it('is open while it waits at the door of a frozen process, and decided once it is taken in', () => {
+  it('stays open while the receiver is frozen, and is received when it thaws', () => {
     const run = lived(1, 60, 0);
     const { tip } = run.branch(0);
     const seen = tip.world.exchanges.find(({ phase }) => phase === 'request')!;
@@ -111,7 +111,7 @@ describe('the fate of an exchange', () => {
     expect(fateOf(run, 0, seen, run.branch(0).tip).received?.at).toBe(thawedAt);
   });
 
-  it('is remembered for as long as it stays true, and no longer', () => {
+  it('is the same from the cache as when it is computed afresh', () => {
     const run = lived(3, 200);
     const remembered = rememberedFate();
     for (const { exchange } of endedIn(run).filter((_, i) => i % 9 === 0)) {
@@ -126,8 +126,8 @@ describe('the fate of an exchange', () => {
   });
 });
 
-describe('the message before', () => {
-  it('differs in what is new, and entries are only counted', () => {
+describe('The comparison with the previous request', () => {
+  it('lists the changed fields, with entries as a count', () => {
     const run = lived(1, 150, 0);
     let { tip } = run.branch(0);
     const leader = leaderOf(tip.world)!.id;

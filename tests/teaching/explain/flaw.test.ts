@@ -30,6 +30,6 @@ it.each([
   ['one-majority', { kind: 'miscounted', node: 'S1' }],
   ['no-joint', { kind: 'other-voters' }],
   ['commits-own-tail', { kind: 'plain' }],
-] as const)('the link that breaks with %s is told', (mistake, flaw) => {
+] as const)('finds the step of the paper’s proof that fails with %s', (mistake, flaw) => {
   expect(flawIn(mistake)).toMatchObject(flaw);
 });

@@ -70,8 +70,8 @@ function elected(origin: Origin = { seed: 1 }): Story {
 
 const NOTHING = { heard: null, term: null, role: null, votedFor: null, commitIndex: null };
 
-describe('What a node knows', () => {
-  it('is nothing, before the first message', () => {
+describe('A node’s knowledge', () => {
+  it('is empty before the first message', () => {
     const story = new Story({ seed: 1, nodes: 9 });
     const { others, whole } = knowledgeOf(story.run, 0, 'S1', story.run.branch(0).tip);
     expect(others.map(({ id }) => id)).toEqual(['S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9']);
@@ -79,7 +79,7 @@ describe('What a node knows', () => {
     expect(whole).toBe(true);
   });
 
-  it('a voter knows of the candidate that asked it: its term, its own vote, the end of its log', () => {
+  it('includes a candidate’s term, vote and log end after its RequestVote', () => {
     const story = new Story({ seed: 1 }).until(({ event }) =>
       event.facts.some(({ kind }) => kind === 'vote-granted'),
     );
@@ -97,7 +97,7 @@ describe('What a node knows', () => {
     expect(story.known(candidate, node)).toMatchObject(NOTHING);
   });
 
-  it('a leader knows its voters’ votes, and of a log what was acknowledged (§5.3)', () => {
+  it('includes, for a leader, its votes and the acknowledged part of each log (§5.3)', () => {
     const story = elected().untilQuiet();
     const { leader } = story;
     const voters = story.followers.filter((id) => story.known(leader, id).votedFor === leader);
@@ -113,7 +113,7 @@ describe('What a node knows', () => {
     });
   });
 
-  it('a follower knows its leader’s log and commitIndex from its messages, and of the other follower nothing', () => {
+  it('includes, for a follower, the leader’s log and commitIndex but nothing about other followers', () => {
     const story = elected().untilQuiet();
     const { leader, followers } = story;
     const [one, other] = followers as [NodeId, NodeId];
@@ -130,7 +130,7 @@ describe('What a node knows', () => {
     expect(story.known(one, other)).toMatchObject(NOTHING);
   });
 
-  it('is gone with a crash, and comes anew with the messages after it', () => {
+  it('is lost in a crash, and rebuilt from later messages', () => {
     const story = elected().pass(120).untilQuiet();
     const { leader, followers } = story;
     const [one] = followers as [NodeId];
@@ -146,7 +146,7 @@ describe('What a node knows', () => {
     expect(story.known(one, leader)).toMatchObject({ term: 1, role: 'leader' });
   });
 
-  it('of a node that is down is only that the call failed, after what it said before', () => {
+  it('of a crashed peer changes only when a call to it fails', () => {
     const story = elected().pass(120).untilQuiet();
     const { leader, followers } = story;
     const [one] = followers as [NodeId];
@@ -162,7 +162,7 @@ describe('What a node knows', () => {
     });
   });
 
-  it('is not changed by a message that is older than what it has heard already', () => {
+  it('ignores a message that is older than one already received', () => {
     const story = elected().untilQuiet();
     const { leader, followers } = story;
     const [one] = followers as [NodeId];
@@ -179,7 +179,7 @@ describe('What a node knows', () => {
     expect(story.known(one, leader)).toEqual(newer);
   });
 
-  it('is looked for a bounded way back, and says from when on', () => {
+  it('is replayed from a limited number of events, and says since when', () => {
     const story = elected({ seed: 1 });
     while (story.world.events < LISTEN + 500) story.run.next(0, story.run.branch(0).tip);
     const [one, other] = story.followers as [NodeId, NodeId];
@@ -211,8 +211,8 @@ function untrue(worlds: readonly World[], known: Known): readonly string[] {
   return Object.entries(claims).flatMap(([claim, holds]) => (holds ? [] : [claim]));
 }
 
-describe('What a node knows of another', () => {
-  it('was so at some time before, in runs in which much goes wrong', { timeout: 120_000 }, () => {
+describe('A node’s knowledge of a peer', () => {
+  it('was true at some earlier time, in runs with random faults', { timeout: 120_000 }, () => {
     fc.assert(
       fc.property(troubled, fc.boolean(), (origin, isBeyond) => {
         const beyond = {
@@ -247,7 +247,7 @@ describe('What a node knows of another', () => {
     expect(seen).toEqual([true, true]);
   });
 
-  it('does not depend on whether it was asked for before', () => {
+  it('is the same from the cache as when it is computed afresh', () => {
     const run = lived({ seed: 7, nodes: 5, settings: { loss: 0.1 } }, 700);
     const remembered = rememberedKnowledge();
     for (const events of [10, 11, 60, 300, 299, 0, 650, 700]) {
@@ -258,13 +258,13 @@ describe('What a node knows of another', () => {
   });
 });
 
-/** The cluster as a node sees it at the end of a story. */
+/** The cluster as a node sees it at the end of a run. */
 function looking(story: Story, node: NodeId): Sight {
   return rememberedSight()(story.run, 0, node, story.run.branch(0).tip);
 }
 
 describe('The world as a node knows it', () => {
-  it('has the node itself in full, and its leader as it spoke', () => {
+  it('has the node’s full state, and its leader as of the last message', () => {
     const story = elected().pass(120);
     const { leader, followers } = story;
     const [one, other] = followers as [NodeId, NodeId];
@@ -278,7 +278,7 @@ describe('The world as a node knows it', () => {
     expect(isUnknown(serverOf(world, other)!)).toBe(true);
   });
 
-  it('has only the requests that the node has sent on their way, and no cut links', () => {
+  it('has only the node’s own requests in flight, and no cut links', () => {
     const story = elected();
     const { leader, followers } = story;
     const [one] = followers as [NodeId];
@@ -291,7 +291,7 @@ describe('The world as a node knows it', () => {
     expect(received.cuts).toEqual([]);
   });
 
-  it('is the same object as long as it is the same moment', () => {
+  it('is cached for the same node and moment', () => {
     const story = elected();
     const see = rememberedSight();
     const moment = story.run.branch(0).tip;

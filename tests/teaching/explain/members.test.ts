@@ -62,8 +62,8 @@ const rivals = (first: Moment) =>
     200,
   );
 
-describe('The change in view', () => {
-  it('lasts from the first learner to the last commit, and only then offers to shut servers down', () => {
+describe('The displayed membership change', () => {
+  it('lasts from the first learner to the last commit, and only then lists removed servers', () => {
     let moment = led('joint-consensus', 'learners');
     expect(changeAt(moment, 0)).toBeNull();
     const steps = new Set<string>();
@@ -77,14 +77,14 @@ describe('The change in view', () => {
     expect(removedAt(moment)).toEqual(['S2', 'S3']);
   });
 
-  it('counts what the leader has heard, not what is on its way', () => {
+  it('counts acknowledged copies, not those in flight', () => {
     const sent = after(led('joint-consensus'), SPLIT, REPLACE, 15);
     expect(stepOf(configurationOf(nodeOf(sent, 'S4')), [OLD, NEW])).toBe('joint');
     expect(countingIn(NEW, sent)).toMatchObject({ by: 'S1', index: 2, ids: ['S1'] });
     expect(countingIn(NEW, pass(sent, 20))?.ids).toEqual(NEW);
   });
 
-  it('shows the candidate that the old set stops', () => {
+  it('shows the votes of a candidate that lacks the old majority', () => {
     const moment = rivals(led('joint-consensus'));
     expect(changeAt(moment, 0)).toEqual([OLD, NEW]);
     expect(countingIn(OLD, moment)).toMatchObject({ by: 'S4', index: null, ids: ['S4', 'S5'] });
@@ -151,20 +151,20 @@ function succeeds(moment: Moment, way: Way): boolean {
   return !isChanging(nodeOf(later)) && succeeds(later, way);
 }
 
-describe('A plan', () => {
+describe('A membership plan', () => {
   it.each<[Way, CapabilityName[]]>([
     ['joint', ['joint-consensus']],
     ['joint', ['joint-consensus', 'learners']],
     ['single', ['single-server']],
     ['single', ['single-server', 'learners']],
-  ])('says that it gets stuck exactly when the run does (%#)', (way, names) => {
+  ])('predicts getting stuck exactly when the run gets stuck (%#)', (way, names) => {
     const moments = FOLLOWERS.map((down) => killing(led(...names), down));
     const said = moments.map((moment) => planIn(moment, NEW, way).stuck === null);
     expect(said).toEqual(moments.map((moment) => succeeds(moment, way)));
     expect(new Set(said).size).toBe(2);
   });
 
-  it('removes the dead first, adds before it removes the healthy, and keeps the leader to the end', () => {
+  it('removes crashed servers first, then adds, then removes healthy ones, and the leader last', () => {
     const { phases } = planIn(killing(led('single-server'), ['S3']), ['S4', 'S5'], 'single');
     expect(phases.map(({ kind, ids }) => `${kind} ${ids.join()}`)).toEqual([
       'remove S3',
@@ -175,7 +175,7 @@ describe('A plan', () => {
     ]);
   });
 
-  it('names the servers that it depends on, and those whose replies are cut off', () => {
+  it('names the servers that it depends on, and gets stuck when their replies are cut off', () => {
     const moment = killing(led('joint-consensus'), ['S3']);
     expect(planIn(moment, NEW, 'joint').vital).toEqual(['S2']);
     const deaf = after(moment, { do: 'cut', from: 'S2', to: 'S1' });
@@ -183,18 +183,18 @@ describe('A plan', () => {
   });
 });
 
-describe('A bet', () => {
+describe('The quorum quiz', () => {
   const asked = after(led('joint-consensus'), SPLIT, { do: 'kill', node: 'S5' }, REPLACE);
   const question = questionIn(asked.world)!;
 
-  it('is about the joint entry, and is tried from when that was new', () => {
+  it('asks about the joint entry, and starts at the event that appended it', () => {
     expect(questionIn(led('joint-consensus').world)).toBeNull();
     expect(question).toEqual({ leader: 'S1', term: 1, index: 2, change: [OLD, NEW] });
     expect(startOf(question, pass(asked, 200))).toBe(asked.world.events);
     expect(examplesFor(question).filter((ids) => !hasQuorum([OLD, NEW], ids))).toEqual([OLD, NEW]);
   });
 
-  it('gets the same answer from the run, for every choice', () => {
+  it('commits in the trial run exactly when the selected servers are a joint quorum', () => {
     for (const chosen of FOLLOWERS.map((ids) => ['S1', ...ids])) {
       const outcome = ({ world }: Moment) => outcomeOf(question, chosen, world);
       const end = until(
@@ -206,24 +206,27 @@ describe('A bet', () => {
     }
   });
 
-  it('is not confirmed by a commit that other servers helped with', () => {
+  it('reports “helped” when unselected servers contributed to the commit', () => {
     expect(outcomeOf(question, NEW, after(asked, { do: 'heal-all' }, 400).world)).toBe('helped');
   });
 });
 
 const contactAt = (moment: Moment) => contactOf(moment.world, nodeOf(moment), moment.world.time);
 
-describe('A leader’s crown', () => {
+describe('A leader’s contact with a quorum', () => {
   const alone = after(led('lease-reads'), { do: 'clock', node: 'S1', rate: 2 }, SPLIT);
 
-  it.each([10, 500, 900])('shows the lease that a read finds after %i ms alone', (ms) => {
-    const read = after(alone, ms, { do: 'request', to: 'S1', command: 'GET x' });
-    const fact = read.world.event.facts.find((one) => one.kind === 'read-by-lease');
-    expect(contactAt(read)?.lease?.left).toBe(fact?.left ?? 0);
-    expect(fact === undefined).toBe(ms > 800);
-  });
+  it.each([10, 500, 900])(
+    'has the remaining lease that a read finds after %i ms in a minority',
+    (ms) => {
+      const read = after(alone, ms, { do: 'request', to: 'S1', command: 'GET x' });
+      const fact = read.world.event.facts.find((one) => one.kind === 'read-by-lease');
+      expect(contactAt(read)?.lease?.left).toBe(fact?.left ?? 0);
+      expect(fact === undefined).toBe(ms > 800);
+    },
+  );
 
-  it('is empty when CheckQuorum makes it step down, and not a heartbeat earlier', () => {
+  it('runs out when CheckQuorum makes the leader step down, and not a heartbeat earlier', () => {
     const last = until(alone, (moment) => nodeOf(next(moment)).leadership === null);
     const { time } = next(last).world;
     const left = (at: number) => contactOf(last.world, nodeOf(last), at)?.patience.left;

@@ -9,18 +9,18 @@ function quiet(events: number): Run {
   return run;
 }
 
-describe('The past of a branch', () => {
+describe('The history of a branch', () => {
   const run = quiet(LOOK_BACK + 3000);
   const past = new Past(run, 0);
 
-  it('is what the branch went through', () => {
+  it('returns the world after any event, and throws beyond the end', () => {
     for (const events of [0, 1, 127, 128, 129, 1000, 999]) {
       expect(past.at(events)).toEqual(run.at(0, events).world);
     }
     expect(() => past.at(run.branch(0).tip.world.events + 1)).toThrow(RangeError);
   });
 
-  it('tells since which event something has been so', () => {
+  it('finds the event since which a condition has held', () => {
     for (const began of [1, 2, 127, 128, 129, 700, 1990, 2000]) {
       expect(past.since(2000, ({ events }) => events >= began)).toBe(began);
     }
@@ -29,7 +29,7 @@ describe('The past of a branch', () => {
     }
   });
 
-  it('tells of what was so from the start, and not of what is too long ago', () => {
+  it('returns 0 for a condition that always held, and null beyond the search limit', () => {
     expect(past.since(0, () => true)).toBe(0);
     expect(past.since(900, () => true)).toBe(0);
     expect(past.since(LOOK_BACK, () => true)).toBe(0);
@@ -37,7 +37,7 @@ describe('The past of a branch', () => {
     expect(past.since(LOOK_BACK + 2500, ({ events }) => events >= 1)).toBeNull();
   });
 
-  it('notices the shortest break that is not long ago', () => {
+  it('notices a recent interruption of a single event', () => {
     expect(past.since(2000, ({ events }) => events !== 1500)).toBe(1501);
   });
 });

@@ -58,7 +58,7 @@ describe('the pseudocode', () => {
     );
   });
 
-  it('so in long runs with losses', () => {
+  it('marks a line for every fact that cites a rule, and no other, in long runs with losses', () => {
     fc.assert(
       fc.property(fc.nat(9999), fc.constantFrom(0, 0.2), (seed, loss) => {
         const agenda = [500, 600, 700].map((at) => ({
@@ -95,7 +95,7 @@ describe('the pseudocode', () => {
     expect([...known].sort()).toEqual((Object.keys(RULES) as RuleId[]).sort());
   });
 
-  it('shows the values that a condition had', () => {
+  it('shows the values that each executed line compared', () => {
     expect(marked(take(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 })).facts)).toEqual([
       'if term < currentTerm: 2 < 4',
       'return (currentTerm, false)',

@@ -211,26 +211,30 @@ const storm: readonly Timed[] = [
   { at: 300, command: { do: 'stream', to: 'leader', every: 40 } },
 ];
 
-describe('What is asked of an event', () => {
-  it('is what Figure 2 decides, whatever goes wrong', { timeout: 600_000 }, () => {
-    const met = new Set<string>();
-    fc.assert(
-      anyRun((before, after) => {
-        const answer = asked(before, after);
-        if (answer !== null) met.add(answer.join());
-        const right = byFigure2(before, after);
-        const despite = after.event.facts.filter((fact) => 'despite' in fact);
-        return [
-          ...despite,
-          ...(String(answer) === String(right) ? [] : [{ after, answer, right }]),
-        ];
-      }),
-      { numRuns: 60 },
-    );
-    expect(met.size).toBeGreaterThan(10);
-  });
+describe('The prediction question for an event', () => {
+  it(
+    'has the outcome that Figure 2 prescribes, in runs with random faults',
+    { timeout: 600_000 },
+    () => {
+      const met = new Set<string>();
+      fc.assert(
+        anyRun((before, after) => {
+          const answer = asked(before, after);
+          if (answer !== null) met.add(answer.join());
+          const right = byFigure2(before, after);
+          const despite = after.event.facts.filter((fact) => 'despite' in fact);
+          return [
+            ...despite,
+            ...(String(answer) === String(right) ? [] : [{ after, answer, right }]),
+          ];
+        }),
+        { numRuns: 60 },
+      );
+      expect(met.size).toBeGreaterThan(10);
+    },
+  );
 
-  it('speaks against what has not come only where it is not so', { timeout: 600_000 }, () => {
+  it('refutes wrong predictions only with true reasons', { timeout: 600_000 }, () => {
     const met = new Set<string>();
     fc.assert(
       anyRun((before, after) => {
@@ -247,7 +251,7 @@ describe('What is asked of an event', () => {
     expect(met.size).toBeGreaterThan(8);
   });
 
-  it('tells of a majority that is none: by Figure 2, something else would have come of it', () => {
+  it('gives correct Raft’s outcome too when a bug miscounts the majority', () => {
     const mistake = { do: 'mistake', mistake: 'half-is-majority', node: null } as const;
     const agenda = [
       { at: 0, command: mistake },
@@ -265,12 +269,12 @@ describe('What is asked of an event', () => {
     ]);
   });
 
-  it('is nothing where a follower hears a late answer of a higher term: it gives up nothing by it', () => {
+  it('is asked of a candidate but not of a follower when a late reply has a higher term', () => {
     expect(heardIn('follower')).toBeNull();
     expect(heardIn('candidate')).toEqual(['election', 'steps-down']);
   });
 
-  it('comes to every outcome that is offered, somewhere in the library', () => {
+  it('reaches every offered outcome in some scenario or random run', () => {
     const met = new Set<string>();
     for (const name of scenarioNames) {
       let before: World | null = null;
@@ -299,7 +303,7 @@ describe('What is asked of an event', () => {
     expect(offered.filter((outcome) => !met.has(outcome))).toEqual([]);
   });
 
-  it('is about a leader that steps down alone in a joint configuration', () => {
+  it('is asked when a leader steps down alone in a joint configuration', () => {
     let world = createWorld({
       seed: 1,
       nodes: 4,
@@ -357,7 +361,7 @@ describe('What is asked of an event', () => {
     ['learners', 'join'],
     ['joint-consensus', 'jointVote'],
     ['single-server', 'change'],
-  ] as const)('is about %s in the scenario that shows it', (capability, decision) => {
+  ] as const)('covers %s in the scenario that shows it', (capability, decision) => {
     let world = createWorld(scenarioCalled(`with-${capability}`).run.origin);
     const met = new Set<Decision | undefined>();
     while (world.time < 3000 && !met.has(decision))

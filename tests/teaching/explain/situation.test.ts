@@ -5,15 +5,15 @@ import { Run } from '../../support/run.js';
 
 const led = (nodes = 3) => new Run({ seed: 1, nodes }).untilLeader().pass(150);
 
-describe('how things stand', () => {
-  it('not begun: nobody has stood for election', () => {
+describe('The situation of a cluster', () => {
+  it('is not-begun before the first election', () => {
     expect(situationOf(new Run({ seed: 1, nodes: 5 }).world)).toEqual({
       kind: 'not-begun',
       nodes: 5,
     });
   });
 
-  it('a campaign: a candidate asks, and can still win', () => {
+  it('is a campaign while a candidate can still win', () => {
     const run = new Run({ seed: 1 }).pass(20);
     run.do({ do: 'time-out', node: 'S2' });
     expect(situationOf(run.world)).toEqual({
@@ -25,7 +25,7 @@ describe('how things stand', () => {
     });
   });
 
-  it('no leader where the winner of the term has crashed and another one still asks, as in Figure 8', () => {
+  it('is no-leader when the term’s winner has crashed and another candidate remains, as in Figure 8', () => {
     const run = new Run({ seed: 1, nodes: 5 }).pass(20);
     run.do({ do: 'partition', groups: [['S1'], ['S2', 'S3', 'S4', 'S5']] });
     run.do({ do: 'time-out', node: 'S5' });
@@ -36,20 +36,20 @@ describe('how things stand', () => {
     expect(situationOf(run.world)).toEqual({ kind: 'no-leader' });
   });
 
-  it('a campaign still, while some voter is free to decide between two', () => {
+  it('is a campaign while a voter can still decide between two candidates', () => {
     const run = new Run({ seed: 1 }).pass(20);
     run.do({ do: 'time-out', node: 'S2' });
     run.do({ do: 'time-out', node: 'S3' });
     expect(situationOf(run.world)).toMatchObject({ kind: 'campaign', term: 1 });
   });
 
-  it('split: the votes of the term are spent, and nobody can get a majority (§5.2)', () => {
+  it('is split when all votes are cast and no candidate has a majority (§5.2)', () => {
     const run = new Run({ seed: 1 }).pass(20);
     for (const node of ['S1', 'S2', 'S3']) run.do({ do: 'time-out', node });
     expect(situationOf(run.world)).toMatchObject({ kind: 'split', term: 1, needed: 2, nodes: 3 });
   });
 
-  it('split among four nodes, two votes each', () => {
+  it('is split when two of four nodes have two votes each', () => {
     const run = new Run({ seed: 1, nodes: 4, settings: { electionTimeout: [900, 1000] } }).pass(20);
     run.do({ do: 'time-out', node: 'S1' });
     run.do({ do: 'time-out', node: 'S2' });
@@ -64,7 +64,7 @@ describe('how things stand', () => {
     });
   });
 
-  it('steady: there is a leader, and all that it has is committed', () => {
+  it('is steady when the leader has committed its whole log', () => {
     const run = led();
     expect(situationOf(run.world)).toEqual({
       kind: 'steady',
@@ -75,7 +75,7 @@ describe('how things stand', () => {
     });
   });
 
-  it('unheard: a leader whom no majority hears, since it is cut off or stands still', () => {
+  it('is unheard when the leader is cut off from a majority, or frozen', () => {
     const run = led(5);
     const { leader } = run;
     const [one = '', other = ''] = run.others;
@@ -91,7 +91,7 @@ describe('how things stand', () => {
     expect(situationOf(run.world)).toMatchObject({ kind: 'steady' });
   });
 
-  it('replicating: the leader’s next entry, its copies, and how many it needs (§5.3)', () => {
+  it('is replicating, with the count of copies, while an entry waits for a majority (§5.3)', () => {
     const run = led(5);
     run.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
     run.do({ do: 'request', to: LEADER, command: 'SET x = 2' });
@@ -103,7 +103,7 @@ describe('how things stand', () => {
     expect(situationOf(run.world)).toMatchObject({ kind: 'steady' });
   });
 
-  it('withheld: the last entry from an earlier term that a majority has (§5.4.2)', () => {
+  it('is withheld when a majority has an entry from an earlier term (§5.4.2)', () => {
     const log = ['SET x = 1', 'SET x = 2'].map((command) => ({ term: 1, command }));
     const disk = { currentTerm: 1, votedFor: null, log };
     const run = new Run({ seed: 1, disks: [disk, disk] }).untilLeader().pass(150);
@@ -117,19 +117,19 @@ describe('how things stand', () => {
     });
   });
 
-  it('no leader: it is gone, and nobody has noticed yet', () => {
+  it('is no-leader after the leader crashes and before any timeout', () => {
     const run = led();
     run.do({ do: 'kill', node: run.leader });
     expect(situationOf(run.world)).toEqual({ kind: 'no-leader' });
   });
 
-  it('no majority: too few processes run for anything to be decided', () => {
+  it('is no-majority when too few nodes are running', () => {
     const run = led();
     for (const node of run.others) run.do({ do: 'kill', node });
     expect(situationOf(run.world)).toEqual({ kind: 'no-majority', up: 1, needed: 2 });
   });
 
-  it('a campaign as in Figure 2, also after a change of members, once all servers are voters', () => {
+  it('is a plain campaign after a membership change has made all servers voters', () => {
     const run = new Run({
       seed: 1,
       nodes: 3,

@@ -37,7 +37,7 @@ describe('A spare server', () => {
       { capabilities },
       [ELECT, WRITE, { do: 'partition', groups: [['S1', 'S2'], ['S3']] }],
     ],
-  ])('replaces %s, and the history stays', (_, origin, commands) => {
+  ])('can replace %s without changing the history', (_, origin, commands) => {
     for (let seed = 1; seed <= 10; seed++) {
       const { was, is } = grown({ seed, ...origin }, ...commands);
       if (is === 'differs') throw new Error(`seed ${seed} goes differently`);

@@ -58,20 +58,20 @@ describe('a line of the feed', () => {
     ['clients', asked],
     ['faults', cut],
     ['faults', killed('S1')],
-  ])('is about %s: %o', (topic, fact) => {
+  ])('has the topic %s for %o', (topic, fact) => {
     expect(traitOf(fact, 'topic')).toBe(topic);
   });
 
-  it('is about the node that did it, and about both ends of a link', () => {
+  it('is about the node that acted, or about both ends of a link', () => {
     expect(['S1', 'S2', 'S3'].map((node) => isAbout(cut, node))).toEqual([true, true, false]);
     expect(['S1', 'S2', 'S3'].map((node) => isAbout(learned, node))).toEqual([false, true, false]);
   });
 });
 
-describe('the newest of the feed', () => {
+describe('The newest lines of the feed', () => {
   const feed = feedOf(killed('S1'), cut, asked, follows, learned, killed('S2'));
 
-  it('come newest first, as many as are wanted', () => {
+  it('come newest first, up to the requested number', () => {
     expect(positions(feed, ALL, 60, 5000)).toEqual([6, 5, 4, 3, 2, 1]);
     expect(newestOf(feed, ALL, 2, 5000)).toMatchObject({
       lines: [{ position: 6 }, { position: 5 }],
@@ -79,18 +79,18 @@ describe('the newest of the feed', () => {
     });
   });
 
-  it('are those of a node and of a topic', () => {
+  it('can be filtered by node and by topic', () => {
     expect(positions(feed, { node: 'S2', topic: null }, 60, 5000)).toEqual([6, 5, 4, 2]);
     expect(positions(feed, { node: 'S2', topic: 'faults' }, 60, 5000)).toEqual([6, 2]);
     expect(positions(feed, { node: null, topic: 'clients' }, 60, 5000)).toEqual([3]);
   });
 
-  it('are looked for no further back than allowed', () => {
+  it('are searched no further back than the limit', () => {
     expect(newestOf(feed, { node: null, topic: 'clients' }, 60, 3)).toEqual({ lines: [], rest: 3 });
     expect(newestOf(feed, { node: null, topic: 'clients' }, 60, 6).rest).toBe(0);
   });
 
-  it('take no longer to find in a feed of a million', () => {
+  it('read only up to the limit in a feed of a million facts', () => {
     let looked = 0;
     const long = {
       length: 1_000_000,
@@ -103,7 +103,7 @@ describe('the newest of the feed', () => {
     expect(looked).toBe(5000);
   });
 
-  it('share a line if nodes only repeat what they did, whatever else is repeated meanwhile', () => {
+  it('merge recurring facts into one line, even when they alternate', () => {
     const both = [lost('S1', 1), lost('S2', 2)];
     const down = feedOf(killed('S1'), ...both, asked, ...both, lost('S1', 3), lost('S2', 4));
     const linesOf = (most: number) => {
@@ -113,11 +113,13 @@ describe('the newest of the feed', () => {
     expect(linesOf(60)).toEqual([[8, 2], [7, 2], [4, 1], [3, 1], [2, 1], [1, 1], 0]);
     // Repetitions are counted even if there is no room for another line.
     expect(linesOf(2)).toEqual([[8, 2], [7, 2], 4]);
-    // What a user does again is another event.
+  });
+
+  it('keep a separate line for each repeated command of the user', () => {
     expect(positions(feedOf(killed('S1'), killed('S1')), ALL, 60, 5000)).toEqual([2, 1]);
   });
 
-  it('are none in an empty feed', () => {
+  it('are empty for an empty feed', () => {
     expect(newestOf(Sequence.empty, ALL, 60, 5000)).toEqual({ lines: [], rest: 0 });
   });
 });

@@ -57,17 +57,14 @@ describe('the flights of a window', () => {
     (from) => [from, from + 130] as const,
   );
 
-  it.each(windows)(
-    'from %i to %i are the messages that were under way, and no other',
-    (from, to) => {
-      const worlds = worldsOf(run, branch, from, to);
-      const told = flown(trafficOf(run, branch, from, to));
-      expect(sorted(told)).toEqual(sorted(worlds.flatMap(legsOf)));
-      expect(told).toHaveLength(new Set(told).size);
-    },
-  );
+  it.each(windows)('from %i to %i ms are exactly the messages that were in flight', (from, to) => {
+    const worlds = worldsOf(run, branch, from, to);
+    const told = flown(trafficOf(run, branch, from, to));
+    expect(sorted(told)).toEqual(sorted(worlds.flatMap(legsOf)));
+    expect(told).toHaveLength(new Set(told).size);
+  });
 
-  it('are under way at every time just as the world has it', () => {
+  it('match the world’s messages in flight at every ms', () => {
     const { flights } = trafficOf(run, branch, 300, 900);
     for (let time = 300; time <= 900; time++) {
       const here = flights.filter(({ sentAt, endsAt }) => sentAt <= time && time < endsAt);
@@ -76,7 +73,7 @@ describe('the flights of a window', () => {
     }
   });
 
-  it('have ends, times and fate of their leg', () => {
+  it('have the sender, receiver, times and loss of their request or reply', () => {
     const { flights } = trafficOf(run, branch, 0, 1200);
     expect(flights.some(({ lost }) => lost)).toBe(true);
     for (const { exchange, from, to, sentAt, arrivesAt, endsAt, lost } of flights) {
@@ -91,7 +88,7 @@ describe('the flights of a window', () => {
     }
   });
 
-  it('follow what a person does to a message, and know a copy', () => {
+  it('reflect a message that the user delays, duplicates and drops', () => {
     const first = runTo(320, { seed: 1 });
     const still = first.branch.tip.world.time;
     const [leg] = first.branch.tip.world.exchanges.filter(isFlying);
@@ -115,7 +112,7 @@ describe('the flights of a window', () => {
     );
   });
 
-  it('end early where the caller has gone', () => {
+  it('end early when the caller crashes', () => {
     const { run, branch } = runTo(700, { seed: 1 });
     const replying = worldsOf(run, branch, 0, 700).find(({ exchanges }) =>
       exchanges.some(({ phase }) => phase === 'reply'),
@@ -134,7 +131,7 @@ describe('the flights of a window', () => {
 describe('the election timers of a window', () => {
   const { run, branch } = runTo(1200, EVENTFUL);
 
-  it('run at every time just as the world has it', () => {
+  it('match the world’s deadlines at every ms', () => {
     const { timers } = trafficOf(run, branch, 250, 800);
     for (let time = 250; time <= 800; time++) {
       for (const { id, node } of run.atTime(branch.id, time).world.servers) {
@@ -145,7 +142,7 @@ describe('the election timers of a window', () => {
     }
   });
 
-  it('say why they were set', () => {
+  it('record the reason for each reset', () => {
     const causes = new Set(trafficOf(run, branch, 0, 1200).timers.map(({ cause }) => cause));
     for (const cause of ['vote', 'heartbeat', 'append', 'election', 'start', null] as const) {
       expect(causes).toContain(cause);
@@ -157,7 +154,7 @@ describe('the events of a window', () => {
   const { run, branch } = runTo(1200, EVENTFUL);
   const { events } = trafficOf(run, branch, 0, 1200);
 
-  it('are of every kind, and each is where its number leads', () => {
+  it('cover six kinds, and each has the number of its event in the run', () => {
     expect(new Set(events.map(({ kind }) => kind)).size).toBe(6);
     for (const { at, event, node, kind } of events) {
       const { world } = run.at(branch.id, event);
@@ -172,14 +169,14 @@ describe('the events of a window', () => {
     }
   });
 
-  it('are those of the window only', () => {
+  it('exclude events outside the window', () => {
     const inside = trafficOf(run, branch, 480, 660).events;
     expect(inside).toEqual(events.filter(({ at }) => at > 480 && at <= 660));
   });
 });
 
-describe('traffic', () => {
-  it('is told once for a tip and a window, and anew when the branch has grown', () => {
+describe('The traffic of a window', () => {
+  it('is cached until the branch grows', () => {
     const { run, branch } = runTo(400, { seed: 1 });
     const told = trafficOf(run, branch, 100, 400);
     expect(trafficOf(run, run.branch(0), 100, 400)).toBe(told);
@@ -187,7 +184,7 @@ describe('traffic', () => {
     expect(trafficOf(run, run.branch(0), 100, 400)).not.toBe(told);
   });
 
-  it('is empty after the end, but for what still runs', () => {
+  it('has no events after the end of the run, only running timers', () => {
     const { run, branch } = runTo(400, { seed: 1 });
     const { events, timers } = trafficOf(run, branch, 5000, 5200);
     expect(events).toEqual([]);

@@ -76,7 +76,7 @@ function factOf<K extends Fact['kind']>(trail: Trail, kind: K): Of<K> | undefine
 const ask = (command: string, to = LEADER) => ({ do: 'request', to, command }) as const;
 
 describe('the causes of an election', () => {
-  it('are the votes that were counted, the request for them, and the timer that ran out (§5.2)', () => {
+  it('are the counted votes, their RequestVote and the election timeout (§5.2)', () => {
     const run = runTo(300, { seed: 3, nodes: 5, settings: { loss: 0.1 } });
     expect(outline(explained(run, toldOf(run, 'became-leader')[0]!))).toEqual([
       '1 2 by timer of 151, start',
@@ -88,7 +88,7 @@ describe('the causes of an election', () => {
     ]);
   });
 
-  it('end with the person who made the timer run out', () => {
+  it('end with the user’s command when it forced the timeout', () => {
     const run = runTo(400, { seed: 1 }, [350, { do: 'time-out', node: 'S1' }]);
     const [, second] = toldOf(run, 'election-started');
     expect(outline(explained(run, second!))).toEqual([
@@ -96,7 +96,7 @@ describe('the causes of an election', () => {
     ]);
   });
 
-  it('name the heartbeat that had set the timer, and go no further back', () => {
+  it('end with the heartbeat that reset the timer', () => {
     const run = runTo(900, { seed: 1 }, [400, { do: 'kill', node: 'S3' }]);
     const elections = toldOf(run, 'election-started');
     const { leader } = { leader: toldOf(run, 'became-leader')[0]!.fact.node };
@@ -115,7 +115,7 @@ describe('the causes of an election', () => {
 describe('the causes of a commit', () => {
   const settings = { loss: 0.1 };
 
-  it('are the acknowledgements that made the majority and the request of the client (§5.3, §5.4.2)', () => {
+  it('are the majority’s acknowledgements and the client’s request (§5.3, §5.4.2)', () => {
     const run = runTo(600, { seed: 3, nodes: 5, settings }, [420, ask('SET x = 1')]);
     expect(outline(explained(run, toldOf(run, 'committed')[0]!))).toEqual([
       '1 S4 client-asked + S4 entry-stored, 5 by entry, 3 by S4>S1 /append_entries request, 2 by S4>S5 /append_entries request, outside',
@@ -126,7 +126,7 @@ describe('the causes of a commit', () => {
     ]);
   });
 
-  it('lead by way of the follower that passed the command on (§8)', () => {
+  it('include the follower that forwarded the command (§8)', () => {
     const run = runTo(600, { seed: 3, nodes: 5, settings }, [420, ask('SET x = 1', 'S2')]);
     expect(outline(explained(run, toldOf(run, 'committed')[0]!)).slice(0, 2)).toEqual([
       '1 S2 client-asked + S2 client-forwarded, 2 by S2>S4 /request request, outside',
@@ -134,7 +134,7 @@ describe('the causes of a commit', () => {
     ]);
   });
 
-  it('explain how a follower learns of it: by the message that told it, and by the commit (§5.3)', () => {
+  it('on a follower are the leader’s commit and the message that announced it (§5.3)', () => {
     const run = runTo(600, { seed: 3, nodes: 5, settings }, [420, ask('SET x = 1')]);
     const lines = outline(explained(run, toldOf(run, 'commit-learned')[0]!));
     expect(lines.slice(-3)).toEqual([
@@ -144,7 +144,7 @@ describe('the causes of a commit', () => {
     ]);
   });
 
-  it('are found from a cell of any log: the commit where the node knows of it, or else the storing', () => {
+  it('are traced from a log entry: its commit if the node knows of it, or else its storing', () => {
     const run = runTo(460, { seed: 3, nodes: 5, settings }, [420, ask('SET x = 1')]);
     const { tip } = run.branch(0);
     const leader = leaderOf(tip.world)!.id;
@@ -188,8 +188,8 @@ function partedOutline(seed: number, kind: Fact['kind'], reason?: string): reado
   return outline(explained(run, told));
 }
 
-describe('the causes of a refusal', () => {
-  it('of a vote for an older term are what brought the voter into its own (§5.1)', () => {
+describe('The causes of a rejection', () => {
+  it('of a stale RequestVote include the event that raised the voter’s term (§5.1)', () => {
     expect(partedOutline(7, 'vote-refused', 'stale-term')).toEqual([
       '1 S1 append-accepted, 3 by timer of 218, timer',
       '2 S2 timed-out-by-hand + S2 election-started, 4 by candidacy, outside',
@@ -200,7 +200,7 @@ describe('the causes of a refusal', () => {
     ]);
   });
 
-  it('of a second vote in a term is the first (§5.2)', () => {
+  it('of a second RequestVote in a term include the first vote (§5.2)', () => {
     expect(partedOutline(4, 'vote-refused', 'already-voted')).toEqual([
       '1 3 by timer of 167, 2 by timer of 151, start',
       '2 S3 election-started, 4 by vote-in-the-way',
@@ -209,7 +209,7 @@ describe('the causes of a refusal', () => {
     ]);
   });
 
-  it('of a vote for a log that is behind is the entry that it lacks (§5.4.1)', () => {
+  it('of a candidate whose log is behind include the entry that it lacks (§5.4.1)', () => {
     expect(partedOutline(2, 'vote-refused', 'log-behind')).toEqual([
       '1 S3 append-accepted, 3 by timer of 228, timer',
       '2 S1 client-asked + S1 entry-stored, 4 by entry-in-the-way, outside',
@@ -218,7 +218,7 @@ describe('the causes of a refusal', () => {
     ]);
   });
 
-  it('of the entries of an older leader are what brought the follower into a later term (§5.1)', () => {
+  it('of a stale AppendEntries include the event that raised the follower’s term (§5.1)', () => {
     expect(partedOutline(2, 'append-refused', 'stale-term')).toEqual([
       '1 S3 heartbeat-sent, 3 by S3>S2 /append_entries request, routine',
       '2 S2 timed-out-by-hand + S2 election-started, 3 by term-in-the-way, outside',
@@ -226,7 +226,7 @@ describe('the causes of a refusal', () => {
     ]);
   });
 
-  it('of entries after one that is missing is the leader’s guess at where the logs agree (§5.3)', () => {
+  it('for a missing previous entry include the election that set nextIndex (§5.3)', () => {
     expect(partedOutline(7, 'append-refused', 'no-entry')).toEqual([
       '1 S1 append-accepted, 2 by timer of 218, timer',
       '2 S1 election-started, 3 by S1>S2 /request_vote request',
@@ -236,7 +236,7 @@ describe('the causes of a refusal', () => {
     ]);
   });
 
-  it('of entries after one of another term are that one, and the step back that met it (§5.3)', () => {
+  it('for a conflicting previous entry include that entry and the lowering of nextIndex (§5.3)', () => {
     expect(partedOutline(7, 'append-refused', 'other-term').slice(2)).toEqual([
       '3 S3 client-asked + S3 entry-stored, 8 by entry-in-the-way, outside',
       '4 S2 vote-granted, 5 by S2>S1 /request_vote reply',
@@ -248,8 +248,8 @@ describe('the causes of a refusal', () => {
   });
 });
 
-describe('the causes of what goes wrong', () => {
-  it('are those who did it, where somebody did', () => {
+describe('The causes of a failure', () => {
+  it('include the crash when a connection is refused', () => {
     expect(partedOutline(1, 'call-refused')).toEqual([
       '1 S2 killed, 3 by down, outside',
       '2 S3 heartbeat-sent, 3 by S3>S2 /append_entries request, routine',
@@ -257,7 +257,7 @@ describe('the causes of what goes wrong', () => {
     ]);
   });
 
-  it('are a cut link or a hand that drops a message, and nobody where chance takes it', () => {
+  it('include the cut link or the drop command for a lost message, and neither for a random loss', () => {
     const cut = runTo(620, { seed: 1 }, [500, { do: 'cut', from: 'S3', to: 'S1' }]);
     expect(outline(explained(cut, toldOf(cut, 'message-lost')[0]!))).toEqual([
       '1 link-cut, 3 by loss, outside',
@@ -279,7 +279,7 @@ describe('the causes of what goes wrong', () => {
     ]);
   });
 
-  it('of an entry that is deleted are its own story and that of the one in its place (§5.3)', () => {
+  it('include the storing of both entries when one replaces another (§5.3)', () => {
     expect(partedOutline(2, 'entries-deleted')).toEqual([
       '1 S1 client-asked + S1 entry-stored, 3 by entry-in-the-way, outside',
       '2 S2 client-asked + S2 entry-stored, 3 by S2>S1 /append_entries request, outside',
@@ -287,7 +287,7 @@ describe('the causes of what goes wrong', () => {
     ]);
   });
 
-  it('of a message that came twice are its sender and whoever doubled it', () => {
+  it('lead to the original sender for both copies of a duplicated message', () => {
     const run = runTo(160, { seed: 3 });
     const { tip } = run.branch(0);
     const asked = tip.world.exchanges.find(({ path }) => path === '/request_vote')!;
@@ -355,8 +355,8 @@ function lacks(trail: Trail, fact: Fact): readonly string[] {
   return [];
 }
 
-describe('a trail', () => {
-  it('holds in runs in which much goes wrong', { timeout: 120_000 }, () => {
+describe('A causal chain', () => {
+  it('is connected, ordered and complete in runs with random faults', { timeout: 120_000 }, () => {
     fc.assert(
       fc.property(troubled, (origin) => {
         const run = new Remembered(lived(origin, 500));
@@ -370,7 +370,7 @@ describe('a trail', () => {
     );
   });
 
-  it('ends where what it comes from is too long ago to look for', () => {
+  it('ends as “far” when a cause is beyond the search limit', () => {
     const alone = { do: 'kill', node: 'S1' } as const;
     const run = runTo(
       800_000,
@@ -389,7 +389,7 @@ describe('a trail', () => {
   });
 });
 
-describe('The causes of what a capability decides', () => {
+describe('The causes of a capability’s decision', () => {
   it.each([
     ['with-sessions', 'duplicate-skipped', 'first-try', [70]],
     ['with-check-quorum', 'stepped-down', 'old-contact', [79, 82]],

@@ -64,14 +64,14 @@ const log = logOf(1, 1, 3);
 const follower = nodeWith({ currentTerm: 4, leaderId: 'S2', log });
 
 describe('the rules of RequestVote', () => {
-  it('end with the first where the term is over', () => {
+  it('stop at the first rule when the term is stale', () => {
     expect(verdict(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 }))).toEqual([
       'request-vote-1: no',
       'term-stale',
     ]);
   });
 
-  it('end with the vote where it is given to another', () => {
+  it('stop at votedFor when the node has voted for another candidate', () => {
     expect(verdict(nodeWith({ currentTerm: 1, votedFor: 'S3' }), requestVote())).toEqual([
       'request-vote-1: yes',
       'request-vote-2: no',
@@ -79,7 +79,7 @@ describe('the rules of RequestVote', () => {
     ]);
   });
 
-  it('end with the logs where the candidate’s is behind', () => {
+  it('stop at the log comparison when the candidate’s log is behind', () => {
     const request = requestVote({ term: 4, lastLogIndex: 7, lastLogTerm: 2 });
     expect(verdict(follower, request)).toEqual([
       'request-vote-1: yes',
@@ -89,7 +89,7 @@ describe('the rules of RequestVote', () => {
     ]);
   });
 
-  it('all hold for a vote, and the term is held against the one that the voter had', () => {
+  it('all hold for a granted vote, and compare with the voter’s previous term', () => {
     const { exchange, facts } = arrived(nodeWith({ currentTerm: 2 }), requestVote({ term: 5 }));
     const checks = checksOf(exchange, facts);
     expect(checks.map(({ holds }) => holds)).toEqual([true, true, true]);
@@ -101,14 +101,14 @@ describe('the rules of RequestVote', () => {
 });
 
 describe('the rules of AppendEntries', () => {
-  it('end with the first where the term is over', () => {
+  it('stop at the first rule when the term is stale', () => {
     expect(verdict(follower, appendEntries({ term: 3 }))).toEqual([
       'append-entries-1: no',
       'term-stale',
     ]);
   });
 
-  it('end with the entry before where there is none', () => {
+  it('stop at the consistency check when the previous entry is missing', () => {
     const request = appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4 });
     expect(verdict(follower, request)).toEqual([
       'append-entries-1: yes',
@@ -117,7 +117,7 @@ describe('the rules of AppendEntries', () => {
     ]);
   });
 
-  it('end with the entry before where it is of another term', () => {
+  it('stop at the consistency check when the previous entry has another term', () => {
     const request = appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 2 });
     expect(verdict(follower, request)).toEqual([
       'append-entries-1: yes',
@@ -126,7 +126,7 @@ describe('the rules of AppendEntries', () => {
     ]);
   });
 
-  it('go on to all that the entries and leaderCommit change', () => {
+  it('include rules 3 to 5 when the entries and leaderCommit change something', () => {
     const request = appendEntries({
       term: 4,
       prevLogIndex: 1,
@@ -145,8 +145,8 @@ describe('the rules of AppendEntries', () => {
   });
 });
 
-describe('what follows', () => {
-  it('is told for every answer before it is heard', () => {
+describe('The outcome of a reply', () => {
+  it('is predicted before the reply arrives', () => {
     expect(expected(follower, requestVote({ term: 2 }))).toEqual({ says: 'later-term', term: 4 });
     expect(expected(nodeWith(), requestVote())).toEqual({ says: 'vote', term: 1 });
     expect(expected(nodeWith({ currentTerm: 1, votedFor: 'S3' }), requestVote())).toEqual({
@@ -159,12 +159,12 @@ describe('what follows', () => {
     expect(expected(follower, fits)).toEqual({ says: 'match', index: 3 });
   });
 
-  it('is nothing where no answer will come', () => {
+  it('is “nothing” when the message is lost', () => {
     const { exchange, facts } = arrived(follower, requestVote());
     expect(expectedOf({ ...exchange, lost: 'chance' }, facts)).toEqual({ says: 'nothing' });
   });
 
-  it('leaves out what was known', () => {
+  it('omits an acknowledgement that tells the leader nothing new', () => {
     const leader = leaderWith({ currentTerm: 3, log }, { match: { S2: 3 } });
     const known = take(leader, appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }));
     expect(consequencesOf(known.facts)).toEqual([]);
@@ -194,7 +194,7 @@ describe('a forwarded command', () => {
     expect(expectedOf(exchange, facts)).toEqual({ says: 'not-committed' });
   });
 
-  it('is refused by one that does not lead', () => {
+  it('is rejected by a node that is not the leader', () => {
     const { facts } = take(follower, { kind: 'command', command: 'GET x' });
     expect(checksOf(exchange, facts)).toMatchObject([
       { rule: 'client-to-leader', holds: false, leader: 'S2' },
@@ -202,8 +202,8 @@ describe('a forwarded command', () => {
   });
 });
 
-describe('a call that comes to nothing', () => {
-  it('has a fact that says so, and no rule', () => {
+describe('A call that is lost or refused', () => {
+  it('has that fact as its decision', () => {
     const ref = {
       exchange: 1,
       from: 'S2',

@@ -38,7 +38,7 @@ function search(
   }
 }
 
-/** Checks a run that was found: the edit is to blame, and each step is as its sentences say. */
+/** Checks that the edit causes the violation, and that each step matches its description. */
 function expectTrue(broken: Played | null): void {
   if (broken === null) throw new Error('nothing was found');
   expect(brokenIn(broken)).toBe(broken.harm);
@@ -64,7 +64,7 @@ function expectTrue(broken: Played | null): void {
   }
 }
 
-/** Each step leads to the last result that it names, and the last step to the harm. */
+/** Each step leads to the last result that it names, and the last step to the violation. */
 function expectEvents({ origin, steps }: Played): void {
   let moment = begin(origin);
   for (const [i, { event, results }] of steps.entries()) {
@@ -77,7 +77,7 @@ function expectEvents({ origin, steps }: Played): void {
   }
 }
 
-/** What a run breaks on the page: a property, or a node that panics. */
+/** The property that a run violates in the simulation, or `panic`. */
 function brokenIn({ origin, steps }: Played): string | undefined {
   let moment = begin(origin);
   const end = steps.at(-1)?.to ?? 0;
@@ -88,7 +88,7 @@ function brokenIn({ origin, steps }: Played): string | undefined {
   return panics() ? 'panic' : moment.safety.violations[0]?.property;
 }
 
-/** The number of steps of the shortest run that breaks something, with each bug that can. */
+/** For each bug that can cause a violation: the length of the shortest counterexample, and the cluster size. */
 const SHORTEST: Partial<Record<MistakeName, readonly [steps: number, nodes?: number]>> = {
   'votes-for-anyone': [2],
   'half-is-majority': [2],
@@ -123,7 +123,7 @@ const ANY: Partial<Record<MistakeName, number>> = {
   'no-joint': 3,
 };
 
-describe('the search for a run that breaks Raft', { timeout: 120_000 }, () => {
+describe('The search for a counterexample', { timeout: 120_000 }, () => {
   it.each(Object.entries(SHORTEST))(
     'finds the shortest one with %s',
     (name, [steps, nodes = 3]) => {
@@ -136,15 +136,18 @@ describe('the search for a run that breaks Raft', { timeout: 120_000 }, () => {
     },
   );
 
-  it.each(Object.entries(ANY) as [MistakeName, number][])('finds one with %s', (name, nodes) => {
-    const { capabilities = [] } = runs[name];
-    const { broken } = search(
-      { edits: mistakes[name], capabilities, nodes: [nodes] },
-      (found) => found.broken !== null,
-    );
-    expect(broken).not.toBeNull();
-    expectTrue(broken);
-  });
+  it.each(Object.entries(ANY) as [MistakeName, number][])(
+    'finds a counterexample with %s',
+    (name, nodes) => {
+      const { capabilities = [] } = runs[name];
+      const { broken } = search(
+        { edits: mistakes[name], capabilities, nodes: [nodes] },
+        (found) => found.broken !== null,
+      );
+      expect(broken).not.toBeNull();
+      expectTrue(broken);
+    },
+  );
 
   it('shortens and plays a run in which a lease outlives a transfer', () => {
     const edits = mistakes['lease-outlives-transfer'];
@@ -167,7 +170,7 @@ describe('the search for a run that breaks Raft', { timeout: 120_000 }, () => {
     expectTrue(atOnce(play(cluster, needed)));
   });
 
-  it('names the line that decides wrongly, in the step in which it does', () => {
+  it('names the edited line at the step in which it changes the result', () => {
     const { broken } = search({ edits: { 'disk-vote': 'null', stale: 'currentTerm > term' } });
     expect(broken?.steps.map(({ move, lines }) => [move.deed.what, ...lines])).toEqual([
       ['time-out'],
@@ -201,14 +204,14 @@ describe('the search for a run that breaks Raft', { timeout: 120_000 }, () => {
     },
   );
 
-  it('tells three nodes from four', () => {
+  it('finds a bug that needs four nodes only when clusters of four are searched', () => {
     const edits = { majority: '⌊(n + 1) / 2⌋' };
     expect(search({ edits }, ({ searched }) => searched.steps === 4).broken).toBeNull();
     expect(search({ edits, nodes: [3, 4] }).broken?.origin.nodes).toBe(4);
   });
 });
 
-it('the cost counts elections that nobody wins', () => {
+it('the cost of an edit includes elections that nobody wins', () => {
   const { figure2, edited } = atOnce(
     costsOf({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
   );

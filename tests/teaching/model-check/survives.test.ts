@@ -9,7 +9,7 @@ function run(...args: readonly string[]) {
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 
-it('says that an edit breaks Raft, with a run that the page opens', () => {
+it('exits with 1 and prints a valid run when an edit breaks Raft', () => {
   const { code, out } = run('majority=floor(n / 2)', '--json');
   const said = JSON.parse(out) as { readonly run: unknown };
   expect(code).toBe(1);
@@ -17,7 +17,7 @@ it('says that an edit breaks Raft, with a run that the page opens', () => {
   expect(readDocument(said.run)).toMatchObject({ ok: true });
 });
 
-it('says how far it has searched, and what the edit costs', () => {
+it('exits with 0 and prints the coverage and the cost when an edit is safe', () => {
   const { code, out } = run('up-to-date=false', '--json', '--nodes', '2');
   expect(code).toBe(0);
   expect(JSON.parse(out)).toMatchObject({
@@ -35,13 +35,13 @@ it.each([
   [['vote=true', '--nodes', '3,x'], '--nodes'],
   [['vote=true', '--capabilities', 'no'], '--capabilities'],
   [['vote=true', '--no-such'], '--help'],
-])('refuses what it cannot read: %j', (args, said) => {
+])('exits with 2 and explains the invalid arguments %j', (args, said) => {
   const { code, out, err } = run(...args);
   expect([code, out]).toEqual([2, '']);
   expect(err).toContain(said);
 });
 
-it('lists the lines', () => {
+it('lists the editable lines with --list', () => {
   expect(run('--list')).toMatchObject({ code: 0, err: '' });
   expect(run('--list').out).toContain('⌊n / 2⌋ + 1');
 });

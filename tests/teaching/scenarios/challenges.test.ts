@@ -45,12 +45,12 @@ describe.each(names)('The challenge %s', (name) => {
     expect(expected.every((one) => 'next' in one)).toBe(true);
   });
 
-  it('is done in as many steps as is said', () => {
+  it('is solved in the stated number of steps', () => {
     expect(attempt(name, { steps, by }).map(({ is }) => is)).not.toContain('open');
     expect(steps).toHaveLength(challenges[name]);
   });
 
-  it('keeps its mistake, if it has one, where somebody acts at the very beginning', () => {
+  it('keeps its bug when the user acts at the very beginning', () => {
     const raftarium = fresh();
     expect(openDocument(raftarium, scenarioCalled(name))).toEqual([]);
     const { mistakes } = raftarium.playhead().moment.world.oddities;
@@ -60,13 +60,16 @@ describe.each(names)('The challenge %s', (name) => {
     expect(raftarium.playhead().moment.world.oddities.mistakes).toEqual(mistakes);
   });
 
-  it('is not done by waiting, nor without the last step', () => {
+  it('is not solved by waiting', () => {
     expect(isDone(attempt(name, { steps: [], by: by + 2000 }))).toBe(false);
+  });
+
+  it('is not solved without the last step', () => {
     expect(isDone(attempt(name, { steps: steps.slice(0, -1), by }))).toBe(false);
   });
 });
 
-it('Joint consensus stops the shortest solution of the puzzle of the members, for lack of the new majority', () => {
+it('Joint consensus defeats the solution of change-the-members, which then lacks the new majority', () => {
   const raftarium = fresh();
   const { steps, by } = solutions['change-the-members'];
   const [at, command] = steps[0]!;

@@ -41,7 +41,7 @@ const wait: Measure = (run) => run.between('client-asked', 'client-answered');
 const kept: Measure = (run) => [...run.last.world.servers[2]!.node.log].length;
 
 describe('The two runs of a capability', () => {
-  it.each(CAPABILITIES)('%s: share their seed and start, and lead to each other', (name) => {
+  it.each(CAPABILITIES)('%s: share their seed and start, and link to each other', (name) => {
     const { without: harm, with: fix, from, to } = differenceOf(name);
     expect([harm.seed, harm.nodes, harm.disks]).toEqual([fix.seed, fix.nodes, fix.disks]);
     expect(scenarioCalled(`with-${name}`).from).toBe(from);
@@ -77,7 +77,7 @@ describe('The two runs of a capability', () => {
     }
   });
 
-  it('fast-backup: go back ten times, and once', () => {
+  it('fast-backup: lower nextIndex ten times without it, and once with it', () => {
     expect(half('fast-backup', 'without').all('next-index-lowered')).toHaveLength(10);
     expect(half('fast-backup', 'with').all('next-index-lowered')).toHaveLength(1);
   });
@@ -98,7 +98,7 @@ const change = (at: number, ...voters: string[]): Timed => ({
 });
 
 describe('The scenarios about members', () => {
-  it('give advice that works', () => {
+  it('commit the write when add-first and remove-first change the members in the advised order', () => {
     const removing = replacing(
       'add-first',
       'reconfigure',
@@ -107,7 +107,13 @@ describe('The scenarios about members', () => {
     );
     const adding = replacing('remove-first', 'reconfigure', change(100, 'S1', 'S2', 'S3', 'S4'));
     expect([removing, adding].map((origin) => played(origin, 400).results)).toEqual([1, 1]);
+  });
+
+  it('stay safe when two-changes is played without its bug', () => {
     expect(played(replacing('two-changes', 'mistake'), 400).last.safety.violations).toEqual([]);
+  });
+
+  it('keep their first leader when removed-server is played with CheckQuorum', () => {
     const checking = played(
       { ...originOf('removed-server'), capabilities: ['no-op', 'check-quorum', 'single-server'] },
       900,

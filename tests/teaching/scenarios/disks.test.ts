@@ -32,14 +32,14 @@ const shorterLogs = (committed: number) => ({
   ],
 });
 
-describe('What had been committed when a run begins', () => {
-  it('has to be in the log of the next leader (§5.4)', () => {
+describe('An entry that is committed on an initial disk', () => {
+  it('breaks Leader Completeness when the next leader lacks it (§5.4)', () => {
     expect(brokenIn(shorterLogs(3), 100)).toEqual([
       { property: 'leader-completeness', nodes: ['S3', 'S2'], index: 3 },
     ]);
   });
 
-  it('is only what the file says', () => {
+  it('counts as committed only up to the index in the file', () => {
     expect(brokenIn(shorterLogs(2), 100)).toEqual([]);
     expect(brokenIn(shorterLogs(0), 100)).toEqual([]);
   });
@@ -60,7 +60,7 @@ const lost = (loses: number) => ({
 });
 
 describe('A leader whose newest entry had not reached its disk', () => {
-  it('votes for one who never had it, though its client was told that it is committed', () => {
+  it('breaks Leader Completeness by voting for a candidate without that committed entry', () => {
     expect(brokenIn(lost(1), 200)).toEqual([
       { property: 'leader-completeness', nodes: ['S1', 'S3'], index: 1 },
     ]);

@@ -47,7 +47,7 @@ const subjects: fc.Arbitrary<Subject> = fc.record({
   expect: fc.constantFrom(null, [], everyKind),
 });
 
-/** What is written for a lesson with this step. */
+/** The saved JSON of a lesson with this step. */
 const lesson = (step: object) => {
   const read = readScenario({ raftarium: 2, seed: 1, steps: [step] });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
@@ -55,7 +55,7 @@ const lesson = (step: object) => {
 };
 
 describe('A scenario as a file', () => {
-  it('is a run, and may say what it is about and what is expected', () => {
+  it('is a run with an optional title, hint and expectations', () => {
     const value = { ...run, title: 'Mine', watch: 'Look.', from: 300, expect: everyKind };
     expect(readScenario(value)).toMatchObject({
       ok: true,
@@ -69,7 +69,7 @@ describe('A scenario as a file', () => {
     expect(readScenario(run)).not.toHaveProperty('value.subject');
   });
 
-  it('needs the second version for what the first release does not know', () => {
+  it('is saved as version 2 only when it uses something that version 1 lacks', () => {
     expect(lesson({ say: 'Look.' })).toMatchObject({ raftarium: 1 });
     expect(lesson({ id: 3, say: 'Look.' })).toMatchObject({ raftarium: 2 });
   });
@@ -82,13 +82,13 @@ describe('A scenario as a file', () => {
     );
   });
 
-  it('takes commands as they will stand in the log', () => {
+  it('converts commands to their form in the log', () => {
     expect(readScenario(expecting({ at: 1, stored: 'set x 5' }))).toMatchObject({
       value: { subject: { expect: [{ at: 1, stored: 'SET x = 5' }] } },
     });
   });
 
-  it('keeps it all: through a file and through a link', async () => {
+  it('is restored unchanged from a file and from a link', async () => {
     await fc.assert(
       fc.asyncProperty(
         someDocument,
@@ -109,14 +109,14 @@ describe('A scenario as a file', () => {
     );
   });
 
-  it('keeps what somebody has written about the moment, whatever it looks like', async () => {
+  it('keeps the sender’s note in a link, including markup and Chinese', async () => {
     const says = '<b>here</b> S1 is deposed, “because” 它在旧任期';
     const { run: data, view } = scenarioCalled('figure-8');
     const link = await toLink({ run: data, view, says });
     expect(await fromLink(link ?? '')).toMatchObject({ value: { says } });
   });
 
-  it('says nothing of what a run without a subject does not have', () => {
+  it('has no descriptive fields when the run has no subject', () => {
     const { run: data, view } = scenarioCalled('figure-8');
     expect(Object.keys(toScenario({ run: data, view }) as object)).toEqual([
       'raftarium',
@@ -127,7 +127,7 @@ describe('A scenario as a file', () => {
   });
 });
 
-describe('What is wrong with a scenario', () => {
+describe('Validating a scenario', () => {
   it.each<readonly [unknown, object]>([
     [
       { ...run, scenario: 'figure-9' },
@@ -172,7 +172,7 @@ describe('What is wrong with a scenario', () => {
     [expecting({ at: 1, violation: 'none' }), wrong('expect[0].violation', 'property')],
     [expecting({ at: 1, refusals: -1 }), wrong('expect[0].refusals', 'amount')],
     [expecting({ at: 1, refusals: 1, on: 2 }), wrong('expect[0].on', 'list')],
-  ])('is found: %j', (value, problem) => {
+  ])('reports the problem in %j', (value, problem) => {
     expect(problemsIn(value)).toEqual([problem]);
   });
 
@@ -182,18 +182,18 @@ describe('What is wrong with a scenario', () => {
     [expecting({ at: 1, leader: 'S1', terms: 2 }), 'expect[0].terms', 'term'],
     [expecting({ at: 1, violation: 'any', on: 2 }), 'expect[0].on', null],
     [expecting({ at: 1, elections: 2, node: ['S1'] }), 'expect[0].node', 'on'],
-  ])('is not a field that is not known there, which is ignored: %j', (value, path, nearest) => {
+  ])('ignores an unknown field and suggests the nearest name in %j', (value, path, nearest) => {
     expect(readScenario(value)).toMatchObject({ ok: true, ignored: [{ path, nearest }] });
   });
 
-  it('is told once with the name that may have been meant, where that was to say what is expected', () => {
+  it('suggests the nearest name when a claim is misspelled', () => {
     expect(problemsIn(expecting({ at: 1, leadr: 'S1', term: 2 }))).toEqual([
       wrong('expect[0]', 'claim'),
       { kind: 'unknown', path: 'expect[0].leadr', nearest: 'leader' },
     ]);
   });
 
-  it('is told together with what is wrong with its run', () => {
+  it('reports the problems of the run and of the expectations together', () => {
     const agenda = [{ at: 1, do: 'kill', node: 'S4' }];
     expect(problemsIn({ raftarium: 1, agenda, expect: [{ at: 1, leader: 'S4' }] })).toEqual([
       wrong('seed', 'whole-number'),
@@ -202,12 +202,12 @@ describe('What is wrong with a scenario', () => {
     ]);
   });
 
-  it('is nothing more where it is no run at all', () => {
+  it('reports a single problem when the value is not a run, or has a later version', () => {
     expect(problemsIn({ expect: 7 })).toEqual([{ kind: 'not-a-run' }]);
     expect(problemsIn({ raftarium: 9, expect: 7 })).toEqual([{ kind: 'newer', version: 9 }]);
   });
 
-  it('is a run or a problem, for any JSON', () => {
+  it('yields a run or a problem for any JSON', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), fc.jsonValue(), (title, watch, expectations) => {
         const value = { ...run, title, watch, expect: expectations };

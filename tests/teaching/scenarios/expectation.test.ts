@@ -21,25 +21,25 @@ const is = (...expectations: Expectation[]) =>
 const at = (time: number, claim: Claim): Expectation => ({ at: time, ...claim });
 
 // In this run, S3 is elected at 203 ms, killed at 460 and restarted at 1050; S2 leads from 649 on.
-describe('When something is expected', () => {
-  it('at a time: once all that happens at it has happened, and not a ms before', () => {
+describe('The timing of an expectation', () => {
+  it('“at” checks the state after all events of that ms', () => {
     expect(is(at(202, { leader: 'S3' }), at(203, { leader: 'S3' }))).toEqual(['missed', 'met']);
     expect(is(at(459, { leader: 'S3' }), at(460, { leader: 'S3' }))).toEqual(['met', 'missed']);
   });
 
-  it('by a time: at some moment up to it, even if it is over by then', () => {
+  it('“by” is met if the claim held at any moment up to that time', () => {
     expect(is({ by: 202, leader: 'S3' }, { by: 203, leader: 'S3' })).toEqual(['missed', 'met']);
     expect(is({ by: 1500, leader: 'S3' })).toEqual(['met']);
   });
 
-  it('never: at no moment up to a time', () => {
+  it('“never” is met if the claim held at no moment up to that time', () => {
     expect(is({ never: 648, leader: 'S2' }, { never: 660, leader: 'S2' })).toEqual([
       'met',
       'missed',
     ]);
   });
 
-  it('next: at some moment from the one on at which what stands before it was met', () => {
+  it('“next” is met if the claim holds once the previous expectation is met', () => {
     const s2: Expectation = { next: true, leader: 'S2' };
     const s3: Expectation = { next: true, leader: 'S3' };
     const none: Expectation = { next: true, leader: null };
@@ -49,7 +49,7 @@ describe('When something is expected', () => {
     expect(is(s3, s3, end)).toEqual(['met', 'met', 'met']);
   });
 
-  it('is decided at an event, with its time, and stays so', () => {
+  it('is recorded as the time of the deciding event', () => {
     const [met, missed] = standingsOf(
       leaderCrash,
       { by: 900, leader: 'S2', term: 2 },
@@ -60,8 +60,8 @@ describe('When something is expected', () => {
   });
 });
 
-describe('What is expected', () => {
-  it('a leader: by name, of whatever name, in a term, or nobody', () => {
+describe('A claim', () => {
+  it('checks the leader by name and term, or that there is any or none', () => {
     expect(
       is(
         at(300, { leader: 'any', term: 1 }),
@@ -74,7 +74,7 @@ describe('What is expected', () => {
     ).toEqual(['met', 'missed', 'met', 'missed', 'missed', 'met']);
   });
 
-  it('a role, on all of some nodes, or on so many', () => {
+  it('checks a role on listed nodes, or on a number of nodes', () => {
     expect(
       is(
         at(300, { role: 'follower', on: ['S1', 'S2'] }),
@@ -89,7 +89,7 @@ describe('What is expected', () => {
     ).toEqual(['met', 'missed', 'met', 'missed', 'met', 'missed', 'met', 'missed']);
   });
 
-  it('a log, whole, by terms and commands; an entry stored, lacking or committed', () => {
+  it('checks a whole log, or that a command is stored, missing or committed', () => {
     expect(
       is(
         at(1000, { log: [1, 2], on: ['S2'] }),
@@ -109,7 +109,7 @@ describe('What is expected', () => {
     );
   });
 
-  it('how often something has happened by then, at any node or at some', () => {
+  it('counts events on all nodes, or on listed ones', () => {
     expect(
       is(
         at(1500, { elections: 2 }),
@@ -125,7 +125,7 @@ describe('What is expected', () => {
     ).toEqual('met missed met met met met met met met'.split(' ') as Standing['is'][]);
   });
 
-  it('split votes, as the longest row of them', () => {
+  it('counts the longest series of split votes', () => {
     const document = scenarioCalled('three-splits');
     const meeting = [0, 170, 325].map((time) => ({ at: time, command: { do: 'meet' as const } }));
     const origin: Origin = { ...document.run.origin, agenda: meeting };
@@ -140,7 +140,7 @@ describe('What is expected', () => {
     expect(standings.map((standing) => standing.is)).toEqual(['met', 'met', 'met', 'met']);
   });
 
-  it('a broken property, or any of the five', () => {
+  it('checks for a named violation, or for any', () => {
     const document = scenarioCalled('two-votes');
     const standings = standingsOf(
       document,
@@ -153,14 +153,14 @@ describe('What is expected', () => {
   });
 });
 
-describe('Following a run', () => {
+describe('The expectation tracker', () => {
   const expectations: readonly Expectation[] = [
     { by: 900, leader: 'S2', term: 2 },
     { at: 700, elections: 2 },
     { next: true, role: 'down', on: ['S1'] },
   ];
 
-  it('tells of any moment how things stood at it, wherever one has been before', () => {
+  it('returns the same statuses in whatever order moments are requested', () => {
     const run = Replay.of(leaderCrash.run).run;
     let moment = run.at(0, 0);
     while (moment.world.time < 1200) moment = run.next(0, moment);
@@ -175,7 +175,7 @@ describe('Following a run', () => {
     }
   });
 
-  it('goes on along a branch from where it left its parent', () => {
+  it('continues a branch from its parent’s statuses at the fork', () => {
     const run = Replay.of(leaderCrash.run).run;
     let moment = run.at(0, 0);
     while (moment.world.time < 1200) moment = run.next(0, moment);

@@ -38,11 +38,14 @@ describe('The problems with a lesson', () => {
     expect(faultsIn(lessonWith([good], { next }))).toEqual([
       { fault: 'only-says', run: 2, step: 1 },
     ]);
+  });
+
+  it('are empty for a valid lesson', () => {
     expect(faultsIn(lessonWith([good]))).toEqual([]);
   });
 });
 
-it('A step whose end never comes ends at once, and the next one is not affected', () => {
+it('A step whose end condition never holds ends at once, and does not affect the next step', () => {
   const agenda = [{ at: 500, do: 'kill', node: 'S3' }];
   const [lost, next] = stretchesOf(
     lessonWith([{ ...good, until: { leader: 'S1', term: 99 } }, { do: 'Crash S3' }], { agenda })

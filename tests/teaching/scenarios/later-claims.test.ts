@@ -5,7 +5,7 @@ import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
 import type { ScenarioName } from '../../../src/teaching/scenarios/names.js';
 import { play } from '../../../src/teaching/scenarios/play.js';
 
-describe('A claim beyond Figure 2', () => {
+describe('A claim about capabilities', () => {
   it.each<[ScenarioName, number, Claim, boolean]>([
     ['without-read-index', 579, { answered: 'GET x' }, false],
     ['without-read-index', 600, { answered: 'GET x', value: '1' }, true],
@@ -33,7 +33,7 @@ describe('A claim beyond Figure 2', () => {
     [{ answered: 'GET x', value: [] }, 'value'],
     [{ snapshot: -1 }, 'snapshot'],
     [{ members: ['S4'] }, 'members[0]'],
-  ])('%j is refused with its place', (claim, field) => {
+  ])('%j is rejected with the path of the wrong field', (claim, field) => {
     const read = readScenario({ raftarium: 2, seed: 1, expect: [{ by: 1, ...claim }] });
     expect(read).toMatchObject({ problems: [{ path: `expect[0].${field}` }] });
   });

@@ -52,14 +52,14 @@ const page = readFileSync('docs/lessons.md', 'utf8');
 const example = JSON.parse(/```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '') as { steps: Step[] };
 
 describe('The course', () => {
-  it('has each file in its order', () => {
+  it('lists every lesson file', () => {
     expect(lessonNames.map((name) => `${name}.json`).toSorted()).toEqual(
       readdirSync(FOLDER).toSorted(),
     );
   });
 
   it.each(lessonNames)(
-    '%s can be taken: every step is reached, and each is as it should be',
+    '%s has valid steps, replays as saved and meets its expectations',
     (name) => {
       const { parts } = lessonIn(fileOf(name));
       for (const part of parts) {
@@ -71,15 +71,18 @@ describe('The course', () => {
     },
   );
 
-  it.each(lessonNames)('%s says nothing that is over before the learner acts', (name) => {
-    for (const part of lessonIn(fileOf(name)).parts) {
-      const run = Replay.of(part.run).run;
-      const stretches = stretchesOf(part).filter(({ acts }) => acts !== null);
-      for (const { begins, acts } of stretches) {
-        expect(thingsAt(run, acts! - 1)).toEqual(thingsAt(run, begins));
+  it.each(lessonNames)(
+    '%s keeps roles, terms and logs unchanged while a step waits for the learner',
+    (name) => {
+      for (const part of lessonIn(fileOf(name)).parts) {
+        const run = Replay.of(part.run).run;
+        const stretches = stretchesOf(part).filter(({ acts }) => acts !== null);
+        for (const { begins, acts } of stretches) {
+          expect(thingsAt(run, acts! - 1)).toEqual(thingsAt(run, begins));
+        }
       }
-    }
-  });
+    },
+  );
 
   it.each(lessonNames)('%s has no answer that stands out as the right one by its form', (name) => {
     const questions = lessonIn(fileOf(name)).parts.flatMap(({ steps }) =>
@@ -97,7 +100,7 @@ describe('The course', () => {
     }
   });
 
-  it('shows one part of the page after another, and each lesson begins with what those before it have shown', () => {
+  it('reveals the parts of the page in order, and never hides one again', () => {
     const shown = courseNames.flatMap((name) => {
       const lesson = lessonIn(fileOf(name));
       const steps = lesson.parts.flatMap((part) => part.steps);
@@ -118,7 +121,7 @@ describe('The course', () => {
     details: /\btabs?\b|标签页/,
   };
 
-  it('uses no word before it is explained: at the earliest by what is seen right before its part of the page is there', () => {
+  it('uses no technical word before the step that introduces its part of the page', () => {
     const said = courseNames.flatMap((name) => {
       const lesson = lessonIn(fileOf(name));
       const steps = lesson.parts.flatMap((part) => part.steps);
@@ -139,7 +142,7 @@ describe('The course', () => {
     expect(early).toEqual([]);
   });
 
-  it.each(lessonNames)('%s speaks both languages', (name) => {
+  it.each(lessonNames)('%s has every text in English and Chinese', (name) => {
     const texts: string[] = [];
     JSON.stringify(fileOf(name), (key, value: unknown) => {
       const isSaid = ['title', 'watch', 'say', 'ask', 'do', 'seen', 'reply'].includes(key);
@@ -200,14 +203,14 @@ describe('The lesson on Figure 8', () => {
 });
 
 describe('A lesson', () => {
-  it('is read as it is documented, and its steps stand where it says', () => {
+  it('from the documentation is valid, and its step ends at the documented time', () => {
     const { parts } = lessonIn(example);
     expect(faultsIn(parts[0]!)).toEqual([[]]);
     // S3 is killed at 460 ms, and S2 wins the next election at 649.
     expect(stretchesOf(parts[0]!)).toMatchObject([{ acts: 20, at: 649, lacks: null }]);
   });
 
-  it('is the same through a file and through a link', () => {
+  it('is restored unchanged from a file and from a link', () => {
     for (const name of lessonNames) {
       const file = fileOf(name) as { readonly next?: readonly unknown[] };
       const last = file.next?.length ?? 0;
@@ -233,7 +236,7 @@ describe('A lesson', () => {
     ['not-in-all-languages', { seen: { en: 'S2 leads.' } }],
   ];
 
-  it.each(broken)('that has this fault is told of it: %s', (fault, changes) => {
+  it.each(broken)('is reported when it has the problem %s', (fault, changes) => {
     const agenda = fault === 'nothing-to-do' ? [] : undefined;
     const changed = { ...example, ...(agenda && { agenda }), steps: [{ ...step, ...changes }] };
     const { parts } = lessonIn(JSON.parse(JSON.stringify(changed)));

@@ -75,27 +75,27 @@ describe.each(names)('The scenario %s', (name) => {
   const { moments, standings, last } = played(name);
   const expectations = expected(name);
 
-  it('comes to all that is expected of it', () => {
+  it('meets all its expectations', () => {
     const missed = expectations.filter((_, i) => standings[i]?.is !== 'met');
     expect(missed).toEqual([]);
     expect(expectations.length).toBeGreaterThan(1);
   });
 
-  it('would miss each of them if something else were expected', () => {
+  it('misses each expectation when it is changed to an impossible one', () => {
     const others = expectations.map(wrong);
     const instead = played(name, others).standings;
     const met = others.filter((_, i) => instead[i]?.is !== 'missed');
     expect(met).toEqual([]);
   });
 
-  it('goes the same way each time', () => {
+  it('is deterministic', () => {
     const again = played(name);
     expect(again.moments.map(({ world }) => world.event)).toEqual(
       moments.map(({ world }) => world.event),
     );
   });
 
-  it('begins before anything that is to be seen, and is over within a minute at its speed', () => {
+  it('opens before its first action, and ends within a minute at its speed', () => {
     const { from = 0, view, run } = scenarioCalled(name);
     const acts = run.origin.agenda?.map(({ at }) => at).filter((at) => at > from) ?? [];
     const first = Math.min(...acts, ...expectations.map(dueAt).filter((at) => at > from));
@@ -104,19 +104,19 @@ describe.each(names)('The scenario %s', (name) => {
     expect((end - from) / view.speed / 1000).toBeLessThan(60);
   });
 
-  it('breaks a promise only where one is expected to break', () => {
+  it('violates a safety property only if it expects a violation', () => {
     const breaks = expectations.some((one) => 'violation' in one && !('never' in one));
     expect(last.safety.violations.length > 0).toBe(breaks);
   });
 
-  it('keeps every invariant, where nothing is lost that a node must keep', () => {
+  it('keeps every invariant of the engine', () => {
     const { run } = scenarioCalled(name);
     expect(() => new Run(run.origin).pass(last.world.time)).not.toThrow();
   });
 });
 
 describe('Figure 7', () => {
-  it('makes the six followers refuse 1, 6, 0, 0, 5 and 7 times before they accept', () => {
+  it('makes the six followers reject AppendEntries 1, 6, 0, 0, 5 and 7 times', () => {
     const { moments } = played('figure-7');
     const facts = moments.flatMap(({ world }) => world.event.facts);
     const refusals = ['S2', 'S3', 'S4', 'S5', 'S6', 'S7'].map(
@@ -136,12 +136,12 @@ function without(name: ScenarioName) {
 }
 
 describe('Figure 8', () => {
-  it('is the same run with the rule and without it', () => {
+  it('has the same faults in all three variants', () => {
     expect(without('figure-8-mistake')).toEqual(without('figure-8'));
     expect(without('figure-8-saved')).toEqual(without('figure-8'));
   });
 
-  it('loses nothing that was committed by the rule, and something without it', () => {
+  it('loses a committed entry only without the rule about the leader’s own term', () => {
     expect(played('figure-8').last.safety.violations).toEqual([]);
     expect(played('figure-8-mistake').last.safety.violations[0]).toMatchObject({
       property: 'leader-completeness',

@@ -51,7 +51,7 @@ describe('npm run scenario', () => {
     expect(lines).toEqual(expect.arrayContaining(printed.trim().split('\n')));
   });
 
-  it('prints every event in its order, then every expectation, each on a line of its own', async () => {
+  it('prints every event in order, then every expectation, one per line', async () => {
     const lines = parsed((await run('leader-crash')).lines);
     const events = lines.filter((line) => 'kind' in line);
     expect(events.map(({ event }) => event)).toEqual(events.map((_, i) => i));
@@ -71,7 +71,7 @@ describe('npm run scenario', () => {
     });
   });
 
-  it('ends with 1 where one expectation is missed, and says which', async () => {
+  it('exits with 1 and names the expectation when one is missed', async () => {
     const expectation = { at: 100, leader: 'S1' };
     const { code, lines, errors } = await run(
       file({ raftarium: 1, seed: 1, expect: [expectation] }),
@@ -81,14 +81,14 @@ describe('npm run scenario', () => {
     expect(errors[0]).toMatch(/: 0 of 1 expectation met/);
   });
 
-  it('goes on as long as it is told', async () => {
+  it('plays up to the time given by --until', async () => {
     const until = await run(file({ raftarium: 1, seed: 1 }), '--until', '1500');
     expect(until.code).toBe(0);
     expect(parsed(until.lines).at(-1)?.['at']).toBeGreaterThan(1400);
     expect((await run(file({ raftarium: 1, seed: 1 }))).lines).toHaveLength(1);
   });
 
-  it('tells all that is wrong with a file, each thing with its place', async () => {
+  it('reports every problem in a file with its path', async () => {
     const path = file({
       raftarium: 1,
       seed: 1,
@@ -104,7 +104,7 @@ describe('npm run scenario', () => {
     ]);
   });
 
-  it('tells from where on a file is no JSON', async () => {
+  it('reports the line and column of a JSON error', async () => {
     const path = file('{\n  "raftarium": 1\n  "seed": 1\n}\n');
     expect(await run(path)).toMatchObject({
       code: 2,
@@ -118,7 +118,7 @@ describe('npm run scenario', () => {
     [['figure-7', 'figure-8'], /^Which scenario\?/],
     [['figure-7', '--until', 'noon'], /^--until must be a whole number of ms, at most 600000\.$/],
     [['--fast'], /--fast/],
-  ])('says in a sentence what is wrong with %j', async (args, sentence) => {
+  ])('exits with 2 and explains the invalid arguments %j', async (args, sentence) => {
     const { code, lines, errors } = await run(...args);
     expect([code, lines]).toEqual([2, []]);
     expect(errors.join('\n')).toMatch(sentence);
@@ -141,12 +141,15 @@ describe('npm run scenario', () => {
     expect(errors[0]).toContain('cluster.colour, agendas (did you mean "agenda"?).');
   });
 
-  it('has help, and a list of the library', async () => {
+  it('prints help with --help', async () => {
     expect(await run('--help')).toMatchObject({ code: 0, errors: [] });
+  });
+
+  it('lists the library with --list', async () => {
     expect((await run('--list')).lines.join('\n').split('\n')).toEqual([...scenarioNames]);
   });
 
-  it('is there as a script, and ends with the same numbers', async () => {
+  it('gives the same output and exit codes through npm', async () => {
     const { stdout, stderr } = await npm(file(example));
     expect(stdout.trim().split('\n')).toEqual((await run(file(example))).lines);
     expect(stderr).toMatch(/4 of 4 expectations met/);

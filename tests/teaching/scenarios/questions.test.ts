@@ -5,7 +5,7 @@ import { questions } from '../../../src/teaching/scenarios/lessons.js';
 import { play } from '../../../src/teaching/scenarios/play.js';
 
 describe.each(Object.entries(questions))('the questions %s', (name, load) => {
-  it('can be read and answered, and each run gets to its end', async () => {
+  it('are a valid lesson without unknown fields', async () => {
     const read = readScenario((await load()).default);
     expect(read).toMatchObject({ ok: true, value: { subject: { lesson: { name } } } });
     const lesson = read.ok ? read.value.subject?.lesson : undefined;
