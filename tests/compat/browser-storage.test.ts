@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { keepPresenting } from '../../src/app/features/presenter/keep.js';
+import { keepPresenting } from '../../src/app/features/presenter/kept.js';
 import { awaitPage } from '../../src/app/features/presenter/desk-window.js';
 import { keepDraft } from '../../src/app/features/presenter/draft.js';
 import { rememberSteps } from '../../src/app/features/scenarios/best.js';
