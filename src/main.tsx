@@ -45,14 +45,14 @@ async function open(): Promise<void> {
 
   if (wishes.presents ?? (!isFramed() && wasPresenting())) raftarium.present(true);
 
-  // A newcomer first learns what Raft is for. If the address sets options for the run, it starts from the beginning.
+  // Newcomers get the greeting, unless the URL has options for the run.
   const { presenting } = raftarium.store.getState();
   const asksForRun =
     presenting || wishes.speed !== null || wishes.plays !== null || wishes.without.length > 0;
   if (preferences.newcomer && !isFramed() && !hasRun() && !asksForRun) raftarium.greet(GREETING);
 
   const opened = openRun(raftarium).then((isThere) => {
-    // An address that names parts of the page does not include the panel, which only a lesson needs.
+    // With `?parts=`, the panel stays closed unless a lesson needs it.
     const isLesson = raftarium.store.getState().subject?.lesson !== undefined;
     if (wishes.without.length > 0 && !isLesson) raftarium.turnTo('log');
     return isThere;
@@ -77,7 +77,7 @@ async function openRun(raftarium: Raftarium): Promise<boolean> {
   return hasRun() && (await loadShare()).openLast(raftarium);
 }
 
-/** Resolves when the run is there, so that no other appears first, or when it is clear that this takes a while. */
+/** Resolves once the run is open, so that the default run does not flash first, or once its progress is shown. */
 function soon(opened: Promise<boolean>, { store }: Raftarium): Promise<void> {
   return new Promise((resolve) => {
     const stop = store.subscribe(({ opening }) => {
@@ -111,7 +111,7 @@ function show(raftarium: Raftarium, announcer: Announcer, without: readonly Part
       </AppProvider>
     </StrictMode>
   );
-  // Immediately, in place of the view drawn by the build.
+  // Replaces the prerendered page synchronously.
   flushSync(() => createRoot(root).render(page));
 }
 

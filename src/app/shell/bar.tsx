@@ -79,7 +79,6 @@ function Ways() {
   );
 }
 
-/** Number of scenarios in the list. */
 const SCENARIOS = Object.values(topics).flat().length;
 
 /** The first stop of the keyboard. One press leads to the playback controls. */
@@ -95,7 +94,7 @@ function SkipLink() {
   );
 }
 
-/** The menu at the end of the foot, on pages without room for the bar and the actions. */
+/** The menu at the end of the footer, on pages without room for the top bar and the actions. */
 export function FootMenu() {
   const presenting = useSlice((state) => state.presenting);
   const words = useMessages();
@@ -125,7 +124,7 @@ function MenuButton() {
 /** The name of the run. Clicking it opens the setup. */
 function RunButton() {
   const words = useMessages();
-  // A cluster that the user has started is no longer the scenario's.
+  // Once the user starts a new cluster, the scenario's title no longer applies.
   const isAbout = useSlice(
     ({ subject, branch, moment }) =>
       subject !== null &&

@@ -12,10 +12,10 @@ export function leave(raftarium: Raftarium): void {
     raftarium.openAbove(null);
     return;
   }
-  // Predictions and lessons are modes, not tools that can be put away. Predictions give way to a lesson, though.
+  // Predictions and lessons are modes that Escape does not end, except for a prediction that suspends a lesson.
   const held = (tool?.name === 'predict' && !tool.over) || tool?.name === 'lesson' ? null : tool;
   const isFree = [selection, held, explained, lens].every((one) => one === null);
-  // The tool that made a cut must be put away without undoing the cut.
+  // Clearing the cut tool must not undo the cut.
   if (isAside(state) && (isFree || (isPrepared(state) && held?.name !== 'cut'))) {
     raftarium.endDetour();
     return;
@@ -24,7 +24,7 @@ export function leave(raftarium: Raftarium): void {
   if (held !== null) raftarium.hold(null);
   raftarium.explain(null);
   raftarium.lookThrough(null);
-  // In a prepared run, details cover the lesson or the log only while someone looks at them.
+  // In a scripted run, the lesson or the log comes back once the details are dismissed.
   const { tab, beneath } = raftarium.store.getState();
   if (isPrepared(state) && tab !== beneath) raftarium.turnTo(beneath);
 }

@@ -7,12 +7,11 @@ import { actionOf } from './shortcuts.js';
 /** Handles the keyboard shortcuts of a window of the page. Returns a function that removes them. */
 export function listenToKeys(raftarium: Raftarium, page: Document = document): () => void {
   const { store } = raftarium;
-  /** True if a click brought the focus to its place, not the keyboard. */
   let byPointer = false;
 
   /**
-   * Takes the keys of a presenter's clicker before any control sees them, since they mean the same wherever the last
-   * click was. Lists and sliders keep the arrow keys of a user who came there by keyboard.
+   * Handles the keys of a presentation clicker before any control sees them, so they work wherever the last click was.
+   * Lists and sliders keep the arrow keys if they were focused by keyboard.
    */
   function beforeControls(event: KeyboardEvent): void {
     const { key, target } = event;

@@ -3,16 +3,16 @@ const FIELDS = 'input:enabled, select:enabled, textarea:enabled';
 /** Named parts of the page, which a screen reader announces. */
 const REGION = 'section[aria-label], form[aria-label], dialog, [role="tabpanel"], main';
 
-/** What a lost control leaves behind: the part of the page around it, and its position among the fields there. */
+/** The region around a focused control, and the control's index among the fields there. */
 interface Place {
   readonly part: HTMLElement;
   readonly field: number;
 }
 
 /**
- * If the focused control disappears or becomes disabled, moves the focus to the part of the page around it instead of
- * the start of the page. Another button there would do something else when the key is pressed again; only a field is
- * followed by the field that replaces it. After a mouse click, nothing needs to be watched.
+ * If the focused control disappears or becomes disabled, moves the focus to its region instead of the start of the
+ * page. Only a field passes the focus to its replacement, because another button would do something else on the next
+ * key press. Focus from a mouse click is not tracked.
  */
 export function keepFocus(): void {
   let around: readonly Place[] = [];

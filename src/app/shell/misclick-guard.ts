@@ -1,6 +1,6 @@
 import type { Raftarium } from '../store/store.js';
 
-/** Time that people need to notice a change under their finger, in ms. */
+/** Time that a user needs to notice a change under the pointer. */
 const NOTICED = 300;
 /** Two taps within this time and distance are a double tap, in ms and px. Browsers count only clicks of a mouse. */
 const DOUBLE = { time: 400, distance: 24 };
@@ -14,13 +14,13 @@ interface Seen {
 }
 
 /**
- * A control never changes its meaning while a finger is on its way. If the run has just put it in the place of another
- * one, or renamed it, the press goes to the control that was there, or nowhere if that one is gone. The second half of
- * a double click never goes to another control: "Restart S3" replaces "Crash S3".
+ * A playing run can move or rename a control just before the user clicks it. The click then goes to the control that
+ * was there, or nowhere if that one is gone. The second half of a double click never goes to another control, such as
+ * the "Restart S3" that replaces "Crash S3".
  */
 export function keepSteady({ store }: Raftarium): void {
   let seen: readonly { readonly at: number; readonly controls: readonly Seen[] }[] = [];
-  /** Whether the user is changing the page. These changes are expected. */
+  /** Changes that the user causes are expected, and are not recorded. */
   let isUser = false;
   let aimed: { readonly control: HTMLElement; readonly at: Seen | null } | null = null;
   let last = { control: null as HTMLElement | null, time: -Infinity, x: 0, y: 0 };
@@ -61,7 +61,7 @@ export function keepSteady({ store }: Raftarium): void {
   function onClick(event: PointerEvent): void {
     const { target, detail, clientX: x, clientY: y, timeStamp: time } = event;
     const control = controlOf(target);
-    // Keys and scripts press a control, not a place.
+    // Keys and scripts activate a specific control, so they cannot miss.
     if (detail === 0 || control === null) {
       expectChange();
       return;
@@ -83,7 +83,7 @@ export function keepSteady({ store }: Raftarium): void {
     if (!isDouble && meant !== null && isUnchanged(meant)) meant.element.click();
   }
 
-  /** Scrolling moves the controls before the user's eyes. */
+  /** The user sees controls move while scrolling, so their old positions no longer count. */
   function forgetScrolled({ target }: Event): void {
     const isElsewhere = ({ element }: Seen) => target instanceof Node && !target.contains(element);
     seen = seen.map(({ at, controls }) => ({ at, controls: controls.filter(isElsewhere) }));

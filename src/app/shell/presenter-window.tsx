@@ -106,7 +106,7 @@ export function Desk({ desk }: { readonly desk: Window }) {
   );
 }
 
-/** The sentence on the projector, and the one after the next step. */
+/** The headline on the projector, and the one after the next step. */
 function Now() {
   const messages = useMessages();
   const { desk, end } = useWordsOf(presentingWords);

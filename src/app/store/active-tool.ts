@@ -2,7 +2,7 @@ import { isAside } from './detour.js';
 import type { Here } from './run-cursor.js';
 import { lessonToolOf, type Tool } from './state.js';
 
-/** Takes a tool, or puts it away with null. A lesson stays beneath any other tool, and returns afterwards. */
+/** Null clears the tool. A lesson is suspended while another tool is active, and resumes afterwards. */
 export function hold({ store: { getState, setState: set } }: Here, tool: Tool | null): void {
   const { tool: held, beneath } = getState();
   const over = lessonToolOf(held);
@@ -14,8 +14,8 @@ export function hold({ store: { getState, setState: set } }: Here, tool: Tool | 
 }
 
 /**
- * Offers play or a step to the tool, and returns whether it was handled. Otherwise, a tool that covers a lesson's step
- * or a lecture's headline is put away first.
+ * Lets the active tool handle play or a step, and returns whether it did. If it did not, a tool that hides a lesson's
+ * step or a lecture's headline is cleared, and the lesson gets its chance.
  */
 export function offer(here: Here, handles: (tool: Tool) => boolean | undefined): boolean {
   const state = { ...here.store.getState(), branch: here.branch };

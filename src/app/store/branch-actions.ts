@@ -4,7 +4,6 @@ import { lessonToolOf, type Left } from './state.js';
 
 export type Branching = ReturnType<typeof branching>;
 
-/** The branches of the page's own run. */
 export function branching(here: Here, view: Looking) {
   const { getState: get, setState: set } = here.store;
   return {
@@ -25,7 +24,7 @@ export function branching(here: Here, view: Looking) {
       here.publishTree();
     },
 
-    /** Deletes a branch. If it is open, its parent is opened at the point where they parted. */
+    /** If the branch is open, its parent is opened at the fork. */
     removeBranch(id: number): void {
       const { run, branch } = here;
       const deleted = run.branch(id);
@@ -38,7 +37,7 @@ export function branching(here: Here, view: Looking) {
       here.publishTree();
     },
 
-    /** Brings back the branch that was deleted last. */
+    /** Restores the branch that was deleted last. */
     restoreBranch(): void {
       const { deleted } = get();
       if (deleted !== null) here.run.restore(deleted.id);
@@ -46,15 +45,12 @@ export function branching(here: Here, view: Looking) {
       here.publishTree();
     },
 
-    /** Makes the open branch a detour from another place, as it was before a reload. */
+    /** Marks the open branch as a detour again after a reload. */
     resumeDetour(left: Left): void {
       set({ left });
     },
 
-    /**
-     * Returns from a detour: to the moment and the tab that the user left by acting. The detour stays as a
-     * branch.
-     */
+    /** Returns to the moment and the tab at which the detour began. The detour stays as a branch. */
     endDetour(): void {
       const { left, tool } = get();
       if (left === null) return;

@@ -5,17 +5,16 @@ import type { Here } from './run-cursor.js';
 import { hold } from './active-tool.js';
 import type { Asked, Tool } from './state.js';
 
-/** The user's actions in the open run. */
 export function acting(here: Here) {
   const { getState: get, setState: set } = here.store;
   return {
     /**
-     * Carries out a command at the playhead. In the past, this starts a new branch; in a prepared run, always, so it
-     * can continue as if nothing had happened.
+     * Carries out a command at the playhead. In the past, this starts a new branch. In a scripted run it always does,
+     * so that the script can continue unchanged afterwards.
      */
     dispatch(command: Command): void {
       const { watched, tool, sheet, tab } = get();
-      // The result of an action on the cluster must be in view.
+      // The cluster must be visible to show the command's effect.
       if (sheet === null ? tab === 'state' : sheet === 'act') set({ tall: false });
       if (watched !== null) {
         watched.act(command);
@@ -54,7 +53,7 @@ export function acting(here: Here) {
       set({ asked });
     },
 
-    /** Takes a tool, or puts it away with null. */
+    /** Null clears the tool. */
     hold(tool: Tool | null): void {
       if (tool?.name === 'by-hand') here.pause();
       hold(here, tool);

@@ -33,7 +33,7 @@ export interface ConsoleApi {
 }
 
 export function consoleApi(raftarium: Raftarium): ConsoleApi {
-  /** Number of running calls of `advance` and `seek`. */
+  /** Unfinished calls of `advance` and `seek`. */
   let running = 0;
 
   /** Short calls end before this returns. */

@@ -14,7 +14,7 @@ export const opening: Origin = {
 };
 
 /**
- * The time at which newcomers join that run, in ms: the leader has just sent a client's second request to the
- * others, and the client is waiting.
+ * Newcomers join the default run at this time: the leader has just sent a client's second request to its followers, and
+ * the client is waiting.
  */
 export const GREETING = 862;

@@ -5,10 +5,7 @@ const TIMERS = new Set(['electionTimer', 'heartbeatTimer', 'retryTimer', 'leader
 /** The objects that contain timers. They are compared in depth, since they are replaced whenever a timer is set. */
 const HOLDERS = new Set(['server', 'leader', 'node', 'leadership', 'candidacy']);
 
-/**
- * Whether props are equal apart from timers, which the frame loop draws. For `memo`: every heartbeat sets some
- * timers.
- */
+/** For `memo`: every heartbeat resets some timers, and the frame loop draws those without React. */
 export function sameButTimers<Props extends object>(before: Props, now: Props): boolean {
   const names = Object.keys(now) as (keyof Props & string)[];
   return (

@@ -3,7 +3,6 @@ import type { Preferences } from './preferences.js';
 import { DEFAULT_SPEED } from './speeds.js';
 import type { State } from './state.js';
 
-/** The state of the page with a new run, paused at its start. */
 export function firstState(run: Run, preferences: Preferences): State {
   const branch = run.branch(0);
   return {

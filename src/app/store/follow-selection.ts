@@ -4,7 +4,7 @@ import type { Selection, State } from './state.js';
 
 type Following = Pick<State, 'selection' | 'asked' | 'explained'>;
 
-/** The parts of the state that follow the run, after one more event. */
+/** Updates the selected message, the user's request and the highlighted causes after one more event. */
 export function follow(state: Following, moment: Moment): Following {
   const { world } = moment;
   const { selection, explained } = state;
@@ -27,7 +27,7 @@ function answeredIn({ world }: Moment, asked: State['asked']): State['asked'] {
 
 type Message = Extract<Selection, { kind: 'message' }>;
 
-/** The state of a selected message at a moment. It is over if it is no longer in flight. */
+/** The selection has ended once the message is no longer in flight. */
 export function seenAt({ world }: Moment, selection: Message): Message {
   const now = world.exchanges.find(({ id }) => id === selection.exchange.id);
   if (now === undefined) return selection.over ? selection : { ...selection, over: true };

@@ -10,6 +10,5 @@ export interface Watched {
   readonly act: (command: Command) => void;
   /** Tells the user that an action only works in a simulated run. */
   readonly refuse: () => void;
-  /** Ends the connection. */
   readonly close: () => void;
 }

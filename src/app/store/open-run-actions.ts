@@ -6,12 +6,12 @@ import type { Playhead } from './playback.js';
 import type { Place } from './state.js';
 import type { Watched } from './live-source.js';
 
-/** Opens other runs and real processes, and leads back to the earlier run. */
+/** Actions that open another run or real nodes, and that return to the previous run. */
 export function visiting(here: Here) {
   const { getState: get, setState: set } = here.store;
-  /** The place that the user left when the visible run opened. */
+  /** The position that the user left when the visible run opened. */
   let exited: Place | null = null;
-  /** The place in the page's own run while real processes are shown. */
+  /** The position in the simulated run while real nodes are shown. */
   let aside: Place | null = null;
 
   function lookAway(): void {
@@ -20,7 +20,7 @@ export function visiting(here: Here) {
     set({ watched: null, follows: false });
   }
 
-  /** The place in the page's own run, even while real processes are shown. */
+  /** The position in the simulated run, even while real nodes are shown. */
   function place(): Place {
     const { speed, subject, left } = get();
     const { run, branch, playhead } = here;
@@ -28,8 +28,8 @@ export function visiting(here: Here) {
   }
 
   /**
-   * Keeps the current run, so the user can return to it. Prepared runs are always at hand, so they are kept only if
-   * the user acted in them.
+   * Lets the user return to the current run. Scenarios can be reopened from their list, so they are kept only if the
+   * user changed them.
    */
   function makeRoom(): void {
     const left = place();
@@ -43,7 +43,7 @@ export function visiting(here: Here) {
   return {
     place,
 
-    /** The place that the user left when the visible run opened; null for the first one. */
+    /** The position that the user left when the visible run opened; null for the first run. */
     exited: (): Place | null => exited,
 
     begin(origin: Origin): void {
@@ -58,7 +58,6 @@ export function visiting(here: Here) {
       here.take(run, 0, { moment: run.at(0, 0), time: 0 }, null);
     },
 
-    /** Opens another run at a place in it. */
     open(other: Run, on: number, there: Playhead, subject: Subject | null): void {
       makeRoom();
       lookAway();
@@ -67,7 +66,6 @@ export function visiting(here: Here) {
       here.take(other, on, there, subject);
     },
 
-    /** Opens a run as it was left. */
     returnTo({ run, branch, playhead, subject, speed, left }: Place): void {
       this.open(run, branch, playhead, subject);
       set({ speed, left });
@@ -81,7 +79,7 @@ export function visiting(here: Here) {
       this.returnTo(before);
     },
 
-    /** Shows real processes instead of the run, which stays where it is. */
+    /** Shows real nodes. The simulated run keeps its position. */
     watch(watched: Watched): void {
       const left = place();
       lookAway();
@@ -101,12 +99,11 @@ export function visiting(here: Here) {
       set({ left: left.left });
     },
 
-    /** Follows the real processes live. */
     follow(): void {
       set({ playing: true, speed: 1, follows: true, asked: null });
     },
 
-    /** Publishes events of real processes. */
+    /** Updates the panels after a live or recorded run has grown. */
     grown(): void {
       here.branch = here.whole;
       set({ branch: here.branch });

@@ -8,7 +8,6 @@ import { slice } from './time-slicing.js';
 import { quietSpeed, shiftSpeed } from './speeds.js';
 import type { Stop } from './state.js';
 
-/** Plays the open run, at any speed. `pausesAtLetters` as for `createRaftarium`. */
 export function playing(here: Here, view: Looking, pausesAtLetters: boolean) {
   const { getState: get, setState: set } = here.store;
   const redraws = planRedraws();
@@ -80,7 +79,6 @@ export function playing(here: Here, view: Looking, pausesAtLetters: boolean) {
       else this.play();
     },
 
-    /** Pauses because the page is hidden, and remembers the reason. */
     pauseUnseen(): void {
       const { playing: isPlaying, watched } = get();
       if (!isPlaying || watched !== null) return;

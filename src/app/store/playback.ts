@@ -23,7 +23,7 @@ export interface Pace {
   readonly quiet: number;
 }
 
-/** Quiet periods end this many ms before the next event. */
+/** A fast-forwarded quiet period ends this long before the next event. */
 export const LEAD = 3;
 
 /** Stops the playhead before or after the event that follows a moment. */
@@ -32,7 +32,7 @@ export interface Stops {
   readonly after: (moment: Moment) => boolean;
 }
 
-/** Moves the playhead for some real time at a given pace. `stops` is called for every moment on the way. */
+/** Moves the playhead by some real time. `stops` is called for every moment on the way. */
 export function glide(
   from: Playhead,
   realMs: number,
@@ -58,7 +58,7 @@ export function glide(
   return { moment, time };
 }
 
-/** Moves the playhead to a later time in ms. `isOver` is called after each event and can end this early. */
+/** `time` is in simulated ms. `shouldStop` is called after each event and can end this early. */
 export function runTo(
   from: Playhead,
   time: number,

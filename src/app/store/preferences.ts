@@ -8,7 +8,7 @@ export interface Preferences {
   readonly language: Language;
   /** The factor by which text is enlarged. */
   readonly text: number;
-  /** True if the panel is open if it has its own column. */
+  /** True to open the details panel on pages wide enough for a side panel. */
   readonly details: boolean;
   readonly letterKeys: boolean;
   /** True if time runs faster while no messages are in flight. */

@@ -4,19 +4,19 @@ import { looksTheSame } from './equal-ignoring-timers.js';
 /** Minimum time between two redraws of the panels while the run plays, in real ms, on average. */
 export const REDRAW_EVERY = 150;
 
-/** Redraws that may follow one another at once, such as for the votes of an election. */
+/** Number of redraws allowed in quick succession, such as for the votes of an election. */
 const AT_ONCE = 8;
 
 /** Decides in which frames of a playing run the panels are redrawn. Times in real ms. */
 export interface Redraws {
-  /** True if a frame may show panels that look different. If so, this counts as a redraw. */
+  /** Returns true and counts a redraw if the rate limit allows one. */
   readonly mayChange: (now: number) => boolean;
   /** True if it is time to redraw panels that look the same, except for what depends on the time. */
   readonly isDue: (now: number) => boolean;
 }
 
 export function planRedraws(): Redraws {
-  /** The time up to which the past redraws suffice. */
+  /** Each redraw uses up one interval of the budget. */
   let enough = -Infinity;
   let last = -Infinity;
   return {

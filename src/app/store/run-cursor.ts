@@ -6,7 +6,10 @@ import { follow, seenAt } from './follow-selection.js';
 import type { Course, Playhead } from './playback.js';
 import type { State } from './state.js';
 
-/** The open run and the place in it. Everything that moves the playhead does so here, and the panels follow. */
+/**
+ * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
+ * store.
+ */
 export class Here {
   readonly store: StoreApi<State>;
   /** The page's own run with all its branches. */
@@ -19,7 +22,6 @@ export class Here {
     nextAt: (moment) => this.shown.nextAt(this.branch.id, moment),
     next: (moment) => this.shown.next(this.branch.id, moment),
   };
-  /** The moments since the one that the panels show. */
   #passed: Moment[] = [];
   /** The playhead of the visible frame while it waits for the panels; null if it does not. */
   #held: Playhead | null = null;
@@ -41,12 +43,12 @@ export class Here {
     return this.#held ?? this.playhead;
   }
 
-  /** Lets the frame wait for the panels, or go on. */
+  /** Keeps drawing this playhead until the panels catch up; null releases it. */
   hold(visible: Playhead | null): void {
     this.#held = visible;
   }
 
-  /** The current branch up to its end, at this instant. */
+  /** The current branch, including events that are not published yet. */
   get whole(): Branch {
     return this.shown.branch(this.branch.id);
   }
@@ -63,7 +65,7 @@ export class Here {
       : this.course.next(moment);
   }
 
-  /** Notes an event for the panels. Returns false if it violates a safety property. */
+  /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
   absorb(moment: Moment, before: Moment): boolean {
     this.#passed.push(moment);
     return moment.safety.violations.length <= before.safety.violations.length;
@@ -112,7 +114,6 @@ export class Here {
     this.publish();
   }
 
-  /** Shows another run, at a place in it. */
   take(other: Chronicle, on: number, there: Playhead, subject: State['subject']): void {
     this.shown = other;
     this.branch = other.branch(on);

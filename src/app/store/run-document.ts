@@ -36,7 +36,6 @@ export function documentBefore(raftarium: Raftarium): ScenarioDocument | null {
   return { ...savedAt(before, null), ...(subject !== null && { subject }) };
 }
 
-/** A run with the position in it. */
 function savedAt(
   { run, branch, playhead: { moment, time }, speed }: Place,
   selected: NodeId | null,
@@ -90,7 +89,7 @@ function show(
   return [];
 }
 
-/** Replays a run event by event, and yields the finished share from 0 to 1. */
+/** Replays a run event by event, and yields its progress from 0 to 1. */
 function* play(
   { run: data, view, from = 0 }: ScenarioDocument,
   most: number = bounds.events,

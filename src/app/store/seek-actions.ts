@@ -10,12 +10,11 @@ import { slice } from './time-slicing.js';
 import { lastBefore, stepsOn } from './stepping.js';
 import { lessonProgressOf } from './state.js';
 
-/** Moves the playhead in the open run, step by step or to any moment. All of this pauses. */
+/** Actions that move the playhead, step by step or to any moment. They all pause the run. */
 export function travelling(here: Here, view: Looking, branches: Branching) {
   const { getState: get, setState: set } = here.store;
   const peek = (moment: Moment) => here.peek(moment);
 
-  /** The number of events in the step that begins at a moment. */
   const stepsFrom = (moment: Moment) =>
     get().preferences.everyEvent ? 1 : stepsOn(moment, peek, get().subject?.marks);
 
@@ -53,7 +52,6 @@ export function travelling(here: Here, view: Looking, branches: Branching) {
       return ahead;
     },
 
-    /** Goes back to the previous event. */
     stepBack(): void {
       here.goTo(Math.max(0, here.playhead.moment.world.events - 1));
     },
@@ -63,7 +61,7 @@ export function travelling(here: Here, view: Looking, branches: Branching) {
       if (offer(here, (tool) => (direction === 1 ? tool.goOn?.('step') : tool.goBack?.()))) return;
       const { preferences, tool, presenting, lecture } = get();
       const { everyEvent } = preferences;
-      // A lesson leads to the next item by itself, from its last step.
+      // A lesson opens the lecture's next item itself, after its last step.
       const isLed =
         lessonProgressOf(tool) !== undefined || isAside({ ...get(), branch: here.branch });
       if (presenting && !isLed && lecture?.turn(direction) === true) return;
@@ -93,7 +91,7 @@ export function travelling(here: Here, view: Looking, branches: Branching) {
       here.moveTo(runTo(here.playhead, Math.min(time, here.edge), here.course, slice()));
     },
 
-    /** Greets a newcomer at a time of the run, in ms, at which there is something to see. */
+    /** `time` is in simulated ms. */
     greet(time: number): void {
       this.moveBy(time - here.playhead.time);
       set({ greets: true });

@@ -61,7 +61,7 @@ interface ToolHandlers {
   readonly comeBack?: () => void;
 }
 
-/** The learner's progress in the current lesson. */
+/** Saved in session storage during a detour, so the field names must not change. */
 export interface Taking {
   /** The number of the step from 0, counted through all runs of the lesson. */
   readonly step: number;
@@ -95,7 +95,7 @@ export interface Turn {
   readonly said: Outcome | 'shown' | null;
 }
 
-/** The node through whose eyes the cluster is shown, and the function that computes this view. */
+/** The node whose view of the cluster is shown, and the function that computes this view. */
 export interface Lens {
   readonly node: NodeId;
   readonly see: See;
@@ -116,7 +116,7 @@ export type Sheet =
   | 'menu'
   | 'class';
 
-/** A class: lessons and scenarios that follow one another. */
+/** A sequence of lessons and scenarios that a lecturer presents. */
 export interface Lecture {
   /** The names of its items, in order. */
   readonly items: readonly string[];
@@ -126,44 +126,46 @@ export interface Lecture {
   readonly turn: (direction: 1 | -1) => boolean;
   /** Opens the item at a position, if there is one. */
   readonly open: (at: number) => void;
-  /** What the class says in place of the headline: a scenario's title at its start and its point at its end, or that the class is over. */
+  /**
+   * The slide that replaces the headline: a scenario's title at its start, its takeaway at its end, or the end of the
+   * lecture.
+   */
   readonly signAt: (state: State) => 'title' | 'point' | 'end' | null;
 }
 
-/** The open dialog. */
 export type Above = 'help' | 'lab' | 'challenges';
 
-/** The start and end of a period, in ms. */
+/** In simulated ms. */
 export type Window = readonly [from: number, to: number];
 
 export type View = 'cluster' | 'space-time' | 'fold';
 
-/** A note on the moment after a number of events of a branch. */
+/** A note that the sender of a link attached to one moment of a branch. */
 export interface Remark {
   readonly text: string;
   readonly branch: number;
   readonly events: number;
 }
 
-/** A moment that the user left by acting there, and the tab that was open. The detour is on another branch. */
+/** The moment and the tab at which a command started a detour on another branch. */
 export interface Left {
   readonly branch: number;
   readonly playhead: Playhead;
   readonly tab: Tab;
 }
 
-/** A place in a simulated run, with its description and speed. */
+/** A position in a simulated run, with everything needed to return to it. */
 export interface Place {
   readonly run: Run;
   readonly branch: number;
   readonly playhead: Playhead;
   readonly speed: number;
   readonly subject: Subject | null;
-  /** The way back, if the place is on a detour. */
+  /** Null unless the position is on a detour. */
   readonly left: Left | null;
 }
 
-/** The progress of a run that is being opened, from 0 to 1. */
+/** From 0 to 1. */
 export interface Opening {
   readonly share: number;
 }
@@ -182,35 +184,34 @@ export interface State {
   /** The cluster, the space-time diagram, or the logs beside their values. */
   readonly view: View;
   readonly playing: boolean;
-  /** True if the page greets a newcomer. The visitor's first action ends this. */
+  /** The visitor's first action ends the greeting. */
   readonly greets: boolean;
   /** The real processes on the page, or null for a simulated run. */
   readonly watched: Watched | null;
-  /** True if the playhead follows the real processes. */
+  /** True if the playhead stays at the latest event of the real nodes. */
   readonly follows: boolean;
   /** Simulated ms per real ms. */
   readonly speed: number;
   readonly selection: Selection | null;
   readonly tool: Tool | null;
   readonly tab: Tab;
-  /** The tab that was open before the details of a pressed element, or the causes of an event. */
+  /**
+   * The tab that the user chose. `tab` differs while it temporarily shows an element's details or an event's causes.
+   */
   readonly beneath: Tab;
   readonly sheet: Sheet | null;
-  /** Whether the open panel or sheet also takes the place of the cluster, on a narrow page. */
+  /** True if the open panel or sheet also covers the cluster, on a narrow page. */
   readonly tall: boolean;
   readonly above: Above | null;
-  /** True if presenter mode is on. */
   readonly presenting: boolean;
-  /** The lecturer's own window, or null. */
+  /** The lecturer's second window, with controls and notes. */
   readonly desk: WindowProxy | null;
-  /** The current class, or null. */
   readonly lecture: Lecture | null;
-  /** An explained event with its causes, on any branch. */
+  /** The highlighted event and its causes, on any branch. */
   readonly explained: Trail | null;
-  /** Null if the cluster is shown as it is. */
+  /** Null unless the cluster is shown as one node sees it. */
   readonly lens: Lens | null;
   readonly asked: Asked | null;
-  /** True if the run paused because the page was hidden. */
   readonly stoppedUnseen: boolean;
   /** The reasons why a link or file could not be opened, until the user closes them. */
   readonly problems: readonly Problem[];
@@ -220,20 +221,18 @@ export interface State {
   readonly opening: Opening | null;
   /** Addresses of real nodes offered for attaching; null if there is no offer. */
   readonly offered: string | null;
-  /** The sender's note on a moment. */
   readonly remark: Remark | null;
-  /** The moment that the user left by acting; null if there is none to return to. */
+  /** Null if there is no detour to return from. */
   readonly left: Left | null;
-  /** The branch that the user deleted last, which can be brought back. */
+  /** Kept for undo. */
   readonly deleted: Branch | null;
-  /** The user's previous run. */
   readonly before: Place | null;
   readonly preferences: Preferences;
 }
 
 const CHOOSING = ['by-hand', 'predict', 'members'] as const;
 
-/** The current tool, if it offers choices. */
+/** The active tool's name, if that tool has a tab in the panel. */
 export function choosingOf({ tool }: State): (typeof CHOOSING)[number] | null {
   return CHOOSING.find((name) => name === tool?.name) ?? null;
 }

@@ -3,15 +3,15 @@ import type { Moment } from '../../core/history/moment.js';
 import { does } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
-/** If nothing happens for this many ms, nor until an election could begin, a step stops at the next heartbeat. */
+/** A step looks this far ahead, plus an election timeout. If it finds no stop, it advances by one event. */
 const QUIET = 2000;
 
-/** True if a step should stop at a fact: at everything that has a sentence, except for lost and late messages. */
+/** A step stops at every fact that has a headline, except for lost and late messages. */
 export function matters(fact: Fact): boolean {
   return weightOf(fact) > 0 && !does(fact, 'passes');
 }
 
-/** The number of events until the next one that matters or has a bookmark; 1 if there is none nearby. */
+/** Counts up to the next event that is a stop or has a bookmark; 1 if there is none nearby. */
 export function stepsOn(
   from: Moment,
   next: (moment: Moment) => Moment,
@@ -29,7 +29,7 @@ export function stepsOn(
   }
 }
 
-/** The number of the last event that matters before a moment; 0 for the start. */
+/** Returns the event's number; 0 for the start. */
 export function lastBefore({ feed, world }: Moment): number {
   for (let i = feed.length; i > 0; i--) {
     const { event, fact } = feed.at(i);

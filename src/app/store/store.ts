@@ -17,8 +17,8 @@ import { visiting } from './open-run-actions.js';
 export type Raftarium = ReturnType<typeof createRaftarium>;
 
 /**
- * The state of the page, and all functions that change it. Panels read `store`. Everything that moves on each frame
- * is drawn at `visible()`, so that it shows the same moment as the panels.
+ * The state of the page, and all functions that change it. Panels read `store`. Everything that moves on each frame is
+ * drawn at `visiblePlayhead()`, so that it shows the same moment as the panels.
  */
 export function createRaftarium(
   origin: Origin,
@@ -46,7 +46,7 @@ export function createRaftarium(
     /** The visible run, or the real processes shown instead of it. */
     chronicle: (): Chronicle => here.shown,
 
-    /** The current branch up to its end, at this instant. */
+    /** The current branch, including events that are not published yet. */
     branch: (): Branch => here.whole,
 
     ...view,

@@ -4,10 +4,7 @@ const SLICE = 12;
 /** Work with at most this many steps is done at once, even on a slow machine. */
 const AT_ONCE = 300;
 
-/**
- * Returns a function to call after each step. It returns true when the page needs a pause, but not before `least`
- * steps.
- */
+/** Returns a function to call after each step. It returns true once the slice is used up, but not before `minSteps`. */
 export function slice(least = AT_ONCE): () => boolean {
   const end = performance.now() + SLICE;
   let steps = 0;
@@ -26,8 +23,8 @@ export async function breathe(): Promise<void> {
 }
 
 /**
- * Runs a generator in slices, so the page stays responsive. After each slice, `goesOn` gets the last value and can
- * cancel the work; the result is then null.
+ * Runs a generator in slices, so the page stays responsive. After each slice, `shouldContinue` gets the last value and
+ * can cancel the work; the result is then null.
  */
 export async function inSlices<Told, Result>(
   work: Generator<Told, Result>,

@@ -25,13 +25,13 @@ export async function openTraces(
   return show(raftarium, run, run !== null && 'report' in run ? run.gravest?.step : undefined);
 }
 
-/** Retells the rest of a run that is already visible, so the timeline is complete. */
+/** Replays the rest of a run that is already visible, so the timeline is complete. */
 async function tellOut(raftarium: Raftarium, run: RecordedRun): Promise<void> {
   await inSlices(telling(run, Infinity), () => true);
   raftarium.grown();
 }
 
-/** Retells a run up to an event, and yields the finished share. */
+/** Yields its progress from 0 to 1. */
 function* telling(run: RecordedRun, event: number): Generator<number, void> {
   for (let { tip } = run.branch(0); tip.world.events < event;) {
     const after = run.next(0, tip);
@@ -78,7 +78,7 @@ function show(
   return [];
 }
 
-/** Reads, judges and retells the files, and yields the finished share. */
+/** Parses, judges and replays the files, and yields its progress from 0 to 1. */
 function* opening(files: readonly TraceFile[]): Generator<number, RecordedRun | Problem> {
   const reading = yield* part(readingTrace(files), 0, 0.4);
   if (!reading.ok) return { kind: 'no-trace', ...reading.problem };
@@ -88,7 +88,7 @@ function* opening(files: readonly TraceFile[]): Generator<number, RecordedRun | 
   return yield* part(retelling(report, gravestOf(verdict.findings)?.step), 0.6, 1);
 }
 
-/** Retells the cluster that contains a step or, by default, the one with the most steps. */
+/** Replays the cluster that contains a step or, by default, the one with the most steps. */
 function* retelling(
   report: Report,
   step: Step | undefined,

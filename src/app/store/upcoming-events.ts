@@ -10,7 +10,7 @@ export interface Coming {
   /** The real time until then, in ms. */
   readonly after: number;
   readonly pauses: boolean;
-  /** The time of the run after less real time than that, but more than until the event before. */
+  /** The simulated time after some real ms, which must fall between the previous event and this one. */
   readonly timeAfter: (realMs: number) => number;
 }
 
@@ -39,7 +39,7 @@ export function* outlook(raftarium: Raftarium): Generator<Coming> {
   }
 }
 
-/** The real time in ms until the next event is due, and the time of the run after less than that. */
+/** The real time until the next event is due, and a function from real to simulated time until then. */
 function wayTo({ moment, time }: Playhead, due: number, { speed, quiet }: Pace) {
   const skipped = isQuiet(moment.world) ? Math.max(0, due - LEAD - time) : 0;
   return {

@@ -2,7 +2,7 @@ import { LANGUAGES, type Language } from '../../i18n/languages.js';
 import type { Preferences, Theme } from './preferences.js';
 import { formatSpeed, SPEEDS } from './speeds.js';
 
-/** The parts of the page that an address can hide. The foot with the playback controls always stays. */
+/** The parts that `?parts=` can hide. The footer with the playback controls always stays. */
 const PARTS = ['bar', 'sentence', 'stage', 'actions', 'log'] as const;
 
 export type Part = (typeof PARTS)[number];
@@ -25,9 +25,8 @@ export interface Wishes {
   /** Simulated ms per real ms. */
   readonly speed: number | null;
   readonly plays: boolean | null;
-  /** Whether the page opens in presenter mode; null if the address does not say so. */
+  /** Null if the URL does not mention presenter mode. */
   readonly presents: boolean | null;
-  /** The hidden parts. */
   readonly without: readonly Part[];
 }
 

@@ -19,7 +19,6 @@ import type {
   Window,
 } from './state.js';
 
-/** The sender's note on the visible moment, or null. */
 export function remarkAt({ remark, branch, moment }: State): string | null {
   const isHere = remark?.branch === branch.id && remark.events === moment.world.events;
   return isHere ? remark.text : null;
@@ -52,12 +51,11 @@ export function looking({ getState: get, setState: set }: StoreApi<State>) {
       set({ window });
     },
 
-    /** Sets the description of the run. */
     tellSubject(subject: Subject): void {
       set({ subject });
     },
 
-    /** Shows a view. The space-time diagram does not leave its zoom to the timeline. */
+    /** Leaving the space-time diagram resets the zoom, which it shares with the timeline. */
     show(view: View): void {
       const { view: before, window } = get();
       set({ view, window: before === 'space-time' && view !== before ? null : window });
@@ -90,7 +88,7 @@ export function looking({ getState: get, setState: set }: StoreApi<State>) {
       set({ remark: remark === '' ? null : remark });
     },
 
-    /** Changes the selection. If the cluster is seen through a node's eyes, the newly selected node takes over. */
+    /** If one node's view is shown, selecting another node switches to that node's view. */
     select(selection: Selection | null): void {
       const { lens } = get();
       set({ selection });
@@ -109,7 +107,7 @@ export function looking({ getState: get, setState: set }: StoreApi<State>) {
       this.cover('state');
     },
 
-    /** Opens a tab for a closer look. The tab that was chosen stays beneath it. */
+    /** Opens a tab but keeps `baseTab`, to return to later. */
     cover(tab: Tab): void {
       set({ tab, sheet: null, tall: false });
     },
@@ -124,7 +122,7 @@ export function looking({ getState: get, setState: set }: StoreApi<State>) {
       set({ sheet: get().sheet === sheet ? null : sheet, tall: false });
     },
 
-    /** Gives the open panel or sheet the place of the cluster, or gives it back. The next one opens small again. */
+    /** Expands the open panel or sheet over the cluster. The next one opens small again. */
     pull(tall: boolean): void {
       set({ tall });
     },
@@ -145,12 +143,11 @@ export function looking({ getState: get, setState: set }: StoreApi<State>) {
       this.turnTo(get().subject?.lesson === undefined ? 'log' : 'subject');
     },
 
-    /** Uses another window for the lecturer; null once it is closed. */
+    /** Null once the window is closed. */
     openDesk(desk: State['desk']): void {
       set({ desk });
     },
 
-    /** Follows the order of a class from now on. */
     teach(lecture: Lecture): void {
       set({ lecture });
     },
@@ -166,7 +163,7 @@ export function looking({ getState: get, setState: set }: StoreApi<State>) {
       set({ explained });
     },
 
-    /** Shows the cluster through a node's eyes; null shows it as it is. */
+    /** Shows the cluster as one node sees it; null returns to the full view. */
     lookThrough(lens: Lens | null): void {
       set({ lens });
     },

@@ -2,11 +2,13 @@ import { useEffect, useRef, type RefObject } from 'react';
 import { joined } from './announcer.js';
 import { useApp } from './app-context.js';
 
-/** Parts that are no text of their own: fields, and buttons other than choices in a list. */
+/** Skipped when announcing: hidden text, fields, and buttons other than choices in a list. */
 const SILENT = '[aria-hidden="true"], .brief, textarea, input, :not(li) > button, kbd';
 const BLOCKS = 'p, li, tr, h1, h2, h3, ul, ol, small';
 
-/** Announces the text of an element, and afterwards only what is added to it. */
+/**
+ * Returns a ref. Its element's text is announced to screen readers once, and afterwards only the lines that are added.
+ */
 export function useAloud<Kind extends Element>(isAloud = true): RefObject<Kind | null> {
   const { announcer } = useApp();
   const element = useRef<Kind>(null);

@@ -1,17 +1,17 @@
-/** Time for everything that one action causes to be said in one announcement, in ms. */
+/** Texts within this time, such as all effects of one action, are joined into one announcement. */
 const TOGETHER = 150;
 
-/** Time to hear one word, in ms. */
+/** An estimate of a screen reader's speed. */
 const WORD = 300;
 
-/** Number of news that can wait. In a storm of events, only the newest still matter. */
+/** In a burst of events, only the newest still matter. */
 const WAITING = 4;
 
 export type Announcer = ReturnType<typeof createAnnouncer>;
 
 /**
- * Decides when a screen reader is told what. `say` answers the user at once; news of the playing run waits until the
- * last announcement has been heard.
+ * Schedules announcements. `announceNow` responds to the user; `enqueue` is for events of the playing run, which wait
+ * until the previous announcement has been spoken.
  */
 export function createAnnouncer() {
   let write: ((text: string) => void) | null = null;
@@ -36,14 +36,14 @@ export function createAnnouncer() {
   }
 
   return {
-    /** Sets what shows a text to screen readers. */
+    /** Sets the function that writes to the live region. */
     speakThrough(element: (text: string) => void): void {
       write = element;
     },
 
     /**
-     * Announces the result of a user's action, together with everything else that it causes. A later text about the
-     * same subject replaces it, and an empty one takes it back.
+     * Announces the result of a user's action, together with its other effects. A later text on the same topic replaces
+     * it, and an empty one withdraws it.
      */
     say(text: string, subject = text): void {
       if (text === '') {
@@ -54,7 +54,7 @@ export function createAnnouncer() {
       said.set(subject, text);
     },
 
-    /** Announces news of the playing run when its turn comes. Later news about the same subject replaces it. */
+    /** A later text on the same topic replaces a queued one. */
     tell(subject: string, text: string): void {
       news.delete(subject);
       news.set(subject, text);
@@ -63,7 +63,7 @@ export function createAnnouncer() {
       if (said.size === 0) speakAfter(heardAt - Date.now());
     },
 
-    /** Drops news that no longer matter, because the user went to another moment. */
+    /** Call this when the user goes to another moment, which makes the queued texts outdated. */
     forget(): void {
       news.clear();
       if (said.size === 0) clearTimeout(timer);
@@ -71,7 +71,7 @@ export function createAnnouncer() {
   };
 }
 
-/** Joins texts. A name before another text is closed like a sentence. */
+/** Adds a full stop to a text that lacks one, unless it is the last. */
 export function joined(texts: readonly string[]): string {
   return texts
     .map((text, i) => (i < texts.length - 1 && /[\p{L}\p{N}]$/u.test(text) ? `${text}.` : text))

@@ -10,7 +10,7 @@ import type { Announcer } from './announcer.js';
 import { looksTheSame } from '../store/equal-ignoring-timers.js';
 import type { Frames } from './frame-loop.js';
 
-/** Available to every panel: the run with its controls, the frame loop, and what speaks to screen readers. */
+/** Available to every component: the store, the frame loop, and the announcer for screen readers. */
 export interface App {
   readonly raftarium: Raftarium;
   readonly frames: Frames;
@@ -76,7 +76,7 @@ export function useTold(): State {
   return useSyncExternalStore(subscribe, store.getState, store.getState);
 }
 
-/** The parts of the page that the current lesson has not explained yet. Opening one of them shows the whole page. */
+/** A lesson hides the parts that it has not explained yet. Opening one of them shows the whole page. */
 export function unexplainedIn({ subject, tool, tab }: State): readonly PagePart[] {
   const taking = lessonProgressOf(tool);
   if (subject?.lesson === undefined || taking === undefined) return [];
@@ -106,7 +106,7 @@ export function useUntold(): ReadonlySet<string> {
 
 const NOTHING: ReadonlySet<string> = new Set();
 
-/** The current tool, if it offers choices. */
+/** The active tool's name, if that tool has a tab in the panel. */
 export function useChoosing(): ReturnType<typeof choosingOf> {
   return useSlice(choosingOf);
 }

@@ -1,7 +1,9 @@
 import { isAside } from '../store/detour.js';
 import { lessonProgressOf, predictionOf, type State } from '../store/state.js';
 
-/** Whether a learner has yet to choose an answer, which the space bar must not give away. A lecturer can use it to go on. */
+/**
+ * True while a question is unanswered, so that the space bar does not reveal the answer. Always false for a lecturer.
+ */
 export function awaitsAnswer(state: State): boolean {
   const { tool, subject, moment, presenting } = state;
   if (presenting) return false;

@@ -8,8 +8,8 @@ export type Draw = (playhead: Playhead) => void;
 
 export interface Frames {
   /**
-   * Calls the function now and on every frame that changes something. While the run plays, `every` sets the minimum
-   * time between two calls, in real ms, unless the panels change. Returns a function that ends this.
+   * Calls the function now and on every frame that changes something. While the run plays, `intervalMs` is the minimum
+   * real time between two calls, unless the panels change. Returns a function that unsubscribes.
    */
   add(draw: Draw, every?: number): () => void;
 }
@@ -71,7 +71,7 @@ interface Drawing {
   readonly every: number;
   /** The number of the interval in which it was last called. */
   turn: number;
-  /** What it has drawn. */
+  /** The playhead that it drew last. */
   at: Playhead;
 }
 

@@ -6,7 +6,6 @@ let rested = false;
 /** Maximum delay in ms. Some browsers never report that a frame is idle. */
 const LATEST = 500;
 
-/** Runs a function once the page is idle. */
 export function whenIdle(act: () => void): void {
   if ('requestIdleCallback' in window) requestIdleCallback(act, { timeout: LATEST });
   else setTimeout(act);

@@ -2,7 +2,7 @@ import { Component, lazy, useState, type ReactNode } from 'react';
 import { useMessages } from './app-context.js';
 
 /**
- * A component that is fetched when it is first shown. If that fails, `Instead` replaces it, and the rest of the page
+ * A component that is loaded when it is first shown. If that fails, `Fallback` replaces it, and the rest of the page
  * keeps working.
  */
 export function fetched<Part extends AnyPart>(
@@ -24,7 +24,6 @@ type AnyPart = (props: never) => ReactNode;
 
 const withProps = (part: AnyPart) => part as (props: object) => ReactNode;
 
-/** If its content fails, this shows something else; the page around it stays. */
 export class Boundary extends Component<
   { readonly instead: ReactNode; readonly children: ReactNode },
   { readonly fails: boolean }

@@ -2,7 +2,7 @@ import type { Trail } from '../../teaching/explain/causal-chain.js';
 import type { State } from '../store/state.js';
 import { useSlice } from './app-context.js';
 
-/** The explained event's causes, if it is on the visible branch; otherwise null. */
+/** The highlighted event and its causes, if they are on the visible branch; otherwise null. */
 export function useExplained(): Trail | null {
   return useSlice(explainedIn);
 }

@@ -1,7 +1,7 @@
 import { Suspense, type ReactNode } from 'react';
 import { useIdle } from './idle.js';
 
-/** Renders its content once the page is idle, and a replacement until then. */
+/** Renders `fallback` until the page is idle. */
 export function WhenIdle({
   meanwhile = null,
   children,

@@ -19,12 +19,12 @@ import { sayingAt } from './paused-headline.js';
 /** The page's texts, and those for screen readers only. */
 type Spoken = Messages & { readonly aloud: HintWords };
 
-/** Minimum weight for an announcement while the run plays: elections, commits, crashes, failed requests. */
+/** Minimum priority for an announcement while the run plays: elections, commits, crashes, failed requests. */
 const TELLING = 9;
 
 /**
- * The moment that the user went to or paused at, or the user's action while the run plays; null if there is nothing
- * new, and no text if nothing is to be said after all. Each step has one sentence, in both directions.
+ * Describes the moment that the user went to or paused at, or the user's action while the run plays. Null if nothing is
+ * new; empty to withdraw a pending announcement.
  */
 export function momentOf(now: State, before: State, words: Messages): string | null {
   const { moment, playing } = now;
@@ -42,15 +42,15 @@ export function momentOf(now: State, before: State, words: Messages): string | n
   return words.headline.at(formatMs(moment.world.time), sentences);
 }
 
-/** Whether a lesson tells what happens, in place of the run's own headlines. */
+/** True if a lesson's text replaces the run's own headlines. */
 const explainsItself = (state: State) =>
   unexplainedIn(state).includes('details') && !isAside(state);
 
-/** Whether the last event is the user's action, and not one that a scenario planned. */
+/** False for a command that a scenario planned. */
 const isActing = ({ branch, moment }: State) =>
   branch.actions.at(-1)?.after === moment.world.events - 1;
 
-/** The newly selected element in words; null if there is none. */
+/** Null if nothing new is selected. */
 export function selectionOf(
   { selection, tool, moment: { world } }: State,
   before: State,
@@ -85,7 +85,7 @@ export function selectionOf(
 
 const isOpen = (state: State) => tabOf(state) !== 'log';
 
-/** What a keyboard shortcut changed about the page. Controls tell their own state. */
+/** Only for shortcuts, because a control announces its own state. */
 export function changesOf(now: State, before: State, words: Spoken): readonly string[] {
   const { aloud, top } = words;
   const { skipQuiet } = now.preferences;
@@ -103,7 +103,7 @@ export function changesOf(now: State, before: State, words: Spoken): readonly st
   ].filter((sentence) => typeof sentence === 'string');
 }
 
-/** Changes whose control is gone afterwards, as in the menu, so that it cannot tell its state. */
+/** Changes whose control is gone afterwards, as in the menu, so that it cannot announce its state. */
 export function modesOf(
   now: State,
   before: State,
@@ -117,7 +117,6 @@ export function modesOf(
   ].filter((sentence) => typeof sentence === 'string');
 }
 
-/** Whether an element is selected, or the causes of an event are highlighted. */
 const isMarked = ({ selection, explained }: State) => selection !== null || explained !== null;
 
 /** A failed election is not an event of its own. It is announced with the vote that decided it. */
@@ -127,13 +126,13 @@ function outcomeOf(moment: Moment, before: State, words: Messages): readonly str
   return [tellSituation(words.facts, now).title];
 }
 
-/** A sentence about an event, and the subject on which only the latest sentence matters. */
+/** Only the latest announcement on each topic matters. */
 export interface News {
   readonly subject: string;
   readonly text: string;
 }
 
-/** What matters of the events between two moments of a playing run, the oldest first, without the user's own actions. */
+/** The important events between two moments of a playing run, the oldest first, without the user's own actions. */
 export function newsSince(from: State, to: State, words: Messages): readonly News[] {
   if (explainsItself(to)) return [];
   const [now, before] = [to.moment, from.moment];
@@ -161,7 +160,7 @@ export function newsSince(from: State, to: State, words: Messages): readonly New
   ];
 }
 
-/** The answer to the user's own request. One that failed is news anyway. */
+/** The reply to the user's own request. A failure is left out, because it is announced as an event. */
 export function answerSince(from: State, { asked }: State, words: Messages): readonly News[] {
   if (asked?.answer == null || asked === from.asked) return [];
   const fact = { kind: 'client-answered', ...asked, answer: asked.answer } as const;

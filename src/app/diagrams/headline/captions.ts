@@ -16,13 +16,13 @@ const [NOTICED, PER_WORD, LEAST] = [200, 250, 1500];
 const READABLE = 1 / 5;
 /** Time for which an important event can wait for its caption, in real ms. */
 const PATIENCE = 1000;
-/** Minimum weight of an event for which the explanation of the one before is shortened. */
+/** Minimum priority of an event for which the explanation of the one before is shortened. */
 const IMPORTANT = 7;
 
 /** A caption of a playing run, which stays until it can be read. */
 interface Told {
   readonly saying: Saying;
-  /** None if it describes the situation. */
+  /** Empty if the caption describes the situation. */
   readonly facts: readonly Fact[];
   /** The moment at which the user paused. */
   readonly pausedAt?: Moment;
@@ -30,7 +30,7 @@ interface Told {
   readonly branch: number;
   /** The user's last action. The next one has its caption at once. */
   readonly action: Action | undefined;
-  /** The number of events up to which the news has been told. */
+  /** Events up to this number have been considered for a caption. */
   readonly events: number;
   /** The time of the run at which it has been read at this speed, in ms. */
   readonly until: number;
@@ -62,7 +62,7 @@ export function captionOf(raftarium: Raftarium, words: Messages): Saying {
   const news = isAnswer
     ? moment.world.event.facts
     : freshIn(moment, Math.min(speed, READABLE), isCurrent ? last.events : events - 1);
-  // A split vote is no event, but says more than the votes that led to it.
+  // A split vote is not an event, but says more than the votes that led to it.
   const isSplit =
     headlineOf(news)?.kind.startsWith('vote-') === true &&
     situationOf(moment.world).kind === 'split';
@@ -73,7 +73,7 @@ export function captionOf(raftarium: Raftarium, words: Messages): Saying {
   const waits = isCurrent && speed <= READABLE;
   const told =
     readable(raftarium, whole, weight) ??
-    // Something must be there from the start: the situation, which is described in few words.
+    // The first caption cannot wait, so it falls back to the short description of the situation.
     (waits ? null : readable(raftarium, sayingOf(moment, words, []), Infinity));
   // An event passes without a caption if a more important one comes before it could be read.
   if (told === null) return waits ? last.saying : sayingOf(moment, words);
@@ -90,8 +90,8 @@ export function captionOf(raftarium: Raftarium, words: Messages): Saying {
 }
 
 /**
- * The facts of the caption at which the user paused, with time for their whole explanation; null after a step, if
- * the last event is news itself, or if the caption no longer holds.
+ * The facts of the caption at which the user paused, so that it can be explained in full. Null after a step, if the
+ * last event has its own headline, or if the caption is outdated.
  */
 export function keptIn(raftarium: Raftarium): readonly Fact[] | null {
   const { moment } = raftarium.visible();

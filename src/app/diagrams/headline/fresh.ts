@@ -3,25 +3,24 @@ import { weightOf } from '../../../core/history/fact-priority.js';
 import { does } from '../../../core/history/fact-traits.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 
-/** Minimum weight of an event that gets a headline while the run plays. */
+/** Minimum priority of an event that gets a headline while the run plays. */
 const WORTH_TELLING = 2;
-/** News is no longer told after this time: in real ms while the run plays, and at least in simulated ms. */
+/** An event gets no caption once it is older than both of these limits. */
 const [RECENT, LEAST] = [3000, 150];
 
 /** A change of the network is the cause of whatever follows, so its caption comes before most others. */
 const NETWORK = 10;
 
-/** The claim of a fact to a caption. */
 export const urgencyOf = (fact: Fact): number =>
   does(fact, 'sets cuts') ? NETWORK : weightOf(fact);
 
-/** Whether the node of a fact has had another role or term since. */
+/** True if the fact's node has changed its role or term since. */
 function isOutdated({ world, timeline }: Moment, { fact, at }: Told): boolean {
   const lane = world.servers.findIndex(({ id }) => 'node' in fact && id === fact.node);
   return (timeline.lanes[lane]?.last()?.from ?? 0) > at;
 }
 
-/** Whether a fact still describes a moment: it is not outdated, and nothing as important has followed. */
+/** True if the fact is not outdated, and nothing as important has followed. */
 export function stillHolds(moment: Moment, fact: Fact): boolean {
   for (let i = moment.feed.length; i > 0; i--) {
     const told = moment.feed.at(i);
@@ -31,7 +30,7 @@ export function stillHolds(moment: Moment, fact: Fact): boolean {
   return false;
 }
 
-/** The facts of the most important recent event, but not of the first `told` events; the newest of several. */
+/** The facts of the most important recent event after `afterEvent`. In a tie, the newest wins. */
 export function freshIn(moment: Moment, speed = 0, told = 0): readonly Fact[] {
   const { feed, world } = moment;
   const since = world.time - Math.max(LEAST, RECENT * speed);

@@ -3,7 +3,6 @@ import { useCaption } from './use-caption.js';
 import { Said } from './headline-text.js';
 import { Why } from './why.js';
 
-/** The headline of the run. */
 export function Happening() {
   const words = useMessages();
   const unseen = useSlice((state) => state.stoppedUnseen);

@@ -30,7 +30,7 @@ const SPEAKERS = {
 
 export type SpeakerName = keyof typeof SPEAKERS;
 
-/** A message in place of the headline. In a recorded run, a wrong step comes before what the run itself says. */
+/** Shows the headline of the given kind. In a recorded run, a wrong step comes before the run's own headline. */
 export function Speaker({ name }: { readonly name: SpeakerName }) {
   const Shown = SPEAKERS[name];
   const isJudged = useIsSeen() && (name === 'run' || name === 'broken');

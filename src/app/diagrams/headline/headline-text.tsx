@@ -17,7 +17,7 @@ export function Said({
   readonly brief?: string;
   /** The section of the paper. */
   readonly cite?: string | undefined;
-  /** Whether it is announced. The run's own headlines are announced with their events. */
+  /** False for the run's own headlines, which are announced with their events. */
   readonly isAloud?: boolean;
   /** Buttons that belong to the message. */
   readonly children?: ReactNode;

@@ -37,12 +37,12 @@ export function Sentence() {
   );
 }
 
-/** Whether any node departs from correct Raft. */
+/** True if any node departs from correct Raft. */
 const isChanged = ({ moment: { world } }: State) =>
   world.preset === 'memory-only' ||
   Object.keys({ ...world.oddities.mistakes, ...world.edits }).length > 0;
 
-/** The most urgent message. */
+/** The conditions are ordered by urgency. */
 function speakerAt(state: State): SpeakerName | 'greeting' {
   const { opening, problems, notes, moment, tool, lens, greets, explained } = state;
   if (opening !== null) return 'opening';

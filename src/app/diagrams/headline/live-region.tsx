@@ -2,9 +2,8 @@ import { useEffect, useRef } from 'react';
 import { useApp } from '../../ui/app-context.js';
 
 /**
- * Speaks to screen readers. Parts of the page hand their texts to the
- * announcer. Dialogs have a status of their own, because the page behind them is silent. It belongs to no part of the
- * page, because lessons and frames hide parts, and a hidden element is not read.
+ * The element through which the announcer speaks. It stands outside all regions, because lessons and frames hide those,
+ * and a hidden element is not read. Dialogs have their own status, because the page behind them is inert.
  */
 export function Spoken() {
   const { announcer } = useApp();

@@ -16,10 +16,10 @@ import {
   selectionOf,
 } from './announcements.js';
 
-/** They tell their own state when a key changes it. */
+/** Controls announce their own state when a key changes it. */
 const CONTROLS = 'button, input, select, textarea, [role="tab"]';
 
-/** From now on, announces what the user did, and the run's news. */
+/** Announces the user's actions and the run's important events. */
 export function narrate({ store }: Raftarium, announcer: Announcer): void {
   const hints = () => hintWords[store.getState().preferences.language];
   const words = () => ({ ...sentencesIn(store.getState().preferences.language), aloud: hints() });
@@ -44,7 +44,7 @@ export function narrate({ store }: Raftarium, announcer: Announcer): void {
     if (isAside(before) && now.branch.id === before.left?.branch) announcer.say(hints().back);
     if (before.tool?.name === 'cut' && now.tool === null) announcer.say(hints().cutDone);
     const hasMoved = now.moment !== before.moment;
-    // News of a moment that the user left are old.
+    // Queued announcements are outdated once the user leaves their moment.
     if (hasMoved && !now.playing) announcer.forget();
     announcer.say(selectionOf(now, before, words()) ?? '');
     const moment = momentOf(now, before, words());

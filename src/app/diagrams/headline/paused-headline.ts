@@ -10,10 +10,9 @@ import { hasCommitted } from '../../../core/safety/safety.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { State } from '../../store/state.js';
 
-/** Without a running majority, only news of at least this weight replaces the description of the situation. */
+/** Without a running majority, only events of at least this priority replace the description of the situation. */
 const DESPITE = 8;
 
-/** The headline of a moment. */
 export interface Saying {
   readonly title: string;
   readonly why?: string;

@@ -3,10 +3,10 @@ import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
 import { captionOf } from './captions.js';
 import { sayingAt, type Saying } from './paused-headline.js';
 
-/** Minimum time between two looks for the next caption, in real ms. */
+/** Minimum real time between two checks for the next caption. */
 const OFTEN = 150;
 
-/** The headline of the page. While the run plays, it changes only after it can be read (captions.ts). */
+/** While the run plays, the headline changes only after there was time to read it. */
 export function useCaption(): Saying {
   const words = useMessages();
   const { raftarium, frames } = useApp();

@@ -6,13 +6,13 @@ import { stateAt } from '../../../core/server/checkpoints.js';
 import type { Server } from '../../../core/server/server.js';
 import { emptyState, execute, stateOf } from '../../../core/server/state.js';
 
-/** What a server made of the entries that it has applied and still has. */
+/** The effects of the entries that a server has applied and still stores. */
 export interface Applied {
   readonly isSkipped: (index: number) => boolean;
   readonly valuesAt: (index: number) => Machine;
 }
 
-/** Recordings can tell that there is a snapshot without telling its content. */
+/** A recording can mention a snapshot without containing its data. */
 export const isOpaque = (snapshot: Snapshot | null): boolean =>
   snapshot !== null && (snapshot.data ?? emptyState) === emptyState;
 

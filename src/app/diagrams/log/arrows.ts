@@ -8,8 +8,8 @@ const DIRECTIONS: Readonly<Record<string, readonly [across: number, down: number
 };
 
 /**
- * The log is one stop in the tab order. From there, the arrow keys lead to its newest entry, from cell to cell, and
- * to the key below the last row.
+ * The log is one stop in the tab order. From there, the arrow keys lead to its newest entry, from cell to cell, and to
+ * the legend below the last row.
  */
 export function goToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   const direction = DIRECTIONS[event.key];
@@ -30,7 +30,7 @@ export function goToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   next?.focus();
 }
 
-/** By place, since a snapshot fills many columns. */
+/** By position on screen, since a snapshot fills many columns. */
 function nearest(row: readonly HTMLElement[], to: HTMLElement): HTMLElement | undefined {
   const { left } = to.getBoundingClientRect();
   return row.find((one) => one.getBoundingClientRect().right > left) ?? row.at(-1);

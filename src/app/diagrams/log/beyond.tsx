@@ -19,7 +19,7 @@ interface Props {
   readonly rowOf: (server: Server, additions: Additions) => ReactNode;
 }
 
-/** The rows of a cluster that goes beyond Figure 2, with the pictures of its capabilities. */
+/** The rows of a cluster with capabilities, with the marks that those add. */
 export function RowsBeyond({ world, cell, hidden, rowOf }: Props) {
   const { raftarium } = useApp();
   const words = useWordsOf(logWords);

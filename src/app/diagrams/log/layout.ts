@@ -21,13 +21,12 @@ export interface Layout {
   readonly marks: number;
   readonly cell: number;
   readonly rule: number;
-  /** True if the key fits below the rows. */
+  /** True if the legend fits below the rows. */
   readonly key: boolean;
   /** Remaining height below that; 0 if it is too small to use. */
   readonly rest: number;
 }
 
-/** The content that needs space. */
 export interface Contents {
   readonly nodes: number;
   /** Length of the longest log, and the number of its newest entries that must be visible. */
@@ -43,7 +42,7 @@ export interface Contents {
 
 /* All of these are in em. */
 
-/** Height of the indexes above the rows and of the key below them, and the gap between rows. */
+/** Height of the indexes above the rows and of the legend below them, and the gap between rows. */
 const HEAD = 2;
 const KEY = 2;
 const AIR = 0.15;
@@ -55,10 +54,7 @@ const HIGHEST_CELL = 2.8;
 /** Maximum height of a row without marks. */
 const HIGHEST_PLAIN = 4.2;
 
-/**
- * The parts of a row, from the most to the least detailed. The first stage whose rows are at least `row` high is
- * used.
- */
+/** From the most to the least detailed. The first level whose rows are at least `row` high is used. */
 const STAGES = [
   { row: 4, marks: 1.25, rule: 0.65, key: true, rest: 6 },
   { row: 3.3, marks: 1.1, rule: 0.55, key: true, rest: 0 },
@@ -150,8 +146,8 @@ function columnsIn(room: number, { entries, wanted, hasNote }: Contents): number
 }
 
 /**
- * How far to scroll the columns, in px: to the newest, or back until the entries that the sentence mentions are visible,
- * at least the last of them.
+ * In px: to the newest entry, or back until the entries that the headline mentions are visible, at least the last of
+ * them.
  */
 export function leftFor(
   told: { readonly from: number; readonly to: number } | null,
@@ -184,7 +180,6 @@ export function lengthsOf(servers: readonly Server[]): Omit<Contents, 'nodes'> {
   return { entries: longest.length, wanted: Math.max(...wanted) };
 }
 
-/** The lengths as custom properties for the style sheet. */
 export function inStyle({ name, ends, height, row, marks, cell, rule }: Layout): CSSProperties {
   const lengths = { name, ends, height, row, marks, cell, rule };
   return Object.fromEntries(

@@ -34,9 +34,8 @@ import { ChangeSteps } from '../../features/members/lazy.js';
 const SPARE = 2;
 
 /**
- * The logs of all nodes on one axis of indexes. Only the visible columns are drawn. Below the logs is room for the
- * content of `below`. If more is left, it shows the votes and the latest events, unless the cluster is seen through
- * a node's eyes.
+ * The logs of all nodes on one axis of indexes. Only the visible columns are drawn. `renderBelow` fills the room below
+ * the logs. If more is left, it shows the votes and the latest events, unless one node's view is shown.
  */
 export function LogPanel({
   below = null,

@@ -12,14 +12,13 @@ import { configurationOf } from '../../../core/raft/node.js';
 import type { Server } from '../../../core/server/server.js';
 import { appliedBy } from './applied.js';
 
-/** An entry's class, its text in the cell, and its text in a sentence. */
+/** An entry's CSS class, its text in the cell, and its description for screen readers. */
 export interface Look {
   readonly kind: string;
   readonly text: string;
   readonly told: string;
 }
 
-/** The look of each entry in a server's log. */
 export function looksOf(server: Server, moment: Moment, words: LogWords): (index: number) => Look {
   const { node } = server;
   const { isSkipped } = appliedBy(server, moment);

@@ -12,7 +12,7 @@ export function range(first: number, last: number): readonly number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
 }
 
-/** What capabilities add to a row. */
+/** The parts that capabilities add to a row. */
 export interface Additions {
   readonly lookOf?: (index: number) => Look;
   /** The word for a node that is not a voter. */

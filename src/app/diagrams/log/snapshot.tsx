@@ -22,7 +22,7 @@ interface Props {
   readonly press?: { readonly label: string; readonly act: () => void };
 }
 
-/* In em: width of a letter, and of everything in a block but its values. */
+/* In em: width of a character, and of everything in a block but its values. */
 const LETTER = 0.63;
 const FRAME = 5.5;
 
@@ -90,7 +90,7 @@ export function SnapshotBlock({ log, x, from = 0, lit = null, press }: Props) {
 /** No more cells than this move at once. */
 const MOST_LEAVING = 24;
 
-/** The entries that the snapshot has just replaced, so that they can be seen to fold, and a function to forget them. */
+/** The entries that the snapshot has just replaced, for their animation, and a function that clears them. */
 function useLeaving(log: Log) {
   const [seen, see] = useState({ now: log, before: log });
   if (seen.now !== log)

@@ -12,7 +12,7 @@ import './votes.css';
 /** Maximum number of terms in the table, counted from the newest. */
 const MOST_TERMS = 30;
 
-/** The votes and the winner of each term. `newest` limits the number of terms. */
+/** The votes and the winner of each term. */
 export function VotesByTerm({ newest = MOST_TERMS }: { readonly newest?: number }) {
   const words = useWordsOf(logWords);
   const termName = useMessages().term;
@@ -78,7 +78,7 @@ export function VotesByTerm({ newest = MOST_TERMS }: { readonly newest?: number 
   );
 }
 
-/** Where members can change, each candidate counts its votes in the sets that it goes by. */
+/** With membership changes, each candidate counts its votes in the voter sets of its own configuration. */
 function BySet({
   votes: { voters, ballots },
   columns,

@@ -8,7 +8,6 @@ type Label = keyof SpaceTimeWords['short'];
 /** Labels of a request, of a positive reply and of a negative one. */
 type Labels = readonly [request: Label, yes: Label, no: Label];
 
-/** The place of each call in the diagram. */
 const calls: {
   readonly [Path in CallPath]: {
     readonly labels: Labels;

@@ -13,7 +13,7 @@ export const Events = memo(function Events({
   onGo,
 }: {
   readonly events: readonly DrawnEvent[];
-  /** The node through whose eyes the run is shown. The events of other nodes are pale. */
+  /** The node whose view is shown. Other nodes' events are pale. */
   readonly viewer: string | null;
   readonly scale: number;
   readonly words: Words;

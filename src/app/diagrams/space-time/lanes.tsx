@@ -12,7 +12,7 @@ interface Props {
   readonly layout: LaneLayout;
   readonly window: Window;
   readonly x: (time: number) => number;
-  /** The node through whose eyes the run is shown. The lanes of other nodes are pale. */
+  /** The node whose view is shown. Other nodes' lanes are pale. */
   readonly viewer?: string | null;
 }
 
@@ -79,7 +79,7 @@ interface Shown extends Stretch {
   readonly to: number;
 }
 
-/** The stretches of a lane within a window. Each lasts until the next one begins. */
+/** Each range lasts until the next one begins. */
 export function stretchesIn(lane: Sequence<Stretch>, [start, end]: Window): readonly Shown[] {
   const shown: Shown[] = [];
   let to = end;
@@ -94,10 +94,7 @@ export function stretchesIn(lane: Sequence<Stretch>, [start, end]: Window): read
   return shown;
 }
 
-/**
- * The rest of an election timer. Its height shows the remaining time, from the moment the timer was set until it was
- * reset.
- */
+/** An election timer from the moment it was set until it was reset. The height shows the remaining time. */
 function Fuse({
   timer,
   layout,

@@ -38,7 +38,7 @@ const FULL_FUSE = 2.7;
 /** Scale of messages, compared with a large diagram. If the lanes are closer than this, messages have no glyphs. */
 export const SMALL = 0.78;
 const LEAST_PITCH = 2.6;
-/** Space below the last lane, as a share of the distance between lanes. */
+/** Space below the last lane, as a fraction of the distance between lanes. */
 const BELOW = 0.4;
 
 /** Lays out a lane for each node. The size, in px, includes the names. */
@@ -80,7 +80,6 @@ export function middleOf(
   return middles[ids.indexOf(id)] ?? null;
 }
 
-/** Px per ms. */
 export function paceOf({ width }: Layout, [from, to]: Window): number {
   return width / (to - from);
 }
@@ -96,7 +95,7 @@ export interface Fuse {
   readonly high: (time: number) => number;
 }
 
-/** The fuse of a timer up to a given time, or null if there is none. */
+/** The wedge of a timer up to a given time, or null if there is none. */
 export function fuseOf(timer: TimerStretch, layout: LaneLayout, end: number): Fuse | null {
   const { node, from, deadline } = timer;
   const to = Math.min(timer.to, deadline, end);

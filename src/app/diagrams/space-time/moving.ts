@@ -23,8 +23,8 @@ export const PAST = 3;
 const REDRAW_EVERY = 80;
 
 /**
- * Updates everything that moves on each frame. `drawn` is the window for which the picture was drawn. Once the
- * playhead leaves it, `onStep` gets the time for which to draw the next picture.
+ * Updates everything that moves on each frame. Once the playhead leaves `drawnWindow`, `onRenderTime` gets the time for
+ * which to draw the next picture.
  */
 export function useMoving(
   { sheet, past, lanes, veil, playhead }: MovingParts,

@@ -47,9 +47,9 @@ export interface Picture {
 
 /** Maximum number of messages that can be told apart. */
 const MOST_FLIGHTS = 150;
-/** The share of its path at which a lost message stops. */
+/** The fraction of its path at which a lost message stops. */
 const LOST_AT = 0.8;
-/** Height of a line and width of a letter, in em. */
+/** Height of a line and width of a character, in em. */
 const LINE_HEIGHT = 1.15;
 const LETTER = 0.51;
 const BOLD_LETTER = 0.545;
@@ -266,7 +266,7 @@ function slant({ from, to }: Line, height: number): number {
   return rise === 0 ? 0 : (Math.abs(to.x - from.x) / rise) * (height / 2);
 }
 
-/** The label of a timer is placed inside the fuse, if that is large enough. */
+/** A timer's label is placed inside its wedge, if that is large enough. */
 function labelOfTimer(
   timer: TimerStretch,
   layout: Layout,

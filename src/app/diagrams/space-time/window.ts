@@ -5,7 +5,7 @@ import type { Layout } from './layout.js';
 const READABLE = 0.314;
 /** Minimum and maximum length of the visible part, in ms. */
 const SPAN = [110, 300] as const;
-/** The share of the visible part that lies before the playhead. */
+/** The fraction of the visible part that lies before the playhead. */
 const BEFORE = 0.81;
 /** While the run plays, the picture is drawn for steps of this many ms and moved in between. */
 const STEP = 20;

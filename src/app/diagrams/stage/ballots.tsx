@@ -16,8 +16,8 @@ const GAP = 0.35;
 const DRAWN = 34;
 
 /**
- * A ballot for each voter and the number of votes, in a candidate's seat; only the number where space is short.
- * With two sets of voters, `members/labels.tsx` draws their tallies instead.
+ * A ballot for each voter and the number of votes, in a candidate's label; only the number where space is short. With
+ * two sets of voters, the members feature draws their tallies instead.
  */
 export function Ballots({
   server,

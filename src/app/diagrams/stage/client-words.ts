@@ -29,7 +29,7 @@ export function stateInWords(client: Client, time: number, words: ClientWords): 
   return error === 'not-leader' ? words[error](leader) : words[error];
 }
 
-/** The news about a client that has no line for its state: its value, or its number; null if there is neither. */
+/** For a client without room for its status: its value or its sequence number; null if there is neither. */
 export function gistOf(client: Client): string | null {
   const value = valueOf(client);
   if (value !== null) return `${value[0]}=${value[1] ?? '∅'}`;

@@ -20,10 +20,10 @@ const [LETTER, AROUND, SIGN] = [0.565, 1, 0.95];
 const [BUBBLE, WHOLE] = [1.65, 2.8];
 /** Space between the bubble and the node. */
 const DOOR = 1.7;
-/** Maximum number of places in a queue, and minimum number of letters of the first client's command. */
+/** Maximum number of places in a queue, and minimum number of characters of the first client's command. */
 const MOST = 4;
 const READABLE = 3;
-/** Maximum number of letters in a client's state. */
+/** Maximum number of characters in a client's state. */
 const STATE = 19;
 
 interface Props {
@@ -33,7 +33,7 @@ interface Props {
   readonly geometry: Geometry;
 }
 
-/** The clients of all nodes. `onAsked` reports the places that they take. */
+/** `onSpaceUsed` reports which part of each node's label the clients take. */
 export function AllClients({
   geometry,
   onAsked,
@@ -277,7 +277,7 @@ function Person({
       ) : letter !== undefined ? (
         <text y="9.3">{letter}</text>
       ) : (
-        // Without a bubble, the figure itself tells whether it has its reply.
+        // Without a bubble, the figure itself shows whether it has its reply.
         look === 'done' && <path className="tick" d={TICK} transform="translate(0,4.5)" />
       )}
     </g>

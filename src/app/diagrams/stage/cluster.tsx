@@ -25,14 +25,14 @@ import { StageInWords } from './in-words.js';
 
 const NOBODY: Asked = new Map();
 
-/** Everything but `arrange` is for clusters that go beyond Figure 2. */
+/** All props except `arrange` are for clusters with capabilities. */
 interface Props<Layout extends Geometry> {
   readonly arrange: (...room: Parameters<typeof layOut>) => Layout;
   readonly guiseOf?: (server: Server, spot: Spot, layout: Layout) => Guise;
   /** Drawn before and after everything else. */
   readonly under?: (layout: Layout) => ReactNode;
   readonly over?: (layout: Layout, asked: Asked) => ReactNode;
-  /** Replaces what a press on a node does. */
+  /** Replaces the default action of a press on a node. */
   readonly onPress?: ((id: string) => void) | undefined;
 }
 
@@ -154,7 +154,7 @@ export function Cluster<Layout extends Geometry>({
   );
 }
 
-/** Keeps an empty list, so that nothing is rendered again. */
+/** Keeps the old empty list, so that nothing is rendered again. */
 function newer(old: readonly Box[], boxes: readonly Box[]): readonly Box[] {
   return old.length + boxes.length === 0 ? old : boxes;
 }

@@ -27,7 +27,7 @@ interface Countdown {
   readonly behind: string | null;
   readonly unsure: number;
   readonly element: SVGGElement;
-  /** Writes the remaining share of the duration. */
+  /** Writes the remaining fraction of the duration. */
   readonly writeRing: (share: number) => void;
   /** Writes the remaining ms of a timer. */
   readonly writeNumber: (timer: Timer, time: number) => void;

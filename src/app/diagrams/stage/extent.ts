@@ -13,7 +13,7 @@ export interface Extent {
 const BEHIND = 0.15;
 const AHEAD = 1.15;
 /**
- * Maximum share of the lane that can stay free at an end, since the glyph's movement must remain visible; and the
+ * Maximum fraction of the lane that can stay free at an end, since the glyph's movement must remain visible; and the
  * step size of the search.
  */
 const MOST = 0.4;
@@ -56,7 +56,7 @@ export function boxOn(
 }
 
 /**
- * The part of a lane on which a glyph moves, as two shares of its length. Outside it, the glyph would cover the
+ * The part of a lane on which a glyph moves, as two fractions of its length. Outside it, the glyph would cover the
  * rings of the nodes. Null if the lane is too short for the glyph.
  */
 export function clearWay(

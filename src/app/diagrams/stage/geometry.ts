@@ -10,12 +10,11 @@ export interface Box extends Point {
   readonly height: number;
 }
 
-/** The place of a node's text, outside the ring of nodes, and the side on which the text is aligned. */
+/** The box for a node's text, outside the ring of nodes, and the side on which the text is aligned. */
 export interface Seat extends Box {
   readonly anchor: 'start' | 'middle' | 'end';
 }
 
-/** The place of a node and of its text. */
 export interface Spot extends Point {
   readonly id: NodeId;
   readonly seat: Seat | null;
@@ -23,10 +22,10 @@ export interface Spot extends Point {
   readonly size?: Pick<Geometry, 'disc' | 'ring' | 'ringWidth' | 'reach'>;
 }
 
-/** The part of each node's seat that clients take. If space is short, it is the timer's unit, or its number too. */
+/** The part of each node's label that clients take. If space is short, it is the timer's unit, or its number too. */
 export type Asked = ReadonlyMap<NodeId, 'rest' | 'unit' | 'timer'>;
 
-/** The amount of detail for which the seats have room. */
+/** The amount of detail for which the labels have room. */
 export interface Level {
   /** True if role and timer have names. If not, the role's shape and the number must do. */
   readonly names: boolean;
@@ -45,7 +44,7 @@ export interface Geometry {
   readonly height: number;
   /** The text size, on which all other lengths depend. */
   readonly em: number;
-  /** Null if there are no seats. */
+  /** Null if there are no labels. */
   readonly level: Level | null;
   /** Radius of a disc, radius of its ring (to the middle of the stroke), and width of that stroke. */
   readonly disc: number;
@@ -75,7 +74,7 @@ export function distance(box: Box, { x, y }: Point): number {
   return Math.hypot(dx, dy);
 }
 
-/** True if two boxes overlap or are closer than `apart`. */
+/** True if two boxes overlap or are closer than `margin`. */
 export function meet(a: Box, b: Box, apart = 0): boolean {
   return (
     a.x < b.x + b.width + apart &&

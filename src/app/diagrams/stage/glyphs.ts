@@ -79,7 +79,7 @@ export function drawShape(group: Group, exchange: Exchange, form: Form, em: numb
   };
 }
 
-/** Draws the request of each call. */
+/** Draws the request of each RPC. */
 type Drawings = {
   readonly [Path in CallPath]: (
     group: Group,

@@ -2,7 +2,7 @@ import { range } from 'd3';
 import { distance, meet, type Box, type Point, type Seat } from './geometry.js';
 
 /* All of these are in em. */
-/** Gap between a ring and a seat, between two seats, and at the edge. */
+/** Gap between a ring and a label, between two labels, and at the edge. */
 export const BESIDE = 0.45;
 const BETWEEN = 0.5;
 export const EDGE = 0.4;
@@ -11,7 +11,7 @@ const LANE = 1.5;
 
 type Room = Pick<Box, 'width' | 'height'>;
 
-/** The size of the places, and whether each needs a direct way to its disc. */
+/** The size of the labels, and whether each needs a straight path to its disc for a client's arrow. */
 interface Kind {
   readonly seat: readonly [width: number, height: number];
   readonly door?: true;
@@ -58,7 +58,7 @@ function mirrored(seat: Seat, width: number): Seat {
 
 /** Places to try along each side of a node: 0 is its middle, and at 1 and -1 they pass its corners. */
 const ALONG = range(-1, 1.01, 0.2);
-/** Largest distance from the middle at which there is a direct way to the disc. */
+/** Largest offset from the middle at which an arrow still reaches the disc. */
 const AT_DOOR = 0.5;
 
 /** Places around a node, starting in its direction from the middle of the ring. */

@@ -9,7 +9,7 @@ export interface Lane {
 }
 
 /* All of these are in em. */
-/** Messages keep to the right of the axis, so a request and a reply never collide. */
+/** Messages keep to the right of the link, so a request and a reply never collide. */
 const ASIDE = 0.72;
 /** Gap between a ring and the end of a link. */
 const GAP = 0.35;
@@ -21,12 +21,12 @@ const BENDS = range(0, 1.6, 0.1);
 /** Number of points on a path that are checked for overlaps with other rings. */
 const LOOKS = 20;
 
-/** The axis between two nodes, from rim to rim. The link is drawn on it. */
+/** Runs from rim to rim. The link is drawn on it. */
 export function axisBetween(geometry: Geometry, a: Point, b: Point): Lane {
   return between(geometry, a, b, 0);
 }
 
-/** The path of a message, beside the axis. */
+/** The path of a message, beside the link. */
 export function laneBetween(geometry: Geometry, from: Point, to: Point): Lane {
   return between(geometry, from, to, ASIDE * geometry.em);
 }
@@ -51,7 +51,7 @@ function between(geometry: Geometry, a: Point, b: Point, aside: number): Lane {
   };
 }
 
-/** A path that would cross a third node bends inwards around it, never outwards, where the seats are. */
+/** A path that would cross a third node bends inwards around it, never outwards, where the labels are. */
 function bendBetween({ spots, centre, reach, em }: Geometry, a: Point, b: Point): number {
   const others = spots.filter((spot) => !isAt(spot, a) && !isAt(spot, b));
   const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
@@ -75,7 +75,7 @@ export function direction(a: Point, b: Point): Point {
   return { x: (b.x - a.x) / length, y: (b.y - a.y) / length };
 }
 
-/** The point at a share `t` of the lane, and the direction of travel there in degrees. */
+/** The point at a fraction `t` of the lane, and the direction of travel there in degrees. */
 export function pointOn(
   { from, control, to }: Lane,
   t: number,
@@ -90,7 +90,7 @@ export function pointOn(
   };
 }
 
-/** The first part of a lane, up to a share `t`, as SVG path data. */
+/** The first part of a lane, up to a fraction `t`, as SVG path data. */
 export function pathTo({ from, control, to }: Lane, t: number): string {
   const mid = { x: from.x + (control.x - from.x) * t, y: from.y + (control.y - from.y) * t };
   const end = pointOn({ from, control, to }, t);

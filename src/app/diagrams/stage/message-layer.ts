@@ -21,7 +21,6 @@ export interface Surroundings {
   readonly words: Messages;
   /** The space that walls take. */
   readonly walls: readonly Box[];
-  /** True if a node has a client beside it. */
   readonly isAsked: (id: string) => boolean;
   /** Flights shorter than this, in simulated ms, would end before a frame could show them. */
   readonly shortest: () => number;
@@ -99,7 +98,7 @@ function focusOn(node: string): void {
   document.querySelector<SVGElement>(`[data-node="${node}"]`)?.focus();
 }
 
-/** The space of the nodes' text: the lines of a node, or its whole seat if it has clients or ballots. */
+/** The space of the nodes' text: the lines of a node, or its whole label if it has clients or ballots. */
 function wordsIn({ servers }: World, { geometry, isAsked }: Surroundings): readonly Box[] {
   return geometry.spots.flatMap((spot, i) => {
     const isFull = servers[i]?.node.candidacy != null || isAsked(spot.id);
@@ -113,8 +112,8 @@ function aboutIn({ event }: World): number | null {
 }
 
 /**
- * The selected message comes first, then the one that the sentence is about. Heartbeats come last. Within each
- * group, the newest is first.
+ * The selected message comes first, then the one that the headline is about. Heartbeats come last. Within each group,
+ * the newest is first.
  */
 function byWeight(selected: number | null, about: number | null) {
   const weightOf = ({ exchange }: Flight) =>
@@ -167,14 +166,14 @@ function enter(root: SVGGElement, flight: Flight, around: Surroundings): Drawn {
   return { flight, element: elementOf(group), move: moverOf(group, flight, geometry, walls) };
 }
 
-/** The share of its path that a message has covered. A held message has reached the end. */
+/** The fraction of its path that a message has covered. A held message has reached the end. */
 function wayOf({ exchange, sentAt, arrivesAt }: Flight, time: number): number {
   if (exchange.held || arrivesAt <= sentAt) return 1;
   return Math.min(1, Math.max(0, (time - sentAt) / (arrivesAt - sentAt)));
 }
 
 /**
- * The position of a message in the row on its path, as a share; the first to arrive is in front. 1 for a lost
+ * The position of a message in the row on its path, as a fraction; the first to arrive is in front. 1 for a lost
  * message.
  */
 function placeInRow({ exchange, from, to, key }: Flight, drawn: readonly Drawn[]): number {

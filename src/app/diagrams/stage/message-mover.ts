@@ -6,7 +6,7 @@ import { meet, type Box, type Geometry, type Point } from './geometry.js';
 import { drawShape, elementOf, markerIn, type Form, type Group, type Shape } from './glyphs.js';
 import { listed, pointOn, pointsTo, round } from './lanes.js';
 
-/** A lost message stops at this share of its path at the latest. */
+/** A lost message stops at this fraction of its path at the latest. */
 const LOST_AT = 0.6;
 /**
  * Height of the area in which a message can be pressed, in em above and below its middle. It is never smaller than a
@@ -22,7 +22,9 @@ const FORMS: readonly Form[] = ['whole', 'small', 'bead'];
 /** The part of the path on which messages show if two nodes almost touch. */
 const CROWDED = [0.4, 0.6] as const;
 
-/** Moves a message to a share of its path, in the most detailed form that fits there, and marks that space as taken. */
+/**
+ * Moves a message to a fraction of its path, in the most detailed form that fits there, and marks that space as taken.
+ */
 export type Move = (way: number, taken: Box[]) => void;
 
 /**
@@ -106,7 +108,7 @@ function around({ x, y }: Point, reach: number): Box {
   return { x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach };
 }
 
-/** The last share of the path for which a condition holds. */
+/** The last fraction of the path for which a condition holds. */
 function lastWhere(holds: (share: number) => boolean): number {
   const shares = range(0, LOST_AT, 0.02);
   const over = shares.findIndex((share) => !holds(share));

@@ -3,7 +3,7 @@ import { verbWords } from '../../../i18n/catalogs/verbs.js';
 import { arrivalOf, type Exchange } from '../../../core/simulation/exchange.js';
 import { endsOf, saysYes } from './message-words.js';
 
-/** Where the language files have the verbs for each call. */
+/** The key of each RPC's verbs in the language files. */
 const VERBS = {
   '/request_vote': 'vote',
   '/append_entries': 'append',

@@ -14,11 +14,10 @@ interface Wording<Request, Reply> {
   /** The meaning of the request and of its reply. */
   readonly request: (words: Words, request: Request) => string;
   readonly reply: (words: Words, reply: Reply, request: Request) => string;
-  /** The field of the reply that says yes or no. Without one, its status or its term does. */
+  /** The reply's field that says yes or no. Without one, the status or the term decides. */
   readonly says?: keyof Reply & string;
 }
 
-/** The words for each call. */
 const wordings: {
   readonly [Path in CallPath]: Wording<Calls[Path]['request'], Calls[Path]['reply']>;
 } = {

@@ -19,7 +19,7 @@ export const Moving = memo(function Moving({
   /** The space that walls take. */
   readonly walls: readonly Box[];
   readonly asked: Asked;
-  /** The node through whose eyes the cluster is shown. It knows neither the others' timers nor messages in flight. */
+  /** The node whose view is shown. It knows neither the others' timers nor their messages in flight. */
   readonly viewer: string | null;
 }) {
   const { raftarium, frames } = useApp();

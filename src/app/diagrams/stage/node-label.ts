@@ -27,7 +27,7 @@ const NUMBER = 5.1;
 /** Space between the lines and their neighbours. */
 const AIR = 0.15;
 
-/** The lines of a node's seat, or null if it has none. The lines nearest to the node are always present. */
+/** The lines of a node's label, or null if it has none. The lines nearest to the node are always present. */
 export function linesOf(spot: Spot, { em, level }: Geometry): Lines | null {
   const { seat } = spot;
   if (seat === null || level === null) return null;

@@ -10,15 +10,13 @@ import { textWidth } from '../../ui/text-width.js';
 import type { Asked, Geometry, Spot } from './geometry.js';
 import { linesOf, type Start } from './node-label.js';
 
-/** What a capability changes about the look of a node. */
+/** The changes that a capability makes to a node's appearance. */
 export interface Guise {
-  /** More CSS classes. */
   readonly kind?: string;
   /** Replaces the name of its role. */
   readonly name?: string;
   /** Replaces the remaining time. */
   readonly note?: ReactNode;
-  /** More about it, for screen readers. */
   readonly told?: string;
   /** Replaces the crown, in the same units. */
   readonly crown?: ReactNode;
@@ -36,7 +34,7 @@ interface Props extends Guise {
   readonly onSelect: (id: string) => void;
 }
 
-/** A node's disc, and its role in the seat. The frame loop draws its countdown. */
+/** A node's disc, and its role in the label. The frame loop draws its countdown. */
 export const NodeDisc = memo(function NodeDisc(props: Props) {
   const { server, spot, selected, words, kind = '', told, onSelect } = props;
   const onKeyDown = (event: KeyboardEvent) => {
@@ -79,7 +77,7 @@ const HALO = 0.4;
 /** Number of dashes in a candidate's rim. */
 const DASHES = 16;
 
-/** The shape shows the role, and the colour shows the term. The seat repeats the role. */
+/** The shape shows the role, and the colour shows the term. The label repeats the role. */
 export function NodeShape(props: Omit<Props, 'onSelect' | 'selected'>) {
   return (
     <>

@@ -16,12 +16,12 @@ export interface Place extends Point {
 
 type Room = Pick<Box, 'width' | 'height'>;
 
-/** A possible look of the diagram. */
+/** One level of detail, with the space that it needs. */
 export interface Look {
-  /** The content of the seats, and their width and height. */
+  /** The content of the labels, and their width and height. */
   readonly level: Level | null;
   readonly seat: readonly [width: number, height: number];
-  /** True if a client's line leads from the seat to the disc beside it. */
+  /** True if a client's line leads from the label to the disc beside it. */
   readonly door?: true;
   /** Minimum radius of a disc. */
   readonly disc: number;
@@ -69,8 +69,8 @@ const largest = (nodes: number) => (nodes <= 3 ? 3.5 : nodes <= 5 ? 3 : 2.4);
 const known = new Map<string, Places>();
 
 /**
- * Places for a number of nodes in a given space. The nodes stand on a convex ring, with messages inside and a seat
- * for each node outside. The result has the most detailed seats that fit, and is always the same for the same input.
+ * Places for a number of nodes in a given space. The nodes stand on a convex ring, with messages inside and a label for
+ * each node outside. The result has the most detailed labels that fit, and is always the same for the same input.
  */
 export function placesIn(nodes: number, width: number, height: number): Places {
   const name = `${nodes} in ${width} × ${height}`;
@@ -100,7 +100,7 @@ function search(nodes: number, room: Room): Places {
   return squeezed(nodes, room);
 }
 
-/** For a space without room for seats: the nodes, as large as possible. */
+/** For a space without room for labels: the nodes, as large as possible. */
 function squeezed(nodes: number, { width, height }: Room): Places {
   const disc = Math.min(width, height) / (nodes + 3);
   const [ring = []] = ringsIn(nodes, { width, height }, disc, LOOKS.at(-1)!);
@@ -116,7 +116,7 @@ function directions(nodes: number): readonly Point[] {
   });
 }
 
-/** Rings that leave space around them: for no seats, for seats at the corners, and for full seats. */
+/** Rings that leave space around them: for no labels, for labels at the corners, and for full labels. */
 function ringsIn(
   nodes: number,
   { width, height }: Room,

@@ -16,7 +16,7 @@ export function beadSize(ringWidth: number): number {
   return ringWidth * 0.78;
 }
 
-/** Share of an election timer below which it is marked as about to expire. */
+/** Fraction of an election timer below which it is marked as about to expire. */
 export const ABOUT_TO_FIRE = 0.15;
 
 /**
@@ -49,12 +49,12 @@ export function shortTimeLeft(timer: Timer, time: number): string {
   return [least, most].map((tenths) => (tenths / 10).toFixed(1)).join('–');
 }
 
-/** The share of a timer in which it can expire at any time. */
+/** The fraction of a timer in which it can expire at any time. */
 export function unsureShare({ duration, unsure = 0 }: Timer): number {
   return unsure / duration;
 }
 
-/** The remaining share of a timer, from 0 to 1. */
+/** The remaining fraction of a timer, from 0 to 1. */
 export function shareLeft({ deadline, duration }: Timer, time: number): number {
   return duration === 0 ? 0 : Math.max(0, Math.min(1, (deadline - time) / duration));
 }

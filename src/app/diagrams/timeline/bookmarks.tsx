@@ -7,7 +7,7 @@ import { scaleFor, spread } from './layout.js';
 import { windowOf } from './window.js';
 import './bookmarks.css';
 
-/** Width of a letter with its brackets, in em; and the width for a fingertip, in px, if there is room. */
+/** Width of a character with its brackets, in em; and the width for a fingertip, in px, if there is room. */
 const [WIDTH, TIP] = [1.75, 44];
 
 /**

@@ -26,7 +26,7 @@ interface Picture {
    */
   readonly ahead: number;
   readonly courses: readonly Course[];
-  /** When a violation stopped the run, in ms; null if none has. */
+  /** The time of the first violation, in ms; null if there is none. */
   readonly stopped: number | null;
   readonly scale: TimeScale;
   readonly layout: Layout;

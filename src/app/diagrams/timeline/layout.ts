@@ -16,10 +16,7 @@ export function spanOf(time: number): number {
   return Math.ceil(span / 100) * 100;
 }
 
-/**
- * The scale for a part of the run, in ms, that starts at `left`, in px. D3's scales would add code for colours and
- * number formats, and the page would open later.
- */
+/** The scale for a time window in ms, drawn from `left` in px. */
 export function scaleFor(
   [from, to]: readonly [number, number],
   left: number,

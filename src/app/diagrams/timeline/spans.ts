@@ -8,7 +8,7 @@ import type { TimeScale } from './layout.js';
  * run: if several things fall on one pixel, a binary search finds those of the next pixel.
  */
 
-/** A stretch of the picture in px, and its content. */
+/** A horizontal range in px, and the item that it shows. */
 export interface Span<T> {
   readonly item: T;
   readonly x: number;
@@ -18,12 +18,12 @@ export interface Span<T> {
 /** The left and right edge of a drawing, in px. */
 export type Edges = readonly [left: number, right: number];
 
-/** If more stretches than this fall on one pixel, the rest is ignored. */
+/** If more ranges than this fall on one pixel, the rest is ignored. */
 const CROWD = 64;
 
 /**
- * The stretches between two edges, from left to right. Each lasts until the next one begins, and the last one lasts
- * until `end`. If several share a pixel, the strongest shows.
+ * The ranges between two edges, from left to right. Each lasts until the next one begins, and the last one until `end`.
+ * If several share a pixel, the one with the highest priority shows.
  */
 export function spansOf<T extends { readonly from: number }>(
   stretches: Sequence<T>,
@@ -58,8 +58,8 @@ export function spansOf<T extends { readonly from: number }>(
 }
 
 /**
- * The strongest stretch that ends before a time, starting from a position, and the first stretch that does not. If
- * two are equally strong, the first one wins.
+ * Starting at an index, finds the range with the highest priority that ends before a time, and the index of the first
+ * range that does not. In a tie, the first one wins.
  */
 function strongest<T extends { readonly from: number }>(
   stretches: Sequence<T>,

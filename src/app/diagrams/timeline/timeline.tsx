@@ -178,7 +178,7 @@ export function TimelineView() {
     const { scale, x, y } = placeOf(event);
     if (pressed.current !== null && Math.abs(x - pressed.current.x) < DRAG) return;
     pressed.current = null;
-    // A thumb drifts, so it keeps its hold wherever it goes.
+    // A thumb drifts upwards, so touch never opens the space-time diagram.
     if (event.pointerType === 'touch' || y > -PULL * textSize) {
       raftarium.seekTime(scale.invert(x));
       return;
@@ -239,7 +239,7 @@ export function TimelineView() {
 }
 
 /**
- * Whether the playhead extends the run. A run that is paused or was stopped shows flags and steps beyond the
+ * True if the playhead is at the end of a playing run. A paused or stopped run shows flags and steps beyond the
  * playhead.
  */
 function grows({ playing, branch: { tip } }: State, time: number): boolean {

@@ -28,7 +28,7 @@ export function zoom(raftarium: Raftarium, factor: number, around?: number): voi
   raftarium.look(within(start, width, whole));
 }
 
-/** Moves the visible part by a share of its length. */
+/** Moves the visible part by a fraction of its length. */
 export function pan(raftarium: Raftarium, share: number): void {
   const { end, window } = seen(raftarium);
   const width = window[1] - window[0];

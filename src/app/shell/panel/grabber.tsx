@@ -5,7 +5,10 @@ import './grabber.css';
 /** Minimum distance of a swipe, in px. */
 const SWIPE = 12;
 
-/** On a narrow page, pulls the open panel or sheet up over the cluster, or swipes it away. A press does the former. */
+/**
+ * On a narrow page, a click or a swipe up expands the open panel or sheet over the cluster. A swipe down shrinks or
+ * closes it.
+ */
 export function Grabber() {
   const words = useMessages().sheets;
   const { raftarium } = useApp();

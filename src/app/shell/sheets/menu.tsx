@@ -29,7 +29,7 @@ export function MenuSheet() {
   const { raftarium } = useApp();
   const watched = useWatched();
   const presenting = useSlice((state) => state.presenting);
-  // The lecturer's window lists the class already.
+  // The presenter window already lists the lecture's items.
   const isClass = useSlice(({ lecture, desk }) => lecture !== null && desk === null);
   const fold = useWordsOf(foldWords);
   const { inMenu } = useWordsOf(whichRaftWords);

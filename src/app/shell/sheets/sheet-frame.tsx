@@ -36,7 +36,7 @@ export function Unfolded({ sheet }: { readonly sheet: Sheet }) {
   const { raftarium } = useApp();
   const section = useRef<HTMLElement>(null);
   useEffect(() => keepPlace(section.current, raftarium), [raftarium]);
-  // A clicker's black screen is a letter, too.
+  // No type-ahead in presenter mode, where a clicker sends "b" to blank the screen.
   const isList = useSlice(({ presenting }) => !presenting && LISTS.includes(sheet));
   useEffect(() => {
     const list = isList ? section.current : null;
@@ -80,7 +80,9 @@ export function Unfolded({ sheet }: { readonly sheet: Sheet }) {
   );
 }
 
-/** Whether an element is scrolled out of its parent. Phones draw no scroll bar that would say so. */
+/**
+ * Returns a ref, and whether its element is scrolled out of its parent. Phones draw no scroll bar that would show this.
+ */
 function useIsOutOfView() {
   const element = useRef<HTMLDivElement>(null);
   const [isOut, setOut] = useState(false);

@@ -23,7 +23,7 @@ export type AttachProblem =
 export interface RealNode {
   readonly id: NodeId;
   readonly origin: string;
-  /** Its own description; null until it has replied. */
+  /** The node's reply to `GET /state`; null until it has replied. */
   readonly met: Introduction | null;
 }
 
@@ -65,7 +65,7 @@ function originOf(text: string): string | null {
   return href === `${origin}/` ? origin : null;
 }
 
-/** The result of `introduce`. */
+/** Null if the address did not reply, undefined if it is not a node. */
 type Answer = Introduction | null | undefined;
 
 /** The nodes of a cluster by name: those that replied, and the others that they know. */
@@ -83,7 +83,7 @@ export function nodesAt(
       nodes.set(id, { id, origin, met: null });
     }
   }
-  // Where members change, the others may not know a node yet, or no longer.
+  // With membership changes, the other nodes may not list this one yet, or not anymore.
   const isOpen = answers.every((answer) => answer == null || answer.configuration !== undefined);
   const met = new Map<string, string>();
   for (const [i, answer] of answers.entries()) {

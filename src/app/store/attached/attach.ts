@@ -10,8 +10,8 @@ import { permissionFor } from './permission.js';
 const FIRST_SIGHT = 10_000;
 
 /**
- * Attaches the page to the real nodes at these addresses, and to the others that they know. If that fails, it
- * returns the reason, and the page stays as it is. `onAsked` is called if the browser asks for permission first.
+ * Attaches the page to the real nodes at these addresses, and to their peers. If that fails, it returns the reason, and
+ * the page stays as it is.
  */
 export async function attach(
   raftarium: Raftarium,

@@ -24,7 +24,7 @@ export type Notice =
   | {
       readonly kind: 'no-restart' | 'no-faults' | 'no-answer' | 'refused' | 'unfinished';
       readonly node: NodeId;
-      /** The node's own words, in English. */
+      /** The node's error message, in English. */
       readonly reason?: string;
     };
 
@@ -57,7 +57,7 @@ export class Attachment implements Watched {
   readonly #timer: ReturnType<typeof setInterval>;
   #grownTo;
   #closed = false;
-  /** When the page last looked for new members, by its own clock. */
+  /** A `performance.now()` time. */
   #lookedAt = -Infinity;
 
   constructor(raftarium: Raftarium, nodes: readonly RealNode[], settings: Settings) {
@@ -174,7 +174,7 @@ export class Attachment implements Watched {
     this.tell({ kind: 'only-simulated' });
   }
 
-  /** Shows a message to the user; null closes it. */
+  /** Null closes the notice. */
   tell(notice: Notice | null): void {
     this.view.setState({ notice });
   }
@@ -187,7 +187,7 @@ export class Attachment implements Watched {
     this.#raftarium.grown();
   }
 
-  /** The node with this name, or the leader. Tells the user if there is none. */
+  /** The node with this name, or the leader. Shows a notice if there is none. */
   #receiver(to: NodeId): RealNode | undefined {
     const { world } = this.#raftarium.playhead().moment;
     const there = this.#find(to === LEADER ? leaderOf(world)?.id : to);
@@ -202,7 +202,7 @@ export class Attachment implements Watched {
     if (!this.#closed && answer?.status !== 200) this.tell(noticeOf(answer, there.id));
   }
 
-  /** The leader knows where its members are, and gets the addresses of all other nodes. */
+  /** The leader knows its members' addresses, so only those of the other nodes are sent. */
   #reconfigure({
     to = LEADER,
     voters,
@@ -232,7 +232,7 @@ export class Attachment implements Watched {
       answer === null
         ? ({ failure: 'connection-reset' } as const)
         : clientAnswer(readAnswer(answer.body));
-    // It appears once the page has reached that moment.
+    // The live view lags by this delay, so the reply must not appear earlier.
     await new Promise((resolve) => {
       setTimeout(resolve, DELAY);
     });
@@ -258,10 +258,9 @@ export class Attachment implements Watched {
 /** The page's own request has no exchange number in the run. */
 const NO_CALL = -1;
 
-/** The address of a member of etcd outlives its process, so it can also start it. */
+/** An etcd member's address outlives its process, so the page can also restart it. */
 const isEtcd = ({ met }: RealNode) => met?.etcd !== undefined;
 
-/** The reason why a node has not carried out a call. */
 function noticeOf(answer: Awaited<ReturnType<typeof post>>, node: NodeId): Notice {
   if (answer === null) return { kind: 'no-answer', node };
   if (answer.status === 404) return { kind: 'only-simulated' };

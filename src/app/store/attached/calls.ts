@@ -1,6 +1,5 @@
 import { readIntroduction, type Introduction } from '../../../external/live/parse-events.js';
 
-/** Timeout for a reply, in ms. */
 const PATIENCE = 1500;
 
 /** Ends a call that takes too long. The time does not count while the browser asks the user for permission. */
@@ -12,7 +11,7 @@ function patience(permission: PermissionStatus | null): AbortSignal {
   return controller.signal;
 }
 
-/** Asks a process for its description. Null if it does not reply, undefined if it is not a node. */
+/** Null if the address does not reply, undefined if it is not a node. */
 export async function introduce(
   origin: string,
   permission: PermissionStatus | null = null,
@@ -27,7 +26,7 @@ export async function introduce(
   }
 }
 
-/** The reply to a POST request, or null. */
+/** Null if the request fails. */
 export async function post(
   url: string,
   body: object,

@@ -9,7 +9,6 @@ const AGAIN = 500;
 /** After this many ms without data, the page checks whether the process still exists. */
 const SILENCE = 1500;
 
-/** Receives news about a process. */
 export interface Listener {
   /** The process replied and described itself. */
   readonly onMet: (introduction: Introduction) => void;
@@ -25,13 +24,13 @@ export class Connection {
   readonly #listener: Listener;
   #events: EventSource | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The last step received: the run of the process, and the number of the step. */
+  /** The boot ID and sequence number of the last step received. */
   #boot = '';
   /** Null if it is unknown, for example after invalid data. */
   #seq: number | null = null;
   #closed = false;
 
-  /** `met` is the process's own description, if it has just sent it. */
+  /** Pass `info` if the node has just sent it, to save a request. */
   constructor(id: NodeId, origin: string, listener: Listener, met: Introduction | null) {
     this.#id = id;
     this.#origin = origin;

@@ -6,7 +6,7 @@ import type { Observation, Observed } from '../../../core/server/event-stream.js
 /** Limit for the kept steps. The older half becomes a snapshot when it is reached. */
 const MOST_KEPT = 60_000;
 
-/** The last of a node's older steps, with its whole log, and the input that names its capabilities. */
+/** A node's older steps, reduced to the last one, the full log, and the input that names its capabilities. */
 interface Condensed {
   readonly step: Observation;
   readonly log: Log;
@@ -47,7 +47,6 @@ export class Recording {
   }
 }
 
-/** A step as the whole state after it. */
 function asSnapshot({ step, log, input }: Condensed): Observation {
   const { length, start, snapshot } = log;
   const whole = {
