@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import type { Introduction } from '../../../src/external/live/parse-events.js';
 import { leadsAway, nodesAt, readAddresses } from '../../../src/app/store/attached/addresses.js';
 
-describe('Addresses of nodes', () => {
+describe('Parsing node addresses', () => {
   it.each([
-    ['as the cluster prints them', 'http://127.0.0.1:7001,http://127.0.0.1:7002'],
+    ['as the cluster command prints them', 'http://127.0.0.1:7001,http://127.0.0.1:7002'],
     ['without their scheme', '127.0.0.1:7001, 127.0.0.1:7002'],
-    ['with blanks between, and slashes', ' http://127.0.0.1:7001/  http://127.0.0.1:7002/ '],
-    ['twice', '127.0.0.1:7001 127.0.0.1:7002 http://127.0.0.1:7001'],
-  ])('are read %s', (_, text) => {
+    ['with spaces and trailing slashes', ' http://127.0.0.1:7001/  http://127.0.0.1:7002/ '],
+    ['with duplicates', '127.0.0.1:7001 127.0.0.1:7002 http://127.0.0.1:7001'],
+  ])('accepts addresses %s', (_, text) => {
     expect(readAddresses(text)).toEqual({
       origins: ['http://127.0.0.1:7001', 'http://127.0.0.1:7002'],
     });
   });
 
-  it('may be names, and [::1]', () => {
+  it('accepts host names and IPv6 addresses', () => {
     expect(readAddresses('localhost:7001 [::1]:7002 https://node.example')).toEqual({
       origins: ['http://localhost:7001', 'http://[::1]:7002', 'https://node.example'],
     });
@@ -28,7 +28,7 @@ describe('Addresses of nodes', () => {
     ['https://node.example', true],
     ['127.0.0.1.node.example:7001', true],
     ['localhost.example:7001', true],
-  ])('lead away from this computer, or not: %s', (text, away) => {
+  ])('detects whether “%s” contains a remote address', (text, away) => {
     expect(leadsAway(text)).toBe(away);
   });
 
@@ -42,11 +42,11 @@ describe('Addresses of nodes', () => {
     ['http://a:b@127.0.0.1:7001', { kind: 'bad-address', text: 'http://a:b@127.0.0.1:7001' }],
     ['javascript:alert(1)', { kind: 'bad-address', text: 'javascript:alert(1)' }],
     ['ftp://127.0.0.1:21', { kind: 'bad-address', text: 'ftp://127.0.0.1:21' }],
-  ])('are refused where they are none: “%s”', (text, problem) => {
+  ])('rejects “%s”, which is not a list of addresses', (text, problem) => {
     expect(readAddresses(text)).toEqual(problem);
   });
 
-  it('are refused where there are more than can be shown', () => {
+  it('rejects more addresses than the page can show', () => {
     const text = Array.from({ length: 10 }, (_, i) => `127.0.0.1:700${i}`).join(' ');
     expect(readAddresses(text)).toEqual({ kind: 'too-many', most: 9 });
   });
@@ -69,8 +69,8 @@ function introduction(id: string, peers = ids): Introduction {
   };
 }
 
-describe('The nodes at some addresses', () => {
-  it('are those that answer, in the order of their names', () => {
+describe('Resolving the nodes of a cluster', () => {
+  it('lists the nodes that replied, sorted by name', () => {
     const found = nodesAt(
       [origin(2), origin(1), origin(3)],
       ['S2', 'S1', 'S3'].map((id) => introduction(id)),
@@ -80,7 +80,7 @@ describe('The nodes at some addresses', () => {
     });
   });
 
-  it('and those that they know: one address is enough', () => {
+  it('finds all peers from a single address', () => {
     expect(nodesAt([origin(2)], [introduction('S2')])).toMatchObject({
       nodes: [
         { id: 'S1', origin: origin(1), met: null },
@@ -90,22 +90,22 @@ describe('The nodes at some addresses', () => {
     });
   });
 
-  it('and those that do not answer, by the name that the others have for them', () => {
+  it('names a node that does not reply as its peers do', () => {
     expect(nodesAt([origin(1), origin(2)], [null, introduction('S2')])).toMatchObject({
       nodes: [{ id: 'S1', origin: origin(1), met: null }, { id: 'S2' }, { id: 'S3' }],
     });
   });
 
   it.each([
-    ['nobody answers', [origin(1)], [null], { kind: 'nobody-answers' }],
+    ['no node replies', [origin(1)], [null], { kind: 'nobody-answers' }],
     [
-      'something else answers',
+      'a server replies that is not a node',
       [origin(1), origin(5)],
       [introduction('S1'), undefined],
       { kind: 'no-node', address: origin(5) },
     ],
     [
-      'two answer by one name',
+      'two nodes have the same name',
       [origin(1), 'http://localhost:7001'],
       [introduction('S1'), introduction('S1')],
       { kind: 'same-node', id: 'S1', addresses: [origin(1), 'http://localhost:7001'] },
@@ -117,12 +117,12 @@ describe('The nodes at some addresses', () => {
       { kind: 'stranger', address: origin(4) },
     ],
     [
-      'nobody is there, and none of the others knows of anybody',
+      'an address does not reply and no node lists it as a peer',
       [origin(1), origin(8)],
       [introduction('S1'), null],
       { kind: 'stranger', address: origin(8) },
     ],
-  ])('are refused where %s', (_, origins, answers, problem) => {
+  ])('fails when %s', (_, origins, answers, problem) => {
     expect(nodesAt(origins, answers)).toEqual(problem);
   });
 });

@@ -4,7 +4,7 @@ import type { Command } from '../../../src/core/simulation/command.js';
 import { command, led, pass } from '../../support/moments.js';
 import { looksTheSame, sameButTimers } from '../../../src/app/store/equal-ignoring-timers.js';
 
-describe('A panel that draws a node is drawn anew', () => {
+describe('Comparing a node’s props while ignoring timers', () => {
   const node = emptyNode('S1', ['S2', 'S3']);
   const server = { id: 'S1', status: 'up', node };
   const led = {
@@ -16,7 +16,7 @@ describe('A panel that draws a node is drawn anew', () => {
     server: { ...server, node: { ...draftOf(node), ...changed } },
   });
 
-  it('not when only a timer was set: the frame loop draws what is left of it', () => {
+  it('finds them equal when only a timer changed', () => {
     const later = { deadline: 900, duration: 300 };
     expect(sameButTimers({ server }, withNode({ electionTimer: later }))).toBe(true);
     const beating = { ...led, heartbeatTimer: later };
@@ -25,7 +25,7 @@ describe('A panel that draws a node is drawn anew', () => {
     );
   });
 
-  it('when its term, its log, its progress or its role is another one', () => {
+  it('finds them different when the term, log, role or matchIndex changed', () => {
     expect(sameButTimers({ server }, withNode({ currentTerm: 1 }))).toBe(false);
     expect(
       sameButTimers({ server }, withNode({ log: node.log.append({ term: 1, command: '' }) })),
@@ -37,16 +37,16 @@ describe('A panel that draws a node is drawn anew', () => {
     );
   });
 
-  it('when it is given something else, more or less', () => {
+  it('finds them different when another prop is changed or added', () => {
     expect(sameButTimers({ server, cell: 98 }, { server, cell: 72 })).toBe(false);
     expect(sameButTimers<object>({ server }, { server, children: 'a mark' })).toBe(false);
   });
 });
 
-describe('A panel that draws the cluster is drawn anew', () => {
+describe('Comparing worlds while ignoring timers', () => {
   const before = pass(led(), 50);
 
-  it('not for heartbeats: they set timers and put messages on the wire', () => {
+  it('finds them equal when only heartbeats were exchanged', () => {
     const later = pass(before, 1000);
     expect(later.world.events).toBeGreaterThan(before.world.events + 40);
     expect(later.world.exchanges).not.toBe(before.world.exchanges);
@@ -66,7 +66,10 @@ describe('A panel that draws the cluster is drawn anew', () => {
     { do: 'cluster', nodes: 5, preset: 'figure-2' },
   ];
 
-  it.each(deeds.map((deed) => [deed.do, deed] as const))('after %s', (_, deed) => {
-    expect(looksTheSame(before.world, command(before, deed).world)).toBe(false);
-  });
+  it.each(deeds.map((deed) => [deed.do, deed] as const))(
+    'finds them different after the command %s',
+    (_, deed) => {
+      expect(looksTheSame(before.world, command(before, deed).world)).toBe(false);
+    },
+  );
 });

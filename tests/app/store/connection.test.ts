@@ -51,8 +51,8 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-describe('A connection to a process', () => {
-  it('asks for the whole state after a step that makes no sense, and gives up where that makes none', () => {
+describe('The connection to a real node', () => {
+  it('requests the full state after an invalid step, and disconnects when that is invalid too', () => {
     const heard: number[] = [];
     let gone = 0;
     const listener = {

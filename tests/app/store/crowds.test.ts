@@ -4,11 +4,10 @@ import { createRaftarium } from '../../../src/app/store/store.js';
 import { EtcdTrace } from '../../support/etcd-trace.js';
 import { preferences } from '../../support/preferences.js';
 
-/** The reasons why these lines are not shown. */
 const problems = (text: string) =>
   openTraces(createRaftarium({ seed: 1 }, preferences), [{ name: 'a', text }]);
 
-it('judges a run with more servers than can be drawn', async () => {
+it('Opening a trace with too many servers to draw still reports its wrong steps', async () => {
   const trace = new EtcdTrace();
   for (let node = 1; node <= 10; node++) trace.event('InitState', node);
   const many = { kind: 'too-many-servers', count: 10, most: 9 };

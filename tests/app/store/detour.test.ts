@@ -36,7 +36,7 @@ const step = (raftarium: Raftarium, times: number, direction: 1 | -1 = 1) => {
 describe('A detour', () => {
   const ways = {
     Escape: (raftarium: Raftarium) => leave(raftarium),
-    'steps back beyond its start': (raftarium: Raftarium) => {
+    'a step back past its start': (raftarium: Raftarium) => {
       while (raftarium.branch().parent !== null) raftarium.stepOver(-1);
     },
   };
@@ -45,7 +45,7 @@ describe('A detour', () => {
     Object.entries(ways).map(([way, goBack]) => ({ run, open, way, goBack })),
   );
 
-  it.each(all)('from $run ends by $way, and the run continues as before', ({ open, goBack }) => {
+  it.each(all)('from $run ends with $way, and the run continues unchanged', ({ open, goBack }) => {
     const [raftarium, other] = [open(), open()];
     step(raftarium, 4);
     // Between two events
@@ -66,7 +66,7 @@ describe('A detour', () => {
     expect(raftarium.run().branches.map(({ actions }) => actions.length)).toEqual([0, 2]);
   });
 
-  it('in the past of your own run leads back to the moment where it began', () => {
+  it('from the past of the user’s own run returns to its start on Escape', () => {
     const raftarium = own();
     step(raftarium, 4);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
@@ -82,7 +82,7 @@ describe('A detour', () => {
     expect(place(raftarium)).toEqual(before);
   });
 
-  it('keeps its way back while another run is open', () => {
+  it('can still be ended after switching to another run and back', () => {
     const raftarium = scenario();
     step(raftarium, 4);
     const before = place(raftarium);

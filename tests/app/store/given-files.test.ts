@@ -19,21 +19,24 @@ async function given(name: string, bytes: string | Uint8Array<ArrayBuffer>) {
 }
 
 const PACKINGS = {
-  'as PowerShell saves it': (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
-  'packed with gzip': (text: string) => gzipSync(text),
+  'in UTF-16, as PowerShell saves it': (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
+  'compressed with gzip': (text: string) => gzipSync(text),
 };
 
-describe.each(Object.entries(PACKINGS))('a file %s opens on the page', (_, pack) => {
+describe.each(Object.entries(PACKINGS))('A file %s', (_, pack) => {
   const packed = (text: string) => new Uint8Array(pack(text));
 
-  it('where it is a trace', async () => {
+  it('opens as a trace', async () => {
     const { isOpen, raftarium } = await given('run.ndjson', packed(trace));
     expect([isOpen, raftarium.run() instanceof RecordedRun]).toEqual([true, true]);
   });
 
-  it('where it is a saved run, and where it is a lesson', async () => {
+  it('opens as a saved run', async () => {
     const { raftarium } = await given('run.json', packed(run));
     expect(raftarium.run().origin.seed).toBe(5);
+  });
+
+  it('opens as a lesson', async () => {
     const learning = await given('lesson.json', packed(lesson));
     expect(learning.raftarium.store.getState().subject?.lesson?.parts).not.toHaveLength(0);
   });
@@ -45,12 +48,12 @@ it.each([
   ['Dear diary', 'unknown'],
   ['', 'empty'],
   [new Uint8Array([0x1f, 0x8b, 8, 0, 1, 2, 3]), 'packed'],
-] as const)('%j is called what it is', async (bytes, why) => {
+] as const)('Opening %j fails with the reason %s', async (bytes, why) => {
   const { isOpen, problems } = await given('x', bytes);
   expect([isOpen, problems]).toEqual([false, [{ kind: 'no-trace', file: 'x', why }]]);
 });
 
-it('A run with a mistake in it is told where that is', async () => {
+it('Opening a run with a JSON syntax error reports its line and column', async () => {
   const { problems } = await given('x', '{\n  "raftarium": 1\n  "seed": 5\n}');
   expect(problems).toEqual([{ kind: 'no-json', line: 3, column: 3, mistake: 'missing-comma' }]);
 });

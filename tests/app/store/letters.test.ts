@@ -18,7 +18,7 @@ function opened(name: ScenarioName, pausesAtLetters = true) {
   return raftarium;
 }
 
-/** Plays a scenario for a while, continuing after each pause, and returns the letters of the pauses. */
+/** Plays a scenario for a while, continuing after each pause, and returns the bookmarks at which it paused. */
 function pausesOf(name: ScenarioName, pausesAtLetters = true): readonly (string | null)[] {
   const raftarium = opened(name, pausesAtLetters);
   const pauses: (string | null)[] = [];
@@ -31,18 +31,18 @@ function pausesOf(name: ScenarioName, pausesAtLetters = true): readonly (string 
   return pauses;
 }
 
-describe('A scenario with letters', () => {
+describe('A scenario with bookmarks', () => {
   const captions = Object.entries(enScenarios.captions) as [ScenarioName, object][];
 
   it.each(captions.filter(([name]) => name !== 'figure-8-mistake'))(
-    'pauses where there is something to say: %s',
+    'pauses at each bookmark that has a caption: %s',
     (name, said) => {
       expect(pausesOf(name)).toEqual(Object.keys(said));
     },
   );
 
   it.each(captions.filter(([name]) => name !== 'figure-8-mistake'))(
-    'stops there when it is stepped through: %s',
+    'stops at each of those bookmarks when stepping: %s',
     (name, said) => {
       const raftarium = opened(name);
       const stops = new Set<string | null>();
@@ -54,7 +54,7 @@ describe('A scenario with letters', () => {
     },
   );
 
-  it('steps on to the election that a cut link causes, however long the timeouts are', () => {
+  it('steps to the election after a link is cut, even with long timeouts', () => {
     const raftarium = opened('figure-8');
     const state = () => raftarium.store.getState();
     while (letterAt(state()) !== 'c') raftarium.stepOver(1);
@@ -66,11 +66,11 @@ describe('A scenario with letters', () => {
     expect(kinds.flat()).toContain('election-started');
   });
 
-  it('plays through where another page may wait for its end', () => {
+  it('plays without stopping when pausing at bookmarks is off', () => {
     expect(pausesOf('figure-8', false)).toEqual([]);
   });
 
-  it('says the same in both languages', () => {
+  it('has captions for the same bookmarks in both languages', () => {
     for (const [name, said] of captions)
       expect(Object.keys(zhScenarios.captions[name] ?? {})).toEqual(Object.keys(said));
   });

@@ -30,9 +30,9 @@ afterEach(() => vi.restoreAllMocks());
 
 describe('Opening a long run', () => {
   it.each([
-    ['the person stops it', (raftarium: Raftarium) => raftarium.tellOpening(null)],
-    ['another is begun', (raftarium: Raftarium) => raftarium.begin({ seed: 7 })],
-  ])('leaves the page alive, and the run that is there where %s', async (_, stop) => {
+    ['the user cancels', (raftarium: Raftarium) => raftarium.tellOpening(null)],
+    ['a new run is started', (raftarium: Raftarium) => raftarium.begin({ seed: 7 })],
+  ])('stays responsive, and keeps the current run when %s', async (_, stop) => {
     const raftarium = fresh();
     const opening = openPatiently(raftarium, readIn(await fromLink(ENDLESS)));
     await opens(raftarium);
@@ -44,7 +44,7 @@ describe('Opening a long run', () => {
     expect(raftarium.store.getState().opening).toBeNull();
   });
 
-  it('is refused where more would have to be played than a run can have', async () => {
+  it('fails when it needs more events than the limit', async () => {
     const raftarium = fresh();
     const before = raftarium.run();
     const late = { after: 0, at: 600_000, do: 'kill', node: 'S1' };
@@ -63,8 +63,8 @@ describe('Opening a long run', () => {
   });
 });
 
-describe('Work in slices', () => {
-  it('pauses whenever its time is up, and tells how far it has come', async () => {
+describe('Time slicing', () => {
+  it('reports progress at the end of each slice', async () => {
     let now = 0;
     vi.spyOn(performance, 'now').mockImplementation(() => now);
     const told: number[] = [];
@@ -80,8 +80,8 @@ describe('Work in slices', () => {
   });
 });
 
-describe('The console', () => {
-  it('carries out no command while the run is still advancing', async () => {
+describe('window.raftarium', () => {
+  it('rejects a command while the run is still advancing', async () => {
     const raftarium = fresh();
     const api = consoleApi(raftarium);
     const kill = { do: 'kill', node: 'S1' } as const;
@@ -98,7 +98,7 @@ describe('The console', () => {
     }
   });
 
-  it('goes far in slices, until somebody moves the playhead', async () => {
+  it('stops a long advance when the user moves the playhead', async () => {
     const raftarium = fresh();
     const advancing = consoleApi(raftarium).advance(1e8);
     expect(raftarium.playhead().time).toBeLessThan(1e8);

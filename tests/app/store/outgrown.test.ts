@@ -5,7 +5,7 @@ import { documentOf } from '../../../src/app/store/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { preferences } from '../../support/preferences.js';
 
-it('A run that could not be opened again is known as such before it is saved', () => {
+it('A run with too many branches to reopen is detected before it is saved', () => {
   const raftarium = createRaftarium({ seed: 1 }, preferences);
   /** Acts in the past, which starts a branch each time. */
   const branches = (count: number) => {

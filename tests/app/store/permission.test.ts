@@ -44,16 +44,19 @@ describe('The permission to reach local nodes', () => {
     ['http://node.local:7001', 'local'],
     ['http://172.32.0.7:7001', 'public'],
     ['https://node.example', 'public'],
-  ])('sees that %s is %s', (origin, space) => {
+  ])('classifies %s as %s', (origin, space) => {
     expect(spaceOf(origin)).toBe(space);
   });
 
-  it.each(['loopback-network', 'local-network-access'])('is known as %s', async (name) => {
-    const { permission } = browser('https://raft.example/', name);
-    expect(await permissionFor('http://127.0.0.1:7001')).toBe(permission);
-  });
+  it.each(['loopback-network', 'local-network-access'])(
+    'is found when the browser calls it %s',
+    async (name) => {
+      const { permission } = browser('https://raft.example/', name);
+      expect(await permissionFor('http://127.0.0.1:7001')).toBe(permission);
+    },
+  );
 
-  it('is not needed by a page on this computer, nor known to every browser', async () => {
+  it('is null when the browser lacks it or the page is at least as local as the node', async () => {
     browser('https://raft.example/');
     expect(await permissionFor('http://127.0.0.1:7001')).toBeNull();
     browser('http://localhost:5173/', 'loopback-network');
@@ -66,17 +69,20 @@ describe('The permission to reach local nodes', () => {
   it.each([
     ['granted', 'no-node'],
     ['denied', 'not-allowed'],
-  ])('is waited for, however long it takes; once it is %s: %s', async (state, kind) => {
-    vi.useFakeTimers();
-    const { answer } = browser('https://raft.example/', 'loopback-network');
-    const raftarium = createRaftarium(opening, preferences);
-    const told: unknown[] = [];
-    const attached = attach(raftarium, '127.0.0.1:7001', () => told.push('asked'));
-    void attached.then((problem) => told.push(problem?.kind));
-    await vi.advanceTimersByTimeAsync(60_000);
-    expect(told).toEqual(['asked']);
-    answer(state);
-    await vi.advanceTimersByTimeAsync(10);
-    expect(told).toEqual(['asked', kind]);
-  });
+  ])(
+    'is awaited without a timeout, and when it is %s, attaching reports %s',
+    async (state, kind) => {
+      vi.useFakeTimers();
+      const { answer } = browser('https://raft.example/', 'loopback-network');
+      const raftarium = createRaftarium(opening, preferences);
+      const told: unknown[] = [];
+      const attached = attach(raftarium, '127.0.0.1:7001', () => told.push('asked'));
+      void attached.then((problem) => told.push(problem?.kind));
+      await vi.advanceTimersByTimeAsync(60_000);
+      expect(told).toEqual(['asked']);
+      answer(state);
+      await vi.advanceTimersByTimeAsync(10);
+      expect(told).toEqual(['asked', kind]);
+    },
+  );
 });

@@ -37,7 +37,7 @@ describe('The playhead', () => {
     expect(playhead.moment.world.events).toBeGreaterThan(100);
   });
 
-  it('comes to the same moment whether time passes in one stretch or in many', () => {
+  it('reaches the same moment whether time passes in one frame or in many', () => {
     const once = glide(start(), 3000, pace(1), course, onward);
     let often = start();
     for (let frame = 0; frame < 300; frame++) often = glide(often, 10, pace(1), course, onward);
@@ -45,7 +45,7 @@ describe('The playhead', () => {
     expect(often.moment.world).toEqual(once.moment.world);
   });
 
-  it('runs faster while nothing is on the wire, and at its own speed as soon as something is', () => {
+  it('moves faster only while no message is in flight', () => {
     const quiet = glide(start(), 100, pace(DEFAULT_SPEED), course, onward);
     expect(quiet.time).toBeCloseTo(100 * quietSpeed(DEFAULT_SPEED), 6);
     let busy = start();
@@ -55,7 +55,7 @@ describe('The playhead', () => {
     expect(later.time - busy.time).toBeCloseTo(10 * DEFAULT_SPEED, 6);
   });
 
-  it('has slowed down by the time at which something happens', () => {
+  it('slows down 3 ms before the next event', () => {
     const due = nextEventAt(start().moment.world);
     const near = glide({ ...start(), time: due - 3 }, 10, pace(DEFAULT_SPEED), course, onward);
     expect(near.time).toBeCloseTo(due - 3 + 10 * DEFAULT_SPEED, 6);
@@ -63,7 +63,7 @@ describe('The playhead', () => {
     expect(far.time).toBeGreaterThan(due - 3.1 + 10 * DEFAULT_SPEED);
   });
 
-  it('stops right at an event that its watcher does not let pass', () => {
+  it('stops right after an event when the `after` condition holds', () => {
     const seen: Moment[] = [];
     const stopped = glide(start(), 10_000, pace(1), course, {
       before: never,
@@ -77,7 +77,7 @@ describe('The playhead', () => {
     expect(stopped.time).toBe(stopped.moment.world.time);
   });
 
-  it('stops right before what is not to follow yet, at the time at which it is due', () => {
+  it('stops at an event’s time, without applying it, when the `before` condition holds', () => {
     const stopped = glide(start(), 10_000, pace(1), course, {
       before: ({ world }) => world.events === 3,
       after: never,
@@ -86,7 +86,7 @@ describe('The playhead', () => {
     expect(stopped.time).toBe(nextEventAt(stopped.moment.world));
   });
 
-  it('shows the opening’s first election within five seconds of real time at the default speed', () => {
+  it('reaches the default run’s first leader within five real seconds at the default speed', () => {
     let leader: number | null = null;
     const watch = watching(({ votes, world }) => {
       if (votes.last()?.leader != null) leader ??= world.time;
@@ -107,7 +107,7 @@ describe('The playhead', () => {
   });
 });
 
-describe('Speeds', () => {
+describe('Playback speeds', () => {
   it('go from a thousandth of real time to twenty times', () => {
     expect(SPEEDS[0]).toBe(1 / 1000);
     expect(SPEEDS.at(-1)).toBe(20);
@@ -121,7 +121,7 @@ describe('Speeds', () => {
     expect((least + most) / 2).toBeLessThan(1200);
   });
 
-  it('are read as fractions below one', () => {
+  it('are formatted as fractions when below 1', () => {
     expect(formatSpeed(1 / 50)).toBe('1/50');
     expect(formatSpeed(20)).toBe('20');
   });
@@ -133,7 +133,7 @@ describe('Speeds', () => {
     expect(shiftSpeed(1 / 1000, -1)).toBe(1 / 1000);
   });
 
-  it('never slow down where nothing happens', () => {
+  it('are never slower during quiet periods', () => {
     for (const speed of SPEEDS) expect(quietSpeed(speed)).toBeGreaterThanOrEqual(speed);
   });
 });

@@ -32,7 +32,7 @@ const acts: readonly ((raftarium: Raftarium, n: number) => unknown)[] = [
   (raftarium) => openDocument(raftarium, documentOf(raftarium)),
 ];
 
-it('what the panels show is where the playhead stands, whenever time stands still', () => {
+it('The store’s moment is the playhead’s after any actions that leave the run paused', () => {
   fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.nat(acts.length - 1), fc.nat(900)), { maxLength: 30 }),
@@ -51,7 +51,7 @@ it('what the panels show is where the playhead stands, whenever time stands stil
   );
 });
 
-it('what moves belongs to the moment that the panels show, at any speed', () => {
+it('The animated playhead matches the store’s moment at any speed, with redraws throttled', () => {
   for (const speed of [1 / 50, 1 / 2, 5, 20]) {
     const raftarium = createRaftarium({ seed: 1, nodes: 9 }, preferences);
     raftarium.dispatch({ do: 'weather', strength: 1 });

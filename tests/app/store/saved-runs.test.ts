@@ -89,12 +89,12 @@ const visits = fc.record({
   ),
 });
 
-it('a run opens from its link as it was left, with every branch, and nothing says that it differs', async () => {
+it('A run reopens from its link with the same branches and playhead after any actions', async () => {
   await fc.assert(
     fc.asyncProperty(visits, async ({ done, ...origin }) => {
       const raftarium = createRaftarium(origin, preferences);
       for (const [act, n] of done) acts[act]?.(raftarium, n);
-      // At the very beginning a run opens after what its script does there.
+      // A run that is saved before its first event opens after the commands that its script has at time 0.
       fc.pre(raftarium.playhead().moment.world.events > 0);
       const link = await toLink(documentOf(raftarium));
       const read = await fromLink(link ?? '');

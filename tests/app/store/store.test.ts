@@ -20,7 +20,7 @@ function stepUntil(raftarium: ReturnType<typeof fresh>, holds: () => boolean): v
 const worldOf = ({ store }: ReturnType<typeof fresh>) => store.getState().moment.world;
 
 describe('The store', () => {
-  it('steps one event at a time, and pauses by it', () => {
+  it('advances by one event and pauses on a step', () => {
     const raftarium = fresh();
     raftarium.play();
     raftarium.step();
@@ -56,7 +56,7 @@ describe('The store', () => {
     expect(raftarium.store.getState().moment).toBe(raftarium.playhead().moment);
   });
 
-  it('keeps a message selected as it was last seen, after it has arrived', () => {
+  it('keeps a message selected in its last state after it has arrived', () => {
     const raftarium = fresh();
     stepUntil(raftarium, () => worldOf(raftarium).exchanges.some(isFlying));
     const exchange = worldOf(raftarium).exchanges.find(isFlying);
@@ -71,7 +71,7 @@ describe('The store', () => {
     expect(selection()?.exchange).toMatchObject({ id: exchange.id, reply: { status: 200 } });
   });
 
-  it('tells the person who sent a request how it ended', () => {
+  it('records the reply to the user’s request', () => {
     const raftarium = fresh();
     stepUntil(raftarium, () => leaderOf(worldOf(raftarium)) !== null);
     raftarium.request('SET x = 5');
@@ -80,7 +80,7 @@ describe('The store', () => {
     expect(raftarium.store.getState().asked?.answer).toEqual({ index: 1, term: 1, result: '5' });
   });
 
-  it('forgets what was asked of a cluster that is no more', () => {
+  it('clears the user’s request when the cluster is replaced', () => {
     const raftarium = fresh();
     stepUntil(raftarium, () => leaderOf(worldOf(raftarium)) !== null);
     raftarium.request('SET x = 5');
@@ -89,7 +89,7 @@ describe('The store', () => {
     expect(raftarium.store.getState().asked).toBeNull();
   });
 
-  it('acts at the playhead, between the last event and the next', () => {
+  it('applies a command at the playhead’s time, between two events', () => {
     const raftarium = fresh();
     raftarium.play();
     raftarium.tick(500, 0);
@@ -99,7 +99,7 @@ describe('The store', () => {
     expect(raftarium.playhead().time).toBe(time);
   });
 
-  it('pauses at the event that breaks a promise', () => {
+  it('pauses at the event that violates a safety property', () => {
     // Every node forgets its vote in a crash, and is asked again in the same term.
     const raftarium = createRaftarium({ seed: 1, preset: 'memory-only' }, preferences);
     stepUntil(raftarium, () => leaderOf(worldOf(raftarium)) !== null);
@@ -121,7 +121,7 @@ describe('The store', () => {
     expect(moment.safety.violations[0]?.event).toBe(moment.world.events);
   });
 
-  it('says so when it paused because nobody could see it', () => {
+  it('remembers that it paused because the page was hidden, until it plays again', () => {
     const raftarium = fresh();
     raftarium.pauseUnseen();
     expect(raftarium.store.getState().stoppedUnseen).toBe(false);
@@ -132,7 +132,7 @@ describe('The store', () => {
     expect(raftarium.store.getState().stoppedUnseen).toBe(false);
   });
 
-  it('comes back to the run whose place another has taken, to where it was left, and to that other again', () => {
+  it('switches between the current and the previous run, and restores each one’s position', () => {
     const raftarium = fresh();
     const { store } = raftarium;
     stepUntil(raftarium, () => leaderOf(worldOf(raftarium)) !== null);
@@ -154,7 +154,7 @@ describe('The store', () => {
     expect(worldOf(raftarium)).toBe(killed);
   });
 
-  it('keeps the last run in which somebody has acted, however many others follow', () => {
+  it('keeps the last run with user actions as the previous run when untouched runs follow', () => {
     const raftarium = fresh();
     expect(raftarium.store.getState().before).toBeNull();
     raftarium.dispatch({ do: 'kill', node: 'S2' });
@@ -165,7 +165,7 @@ describe('The store', () => {
     expect(raftarium.store.getState().before).toBeNull();
   });
 
-  it('brings a deleted branch back, with its actions', () => {
+  it('restores a deleted branch with its actions', () => {
     const raftarium = fresh();
     const { store } = raftarium;
     stepUntil(raftarium, () => leaderOf(worldOf(raftarium)) !== null);
@@ -184,7 +184,7 @@ describe('The store', () => {
     expect(worldOf(raftarium)).toBe(killed);
   });
 
-  it('begins another run from the start', () => {
+  it('starts a new run at time 0', () => {
     const raftarium = fresh();
     stepUntil(raftarium, () => leaderOf(worldOf(raftarium)) !== null);
     raftarium.begin({ seed: 9, nodes: 5 });
@@ -201,14 +201,14 @@ const greeted = () => {
   return raftarium;
 };
 
-describe('The introduction to a newcomer', () => {
-  it('begins with a leader that copies a write to all others', () => {
+describe('The greeting for newcomers', () => {
+  it('begins while the leader replicates a write to both followers', () => {
     const { world } = greeted().store.getState().moment;
     expect(atWork(world)).toMatchObject({ kind: 'copying', command: 'SET y = 2' });
     expect(world.exchanges.filter(({ path }) => path === '/append_entries')).toHaveLength(2);
   });
 
-  it('goes on while time passes, and ends with the first action', () => {
+  it('stays while the run plays, and ends with the user’s first action', () => {
     const raftarium = greeted();
     raftarium.play();
     raftarium.tick(1000, 1000);
@@ -228,8 +228,8 @@ describe('The introduction to a newcomer', () => {
   });
 });
 
-describe('A view that the user closes', () => {
-  it('takes its zoom along', () => {
+describe('Changing the view', () => {
+  it('resets the zoom when the space-time diagram closes', () => {
     const raftarium = fresh();
     raftarium.show('space-time');
     raftarium.look([100, 140]);
@@ -237,7 +237,7 @@ describe('A view that the user closes', () => {
     expect(raftarium.store.getState().window).toBeNull();
   });
 
-  it('does not leave the next one, or an action, without the cluster', () => {
+  it('shrinks an expanded panel when a sheet or tab opens or a command runs', () => {
     const raftarium = fresh();
     for (const next of [
       () => raftarium.unfold('act'),

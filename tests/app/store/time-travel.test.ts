@@ -25,7 +25,7 @@ function told(): Raftarium {
 }
 
 describe('Going back and forward', () => {
-  it('goes back event by event to where it came from, and forward again to the very same moments', () => {
+  it('visits the same moments when stepping back and then forward', () => {
     const raftarium = told();
     const seen = [];
     for (let i = 0; i < 30; i++) {
@@ -38,7 +38,7 @@ describe('Going back and forward', () => {
     }
   });
 
-  it('passes over heartbeats and what gets lost as a person steps, both ways by the same events', () => {
+  it('skips heartbeats and lost messages, and stops at the same events in both directions', () => {
     const raftarium = told();
     raftarium.dispatch({ do: 'configure', settings: { loss: 0.2 } });
     raftarium.moveBy(600);
@@ -62,13 +62,17 @@ describe('Going back and forward', () => {
     expect(back).toEqual([0, ...expected].toReversed().slice(1));
   });
 
-  it('steps through every event where that is wanted, and where there are only heartbeats', () => {
+  it('steps by one event when only heartbeats follow', () => {
     const raftarium = fresh();
     raftarium.moveBy(900);
     const { events } = state(raftarium).moment.world;
     raftarium.stepOver(1);
     expect(state(raftarium).moment.world.events).toBe(events + 1);
+  });
 
+  it('steps through every event when the user prefers that', () => {
+    const raftarium = fresh();
+    raftarium.moveBy(900);
     raftarium.toStart();
     raftarium.prefer({ everyEvent: true });
     const seen = [1, 1, 1, -1, -1].map((direction) => {
@@ -85,7 +89,7 @@ describe('Going back and forward', () => {
     expect(raftarium.playhead()).toMatchObject({ time: 0, moment: { world: { events: 0 } } });
   });
 
-  it('moves by 10 ms either way, with all that happens in them', () => {
+  it('returns to the same playhead after moving 10 ms back and forward', () => {
     const raftarium = told();
     const before = raftarium.playhead();
     raftarium.moveBy(-10);
@@ -108,7 +112,7 @@ describe('Going back and forward', () => {
     expect(eventsOf(raftarium)).toBe(end);
   });
 
-  it('goes to elections, commits and a person’s own acts, and stays where there are none', () => {
+  it('jumps to elections, commits and user actions, and stays put when there is none', () => {
     const raftarium = told();
     const kinds = () => state(raftarium).moment.world.event.facts.map(({ kind }) => kind);
     expect(raftarium.jump('action', -1)).toBe(true);
@@ -122,7 +126,7 @@ describe('Going back and forward', () => {
     expect(raftarium.playhead()).toBe(here);
   });
 
-  it('plays from the past into the very run that was recorded', () => {
+  it('replays the same run, without a new branch, when playing from the past', () => {
     const raftarium = told();
     const { moment } = state(raftarium);
     raftarium.toStart();
@@ -136,8 +140,8 @@ describe('Going back and forward', () => {
   });
 });
 
-describe('Branches', () => {
-  it('begins one by an act in the past, and keeps what was', () => {
+describe('A branch', () => {
+  it('is created by a command in the past, and the original stays unchanged', () => {
     const raftarium = told();
     const { moment } = state(raftarium);
     raftarium.seekTime(400);
@@ -150,7 +154,7 @@ describe('Branches', () => {
     expect(state(raftarium).moment).toEqual(moment);
   });
 
-  it('begins none by an act at the end', () => {
+  it('is not created by a command at the end of the run', () => {
     const raftarium = told();
     raftarium.dispatch(kill);
     raftarium.step();
@@ -158,7 +162,7 @@ describe('Branches', () => {
     expect(state(raftarium).branches).toHaveLength(1);
   });
 
-  it('goes over to another branch at the same time, as far as that one has come', () => {
+  it('opens at the current time, or at its end when it is shorter', () => {
     const raftarium = told();
     raftarium.seekTime(400);
     raftarium.dispatch(kill);
@@ -171,12 +175,18 @@ describe('Branches', () => {
     expect(state(raftarium).moment.world.servers[0]?.status).toBe('down');
   });
 
-  it('can be named and deleted; who is on one that is deleted goes back to where it began', () => {
+  it('can be renamed', () => {
     const raftarium = told();
     raftarium.seekTime(400);
     raftarium.dispatch(kill);
     raftarium.renameBranch(1, 'without S1');
     expect(state(raftarium).branches[1]?.name).toBe('without S1');
+  });
+
+  it('opens its parent at the fork when it is deleted while open', () => {
+    const raftarium = told();
+    raftarium.seekTime(400);
+    raftarium.dispatch(kill);
     const { fork } = raftarium.branch();
     raftarium.removeBranch(1);
     expect(state(raftarium).branches).toHaveLength(1);
@@ -187,8 +197,8 @@ describe('Branches', () => {
   });
 });
 
-describe('Keeping a run', () => {
-  it('opens to the same picture: run, branch, place, speed and selection', () => {
+describe('A saved run', () => {
+  it('reopens with the same branch, playhead, speed and selection', () => {
     const raftarium = told();
     raftarium.seekTime(400);
     raftarium.dispatch(kill);
@@ -211,8 +221,8 @@ describe('Keeping a run', () => {
   });
 });
 
-describe('The console', () => {
-  it('runs on without drawing, seeks, tells its span, and hands out the world', async () => {
+describe('window.raftarium', () => {
+  it('advances, seeks, dispatches, plays and pauses the run', async () => {
     const raftarium = fresh();
     const api = consoleApi(raftarium);
     await api.advance(1000);
@@ -230,13 +240,13 @@ describe('The console', () => {
     expect(state(raftarium).playing).toBe(false);
   });
 
-  it.each([-1, NaN, Infinity])('refuses %d ms', (ms) => {
+  it.each([-1, NaN, Infinity])('rejects a duration of %d ms', (ms) => {
     const api = consoleApi(fresh());
     expect(() => api.advance(ms)).toThrow(RangeError);
     expect(() => api.seek(ms)).toThrow(RangeError);
   });
 
-  it('refuses to hold up the page for ever', () => {
+  it('rejects a duration above the limit', () => {
     expect(() => consoleApi(fresh()).advance(1e12)).toThrow('at most 100000000 ms at once');
   });
 
@@ -246,7 +256,7 @@ describe('The console', () => {
     [{ do: 'request', to: 'leader', command: { a: 1 } }, `command: ${expected.command}`],
     ['kill', expected.object],
     [null, expected.object],
-  ])('refuses %j as a command, says what is wrong with it, and changes nothing', (command, why) => {
+  ])('rejects the command %j with a reason, and changes nothing', (command, why) => {
     const raftarium = fresh();
     const before = raftarium.playhead();
     expect(() => consoleApi(raftarium).dispatch(command as Command)).toThrow(why);

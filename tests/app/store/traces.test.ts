@@ -33,8 +33,8 @@ async function opened(...texts: readonly string[]) {
   return { raftarium, run, world };
 }
 
-describe('a run of somebody’s own Raft on the page', () => {
-  it('opens at its first wrong step, and can be gone through either way, to its end and no further', async () => {
+describe('A trace of another Raft implementation', () => {
+  it('opens at its first wrong step, and plays to its end but no further', async () => {
     const { raftarium, run, world } = await opened(sample('always-truncates'));
     expect(world().event.facts).toContainEqual(
       expect.objectContaining({ kind: 'entries-deleted', node: 'S0', despite: 'no-conflict' }),
@@ -57,7 +57,7 @@ describe('a run of somebody’s own Raft on the page', () => {
     expect(world()).toEqual(tip.world);
   });
 
-  it('goes on otherwise where somebody acts, and stays as it was', async () => {
+  it('continues as a simulated branch after a command, and the recording stays unchanged', async () => {
     const { raftarium, run, world } = await opened(sample('right'));
     raftarium.toEnd();
     const { tip } = run.branch(0);
@@ -70,7 +70,7 @@ describe('a run of somebody’s own Raft on the page', () => {
     expect(run.at(1, tip.world.events)).toEqual(tip);
   });
 
-  it('shows what should have happened in place of a step, with the same message', async () => {
+  it('replays a wrong step correctly on a branch, with the same message', async () => {
     const { raftarium, run, world } = await opened(sample('always-truncates'));
     const { step } = run.gravest!;
     const [own] = world().servers;
@@ -84,7 +84,7 @@ describe('a run of somebody’s own Raft on the page', () => {
     expect(run.branches).toHaveLength(2);
   });
 
-  it('has the same message come even where nobody has recorded that it was sent', async () => {
+  it('delivers that message in the corrected replay even when its sending was not recorded', async () => {
     const [, text = ''] =
       /```json\n(.*?)```/s.exec(readFileSync('docs/your-own-run.md', 'utf8')) ?? [];
     const { raftarium, run, world } = await opened(text);
@@ -94,7 +94,7 @@ describe('a run of somebody’s own Raft on the page', () => {
     );
   });
 
-  it('has clients send what they sent later in the file, too, whatever their state machine is', async () => {
+  it('repeats the later client requests in the corrected replay, whatever their commands are', async () => {
     const { raftarium, run } = await opened(sample('always-truncates'));
     playRight(raftarium, run, run.gravest!.step, 'right');
     const { servers } = raftarium.branch().tip.world;
@@ -102,7 +102,7 @@ describe('a run of somebody’s own Raft on the page', () => {
     expect(logs).toEqual(servers.map(() => ['101', '102', '103', '105']));
   });
 
-  it('has the same befall the servers as later in the file: who stopped stops, and starts again', async () => {
+  it('repeats the later crashes and restarts in the corrected replay', async () => {
     const { raftarium, run } = await opened(sample('always-truncates'));
     playRight(raftarium, run, run.gravest!.step, 'right');
     const { feed, safety } = raftarium.branch().tip;
@@ -117,7 +117,7 @@ describe('a run of somebody’s own Raft on the page', () => {
     ]);
   });
 
-  it('starts a server as it should have been, with all that was on its disk', async () => {
+  it('restarts a server with its persistent state in the corrected replay', async () => {
     const { raftarium, run, world } = await opened(sample('vote-forgotten'));
     const { step, rule } = run.gravest!;
     expect(rule).toBe('persistent-state');
@@ -138,7 +138,7 @@ describe('a run of somebody’s own Raft on the page', () => {
     expect(raftarium.run()).toBe(run);
   });
 
-  it('is there again after a reload, at the same place of the same cluster, with what was tried', async () => {
+  it('is restored after a reload with its cluster, position and branches', async () => {
     const before = page();
     const text = `${sample('half')}${sample('right')}`;
     expect(await openFiles(before, [new File([text], 'two.ndjson')])).toBe(true);
@@ -162,7 +162,7 @@ describe('a run of somebody’s own Raft on the page', () => {
     expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
   });
 
-  it('does not claim what a file does not tell', async () => {
+  it('marks the fields that the file lacks as unrecorded', async () => {
     const { run } = await opened('000100 TERM S1 Converting to Leader at T1\n000200 TERM S2 T1');
     expect([...run.untoldOn(0)]).toEqual(expect.arrayContaining(['log', 'votedFor', 'promises']));
   });

@@ -53,8 +53,8 @@ function attached(): Watching {
   return page;
 }
 
-describe('A page that watches real nodes', () => {
-  it('follows them at their live edge', () => {
+describe('A page attached to real nodes', () => {
+  it('keeps the playhead at their latest event', () => {
     const { raftarium, chronicle, pass } = attached();
     const { watched, follows, playing, speed } = raftarium.store.getState();
     expect([watched !== null, follows, playing, speed]).toEqual([true, true, true, 1]);
@@ -67,7 +67,7 @@ describe('A page that watches real nodes', () => {
     expect(raftarium.store.getState().moment.world.events).toBeGreaterThan(0);
   });
 
-  it('keeps up after a stretch in which no frame was drawn', () => {
+  it('keeps playing while hidden, and catches up afterwards', () => {
     const { raftarium, chronicle, watched, pass } = attached();
     raftarium.pauseUnseen();
     expect(raftarium.store.getState().playing).toBe(true);
@@ -77,7 +77,7 @@ describe('A page that watches real nodes', () => {
     expect(raftarium.playhead().time).toBe(chronicle.edge);
   });
 
-  it('leaves the edge where somebody goes back, and grows on meanwhile', () => {
+  it('stops following when the user seeks back, while the run keeps growing', () => {
     const { raftarium, chronicle, pass } = attached();
     pass(500);
     raftarium.seekTime(200);
@@ -90,7 +90,7 @@ describe('A page that watches real nodes', () => {
     expect(raftarium.store.getState().branch.tip).toBe(chronicle.tip);
   });
 
-  it('replays slowly, event by event, and comes back by following', () => {
+  it('replays the past slowly, and returns to the present on request', () => {
     const { raftarium, chronicle, pass } = attached();
     pass(500);
     raftarium.seekTime(200);
@@ -108,7 +108,7 @@ describe('A page that watches real nodes', () => {
     expect(raftarium.store.getState().speed).toBe(1);
   });
 
-  it('follows again once a fast replay has caught up, and not where it is slower than life', () => {
+  it('follows again when a fast replay catches up, and stops following below real speed', () => {
     const { raftarium, chronicle, pass } = attached();
     pass(500);
     raftarium.seekTime(200);
@@ -123,7 +123,7 @@ describe('A page that watches real nodes', () => {
     expect(chronicle.edge - raftarium.playhead().time).toBeGreaterThan(100);
   });
 
-  it('never gets ahead of what is known', () => {
+  it('never moves the playhead past the latest received event', () => {
     const { raftarium, chronicle, pass } = attached();
     raftarium.moveBy(100_000);
     expect(raftarium.playhead().time).toBeLessThanOrEqual(chronicle.edge);
@@ -137,21 +137,25 @@ describe('A page that watches real nodes', () => {
     expect(raftarium.playhead().time).toBeLessThanOrEqual(chronicle.edge);
   });
 
-  it('passes on what a person does, and begins no run of its own', () => {
-    const { raftarium, did, calls } = attached();
+  it('forwards commands to the nodes', () => {
+    const { raftarium, did } = attached();
     raftarium.request('SET x = 1');
     raftarium.dispatch({ do: 'kill', node: 'S2' });
     expect(did).toEqual([
       { do: 'request', to: 'leader', command: 'SET x = 1' },
       { do: 'kill', node: 'S2' },
     ]);
+  });
+
+  it('shows a notice instead of starting a new simulated run', () => {
+    const { raftarium, calls } = attached();
     const before = raftarium.run();
     raftarium.begin({ seed: 9 });
     expect(raftarium.run()).toBe(before);
     expect(calls.refused).toBe(1);
   });
 
-  it('finds its own run again where it had left it', () => {
+  it('restores the simulated run’s position when it detaches', () => {
     const page = watching();
     const { raftarium, watched, pass, calls } = page;
     raftarium.moveBy(180);
@@ -175,7 +179,7 @@ describe('A page that watches real nodes', () => {
     expect(raftarium.playhead().moment.world.servers[0]?.status).toBe('down');
   });
 
-  it('lets go of them where another run is opened', () => {
+  it('closes the connection when another run is opened', () => {
     const { raftarium, calls } = attached();
     const { run, branch, playhead } = raftarium.place();
     raftarium.open(run, branch, playhead, null);

@@ -3,7 +3,7 @@ import { strangeIn, wishesIn } from '../../../src/app/store/url-options.js';
 
 const NONE = { preferences: {}, speed: null, plays: null, presents: null, without: [] };
 
-describe('What an address wishes', () => {
+describe('URL options', () => {
   it.each([
     ['', {}],
     ['?lang=zh&theme=dark', { preferences: { language: 'zh', theme: 'dark' } }],
@@ -14,11 +14,11 @@ describe('What an address wishes', () => {
     // Unknown values are ignored, without any effect on others.
     ['?theme=drak&lang=en&utm_source=mail', { preferences: { language: 'en' } }],
     ['?speed=3&parts=lgo&play', {}],
-  ])('%s', (search, wishes) => {
+  ])('are parsed from “%s”', (search, wishes) => {
     expect(wishesIn(search)).toEqual({ ...NONE, ...wishes });
   });
 
-  it('names the words that it does not know, with those that it does', () => {
+  it('with invalid values are reported with the valid ones', () => {
     expect(strangeIn('?theme=drak&parts=log,stag&utm_source=mail')).toEqual([
       ['theme=drak', ['light', 'dark']],
       ['parts=stag', ['bar', 'sentence', 'stage', 'actions', 'log']],

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createAnnouncer, type Announcer } from '../../../src/app/ui/announcer.js';
 
-describe('What a screen reader is told, and when', () => {
+describe('The screen reader announcer', () => {
   let heard: string[];
   let announcer: Announcer;
   beforeEach(() => {
@@ -12,21 +12,21 @@ describe('What a screen reader is told, and when', () => {
   });
   afterEach(() => vi.useRealTimers());
 
-  it('joins everything that one action causes, and says it at once', () => {
+  it('joins the texts of one action into one announcement', () => {
     announcer.say('S1, Follower, term 1');
     announcer.say('You crashed S1.');
     vi.advanceTimersByTime(200);
     expect(heard).toEqual(['S1, Follower, term 1. You crashed S1.']);
   });
 
-  it('says only the latest text about a subject', () => {
+  it('announces only the latest text on a topic', () => {
     announcer.say('420 ms: S1 stores x=5.', 'moment');
     announcer.say('439 ms: S2 stores x=5.', 'moment');
     vi.advanceTimersByTime(200);
     expect(heard).toEqual(['439 ms: S2 stores x=5.']);
   });
 
-  it('keeps news waiting until the last announcement was heard, and drops none', () => {
+  it('holds queued texts until the previous announcement has been spoken', () => {
     announcer.tell('leader', 'S1 leads term 1 with 2 of 3 votes.');
     vi.advanceTimersByTime(200);
     announcer.tell('commit', 'S1 commits index 1.');
@@ -37,7 +37,7 @@ describe('What a screen reader is told, and when', () => {
     expect(heard.slice(1)).toEqual(['S1 commits index 1. S2 crashed.']);
   });
 
-  it('answers the user before the news that wait, which follow', () => {
+  it('announces the user’s action before the queued texts', () => {
     announcer.tell('leader', 'S1 leads term 1 with 2 of 3 votes.');
     vi.advanceTimersByTime(200);
     announcer.tell('commit', 'S1 commits index 1.');
@@ -48,7 +48,7 @@ describe('What a screen reader is told, and when', () => {
     expect(heard.at(-1)).toBe('S1 commits index 1.');
   });
 
-  it('forgets news of a moment that the user left, but no answer', () => {
+  it('keeps the user’s action when the queue is cleared', () => {
     announcer.tell('commit', 'S1 commits index 1.');
     announcer.say('0 ms: Three nodes, no leader yet.');
     announcer.forget();
@@ -56,7 +56,7 @@ describe('What a screen reader is told, and when', () => {
     expect(heard).toEqual(['0 ms: Three nodes, no leader yet.']);
   });
 
-  it('keeps up with a storm: at most four news wait', () => {
+  it('keeps only the newest four texts in the queue', () => {
     announcer.say('Playing.');
     vi.advanceTimersByTime(200);
     for (let i = 1; i <= 9; i++) announcer.tell(`${i}`, `S${i} crashed.`);

@@ -2,11 +2,11 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { spread } from '../../../src/app/diagrams/timeline/layout.js';
 
-it('Bookmarks that have room stand at their times', () => {
+it('Bookmarks keep their positions when they have room', () => {
   expect(spread([40, 100, 130], 24, 500)).toEqual([40, 100, 130]);
 });
 
-it('However near bookmarks are, none lies on another, and the last one is in view', () => {
+it('Crowded bookmarks never overlap or pass the right edge', () => {
   const places = fc.array(fc.integer({ min: 0, max: 400 }), { minLength: 1, maxLength: 12 });
   fc.assert(
     fc.property(places, (times) => {

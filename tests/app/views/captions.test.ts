@@ -45,16 +45,13 @@ describe('The captions of a playing run', () => {
   it.each([
     ['English', en, (text: string) => text.split(/\s+/).length],
     ['Chinese', zh, (text: string) => (text.match(/\p{Script=Han}/gu) ?? []).length / 2],
-  ])(
-    'can be read in scenarios of every topic at the speed at which it opens, in %s',
-    (_, words, count) => {
-      const all = scenarioNames
-        .filter((_name, i) => i % 4 === (words === en ? 1 : 3))
-        .flatMap((name) => captionsOf(opened(name), words, 30_000));
-      expect(all.length).toBeGreaterThan(80);
-      expect(all.filter(({ text, ms }) => ms < 250 * count(text))).toEqual([]);
-    },
-  );
+  ])('stay long enough to be read at each scenario’s own speed, in %s', (_, words, count) => {
+    const all = scenarioNames
+      .filter((_name, i) => i % 4 === (words === en ? 1 : 3))
+      .flatMap((name) => captionsOf(opened(name), words, 30_000));
+    expect(all.length).toBeGreaterThan(80);
+    expect(all.filter(({ text, ms }) => ms < 250 * count(text))).toEqual([]);
+  });
 
   it('name what a scenario is about, and explain it if there is time', () => {
     const told = captionsOf(opened('leader-crash'), en, 30_000).map(({ text }) => text);
@@ -62,12 +59,12 @@ describe('The captions of a playing run', () => {
       expect(told).toContainEqual(expect.stringMatching(caption(key)));
   });
 
-  it('tell of a split vote, which is no event', () => {
+  it('report a split vote, although it is not an event', () => {
     const told = captionsOf(opened('split-vote'), en, 15_000).map(({ text }) => text);
     expect(told.filter((text) => text.search(situation('split')) === 0)).not.toEqual([]);
   });
 
-  it('tell of a partition, and not of what happened before the start', () => {
+  it('report a partition, but not the election before the scenario’s start', () => {
     const told = captionsOf(opened('partition'), en, 12_000)
       .slice(0, 2)
       .map(({ text }) => text);
@@ -75,7 +72,7 @@ describe('The captions of a playing run', () => {
     expect(told).toContainEqual(expect.stringMatching(/S1.*S2.*S3.*S4.*S5/));
   });
 
-  it('never stay in a pause once their candidate has another role', () => {
+  it('are replaced on pausing when their candidate has become leader', () => {
     const raftarium = opened('leader-crash');
     const title = () => captionOf(raftarium, en).title;
     let now = 0;
@@ -107,7 +104,7 @@ describe('The captions of a playing run', () => {
     expect(next()).toMatch(situation('is-leading'));
   });
 
-  it('answer each action of the user at once', () => {
+  it('change immediately after each user action', () => {
     const raftarium = opened('replication');
     const told = () => captionOf(raftarium, en).title;
     raftarium.play();
@@ -119,7 +116,7 @@ describe('The captions of a playing run', () => {
     expect(told()).toMatch(caption('stores-command', { node: 'S3' }));
   });
 
-  it('stays for an explanation when the run is paused, until a step', () => {
+  it('stay with their full explanation on pausing, until the next step', () => {
     const raftarium = opened('replication');
     const { store } = raftarium;
     raftarium.play();

@@ -18,13 +18,13 @@ const told = (answer: End['answer']) => {
   return [lookOf(client), stateInWords(client, 160, said)];
 };
 
-describe('A client', () => {
-  it('says how long it waits, and that it has asked before', () => {
+describe('A client’s label', () => {
+  it('shows the waiting time and the number of tries', () => {
     expect(stateInWords(asks, 288.4, said)).toBe(said.waits(188, 1));
     expect(stateInWords({ ...asks, tries: 2 }, 288.4, said)).toBe(said.waits(188, 2));
   });
 
-  it('is told whom to ask, what went wrong, or hears nothing', () => {
+  it('shows a success, a redirect, an error or a connection failure', () => {
     expect(told('done')).toEqual(['done', said.done]);
     expect(told({ error: 'not-leader', leader: 'S3' })).toEqual([
       'refused',
@@ -35,7 +35,7 @@ describe('A client', () => {
     expect(told({ failure: 'timed-out' })).toEqual(['gone', said['timed-out']]);
   });
 
-  it('has a letter in the order in which it came', () => {
+  it('is a letter in order of arrival, and starts again after Z', () => {
     expect([0, 1, 26].map((number) => letterOf({ ...asks, number }))).toEqual(['A', 'B', 'A']);
   });
 });

@@ -133,8 +133,8 @@ function textsOf(of: ReturnType<typeof drawn>['of'], text: string): readonly (re
 const laidOut = (height: number, nodes: number, branches = 0) =>
   layOut({ width: 600, height }, TEXT, nodes, branches);
 
-describe('the room of the timeline', () => {
-  it('is never exceeded, whatever has to find place in it', () => {
+describe('The timeline’s layout', () => {
+  it('fits its height for any number of nodes and branches', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 14, max: 200 }),
@@ -150,7 +150,7 @@ describe('the room of the timeline', () => {
     );
   });
 
-  it('is left first by the lanes, then by the marks, and never by the terms', () => {
+  it('drops the lanes first, then the marks, and never the terms, as the height shrinks', () => {
     const seen = upTo(80).map((i) => {
       const { band, pitch, marks } = laidOut(100 - i, 5);
       return [band > 0, marks > 0, pitch > 0].filter(Boolean).length;
@@ -160,7 +160,7 @@ describe('the room of the timeline', () => {
   });
 });
 
-describe('the picture of a run', () => {
+describe('The timeline’s canvas', () => {
   const quiet: Timeline = {
     lanes: [
       Sequence.of([stretch(0, 0, 'follower'), stretch(300, 1, 'leader')]),
@@ -173,13 +173,13 @@ describe('the picture of a run', () => {
     marks: rows({ election: marks(280), request: marks(500), commit: marks(540) }),
   };
 
-  it('has every mark at its time', () => {
+  it('draws every mark at its time', () => {
     const { of, scale } = drawn(quiet, [0, 1000], 1000, 1000);
     const places = of('translate').map(({ args }) => args[0] as number);
     expect(places.toSorted((a, b) => a - b)).toEqual([280, 500, 540].map(scale));
   });
 
-  it('has in a window what falls into it, and no more', () => {
+  it('draws only what falls into the time window', () => {
     const { of, scale, layout } = drawn(quiet, [490, 520], 900, 900);
     expect(of('translate').map(({ args }) => args[0])).toEqual([scale(500)]);
     // One band, and one period for each node: earlier ones are over or continue.
@@ -194,13 +194,13 @@ describe('the picture of a run', () => {
     expect([...of('translate'), ...of('strokeRect')]).toEqual([]);
   });
 
-  describe('has a flag where a promise was broken', () => {
-    it('behind the place, or before it at the right edge', () => {
+  describe('draws the violation flag', () => {
+    it('after the violation, or before it near the right edge', () => {
       expect(flagOf(quiet, 500, [0, 1000])).toBeGreaterThan(0);
       expect(flagOf(quiet, 999, [0, 1000])).toBeLessThan(0);
     });
 
-    it('beside the label of the term, which is seen', () => {
+    it('without covering the term’s label', () => {
       const timeline = {
         ...quiet,
         reigns: Sequence.of<Reign>([{ from: 0, term: 1, leader: 'S1' }]),
@@ -216,7 +216,7 @@ describe('the picture of a run', () => {
       }
     });
 
-    it('and none where nothing is broken, or elsewhere', () => {
+    it('only when a violation is inside the time window', () => {
       expect(flagOf(quiet, null, [0, 1000])).toBeNull();
       expect(flagOf(quiet, 500, [600, 900])).toBeNull();
     });
@@ -225,7 +225,7 @@ describe('the picture of a run', () => {
   it.each([
     [3, ['S1', 'S2', 'S3']],
     [7, []],
-  ] as const)('names all of %i lanes, or none', (lanes, names) => {
+  ] as const)('names all of %i lanes if there is room, and otherwise none', (lanes, names) => {
     const timeline: Timeline = {
       lanes: upTo(lanes).map(() => Sequence.of([stretch(0, 0, 'follower')])),
       reigns: Sequence.of<Reign>([{ from: 0, term: 0, leader: null }]),
@@ -236,7 +236,7 @@ describe('the picture of a run', () => {
     expect(texts.filter((text) => text.startsWith('S'))).toEqual(names);
   });
 
-  it('is drawn ahead as if nothing more happened, but without a label there', () => {
+  it('extends the lanes into the overdrawn part, but puts no label there', () => {
     const leads = en.transport.leads(1, 'S1');
     const now = drawn(quiet, [0, 1000], 400, 400);
     const ahead = drawn(quiet, [0, 1000], 400, 400, null, 60);
@@ -248,7 +248,7 @@ describe('the picture of a run', () => {
     expect(textsOf(young.of, leads)).toEqual([]);
   });
 
-  it('is paler after the playhead: of the run a part is taken away there, of names nothing', () => {
+  it('fades the lanes and marks after the playhead, but not the node names', () => {
     const { calls, scale } = drawn(quiet, [0, 1000], 400, 1000);
     expect(calls.filter(fades)).toEqual([
       {
@@ -266,19 +266,19 @@ describe('the picture of a run', () => {
     expect(texts).toEqual(['S1', 'S2']);
   });
 
-  it('is not faded where there is nothing to come', () => {
+  it('fades nothing when the playhead is past the right edge', () => {
     const { calls } = drawn(quiet, [0, 1000], 2000, 2000);
     expect(calls.filter(fades)).toEqual([]);
   });
 
-  it('takes no more strokes for a longer run than for one that fills it', () => {
+  it('needs a bounded number of canvas calls, however long the run is', () => {
     const [some, many, more] = [strokes(1000), strokes(20_000), strokes(100_000)];
     expect(many).toBeLessThan(1.5 * (some ?? 0));
     expect(more).toBeLessThan(1.1 * (many ?? 0));
     expect(more).toBeLessThan(40 * SIZE.width);
   });
 
-  it('takes few strokes for a short window of a long run', () => {
+  it('needs few canvas calls for a short window of a long run', () => {
     const { calls } = drawn(longRun(20_000, 1000), [5_000_000, 5_003_000], 9_000_000, 20_000_000);
     expect(calls.length).toBeLessThan(1000);
   });
@@ -294,7 +294,7 @@ function strokes(elections: number): number {
   return drawn(longRun(elections, 1000), [0, end], end / 2, end).calls.length;
 }
 
-describe('the stretches that are drawn', () => {
+describe('The visible spans of a lane', () => {
   const scale = scaleFor([0, 1000], 0, 1014);
   it('follow each other without a gap, from edge to edge, however many there are', () => {
     fc.assert(
@@ -325,7 +325,7 @@ describe('the stretches that are drawn', () => {
     );
   });
 
-  it('show the strongest of those that share a pixel', () => {
+  it('show the role with the highest priority when several share a pixel', () => {
     const lane = Sequence.of([
       stretch(0, 0, 'follower'),
       stretch(500.2, 1, 'candidate'),
@@ -336,7 +336,7 @@ describe('the stretches that are drawn', () => {
     expect(roles).toEqual(['follower', 'leader', 'follower']);
   });
 
-  it('are found without reading all that share a pixel', () => {
+  it('are found without reading every range that shares a pixel', () => {
     let read = 0;
     const lane = Sequence.of(
       upTo(100_000).map((from) => ({
@@ -354,22 +354,22 @@ describe('the stretches that are drawn', () => {
   });
 });
 
-describe('the marks that are drawn', () => {
-  it('are one for each spot', () => {
+describe('The visible marks', () => {
+  it('are thinned to one for every 3 px', () => {
     const scale = scaleFor([0, 20_000], 0, 1014);
     const shown = marksIn(marks(...upTo(20_000)), scale, [0, 1000]);
     expect(shown.length).toBeGreaterThan(330);
     expect(shown.length).toBeLessThan(340);
   });
 
-  it('are each where they first stand, however far apart', () => {
+  it('are the first of each close group, however far apart the groups are', () => {
     const scale = scaleFor([0, 20_000], 0, 1014);
     const far = [0, 1, 70, 71, 72, 400, 9000, 9001, 19_990];
     const shown = marksIn(marks(...far), scale, [0, 1000]);
     expect(shown.map(({ at }) => at)).toEqual([0, 70, 400, 9000, 19_990]);
   });
 
-  it('never lie on one another; a rare one stands where common ones would', () => {
+  it('never overlap, and a rare kind displaces common ones', () => {
     const many = marks(...upTo(1000));
     const { of, scale, layout } = drawn(
       { ...longRun(1, 1000), marks: rows({ request: many, commit: many, crash: marks(500) }) },

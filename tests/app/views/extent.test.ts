@@ -8,8 +8,8 @@ const SQUARE: Extent = { aside: 13, up: 13, corner: 4 };
 const CAPSULE: Extent = { aside: 70, up: 15, corner: 8 };
 const shapes = Object.entries({ bead: BEAD, square: SQUARE, capsule: CAPSULE });
 
-describe('The border of a shape', () => {
-  it.each(shapes)('of a %s is where it says, all around', (_, extent) => {
+describe('The distance to a glyph’s border', () => {
+  it.each(shapes)('lies on the outline of a %s at every angle', (_, extent) => {
     for (let degrees = -180; degrees <= 540; degrees++) {
       const edge = edgeOf(extent, degrees);
       const angle = (degrees * Math.PI) / 180;
@@ -30,31 +30,34 @@ const stages = [3, 4, 5, 6, 7, 8, 9].flatMap((nodes) =>
 
 const idsOf = (nodes: number) => Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
 
-describe('A message', () => {
-  it.each(stages)('leaves and arrives beside $nodes nodes in $name', ({ nodes, width, height }) => {
-    const geometry = layOut(idsOf(nodes), { width, height }, 14);
-    const pairs = geometry.spots.flatMap((from) =>
-      geometry.spots.filter((to) => to !== from).map((to) => [from, to] as const),
-    );
-    for (const [, extent] of shapes) {
-      for (const [from, to] of pairs) {
-        const lane = laneBetween(geometry, from, to);
-        const [first, last] = clearWay(lane, [from, to], extent, geometry) ?? [];
-        if (first === undefined || last === undefined) continue;
-        expect(last - first).toBeGreaterThanOrEqual(0.2 - 1e-9);
-        for (const [t, node] of [
-          [first, from],
-          [last, to],
-        ] as const) {
-          const { x, y } = pointOn(lane, t);
-          const gap = outside(extent, { x: node.x - x, y: node.y - y }) - geometry.reach;
-          expect(gap).toBeGreaterThan(0);
+describe('A message’s glyph', () => {
+  it.each(stages)(
+    'covers neither sender nor receiver with $nodes nodes in $name',
+    ({ nodes, width, height }) => {
+      const geometry = layOut(idsOf(nodes), { width, height }, 14);
+      const pairs = geometry.spots.flatMap((from) =>
+        geometry.spots.filter((to) => to !== from).map((to) => [from, to] as const),
+      );
+      for (const [, extent] of shapes) {
+        for (const [from, to] of pairs) {
+          const lane = laneBetween(geometry, from, to);
+          const [first, last] = clearWay(lane, [from, to], extent, geometry) ?? [];
+          if (first === undefined || last === undefined) continue;
+          expect(last - first).toBeGreaterThanOrEqual(0.2 - 1e-9);
+          for (const [t, node] of [
+            [first, from],
+            [last, to],
+          ] as const) {
+            const { x, y } = pointOn(lane, t);
+            const gap = outside(extent, { x: node.x - x, y: node.y - y }) - geometry.reach;
+            expect(gap).toBeGreaterThan(0);
+          }
         }
       }
-    }
-  });
+    },
+  );
 
-  it('has a way of its own between any three nodes, in a shape or another', () => {
+  it('has room in its smallest form between three nodes, even on a small stage', () => {
     for (const [width, height] of [
       [738, 390],
       [280, 200],

@@ -17,13 +17,13 @@ describe('The messages on the stage', () => {
   const leader = leaderOf(start.world)?.id ?? '';
   const [frozen = '', other = ''] = ['S1', 'S2', 'S3'].filter((id) => id !== leader);
 
-  it('are those between nodes: a client stands at its node', () => {
+  it('exclude those between a client and a node', () => {
     const asked = command(start, { do: 'request', to: leader, command: 'SET x = 5' });
     expect(asked.world.exchanges.map(({ from }) => from)).toContain('client');
     expect(waysIn(asked).toSorted()).toEqual([`${leader}>${frozen}`, `${leader}>${other}`]);
   });
 
-  it('wait at the door of a frozen node, one in sight for all', () => {
+  it('are drawn as one per sender when they wait at a frozen node', () => {
     const later = pass(command(start, { do: 'freeze', node: frozen }), 500);
     expect(later.world.exchanges.filter(({ held }) => held).length).toBeGreaterThan(1);
     expect(waysIn(later).filter((way) => way.endsWith('waits'))).toEqual([

@@ -17,7 +17,7 @@ const geometry = layOut(
 );
 const [a, b] = [geometry.spots[7]!, geometry.spots[1]!];
 
-describe('A lane that bends', () => {
+describe('A curved message lane', () => {
   it('draws the trail to exactly where the message is', () => {
     const lane = axisBetween(geometry, a, b);
     const { x, y } = pointOn(lane, 0.37);
@@ -28,7 +28,7 @@ describe('A lane that bends', () => {
     }
   });
 
-  it('is drawn by points that nobody could tell from the curve', () => {
+  it('is approximated by a polyline to within half a pixel', () => {
     const lane = laneBetween(geometry, a, b);
     const points = pointsTo(lane, 1).split(' ');
     const corners = points.map((point) => point.split(',').map(Number));

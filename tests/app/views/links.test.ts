@@ -6,7 +6,7 @@ import { createWorld } from '../../../src/core/simulation/world.js';
 import { layOut } from '../../../src/app/diagrams/stage/lay-out.js';
 import { Links } from '../../../src/app/diagrams/stage/links.js';
 
-it.each([3, 7])('Cut links of %i nodes are drawn as cut from the first moment on', (nodes) => {
+it.each([3, 7])('The static links of %i nodes show slashes on a cut link', (nodes) => {
   const whole = createWorld({ seed: 1, nodes });
   const world = apply(whole, { at: 0, command: { do: 'cut', from: 'S1', to: 'S2' } });
   const ids = world.servers.map(({ id }) => id);

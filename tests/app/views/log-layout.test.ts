@@ -28,8 +28,8 @@ function withLog(...terms: readonly number[]): Server {
   return { ...server, node: { ...server.node, log } };
 }
 
-describe('The log', () => {
-  it('is scrolled to its newest entries, or back to those that are told of', () => {
+describe('The log’s layout', () => {
+  it('scrolls to the newest entries, or back to those that the headline mentions', () => {
     const five = { column: 10, columns: 5 };
     expect(leftFor(null, 3, five)).toBe(0);
     expect(leftFor(null, 12, five)).toBe(70);
@@ -39,7 +39,7 @@ describe('The log', () => {
     expect(leftFor({ from: 1, to: 7 }, 12, five)).toBe(20);
   });
 
-  it('never reaches out of its box: rows that do not fit are scrolled to', () => {
+  it('fits its box, unless the rows have their minimum height and scroll', () => {
     fc.assert(
       fc.property(rooms, (room) => {
         const { height, rest, key, row, name, ends, column, columns } = laidOut(room);
@@ -51,7 +51,7 @@ describe('The log', () => {
     );
   });
 
-  it('has marks, cells and rule below one another in each row, and letters find room in them', () => {
+  it('fits marks, cells and the commit line into each row, with room for legible text', () => {
     fc.assert(
       fc.property(rooms, (room) => {
         const { row, marks, cell, rule, column } = laidOut(room);
@@ -64,7 +64,7 @@ describe('The log', () => {
     );
   });
 
-  it('loses the key first, then the marks, then the commit rule, as there is less room', () => {
+  it('drops the legend first, then the marks, then the commit line, as the height shrinks', () => {
     for (let nodes = 1; nodes <= 9; nodes++) {
       const seen = Array.from({ length: 600 }, (_, i) => {
         const size = { width: 600, height: 1200 - 2 * i };
@@ -76,7 +76,7 @@ describe('The log', () => {
     }
   });
 
-  it('does not change its rows when an entry comes', () => {
+  it('keeps its heights when the number of entries changes', () => {
     fc.assert(
       fc.property(rooms, fc.nat(40), (room, entries) => {
         const { row, cell, rest } = laidOut(room);
@@ -85,7 +85,7 @@ describe('The log', () => {
     );
   });
 
-  it('shows Figure 7 whole, twelve columns and seven rows, from the panel of a laptop to the last row of a room', () => {
+  it('fits all twelve columns and seven rows of Figure 7 on a laptop, a projector and a phone', () => {
     const [leader, ...others] = [
       [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
       [1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -109,7 +109,7 @@ describe('The log', () => {
     }
   });
 
-  it('keeps its newest entries readable where logs only lag behind', () => {
+  it('keeps wide columns when logs lag behind but do not conflict', () => {
     const terms = Array.from({ length: 15 }, () => 1);
     const lengths = lengthsOf([withLog(...terms), withLog(1, 1), withLog()]);
     expect(lengths).toEqual({ entries: 15, wanted: 0 });

@@ -6,7 +6,7 @@ const after = (ms: number, outcome: string) =>
     setTimeout(() => resolve(outcome), ms);
   });
 
-it('What was begun last counts, whichever is ready last', async () => {
+it('Only the result of the task that started last is passed on, even when an older one ends later', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   const taken: string[] = [];
   const task = newest<string>((outcome) => taken.push(outcome));

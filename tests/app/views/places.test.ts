@@ -64,15 +64,15 @@ function clashes(geometry: Geometry): readonly string[] {
 /** The amount of text beside three nodes. */
 const says = (width: number, height: number) => layOut(idsOf(3), { width, height }, EM).level;
 
-describe('The stage', () => {
-  it.each(NODES)('of %i nodes has nothing on anything else, at any size', (nodes) => {
+describe('The stage’s layout', () => {
+  it.each(NODES)('has no overlaps with %i nodes, at any size', (nodes) => {
     for (const size of SIZES) {
       const geometry = layOut(idsOf(nodes), size, EM);
       expect(clashes(geometry), `${size.width} × ${size.height}`).toEqual([]);
     }
   });
 
-  it('is the same for a projector as for a page, only larger', () => {
+  it('scales proportionally with the text size', () => {
     const page = layOut(idsOf(5), { width: 420, height: 350 }, 14);
     const projector = layOut(idsOf(5), { width: 840, height: 700 }, 28);
     expect(projector.disc).toBeCloseTo(2 * page.disc);
@@ -82,7 +82,7 @@ describe('The stage', () => {
     });
   });
 
-  it('puts S1 on top and goes on clockwise, on a ring without dents', () => {
+  it('puts S1 on top and the others clockwise on a convex ring', () => {
     for (const nodes of NODES.slice(2)) {
       const { spots } = layOut(idsOf(nodes), { width: 738, height: 390 }, EM);
       expect(Math.min(...spots.map(({ y }) => y))).toBe(spots[0]?.y);
@@ -93,13 +93,13 @@ describe('The stage', () => {
     }
   });
 
-  it('has seats in every window for the three nodes that most people watch', () => {
+  it('has room for the labels of three nodes at any size', () => {
     for (const size of SIZES) {
       expect(layOut(idsOf(3), size, EM).level, `${size.width} × ${size.height}`).not.toBeNull();
     }
   });
 
-  it('names what clients want of five nodes, on a projector as in a frame', () => {
+  it('has room for client commands with five nodes, on a projector and in a frame', () => {
     for (const [width, height, em] of [
       [653, 537, 22],
       [653, 504, 22],
@@ -110,24 +110,24 @@ describe('The stage', () => {
     }
   });
 
-  it('says more the more room it has', () => {
+  it('shows more detail when it has more room', () => {
     expect(says(738, 390)).toMatchObject({ names: true, client: 'all' });
     expect(says(390, 290)).toMatchObject({ names: false, client: 'all' });
     expect(says(280, 200)).toMatchObject({ client: 'mark' });
   });
 });
 
-describe('A way between two nodes', () => {
+describe('The path between two nodes', () => {
   const geometry = layOut(idsOf(3), { width: 738, height: 390 }, EM);
   const [a, b] = geometry.spots as readonly [Spot, Spot, Spot];
 
-  it('leads a request and its reply past each other', () => {
+  it('keeps a request and its reply apart', () => {
     const there = pointOn(laneBetween(geometry, a, b), 0.5);
     const back = pointOn(laneBetween(geometry, b, a), 0.5);
     expect(Math.hypot(there.x - back.x, there.y - back.y)).toBeGreaterThan(1.4 * EM);
   });
 
-  it('passes no third node', () => {
+  it('does not cross a third node', () => {
     for (const [nodes, size] of cross(NODES.slice(5), SIZES)) {
       const stage = layOut(idsOf(nodes), size, EM);
       for (const [from, to] of linksOf(stage)) {

@@ -14,8 +14,8 @@ import { caption, situation } from '../../support/words.js';
 /** The headline for users who step through every event. */
 const everyEventAt = (moment: Moment) => sayingOf(moment, en, moment.world.event.facts);
 
-describe('The sentence above the stage', () => {
-  it('always has a second one: why the event came about, or how things stand', () => {
+describe('The headline', () => {
+  it('always has a reason: the event’s cause or the cluster’s situation', () => {
     const run = new Run({ seed: 1, nodes: 3 });
     let moment = run.at(0, 0);
     for (let event = 0; event < 200; event++) {
@@ -31,7 +31,7 @@ describe('The sentence above the stage', () => {
   it.each([
     ['pre-vote', 'pre-vote-started', 'timed-out-by-hand'],
     ['no-op', 'became-leader', 'entry-stored'],
-  ] as const)('with %s, tells with %s of %s', (capability, kind, other) => {
+  ] as const)('with %s, explains %s by mentioning %s', (capability, kind, other) => {
     const agenda = [{ at: 10, command: { do: 'time-out', node: 'S1' } as const }];
     const run = new Run({ seed: 1, nodes: 3, capabilities: [capability], agenda });
     let moment = run.at(0, 0);
@@ -40,7 +40,7 @@ describe('The sentence above the stage', () => {
     expect(sayingOf(moment, en).why).toContain(tell(en.facts, fact).title);
   });
 
-  it('says with the vote that decides it that nobody wins', () => {
+  it('reports a split vote together with the vote that decides it', () => {
     const agenda = ['S1', 'S2'].map((node) => ({
       at: 100,
       command: { do: 'time-out', node } as const,
@@ -59,7 +59,7 @@ describe('The sentence above the stage', () => {
   it.each([
     ['English', en],
     ['Chinese', zh],
-  ])('names every node to which one event did the same, in %s', (_, words) => {
+  ])('names all nodes that one event affected in the same way, in %s', (_, words) => {
     const run = new Run({ seed: 1, nodes: 5 });
     const commands: readonly Command[] = [
       { do: 'kill', node: 'S1' },

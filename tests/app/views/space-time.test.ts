@@ -88,8 +88,8 @@ beforeAll(async () => {
   for (const language of LANGUAGES) await loadLanguage(language);
 });
 
-describe('what is written', () => {
-  it('never lies on other writing, on a lane or beyond an edge', () => {
+describe('Labels in the space-time diagram', () => {
+  it('never overlap another label, a lane or an edge', () => {
     let written = 0;
     for (const { picture, layout, what } of pictures()) {
       const labels = labelsOf(picture);
@@ -109,7 +109,7 @@ describe('what is written', () => {
     expect(written).toBeGreaterThan(1000);
   });
 
-  it('of a new leader stands above its bar, not above the candidate’s', () => {
+  it('of a new leader stand above its time as leader, not as candidate', () => {
     let written = 0;
     for (const { picture, what } of pictures()) {
       const leaders = picture.events.filter(({ event }) => event.kind === 'leader');
@@ -121,7 +121,7 @@ describe('what is written', () => {
     expect(written).toBeGreaterThan(50);
   });
 
-  it('has no message under it', () => {
+  it('are never crossed by a message', () => {
     for (const { picture, what } of pictures()) {
       const lines = picture.flights.map(({ line }) => line);
       const crossed = labelsOf(picture).filter((label) => lines.some((line) => meets(line, label)));
@@ -130,8 +130,8 @@ describe('what is written', () => {
   });
 });
 
-describe('what is drawn', () => {
-  it('is every message once, from the lane of its sender to that of its receiver', () => {
+describe('The space-time diagram', () => {
+  it('draws each message once, from its sender’s lane to its receiver’s', () => {
     for (const { picture, layout } of pictures()) {
       const keys = picture.flights.map(({ key }) => key);
       expect(new Set(keys).size).toBe(keys.length);
@@ -146,7 +146,7 @@ describe('what is drawn', () => {
     }
   });
 
-  it('stays above the time axis, lanes and timers included', () => {
+  it('keeps the last lane’s timer above the time axis', () => {
     for (const nodes of NODES) {
       for (const [width, height, em] of Object.values(SIZES)) {
         const ids = Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
@@ -160,8 +160,8 @@ describe('what is drawn', () => {
   });
 });
 
-describe('the window', () => {
-  it('holds the playhead, begins no earlier than the run, and lets a message of 10 ms be read', () => {
+describe('The visible time window', () => {
+  it('contains the playhead, starts at 0 or later, and is short enough to read a 10 ms message', () => {
     for (const time of [0, 10, 170, 171, 5000]) {
       for (const width of [332, 812, 972, 2000]) {
         const [from, to] = windowAt(time, { width, em: 14 });
@@ -173,7 +173,7 @@ describe('the window', () => {
     }
   });
 
-  it('is drawn at the playhead where the run stands still, and now and then while it plays', () => {
+  it('is rendered at the playhead when paused, and in steps of 20 ms while playing', () => {
     expect(stepOf(137.4, false)).toBe(137);
     expect(stepOf(137.4, true)).toBe(120);
   });

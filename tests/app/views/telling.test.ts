@@ -47,11 +47,11 @@ const ACTS: readonly Command[] = [
   { do: 'request', to: 'leader', command: 'SET x = 1' },
 ];
 
-describe('What a screen reader is told', () => {
+describe('The screen reader', () => {
   it.each([
     ['paused', false],
     ['playing', true],
-  ])('names every act of the user while the run is %s', (_, plays) => {
+  ])('announces every user action once while the run is %s', (_, plays) => {
     const raftarium = opened();
     if (plays) raftarium.play();
     const told = ACTS.map((command) => {
@@ -64,7 +64,7 @@ describe('What a screen reader is told', () => {
     expect(new Set(told).size).toBe(ACTS.length);
   });
 
-  it('tells the news of a playing run once, however often the page is updated', () => {
+  it('announces the same events however often the page is updated', () => {
     const raftarium = createRaftarium({ seed: 1, nodes: 3 }, preferences);
     const start = raftarium.store.getState();
     raftarium.moveBy(150);
@@ -76,11 +76,15 @@ describe('What a screen reader is told', () => {
     expect([...newsSince(start, between, en), ...newsSince(between, end, en)]).toEqual(whole);
   });
 
-  it('tells of a split vote, and of the answer to your own request', () => {
+  it('announces a split vote', () => {
     const raftarium = createRaftarium(scenarioCalled('split-vote').run.origin, preferences);
     const [split, start] = change(raftarium, () => raftarium.moveBy(150));
     expect(newsSince(start, split, en).at(-1)?.text).toMatch(situation('split'));
-    raftarium.moveBy(300);
+  });
+
+  it('announces the reply to the user’s own request', () => {
+    const raftarium = createRaftarium(scenarioCalled('split-vote').run.origin, preferences);
+    raftarium.moveBy(450);
     raftarium.request('SET z = 9');
     raftarium.play();
     const [now, before] = change(raftarium, () => raftarium.tick(60 / DEFAULT_SPEED, 1000));
@@ -95,7 +99,7 @@ describe('What a screen reader is told', () => {
     );
   });
 
-  it('keeps the planned actions of a scenario for the news', () => {
+  it('announces a scenario’s planned command as an event, not as a user action', () => {
     const agenda = [{ at: 50, command: { do: 'partition', groups: [['S3']] } }] as const;
     const raftarium = createRaftarium({ seed: 1, nodes: 3, agenda }, preferences);
     raftarium.prefer({ skipQuiet: false });
@@ -127,7 +131,7 @@ describe('What a screen reader is told', () => {
   it.each([
     ['English', en],
     ['Chinese', zh],
-  ])('tells what a shortcut changed about the page, in %s', (_, words) => {
+  ])('announces the effect of each keyboard shortcut, in %s', (_, words) => {
     const raftarium = opened();
     const { aloud, view, top } = words;
     const changes: readonly (readonly [() => void, string])[] = [

@@ -3,7 +3,7 @@ import { en } from '../../../src/i18n/en/messages.js';
 import { timelineInWords } from '../../../src/app/diagrams/timeline/in-words.js';
 import { Run } from '../../support/run.js';
 
-it('The timeline tells a screen reader the term and leader of this event, not of the one before', () => {
+it('The timeline’s description has the term and leader of the current event, not the previous one', () => {
   const run = new Run({
     seed: 1,
     nodes: 3,
