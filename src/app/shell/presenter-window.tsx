@@ -22,8 +22,8 @@ import { lessonProgressOf } from '../store/state.js';
 import './presenter-window.css';
 
 /**
- * The lecturer's window: the controls, what comes next, and notes. It belongs to the same page as the projector's, so
- * it needs no network.
+ * The lecturer's popup: the controls, what comes next, and notes. It is a portal of the projector's page, so it needs
+ * no network.
  */
 export function Desk({ desk }: { readonly desk: Window }) {
   const { raftarium, ...app } = useApp();
@@ -156,7 +156,7 @@ function Now() {
   );
 }
 
-/** Leads to the next bookmark of a scenario, which can be dozens of steps away. */
+/** Skips to the scenario's next bookmark, which can be dozens of steps away. */
 function ToBookmark() {
   const { desk } = useWordsOf(presentingWords);
   const { raftarium } = useApp();

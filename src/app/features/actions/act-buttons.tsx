@@ -6,7 +6,7 @@ import { useApp, useMessages, useSlice, useStill, useWatched } from '../../ui/ap
 import { actsFor, inPlace, type Act } from './acts.js';
 import { ActsBeyond } from './beyond.js';
 
-/** On an element, an action and its opposite share a button, which keeps the focus. */
+/** For a selected element, an action and its opposite share a React key, so the button keeps the focus. */
 const PAIRS: Readonly<Partial<Record<Act['name'], string>>> = {
   restart: 'crash',
   thaw: 'freeze',
@@ -21,7 +21,7 @@ interface Props {
   readonly only?: readonly Act['name'][];
 }
 
-/** Buttons for the actions on a selected element. Without one (null), for the actions worth trying now. */
+/** Buttons for the actions on the selected element or, if nothing is selected, for suggested actions. */
 export function ActButtons(props: Props) {
   const isBeyond = useSlice(({ moment }) => moment.world.capabilities.length > 0);
   const usual = <UsualActs {...props} />;

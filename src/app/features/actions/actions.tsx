@@ -7,7 +7,7 @@ import { ActButtons } from './act-buttons.js';
 import { subjectOf } from './acts.js';
 import { useFitting } from './use-fitting.js';
 
-/** A command field with suitable actions, or the actions for the selected element, and a button for all others. */
+/** The client's command field, the actions for the selected element or suggested ones, and a button for all others. */
 export function Actions() {
   const words = useMessages().acts;
   const row = useFitting();

@@ -11,7 +11,7 @@ import { isFlying, type Exchange } from '../../../core/simulation/exchange.js';
 import type { Command } from '../../../core/simulation/command.js';
 import type { Selection } from '../../store/state.js';
 
-/** An action on an element that the page already names. */
+/** An action whose button need not name its target, because the target is selected. */
 type Name =
   | 'restart'
   | 'heal'
@@ -40,7 +40,7 @@ export function subjectOf(selection: Selection | null): Selection | null {
     : selection;
 }
 
-/** Actions for the selected element, the most useful first. Without a selection, actions worth trying now. */
+/** Actions for the selected element, the most useful first. Without a selection, suggested actions. */
 export function actsFor(world: World, selection: Selection | null): readonly Act[] {
   switch (selection?.kind) {
     case 'node': {
@@ -73,8 +73,8 @@ function actsOnNode(
 }
 
 /**
- * The same actions, where each that was offered before keeps its place. New ones take the places that are free, so
- * that no button moves under a finger.
+ * Orders the current actions so that each keeps the position it had before. New actions fill the free positions, so no
+ * button moves under the user's finger.
  */
 export function inPlace(before: readonly Act[], now: readonly Act[]): readonly Act[] {
   const isIn = (acts: readonly Act[], { name, node }: Act) =>
@@ -97,7 +97,6 @@ function linkAct({ cuts }: World, from: string, to: string): Act {
     : { name: 'cut', command: { do: 'cut', from, to, both: true } };
 }
 
-/** Delay of a message, in ms. */
 const DELAY = 50;
 
 function actsOnMessage({ id: exchange, lost }: Exchange): readonly Act[] {
@@ -111,7 +110,6 @@ function actsOnMessage({ id: exchange, lost }: Exchange): readonly Act[] {
   ];
 }
 
-/** Number of suggestions beside the command field. */
 const PROPOSED = 2;
 
 /**

@@ -7,7 +7,7 @@ import { MemberActs } from '../members/acts.js';
 import { useData } from '../members/hooks.js';
 import { operationsOn } from './operations.js';
 
-/** The actions of capabilities, around the usual ones. Those that come first stay when the row is short. */
+/** Adds the buttons for capabilities to the basic ones. In a short row, the first buttons stay visible. */
 export function ActsBeyond({
   on,
   children: usual,

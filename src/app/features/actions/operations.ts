@@ -11,7 +11,7 @@ export interface Operation {
   readonly command: Command;
 }
 
-/** Time in ms for which a request can be retried by a button. */
+/** The retry button is offered for requests of at most this age. */
 const RETRIED = 10_000;
 
 /** The actions that capabilities allow on a node now, or on the leader (null). */

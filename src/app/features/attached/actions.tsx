@@ -4,7 +4,7 @@ import { useApp } from '../../ui/app-context.js';
 import { useAttachment, useView } from './use-attachment.js';
 import { useLiveWords } from './words.js';
 
-/** Actions on a real process, if it allows them. */
+/** Buttons that stop, start, pause and resume a live node's process, if it allows faults. */
 export function RealActions({ server }: { readonly server: Server }) {
   const attachment = useAttachment();
   if (attachment === null || server.status === 'unreachable') return null;

@@ -8,8 +8,8 @@ import { useLiveWords } from './words.js';
 import './attached.css';
 
 /**
- * Asks for the addresses of real nodes and attaches the page. Given addresses on this computer are tried at once;
- * any others need a click.
+ * Asks for the addresses of real nodes and attaches the page. Initial addresses on this computer are tried at once; any
+ * others need a click.
  */
 export function AttachDialog({ offered }: { readonly offered: string }) {
   const words = useLiveWords();

@@ -30,7 +30,7 @@ export function simulate(raftarium: Raftarium, attachment: Attachment): void {
   else if (!openTab(file)) attachment.tell({ kind: 'no-tab' });
 }
 
-/** A new tab starts with a copy of this one's storage, which has room for longer runs than a link. */
+/** Hands the run over in session storage, which a new tab inherits and which holds longer runs than a link. */
 function openTab(file: string): boolean {
   try {
     writeSavedTab({ playing: true, run: file, url: '', previousRun: null, detour: null });

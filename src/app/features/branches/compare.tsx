@@ -16,7 +16,7 @@ type CompareWords = BranchesWords['compare'];
 /** Number of entries shown per log, counted from the newest. */
 const ENTRIES = 4;
 
-/** Two branches side by side at the playhead's time: where they part, and what differs. */
+/** Two branches side by side at the playhead's time: where they diverge, and what differs. */
 export function Compare({
   with: id,
   onClose,

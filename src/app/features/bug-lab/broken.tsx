@@ -12,7 +12,7 @@ import { MendButton } from './mend-button.js';
 import { TowardsGoal } from './towards-goal.js';
 
 /**
- * Announces a violated safety property. At the event itself, it explains the violation; later it stands beside the
+ * Announces a violated safety property. At the violating event, it explains the violation; later it appears beside the
  * headline. "Why?" shows the steps that led to it.
  */
 export function Broken() {

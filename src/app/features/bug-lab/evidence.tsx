@@ -74,7 +74,7 @@ export function EvidencePanel({ violation }: { readonly violation: Violation }) 
 
 type Broken = Parameters<typeof mistakesAt>[0];
 
-/** The active bug with its lines, or another cause. */
+/** The cause of the violation: an active bug, edited lines, or a cluster without a disk. */
 function Blame({ broken }: { readonly broken: Broken }) {
   const words = useProofWords();
   const lab = useLabWords();
@@ -119,7 +119,7 @@ interface ButtonsProps {
   readonly first: { readonly at: number; readonly event: number } | undefined;
 }
 
-/** Actions against the violation, and links to its beginning and its end. */
+/** Buttons to rerun without the bug, and to jump to the first wrong step or to the violation. */
 function Buttons({ violation, first }: ButtonsProps) {
   const words = useProofWords();
   const { raftarium } = useApp();

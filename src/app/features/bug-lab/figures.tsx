@@ -12,7 +12,7 @@ interface Measured {
   readonly right: Figures;
 }
 
-/** Measurements so far. The same run always has the same result. */
+/** Runs are deterministic, so each bug is measured only once. */
 const known = new Map<MistakeName, Measured>();
 
 /** The effect of a bug in numbers: ten seconds of a run with the bug and ten without it, played here. */
@@ -46,7 +46,7 @@ export function FiguresTable({
   );
 }
 
-/** Each run takes some ms, so the page can draw before and between them. */
+/** Each run takes a few ms, so it gets a task of its own and the page can draw in between. */
 function useMeasured(mistake: MistakeName): Measured | undefined {
   const [, setDone] = useState(0);
   useEffect(() => {

@@ -7,9 +7,9 @@ import { listed, onRing } from '../../diagrams/stage/lanes.js';
 import { useProofWords } from './words.js';
 import './majorities.css';
 
-/** Distance between a bracket and the ring of its node, in em. */
+/** Distance between a bracket and the ring of its node. */
 const AROUND = 0.25;
-/** In degrees: the gap of a bracket at the top and bottom, and the distance between its corners. */
+/** The opening of a bracket at the top and bottom, and the length of each straight segment. */
 const [OPEN, PIECE] = [28, 8];
 
 /**

@@ -8,7 +8,7 @@ import { useProofWords } from './words.js';
 import { Compare } from '../branches/compare.js';
 import { Righted } from '../trace-report/lazy.js';
 
-/** Shown on a branch that repeats another one without its bug: the first difference, and a link back. */
+/** Shown on a branch that reruns another one without its bug: the first difference, and a link back. */
 export function Mended({ repeated }: { readonly repeated: number }) {
   const words = useProofWords().mended;
   const { help } = useMessages();

@@ -6,7 +6,7 @@ import { useSlice } from '../../ui/app-context.js';
 
 type ExpectedOf = (subject: Subject) => readonly Expectation[];
 
-/** The violation that stands for a broken run: the one that its scenario or challenge is about, or else the first. */
+/** The violation to show for a run: the one that its scenario or challenge is about, or else the first. */
 export function useChief(violations: readonly Violation[]): Violation | undefined {
   const subject = useSlice((state) => state.subject);
   const [library, load] = useState<{ readonly expectedOf: ExpectedOf } | null>(null);

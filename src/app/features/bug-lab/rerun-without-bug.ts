@@ -4,7 +4,8 @@ import { patiently } from '../../store/with-progress.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**
- * Repeats the same commands without the bugs that are active at `broken`, and opens the new branch at the same time.
+ * Repeats the same commands without the bugs that are active at `violationMoment`, and opens the new branch at the same
+ * time.
  */
 export async function mend(raftarium: Raftarium, broken: Moment, name: string): Promise<void> {
   const playing = rerun(raftarium.run(), raftarium.branch().id, broken);

@@ -8,7 +8,9 @@ import { EvidencePanel } from './evidence.js';
 import { Mended } from './mended.js';
 import './verdict.css';
 
-/** The violation that the user asked about, with its proof or, on a branch without the bug, the difference. */
+/**
+ * The violation that the user asked about, with its evidence. On a rerun without the bug, shows that result instead.
+ */
 export function Verdict() {
   const words = useMessages();
   const { raftarium } = useApp();

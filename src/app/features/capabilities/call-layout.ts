@@ -5,7 +5,6 @@ import { Board } from '../../diagrams/space-time/boxes.js';
 import { LETTER, type ChartLayout } from './chart-layout.js';
 import type { Call } from './story.js';
 
-/** The rows for labels: that of the calls themselves, and the one below it. */
 const [BESIDE, BELOW] = [0, 1];
 
 const lengthOf = ({ from, to }: Call) => to - from;
@@ -57,7 +56,7 @@ export function callsIn(calls: readonly Call[], layout: ChartLayout, words: Whic
   return drawn.map((call, i) => ({ ...call, label: labels[i] ?? null }));
 }
 
-/** A call's state, and its label in three lengths. */
+/** A call's state, and its label in a long, a medium and a short form. */
 function outcomeOf({ command, from, to, answer, isStale }: Call, words: WhichRaftWords) {
   const asked = shortCommand(command);
   if (answer === null || !('result' in answer)) {

@@ -11,11 +11,11 @@ interface Props {
   readonly name: CapabilityName;
   readonly isCompared: boolean;
   readonly onCompare: () => void;
-  /** Settings of its own. */
+  /** The capability's own settings. */
   readonly children: ReactNode;
 }
 
-/** One addition to Figure 2: a switch, a sentence, and a button that shows the difference. */
+/** A capability's switch, its description, and a button that compares runs without and with it. */
 export function Capability({ name, isCompared, onCompare, children }: Props) {
   const words = useWordsOf(whichRaftWords);
   const { raftarium, announcer } = useApp();

@@ -3,27 +3,25 @@ import type { Size } from '../../ui/use-size.js';
 import type { LaneLayout } from '../../diagrams/space-time/layout.js';
 import type { Story } from './story.js';
 
-/** The places in the chart of a run. All lengths are in px. */
+/** Positions in the chart of one run. All lengths are in px. */
 export interface ChartLayout extends LaneLayout, Size {
   readonly em: number;
   readonly pitch: number;
   readonly window: Window;
   readonly x: (time: number) => number;
-  /** The middle of the line for cut links, and of the one for clients; null without a line. */
+  /** The centres of the rows for cut links and for client calls; null if the row is left out. */
   readonly cuts: number | null;
   readonly calls: number | null;
 }
 
-/* In em: width of the names, height of the lines for cuts and calls, and the limits for a lane. */
 const NAMES = 3.2;
 const CUTS = 1.15;
 const CALLS = 2;
 const PITCH = { least: 0.95, most: 3.6 };
 
-/** Width of a letter, in em. */
 export const LETTER = 0.49;
 
-/** If there is too little room, the line for cut links is left out first, then the one for clients. */
+/** If space is short, the row for cut links is left out first, then the one for client calls. */
 export function chartIn(
   story: Story,
   { from, to }: { readonly from: number; readonly to: number },

@@ -20,10 +20,10 @@ interface Props {
   readonly layout: ChartLayout;
 }
 
-/** Events that the lanes and the line for clients show anyway. */
+/** Events that need no mark, because the lanes or the row for client calls already show them. */
 const SHOWN = new Set(['election', 'leader', 'request']);
 
-/** A message that takes fewer px than this is a vertical line, and would only hide the lanes. */
+/** A narrower message is drawn as an almost vertical line, and would only hide the lanes. */
 const SLANT = 5;
 
 /** A small space-time diagram of a whole run. The part after the playhead is pale. */
@@ -61,7 +61,7 @@ export function Chart({ story, layout }: Props) {
   );
 }
 
-/** With more commits than this, their marks would hide the rare ones. The line for clients shows them too. */
+/** With more commits than this, their marks would hide rarer ones. The row for client calls shows them too. */
 const MOST_COMMITS = 5;
 
 function markedIn({ traffic }: Story) {
@@ -69,7 +69,7 @@ function markedIn({ traffic }: Story) {
   return traffic.events.filter(({ kind }) => !SHOWN.has(kind) && !(isBusy && kind === 'commit'));
 }
 
-/** The key to the marks in some charts. */
+/** Explains the marks that occur in the given charts. */
 export function ChartKey({ stories }: { readonly stories: readonly Story[] }) {
   const { marks } = useWordsOf(whichRaftWords);
   const kinds = new Set(stories.flatMap(markedIn).map(({ kind }) => kind));
@@ -125,7 +125,7 @@ function Flights({ story, layout }: Props) {
   });
 }
 
-/** The number of each term below the place where a lane enters it. The newest come first if room is short. */
+/** Labels each term where it begins on a lane. If space is short, the newest terms take priority. */
 function Terms({ story, layout }: Props) {
   const { x, em, pitch, thick, middles, window } = layout;
   const isBelow = pitch - thick >= 0.85 * em;

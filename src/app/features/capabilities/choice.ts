@@ -8,7 +8,7 @@ import type { World } from '../../../core/simulation/world.js';
 
 type Raft = Pick<World, 'preset' | 'capabilities'>;
 
-/** The kinds of Raft that have a name. A run stores the list, never the name. */
+/** A run stores the list of capabilities, never the variant's name. */
 export const KINDS = {
   minimal: { preset: 'memory-only', capabilities: [] },
   'figure-2': { preset: 'figure-2', capabilities: [] },
@@ -23,7 +23,10 @@ export function kindOf({ preset, capabilities: on }: Raft): Kind {
   return complete(on).join() === complete(AS_ETCD).join() ? 'etcd' : 'own';
 }
 
-/** The list after one switch is flipped. No capability stays without one that it needs, or beside one that it excludes. */
+/**
+ * Turns one capability on or off. Turning it on adds its requirements and removes conflicts; turning it off removes the
+ * capabilities that depend on it.
+ */
 export function flipped(
   on: readonly CapabilityName[],
   name: CapabilityName,

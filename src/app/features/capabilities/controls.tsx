@@ -19,7 +19,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** The one clock of both runs, with the same buttons and keys as the page's own. */
+/** Controls the shared clock of both runs, with the same buttons and keys as the page's playback bar. */
 export function Controls({ duet, onClose }: Props) {
   const messages = useMessages();
   const { transport } = messages;
@@ -108,7 +108,7 @@ const Leaders = memo(function Leaders({
   );
 });
 
-/** True while a presenter has blacked out the screen. The runs wait, and the next key only brings them back. */
+/** True while the presenter has blacked out the screen. The runs wait, and the next key only restores the screen. */
 const isBlack = () => document.querySelector('dialog.black') !== null;
 
 function keepTicking(duet: Duet): () => void {
@@ -122,7 +122,10 @@ function keepTicking(duet: Duet): () => void {
   return loop.cancel;
 }
 
-/** Takes the keys before the page does, so that none of them acts on the hidden run. The page keeps those for a black screen. */
+/**
+ * Handles keys before the page does, so that none acts on the hidden run. The keys for the black screen still reach the
+ * page.
+ */
 function takeKeys({ duet, onClose }: Props, presenting: boolean, root: Element): () => void {
   function onKeyDown(event: KeyboardEvent): void {
     const { key, target, ctrlKey, metaKey, altKey } = event;

@@ -18,7 +18,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** One run, without and with a capability. It takes the places of the headline, the cluster and the playback controls. */
+/** Compares a run without and with a capability. It replaces the headline, the cluster and the playback bar. */
 export function Difference({ name, onClose }: Props) {
   const app = useApp();
   const { raftarium, root } = app;
@@ -36,7 +36,7 @@ export function Difference({ name, onClose }: Props) {
     // On a phone, the list has just become shorter.
     root.querySelector('.compared')?.scrollIntoView({ block: 'nearest' });
   }, [duet, raftarium, root]);
-  // The setup can be open in the lecturer's own window. The comparison is for the class.
+  // The setup can be open in the presenter window, but the comparison belongs on the projector.
   const page = useMemo(() => ({ ...app, root: document.documentElement }), [app]);
   const main = document.querySelector('.page > main');
   if (main?.parentElement == null) return null;

@@ -14,7 +14,7 @@ import { chartIn } from './chart-layout.js';
 import type { Duet, Side } from './paired-runs.js';
 import { SmallLogs } from './small-logs.js';
 
-/** The picture beside the lanes: the one in which the difference shows. */
+/** The diagram beside the chart: the one that shows the capability's effect best. */
 const BESIDE: Readonly<Record<CapabilityName, 'logs' | 'cluster'>> = {
   'no-op': 'logs',
   'fast-backup': 'logs',
@@ -36,13 +36,13 @@ interface Props {
   readonly side: Side;
 }
 
-/** One of the two runs: its result, its course, and its state at the playhead. */
+/** One of the two compared runs: its result, its chart, and its state at the playhead. */
 export function Half({ duet, name, side }: Props) {
   const page = useApp();
   const words = useWordsOf(whichRaftWords);
   const { title, why } = useWordsOf(differenceWords)[name][side];
   const { raftarium, frames, story } = duet.halves[side];
-  // Its announcer is connected to nothing: the headline tells the result.
+  // This announcer has no output, because the headline already announces the result.
   const own = useMemo(
     () => ({ raftarium, frames, announcer: createAnnouncer(), root: page.root }),
     [frames, page.root, raftarium],

@@ -6,7 +6,7 @@ import { NumberField } from '../settings/number-field.js';
 import { beginCluster, changesMembers } from '../settings/cluster.js';
 import '../../ui/check.css';
 
-/** When nodes take snapshots by themselves. This can change while the cluster runs. */
+/** The number of entries after which nodes take a snapshot automatically. It can change while the cluster runs. */
 export function SnapshotAfter() {
   const words = useWordsOf(whichRaftWords);
   const { raftarium } = useApp();
@@ -36,7 +36,7 @@ export function SnapshotAfter() {
   );
 }
 
-/** The first voters. The other nodes run, and wait to be added. */
+/** Selects the initial voters. The other nodes run, and wait to be added. */
 export function FirstMembers() {
   const words = useWordsOf(whichRaftWords);
   const { raftarium } = useApp();

@@ -9,12 +9,12 @@ export const SIDES = ['without', 'with'] as const;
 export type Side = (typeof SIDES)[number];
 
 interface Runs extends Readonly<Record<Side, Origin>> {
-  /** The part that is shown, in ms. */
+  /** The time range that is shown, in ms. */
   readonly from: number;
   readonly to: number;
 }
 
-/** Time that a comparison takes to play, in real ms. */
+/** In real time, however long the simulated range is. */
 const LASTS = 9000;
 
 export type Duet = ReturnType<typeof createDuet>;

@@ -3,7 +3,7 @@ import { complete } from '../../../core/raft/capabilities.js';
 import { useSlice, useWordsOf } from '../../ui/app-context.js';
 import { kindOf } from './choice.js';
 
-/** The additions to Figure 2 in a few words, after the number of nodes. */
+/** Names the cluster's capabilities in a few words, after the number of nodes in the top bar. */
 export function RaftName() {
   const words = useWordsOf(whichRaftWords);
   const on = useSlice(({ moment }) => moment.world.capabilities);

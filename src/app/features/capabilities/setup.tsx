@@ -18,7 +18,7 @@ export function Setup() {
   const preset = useSlice(({ moment }) => moment.world.preset);
   const kind = kindOf({ preset, capabilities: on });
   const [compared, compare] = useState<CapabilityName | null>(null);
-  /** The user's own list, while a named kind replaces it. */
+  /** The user's custom capabilities, remembered while a named variant is selected. */
   const [own, keep] = useState<readonly CapabilityName[] | null>(null);
   const list = useRef<HTMLUListElement>(null);
 

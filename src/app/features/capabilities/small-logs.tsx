@@ -10,10 +10,9 @@ interface Props {
   readonly columns: number;
 }
 
-/** Greatest width of a snapshot, in em. */
 const SNAPSHOT = 4.4;
 
-/** A scale in which a snapshot up to an index does not keep the room of the entries that it replaces. */
+/** Narrows the snapshot, so that it takes less space than the entries it replaces. */
 function shortened(scale: Scale, start: number, em: number): Scale {
   const { x } = scale;
   const saved = Math.max(0, x(start) - SNAPSHOT * em);

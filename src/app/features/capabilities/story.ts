@@ -12,7 +12,7 @@ export interface Call {
   readonly command: string;
   readonly from: number;
   readonly to: number;
-  /** Null if it still waits at the end. */
+  /** Null if the client is still waiting at the end. */
   readonly answer: Extract<Fact, { kind: 'client-answered' }>['answer'] | null;
   /** True for a read that misses a write which was acknowledged before it began. */
   readonly isStale?: boolean;
@@ -26,15 +26,14 @@ interface Cut {
   readonly apart: readonly NodeId[];
 }
 
-/** Everything that a comparison draws of one run. */
+/** Everything that the comparison draws of one run. */
 export interface Story {
   readonly last: Moment;
   readonly traffic: Traffic;
   readonly calls: readonly Call[];
   readonly cuts: readonly Cut[];
-  /** The highest index that any log reaches. */
   readonly entries: number;
-  /** Times at which a step stops, in ms. */
+  /** Times at which stepping stops, in ms. */
   readonly stops: readonly number[];
 }
 

@@ -12,7 +12,7 @@ import { keptIn } from '../../diagrams/headline/captions.js';
 import { newsOf } from '../../diagrams/headline/paused-headline.js';
 import { explainedIn } from '../../ui/use-explained.js';
 
-/** The number of facts among which that of the headline is. */
+/** The headline's fact is looked for among this many of the newest facts. */
 const RECENT = 100;
 
 /** Highlights the causes of an event. `kind` selects one of its facts; by default, the most important one. */
@@ -21,8 +21,8 @@ export function explainEvent(raftarium: Raftarium, event: number, kind?: Fact['k
 }
 
 /**
- * Highlights what put an entry into a node's log, and opens the explanation. If the entry is not committed, the headline
- * says why. Then the explanation does not take the place of the logs.
+ * Highlights the events that put an entry into a node's log, and opens the explanation. If the entry is not committed,
+ * the headline says why, and the explanation does not cover the logs.
  */
 export function explainEntry(raftarium: Raftarium, node: NodeId, index: number): void {
   raftarium.pause();
@@ -71,13 +71,12 @@ export function askWhy(raftarium: Raftarium, direction: 1 | -1): void {
   else walk(raftarium, trail, direction);
 }
 
-/** Moves the playhead to the previous or next cause. */
 export function walk(raftarium: Raftarium, trail: Trail, direction: 1 | -1): void {
   const target = stepFrom(trail, raftarium.playhead().moment.world.events, direction);
   if (target !== null) raftarium.seek(target);
 }
 
-/** The event number of the step before or after an event, or null if there is none. */
+/** The event number of the previous or next cause, or null if there is none. */
 export function stepFrom({ steps }: Trail, events: number, direction: 1 | -1): number | null {
   const beyond = steps.filter(({ event }) => (event - events) * direction > 0);
   return beyond.at(direction === 1 ? 0 : -1)?.event ?? null;

@@ -132,7 +132,7 @@ function StepLine({
 
   const wasHere = useRef(here);
 
-  // Not when the panel opens: a verdict above the list comes first.
+  // Don't scroll when the panel opens, because a violation above the list must be seen first.
   useEffect(() => {
     if (here && !wasHere.current) button.current?.scrollIntoView({ block: 'nearest' });
     wasHere.current = here;

@@ -19,16 +19,16 @@ import { STEP_NUMBER, StepNumber } from './step-number.js';
 import { nodesOf, numberOf, placesOf } from './steps.js';
 import './causes.css';
 
-/** The share of its path at which a past message is drawn. There, a request and its reply are side by side. */
+/** The fraction of its path at which a past message is drawn. There, a request and its reply are side by side. */
 const AT = 0.66;
-/** The form of a message by the length of its path, in em. */
+/** The form of a message for each minimum path length, in em. */
 const ROOM: readonly (readonly [length: number, form: Form])[] = [
   [9, 'whole'],
   [6, 'small'],
   [0, 'bead'],
 ];
 
-/** Text size in px for which the numbers are designed. */
+/** The text size for which the number badges are designed. */
 const DRAWN_FOR = 14;
 
 interface Props {

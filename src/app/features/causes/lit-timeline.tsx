@@ -41,5 +41,4 @@ export function LitTimeline({
   );
 }
 
-/** The highlight extends this many px on both sides. */
 const ROOM = 4;

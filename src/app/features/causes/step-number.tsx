@@ -24,5 +24,5 @@ export function StepNumber({
   );
 }
 
-/** Width of a one-digit number, in px. */
+/** For a one-digit number. */
 export const STEP_NUMBER = 21;

@@ -1,7 +1,7 @@
 import type { Trail } from '../../../teaching/explain/causal-chain.js';
 import type { NodeId } from '../../../core/raft/node.js';
 
-/** The number of a step. The earliest is 1. */
+/** The number of a cause in its chain. The earliest is 1. */
 export function numberOf({ steps }: Trail, event: number): number {
   return steps.findIndex((step) => step.event === event) + 1;
 }
@@ -13,7 +13,7 @@ export function nodesOf({ steps }: Pick<Trail, 'steps'>): readonly NodeId[] {
   return [...new Set(nodes)];
 }
 
-/** Each step at each node that it involves. */
+/** One pair for each step and each node that it involves. */
 export function placesOf({ steps }: Pick<Trail, 'steps'>) {
   return steps.flatMap((step) => nodesOf({ steps: [step] }).map((node) => ({ step, node })));
 }

@@ -10,7 +10,7 @@ import './beyond.css';
 
 const isRead = (text: string) => /^\s*GET\b/i.test(text);
 
-/** The client's form with a choice of how to read, and with numbers for writes in a cluster with sessions. */
+/** The client form with a choice of read mode, and with sequence numbers for writes in a cluster with sessions. */
 export function FormBeyond(props: Pick<FormProps, 'to'>) {
   const words = useWordsOf(operationWords);
   const { raftarium } = useApp();

@@ -16,22 +16,18 @@ import { Complaint } from '../../diagrams/headline/error-banner.js';
 /** The reason why a command cannot be sent. */
 type Wrong = CommandError | 'down' | 'no-leader';
 
-/** A complaint replaces the headline for this many ms. */
+/** An error replaces the headline for this long. */
 const COMPLAINT = 8000;
 
 export interface FormProps {
   readonly to?: string | null;
-  /** The first suggested command. */
   readonly first?: string | undefined;
-  /** Further controls for the text in the field, and the request that they make of a command. */
+  /** Extra controls for the text in the field, and the function that applies them to a command. */
   readonly options?: (text: string) => ReactNode;
   readonly requestOf?: (command: string) => ClientRequest;
 }
 
-/**
- * A client's request to a given node, or to the leader (null). Without `to`, the user selects the node. Mistakes are
- * explained beside the field.
- */
+/** Sends a client request to a given node, or to the leader (null). Without `to`, the user selects the node. */
 export function Form({ to: given, first, options, requestOf }: FormProps) {
   const words = useMessages();
   const { raftarium } = useApp();
@@ -56,7 +52,7 @@ export function Form({ to: given, first, options, requestOf }: FormProps) {
     return () => clearTimeout(over);
   }, [wrong]);
 
-  // A complaint disappears once it no longer applies.
+  // An error disappears once it no longer applies.
   const stands = wrong === 'down' ? down : wrong !== 'no-leader' || noLeader;
   const error = wrong !== null && stands ? sentenceOf(wrong) : null;
 
@@ -77,7 +73,7 @@ export function Form({ to: given, first, options, requestOf }: FormProps) {
     raftarium.dispatch({ do: 'request', to, command, ...requestOf?.(command) });
     setText('');
     setSample(followUp(command));
-    // In a lecture, the next key is more likely one of the clicker than more text.
+    // In a lecture, the next key more likely comes from the clicker than from typing.
     const { activeElement } = document;
     if (raftarium.store.getState().presenting && activeElement instanceof HTMLElement)
       activeElement.blur();

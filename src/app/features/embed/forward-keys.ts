@@ -1,6 +1,6 @@
 /**
- * Gives a clicker's key to the slides around this frame, together with the keyboard focus. Slides from another origin
- * only get the next key, unless they are made with reveal.js, which listens to messages.
+ * Passes a clicker's key and the keyboard focus to the slides around this frame. Cross-origin slides only get the
+ * focus, unless they are made with reveal.js, which listens to messages.
  */
 export function handBack({ key, code, keyCode }: KeyboardEvent): void {
   const { parent } = window;

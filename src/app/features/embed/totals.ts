@@ -1,6 +1,6 @@
 import type { Moment, Told } from '../../../core/history/moment.js';
 
-/** Counts since the run began, so that nobody has to count events. */
+/** Counts since the run began, so that an embedding page need not count events itself. */
 export interface Totals {
   readonly elections: number;
   /** Elections that were won. */
@@ -13,7 +13,9 @@ export interface Totals {
 
 const NONE: Totals = { elections: 0, wins: 0, term: 0, commits: 0 };
 
-/** Returns a function that counts up to a moment. It continues from the previous moment if that belongs to its past. */
+/**
+ * Returns a function that counts up to a moment. It continues its last count if the moment extends the previous one.
+ */
 export function counting(): (moment: Moment) => Totals {
   let length = 0;
   let last: Told | undefined;

@@ -1,7 +1,7 @@
 import { type Around, clipFor, paintOf } from './look.js';
 import { type Mark, PLAIN } from './mark.js';
 
-/** Lengths of the dashes and gaps of each kind of border, in its own width. */
+/** Dash and gap lengths for each border style, as multiples of the border's width. */
 const DASHES: Readonly<Record<string, readonly number[]>> = { dashed: [3, 2], dotted: [1, 1] };
 
 /** The background and border of a box. */
@@ -76,7 +76,9 @@ export function rounded(x: number, y: number, width: number, height: number, r: 
   return `M${x + r},${y}h${w}${corner(1, 1)}v${h}${corner(-1, 1)}h${-w}${corner(-1, -1)}v${-h}${corner(1, -1)}Z`;
 }
 
-/** The CSS content before or after an element: shapes without text, at a position within the box or first in its row. */
+/**
+ * Captures `::before` and `::after` if they have no text, and are positioned absolutely or come first in a flex row.
+ */
 export function beside(
   element: Element,
   own: CSSStyleDeclaration,

@@ -3,7 +3,7 @@ import type { Mark, Paint, Writing } from './mark.js';
 
 type Pen = CanvasRenderingContext2D;
 
-/** Paints a picture at a scale. The canvas must belong to the studio, which has the fonts. */
+/** The canvas must belong to the offscreen page, which has the fonts. */
 export function paint(pen: Pen, marks: readonly Mark[], scale = 1): void {
   for (const mark of marks) {
     pen.save();

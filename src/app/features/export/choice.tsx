@@ -1,4 +1,4 @@
-/** A choice between a few values, all visible. */
+/** A `<select>` with a label. */
 export function Choice<Value extends string>({
   label,
   value,

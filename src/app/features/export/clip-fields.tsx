@@ -13,10 +13,9 @@ import { nameOf, save } from './take.js';
 
 const KINDS = Object.keys(FORMATS) as readonly Kind[];
 
-/** Maximum length of a clip, in s. */
 const LONGEST = 60;
 
-/** A clip of the part chosen on the timeline or, by default, of the time around the present moment. */
+/** Exports a clip of the range selected on the timeline or, by default, of the time around the playhead. */
 export function ClipFields({ wanted }: { readonly wanted: Wanted }) {
   const { clip: words, saved, failed } = useWordsOf(pictureWords);
   const { raftarium } = useApp();
@@ -115,7 +114,7 @@ export function ClipFields({ wanted }: { readonly wanted: Wanted }) {
   );
 }
 
-/** A choice is final after this many ms without a change. */
+/** The size is estimated once the options have not changed for this long. */
 const CHOSEN_AFTER = 500;
 
 /** The estimated size of a clip in MB; null until it is known. */

@@ -4,7 +4,7 @@ import { type Around, clipFor, lineOf, lookOf, paintOf } from './look.js';
 import { type Letters, type Mark, PLAIN, type Paint, type Shape, type Writing } from './mark.js';
 import { SVG } from './texts.js';
 
-/** An SVG outline, with the lines of its pattern. */
+/** Captures an SVG shape, including the lines of its fill pattern. */
 export function shapeOf(
   shape: SVGGraphicsElement,
   path: string,
@@ -41,7 +41,7 @@ function dashesOf({ strokeDasharray }: CSSStyleDeclaration): readonly number[] {
   return dashes.some((length, i) => i % 2 === 1 && length > 0) ? dashes : [];
 }
 
-/** An outline as a path: empty if nothing is visible, null if the element has no outline. */
+/** Returns an empty string if nothing is visible, and null if the element is not a shape. */
 export function outlineOf(element: SVGElement): string | null {
   const at = (name: string) => Number.parseFloat(element.getAttribute(name) ?? '0') || 0;
   switch (element.localName) {
@@ -140,7 +140,7 @@ export function written(element: SVGTextElement, own: CSSStyleDeclaration, aroun
   });
 }
 
-/** A background for letters that cross lines. Other programs would draw their outline over neighbouring letters. */
+/** A background for text that crosses lines. Other programs would draw the text's stroke over neighbouring letters. */
 function paper({ y, runs, clip }: Writing, fill: Paint): Shape {
   const [{ size, x: left }, { end: right }] = [runs[0]!, runs.at(-1)!];
   const path = rounded(left - 2, y - 0.85 * size, right - left + 4, 1.1 * size, 2);

@@ -1,10 +1,10 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
 import type { Begin } from './encoder.js';
 
-/** The palette index for a pixel that has not changed. */
+/** The palette index for a pixel that is the same as in the previous frame. */
 const SAME = 255;
 
-/** A GIF with the colours of the clip's beginning, middle and end. */
+/** The palette is computed from the clip's first, middle and last frames. */
 export const beginGif: Begin = async (canvas, rate, look) => {
   const { width, height } = canvas;
   const dots = () => canvas.getContext('2d')!.getImageData(0, 0, width, height).data;

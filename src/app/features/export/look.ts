@@ -1,10 +1,10 @@
 import type { Clip, Letters, Paint, Writing } from './mark.js';
 
-/** Inherited values for the content of an element. */
+/** Values that an element passes on to its content. */
 export interface Around {
   readonly opacity: number;
   readonly clip: Clip;
-  /** A context from the same document, which has the fonts. It measures letters. */
+  /** Measures text. It must come from the same document, which has the fonts. */
   readonly pen: CanvasRenderingContext2D;
 }
 
@@ -29,7 +29,7 @@ export function cut(clip: Clip, style: CSSStyleDeclaration, box: DOMRect): Clip 
   ];
 }
 
-/** The clip that a mark needs: null if all of it is visible, undefined if none of it is. */
+/** Returns null if all of the box is visible, and undefined if none of it is. */
 export function clipFor(clip: Clip, { left, top, right, bottom }: Omit<DOMRect, 'toJSON'>) {
   if (clip === null) return null;
   if (right <= clip[0] || left >= clip[2] || bottom <= clip[1] || top >= clip[3]) return undefined;
@@ -38,7 +38,7 @@ export function clipFor(clip: Clip, { left, top, right, bottom }: Omit<DOMRect, 
   return isWithin ? null : clip;
 }
 
-/** The look of letters. `scale` converts px of the style to px of the picture. */
+/** `scale` converts px of the style to px of the picture. */
 export function lookOf(style: CSSStyleDeclaration, scale: number) {
   return {
     family: style.fontFamily.replaceAll('"', "'"),
@@ -50,12 +50,11 @@ export function lookOf(style: CSSStyleDeclaration, scale: number) {
 
 type Look = ReturnType<typeof lookOf>;
 
-/** A font in the syntax of CSS and canvas. */
 export function fontOf({ family, size, weight }: Look): string {
   return `${weight} ${size}px ${family}`;
 }
 
-/** Letters on one line, with `y` as the baseline. */
+/** `y` is the baseline. */
 export function lineOf(
   runs: readonly Letters[],
   y: number,

@@ -4,10 +4,10 @@ export interface Paint {
   readonly opacity: number;
 }
 
-/** The visible area of a mark, in px of the picture; null if the whole mark is visible. */
+/** The visible area of a drawable, in px of the picture; null if all of it is visible. */
 export type Clip = readonly [left: number, top: number, right: number, bottom: number] | null;
 
-/** An outline, and its transform as `a b c d e f` of an SVG matrix. */
+/** SVG path data, and its transform as `a b c d e f` of an SVG matrix. */
 export interface Shape {
   readonly kind: 'shape';
   readonly path: string;
@@ -30,7 +30,7 @@ export interface Writing {
   readonly clip: Clip;
 }
 
-/** Letters with the same look, from `x` to `end`. */
+/** Text with one font and colour, from `x` to `end`. */
 export interface Letters {
   readonly text: string;
   readonly x: number;
@@ -45,7 +45,6 @@ export interface Letters {
 
 export type Mark = Shape | Writing;
 
-/** An outline without a transform or decoration. */
 export const PLAIN = {
   kind: 'shape',
   matrix: [1, 0, 0, 1, 0, 0],

@@ -5,8 +5,8 @@ import type { Mark } from './mark.js';
 import { isHtml, isInline, textOf } from './texts.js';
 
 /**
- * Everything visible of an element and its content, from back to front, as the browser laid it out: outlines and
- * lines of text with their colours. It supports what the page uses, not all of CSS: no shadows, gradients or images.
+ * Captures an element and its content as paths and lines of text, from back to front, as the browser laid them out. It
+ * supports the CSS that the page uses: no shadows, gradients or images.
  */
 export function marksOf(element: Element, pen: CanvasRenderingContext2D): Mark[] {
   return seenOf(element, { opacity: 1, clip: null, pen });
@@ -33,12 +33,11 @@ function seenOf(element: Element, around: Around): Mark[] {
   ];
 }
 
-/** An element's classes belong to its own window. */
+/** `instanceof` needs the DOM classes of the element's own window. */
 function view(element: Element) {
   return element.ownerDocument.defaultView as Window & typeof globalThis;
 }
 
-/** The visible marks of an SVG element. */
 function drawn(element: SVGElement, style: CSSStyleDeclaration, around: Around): Mark[] {
   const name = element.localName;
   if (['defs', 'pattern', 'marker', 'title', 'clipPath'].includes(name)) return [];

@@ -12,7 +12,6 @@ import type { Mark } from './mark.js';
 import { marksOf } from './marks.js';
 import { Composition, type Subject } from './composition.js';
 
-/** The content and look of a picture, which has the size of a projector. */
 export interface Wanted {
   readonly subject: Subject;
   readonly theme: Preferences['theme'];
@@ -25,7 +24,7 @@ export const SIZE = { width: 1920, height: 1080 };
 
 /** A hidden copy of the page's views, with its own size and its own playhead. */
 export interface Studio {
-  /** The picture at a time in ms, from back to front. */
+  /** The drawables at a time in ms, from back to front. */
   readonly at: (time: number) => Promise<readonly Mark[]>;
   /** A canvas with the page's fonts and a given width in px, and a function to paint on it. */
   readonly canvas: (width: number) => {
@@ -145,7 +144,7 @@ function bringStyles(page: Document): void {
   });
 }
 
-/** Hidden tabs get no frames, so the page continues after this many ms. */
+/** Hidden tabs get no animation frames, so waiting for one times out. */
 const UNSEEN = 100;
 
 /** Waits until a change is fully drawn, which takes two frames. */

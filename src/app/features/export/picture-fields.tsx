@@ -11,8 +11,8 @@ import type { Wanted } from './offscreen-page.js';
 import { nameOf, save, takePicture } from './take.js';
 
 /**
- * A picture of the present moment, as a file or in the clipboard, with the user's note; and a clip of a part of the
- * run.
+ * Exports a picture of the current moment with the user's note, as a file or to the clipboard. Also contains the clip
+ * form.
  */
 export function PictureFields({ says }: { readonly says: string }) {
   const words = useWordsOf(pictureWords);
@@ -67,7 +67,7 @@ export function PictureFields({ says }: { readonly says: string }) {
   );
 }
 
-/** The settings for pictures. By default, they match the page. */
+/** The defaults match the page. */
 function useWanted(): readonly [Wanted, (wanted: Wanted) => void] {
   const { theme, language } = useSlice((state) => state.preferences);
   const [chosen, choose] = useState<Partial<Wanted>>({});

@@ -2,13 +2,9 @@ import type { Raftarium } from '../../store/store.js';
 import type { Begin } from './encoder.js';
 import { openStudio, type Wanted } from './offscreen-page.js';
 
-/**
- * The formats of a clip: pictures per second, width in px, file extension, and encoder, which is fetched when
- * needed.
- */
+/** For each format: frames per second, width in px, file extension, and its encoder, which is loaded on demand. */
 export const FORMATS = {
-  // GIF delays are in hundredths of a second, and some programs slow down anything faster than 20 pictures per
-  // second.
+  // GIF delays are in hundredths of a second, and some programs slow down anything above 20 frames per second.
   gif: {
     rate: 20,
     width: 960,
@@ -28,14 +24,13 @@ export const FORMATS = {
 
 export type Kind = keyof typeof FORMATS;
 
-/** Reports progress and stops the recording. */
 export interface Making {
   readonly signal: AbortSignal;
-  /** The finished share, from 0 to 1. */
+  /** Called with the finished fraction, from 0 to 1. */
   readonly onProgress?: (share: number) => void;
 }
 
-/** Records the run picture by picture, each at its exact time. If it is stopped, it throws the signal's reason. */
+/** Records the run frame by frame, each at its exact time. If it is aborted, it throws the signal's reason. */
 export async function film(
   raftarium: Raftarium,
   wanted: Wanted,
@@ -66,10 +61,9 @@ export async function film(
   }
 }
 
-/** Number of samples for the size estimate. */
 const PLACES = 12;
 
-/** Estimates the size of a clip in bytes, from the size of a few evenly distributed pairs of pictures. */
+/** Extrapolates from the encoded size of a few evenly spaced pairs of frames. */
 export async function weigh(
   raftarium: Raftarium,
   wanted: Wanted,

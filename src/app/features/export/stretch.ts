@@ -1,20 +1,19 @@
-/** A part of the run in ms, and its speed in simulated ms per ms of the clip. */
+/** A time range of the run in ms, and its speed in simulated ms per ms of the clip. */
 export interface Stretch {
   readonly from: number;
   readonly to: number;
   readonly speed: number;
 }
 
-/** The simulated time of each picture in a clip, in ms. */
+/** The simulated time of each frame, in ms. */
 export function timesOf({ from, to, speed }: Stretch, rate: number): readonly number[] {
   const step = (1000 / rate) * speed;
   return Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, i) => from + i * step);
 }
 
-/** Length of a clip around a moment, in ms. */
 const AROUND = 10_000;
 
-/** The part of a run around a moment, for a clip at a given speed. `end` is the end of the run. All times are in ms. */
+/** The default range of a clip at a given speed. `end` is the end of the run. All times are in ms. */
 export function around(time: number, end: number, speed: number): readonly [number, number] {
   const length = AROUND * speed;
   const from = Math.max(0, Math.min(time - length / 2, end - length));

@@ -28,12 +28,11 @@ function toPng(canvas: HTMLCanvasElement): Promise<Blob> {
   });
 }
 
-/** A file name with the title and the start time in ms. */
+/** A file name with the view and the start time in ms. */
 export function nameOf({ subject }: Wanted, time: number, ending: string): string {
   return `raftarium-${subject}-${Math.floor(time)}.${ending}`;
 }
 
-/** Downloads a file. */
 export function save(file: Blob, name: string): void {
   const anchor = document.createElement('a');
   anchor.href = URL.createObjectURL(file);

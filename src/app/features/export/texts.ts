@@ -3,7 +3,7 @@ import type { Letters, Mark, Paint } from './mark.js';
 
 export const SVG = 'http://www.w3.org/2000/svg';
 
-/** The lines of text in an element. A line can contain parts with different looks. */
+/** Captures the lines of text in an element. A line can contain runs with different styles. */
 export function textOf(
   element: Element,
   style: CSSStyleDeclaration,
@@ -38,7 +38,7 @@ export function textOf(
 
 export const isInline = (element: Element) => getComputedStyle(element).display === 'inline';
 
-/** The texts that share lines within an element. */
+/** The text nodes that flow into an element's lines, including those of inline children. */
 function flowing(element: Element): readonly Text[] {
   return Array.from(element.childNodes).flatMap((node) => {
     if (node.nodeType === Node.TEXT_NODE)

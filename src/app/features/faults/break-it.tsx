@@ -13,7 +13,7 @@ function strengthOf(strength: number): Strength {
   return strength <= 0.2 ? 'light' : strength <= 0.7 ? 'rough' : 'storm';
 }
 
-/** Form fields for breaking links, timers and the weather, and for choosing each event by hand. */
+/** Controls for cutting links, moving timers, random faults, and choosing each event manually. */
 export function BreakItFields() {
   return (
     <div className="break-it">

@@ -6,7 +6,7 @@ import { endsOf, labelOf } from '../../diagrams/stage/message-words.js';
 import { msLeft } from '../../diagrams/stage/timers.js';
 import { useFaultWords } from './words.js';
 
-/** Lists everything that could happen next. Each item can be pressed. */
+/** Lists the messages and timers that could come next, so that the user can pick the next event. */
 export function HandPanel() {
   const words = useFaultWords().hand;
   const { raftarium } = useApp();

@@ -10,12 +10,11 @@ interface Props {
   readonly geometry: Geometry;
 }
 
-/** Walls as they will be, drawn under the nodes. */
+/** Drawn under the nodes. */
 export function WallsToBe({ groups, geometry }: Props) {
   return <path className="wall-to-be" d={pathOf(useWalls(groups, geometry))} aria-hidden="true" />;
 }
 
-/** Distance in em from the node's centre to its group number. */
 const BADGE = 0.8;
 
 /** The number of each node's group, drawn over nodes and countdowns. */

@@ -47,7 +47,7 @@ export function FaultLayer({ world, geometry, onTaken }: LayerProps) {
   );
 }
 
-/** Stopped countdowns and unusual clocks, drawn over the nodes and over the halo of the selected one. */
+/** Marks frozen nodes and changed clock rates. Drawn over the nodes and over the halo of the selected one. */
 export function OddRings({ world, geometry }: Props) {
   return geometry.spots.map((spot) => {
     const server = serverOf(world, spot.id);
@@ -61,7 +61,7 @@ export function OddRings({ world, geometry }: Props) {
   });
 }
 
-/** The rate of an unusual clock, at the foot of its node's ring. */
+/** The rate of a fast or slow clock, at the bottom of its node's ring. */
 function ClockRate({
   rate,
   spot,
@@ -77,7 +77,7 @@ function ClockRate({
   );
 }
 
-/** Marks the nodes whose timer can be made to run out. */
+/** Marks the nodes whose timer the user can fire in manual mode. */
 function Offered({ geometry }: Pick<Props, 'geometry'>) {
   const world = useSlice((state) => state.moment.world);
   const nodes = new Set(choicesOf(world).timers.map(({ node }) => node));

@@ -6,10 +6,10 @@ import { axisBetween, pointOn } from '../../diagrams/stage/lanes.js';
 import { pairsOf } from '../../diagrams/stage/links.js';
 import { qualityOf } from './link-words.js';
 
-/* In em: width of a letter, line height, and distance below the middle of a cut link. */
+/* The label of a cut link is moved down, below the slashes. */
 const [LETTER, LINE, BELOW] = [0.52, 1.1, 1.6];
 
-/** Labels of links with unusual settings, and the space that they take. */
+/** Labels for the links that override the network's latency or loss, each with its box. */
 export function labelsOf(world: World, geometry: Geometry, words: FaultWords): readonly Label[] {
   const { em } = geometry;
   return pairsOf(geometry).flatMap(([a, b]) => {
@@ -24,7 +24,7 @@ export function labelsOf(world: World, geometry: Geometry, words: FaultWords): r
   });
 }
 
-/** In em: how far a label may move down or up, in order of preference. */
+/** Vertical offsets to try, in order of preference. */
 const SHIFTS = [0, -1.25, 1.25, -2.5, 2.5];
 
 /** Moves a box off the discs, for links that are short or pass behind a node. */

@@ -14,7 +14,7 @@ export function stateOf(
   return back ? states.oneWay(b, a) : states.open;
 }
 
-/** The unusual settings of a link, for each direction; empty for a usual link. */
+/** The link's own latency and loss in each direction; empty if it uses the network's. */
 export function qualityOf(world: World, a: NodeId, b: NodeId, words: FaultWords): string {
   const [there, back] = [ownQuality(world, a, b, words), ownQuality(world, b, a, words)];
   if (there === back) return there;

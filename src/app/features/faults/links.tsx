@@ -103,5 +103,5 @@ export function PressableLinks({ world, geometry, isParted }: Props) {
   );
 }
 
-/** In px: a gap between two rings that is too narrow for a finger. */
+/** A smaller gap between two rings is too narrow for a finger. */
 const SHORT = 44;

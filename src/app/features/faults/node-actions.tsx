@@ -4,7 +4,7 @@ import { useFaultWords } from './words.js';
 
 const RATES = [0.25, 0.5, 1, 2, 4];
 
-/** Rare actions on a node: sending its heartbeat now, changing its clock, losing its disk. */
+/** Less common actions on a node: send its heartbeat now, change its clock rate, wipe its disk. */
 export function NodeDeeds({
   server: { id: node, status, node: raft },
 }: {

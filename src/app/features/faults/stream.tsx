@@ -3,7 +3,7 @@ import { LEADER } from '../../../core/simulation/command.js';
 import { useApp, useIds, useSlice } from '../../ui/app-context.js';
 import { useFaultWords } from './words.js';
 
-/** Intervals between requests, in ms; null for none. */
+/** Intervals between requests; null turns the stream off. */
 const RHYTHMS: readonly (number | null)[] = [null, 500, 200, 100, 50];
 
 export function StreamFields() {

@@ -5,7 +5,7 @@ import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
 import { Said } from '../../diagrams/headline/headline-text.js';
 import { useFaultWords } from './words.js';
 
-/** Explains what a press in the diagram does with the current tool, and how to put the tool away. */
+/** Explains what a press in the diagram does with the cut or partition tool, and offers to end the tool. */
 export function ToolCard() {
   const words = useFaultWords().tool;
   const { raftarium } = useApp();

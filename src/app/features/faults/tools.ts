@@ -43,10 +43,7 @@ export function toggleHand(raftarium: Raftarium): void {
   else takeInHand(raftarium);
 }
 
-/**
- * With this tool, nothing happens by itself: pressing a message delivers it, and pressing a node makes its timer run
- * out.
- */
+/** In manual mode, nothing happens by itself: pressing a message delivers it, and pressing a node fires its timer. */
 export function takeInHand(raftarium: Raftarium): void {
   raftarium.turnTo('tool');
   take(raftarium, {

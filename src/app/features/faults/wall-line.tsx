@@ -11,7 +11,7 @@ export function pathOf(walls: readonly Wall[]): string {
   return walls.map((wall) => through(wall)).join('');
 }
 
-/** Half the width of a wall in px, including the space beside it. */
+/** Includes the margin beside a wall. */
 const HALF = 8;
 
 /** The space that walls take, as a row of boxes without gaps. */

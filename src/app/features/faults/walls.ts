@@ -6,18 +6,17 @@ import { direction, pointOn, type Lane } from '../../diagrams/stage/lanes.js';
 /** The corners of a wall. */
 export type Wall = readonly Point[];
 
-/** In em: minimum distance from all nodes, and length beyond the ring of links. */
+/** The minimum distance from all nodes, and how far a wall extends beyond the ring of links. */
 const CLEAR = 0.8;
 const BEYOND = 1.2;
-/** Bends towards the middle of the ring that are tried, in em. */
+/** Positions to try for the control point: 0 is a straight wall, and 1 is the centre of the ring. */
 const BENDS = range(0, 2, 0.1);
-/** Number of straight pieces in a bent wall. */
 const PIECES = 16;
 
 /**
- * Walls between groups of nodes. Each wall separates neighbours that belong to one group: it runs from the middle of
- * the link before them to the middle of the link after them. The group with the most separate places, or else the
- * largest one, needs no walls of its own.
+ * Each wall cuts off a sequence of neighbours in the same group: it runs from the middle of the link before them to the
+ * middle of the link after them. The group with the most such sequences, or else the largest one, needs no walls of its
+ * own.
  */
 export function wallsOf(
   groups: readonly (readonly NodeId[])[],

@@ -9,15 +9,14 @@ import { Filters } from './filters.js';
 import { formatMs } from '../../ui/terms.js';
 import { loadCauses } from '../causes/lazy.js';
 
-/** Number of lines shown at first, and added with each click. */
 const LINES = 60;
-/** Maximum number of lines searched at a time. A long run has too many to search while it plays. */
+/** Per page of lines. A long run has too many facts to scan while it plays. */
 export const LOOK = 5000;
 
-/** Repetitions are counted up to this number. A search may end before it has found all of them. */
+/** Higher counts are shown as "> 99", because the scan may end before it has found all repetitions. */
 const MOST = 99;
 
-/** The last filter. It is kept while the page is open, even if the feed is hidden. */
+/** Kept while the page is open, even if the feed is hidden. */
 let chosen: Wanted = { node: null, topic: null };
 
 /** All events, the newest first, each as a sentence with its time and rule. Clicking one jumps to it. */

@@ -40,7 +40,7 @@ const FIGURES: Readonly<Record<Shape, ReactNode>> = {
   ),
 };
 
-/** The legend's section for a cluster that goes beyond Figure 2. */
+/** The legend's section for the symbols that the cluster's capabilities add. */
 export function Beyond({ shapes }: { readonly shapes: readonly Shape[] }) {
   const words = useWordsOf(guideWords).legend.beyond;
   return (

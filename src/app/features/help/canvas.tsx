@@ -11,7 +11,7 @@ interface Props {
   readonly draw: (pen: Pen) => void;
 }
 
-/** A part of the timeline. A canvas keeps its colours, so each theme needs a new one. */
+/** A sample of the timeline. A canvas keeps its colours, so each theme needs a new one. */
 function Swatch(props: Props) {
   const theme = useSlice((state) => state.preferences.theme);
   return <Canvas key={theme} {...props} />;

@@ -21,13 +21,13 @@ import { linesOf, type Lines } from '../../diagrams/stage/node-label.js';
 import '../faults/faults.css';
 import '../../diagrams/space-time/space-time.css';
 
-/** In em: the size of a seat for a timer, and of one with room for a client. */
+/** Width and height of a node's label with only a timer, and with room for a client. */
 const [LINE, DOOR] = [
   [5.4, 1.4],
   [6.6, 3.2],
 ] as const;
 
-/** A node with its seat below it. The radius of its disc is in em. */
+/** A node with its label below it. The radius of its disc is in em. */
 function geometryOf(disc: number, size: readonly [number, number], em: number): Geometry {
   const { reach, ...drawn } = around(disc * em);
   const [width, height] = [size[0] * em, size[1] * em];
@@ -57,7 +57,6 @@ export function NodeFigure({
   readonly server: Server;
   readonly selected: boolean;
   readonly ringOnly?: boolean;
-  /** More CSS classes. */
   readonly kind?: string;
 }) {
   const words = useMessages();
@@ -97,10 +96,10 @@ export function ClientFigure({ client }: { readonly client: Client }) {
   );
 }
 
-/** Position of a message in its figure, and the text size for which it is drawn, both in px. */
+/** The length of a message's trail, and the text size for which the figures are designed. */
 const WAY = 62;
 const DRAWN_FOR = 14;
-/** A figure of a message or link. It grows with the text. */
+/** Attributes for the figure of a message or link, which scales with the text. */
 const AROUND_WAY = {
   viewBox: '-64 -18 130 36',
   width: `${130 / DRAWN_FOR}rem`,

@@ -45,7 +45,6 @@ export function Help({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** For touch screens */
 function Touch({ words }: { readonly words: (typeof guideWords)['en']['help'] }) {
   return (
     <section className="keyboard">

@@ -6,13 +6,10 @@ import { useWordsOf } from '../../ui/app-context.js';
 import { placeBeside } from './place.js';
 import './meaning.css';
 
-/** In ms: a pointer that only passes by does not open an explanation, and one that leaves has time to reach it. */
+/** With this delay, a passing pointer opens no tooltip, and a pointer that leaves a term can reach its tooltip. */
 const PASSING = 120;
 
-/**
- * The explanation of a name, shown beside it while the pointer is on either, while the name has the focus, or after
- * a tap.
- */
+/** Explains a term while the pointer is on the term or the tooltip, while the term has the focus, or after a tap. */
 export function Meaning({ first }: { readonly first: Element }) {
   const shown = useAsked(first);
   const words = useWordsOf(fieldWords);
@@ -24,7 +21,7 @@ export function Meaning({ first }: { readonly first: Element }) {
     if (shown === null || element === null) return undefined;
     const { clientWidth: width, clientHeight: height } = document.documentElement;
     const size = { width: element.offsetWidth, height: element.offsetHeight };
-    // Names in the panel stand one below the other, so the explanation must not cover the next one.
+    // Terms in the panel are stacked, so the tooltip must not cover the next one.
     const side = shown.closest('[role="tabpanel"]') === null ? 'below' : 'beside';
     const { x, y } = placeBeside(shown.getBoundingClientRect(), size, { width, height }, side);
     element.style.translate = `${Math.round(x)}px ${Math.round(y)}px`;
@@ -39,13 +36,12 @@ export function Meaning({ first }: { readonly first: Element }) {
     <div className="meaning" id={id} role="tooltip" ref={box}>
       {words.meanings[field]} <span className="cite">{sourceOf(field, words)}</span>
     </div>,
-    // The explanation belongs to the same landmark as its name. While a dialog is open, nothing outside it is
-    // visible.
+    // The tooltip goes into the same landmark as its term. While a dialog is open, nothing outside it is visible.
     shown.closest('dialog, header, main, .transport') ?? document.body,
   );
 }
 
-/** The element whose explanation is shown now. */
+/** The term whose tooltip is shown now. */
 function useAsked(first: Element): Element | null {
   const [shown, setShown] = useState<Element | null>(null);
   useEffect(() => {
@@ -82,7 +78,7 @@ function useAsked(first: Element): Element | null {
       if (key === 'Escape') now(null);
     }
     const hide = () => now(null);
-    /** An explanation closes when its name scrolls away, and opens for a name that stops under the pointer. */
+    /** A tooltip closes when its term scrolls away, and opens for a term that stops under the pointer. */
     function onScroll(): void {
       if (told?.getBoundingClientRect().top === top) return;
       now(null);
@@ -111,7 +107,7 @@ function useAsked(first: Element): Element | null {
   return shown;
 }
 
-/** An element with open fields shows no explanation, since one would cover the other. */
+/** A term with an open popover gets no tooltip, since one would cover the other. */
 function askedBy(target: EventTarget | null): Element | null {
   const field = target instanceof Element ? target.closest('[data-field]') : null;
   return field?.nextElementSibling?.matches(':popover-open') === true ? null : field;

@@ -1,13 +1,12 @@
 import type { Box } from '../../diagrams/stage/geometry.js';
 import type { Size } from '../../ui/use-size.js';
 
-/** Minimum distance from the element and from the window's edge, in px. */
+/** Minimum distance from the element and from the window's edge. */
 const GAP = 10;
 
 /**
- * Places a card beside a box, centred, on the first side with enough room; if there is none, in the box's lower
- * right corner. The card always stays within the window. The order is right, left, below, above, or below and above
- * first.
+ * Centres a tooltip on the first side of a box that has enough room, or else puts it in the box's lower right corner.
+ * It always stays within the window. The order is right, left, below, above; with 'below', the last two come first.
  */
 export function placeBeside(
   box: Box,

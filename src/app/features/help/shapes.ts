@@ -4,7 +4,6 @@ import type { World } from '../../../core/simulation/world.js';
 
 const MEMBERS = ['outsider', 'members'] as const;
 
-/** The shapes that each capability adds to the page. */
 const SHAPES = {
   'no-op': ['noOp'],
   'fast-backup': [],
@@ -22,7 +21,10 @@ const SHAPES = {
 
 export type Shape = (typeof SHAPES)[CapabilityName][number];
 
-/** The shapes beyond Figure 2 that a cluster can show. A recorded run need not name its capabilities. */
+/**
+ * The capability symbols that a cluster can show. A recorded run may not list its capabilities, so its nodes are
+ * checked too.
+ */
 export function shapesIn({ capabilities, servers }: World): readonly Shape[] {
   return [
     ...new Set<Shape>([

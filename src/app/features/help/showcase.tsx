@@ -35,13 +35,13 @@ export function Showcase() {
   );
 }
 
-/** A part of a run, with the leader of its term if there is one. */
+/** A period of a run, with its term and leader, if there is one. */
 interface Stretch extends Pick<Reign, 'term' | 'leader'> {
-  /** Its length, in ms. */
+  /** In ms. */
   readonly lasts: number;
 }
 
-/** With more leaders than this, terms have their short form. */
+/** With more leaders than this, the labels use their short form. */
 const FEW = 2;
 
 function Leaders({ name }: { readonly name: Name }) {

@@ -175,7 +175,6 @@ export const snapshot = {
   data: { machine: { x: '1', y: '2' }, sessions: {} },
 };
 
-/** The calls that capabilities add. */
 export const calls = {
   preVote: { ...vote, path: '/pre_vote' },
   timeoutNow: { ...wire, path: '/timeout_now', request: { term: TERM, leaderId: 'S1' } },

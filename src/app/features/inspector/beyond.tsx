@@ -13,7 +13,7 @@ interface Props {
   readonly server: Server;
 }
 
-/** A node's members, and what capabilities make it do right now. */
+/** A node's configuration, and the current state of its pre-vote, transfer, lease, reads and no-op. */
 export function WorkBeyond({ server }: Props) {
   const words = useWordsOf(inspectorWords);
   const world = useStill();
@@ -69,7 +69,6 @@ export function WorkBeyond({ server }: Props) {
   );
 }
 
-/** A node's client sessions and its snapshot. */
 export function StateBeyond({ server: { node, sessions } }: Props) {
   const words = useWordsOf(inspectorWords);
   const world = useStill();

@@ -10,7 +10,7 @@ import { useMemberWords } from '../members/hooks.js';
 import { setName, Tallies } from '../members/tallies.js';
 import { Group } from './group.js';
 
-/** The configuration that a node goes by, with its votes or copies in each set. */
+/** The configuration that a node uses, with the votes or replicas that it has in each voter set. */
 export function MembersOf({
   server: { id, node },
   world,

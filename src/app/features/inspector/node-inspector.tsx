@@ -115,7 +115,7 @@ function Head({ server }: { readonly server: Server }) {
   );
 }
 
-/** The switch that shows the cluster through this node's eyes, and what it knows. */
+/** Toggles the view of the cluster as this node knows it, and lists that knowledge. */
 function Look({ node }: { readonly node: NodeId }) {
   const said = useWordsOf(inspectorWords);
   const { raftarium } = useApp();
@@ -157,7 +157,7 @@ function Progress({
   );
 }
 
-/** Both timers. The one that is not running gives the reason. The frame loop writes the remaining time. */
+/** Both timers; a stopped one shows the reason. The frame loop updates the remaining time. */
 function Timers({ server }: { readonly server: Server }) {
   const words = useMessages();
   const said = useWordsOf(inspectorWords);

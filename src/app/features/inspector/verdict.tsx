@@ -45,7 +45,7 @@ function numberOf({ rule }: Check): string {
   return /-(\d)$/.exec(rule)?.[1] ?? '';
 }
 
-/** The sender's reaction to the reply, or its future reaction if the reply is still on its way. */
+/** The sender's reaction to the reply, or its expected reaction if the reply is still in flight. */
 export function Sequel({ fate }: { readonly fate: Fate }) {
   const words = useWhyWords();
   const { facts } = useMessages();

@@ -13,13 +13,13 @@ export function Away() {
   const { raftarium } = useApp();
   const text = useAloud<HTMLParagraphElement>();
   const presenting = useSlice((state) => state.presenting);
-  // Captions speak of terms, which a learner may not know yet.
+  // Headlines mention terms, which a learner may not know yet.
   const isTold = useSlice((state) => {
     const hidden = unexplainedIn(state);
     return hidden.includes('details') && (presenting || !hidden.includes('terms'));
   });
   useEffect(() => {
-    // A lecturer steps through it.
+    // A lecturer steps through the detour instead.
     if (!presenting) raftarium.play();
   }, [presenting, raftarium]);
   return (
@@ -35,7 +35,7 @@ export function Away() {
   );
 }
 
-/** The run's headline, on a page that does not show it yet. */
+/** The run's headline, for lessons that hide the page's own. */
 function Caption() {
   const { title, why } = useCaption();
   return (

@@ -55,7 +55,7 @@ function useFocusWithin() {
   return card;
 }
 
-/** Compares only what is drawn of a step. */
+/** Compares only the parts of a step that are rendered. */
 function sameStep(before: Here | null, now: Here | null): boolean {
   return (
     before?.taking === now?.taking && before?.phase === now?.phase && before?.lesson === now?.lesson

@@ -23,7 +23,7 @@ import { csvOf, type Cell } from './csv.js';
 import { courseOf, testsOf } from './syllabus.js';
 import { useLessonWords, useWording } from './words.js';
 
-/** The submitted lines in a text. */
+/** The result lines found in the teacher's pasted text. */
 interface Found {
   readonly checked: readonly Checked[];
   readonly damaged: readonly Submitted[];
@@ -87,7 +87,7 @@ export function CheckResults() {
   );
 }
 
-/** A student's latest result, in words. */
+/** A student's latest result, ready to be shown. */
 interface Row extends Latest {
   readonly title: string;
   readonly told: readonly Told[];
@@ -97,7 +97,7 @@ interface Row extends Latest {
 function useRows({ checked, original }: Found): readonly Row[] {
   const words = useLessonWords().check;
   const say = useWording();
-  // An own lesson that is open on the page explains results of the first version.
+  // Results in the first format contain no texts, so a custom lesson that is open on the page supplies them.
   const open = useSlice(({ subject }) => subject);
   const all = [...use(courseOf()), ...use(testsOf()), ...(open === null ? [] : [open])];
   const others = otherTasksIn(checked, original);

@@ -11,7 +11,7 @@ export function subjectOf({ about, run }: Result, all: readonly Subject[]): Subj
   return run === null ? all.find((one) => nameOf(one) === lastingName(about)) : undefined;
 }
 
-/** A readable line, and its run if it is for a challenge. */
+/** A result line that could be parsed, and its replayed solution if it is for a challenge. */
 export interface Checked extends Submitted {
   readonly result: Result;
   readonly solution: Solution | null;
@@ -23,7 +23,7 @@ export interface Latest extends Checked {
   readonly earliest: Result;
 }
 
-/** Lines without a date are older than others, and otherwise in their order. */
+/** Lines without a date count as the oldest. Ties keep their order. */
 export function latestIn(checked: readonly Checked[]): readonly Latest[] {
   const all = groupedBy(checked, ({ result: { who, word, about, version = '' } }) =>
     JSON.stringify([who, word, lastingName(about), version].map(plain)),
@@ -38,7 +38,7 @@ export function latestIn(checked: readonly Checked[]): readonly Latest[] {
   });
 }
 
-/** A name without differences that nobody sees. */
+/** Removes differences in case, spacing and Unicode form. */
 const plain = (name: string) => name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
 
 /** The name of another student who submitted the same run for a challenge, or null. */
@@ -55,7 +55,7 @@ export function twinOf({ result, solution }: Checked, all: readonly Checked[]): 
   return twin?.result.who ?? null;
 }
 
-/** A question with a student's answer, in words. */
+/** A question and a student's answer, as text. */
 export interface Told {
   /** The same for all students who had this question. */
   readonly key: string;
@@ -66,13 +66,13 @@ export interface Told {
   readonly isRight: boolean | null;
 }
 
-/** The words for questions that neither the line nor the page contains. */
+/** Numbered placeholders, used if neither the result line nor the page has the text. */
 interface Numbered {
   readonly question: (number: number) => string;
   readonly answer: (number: number) => string;
 }
 
-/** All questions of a result with the answers. The line has the words of lessons that are not part of the page. */
+/** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
 export function toldIn(
   { about, first, right, version = '', told, wrote = [] }: Result,
   subject: Subject | undefined,
@@ -118,13 +118,19 @@ export interface Original extends Pick<Result, 'about' | 'version'> {
   readonly task: string;
 }
 
-/** A run whose starting point or goals differ from the teacher's challenge or, if that is not open, from the others'. */
+/**
+ * Marks a run whose starting point or goals differ from the teacher's challenge or, if that is not open, from the other
+ * students' runs.
+ */
 export type OtherTask = 'notYours' | 'otherTask';
 
 const challengeOf = ({ about, version }: Pick<Result, 'about' | 'version'>) =>
   JSON.stringify([about, version]);
 
-/** Such runs by their lines. Without the original, a task counts if more runs have it than any other. */
+/**
+ * The mismatches by result line. Without the original, the expected task is the one that the most runs have; a tie
+ * marks all of them.
+ */
 export function otherTasksIn(
   checked: readonly Checked[],
   original: Original | null,

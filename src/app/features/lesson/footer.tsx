@@ -49,8 +49,8 @@ export function Footer({ here, subject }: { readonly here: Here; readonly subjec
 }
 
 /**
- * Leads from the end of a lesson to the next one or, after the last, to the list with the test. A teacher's own lesson
- * ends with its result instead, so the button stands back.
+ * Opens the next lesson or, after the last, the list with the tests. A custom lesson ends with its result, so there the
+ * button is not the primary one.
  */
 function NextLesson({ subject }: { readonly subject: Subject }) {
   const { raftarium } = useApp();

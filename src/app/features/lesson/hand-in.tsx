@@ -11,13 +11,13 @@ import { CopyField } from '../../ui/copy-field.js';
 import { answeredIn, isSaved, nameOf, progressIn } from './progress.js';
 import { useLessonWords } from './words.js';
 
-/** Maximum length of a question or an answer in a line. */
+/** Limits for the text of a question or an answer in a result line. */
 const LONGEST = 100;
 const LONGEST_WRITTEN = 500;
 
 /**
- * The submitted part of a lesson or test: the first answer to each question, and the correct one. `say` selects the
- * language of the texts, which are only included if the teacher's page does not have the lesson.
+ * The submitted part of a lesson or test: the first answer to each question, and the correct one. Texts are only
+ * included for custom lessons, which the teacher's page may not have.
  */
 export function resultOf(
   subject: Subject,

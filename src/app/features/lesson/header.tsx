@@ -9,7 +9,10 @@ import { reachedIn } from './progress.js';
 import { canGoBack, takeStep, type Here } from './lesson-runner.js';
 import { useLessonWords } from './words.js';
 
-/** The title, and the steps as a log: those that the learner knows are filled, the current one is dashed, and the rest are dots. */
+/**
+ * The title, and the steps drawn like a log: reached steps are filled, the current one is dashed, and the rest are
+ * dots.
+ */
 export function Header({
   here,
   subject,
@@ -43,7 +46,7 @@ export function Header({
         ))}
       </ol>
       <span className="note">{words.step(step + 1, count)}</span>
-      {/* A frame could not lead back to a course's own lesson. */}
+      {/* In a frame, there would be no way back to a custom lesson. */}
       {(!isFramed() || hasBefore) && (
         <button type="button" className="plain" onClick={() => leave(raftarium)}>
           {words.leave}

@@ -2,11 +2,11 @@ import { useEffect, useRef } from 'react';
 import { isInUse } from '../../ui/is-embedded.js';
 import type { Here } from './lesson-runner.js';
 
-/** True if the step has grown since it began. */
+/** True once the step shows more than at its start: feedback on an answer, or its conclusion. */
 export const hasGrown = ({ taking, phase }: Here) =>
   phase === 'over' || taking.said[taking.step] !== undefined;
 
-/** Scrolls the new part of a step into view if space is short. A new step is shown from its start. */
+/** Scrolls the element into view after each render while `shouldScroll` is true. */
 export function useInView<Kind extends HTMLElement>(isNew: boolean) {
   const element = useRef<Kind>(null);
   useEffect(() => {

@@ -26,7 +26,7 @@ const formerly: Readonly<Record<string, Former & { readonly name: string }>> = {
   'Test, form B': { name: 'test-b', steps: 14, asked: Array.from({ length: 14 }, (_, i) => i) },
 };
 
-/** The lasting name of a lesson with an old title. Other names stay the same. */
+/** Maps a lesson's old title to its stable name. Other names stay the same. */
 export const lastingName = (name: string): string =>
   Object.hasOwn(formerly, name) ? (formerly[name]?.name ?? name) : name;
 

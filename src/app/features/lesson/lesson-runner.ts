@@ -18,7 +18,6 @@ import { phaseOf, placeOf, stepsIn, type Phase, type Place } from './places.js';
 import { rememberAnswer, rememberStep } from './progress.js';
 import { beside, courseOf } from './syllabus.js';
 
-/** A step at the playhead. */
 export interface Here extends Place {
   readonly lesson: Lesson;
   readonly taking: Taking;
@@ -37,7 +36,7 @@ export function stepHere(state: State): Here | null {
   return place && { ...place, lesson, taking, events, phase: phaseOf(place, taking, state) };
 }
 
-/** The same at this instant. The published state can be a few events behind. */
+/** Like `activeLessonStep`, but from the playhead, because the published state can be a few events behind. */
 function stepNow(raftarium: Raftarium, moment = raftarium.playhead().moment): Here | null {
   return stepHere({ ...raftarium.store.getState(), moment, branch: raftarium.branch() });
 }
@@ -64,7 +63,7 @@ export function takeStep(raftarium: Raftarium, subject: Subject, step: number): 
   goOn(raftarium);
 }
 
-/** Takes up a lesson whose run is open already, on a detour. */
+/** Resumes a lesson whose run is already open on a detour, as after a reload. */
 export function takeAside(raftarium: Raftarium, subject: Subject, taking: Taking): void {
   const { lesson } = subject;
   const place = lesson && placeOf(lesson, taking.step);
@@ -77,7 +76,7 @@ export function takeAside(raftarium: Raftarium, subject: Subject, taking: Taking
   raftarium.turnTo('subject');
 }
 
-/** Answers the question of the step, by the position of an answer from 0. Null shows the correct answer. */
+/** `answerIndex` counts from 0. Null reveals the correct answer. */
 export function answer(raftarium: Raftarium, said: number | null): void {
   const here = stepNow(raftarium);
   if (here?.phase !== 'asks') return;
@@ -113,7 +112,7 @@ export function comeBack(raftarium: Raftarium): void {
   goOn(raftarium);
 }
 
-/** Whether something else is open in place of the lesson. A step would then go unseen. */
+/** True if another tab, a sheet or a node's view hides the lesson, so that the learner would miss a step. */
 function isCovered({ store }: Raftarium): boolean {
   const { tab, sheet, lens, desk } = store.getState();
   return tab !== 'subject' || (sheet !== null && desk === null) || lens !== null;
@@ -125,21 +124,19 @@ function uncover(raftarium: Raftarium): void {
   raftarium.lookThrough(null);
 }
 
-/** Continues the run if the step waits for it. */
 function goOn(raftarium: Raftarium): void {
   const here = stepNow(raftarium);
   if (here === null || raftarium.store.getState().playing) return;
   if ((here.phase === 'runs' || here.phase === 'acts') && !isDue(here)) raftarium.play();
 }
 
-/** True if the learner's action comes next. */
 const isDue = ({ phase, stretch, events }: Here) => phase === 'acts' && events + 1 === stretch.acts;
 
 /** True if the step has an answer or an action already. If so, going back leads to its beginning first. */
 const isBegun = ({ taking, stretch: { acts }, events }: Here) =>
   taking.said[taking.step] !== undefined || (acts !== null && events >= acts);
 
-/** True if it is possible to go back. Only the end of a test is final. */
+/** Only the end of a test is final. */
 export const canGoBack = ({ lesson, phase }: Here) => !lesson.test || phase !== 'over';
 
 /** Opens a step. After the last one, the next lesson follows; before the first one, the end of the previous lesson. */
@@ -168,7 +165,6 @@ function goTo(raftarium: Raftarium, path: number, events: number): void {
   if (raftarium.playhead().moment.world.events !== events) raftarium.seek(events);
 }
 
-/** Shows what the lesson is waiting for. */
 function toAnswers(): void {
   document.querySelector<HTMLElement>('.lesson-card .answers button')?.focus();
 }

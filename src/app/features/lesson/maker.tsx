@@ -115,7 +115,7 @@ const endOf = ({ until }: Step) => (until !== undefined && 'at' in until ? until
 
 const NO_ANSWER: Answer = { say: '', right: false, reply: '' };
 
-/** The fields of a step: its text, its question, the action that it waits for, and any mistakes in it. */
+/** The fields of a step: its text, its question, the action that it waits for, and any problems with it. */
 function StepFields({ at }: { readonly at: number }) {
   const { raftarium } = useApp();
   const words = useWordsOf(lessonWords).make;
@@ -196,7 +196,7 @@ function StepFields({ at }: { readonly at: number }) {
   );
 }
 
-/** A text field for the page's language. */
+/** Edits the text in the page's current language. */
 function Text({
   label,
   value,

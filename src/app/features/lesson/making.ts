@@ -14,17 +14,16 @@ import { documentOf } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { stretchesIn } from './places.js';
 
-/** A run without a description. */
 const NOTHING: Subject = { name: null, title: null, watch: null, expect: null };
 
-/** The description of the run so far, as the user's own copy if it came from the library. */
+/** The run's description for editing. Of a library scenario, only the bookmarks are kept. */
 export function draftOf(subject: Subject | null): Subject {
   return subject?.name === null
     ? subject
     : { ...NOTHING, ...(subject?.marks && { marks: subject.marks }) };
 }
 
-/** Changes the description of the run. A lesson follows the current branch. */
+/** In a lesson, this also updates the current part to the current branch. */
 export function tell(raftarium: Raftarium, changes: Partial<Subject>): void {
   const subject = { ...draftOf(raftarium.store.getState().subject), ...changes };
   const { lesson, marks } = subject;
@@ -50,7 +49,7 @@ function withPart(lesson: Lesson, changes: Partial<Part>): Lesson {
 export const stepsOf = ({ lesson }: Subject): readonly Step[] =>
   lesson?.parts[lesson.part]?.steps ?? [];
 
-/** A lesson made from a run begins this many ms before the first action. */
+/** A lesson made from a run begins this long before the first action. */
 const LEAD = 20;
 
 /** Replaces the steps of the run. Without steps, it is no longer a lesson. */
@@ -86,7 +85,7 @@ export function firstSteps(
   }));
 }
 
-/** The current time in ms, as the page shows it. */
+/** Rounded down, as the page shows it. */
 export const hereIn = (raftarium: Raftarium): number => Math.floor(raftarium.playhead().time);
 
 /** Adds a step that ends at the current moment. The lesson begins earlier if it has to. */
@@ -101,8 +100,8 @@ export function addStep(raftarium: Raftarium, { lesson }: Subject): void {
 }
 
 /**
- * Adds a step that ends at a time in ms. In the middle of a step, it takes the first half of its time: the action stays
- * with whichever half it happens in.
+ * Adds a step that ends at a time in ms. A time inside an existing step splits that step, and its action stays in the
+ * part where it happens.
  */
 export function withStepAt(
   steps: readonly Step[],

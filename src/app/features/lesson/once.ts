@@ -1,4 +1,4 @@
-/** Handles a click, but not the second one of a double click, which was meant for an element that is gone. */
+/** Wraps a click handler. The second click of a double click was meant for an element that is gone. */
 export const once =
   (act: () => void) =>
   ({ detail }: { readonly detail: number }) => {

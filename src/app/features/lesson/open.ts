@@ -39,7 +39,7 @@ export function leave(raftarium: Raftarium): void {
   raftarium.turnTo('log');
 }
 
-/** Opens a lesson by its name. An unknown name leads to an error message. */
+/** For an unknown name, shows an error and returns false. */
 export async function takeNamed(raftarium: Raftarium, name: string): Promise<boolean> {
   const all = { ...lessons, ...tests, ...questions };
   const known = Object.entries(all).find(([one]) => one === name);

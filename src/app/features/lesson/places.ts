@@ -3,7 +3,7 @@ import type { Step } from '../../../teaching/scenarios/steps.js';
 import { stretchesOf, type Stretch } from '../../../teaching/scenarios/step-ranges.js';
 import type { State, Taking } from '../../store/state.js';
 
-/** The position of a step in its lesson: its run, and its place in that run. */
+/** A step, the index of the lesson part that contains it, and its range of events in that part's run. */
 export interface Place {
   readonly part: number;
   readonly step: Step;
@@ -12,7 +12,6 @@ export interface Place {
 
 const known = new WeakMap<Part, readonly Stretch[]>();
 
-/** The stretches of a run's steps, cached. */
 export function stretchesIn(part: Part): readonly Stretch[] {
   const stretches = known.get(part) ?? stretchesOf(part);
   known.set(part, stretches);
@@ -22,7 +21,7 @@ export function stretchesIn(part: Part): readonly Stretch[] {
 export const stepsIn = ({ parts }: Lesson): number =>
   parts.reduce((sum, { steps }) => sum + steps.length, 0);
 
-/** The position of a step, counted through all runs of the lesson; null after the last step. */
+/** `index` counts through all parts of the lesson. Returns null after the last step. */
 export function placeOf({ parts }: Lesson, at: number): Place | null {
   let before = 0;
   for (const [i, part] of parts.entries()) {
@@ -36,8 +35,8 @@ export function placeOf({ parts }: Lesson, at: number): Place | null {
 }
 
 /**
- * What a step waits for: an answer, an action by the learner, or the run. 'over' means that all of it is visible,
- * and 'away' that the learner has left the lesson's run to try something.
+ * A step waits for an answer ('asks'), an action by the learner ('acts'), or the run ('runs'). 'over' means that it is
+ * complete, and 'away' that the learner has left the lesson's run to try something.
  */
 export type Phase = 'asks' | 'acts' | 'runs' | 'over' | 'away';
 

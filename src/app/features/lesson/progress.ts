@@ -9,17 +9,17 @@ const KEY = 'raftarium.lessons';
 interface Progress {
   /** The step at which the learner stopped, from 0. */
   readonly step: number;
-  /** When the learner started it, in ms since 1970. */
+  /** The time at which the learner started the lesson, in ms since 1970. */
   readonly began: number;
   /** True if the learner has reached the last step. */
   readonly done: boolean;
-  /** The counted answer to each question. Both have lasting numbers. Null means that the answer was shown. */
+  /** The id of the counted answer for each question id. Null means that the answer was revealed. */
   readonly answers: Answers;
   /** The furthest step that the learner has reached, if it is not the current one. */
   readonly reached?: number;
   /** The sentences that the learner wrote, by the number of their step. */
   readonly wrote?: Readonly<Record<number, string>>;
-  /** How often the learner has cleared their answers; missing if never. */
+  /** The number of times that the learner cleared their answers; missing if never. */
   readonly restarts?: number;
 }
 
@@ -32,7 +32,7 @@ interface Saved extends Pick<Progress, 'step' | 'began'> {
 
 type Stored = Readonly<Record<string, Progress | Saved>>;
 
-/** Used if the browser forbids storage. It lasts as long as the tab. */
+/** The only copy if the browser forbids storage. It lasts as long as the tab. */
 let known: Stored | null = null;
 
 let isLastSaved = true;
@@ -60,7 +60,7 @@ function isStored(value: unknown): value is Progress | Saved {
   );
 }
 
-/** The lasting name of a lesson or, if it has none, its title in its first language. */
+/** The stable name of a lesson or, if it has none, its title in its first language. */
 export function nameOf({ title, lesson }: Subject): string {
   return lesson?.name ?? lastingName(firstText(title ?? ''));
 }
@@ -82,7 +82,7 @@ const builtNow = ({ lesson }: Subject): Former => ({
   asked: lesson === undefined ? [] : questionsIn(lesson).map(({ step }) => step),
 });
 
-/** Converts old progress. Questions and answers are numbered by their old positions. */
+/** Questions and answers get their old positions as ids. */
 function renewed({ step, began, first }: Saved, { steps, asked }: Former): Progress {
   const answers = asked.flatMap((at, id) => (at in first ? [[id, first[at] ?? null]] : []));
   const done = steps > 0 && (step >= steps - 1 || steps - 1 in first);
@@ -96,13 +96,13 @@ export function rememberStep(subject: Subject, step: number): void {
   remember(subject, { ...progress, step, done, reached: Math.max(reachedIn(subject), step) });
 }
 
-/** The furthest step that the learner has reached. Going back does not change it. */
+/** Going back does not change it. */
 export function reachedIn(subject: Subject): number {
   const { step, reached = 0 } = progressIn(subject);
   return Math.max(step, reached);
 }
 
-/** Saves a sentence while the learner writes it. */
+/** Called while the learner types. */
 export function rememberText(subject: Subject, step: number, text: string): void {
   const progress = progressIn(subject);
   remember(subject, { ...progress, wrote: { ...progress.wrote, [step]: text } });
@@ -121,10 +121,7 @@ export function rememberAnswer(subject: Subject, step: number, said: number | nu
   remember(subject, { ...progress, answers: { ...progress.answers, [question.id]: answer } });
 }
 
-/**
- * A question with its counted answer, by its lasting number: null if the answer was shown, undefined if there is
- * none yet.
- */
+/** A question with the id of its counted answer: null if the answer was revealed, undefined if there is none yet. */
 export interface Answered extends Question {
   readonly said: number | null | undefined;
 }
@@ -135,7 +132,7 @@ export function answeredIn(subject: Subject): readonly Answered[] {
   return questions.map((question) => ({ ...question, said: answers[question.id] }));
 }
 
-/** Clears the progress, so the lesson can be started over. This is counted, because the correct answers are known now. */
+/** Restarts are counted, because the learner now knows the correct answers. */
 export function forget(subject: Subject): void {
   const { answers, wrote = {}, restarts: before = 0 } = progressIn(subject);
   const restarts = before + Number(Object.keys({ ...answers, ...wrote }).length > 0);

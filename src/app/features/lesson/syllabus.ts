@@ -21,7 +21,7 @@ export function courseOf(): Promise<readonly Subject[]> {
 
 let forms: Promise<readonly Subject[]> | null = null;
 
-/** Both tests. */
+/** Both tests, fetched once. */
 // oxlint-disable-next-line typescript/promise-function-async
 export function testsOf(): Promise<readonly Subject[]> {
   return (forms ??= Promise.all(Object.values(tests).map(fetchedBy)));
@@ -30,7 +30,7 @@ export function testsOf(): Promise<readonly Subject[]> {
 /** True if the learner has finished a lesson, even if it was started over since. */
 export const isTaken = (subject: Subject): boolean => progressIn(subject).done;
 
-/** True for a lesson beyond the course, which the tests do not ask about. */
+/** True for a lesson outside the core course, which the tests do not ask about. */
 export const isOptional = (subject: Subject): boolean =>
   !courseNames.some((name) => name === nameOf(subject));
 

@@ -6,7 +6,7 @@ import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
 import { stretchesIn } from './places.js';
 import { useLessonWords } from './words.js';
 
-/** Names the problems with the current lesson before it is shared. The author can share it all the same. */
+/** Lists the current lesson's problems in place of the sharing controls. The author can still choose to share it. */
 export function UnlessFaulty({ children }: { readonly children: ReactNode }) {
   const { raftarium } = useApp();
   const { make } = useLessonWords();

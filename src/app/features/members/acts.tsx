@@ -5,7 +5,7 @@ import { useApp, useSlice } from '../../ui/app-context.js';
 import { betAhead, takeBet, takeWish, useChoice } from './choice.js';
 import { useData, useMemberWords } from './hooks.js';
 
-/** Buttons that lead to a change of members or to a bet on it. `on` is the selected node, if any. */
+/** Buttons that start a membership change or the quorum quiz about one. */
 export function MemberActs({ on }: { readonly on: string | null }) {
   const words = useMemberWords().acts;
   const { raftarium } = useApp();
@@ -13,7 +13,7 @@ export function MemberActs({ on }: { readonly on: string | null }) {
   const isTaught = useSlice(({ tool }) => tool?.name === 'lesson');
   const question = useData(({ moment }) => questionIn(moment.world));
   const choice = useChoice();
-  // A bet can interrupt the user's own change.
+  // The quiz can interrupt the user's own change.
   const isBusy = isTaught || (choice !== null && !(choice.kind === 'wish' && question));
   const isInSheet = useSlice(({ sheet }) => sheet === 'act');
   if (
@@ -35,7 +35,7 @@ export function MemberActs({ on }: { readonly on: string | null }) {
   );
 }
 
-/** Leads to the bet in a scenario, which `rewind` puts back to before its change. */
+/** Starts the quorum quiz in a scenario. `rewind` puts the scenario back to before its change. */
 export function ToBet({ rewind }: { readonly rewind: () => void }) {
   const { raftarium } = useApp();
   function bet(): void {

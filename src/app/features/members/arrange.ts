@@ -5,9 +5,9 @@ import { columnsIn, TAG } from './columns.js';
 
 /** The layout of a cluster whose members can change, in px. */
 export interface Arranged extends Geometry {
-  /** The place of each server's label. */
+  /** The box of each server's configuration tag. */
   readonly tags: ReadonlyMap<string, Seat>;
-  /** During a change: the places of the old and the new tally, with the corners of their outlines if those fit. */
+  /** During a change: the boxes of the old and the new tally, with the corners of their outlines if those fit. */
   readonly sets: readonly { readonly head: Box; readonly outline: readonly Point[] | null }[];
   /** The free space above the servers that are in both sets, if there is any. */
   readonly both: Box | null;
@@ -16,7 +16,7 @@ export interface Arranged extends Geometry {
 
 export interface Grouping {
   readonly change: Change | null;
-  /** The servers that stand apart, on the right. */
+  /** The servers outside the cluster, which are drawn on the right. */
   readonly aside: Ids;
   /** True if columns need no room for timers, clients and ballots. */
   readonly isBare: boolean;
@@ -24,7 +24,6 @@ export interface Grouping {
 
 type Size = Pick<Box, 'width' | 'height'>;
 
-/* All of these are in em. */
 /** The margin around the outlines, the padding inside them, and the offset of the new one. */
 const [MARGIN, PAD, SHIFT] = [0.3, 0.4, 0.35];
 /** The minimum size of a tally with its heading. */
@@ -85,7 +84,7 @@ function tagBelow(
   ];
 }
 
-/** The usual ring, below `top`. Labels lie on the foot of each disc's ring. */
+/** The normal ring, below `top`. Tags lie at the bottom of each disc's ring. */
 function onRing(ids: Ids, { width, height }: Size, em: number, top: number): Arranged {
   const ring = layOut(
     ids,

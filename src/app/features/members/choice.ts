@@ -14,11 +14,10 @@ import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
 
-/** The members that the user wants. */
 export interface Wish {
   readonly kind: 'wish';
   readonly wanted: Members;
-  /** True once the run carries it out. The stage then shows the run again. */
+  /** True once the change has started. The stage then shows the run again. */
   readonly isRunning: boolean;
 }
 
@@ -29,14 +28,17 @@ export interface Guess {
   readonly chosen: Ids;
   readonly isChecked: boolean;
   readonly tried: readonly Ids[];
-  /** The branch and event at which it can be tried; null if the run must stay as it is. */
+  /** The branch and event from which the guess can be simulated; null for a live or recorded run. */
   readonly start: { readonly branch: number; readonly events: number } | null;
   readonly isRunning: boolean;
 }
 
 export type Choice = Wish | Guess | null;
 
-/** The stage and the panel share the choice. It is not part of the tool, because a lesson keeps its own during a bet. */
+/**
+ * The stage and the panel share the selection. It is not part of the tool, because a lesson keeps its own tool during a
+ * quiz.
+ */
 const stores = new WeakMap<Raftarium, StoreApi<Choice>>();
 
 function storeOf(raftarium: Raftarium): StoreApi<Choice> {
@@ -69,7 +71,7 @@ export const checked = (guess: Guess, chosen = guess.chosen): Guess => ({
   tried: [...guess.tried, chosen],
 });
 
-/** Adds a server to the choice, or takes it out. In a cluster whose voters are fixed, it can only be a learner. */
+/** Adds a server to the selection, or removes it. In a cluster whose voters are fixed, it can only be a learner. */
 export function press(raftarium: Raftarium, id: string, asLearner = false): void {
   const choice = storeOf(raftarium).getState();
   if (choice?.kind === 'guess') {
@@ -90,7 +92,7 @@ export function press(raftarium: Raftarium, id: string, asLearner = false): void
   }
 }
 
-/** Opens the panel for a choice, until another tool or cluster takes its place, or safety is violated. */
+/** Opens the membership panel until another tool or cluster replaces it, or safety is violated. */
 function take(raftarium: Raftarium, first: Choice): void {
   const { store } = raftarium;
   const { getState: current } = storeOf(raftarium);
@@ -111,7 +113,7 @@ function take(raftarium: Raftarium, first: Choice): void {
       const id = store.getState().moment.world.servers[digit - 1]?.id;
       return id === undefined || current()?.isRunning ? null : () => press(raftarium, id);
     },
-    // A clicker leads from a bet to its answer, and on to the run.
+    // A clicker first checks the guess, and then simulates it.
     goOn() {
       const choice = current();
       if (choice?.kind !== 'guess' || choice.isRunning) return false;
@@ -158,13 +160,13 @@ export function takeBet(raftarium: Raftarium, question: Question): void {
 /** Enough for an election and for a learner to catch up. */
 const MOST_EVENTS = 400;
 
-/** Skips ahead in a simulated run until something holds, or gives up. */
+/** Steps a simulated run until the condition holds, or gives up after `MAX_SKIPPED_EVENTS`. */
 export function skipUntil(raftarium: Raftarium, holds: (world: World) => boolean): void {
   for (let i = 0; i < MOST_EVENTS && !holds(raftarium.playhead().moment.world); i++)
     raftarium.step();
 }
 
-/** Skips to the next entry that needs two majorities, and opens the bet on it. */
+/** Skips to the next entry that needs two majorities, and starts the quiz about it. */
 export function betAhead(raftarium: Raftarium): void {
   skipUntil(raftarium, (world) => questionIn(world) !== null);
   const question = questionIn(raftarium.playhead().moment.world);
@@ -173,7 +175,7 @@ export function betAhead(raftarium: Raftarium): void {
   takeBet(raftarium, question);
 }
 
-/** Goes back to when the entry was new; false if that is not possible. */
+/** Goes back to the moment when the entry was appended; false if that is not possible. */
 function rewind(raftarium: Raftarium, { start }: Guess): boolean {
   const { branches } = raftarium.store.getState();
   if (start === null || !branches.some(({ id }) => id === start.branch)) return false;
@@ -187,7 +189,7 @@ export function betAgain(raftarium: Raftarium, guess: Guess): void {
   choose(raftarium, { ...guessAbout(guess.question, guess.start), tried: guess.tried });
 }
 
-/** Plays the run again with only the chosen servers in reach. Another system's run just goes on. */
+/** Replays the run with only the chosen servers reachable. A live or recorded run just continues. */
 export function tryOut(raftarium: Raftarium, guess: Guess): void {
   const { question, chosen } = guess;
   if (!rewind(raftarium, guess)) {

@@ -10,11 +10,11 @@ import {
 import { apart, LOOKS, REACH, type Look } from '../../diagrams/stage/places.js';
 
 /* All lengths in this file are in em. */
-/** The label that says which members a server goes by. */
+/** The tag that shows which configuration a server uses. */
 export const TAG = { width: 5.4, height: 1.65 };
 /** Minimum gap between columns, where an outline runs, and between a ring and its text. */
 const [BETWEEN, BESIDE] = [0.7, 0.25];
-/** The largest disc, with a seat and without. */
+/** The largest radius of a disc, with a node label and without. */
 const [LARGEST, LARGEST_BARE] = [2.4, 3.1];
 
 interface Place extends Point {
@@ -27,11 +27,10 @@ export interface Columns {
   readonly level: Level | null;
   readonly disc: number;
   readonly places: readonly Place[];
-  /** The stretch of the servers that stay. It is where the two outlines overlap. */
+  /** The horizontal range of the servers that stay, where the two outlines overlap. */
   readonly both: readonly [left: number, right: number];
 }
 
-/** The servers that leave, stay and join. */
 export function zonesOf([old, next]: Change): readonly [Ids, Ids, Ids] {
   return [without(old, next), old.filter((id) => next.includes(id)), without(next, old)];
 }
@@ -72,7 +71,10 @@ function worthOf({ disc, places }: Columns): number {
   return (disc ** 3 * lane) / (1 + inLine.length);
 }
 
-/** A server alone in its column has its text below. Others have it on the outer side or, if `isStacked`, above and below. */
+/**
+ * A server alone in its column has its text below. Others have it on the outer side or, if `isStacked`, above and
+ * below. Returns null if the layout does not fit.
+ */
 function placed(
   room: Box,
   zones: readonly (readonly Ids[])[],
@@ -89,7 +91,7 @@ function placed(
   );
   const spare = room.width - sum(widths) - (columns.length - 1) * BETWEEN;
   if (spare < 0) return null;
-  // The share of a gap that each margin gets. Seats are mostly empty, so they need less of one.
+  // The fraction of a gap that each margin gets. Node labels are mostly empty, so margins beside them can be smaller.
   const margin = look.level === null ? 0.5 : 0.2;
   const share = spare / (columns.length - 1 + 2 * margin);
   const leftOf = (i: number) =>

@@ -2,10 +2,13 @@ import { useLayoutEffect, useRef, type RefObject } from 'react';
 import { useApp } from '../../ui/app-context.js';
 import { spotOf, type Geometry } from '../../diagrams/stage/geometry.js';
 
-/** Like a change of role. */
+/** The same timing as for a change of role. */
 const MOTION = { duration: 240, easing: 'cubic-bezier(.2,0,0,1)' };
 
-/** Lets servers glide to their new places while the run plays or the user chooses. The ref is for a child of the stage. */
+/**
+ * Animates servers to their new positions while the run plays or the user selects members. The ref is for a child of
+ * the stage.
+ */
 export function useGlide(geometry: Geometry): RefObject<HTMLDivElement | null> {
   const { store } = useApp().raftarium;
   const child = useRef<HTMLDivElement>(null);

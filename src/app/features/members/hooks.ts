@@ -11,7 +11,7 @@ export function useData<Data>(selector: (state: State) => Data): Data {
   return useSlice(selector, (a, b) => JSON.stringify(a) === JSON.stringify(b));
 }
 
-/** Time in ms for which a finished change stays in view. Real nodes are not slowed down. */
+/** A finished change stays in view this long. Live nodes run in real time, so they need longer. */
 const [LINGERS, LINGERS_LIVE] = [80, 4000];
 
 export const changeIn = ({ moment, watched }: State): Change | null =>

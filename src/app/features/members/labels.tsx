@@ -21,7 +21,7 @@ import type { Choice, Wish } from './choice.js';
 import { useMemberWords } from './hooks.js';
 import { Fields, setName } from './tallies.js';
 
-/** What the stage shows about members. */
+/** The state of membership that the stage draws. */
 export interface Scene {
   readonly members: Configuration;
   readonly change: Change | null;
@@ -29,7 +29,7 @@ export interface Scene {
   readonly hasFixedVoters: boolean;
 }
 
-/** What a wish means for a server; null if a press cannot change that. */
+/** Says whether a server would stay, leave, join or remain outside; null if a press cannot change that. */
 export function fateOf(
   id: string,
   { wanted }: Wish,
@@ -42,7 +42,7 @@ export function fateOf(
   return next.includes(id) ? 'joins' : 'outside';
 }
 
-/** A server's part in the cluster, unless it is a voter or about to become one. */
+/** A server's role in the configuration; null if it is a voter or about to become one. */
 export function partOf(
   { id, node }: Server,
   { members, change }: Scene,
@@ -62,7 +62,7 @@ interface Props {
   readonly onPress: (id: string) => void;
 }
 
-/** A server's label, and its two tallies if it asks two sets for votes. Its disc tells screen readers the same. */
+/** A server's tag, and its two tallies if it asks two sets for votes. Screen readers get the same from its disc. */
 export function Labels(props: Props) {
   const {
     server: { id, node },
@@ -145,7 +145,7 @@ function Tag({ server, spot, scene, onPress, isWide }: Props & { readonly isWide
   if (change === null && (part !== null || areSameSets(own.voters, members.voters))) return null;
   const step =
     change === null && isJoint(own) ? 'joint' : stepOf(own, change ?? [own.voters.flat(), []]);
-  // The frame is that of the entry in the log, because the log decides.
+  // The tag is framed like the configuration entry in the log, because that entry decides the configuration.
   const index = step === 'old' ? undefined : node.log.configured?.index;
   const frame =
     index === undefined

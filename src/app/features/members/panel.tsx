@@ -14,7 +14,7 @@ export function MembersPanel() {
   return choice.kind === 'wish' ? <PlanPanel wish={choice} /> : <BetPanel guess={choice} />;
 }
 
-/** Says what a press on a server does, until the run goes on. */
+/** Explains what a press on a server does, until the run continues. */
 export function MembersHeadline() {
   const { plan, bet } = useMemberWords();
   const choice = useChoice();

@@ -6,7 +6,7 @@ import { useApp } from '../../ui/app-context.js';
 import { press } from './choice.js';
 import './cards.css';
 
-/** A panel for a choice. It takes the focus from the button that opened it, which is gone. */
+/** Takes the focus when it appears, because the button that opened it is gone. */
 export function Card({
   label,
   children,
@@ -74,7 +74,7 @@ export function Result({ ruling: [sign, title, why] }: { readonly ruling: Ruling
   );
 }
 
-/** Pauses a simulated run when it stops being busy with the user's choice, so that the result can be read. */
+/** Pauses a simulated run when `isBusy` turns false, so that the result can be read. */
 export function usePauseAfter(isBusy: boolean): void {
   const { raftarium } = useApp();
   const was = useRef(isBusy);

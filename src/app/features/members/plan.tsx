@@ -30,7 +30,7 @@ import '../../ui/check.css';
 
 const WAYS: readonly Way[] = ['joint', 'single'];
 
-/** The form for a change of members: every majority that it needs, and whether they can be reached now. */
+/** Shows every majority that a membership change needs, and whether each can be reached now. */
 export function PlanPanel({ wish }: { readonly wish: Wish }) {
   const { plan: words } = useMemberWords();
   const { facts } = useMessages();

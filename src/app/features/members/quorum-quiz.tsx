@@ -14,7 +14,7 @@ import { useData, useMemberWords } from './hooks.js';
 import { Card, Picks, Result, usePauseAfter, type Ruling } from './parts.js';
 import { Sketch } from './sketch.js';
 
-/** The answer to a bet, which names the majority that is missing. */
+/** Says whether a guess is a quorum and, if not, which majority is missing. */
 function rulingOn(
   { question: { change, leader }, chosen }: Guess,
   { bet: words }: MemberWords,
@@ -49,7 +49,9 @@ function Guessing({ guess }: { readonly guess: Guess }) {
   );
 }
 
-/** The bet for a lesson's card, about the entry that waits at the playhead. It leaves the tool and the run alone. */
+/**
+ * The quiz inside a lesson step, about the uncommitted entry at the playhead. It changes neither the tool nor the run.
+ */
 export function Bet({ onDone }: { readonly onDone?: (isRight: boolean) => void }) {
   const words = useMemberWords().bet;
   const { raftarium } = useApp();
@@ -89,7 +91,7 @@ const SIGNS = {
   deposed: 'open',
 } as const;
 
-/** The bet, its answer, and then what the run makes of it. */
+/** The quiz, its answer, and then the result of simulating the guess. */
 export function BetPanel({ guess }: { readonly guess: Guess }) {
   const { bet: words, plan, acts } = useMemberWords();
   const { raftarium } = useApp();
@@ -127,7 +129,7 @@ export function BetPanel({ guess }: { readonly guess: Guess }) {
   );
 }
 
-/** Small pictures of groups that look like a majority. They collect the answers that the user has seen. */
+/** Thumbnails of groups that look like a majority. Those that the user has tried show their answer. */
 function Examples({ guess }: { readonly guess: Guess }) {
   const words = useMemberWords().bet;
   const { raftarium } = useApp();

@@ -17,7 +17,7 @@ import './sets.css';
 interface Props {
   readonly layout: Arranged;
   readonly change: Change;
-  /** What the user is choosing, which the tallies count instead of the run. */
+  /** The user's selection, which the tallies count instead of the run. */
   readonly choice: Choice;
 }
 
@@ -59,7 +59,7 @@ export function Sets({ layout, change, choice }: Props) {
 }
 
 interface Tallied extends Counted {
-  /** The words after the count; null while they would give a bet away. */
+  /** The text after the count; null while it would reveal the quiz's answer. */
   readonly ending: string | null;
   readonly index?: number;
 }

@@ -1,7 +1,7 @@
 import type { Change, Ids } from '../../../teaching/explain/members/change.js';
 import { zonesOf } from './columns.js';
 
-/** The width of a column of two dots. */
+/** Each column has two dots. */
 const PITCH = 34;
 
 /** A small picture of a change: a dot for each server, filled for `ids`, and one or both outlines. */

@@ -8,7 +8,7 @@ import { useApp, useStill, useWatched } from '../../ui/app-context.js';
 import { choose, press, skipUntil, takeWish, type Wish } from './choice.js';
 import { useMemberWords } from './hooks.js';
 
-/** A simulated cluster has a fixed number of processes, so the run is repeated with one more. */
+/** A simulated cluster has a fixed number of processes, so adding a server repeats the run with one more. */
 export function Spare({ wish }: { readonly wish: Wish }) {
   const words = useMemberWords().plan;
   const { raftarium } = useApp();

@@ -7,10 +7,12 @@ import { changeIn, useData, useMemberWords } from './hooks.js';
 import { Sketch } from './sketch.js';
 import './cards.css';
 
-/** The height that the steps need, in em. */
 const HEIGHT = 8.5;
 
-/** The steps of a change, with the present one lit. Without a change or enough `room` in em, this shows its children. */
+/**
+ * The steps of a change, with the current one highlighted. Without a change or enough `room` in em, this shows its
+ * children.
+ */
 export function ChangeSteps({
   room,
   children,

@@ -7,7 +7,7 @@ import { useMemberWords } from './hooks.js';
 import './tallies.css';
 
 export interface Counted {
-  /** The servers that count, those that have said no, and those that cannot reply. */
+  /** The servers that count, those that have rejected, and those that cannot reply. */
   readonly ids: Ids;
   readonly refused?: Ids;
   readonly silent?: Ids;
@@ -16,7 +16,7 @@ export interface Counted {
 export const setName = (voters: Voters, i: number): 'only' | 'old' | 'new' =>
   voters.length === 1 ? 'only' : i === 0 ? 'old' : 'new';
 
-/** One field for each server of a set, filled from the left, and a post after those that make a majority. */
+/** One box for each server of a set, filled from the left, and a marker where the majority is reached. */
 export function Fields({ set, ids, refused, silent }: Counted & { readonly set: Ids }) {
   const words = useMemberWords().tally;
   const { needed } = tallyIn(set, ids);
@@ -50,7 +50,6 @@ export function Reached({ isEnough }: { readonly isEnough: boolean }) {
   return <Icon size="1em" strokeWidth={isEnough ? 4 : 3} aria-hidden="true" />;
 }
 
-/** A small tally for each set of voters. */
 export function Tallies({ voters, ...counted }: Counted & { readonly voters: Voters }) {
   const words = useMemberWords();
   return (

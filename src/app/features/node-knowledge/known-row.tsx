@@ -19,7 +19,7 @@ interface Props {
   readonly sight: Sight;
   /** The real state of the node. */
   readonly server: Server;
-  /** The viewing node if it leads. It knows how far this follower's log matches. */
+  /** The viewing node if it is the leader, which knows how far this follower's log matches. */
   readonly leader: Server | null;
   readonly first: number;
   readonly last: number;

@@ -4,7 +4,7 @@ import type { Raftarium } from '../../store/store.js';
 
 const see = rememberedSight();
 
-/** Shows the cluster through a node's eyes, or ends that view. */
+/** Shows the cluster as one node knows it, or ends that view. */
 export function lookThrough(raftarium: Raftarium, node: NodeId): void {
   const isOn = raftarium.store.getState().lens?.node === node;
   raftarium.lookThrough(isOn ? null : { node, see });

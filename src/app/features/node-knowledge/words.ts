@@ -23,7 +23,6 @@ export function ageOf(
   return whole ? words.never : words.neverLately(ago(since));
 }
 
-/** A short form of the same. */
 export function shortAgeOf({ heard }: Known, time: number, words: SightWords): string {
   if (heard === null) return words.unheard;
   return time - heard.at < 1 ? words.nowShort : words.ago(formatMs(time - heard.at));

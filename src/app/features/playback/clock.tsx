@@ -5,7 +5,7 @@ import { READABLE, textIn, whenChanged } from '../../ui/frame-loop.js';
 import { formatMs } from '../../ui/terms.js';
 import { SheetButton } from '../../ui/sheet-button.js';
 
-/** The exact time and the speed. Clicking them opens everything about time. */
+/** The exact time and the speed. Clicking them opens the playback options. */
 export function Clock() {
   const words = useMessages().transport;
   const speed = useSlice((state) => state.speed);
@@ -23,7 +23,10 @@ export function Clock() {
   );
 }
 
-/** The frame loop writes it, because it moves with the playhead. Only another number of digits changes the layout. */
+/**
+ * The frame loop updates the text, because it changes with the playhead. The layout only changes with the number of
+ * digits.
+ */
 function Time() {
   const words = useMessages().transport;
   const { frames } = useApp();

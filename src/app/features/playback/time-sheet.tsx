@@ -10,7 +10,7 @@ import { GoTo } from './go-to.js';
 import '../../ui/check.css';
 import './time-sheet.css';
 
-/** Everything about time: speed, jumps, and branches. */
+/** Speed, jumps, branches and stepping options. */
 export function TimeSheet() {
   const words = useWordsOf(goToWords);
   const watched = useWatched();
@@ -28,7 +28,7 @@ export function TimeSheet() {
   );
 }
 
-/** Speeds from 1/1000 to 20, with equal distances. */
+/** The slider's positions are the indexes of `SPEEDS`, from 1/1000 to 20. */
 function SpeedSlider() {
   const words = useMessages().transport;
   const { raftarium } = useApp();
@@ -71,7 +71,7 @@ function Check({
   );
 }
 
-/** Turns manual control on or off. With it, the user chooses the next event. */
+/** In manual mode, the user chooses the next event. */
 function HandButton() {
   const words = useFaultWords().breakIt;
   const { raftarium } = useApp();

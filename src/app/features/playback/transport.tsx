@@ -6,8 +6,8 @@ import { PlaybackButtons } from './playback-buttons.js';
 import { WholeRun } from '../../diagrams/timeline/whole-run.js';
 
 /**
- * Play, pause, single steps, the time and the timeline. Together they fill the foot of the page. In a narrow foot,
- * the timeline stands above the rest. Children are placed at the end.
+ * Play, pause, single steps, the time and the timeline, at the bottom of the page. On a narrow page, the timeline is
+ * above the rest. Children are placed at the end.
  */
 export function Transport({ children }: { readonly children?: ReactNode }) {
   const words = useMessages().transport;

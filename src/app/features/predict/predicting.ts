@@ -64,7 +64,7 @@ export function say(raftarium: Raftarium, said: Outcome | 'shown'): void {
   raftarium.step();
 }
 
-/** Questions that need not be repeated in this run. */
+/** The keys of the questions that were answered correctly in this run, and need not be repeated. */
 function knownIn({ known, run }: Predicting, raftarium: Raftarium): readonly string[] {
   return run === raftarium.run() ? known : [];
 }

@@ -20,7 +20,7 @@ export function goBlack(raftarium: Raftarium): void {
   desk?.document.body.append(note);
 
   function end(event: Event): void {
-    // The key that is still held down must not end it.
+    // Auto-repeat of the key that started the blackout must not end it.
     if ('repeat' in event && event.repeat === true) return;
     event.preventDefault();
     event.stopPropagation();

@@ -4,14 +4,14 @@ import { ITEMS, nameOf } from './order.js';
 import { useTitles } from './titles.js';
 import './plan.css';
 
-/** The titles of the current class, in order. */
+/** The titles of the current lecture's items, in order. */
 function useOrder(): readonly string[] {
   const titleFor = useTitles();
   const names = useSlice((state) => state.lecture?.items) ?? [];
   return names.flatMap((name) => ITEMS.filter((one) => nameOf(one) === name).map(titleFor));
 }
 
-/** The items of the class, with the current one marked. A press skips to another. */
+/** The items of the lecture, with the current one marked. Pressing an item opens it. */
 export function ClassOrder() {
   const titles = useOrder();
   const { desk } = useWordsOf(presentingWords);
@@ -36,7 +36,7 @@ export function ClassOrder() {
   );
 }
 
-/** The title of the item after this one, or the end of the class. */
+/** The title of the next item, or a note that the lecture is over. */
 export function NextItem() {
   const { end } = useWordsOf(presentingWords);
   const at = useSlice((state) => state.lecture?.at ?? 0);

@@ -2,7 +2,7 @@ import type { Raftarium } from '../../store/store.js';
 
 const NAME = 'raftarium-desk';
 
-/** Opens the lecturer's window. Browsers allow this only right after a click, so nothing may be fetched before. */
+/** Browsers only allow a popup right after a click, so nothing may be fetched before this call. */
 export function openDesk(raftarium: Raftarium): void {
   const desk = window.open('', NAME, 'popup,width=900,height=700');
   if (desk === null) return;
@@ -10,7 +10,7 @@ export function openDesk(raftarium: Raftarium): void {
   raftarium.openDesk(desk);
 }
 
-/** Leaves the window open while its page is gone, because a reloaded page could not open it without a click. */
+/** Leaves the popup open while the page reloads, because the new page could not open it without a click. */
 export function awaitPage({ document: page }: Window, note: string): void {
   page.body.replaceChildren(
     Object.assign(page.createElement('p'), { className: 'desk-note', textContent: note }),
@@ -33,7 +33,10 @@ export function resumeDesk(raftarium: Raftarium): void {
   }
 }
 
-/** Gives a window the styles of this page, and those that are fetched later. Returns a function that ends this. */
+/**
+ * Copies this page's style sheets to another document, including those that load later. Returns a function that stops
+ * this.
+ */
 export function shareStyles({ head }: Document): () => void {
   const copy = (nodes: Iterable<Node>) => {
     for (const node of nodes) {

@@ -1,6 +1,6 @@
 const KEY = 'raftarium.class';
 
-/** The class that the lecturer last put together, as names of its items. */
+/** The playlist that the lecturer last edited, as the names of its items. */
 export function draft(): readonly string[] {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
@@ -14,6 +14,6 @@ export function keepDraft(names: readonly string[]): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(names));
   } catch {
-    // If the browser forbids storage, the link still holds the class.
+    // If the browser forbids storage, the link still holds the playlist.
   }
 }

@@ -1,6 +1,5 @@
 const KEY = 'raftarium.presenting';
 
-/** Whether this tab was in presenter mode before the page was loaded again. */
 export function wasPresenting(): boolean {
   try {
     return sessionStorage.getItem(KEY) !== null;
@@ -10,13 +9,13 @@ export function wasPresenting(): boolean {
   }
 }
 
-/** Remembers presenter mode for the next page in this tab. Once it is off, the address no longer asks for it. */
+/** Saves presenter mode for the next page in this tab. Turning it off also removes `present` from the URL. */
 export function keepPresenting(presenting: boolean): void {
   try {
     if (presenting) sessionStorage.setItem(KEY, 'yes');
     else sessionStorage.removeItem(KEY);
   } catch {
-    // Then it lasts as long as the page.
+    // Without storage, the mode lasts as long as the page.
   }
   const address = new URL(window.location.href);
   if (presenting || !address.searchParams.has('present')) return;

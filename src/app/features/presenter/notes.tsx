@@ -8,7 +8,7 @@ import { SubjectCard } from '../scenarios/card.js';
 import { ClassOrder, NextItem } from './class-order.js';
 import { lessonProgressOf } from '../../store/state.js';
 
-/** Notes on the current scenario or lesson step, and on what follows in the class. */
+/** Notes on the current scenario or lesson step, and on what follows in the lecture. */
 export function Notes() {
   const { desk } = useWordsOf(presentingWords);
   const isLesson = useSlice((state) => state.subject?.lesson !== undefined);

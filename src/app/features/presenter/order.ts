@@ -6,10 +6,9 @@ import {
 } from '../../../teaching/scenarios/names.js';
 import { CLASS } from '../share/address.js';
 
-/** A lesson or scenario of a class. */
 export type Item = { readonly lesson: LessonName } | { readonly scenario: ScenarioName };
 
-/** The items of a class, the position in it from 0, and names in its link that do not exist. */
+/** The items of a lecture, the index of the current one, and any unknown names in its link. */
 export interface Order {
   readonly items: readonly Item[];
   readonly at: number;
@@ -20,11 +19,10 @@ export function hashOf({ items, at }: Pick<Order, 'items' | 'at'>): string {
   return `${CLASS}${items.map(nameOf).join(',')}${at === 0 ? '' : `&at=${at + 1}`}`;
 }
 
-/** The name of an item, as in its own address. */
+/** The name of an item, as in its own URL. */
 export const nameOf = (item: Item): string =>
   'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;
 
-/** Everything that a class can contain. */
 export const ITEMS: readonly Item[] = [
   ...lessonNames.map((lesson) => ({ lesson })),
   ...scenarioNames.filter((name) => !isChallenge(name)).map((scenario) => ({ scenario })),

@@ -7,7 +7,10 @@ import { Said } from '../../diagrams/headline/headline-text.js';
 import { useCaption } from '../../diagrams/headline/use-caption.js';
 import './sign.css';
 
-/** In a class, names a scenario before its first step, sums it up after its last, and says when the class is over. */
+/**
+ * In a lecture, shows a scenario's title before its first step, its summary after its last, and a note at the end of
+ * the lecture.
+ */
 export function Sign() {
   const { end } = useWordsOf(presentingWords);
   const { stories } = useScenarioWords();

@@ -12,7 +12,7 @@ import { takeStep } from '../lesson/lesson-runner.js';
 import { openScenario } from '../scenarios/open.js';
 import { hashOf, ITEMS, nameOf, orderIn, type Item } from './order.js';
 
-/** Opens the class in a link: its first item, or the one where the lecturer was. Returns false if it has none. */
+/** Opens the first item of a lecture's link, or the one where the lecturer was. Returns false if it has no items. */
 export async function openClass(raftarium: Raftarium, hash: string): Promise<boolean> {
   const { items, at, unknown } = orderIn(hash);
   if (items.length > 0) {
@@ -30,13 +30,13 @@ export async function openClass(raftarium: Raftarium, hash: string): Promise<boo
   return items.length > 0;
 }
 
-/** Continues a class whose current item is open already, as after a reload. */
+/** Continues a lecture whose current item is already open, as after a reload. */
 export function resumeClass(raftarium: Raftarium, hash: string): void {
   const { items, at } = orderIn(hash);
   if (items.length > 0) lead(raftarium, items, at);
 }
 
-/** A sign that stays until the run or the lesson moves. */
+/** A summary ('point') or closing slide, which stays until the run or the lesson moves. */
 interface Raised {
   readonly sign: 'point' | 'end';
   readonly state: State;
@@ -70,7 +70,7 @@ function lead(raftarium: Raftarium, items: readonly Item[], at: number, raised?:
   });
 }
 
-/** Goes to the end of a scenario, and says what it has shown. A lesson does that itself. */
+/** Goes to the end of a scenario and shows its summary. A lesson has its own conclusion. */
 function conclude(raftarium: Raftarium, items: readonly Item[], at: number): void {
   if (raftarium.store.getState().subject?.name == null) {
     lead(raftarium, items, at);
@@ -104,8 +104,8 @@ async function openItem(
 }
 
 /**
- * Whether a step would lead out of the current scenario: back from the event at which it began, or forward beyond
- * the last event that matters. A lesson decides this itself.
+ * True if a step would leave the current scenario: back from its first event, or forward beyond the last event that
+ * matters. A lesson decides this itself.
  */
 export function isAtEnd(raftarium: Raftarium, direction: 1 | -1): boolean {
   const { subject } = raftarium.store.getState();

@@ -6,7 +6,7 @@ import { useWording } from '../lesson/words.js';
 import { useScenarioWords } from '../scenarios/words.js';
 import type { Item } from './order.js';
 
-/** The title of each item of a class in the current language. Suspends until the lessons are there. */
+/** Returns a function that gives an item's title in the current language. Suspends until the lessons are loaded. */
 export function useTitles(): (item: Item) => string {
   const words = useScenarioWords();
   const say = useWording();

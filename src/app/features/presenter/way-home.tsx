@@ -6,7 +6,10 @@ import { formatMs } from '../../ui/terms.js';
 import '../../ui/kbd.css';
 import './way-home.css';
 
-/** Leads from a detour back to where the user acted. A visible lesson has its own button, unless this one `isAlone` in its window. */
+/**
+ * Returns from a detour to where the user acted. Hidden while a lesson shows its own button, unless this one `isAlone`
+ * in its window.
+ */
 export function WayHome({ isAlone = false }: { readonly isAlone?: boolean }) {
   const { wayHome } = useWordsOf(presentingWords);
   const { raftarium } = useApp();

@@ -2,7 +2,7 @@ import { Minimize2 } from 'lucide-react';
 import { presentingWords } from '../../../i18n/catalogs/presenting.js';
 import { useApp, useWordsOf } from '../../ui/app-context.js';
 
-/** Ends presenter mode, which hides the bar. */
+/** Presenter mode hides the top bar, so it needs its own exit. */
 export function WayOut() {
   const { wayOut } = useWordsOf(presentingWords);
   const { raftarium } = useApp();

@@ -8,7 +8,10 @@ import { useBench } from './editor-state.js';
 import { Listing, type Marked } from './listing.js';
 import './code.css';
 
-/** Figure 2 as pseudocode, with the lines of the cluster's capabilities. The lines that the event at the playhead ran are marked, with their values. */
+/**
+ * Figure 2 as pseudocode, with the lines of the cluster's capabilities. The lines that the event at the playhead ran
+ * are marked, with their values.
+ */
 export function CodePanel() {
   const words = useWordsOf(codeWords);
   const event = useSlice((state) => state.moment.world.event);
@@ -27,7 +30,7 @@ export function CodePanel() {
   // While the run plays, the lines change faster than they can be heard.
   const now = useAloud<HTMLParagraphElement>(useSlice((state) => !state.playing));
 
-  // While the run plays, the text stays where somebody reads it.
+  // While the run plays, the panel does not scroll away from the reader.
   useEffect(() => {
     if (playing && isOpen.current) return;
     isOpen.current = true;

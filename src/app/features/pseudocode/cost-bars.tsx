@@ -2,7 +2,7 @@ import { costRows, survivalWords, usefulness } from '../../../i18n/catalogs/surv
 import type { Costs } from '../../../teaching/model-check/cost.js';
 import { useWordsOf } from '../../ui/app-context.js';
 
-/** Ordinary use with and without the edits: a solid bar for correct Raft, a dashed one for the edit. */
+/** Performance under normal load: a solid bar for correct Raft, a dashed one for the edited version. */
 export function CostBars({ costs }: { readonly costs: Costs }) {
   const words = useWordsOf(survivalWords);
   return (

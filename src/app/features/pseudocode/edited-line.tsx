@@ -18,7 +18,7 @@ interface Props {
   readonly onOpen: () => void;
 }
 
-/** A line of Figure 2 as a field. What is typed applies to the run once it can be read and the field is left. */
+/** A line of Figure 2 as a text field. The typed text applies to the run on Enter or blur, if it parses. */
 export function EditedLine({ name, isOpen, onOpen }: Props) {
   const words = useWordsOf(survivalWords);
   const slips = useWordsOf(slipWords);
@@ -34,7 +34,7 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
   const isEdited = shown !== plain;
   const decides = useDecides(name);
 
-  // The pencil hands the focus to its first field, so that typed letters are no shortcuts.
+  // The edit button moves the focus to the first field, so that typed letters don't trigger shortcuts.
   useEffect(() => {
     const input = field.current;
     if (!isOpen || input === null || input.closest('li')?.querySelector('textarea:focus')) return;
@@ -142,7 +142,7 @@ const constantsFor = (types: readonly Type[]) => [
   ...(types.includes('truth') ? ['true', 'false'] : []),
 ];
 
-/** True if the line has made a difference: in this step of the run that was found, or else in the last event. */
+/** True if the edit changed the outcome: of this step of the counterexample, or else of the last event. */
 function useDecides(name: LineName): boolean {
   const { raftarium } = useApp();
   const world = useSlice((state) => state.moment.world);
@@ -155,10 +155,10 @@ function useDecides(name: LineName): boolean {
   }, [branch, name, raftarium, step, world]);
 }
 
-/** Keeps the field active while a name is put into it. */
+/** Keeps the focus in the field while a button inserts a name. */
 const hold = (event: { readonly preventDefault: () => void }) => event.preventDefault();
 
-/** The edits with one more line, or without one that is as in Figure 2 again. */
+/** Adds an edited line, or removes it if its text matches Figure 2 again. */
 function withLine(edits: Edits, name: LineName, text: string): Edits {
   const { [name]: _, ...others } = edits;
   return text === lines[name].text ? others : { ...others, [name]: text };

@@ -3,14 +3,14 @@ import type { LineName } from '../../../core/edits/lines.js';
 import type { Procedure } from '../../../teaching/explain/pseudocode.js';
 import { useIsSeen, useSlice, useWatched } from '../../ui/app-context.js';
 
-/** Where the pseudocode is being edited. A place is the id of a procedure and the text of one of its lines. */
+/** The lines being edited. A key is the id of a procedure and the text of one of its lines. */
 export interface Bench {
-  /** The lines that can be edited at each place. */
+  /** The editable lines for each key. */
   readonly names: ReadonlyMap<string, readonly LineName[]>;
   readonly isEdited: (name: LineName) => boolean;
-  /** The place that shows all its fields. */
+  /** The key whose fields are all shown. */
   readonly open: string | null;
-  /** The place of the question; null if nothing is being edited. */
+  /** The key under which the search panel appears; null if nothing is being edited. */
   readonly current: string | null;
   readonly turnTo: (place: string, isOpen: boolean) => void;
 }

@@ -45,7 +45,7 @@ export function Listing({ marked: { procedure, marks, ran }, words, edit, bench,
   );
 }
 
-/** The pencil of a line, its fields, and the question whether Raft survives them. */
+/** A line's edit button, its fields, and the search for a counterexample. */
 function Editing({
   bench,
   place,

@@ -7,20 +7,20 @@ import type { Raftarium } from '../../store/store.js';
 import { breathe, slice } from '../../store/time-slicing.js';
 import { surveyOf, type News } from './search-job.js';
 
-/** A search: its question, and what it has found so far. */
+/** The query of a search, and its results so far. */
 export interface Survey extends Survival {
   readonly question: Question;
   readonly costs: Costs | null;
   readonly state: 'searching' | 'stopped' | 'done';
 }
 
-/** Equal for runs and questions that have the same answer. */
+/** Equal for a run and a query that have the same search result. */
 export const keyOf = ({ edits, capabilities }: Omit<Question, 'nodes'>): string =>
   JSON.stringify([edits, capabilities]);
 
 const surveys = new WeakMap<Raftarium, Surveyor>();
 
-/** The search of a page. It goes on if its panel is closed. */
+/** Each page has one controller, so a search continues while its panel is closed. */
 export function surveyorOf(raftarium: Raftarium): Surveyor {
   const known = surveys.get(raftarium) ?? new Surveyor(raftarium);
   surveys.set(raftarium, known);
@@ -31,9 +31,9 @@ class Surveyor {
   readonly store: StoreApi<Survey | null> = createStore<Survey | null>(() => null);
   readonly #raftarium: Raftarium;
   #end: () => void = () => {};
-  /** The latest run that a search has opened. */
+  /** The origin of the last counterexample that was opened. */
   #opened: Origin | null = null;
-  /** The user's own run, which that one replaced, and the way back that the page offered there. */
+  /** The user's run, which the counterexample replaced, and the previous run that the page offered there. */
   #own: { readonly place: Place; readonly before: Place | null } | null = null;
 
   constructor(raftarium: Raftarium) {
@@ -59,7 +59,7 @@ class Surveyor {
     this.store.setState({ state: 'stopped' });
   }
 
-  /** Drops the answer and leaves its run, because a line is being changed. */
+  /** Discards the result and leaves its counterexample, because a line is being changed. */
   forget(): void {
     const survey = this.store.getState();
     if (survey === null) return;
@@ -70,7 +70,7 @@ class Surveyor {
     if (isAsked && raftarium.run().origin === this.#opened) this.#leave();
   }
 
-  /** Returns to the user's own run. The way back leads to a run that was found only if the user has acted in it. */
+  /** The counterexample only becomes the "previous run" if the user has acted in it. */
   #leave(): void {
     if (this.#own === null) return;
     const raftarium = this.#raftarium;
@@ -82,7 +82,6 @@ class Surveyor {
     raftarium.turnTo(tab);
   }
 
-  /** True while the page shows the run that was found. */
   isShown(): boolean {
     return this.#isUntouched() && this.#opened === this.store.getState()?.broken?.origin;
   }
@@ -92,7 +91,7 @@ class Surveyor {
     return origin === this.#opened && branches.every(({ actions }) => actions.length === 0);
   }
 
-  /** Goes to the event that a step is about, in the run that was found. */
+  /** Opens the counterexample if necessary, and seeks to the event of a step. */
   goTo(step: number): void {
     const broken = this.store.getState()?.broken;
     const event = broken?.steps[step]?.event;
@@ -116,8 +115,8 @@ class Surveyor {
 type Told = (news: News, isOver: boolean) => void;
 
 /**
- * Searches in a worker, so that no frame waits. A page that is opened as a file has none, so it searches in slices.
- * Returns a function that ends the search.
+ * Searches in a worker, so that rendering is not blocked. A page opened from a file has no workers, so it searches in
+ * time slices. Returns a function that cancels the search.
  */
 function inWorker(question: Question, told: Told): () => void {
   const ending = new AbortController();
@@ -138,7 +137,7 @@ function inWorker(question: Question, told: Told): () => void {
   return () => ending.abort();
 }
 
-/** Searches in the page, a few ms at a time. */
+/** Yields to the browser every few ms. */
 async function inPage(question: Question, told: Told, signal: AbortSignal): Promise<void> {
   const work = surveyOf(question);
   for (let isOver = slice(1); !signal.aborted;) {

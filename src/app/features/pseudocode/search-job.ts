@@ -5,12 +5,12 @@ import {
   type Survival,
 } from '../../../teaching/model-check/find-counterexample.js';
 
-/** The parts of an answer that have changed. A worker copies them, so a run is only told once. */
+/** The parts of the result that have changed. Worker messages are copied, so a counterexample is only sent once. */
 export type News = Partial<Survival & { readonly costs: Costs }>;
 
 /**
- * Searches, and measures what the edits cost as soon as there is a first result, so that a stopped search has costs too.
- * Yields news when there are any, otherwise undefined.
+ * Searches, and measures the cost of the edits as soon as there is a first result, so that a stopped search has costs
+ * too. Yields an update if something changed, otherwise undefined.
  */
 export function* surveyOf(question: Question): Generator<News | undefined, News> {
   const search = survivalOf(question);
@@ -30,5 +30,5 @@ export function* surveyOf(question: Question): Generator<News | undefined, News>
   }
 }
 
-/** All runs with this number of steps take less time than measuring the costs. */
+/** Searching all runs with this many steps is faster than measuring the costs. */
 const SHORT = 2;

@@ -16,7 +16,7 @@ import { useStep, useSurvey } from './use-survey.js';
 import { loadLesson } from '../lesson/lazy.js';
 import './survival.css';
 
-/** Asks if Raft survives the edited lines, and shows what the search finds. */
+/** Searches for a run in which the edited lines violate safety, and shows the result. */
 export function SurvivalPanel({ onAsk }: { readonly onAsk: () => void }) {
   const words = useWordsOf(survivalWords);
   const { raftarium } = useApp();
@@ -27,7 +27,7 @@ export function SurvivalPanel({ onAsk }: { readonly onAsk: () => void }) {
   useEffect(() => makeRoom(section.current, false), []);
 
   function ask({ currentTarget }: MouseEvent): void {
-    // The answer would be about another line than the one in the field.
+    // With an invalid field, the search would use a different line from the one that the user sees.
     const unread = currentTarget.closest('.code')?.querySelector('textarea[aria-invalid="true"]');
     if (unread instanceof HTMLElement) return unread.focus();
     const { edits, capabilities } = raftarium.playhead().moment.world;
@@ -68,7 +68,10 @@ export function SurvivalPanel({ onAsk }: { readonly onAsk: () => void }) {
   );
 }
 
-/** Scrolls the panel, never the page, so that the edited line is at its top. In a low panel, the answer takes its place. */
+/**
+ * Scrolls the panel, never the page, so that the edited line is at its top. In a low panel, the result goes there
+ * instead.
+ */
 function makeRoom(section: HTMLElement | null, isAsked: boolean): void {
   const panel = section?.closest('.panel');
   if (section === null || panel == null) return;
@@ -76,7 +79,7 @@ function makeRoom(section: HTMLElement | null, isAsked: boolean): void {
   panel.scrollTop += first.getBoundingClientRect().top - panel.getBoundingClientRect().top;
 }
 
-/** The height of an edited line with an answer of two steps, in px. */
+/** The height of an edited line with a counterexample of two steps. */
 const LOW = 320;
 
 function Answer({ survey: { broken, searched, state } }: { readonly survey: Survey }) {
@@ -123,7 +126,7 @@ function Progress({ survey: { broken, searched } }: { readonly survey: Survey })
   );
 }
 
-/** The steps of a broken run. Those in which an edited line makes a difference are marked. */
+/** Steps in which an edited line changes the outcome are marked. */
 function Steps({ broken }: { readonly broken: Played }) {
   const words = useWordsOf(survivalWords);
   const { raftarium } = useApp();
@@ -151,7 +154,7 @@ function Steps({ broken }: { readonly broken: Played }) {
   );
 }
 
-/** A link for a class: it opens with the edited lines and no answer. */
+/** A link for students: it opens with the edited lines and no search result. */
 function QuestionLink() {
   const words = useWordsOf(survivalWords);
   const { raftarium } = useApp();

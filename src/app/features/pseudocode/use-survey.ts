@@ -3,7 +3,7 @@ import type { PlayedStep } from '../../../teaching/model-check/steps.js';
 import { useApp, useSlice } from '../../ui/app-context.js';
 import { keyOf, surveyorOf, type Survey } from './search-controller.js';
 
-/** The search for the edits and capabilities of the run; null if nobody has asked for it. */
+/** The search for the run's edits and capabilities; null if none was started. */
 export function useSurvey(): Survey | null {
   const { raftarium } = useApp();
   const survey = useStore(surveyorOf(raftarium).store);
@@ -11,7 +11,7 @@ export function useSurvey(): Survey | null {
   return survey !== null && keyOf(survey.question) === key ? survey : null;
 }
 
-/** The step at the playhead, while the run that was found is shown. */
+/** The step at the playhead, while the counterexample is shown. */
 export function useStep(): PlayedStep | undefined {
   const { raftarium } = useApp();
   const broken = useSurvey()?.broken;

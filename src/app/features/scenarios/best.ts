@@ -1,6 +1,6 @@
 const KEY = 'raftarium.challenges';
 
-/** The user's best result for each challenge, saved in this browser. */
+/** The fewest steps in which the user has solved each challenge, saved in this browser. */
 export function bestSteps(): Readonly<Record<string, number>> {
   try {
     const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');

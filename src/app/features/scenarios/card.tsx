@@ -63,7 +63,7 @@ function ScenarioCard({ subject }: { readonly subject: Subject }) {
   );
 }
 
-/** Leads from the run without a capability to the run with it, and back. */
+/** Switches between the runs without and with a capability. */
 function OtherHalf({ name }: Pick<Subject, 'name'>) {
   const { raftarium } = useApp();
   const { card, stories } = useScenarioWords();

@@ -20,11 +20,11 @@ import { useScenarioWords } from './words.js';
 
 /** A challenge in the current language. */
 interface Task {
-  /** A lasting name for results. */
+  /** A stable name for results. */
   readonly name: string;
   readonly goal: string;
   readonly hint: string | null;
-  /** The fewest steps known to solve it; null if nobody has said. */
+  /** The fewest steps known to solve it; null if unknown. */
   readonly fewest: number | null;
   readonly goals: readonly Expectation[];
   readonly begin: () => void;
@@ -34,7 +34,6 @@ interface Task {
   readonly Sequel?: ComponentType<{ readonly solvedAt: number }>;
 }
 
-/** A challenge that comes with the page. */
 export function KnownChallenge({ name }: { readonly name: ChallengeName }) {
   const { raftarium } = useApp();
   const { tasks } = useScenarioWords();
@@ -56,7 +55,7 @@ function MembersPuzzle({ task }: { readonly task: Task }) {
   );
 }
 
-/** A challenge that someone has written. */
+/** A challenge from a user's file or link. */
 export function OwnChallenge({
   subject,
   challenge: { goal, hint, fewest, from },

@@ -9,7 +9,7 @@ import { formatMs } from '../../ui/terms.js';
 import { outcomeOf } from './outcome.js';
 import { useScenarioWords } from './words.js';
 
-/** The state of each expectation at the playhead. It only changes its identity with its content. */
+/** The status of each expectation at the playhead. The array keeps its identity while its content is unchanged. */
 export function useStandings(expectations: readonly Expectation[]): Standings {
   const { raftarium } = useApp();
   const run = raftarium.run();
@@ -17,7 +17,10 @@ export function useStandings(expectations: readonly Expectation[]): Standings {
   return useSlice(({ branch, moment }) => following.at(branch.id, moment.world.events));
 }
 
-/** The summary in a class settles every expectation, although some are only due after the last event shown. */
+/**
+ * A lecture's summary slide shows every final status, although some expectations are only due after the last event
+ * shown.
+ */
 function useShown(all: readonly Expectation[]): Standings {
   const { raftarium } = useApp();
   const soFar = useStandings(all);

@@ -6,7 +6,7 @@ import { loadBugLab } from '../bug-lab/lazy.js';
 import { useScenarioWords } from './words.js';
 import { Tallies } from '../members/lazy.js';
 
-/** The branch with the direct switch that the current one repeats with joint consensus; null if it repeats none. */
+/** The id of the branch that the current one replays with joint consensus; null if it replays none. */
 export function useRepeated(): number | null {
   const { raftarium } = useApp();
   return repeatedBy(
@@ -15,7 +15,7 @@ export function useRepeated(): number | null {
   );
 }
 
-/** Repeats the moves that solved the puzzle of the members, with joint consensus. */
+/** Replays the actions that solved the membership challenge, this time with joint consensus. */
 export function ReplayButton({ solvedAt }: { readonly solvedAt: number }) {
   const { raftarium } = useApp();
   const { joint } = useScenarioWords();
@@ -36,7 +36,10 @@ export function ReplayButton({ solvedAt }: { readonly solvedAt: number }) {
 
 const focus = (element: HTMLElement | null) => element?.focus();
 
-/** Names the majority that stops those moves. It takes the focus, because it replaces the button that led to it. */
+/**
+ * Names the missing majority that stops the replayed actions. It takes the focus, because it replaces the replay
+ * button.
+ */
 export function JointReplay({ repeated }: { readonly repeated: number }) {
   const { raftarium } = useApp();
   const { joint } = useScenarioWords();

@@ -3,8 +3,8 @@ import type { Raftarium } from '../../store/store.js';
 import { openScenario } from './open.js';
 
 /**
- * Opens a scenario that the current one leads to. A class moves along if that is its next or previous item. Moving any
- * further would skip the items in between.
+ * Opens a scenario that the current one links to. A lecture moves along if that is its next or previous item. Moving
+ * any further would skip the items in between.
  */
 export function openRelated(raftarium: Raftarium, name: ScenarioName, plays: boolean): void {
   const { lecture, presenting } = raftarium.store.getState();

@@ -17,7 +17,8 @@ export function openScenario(raftarium: Raftarium, name: ScenarioName, plays: bo
   const marks = scenario.subject?.marks;
   const subject = { name, title: null, watch: null, expect: null, ...(marks && { marks }) };
   raftarium.complain(openDocument(raftarium, { ...scenario, subject }));
-  // Shows the description if it does not replace the log. In a lecture, it would tell the ending. A challenge needs it.
+  // Shows the description only if it does not replace the log, and not in a lecture, where it would reveal the ending.
+  // A challenge always needs it.
   const isOpen = isApart() && !raftarium.store.getState().presenting;
   if (isOpen || isChallenge(name)) raftarium.turnTo('subject');
   if (plays && !isChallenge(name)) raftarium.play();

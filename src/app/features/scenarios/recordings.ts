@@ -32,7 +32,10 @@ export async function openRecording(
   return true;
 }
 
-/** Presents the open run as this recording. Returns false if another run is open, because the user has cancelled. */
+/**
+ * Gives the open run this recording's title and description. Returns false if another run is open, because the user has
+ * cancelled.
+ */
 export function introduce(raftarium: Raftarium, name: RecordingName): boolean {
   const { store } = raftarium;
   if (!raftarium.run().isSeen) return false;
@@ -41,7 +44,7 @@ export function introduce(raftarium: Raftarium, name: RecordingName): boolean {
   raftarium.tellSubject({ name: null, recording: name, title, watch, expect: null });
   // Its messages take 300 ms.
   raftarium.setSpeed(1);
-  // As in other scenarios, the description does not replace the log, and does not tell a lecture's ending.
+  // As in other scenarios, the description must not replace the log or reveal the ending in a lecture.
   if (!isApart() || store.getState().presenting) raftarium.turnTo('log');
   return true;
 }

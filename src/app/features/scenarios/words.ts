@@ -10,7 +10,7 @@ export function useScenarioWords(): ScenarioWords {
   return useWordsOf(scenarioWords);
 }
 
-/** The current language of a text from a file; undefined if there is no text. */
+/** A text from a file in the current language; undefined if there is no text. */
 export function useWording(wording: Wording | null): string | undefined {
   const language = useSlice((state) => state.preferences.language);
   return wording === null ? undefined : wordingIn(wording, language);

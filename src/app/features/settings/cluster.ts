@@ -22,7 +22,7 @@ export function beginCluster(raftarium: Raftarium, changed: Partial<Cluster>): v
   } = changed;
   const { members: wanted = [] } = { ...firstMembersOf(world), ...changed };
   const members = wanted.filter((id) => areMembers([id], nodes));
-  // Nodes only start outside a cluster that can take them in.
+  // Nodes only start as non-members if the cluster can add them later.
   const hasOutsiders = changesMembers(capabilities) && members.length > 0 && members.length < nodes;
   // Without the two lists, earlier releases can still read the run.
   raftarium.dispatch({

@@ -54,7 +54,7 @@ interface NumberFieldProps {
   readonly onChange: (value: number) => void;
 }
 
-/** A whole number within limits. A value outside them is corrected when the field loses the focus. */
+/** An integer within limits. A value outside them is corrected when the field loses the focus. */
 export function NumberField({ label, unit, value, limit: [min, max], onChange }: NumberFieldProps) {
   const words = useSettingsWords();
   const id = useId();

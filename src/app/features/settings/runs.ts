@@ -1,7 +1,7 @@
 import { firstMembersOf } from '../../../core/simulation/first-members.js';
 import type { Raftarium } from '../../store/store.js';
 
-/** Starts a run with a new seed. The cluster and its settings stay the same, unless they came from a scenario. */
+/** The cluster and its settings stay the same, unless they came from a scenario. */
 export function newRun(raftarium: Raftarium): void {
   const { moment, subject } = raftarium.store.getState();
   const { servers, preset, settings, capabilities } = moment.world;

@@ -8,13 +8,13 @@ import { lessonAsked, scenarioAsked } from './address.js';
 import { openAddress } from './open-address.js';
 import { loadLesson } from '../lesson/lazy.js';
 
-/** An entry in the browser's history. */
+/** The state stored with an entry in the browser's history. */
 interface Visit {
   /** Increases with each entry, so the direction is known. */
   readonly at: number;
   /** The number of the run, in the order in which they were opened. */
   readonly run: number;
-  /** Whether something was opened above the run, which Back closes first. */
+  /** True if a dialog, sheet, tab or view was opened over the run. Back closes that first. */
   readonly isOver: boolean;
 }
 
@@ -33,7 +33,7 @@ export function keepVisits(raftarium: Raftarium): void {
 
   function add(changed: Partial<Visit>): void {
     here = { ...here, ...changed, at: here.at + 1 };
-    // The user wrote another address, which has an entry already.
+    // If the user typed a new URL, the browser has already added an entry.
     if (isVisit(history.state)) history.pushState(here, '');
     else history.replaceState(here, '');
   }
@@ -85,7 +85,7 @@ export function keepVisits(raftarium: Raftarium): void {
   });
 }
 
-/** Whether two runs are parts of the same lesson. */
+/** True if two runs are parts of the same lesson. */
 const isSameLesson = (a: Subject | null, b: Subject | null) =>
   a?.lesson !== undefined && a.lesson.parts === b?.lesson?.parts;
 
@@ -94,7 +94,7 @@ type Top = 'above' | 'sheet' | 'tab' | 'view';
 const isOther = (state: State, before: State) =>
   (['above', 'sheet', 'tab', 'view'] as const).some((one) => state[one] !== before[one]);
 
-/** What covers the run, or the log: the part that was opened last. A lesson and a separate panel cover nothing. */
+/** The topmost layer that covers the run or the log. A lesson and a side panel cover nothing. */
 function topOf(state: State): Top | null {
   const { above, sheet, view, subject } = state;
   if (above !== null) return 'above';

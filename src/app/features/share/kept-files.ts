@@ -5,7 +5,7 @@ import { breathe } from '../../store/time-slicing.js';
 import type { Raftarium } from '../../store/store.js';
 import type { TraceFile } from '../../../external/traces/reading.js';
 
-/** The recorded files that a tab had open, and the position in their run. */
+/** The trace files that a tab had open, and the position in their run. */
 export interface LeftFiles {
   readonly names: readonly string[];
   /** The content of each file; null if it was too large to keep. */
@@ -18,16 +18,14 @@ export interface LeftFiles {
   readonly events: number;
 }
 
-/** Maximum number of characters in a tab's storage, in any browser. */
+/** Fits into a tab's storage in any browser. */
 const MOST_KEPT = 2_500_000;
 
-/** The packed files of each report. */
 const packed = new WeakMap<Report, readonly string[] | null>();
 
-/** Only recorded runs are seen instead of played. */
 export const isRecorded = (run: Run): run is RecordedRun => run.isSeen;
 
-/** Keeps the files of the current run while it is possible to return to it. */
+/** Compresses the current run's files in advance, so that they can be saved when the page is left. */
 export async function keepFiles(raftarium: Raftarium, files: readonly TraceFile[]): Promise<void> {
   const run = raftarium.run();
   // The run is still visible while an earlier one is being opened.

@@ -1,7 +1,7 @@
-/** Keeps the page for offline use, if it can be installed. */
+/** Caches the page for offline use, if it has a manifest. */
 export function keepPage(): void {
   if (document.querySelector('link[rel="manifest"]') === null) return;
-  // If the browser keeps nothing, the page needs the network.
+  // If registration fails, the page still works online.
   void navigator.serviceWorker
     ?.register(new URL('service-worker.js', document.baseURI))
     .catch(() => {});

@@ -14,8 +14,8 @@ import { rememberServed } from './served.js';
 import { loadLesson } from '../lesson/lazy.js';
 
 /**
- * Opens a run, or explains what is wrong with it and keeps the current one. Returns whether it was opened. `text` is the
- * file of someone who can correct it, so its mistakes are listed.
+ * Opens a run, or shows its problems and keeps the current one. Returns whether it was opened. `text` is given for
+ * files, whose author can correct them, so their warnings are listed too.
  */
 async function openResult(
   raftarium: Raftarium,
@@ -29,7 +29,7 @@ async function openResult(
   if (problems?.length !== 0) return false;
   const { subject } = result.value;
   const isLesson = await takeLesson(raftarium);
-  // The description from the file, if it has its own place, or a goal that one has to know.
+  // Shows the file's description if there is a side panel for it, or if it states a challenge's goal.
   if (!isLesson && subject !== undefined && (isApart() || subject.challenge !== undefined))
     raftarium.turnTo('subject');
   // Without a description, the edited lines are what the run is about.
@@ -60,7 +60,7 @@ interface Given {
   readonly arrayBuffer: () => Promise<ArrayBuffer>;
 }
 
-/** Maximum size of all files together, in bytes. Their content needs several times as much memory. */
+/** For all files together. Their parsed content needs several times as much memory. */
 export const MOST_READ = 100_000_000;
 
 /**
@@ -106,7 +106,6 @@ export async function openFiles(raftarium: Raftarium, given: readonly Given[]): 
   return true;
 }
 
-/** The same for files at these addresses. */
 export async function openFrom(
   raftarium: Raftarium,
   addresses: readonly string[],

@@ -3,7 +3,7 @@ import { shareWords } from '../../../i18n/catalogs/share.js';
 import { useWordsOf } from '../../ui/app-context.js';
 import './share.css';
 
-/** The code for recording a Raft in Go, and instructions for other languages. */
+/** Downloads: a recorder for Raft implementations in Go, and a guide for other languages. */
 export function Recorder() {
   const words = useWordsOf(shareWords);
   return (

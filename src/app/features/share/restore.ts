@@ -16,7 +16,7 @@ import { isVisit, keepVisits } from './browser-history.js';
 
 /** A link to this run; null if it would be too long. */
 export async function linkTo(document: ScenarioDocument): Promise<string | null> {
-  // In a frame, a lesson from a course's server keeps its address, so that corrections still reach it.
+  // In a frame, a remote lesson is linked by its URL, so that later corrections still reach it.
   const served = isFramed() && document.says === undefined ? servedAddress(document) : null;
   if (served !== null) return served;
   const text = await toLink(document);
@@ -24,8 +24,8 @@ export async function linkTo(document: ScenarioDocument): Promise<string | null>
 }
 
 /**
- * From now on, opens runs from changed addresses. Outside a frame, it also shows the open scenario in the address
- * bar, and saves the last run in the tab when the page is left.
+ * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the
+ * run in the tab when the page is left.
  */
 export function keepRun(raftarium: Raftarium): void {
   takeFiles(raftarium);
@@ -37,7 +37,7 @@ export function keepRun(raftarium: Raftarium): void {
     // Opening a run can change the address again in the meantime.
     void openAddress(raftarium, new URL(newURL));
   });
-  // A link that was entered before this was loaded. An opened one is no longer in the address.
+  // Handles a link that was entered before this module loaded. An opened link has been removed from the URL.
   const isNew = [HASH, TRACE].some((start) => window.location.hash.startsWith(start));
   if (isNew) void openAddress(raftarium);
   if (isFramed()) return;
@@ -80,13 +80,13 @@ function saveBefore(raftarium: Raftarium, last: SavedTab): void {
   try {
     writeSavedTab({ ...last, previousRun: toFile(before) });
   } catch {
-    // The run that is shown is kept already.
+    // The current run is already saved.
   }
 }
 
 /**
- * Says so once if a reload would lose the run: the browser has no room for it, or it has become too long. When the page
- * is left, it is too late.
+ * Warns once if a reload would lose the run, because storage is full or the run is too long. A warning when the page is
+ * left would be too late.
  */
 function warnWhenFull(raftarium: Raftarium): void {
   let warned: Run | null = null;
@@ -110,12 +110,10 @@ function warnWhenFull(raftarium: Raftarium): void {
   });
 }
 
-/** Time after the last action, in ms. */
 const SETTLED = 1000;
-/** A run that grows by this many events is checked again. */
 const MANY = 100_000;
 
-/** Shows the scenario's address in the address bar, or the page's own address if there is no scenario. */
+/** Without a scenario, shows the page's base URL. */
 function nameSubject(raftarium: Raftarium): void {
   const { subject, watched, lecture } = raftarium.store.getState();
   if (watched !== null || lecture !== null) return;

@@ -1,14 +1,16 @@
 import type { Lesson, ScenarioDocument } from '../../../teaching/scenarios/document.js';
 import { FILE, pageAddress } from './address.js';
 
-/** The file of each lesson that was opened with `?lesson=`. An edited lesson has other parts. */
+/**
+ * The URL of each lesson that was opened with `?lesson=`. Editing a lesson replaces its `parts`, and so drops the URL.
+ */
 const files = new WeakMap<Lesson['parts'], string>();
 
 export function rememberServed({ parts }: Lesson, file: string): void {
   files.set(parts, file);
 }
 
-/** The address that fetches this lesson from its course's server; null for any other run. */
+/** A link that fetches this lesson from its server; null for any other run. */
 export function servedAddress({ subject }: ScenarioDocument): string | null {
   const file = subject?.lesson && files.get(subject.lesson.parts);
   if (file === undefined) return null;

@@ -56,7 +56,7 @@ function RunFields() {
   const [made, setMade] = useState<string | null>();
   const [making] = useState(() => newest<string | null>(setMade));
   const [copied, setCopied] = useState<string | null>(null);
-  // While the page is attached to real nodes, its address names them.
+  // While the page is attached to real nodes, its URL names them.
   const link = watched ? window.location.href : made;
   const [says, setSays] = useState(() => remarkAt(raftarium.store.getState()) ?? '');
   // A lesson opens at its reader's own step. If the learner has left the lesson's run, only that run is shared.

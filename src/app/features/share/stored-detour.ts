@@ -5,14 +5,14 @@ import { lessonProgressOf, type Tab, type Taking } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadLesson } from '../lesson/lazy.js';
 
-/** The way back from a detour, which the file of a run does not contain. */
+/** The start of a detour, which the run's file does not contain. */
 export interface KeptDetour {
-  /** The position of the branch that was left, since branches get new ids when a run is opened. */
+  /** The index of the branch that was left, since branches get new ids when a run is opened. */
   readonly branch: number;
   readonly events: number;
   readonly time: number;
   readonly tab: Tab;
-  /** The lesson that was left, as a file, and the place in it. */
+  /** The lesson that was left, as a file, and the progress in it. */
   readonly lesson: readonly [file: string, taking: Taking] | null;
 }
 
@@ -33,7 +33,7 @@ export function detourOf(raftarium: Raftarium): KeptDetour | null {
   };
 }
 
-/** Restores the way back in the run that was just opened again. */
+/** Restores the detour's start in the run that was just reopened. */
 export async function resumeDetour(
   raftarium: Raftarium,
   { branch: at, events, time, tab, lesson }: KeptDetour,

@@ -21,9 +21,7 @@ export function takeFiles(raftarium: Raftarium): void {
   });
 }
 
-/** The file name for pasted text. */
 const PASTED = '📋';
 
-/** True if an element accepts text. */
 const isWritten = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && target.closest('input, textarea, select') !== null;

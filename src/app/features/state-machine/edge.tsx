@@ -6,11 +6,11 @@ import { alongRow, asSlider, type Slide } from './slider.js';
 
 interface Props {
   readonly node: string;
-  /** From the end of the present snapshot to lastApplied. */
+  /** Ranges from the end of the current snapshot to lastApplied. */
   readonly edge: Slide;
 }
 
-/** The handle at the end of a snapshot. Moving it only shows what a snapshot up to there would do. */
+/** The handle at the end of a snapshot. Moving it only previews a snapshot up to that index. */
 export function Edge({
   node,
   edge,
@@ -40,7 +40,7 @@ export function Edge({
   );
 }
 
-/** Takes the snapshot. The buttons beside it move the edge without dragging. */
+/** Takes the previewed snapshot. The arrow buttons move the handle without dragging. */
 export function EdgeButtons({ node, edge: { value, min, max, onChange } }: Props) {
   const { raftarium } = useApp();
   const words = useWordsOf(foldWords);

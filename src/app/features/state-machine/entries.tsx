@@ -11,14 +11,14 @@ import { Strip } from './strip.js';
 interface Props {
   readonly server: Server;
   readonly scale: Scale;
-  /** The fate of the entry that the user points at, in any row. */
+  /** The effect of the entry that the user points at, in any row. */
   readonly fate: Fate | null;
   readonly onPoint: (index: number) => void;
   /** Called when the snapshot is pressed. */
   readonly onOpen: () => void;
 }
 
-/** A log to point at. It is one target, so a thumb or the arrow keys can reach each entry, however narrow. */
+/** The whole log is one slider, so a thumb or the arrow keys can reach each entry, however narrow. */
 export function Entries({ server, scale, fate, onPoint, onOpen }: Props) {
   const words = useWordsOf(foldWords);
   const { log, commitIndex, lastApplied } = server.node;

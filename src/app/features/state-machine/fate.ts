@@ -7,7 +7,11 @@ import { isUnfollowed, lastUnfollowed } from '../../../external/trace-replay/unf
 import type { Server } from '../../../core/server/server.js';
 import { appliedBy, type Applied } from '../../diagrams/log/applied.js';
 
-/** What became of an entry in a node's log. */
+/**
+ * The effect of a log entry on the state machine. It is in the snapshot ('folded'), not applied yet ('pending'), a
+ * duplicate ('skipped'), without effect ('idle'), a command that we cannot interpret ('unfollowed'), or a write
+ * ('left').
+ */
 export type Fate = { readonly node: string; readonly index: number } & (
   | { readonly kind: 'folded' | 'pending' | 'skipped' | 'idle' | 'unfollowed' }
   | {
@@ -30,7 +34,7 @@ export function fateOf(moment: Moment, owner: Server, index: number): Fate {
   const furthest = [owner, ...moment.world.servers].toSorted(
     (a, b) => b.node.lastApplied - a.node.lastApplied,
   );
-  // A node that has applied the same entry, and more after it, knows more of its fate.
+  // Of the nodes that have applied the same entry, the furthest one knows most about later writes.
   const witness = furthest.find(
     ({ node: other }) =>
       other.lastApplied >= index &&

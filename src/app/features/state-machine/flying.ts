@@ -2,7 +2,7 @@ import type { AnimationEvent } from 'react';
 import { zoomOf } from '../../ui/zoom.js';
 import { keyOf } from './fate.js';
 
-/** When a cell of the chosen log begins to fold, a copy of it flies to its key in the table. */
+/** When a cell of the shown log moves into the snapshot, a copy of it flies to its key in the table. */
 export function flyToTable({
   target: cell,
   currentTarget: view,

@@ -21,7 +21,7 @@ interface Place {
   readonly index: number;
 }
 
-/** The logs beside the table of values that they produce: that of the selected node, or of the leader. */
+/** All logs beside the key-value table of the selected node, or of the leader. */
 export function Fold() {
   const { raftarium } = useApp();
   const words = useWordsOf(foldWords);
@@ -61,7 +61,7 @@ export function Fold() {
 
   const values = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // The log, from which a key has opened this view, is hidden now.
+    // This view was opened by keyboard from the log, which is hidden now.
     if (document.querySelector('.log :focus') !== null) values.current?.focus();
   }, []);
   useEffect(() => {
@@ -106,7 +106,10 @@ export function Fold() {
   );
 }
 
-/** The edge of a node's snapshot; null if the user cannot make it take one. A preview ends when the run moves on. */
+/**
+ * The slider for a node's snapshot index; null if the user cannot make it take one. A preview ends when the run moves
+ * on.
+ */
 function useEdge({ id, node, status }: Server): Slide | null {
   const { raftarium } = useApp();
   const compacts = useSlice(({ moment }) => rulesOf(moment.world).compacts());

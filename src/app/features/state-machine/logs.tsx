@@ -15,7 +15,7 @@ import { scaleOf, type Scale } from './scale.js';
 import type { Slide } from './slider.js';
 
 interface Props {
-  /** The world as it is, and with the snapshot that the edge stands for. */
+  /** The actual world, and the world with the previewed snapshot. */
   readonly world: World;
   readonly preview: World;
   readonly chosen: string;
@@ -25,7 +25,7 @@ interface Props {
   readonly onPoint: (node: string, index: number) => void;
 }
 
-/* In em: the indexes above the rows, the limits for a row, and the room beside a follower's log that its note needs. */
+/* The index axis, the limits for a row, and the room beside a follower's log that its note needs. */
 const AXIS = 2.5;
 const ROW = { least: 2.7, twoLines: 3.7, roomy: 5.4, most: 8.5 };
 const NOTE = { least: 8.5, whole: 15 };
@@ -51,7 +51,7 @@ export function Logs({ world, preview, chosen, edge, fate, onPoint }: Props) {
 
   function needOf(server: Server): readonly string[] {
     const index = lackedBy(server, preview);
-    // A recording does not tell which entries its leader keeps behind a snapshot.
+    // A recording does not show which entries its leader keeps behind a snapshot.
     if (index === null || isSeen) return [];
     const isPlanned = lackedBy(server, world) === null;
     return [

@@ -36,7 +36,6 @@ export function Name({ server, isChosen, hasDisc }: Props) {
   );
 }
 
-/** Radius of a disc, in em. */
 const DISC = 1.6;
 
 /** The node with its timer, as in the cluster. */

@@ -4,13 +4,13 @@ import type { Server } from '../../../core/server/server.js';
 import { apply } from '../../../core/simulation/apply.js';
 import { leaderOf, type World } from '../../../core/simulation/world.js';
 
-/** The world as it would be if a node took a snapshot now. The engine decides, so the preview cannot differ from the deed. */
+/** Previews a snapshot by running the real command, so the preview cannot differ from the result. */
 export function withSnapshot(world: World, { id, node }: Server, index: number): World {
   if (index <= node.log.start) return world;
   return apply(world, { at: world.time, command: { do: 'compact', node: id, index } });
 }
 
-/** An index that a follower lacks, that is not on its way, and that the leader has dropped; null if there is none. */
+/** An index that a follower lacks, that is not in flight, and that the leader has compacted; null if there is none. */
 export function lackedBy({ id, status, node: { log } }: Server, world: World): number | null {
   const leader = leaderOf(world)?.node;
   if (leader?.log.snapshot == null || !followersOf(leader).includes(id)) return null;

@@ -1,6 +1,6 @@
 import { firstWhere } from '../../../core/util/binary-search.js';
 
-/** The places of all indexes in a row that does not scroll. */
+/** The positions of all log indexes in a row that does not scroll. */
 export interface Scale {
   readonly columns: number;
   readonly folded: number;
@@ -10,12 +10,12 @@ export interface Scale {
   readonly x: (index: number) => number;
 }
 
-/* In em: the limits for a column with a command, a notch that can be told apart, and a snapshot with a few values. */
+/* The limits for a column with a command, the narrowest visible notch, and a snapshot with a few values. */
 const COLUMN = { least: 3.2, most: 5.6 };
 const NOTCH = 0.8;
 const BLOCK = 14;
 
-/** If room is short, the entries that are `folded` into snapshots give way first. Then the oldest others become notches. */
+/** If space is short, the `compacted` entries shrink first. Then the oldest others become notches. */
 export function scaleOf(columns: number, folded: number, width: number, em: number): Scale {
   const column = Math.max(COLUMN.least * em, Math.min(COLUMN.most * em, width / columns));
   const rest = columns - folded;
@@ -44,10 +44,10 @@ export function scaleOf(columns: number, folded: number, width: number, em: numb
   };
 }
 
-/** The index whose column contains a place in px, or the nearest one. */
+/** The index whose column contains an x position, or the nearest one. */
 export const indexAt = ({ columns, x }: Scale, px: number): number =>
   firstWhere(1, columns, (index) => x(index) > px);
 
-/** The index whose right edge is nearest to a place in px; 0 for the start of the row. */
+/** The index whose right edge is nearest to an x position; 0 for the start of the row. */
 export const edgeAt = ({ columns, x }: Scale, px: number): number =>
   firstWhere(0, columns, (index) => (x(index) + x(index + 1)) / 2 > px);

@@ -18,7 +18,7 @@ interface Props {
   readonly lit?: string | null;
 }
 
-/** Narrower notches than this, in px, would blur into one colour. */
+/** Narrower notches would blur into one colour. */
 const LEAST_NOTCH = 4;
 
 /** A whole log in one row: its snapshot, its older entries as notches grouped by term, and its newest as cells. */
@@ -67,7 +67,7 @@ export function Strip({ server, scale: { x, squeezed, folded }, lit = null }: Pr
   );
 }
 
-/** The stretches of entries with the same term, state and width, up to an index. */
+/** The ranges of entries with the same term, state and width, up to an index. */
 function groupsOf(
   server: Server,
   folded: number,

@@ -2,7 +2,7 @@ import { Table2 } from 'lucide-react';
 import { useApp, useMessages } from '../../ui/app-context.js';
 import './to-fold.css';
 
-/** Leads from the log to the log beside the table, also before there is a snapshot to press. */
+/** Opens the state machine view from the log, even before there is a snapshot to press. */
 export function ToFold() {
   const { raftarium } = useApp();
   return (

@@ -7,7 +7,7 @@ import { Diff } from '../bug-lab/diff.js';
 import { showMistake } from '../bug-lab/show-mistake.js';
 import { useLabWords } from '../bug-lab/words.js';
 
-/** The bug from the lab that would have the same effect, with its wrong and correct lines and its shortest run. */
+/** The bugs from the lab that would have the same effect, each with its diff and its shortest run. */
 export function Likeness({ mistakes }: { readonly mistakes: readonly MistakeName[] }) {
   const words = useLabWords();
   const judge = useWordsOf(judgeWords);

@@ -5,10 +5,8 @@ import type { World } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
 import type { Step } from '../../../external/traces/trace.js';
 
-/** Turns all bugs off. */
 const RIGHT: Command = { do: 'mistake', mistake: null, node: null };
 
-/** Length of the comparison run, in ms. */
 const AHEAD = 1000;
 
 /**

@@ -10,7 +10,7 @@ export function useRecorded(): RecordedRun | null {
   return run instanceof RecordedRun ? run : null;
 }
 
-/** Returns a function that formats a place: its line and, if there are several files, the file. */
+/** Returns a function that formats a location in a trace: its line and, if there are several files, the file. */
 export function usePlaces(run: RecordedRun | null): (place: Place) => string {
   const words = useWordsOf(judgeWords);
   const files = run?.report.files ?? [];

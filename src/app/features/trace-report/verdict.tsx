@@ -15,8 +15,8 @@ import { Likeness } from './likeness.js';
 import './recorded.css';
 
 /**
- * The judgement on a run: the first wrong step, its consequences, all other wrong steps, and everything that could
- * not be judged.
+ * The judge's report: the first wrong step, its consequences, all other wrong steps, and everything that could not be
+ * checked.
  */
 export function RecordedVerdict() {
   const run = useRecorded();
@@ -55,7 +55,7 @@ function Verdict({ run }: Of) {
   );
 }
 
-/** What to watch, for a recording that comes with the page. */
+/** The description of a recording that comes with the page. */
 function Introduction() {
   const { title } = useWordsOf(recordedWords).verdict;
   const watch = useSlice(({ subject, preferences }) =>
@@ -137,10 +137,9 @@ function Harms({ run }: Of) {
   );
 }
 
-/** Maximum number of further places listed for the same finding. */
 const NAMED = 12;
 
-/** Findings of the same weight, folded, since the first one usually causes them. */
+/** The other findings of one severity, collapsed, since the first one usually causes them. */
 function Others({ run, weight }: Of & { readonly weight: Weight }) {
   const words = useWordsOf(judgeWords);
   const { again } = useWordsOf(recordedWords).verdict;
@@ -172,7 +171,7 @@ function Others({ run, weight }: Of & { readonly weight: Weight }) {
 
 const placeKey = ({ file, line }: Place) => `${file} ${line}`;
 
-/** A wrong step as a sentence, or only its place. */
+/** A wrong step as a sentence, or only its location. */
 function Found({
   run,
   finding,

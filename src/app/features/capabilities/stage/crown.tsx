@@ -12,7 +12,7 @@ import { listed, round } from '../../../diagrams/stage/lanes.js';
 import type { Start } from '../../../diagrams/stage/node-label.js';
 
 const [TOP, FOOT] = [-7, 6.5];
-/** The corners of `CROWN`. */
+/** The corners of `CROWN_PATH`. */
 const CORNERS: readonly Point[] = [
   { x: -9, y: FOOT },
   ...[-5, 0.5, TOP, 0.5, -5].map((y, i) => ({ x: 4.5 * i - 9, y })),
@@ -55,7 +55,7 @@ export function Crown({ id, isSent }: { readonly id: string; readonly isSent: bo
   );
 }
 
-/** The rest of a leader's lease, in place of its role's name. */
+/** The remaining time of a leader's lease, in place of its role's name. */
 export function LeaseLine({ id, at }: { readonly id: string; readonly at: Start }) {
   const words = useWordsOf(operationWords);
   const { raftarium } = useApp();

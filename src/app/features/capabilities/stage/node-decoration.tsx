@@ -19,7 +19,7 @@ interface Seated {
   readonly geometry: Geometry;
 }
 
-/** The look of a node that asks for pre-votes, hands over, or leads for a limited time. */
+/** Decorates a pre-candidate, a leader that transfers leadership, and a leader with a lease or CheckQuorum. */
 export function guiseAtWork(
   { world, server, spot, geometry }: Seated,
   words: OperationWords,
@@ -42,7 +42,7 @@ export function guiseAtWork(
     : { crown };
 }
 
-/** The look of a learner, an outsider, and a server that the user can choose. */
+/** Decorates a learner, a non-member, and a server that the user can select. */
 export function guiseAsMember(
   { world, server, spot, geometry }: Seated,
   scene: Scene,

@@ -19,7 +19,7 @@ import type { Guise } from '../../../diagrams/stage/node.js';
 import { guiseAsMember, guiseAtWork } from './node-decoration.js';
 import './stage.css';
 
-/** The change in view, and the servers that stand apart. A single node knows too little for either. */
+/** The membership change to show, and the servers outside the cluster. A single node's view shows neither. */
 function groupingOf(state: State, choice: Choice): Grouping {
   if (state.lens !== null) return { change: null, aside: [], isBare: false };
   const { world } = state.moment;
@@ -42,7 +42,7 @@ function groupingOf(state: State, choice: Choice): Grouping {
   };
 }
 
-/** The cluster with the pictures of its capabilities. */
+/** The cluster diagram with the decorations and membership layout that capabilities add. */
 export function StageBeyond() {
   const { raftarium } = useApp();
   const [operations, words] = [useWordsOf(operationWords), useMemberWords()];
