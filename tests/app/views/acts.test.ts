@@ -23,23 +23,23 @@ function proposedAfter(nodes: number, commands: readonly Command[]): readonly st
   return actsFor(world, null).map(({ name }) => name);
 }
 
-describe('What is worth trying', () => {
+describe('Suggested actions', () => {
   const leader = leaderOf(elected(3).moment.world)?.id ?? '';
 
-  it('is to take the leader away, or one of those who follow', () => {
+  it('are to crash the leader and to cut off a follower when the cluster is healthy', () => {
     expect(proposedAfter(3, [])).toEqual(['crashLeader', 'cutOff']);
   });
 
-  it('is to bring back who is gone, and nothing that would leave no majority', () => {
+  it('include restarting a crashed node, but nothing that would leave no majority', () => {
     expect(proposedAfter(3, [{ do: 'kill', node: leader }])).toEqual(['restart']);
     expect(proposedAfter(1, [])).toEqual([]);
   });
 
-  it('is to heal what is cut', () => {
+  it('include healing the network when links are cut', () => {
     expect(proposedAfter(3, [{ do: 'partition', groups: [['S1']] }])).toContain('heal');
   });
 
-  it('can be done: none of it is refused', () => {
+  it('are all accepted by the simulation, as are the actions on a selected node', () => {
     const { run, moment } = elected(5);
     for (const selection of [null, { kind: 'node', id: 'S1' } as const]) {
       for (const { command } of actsFor(moment.world, selection)) {
@@ -56,18 +56,18 @@ const act = (name: 'crashLeader' | 'cutOff' | 'restart', node: string): Act => (
   command: { do: 'restart', node },
 });
 
-describe('A button that stays', () => {
+describe('An action button', () => {
   const [crash, cutOff, restart] = [
     act('crashLeader', 'S3'),
     act('cutOff', 'S1'),
     act('restart', 'S3'),
   ];
 
-  it('keeps its place when another action becomes possible', () => {
+  it('keeps its position when another action becomes available', () => {
     expect(inPlace([cutOff], [crash, cutOff])).toEqual([cutOff, crash]);
   });
 
-  it('leaves its place to a new one only when it goes', () => {
+  it('gives up its position only when its action is no longer available', () => {
     expect(inPlace([cutOff, crash], [restart, cutOff])).toEqual([cutOff, restart]);
     expect(inPlace([cutOff, crash], [crash])).toEqual([crash]);
   });

@@ -25,7 +25,7 @@ const USUAL = [
 ];
 
 it.each(cross(USUAL, STAGES))(
-  'The outlines of %j in %j enclose exactly their servers, and nothing overlaps',
+  'The membership layout for %j in %j outlines exactly the servers of each set, without overlaps',
   (numbers, size) => {
     const { change, spots, sets, tags, reach } = layoutOf(numbers, size);
     const enclosed = sets.map(({ outline }) => {
@@ -55,7 +55,7 @@ it.each(cross(USUAL, STAGES))(
 );
 
 it.each([[[5, 2, 5]], [[1, 0, 0, 8]], [[3, 0, 0]]])(
-  'Every server of %j has a place on a phone, with both tallies',
+  'The membership layout for %j fits every server and both tallies on a phone',
   (numbers) => {
     const { ids, spots, sets } = layoutOf(numbers);
     const inside = spots.filter((spot) => distance({ x: 0, y: 0, ...PHONE }, spot) === 0);

@@ -30,7 +30,7 @@ const checked = (changes: Partial<Result>, task: string | null = null): Checked 
   solution: task === null ? null : { steps: 1, task },
 });
 
-it('The latest attempt of each student counts', () => {
+it('Only the latest attempt of each student counts, ignoring case and spacing in names', () => {
   const all = [{ at: 20 }, { who: 'ann  lee ', at: 10 }, {}, { who: 'Bo' }, { word: 'cs102' }];
   const latest = latestIn(all.map((one) => checked(one)));
   expect(
@@ -43,11 +43,11 @@ it('The latest attempt of each student counts', () => {
   expect(latest[0]?.earliest.at ?? 0).toBeLessThan(20);
 });
 
-it('A corrected lesson has its own results', () => {
+it('Results for different versions of a lesson are kept apart', () => {
   expect(latestIn([checked({ version: '1' }), checked({ version: '2' })])).toHaveLength(2);
 });
 
-it('Each question is told with its answer, and by numbers only if nobody knows the words', () => {
+it('Answers use the texts in the result line, and fall back to numbers when it has none', () => {
   const words = { question: (n: number) => `Question ${n}`, answer: (n: number) => `Answer ${n}` };
   const tell = (changes: Partial<Result>) =>
     toldIn({ ...result, ...changes }, undefined, String, words).map(({ ask, said, isRight }) => [
@@ -69,7 +69,7 @@ it('Each question is told with its answer, and by numbers only if nobody knows t
   ]);
 });
 
-it('A run of another task is noticed', () => {
+it('A run is flagged when its task differs from the original or from the most common one', () => {
   const all = [checked({ at: 1 }, 'a'), checked({ at: 2 }, 'b'), checked({ at: 3 }, 'a')];
   const [a, b, c] = all.map(({ line }) => line);
   expect([...otherTasksIn(all, null)]).toEqual([[b, 'otherTask']]);
@@ -92,7 +92,7 @@ async function solvedBy(who: string, waits: number, plays: number): Promise<Chec
   return { ...line, solution: await solutionOf(line.result) };
 }
 
-it('The same actions are noticed wherever the run was paused, except at the opening moment', async () => {
+it('Students with the same actions are flagged wherever they paused, unless they acted at the opening moment', async () => {
   const all = await Promise.all([
     solvedBy('Ann', 7, 100),
     solvedBy('Bo', 7, 300),

@@ -61,7 +61,7 @@ async function atSummary(name: string): Promise<Raftarium> {
 
 const TOOLS = Object.entries({ takeCutter, takePartition, takeInHand, takeWish, togglePredicting });
 
-describe('A class', () => {
+describe('A lecture', () => {
   const replaceState = vi.fn<(data: unknown, unused: string, url: string) => void>();
 
   beforeEach(() => {
@@ -75,14 +75,14 @@ describe('A class', () => {
     replaceState.mockReset();
   });
 
-  it('is in its link, with the place in it', () => {
+  it('round-trips its playlist and position through its link, and reports unknown items', () => {
     expect(orderIn(hashOf({ items: ITEMS, at: 3 }))).toEqual({ items: ITEMS, at: 3, unknown: [] });
     const { items, at, unknown } = orderIn('#class=scenario/split-vote,lesson/nope&at=9');
     expect(items).toEqual([{ scenario: 'split-vote' }]);
     expect([at, unknown]).toEqual([0, ['lesson/nope']]);
   });
 
-  it('opens paused in presenter mode, and the clicker leads from each item to the next and back', async () => {
+  it('opens paused in presenter mode, and steps to the next and the previous item', async () => {
     const raftarium = fresh();
     expect(await openClass(raftarium, LINK)).toBe(true);
     const { presenting, playing, tab } = raftarium.store.getState();
@@ -96,7 +96,7 @@ describe('A class', () => {
     expect(here(raftarium)).toEqual([1, 'leader']);
   });
 
-  it('returns to the moment at which it left a scenario', async () => {
+  it('returns to the moment at which it left a scenario when stepping back', async () => {
     const raftarium = fresh();
     await openClass(raftarium, LINK);
     await turn(raftarium, 1);
@@ -105,7 +105,7 @@ describe('A class', () => {
     expect(raftarium.playhead().moment.world).toEqual(left);
   });
 
-  it('skips to any item, names it at its start, and ends after the last', async () => {
+  it('shows the title slide after skipping to an item, and the closing slide after the last item', async () => {
     const raftarium = fresh();
     const state = () => raftarium.store.getState();
     const sign = () => state().lecture?.signAt(state());
@@ -122,7 +122,7 @@ describe('A class', () => {
     expect(state().moment.world).toEqual(moment.world);
   });
 
-  it('ends each scenario with its point, one press after the last event that matters', async () => {
+  it('shows a scenario’s summary one step after the last event that matters', async () => {
     const raftarium = fresh();
     const state = () => raftarium.store.getState();
     await openClass(raftarium, '#class=scenario/with-pre-vote,scenario/leader-crash');
@@ -151,7 +151,7 @@ describe('A class', () => {
   });
 
   it.each(['lesson/write', 'scenario/figure-8'])(
-    'has nothing before its first item, %s',
+    'stays on its first item, %s, when stepping back',
     async (item) => {
       const raftarium = fresh();
       await openClass(raftarium, `#class=${item},lesson/leader`);
@@ -163,7 +163,7 @@ describe('A class', () => {
     },
   );
 
-  it('drops the text of a bookmark once the lecturer acts there', async () => {
+  it('hides a bookmark’s caption once the lecturer acts at that bookmark', async () => {
     const raftarium = fresh();
     await openClass(raftarium, '#class=scenario/figure-8');
     raftarium.moveBy(raftarium.store.getState().subject!.marks!['c']! - raftarium.playhead().time);
@@ -172,7 +172,7 @@ describe('A class', () => {
     expect(letterAt(raftarium.store.getState())).toBeNull();
   });
 
-  it.each(TOOLS)('returns to the step of a lesson after %s', async (_, take) => {
+  it.each(TOOLS)('returns to the same lesson step after using %s', async (_, take) => {
     const raftarium = await inLesson();
     const before = shown(raftarium);
     take(raftarium);
@@ -185,17 +185,20 @@ describe('A class', () => {
     expect(shown(raftarium)).toEqual(before);
   });
 
-  it.each(TOOLS.slice(0, -1))('goes on with a lesson as if %s had not been', async (_, take) => {
-    const [raftarium, plain] = [await inLesson(), await inLesson()];
-    take(raftarium);
-    for (const one of [raftarium, plain]) {
-      one.pause();
-      one.stepOver(1);
-    }
-    expect(shown(raftarium)).toEqual(shown(plain));
-  });
+  it.each(TOOLS.slice(0, -1))(
+    'continues a lesson unchanged when stepping after %s',
+    async (_, take) => {
+      const [raftarium, plain] = [await inLesson(), await inLesson()];
+      take(raftarium);
+      for (const one of [raftarium, plain]) {
+        one.pause();
+        one.stepOver(1);
+      }
+      expect(shown(raftarium)).toEqual(shown(plain));
+    },
+  );
 
-  it.each(TOOLS.slice(0, 2))('frees the headline with the next step after %s', async (_, take) => {
+  it.each(TOOLS.slice(0, 2))('ends the tool at the next step after %s', async (_, take) => {
     const raftarium = fresh();
     await openClass(raftarium, '#class=scenario/figure-8');
     take(raftarium);
@@ -204,7 +207,7 @@ describe('A class', () => {
     expect(raftarium.store.getState().tool).toBeNull();
   });
 
-  it('tells the lecturer the caption of a bookmark, and which one is next', async () => {
+  it('gives the presenter the current bookmark’s caption and the next bookmark, and pauses there', async () => {
     const raftarium = fresh();
     const state = () => raftarium.store.getState();
     await openClass(raftarium, '#class=scenario/figure-8');
@@ -216,7 +219,7 @@ describe('A class', () => {
     expect(letterAt(state())).toBe('b');
   });
 
-  it('follows a comparison to the item next to it, but skips none', async () => {
+  it('moves to a related scenario’s item only when that item is adjacent', async () => {
     const raftarium = fresh();
     await openClass(
       raftarium,
@@ -244,13 +247,16 @@ describe('A class', () => {
     ['even-split', 'S4', /Once the network heals, S4 is elected/],
     ['deaf-follower', 'S1', /Once S1 can hear again, it is elected/],
     ['deaf-leader', 'S3', /until the links are back/],
-  ] as const)('sums up %s with the ending that is on the screen', async (name, leader, ending) => {
-    const { world } = (await atSummary(name)).playhead().moment;
-    expect([leaderOf(world)?.id, world.cuts]).toEqual([leader, []]);
-    expect(enScenarios.stories[name].watch).toMatch(ending);
-  });
+  ] as const)(
+    'shows a summary of %s that matches the final state of the run',
+    async (name, leader, ending) => {
+      const { world } = (await atSummary(name)).playhead().moment;
+      expect([leaderOf(world)?.id, world.cuts]).toEqual([leader, []]);
+      expect(enScenarios.stories[name].watch).toMatch(ending);
+    },
+  );
 
-  it('continues where it was after a reload', async () => {
+  it('resumes at the same item after a reload, and keeps the URL’s options', async () => {
     const raftarium = fresh();
     await openClass(raftarium, `${LINK}&at=2`);
     const again = fresh();
@@ -262,13 +268,16 @@ describe('A class', () => {
     expect(again.store.getState().lecture?.at).toBe(1);
   });
 
-  it('names what its link has wrong, and opens the rest', async () => {
+  it('reports a misspelled item in its link, and opens the other items', async () => {
     const raftarium = fresh();
     await openClass(raftarium, '#class=scenario/split-voet,lesson/leader');
     expect(raftarium.store.getState().problems).toEqual([
       { kind: 'unknown', path: '"scenario/split-voet"', nearest: 'scenario/split-vote' },
     ]);
     expect(here(raftarium)).toEqual([0, 'leader']);
+  });
+
+  it('does not open when its link has no items', async () => {
     expect(await openClass(fresh(), '#class=')).toBe(false);
   });
 });

@@ -3,7 +3,7 @@ import { csvOf } from '../../../src/app/features/lesson/csv.js';
 
 const cellOf = (text: string) => csvOf([[text]]).slice(1, -2);
 
-describe('A table as CSV', () => {
+describe('CSV export', () => {
   it.each([
     '=HYPERLINK("http://127.0.0.1/","Ann")',
     '+49 151',
@@ -23,22 +23,22 @@ describe('A table as CSV', () => {
     '5 %',
     '$5',
     'TRUE',
-  ])('marks %j as text', (name) => {
+  ])('prefixes %j with an apostrophe, so that spreadsheets keep it as text', (name) => {
     expect(cellOf(name)).toBe(`"'${name.replaceAll('"', '""')}"`);
   });
 
   it.each(['Ann Lee', 'Zoë “Z” d’Arc', "O'Neill", '王小明', 'Ann-Marie, B.', 'Jean Luc 2', ''])(
-    'leaves %j as it is',
+    'does not prefix %j',
     (name) => {
       expect(cellOf(name)).toBe(`"${name}"`);
     },
   );
 
-  it('has a time as spreadsheets of all countries read it', () => {
+  it('writes a date as local time in ISO order', () => {
     expect(csvOf([[new Date(2026, 4, 3, 9, 5)]])).toBe('\uFEFF2026-05-03 09:05\r\n');
   });
 
-  it('has numbers as numbers, and nothing where there is none', () => {
+  it('escapes quotes, leaves numbers unquoted, and writes null as an empty cell', () => {
     expect(csvOf([['Ann "A"\nLee', 3, 4, null]])).toBe('\uFEFF"Ann ""A""\nLee",3,4,\r\n');
   });
 });

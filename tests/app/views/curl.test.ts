@@ -6,7 +6,7 @@ it.each([
   ['S2', "SET x = it's"],
   ["S2; echo '$(echo a)'", 'SET x = $(echo b) `echo c`\u009B'],
   ['\u001B[2J\nS2', 'GET x'],
-])('The curl of a request to %j is one command, which sends %j', (to, command) => {
+])('The curl command for a request to %j is safely quoted and sends %j', (to, command) => {
   const line = curlOf({ to, path: '/request', request: { command } });
   // The shell shows the words that it would pass to curl.
   const words = execFileSync('sh', ['-c', line.replace('curl', "printf '%s\\n'")], {

@@ -33,18 +33,21 @@ const looks = (moment: Moment, id: string) =>
   [...server(moment, id).node.log].map((_, i) => looksOf(server(moment, id), moment, enLog)(i + 1));
 const { fate } = enFold;
 
-describe('The fate of an entry', () => {
-  it.each(['DEL p/ and more', 'transaction', 'lease ends'])('is not known after %s', (text) => {
-    const foreign = write(write(ledByS1([]), ['SET p/1 = a']), [text], { foreign: true });
-    expect([1, 2].map((index) => told(foreign, 'S1', index))).toEqual([
-      [fate.left(1, 'p/1', 'a'), ''],
-      [fate.unfollowed(2), ''],
-    ]);
-    const { log } = server(foreign, 'S1').node;
-    expect([1, 2].map((index) => lastUnfollowed(log, index))).toEqual([0, 2]);
-  });
+describe('The effect of a log entry', () => {
+  it.each(['DEL p/ and more', 'transaction', 'lease ends'])(
+    'is unknown after the foreign command %s',
+    (text) => {
+      const foreign = write(write(ledByS1([]), ['SET p/1 = a']), [text], { foreign: true });
+      expect([1, 2].map((index) => told(foreign, 'S1', index))).toEqual([
+        [fate.left(1, 'p/1', 'a'), ''],
+        [fate.unfollowed(2), ''],
+      ]);
+      const { log } = server(foreign, 'S1').node;
+      expect([1, 2].map((index) => lastUnfollowed(log, index))).toEqual([0, 2]);
+    },
+  );
 
-  it('names the value that it left, and the entry that overwrote it', () => {
+  it('names the value that it wrote, and the entry that overwrote it', () => {
     const commands = ['SET x = 1', 'SET y = a', 'ADD x 2', 'ADD y 1', 'GET x', 'DEL x'];
     const moment = command(write(ledByS1([]), commands), {
       do: 'request',
@@ -62,7 +65,7 @@ describe('The fate of an entry', () => {
     ]);
   });
 
-  it('claims nothing about entries that all nodes have dropped', () => {
+  it('is only reported up to the entries that some node has not compacted', () => {
     let moment = write(ledByS1(['snapshots']), ['SET x = 1', 'SET y = 1']);
     moment = write(command(moment, { do: 'freeze', node: 'S3' }), ['SET x = 2']);
     expect(told(moment, 'S3', 1)[1]).toBe(fate.replaced(3));
@@ -71,7 +74,7 @@ describe('The fate of an entry', () => {
     expect(told(moment, 'S1', 1)[0]).toBe(fate.folded(1, 'S1'));
   });
 
-  it('only lights up values that it left, in any table and snapshot, under random faults', () => {
+  it('highlights only values that the entry wrote, in every table and snapshot, under random faults', () => {
     let moment = ledByS1(['snapshots'], { settings: { snapshotAfter: 4 } });
     moment = command(moment, { do: 'weather', strength: 0.6 });
     const pairs: (string | null)[][] = [];
@@ -99,7 +102,7 @@ describe('The fate of an entry', () => {
 });
 
 it.each([1, 2, 3, 4])(
-  'With the edge at %i, a follower is marked exactly if it then gets InstallSnapshot',
+  'A snapshot preview at index %i marks a follower exactly when it would then get InstallSnapshot',
   (index) => {
     let moment = write(ledByS1(['snapshots']), ['SET x = 1', 'SET x = 2']);
     moment = write(command(moment, { do: 'kill', node: 'S3' }), ['SET x = 3', 'SET x = 4']);
@@ -116,7 +119,7 @@ it.each([1, 2, 3, 4])(
   },
 );
 
-it('A follower is not marked while the dropped entry is on its way to it', () => {
+it('A snapshot preview does not mark a follower while the compacted entry is in flight to it', () => {
   let moment = command(ledByS1(['snapshots']), {
     do: 'link',
     from: 'S1',
@@ -141,7 +144,7 @@ it.each([
   [100_000, 0],
   [100_000, 99_990],
 ])(
-  '%i columns, %i of them folded, fit a row of any width, and each can be pointed at',
+  'A log of %i entries, %i of them compacted, fits rows of any width, and positions map back to indexes',
   (columns, folded) => {
     for (const width of [200, 290, 930]) {
       const scale = scaleOf(columns, folded, width, 14);
@@ -154,7 +157,7 @@ it.each([
   },
 );
 
-describe('The log', () => {
+describe('The log diagram', () => {
   it.each([
     [null, 'skipped', '1'],
     ['sessions-of-the-leader', '', '2'],
@@ -172,7 +175,7 @@ describe('The log', () => {
     },
   );
 
-  it('has rows for voters, then learners, then outsiders with entries, and names each change', () => {
+  it('lists voters, then learners, then removed servers, and labels each configuration entry', () => {
     let moment = ledByS1(['learners', 'single-server'], { nodes: 5, members: ['S1', 'S3', 'S4'] });
     const rows = () => rowsOf(moment.world).map((row) => `${row.server.id} ${row.part}`);
     expect(rows()).toEqual(['S1 voter', 'S3 voter', 'S4 voter']);

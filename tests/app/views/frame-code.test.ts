@@ -3,7 +3,7 @@ import type { Preferences } from '../../../src/app/store/preferences.js';
 import { frameCode } from '../../../src/app/features/share/frame-code.js';
 import { preferences } from '../../support/preferences.js';
 
-it('The code for a frame leads to the same run, in the language and colours of whoever copies it', () => {
+it('The iframe code links to the same run with the current language and theme, and escapes the title', () => {
   const preferences = { language: 'zh', theme: 'dark' } as Preferences;
   const code = frameCode('https://example.org/raft/#run=a-b_c', 'Raft: "live" <here>', preferences);
   const { src = '', title } = Object.fromEntries(
@@ -15,7 +15,7 @@ it('The code for a frame leads to the same run, in the language and colours of w
   expect(title).toBe('Raft: &quot;live&quot; &lt;here>');
 });
 
-it('The code for a frame keeps the address of a served lesson', () => {
+it('The iframe code keeps the URL of a remote lesson', () => {
   const code = frameCode('https://raftarium.example/?lesson=own.json', 'Raft', preferences);
   expect(code).toContain('?lesson=own.json&amp;lang=');
 });

@@ -15,8 +15,8 @@ const boxes = fc.record({
   height: fc.integer({ min: 1, max: 900 }),
 });
 
-describe('The logs of the legend', () => {
-  it('are such as Raft can come to: a majority holds what is committed, and the leader knows of no more (§5.3)', () => {
+describe('The legend’s sample logs', () => {
+  it('have every committed entry on a majority, and match the leader’s nextIndex and matchIndex (§5.3)', () => {
     const majority = 2;
     for (const { node } of logs) {
       for (let index = 1; index <= node.commitIndex; index++) {
@@ -35,14 +35,14 @@ describe('The logs of the legend', () => {
   });
 });
 
-describe('A card beside what it speaks of', () => {
-  it('stands to its right where there is room, its middle by the other’s', () => {
+describe('A tooltip', () => {
+  it('is centred to the right of its term when there is room', () => {
     const { x, y } = placeBeside({ x: 100, y: 300, width: 200, height: 40 }, CARD, WINDOW);
     expect(x).toBeGreaterThan(300);
     expect(y + CARD.height / 2).toBe(320);
   });
 
-  it('else to its left, then below, then above', () => {
+  it('goes left, below or above when there is no room on the right', () => {
     const right = placeBeside({ x: 1300, y: 300, width: 100, height: 40 }, CARD, WINDOW);
     expect(right.x + CARD.width).toBeLessThan(1300);
     const wide = placeBeside({ x: 0, y: 100, width: 1440, height: 200 }, CARD, WINDOW);
@@ -51,7 +51,7 @@ describe('A card beside what it speaks of', () => {
     expect(low.y + CARD.height).toBeLessThan(770);
   });
 
-  it('is always within the window, and covers what it speaks of only where no side has room', () => {
+  it('stays within the window, and covers its term only when no side has room', () => {
     fc.assert(
       fc.property(boxes, (box) => {
         const { x, y } = placeBeside(box, CARD, WINDOW);
@@ -76,7 +76,7 @@ describe('A card beside what it speaks of', () => {
   });
 });
 
-describe('The legend beyond Figure 2', () => {
+describe('The capability legend', () => {
   it.each([
     [[], []],
     [['snapshots'], ['snapshot', 'install']],
@@ -84,7 +84,7 @@ describe('The legend beyond Figure 2', () => {
       ['learners', 'single-server'],
       ['noOp', 'learner', 'outsider', 'members'],
     ],
-  ] as const)('has only the shapes of %j', (capabilities, shapes) => {
+  ] as const)('shows only the symbols of %j', (capabilities, shapes) => {
     const { world } = new Run({ seed: 1, nodes: 3, capabilities }).at(0, 0);
     expect(shapesIn(world)).toEqual(shapes);
   });

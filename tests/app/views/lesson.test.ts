@@ -60,9 +60,9 @@ function untilStopped(raftarium: Raftarium): number {
 const here = (raftarium: Raftarium) => stepHere(raftarium.store.getState())!;
 const place = (raftarium: Raftarium) => raftarium.store.getState().moment.world;
 
-describe('Whoever takes a lesson', () => {
+describe('A lesson', () => {
   it.each(lessonNames)(
-    'comes through %s by answers and acts alone, and never waits for 12 seconds',
+    'can be completed with only answers and actions, and never plays for 12 seconds without stopping: %s',
     (name) => {
       const { raftarium, subject } = taking(name);
       const steps = stepsIn(subject.lesson!);
@@ -83,7 +83,7 @@ describe('Whoever takes a lesson', () => {
     },
   );
 
-  it('is waited for before what is to be done, however it is done then', () => {
+  it('waits for the requested action, and accepts an equivalent command', () => {
     const { raftarium } = taking();
     expect(here(raftarium).phase).toBe('acts');
     expect(place(raftarium).events + 1).toBe(here(raftarium).stretch.acts);
@@ -94,7 +94,7 @@ describe('Whoever takes a lesson', () => {
     expect(raftarium.run().branches).toHaveLength(1);
   });
 
-  it('can be led through all of it by one key, as from a lectern', () => {
+  it('can be stepped through to its end, and back, with the clicker alone', () => {
     const { raftarium, subject } = taking();
     const steps = stepsIn(subject.lesson!);
     const seen = new Set<string>();
@@ -112,7 +112,7 @@ describe('Whoever takes a lesson', () => {
     expect(here(raftarium).taking.step).toBe(steps - 2);
   });
 
-  it('comes by the same key to the next lesson, back again, and from the last one to the list', async () => {
+  it('steps on to the next lesson, back to the previous one, and from the last one to the list', async () => {
     const titleNow = () => raftarium.store.getState().subject?.title;
     await courseOf();
     const [first, second, last] = ['one-two', 'majority', 'own-term'].map(subjectOf);
@@ -131,7 +131,7 @@ describe('Whoever takes a lesson', () => {
     await expect.poll(() => raftarium.store.getState().sheet).toBe('lessons');
   });
 
-  it('leaves the path by doing something else, and comes back to the same moment by one press', () => {
+  it('starts a detour when the learner does something else, and returns to the same moment', () => {
     const { raftarium } = taking();
     const left = place(raftarium);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
@@ -147,7 +147,7 @@ describe('Whoever takes a lesson', () => {
     expect(documentOf(raftarium).subject?.lesson).toBeDefined();
   });
 
-  it('is asked before the run goes on, by the number of an answer, too', () => {
+  it('waits at a question, accepts a number key as the answer, and asks again when the step is reopened', () => {
     const { raftarium, subject } = taking('majority', 2);
     expect(here(raftarium).phase).toBe('asks');
     const { tool } = raftarium.store.getState();
@@ -162,8 +162,8 @@ describe('Whoever takes a lesson', () => {
 
 const finish = (subject: Subject) => rememberStep(subject, stepsIn(subject.lesson!) - 1);
 
-describe('Whoever takes a test', () => {
-  it('is sent to the course first, and after it to a form that is new', () => {
+describe('A course test', () => {
+  it('is due only when all lessons are finished, and is then one that was not taken yet', () => {
     const all = ['one-two', 'majority'].map(subjectOf);
     const forms = ['../tests/test-a', '../tests/test-b'].map(subjectOf);
     for (const subject of [...all, ...forms]) forget(subject);
@@ -177,7 +177,7 @@ describe('Whoever takes a test', () => {
     for (const subject of [...all, ...forms]) forget(subject);
   });
 
-  it('finds for each question why an answer is right, and a lesson that explains it', () => {
+  it('has an explanation and a related lesson for every question', () => {
     for (const form of ['../tests/test-a', '../tests/test-b'].map(subjectOf)) {
       const asked = questionsIn(form.lesson!).map(({ id }) => id);
       expect(reasons.map(({ question }) => question)).toEqual(asked);
@@ -185,13 +185,13 @@ describe('Whoever takes a test', () => {
     for (const { lesson } of reasons) expect(lessonNames).toContain(lesson);
   });
 
-  it('answers one question by a double click', () => {
+  it('counts a double click as one answer', () => {
     const done: number[] = [];
     for (const detail of [1, 2]) once(() => done.push(detail))({ detail });
     expect(done).toEqual([1]);
   });
 
-  it('can go back and change an answer until the last is given, and not after it', () => {
+  it('allows changing an answer until the last question is answered', () => {
     const { raftarium, subject } = taking('../tests/test-a');
     const last = stepsIn(subject.lesson!) - 1;
     answer(raftarium, 0);
@@ -208,8 +208,8 @@ describe('Whoever takes a test', () => {
   });
 });
 
-describe('Whoever makes a lesson of a run', () => {
-  it('has a step for each act, and what is shared can be taken, and changed again', () => {
+describe('A lesson made from a run', () => {
+  it('has a step for each action, and can be saved, taken and edited again', () => {
     const raftarium = createRaftarium({ seed: 1 }, preferences);
     raftarium.moveBy(300);
     raftarium.request('SET x = 5');

@@ -19,7 +19,7 @@ const stretches = [
   { begins: 10, acts: 15, ends: 30, at: 900, lacks: null },
 ];
 
-it('A step can be inserted in the middle, and an action stays where it happens', () => {
+it('Inserting a step splits an existing one, and its action stays in the part where it happens', () => {
   const insert = (time: number, events: number) => withStepAt(steps, stretches, { time, events });
   const [first, second] = steps;
   expect(insert(200, 7)).toEqual([{ until: { at: 200 } }, first, second]);
@@ -32,7 +32,7 @@ it('A step can be inserted in the middle, and an action stays where it happens',
   expect(insert(1000, 40)).toEqual([first, second, { until: { at: 1000 } }]);
 });
 
-it('A step that ends before the first action lets the lesson begin earlier', () => {
+it('Adding a step that ends before the first action makes the lesson begin earlier', () => {
   const raftarium = createRaftarium({ seed: 1 }, preferences);
   raftarium.moveBy(600);
   raftarium.dispatch({ do: 'kill', node: 'S1' });

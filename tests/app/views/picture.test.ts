@@ -35,8 +35,8 @@ const writing: Writing = {
 };
 const page = { width: 100, height: 50, title: 'S1 & S2' };
 
-describe('A picture as SVG', () => {
-  test('text stays text, whatever is in it', () => {
+describe('SVG export', () => {
+  test('escapes XML and control characters in text', () => {
     const svg = toSvg([writing], page);
     expect(svg).toContain('>a &lt; b &amp; &quot;c&quot;</text>');
     expect(svg).toContain('<title>S1 &amp; S2</title>');
@@ -44,30 +44,34 @@ describe('A picture as SVG', () => {
     expect(toSvg([writing], { ...page, title: 'S1\u001B[2J' })).toContain('<title>S1␛[2J</title>');
   });
 
-  test('a line of words that look different is one text', () => {
+  test('writes a line with mixed styles as one text element', () => {
     const runs = [letters, { ...letters, text: ' ms', weight: 700 }];
     const svg = toSvg([{ ...writing, runs }], page);
     expect(svg.match(/<text /g)).toHaveLength(1);
     expect(svg).toContain('font-weight="700" fill="#14171b"> ms</tspan></text>');
   });
 
-  test('what is cut to the same box refers to one', () => {
+  test('shares one clipPath between shapes with the same clip', () => {
     const clip = [0, 0, 10, 10] as const;
     const svg = toSvg([shape, { ...shape, clip }, { ...shape, clip }], page);
     expect(svg.match(/<clipPath /g)).toHaveLength(1);
     expect(svg.match(/clip-path="url\(#clip-0\)"/g)).toHaveLength(2);
+  });
+
+  test('rounds coordinates to hundredths, and writes the transform as a matrix', () => {
+    const svg = toSvg([shape], page);
     expect(svg).toContain('d="M0.12,0h10v10Z" transform="matrix(1 0 0 1 20 30)"');
   });
 });
 
-test('A film shows times that depend on its stretch and speed alone, from the first to the last', () => {
+test('A clip’s frame times run from the start to the end of its range, spaced by its speed', () => {
   // 100 ms at 1/50 take 5 s.
   const times = timesOf({ from: 200, to: 300, speed: 1 / 50 }, 20);
   expect(times).toHaveLength(5 * 20 + 1);
   expect([times[0], times[1], times.at(-1)]).toEqual([200, 201, 300]);
 });
 
-test('A clip surrounds the present moment, within the run, and lasts ten seconds at most', () => {
+test('The default clip range is centred on the playhead, stays within the run, and lasts at most ten seconds', () => {
   expect(around(5000, 9000, 1 / 50)).toEqual([4900, 5100]);
   expect(around(50, 9000, 1 / 50)).toEqual([0, 200]);
   expect(around(9000, 9000, 1 / 50)).toEqual([8800, 9000]);

@@ -40,8 +40,8 @@ function wrong(raftarium: Raftarium): Outcome {
 }
 
 /**
- * The number of voters among five nodes that are asked about before one leads, with a wrong answer for the first, and
- * right ones after that.
+ * Counts the questions about votes until one of five nodes is leader. The first is answered wrongly, and the others
+ * correctly.
  */
 function votersAskedOf(raftarium: Raftarium): number {
   const nodes: string[] = [];
@@ -57,8 +57,8 @@ function votersAskedOf(raftarium: Raftarium): number {
   return nodes.length;
 }
 
-describe('Who predicts', () => {
-  it('is asked right before a decision, when it is due and the branch does not yet know of it', () => {
+describe('Prediction mode', () => {
+  it('pauses right before a decision, without adding that event to the branch', () => {
     const raftarium = predicting();
     expect(state(raftarium).playing).toBe(true);
     untilStopped(raftarium);
@@ -73,7 +73,7 @@ describe('Who predicts', () => {
     expect(raftarium.branch().tip).toBe(moment);
   });
 
-  it('sees it come once it is said, and the run waits until it goes on to the next', () => {
+  it('plays the event and updates the score after a prediction, then stays paused', () => {
     const raftarium = predicting();
     untilStopped(raftarium);
     const before = events(raftarium);
@@ -91,10 +91,10 @@ describe('Who predicts', () => {
   });
 
   it.each([
-    ['asking for it', (raftarium: Raftarium) => say(raftarium, 'shown')],
-    ['going on', (raftarium: Raftarium) => raftarium.play()],
-    ['stepping on', (raftarium: Raftarium) => raftarium.step()],
-  ])('is shown it by %s, which is no answer', (_, goOn) => {
+    ['pressing the button for it', (raftarium: Raftarium) => say(raftarium, 'shown')],
+    ['pressing play', (raftarium: Raftarium) => raftarium.play()],
+    ['stepping forward', (raftarium: Raftarium) => raftarium.step()],
+  ])('reveals the outcome without scoring it after %s', (_, goOn) => {
     const raftarium = predicting();
     untilStopped(raftarium);
     const before = events(raftarium);
@@ -105,7 +105,7 @@ describe('Who predicts', () => {
     expect(score(raftarium)).toEqual([0, 0]);
   });
 
-  it('is asked by stepping as well: once to the time, and then to the event', () => {
+  it('also asks when stepping: one step goes to the event’s time, and the next plays it', () => {
     const raftarium = predicting();
     raftarium.pause();
     for (let i = 0; i < 100 && turn(raftarium) === null; i++) raftarium.step();
@@ -116,7 +116,7 @@ describe('Who predicts', () => {
     expect(events(raftarium)).toBe(before + 1);
   });
 
-  it('may act instead: the question is gone, and no branch begins', () => {
+  it('drops the question without starting a branch when the user acts instead', () => {
     const raftarium = predicting();
     untilStopped(raftarium);
     raftarium.dispatch({ do: 'kill', node: turn(raftarium)!.question.node });
@@ -124,7 +124,7 @@ describe('Who predicts', () => {
     expect(state(raftarium).branches).toHaveLength(1);
   });
 
-  it('is asked anew who has gone back from a question, and it waits for an answer again', () => {
+  it('asks the same question again after stepping back', () => {
     const raftarium = predicting();
     untilStopped(raftarium);
     const { time } = raftarium.playhead();
@@ -136,7 +136,7 @@ describe('Who predicts', () => {
     expect(turn(raftarium)?.said).toBeNull();
   });
 
-  it('leaves a question behind with the run that it was asked in', () => {
+  it('drops the question when another run starts', () => {
     const raftarium = predicting();
     untilStopped(raftarium);
     const { question } = turn(raftarium)!;
@@ -148,14 +148,14 @@ describe('Who predicts', () => {
     expect(turn(raftarium)?.question.exchange).not.toBe(question.exchange);
   });
 
-  it('is not asked of the other nodes what was predicted rightly of one, but in another run', () => {
+  it('does not repeat a correctly answered question for other nodes, but does in a new run', () => {
     const raftarium = predicting();
-    // Of the four voters, the first one, which was answered wrongly, and the second.
+    // Of the four voters, only two are asked about: the first answer is wrong, and the second is right.
     expect(votersAskedOf(raftarium)).toBe(2);
     expect(votersAskedOf(raftarium)).toBe(2);
   });
 
-  it('chooses by the digit of an answer, which else selects a node', () => {
+  it('accepts a number key only for an option of an open question', () => {
     const raftarium = predicting();
     const choose = (digit: number) => state(raftarium).tool?.choice?.(digit) ?? null;
     expect(choose(1)).toBeNull();
@@ -166,7 +166,7 @@ describe('Who predicts', () => {
     expect(choose(1)).toBeNull();
   });
 
-  it('is right by the paper where a mistake decides otherwise', () => {
+  it('counts correct Raft’s outcome as right when a bug causes another', () => {
     const raftarium = predicting();
     raftarium.begin(scenarioCalled('figure-8-mistake').run.origin);
     for (let i = 0; i < 60 && turn(raftarium)?.question.outcome !== 'commits'; i++) {
@@ -182,7 +182,7 @@ describe('Who predicts', () => {
     expect(score(raftarium)).toEqual([right! + 1, answers! + 1]);
   });
 
-  it('is not asked while only heartbeats pass', () => {
+  it('asks nothing while only heartbeats are sent', () => {
     const raftarium = predicting();
     for (let i = 0; i < 40 && leaderOf(state(raftarium).moment.world) === null; i++) {
       raftarium.play();
@@ -199,7 +199,7 @@ describe('Who predicts', () => {
     expect(turn(raftarium)).toBeNull();
   });
 
-  it('is always right who says what comes, through a whole scenario, and goes on in the next', () => {
+  it('counts every actual outcome as right, and keeps the score across scenarios', () => {
     const raftarium = predicting();
     for (const name of ['figure-8', 'conflicting-tail'] as const) {
       const before = score(raftarium)[1]!;
@@ -217,7 +217,7 @@ describe('Who predicts', () => {
     }
   });
 
-  it('stops being asked, and the run goes on as ever', () => {
+  it('lets the run play without pausing once it is turned off', () => {
     const raftarium = predicting();
     untilStopped(raftarium);
     togglePredicting(raftarium);

@@ -57,30 +57,33 @@ async function pageWith(storage: string) {
 
 beforeEach(() => void vi.unstubAllGlobals());
 
-describe('A lesson, its questions and its answers', () => {
-  it.each([...LESSONS, ...TESTS])('%s have names that stay', (name, path) => {
-    const file = readFileSync(`src/teaching/scenarios/${path}.json`, 'utf8');
-    const { lesson } = subjectIn(path);
-    expect(lesson!.name).toBe(name);
-    const questions = questionsIn(lesson!);
-    for (const all of [questions, ...questions.map(({ answers }) => answers)]) {
-      expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
-    }
-    // Each is in the file, because a position could change.
-    const count = questions.reduce((sum, { answers }) => sum + answers.length, questions.length);
-    expect(file.match(/"id": \d+/g)).toHaveLength(count);
-  });
+describe('A built-in lesson or test', () => {
+  it.each([...LESSONS, ...TESTS])(
+    'has a stable name, and explicit unique ids for its questions and answers: %s',
+    (name, path) => {
+      const file = readFileSync(`src/teaching/scenarios/${path}.json`, 'utf8');
+      const { lesson } = subjectIn(path);
+      expect(lesson!.name).toBe(name);
+      const questions = questionsIn(lesson!);
+      for (const all of [questions, ...questions.map(({ answers }) => answers)]) {
+        expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
+      }
+      // Each is in the file, because a position could change.
+      const count = questions.reduce((sum, { answers }) => sum + answers.length, questions.length);
+      expect(file.match(/"id": \d+/g)).toHaveLength(count);
+    },
+  );
 });
 
-describe('What the first release has saved', () => {
+describe('Progress saved by the first release', () => {
   const [majority, leader, test] = ['lessons/majority', 'lessons/leader', 'tests/test-a'].map(
     subjectIn,
   ) as [Subject, Subject, Subject];
 
   it.each([
-    ['as it is', (subject: Subject) => subject],
+    ['unchanged', (subject: Subject) => subject],
     ['reworked', reworked],
-  ])('is found by a lesson %s', async (_, now) => {
+  ])('is loaded for a lesson that is %s', async (_, now) => {
     const page = await pageWith(saved.storage);
     expect(page.hasBegun()).toBe(true);
     const saidIn = (subject: Subject) =>
@@ -92,7 +95,7 @@ describe('What the first release has saved', () => {
     expect(done).toEqual([true, false, true]);
   });
 
-  it('counts together with what is answered from now on, also after a reload', async () => {
+  it('is merged with new answers, also after a reload', async () => {
     const page = await pageWith(saved.storage);
     const moved = reworked(leader);
     const [open] = page.answeredIn(moved).filter(({ id, said }) => id !== 99 && said === undefined);
@@ -104,7 +107,7 @@ describe('What the first release has saved', () => {
     expect(again.answeredIn(leader)[0]?.said).toBe(2);
   });
 
-  it('is told to a teacher as it was answered', async () => {
+  it('shows the teacher the answers that were given, even after the lesson was revised', async () => {
     const page = await pageWith('{}');
     expect(submittedIn(saved.lines.join('\n')).map(({ line }) => line)).toEqual(saved.lines);
     const results = saved.lines.map((line) => fromLine(line)!);
@@ -132,7 +135,7 @@ describe('What the first release has saved', () => {
 });
 
 describe('A learner who goes back', () => {
-  it('keeps the steps that were reached, and what was written', async () => {
+  it('keeps the furthest step reached and the free-text answers', async () => {
     const { rememberStep, rememberText, reachedIn, progressIn } = await pageWith('{}');
     const subject = subjectIn(`lessons/${lessonNames[1]}`);
     rememberStep(subject, 6);
@@ -164,7 +167,7 @@ describe('A learner who starts over', () => {
   });
 });
 
-it('The page knows when the browser refuses to save progress', async () => {
+it('Progress is reported as unsaved when the browser refuses to store it', async () => {
   const { rememberStep, isSaved } = await pageWith('{}');
   const subject = subjectIn('lessons/majority');
   rememberStep(subject, 0);

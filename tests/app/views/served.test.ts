@@ -10,7 +10,7 @@ import { preferences } from '../../support/preferences.js';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-it('A frame links to the address of a served lesson while that lesson is open', async () => {
+it('An embedded page links to a remote lesson’s URL only while that lesson is open', async () => {
   const file = readFileSync('src/teaching/scenarios/lessons/majority.json', 'utf8');
   vi.stubGlobal('fetch', () => Promise.resolve(new Response(file)));
   vi.stubGlobal('window', { parent: {} });

@@ -5,7 +5,7 @@ import { showWhenSolved } from '../../../src/app/features/scenarios/solving.js';
 import { ownChallenge } from '../../support/own-challenge.js';
 import { preferences } from '../../support/preferences.js';
 
-it('A solved challenge shows its result on every attempt', () => {
+it('A challenge’s card comes to the front every time it is solved', () => {
   const raftarium = createRaftarium({ seed: 1 }, preferences);
   const challenge = ownChallenge();
   openDocument(raftarium, challenge);

@@ -6,7 +6,7 @@ import { createRaftarium } from '../../../src/app/store/store.js';
 import { counting } from '../../../src/app/features/embed/totals.js';
 import { preferences } from '../../support/preferences.js';
 
-it('The totals of a frame are those of all its events, even if it skips some or goes back', () => {
+it('The totals for an embedding page count all events, even after skipping ahead or going back', () => {
   const raftarium = createRaftarium({ seed: 3, nodes: 5 }, preferences);
   raftarium.dispatch({ do: 'stream', every: 100, to: 'leader' });
   raftarium.dispatch({ do: 'weather', strength: 3 });

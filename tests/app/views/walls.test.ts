@@ -75,27 +75,32 @@ function crossings(walls: readonly Wall[], geometry: Geometry, from: Spot, to: S
 
 const NODES = [2, 3, 4, 5, 7, 9];
 
-describe('The walls between groups', () => {
-  it('are none where all are in one', () => {
+describe('Partition walls', () => {
+  it('are not drawn when all nodes are in one group', () => {
     const { geometry } = casesOf(5)[0]!;
     expect(wallsOf([ids(5)], geometry)).toEqual([]);
   });
 
-  it.each(NODES)('stand in the way of messages between neighbours of two groups: %i nodes', (n) => {
-    const failing = wrong(n, ({ geometry, groups, walls }) =>
-      geometry.spots.some((spot, i) => {
-        const next = geometry.spots[(i + 1) % n]!;
-        const together = groups.some((group) => group.includes(spot.id) && group.includes(next.id));
-        return [
-          [spot, next],
-          [next, spot],
-        ].some(([a, b]) => crossings(walls, geometry, a!, b!) > 0 === together);
-      }),
-    );
-    expect(failing).toEqual([]);
-  });
+  it.each(NODES)(
+    'cross the path between neighbours exactly when they are in different groups: %i nodes',
+    (n) => {
+      const failing = wrong(n, ({ geometry, groups, walls }) =>
+        geometry.spots.some((spot, i) => {
+          const next = geometry.spots[(i + 1) % n]!;
+          const together = groups.some(
+            (group) => group.includes(spot.id) && group.includes(next.id),
+          );
+          return [
+            [spot, next],
+            [next, spot],
+          ].some(([a, b]) => crossings(walls, geometry, a!, b!) > 0 === together);
+        }),
+      );
+      expect(failing).toEqual([]);
+    },
+  );
 
-  it.each(NODES)('touch no node and no words: %i nodes', (n) => {
+  it.each(NODES)('touch no node and no label: %i nodes', (n) => {
     const failing = wrong(n, ({ geometry: { spots, reach, em }, walls }) =>
       walls
         .flat()

@@ -23,7 +23,7 @@ import {
 } from '../../../src/app/features/capabilities/paired-runs.js';
 import { preferences } from '../../support/preferences.js';
 
-it('A switch takes along what it needs, what needs it, and what it excludes', () => {
+it('Toggling a capability also updates its requirements, its dependents and the capabilities it excludes', () => {
   const leases = flipped([], 'lease-reads');
   expect(leases).toEqual(['no-op', 'check-quorum', 'read-index', 'lease-reads']);
   expect(flipped(leases, 'no-op')).toEqual(['check-quorum']);
@@ -36,7 +36,7 @@ it('A switch takes along what it needs, what needs it, and what it excludes', ()
   }
 });
 
-it('Capabilities and first members outlast other changes, as far as they still apply', () => {
+it('Capabilities and initial members survive a new seed or cluster size while they still apply', () => {
   const raftarium = createRaftarium({ seed: 1, nodes: 5 }, preferences);
   const world = () => raftarium.playhead().moment.world;
   beginCluster(raftarium, { capabilities: AS_ETCD, members: ['S1', 'S2', 'S5'] });
@@ -55,7 +55,7 @@ it('Capabilities and first members outlast other changes, as far as they still a
 });
 
 it.each(CAPABILITIES)(
-  'Both runs for %s follow one clock, to the end that their charts show',
+  'Both compared runs for %s follow one clock, and end where their charts end',
   (name) => {
     const duet = createDuet(differenceOf(name), preferences);
     const halves = SIDES.map((side) => duet.halves[side]);
@@ -72,9 +72,12 @@ it.each(CAPABILITIES)(
   },
 );
 
-it('A chart shows who is cut off, and also the requests that find no leader', () => {
+it('The chart data names the nodes that are cut off', () => {
   const { story } = createDuet(differenceOf('pre-vote'), preferences).halves.with;
   expect(story.cuts.map(({ apart }) => apart)).toEqual([['S1']]);
+});
+
+it('The chart data includes the requests that find no leader', () => {
   const runs = differenceOf('transfer');
 
   const { calls } = createDuet(runs, preferences).halves.without.story;
@@ -104,7 +107,7 @@ it('Requests that wait at the same time have their own lines, labelled at their 
   for (const { left, label } of calls) expect(label!.x + label!.width / 2).toBeCloseTo(left);
 });
 
-it('Reads keep their duration if there is no room for their command', () => {
+it('A read’s label keeps its duration when there is no room for its command', () => {
   const labels = drawn('lease-reads', 'without', 370).map(({ label }) => label?.text);
   expect(new Set(labels)).toEqual(new Set([enWhichRaft.answered('→ 1', 40)]));
 });
