@@ -9,7 +9,7 @@ const LESSON = '#lesson=';
 export const FILE = 'lesson';
 /** Followed by the URLs of recorded runs, separated by commas. */
 export const TRACE = '#trace=';
-/** Precedes the order of a class in the hash of a link: `#class=lesson/leader,scenario/figure-8&at=2`. */
+/** Starts the hash of a lecture's link: `#class=lesson/leader,scenario/figure-8&at=2`. */
 export const CLASS = '#class=';
 /** A key of `sessionStorage`. */
 export const KEY = 'raftarium.run';
