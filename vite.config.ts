@@ -4,7 +4,6 @@ import { defineConfig } from 'vitest/config';
 import { addresses } from './scripts/build/addresses.js';
 import { firstPaint } from './scripts/build/first-paint.js';
 import { element } from './scripts/build/element.js';
-import { lastingAssets } from './scripts/build/lasting-assets.js';
 import { offline } from './scripts/build/offline.js';
 import { smallFonts } from './scripts/build/fonts.js';
 import { oneFile } from './scripts/build/one-file.js';
@@ -22,7 +21,7 @@ export default defineConfig(({ mode }) => ({
     stylesInPage,
     mode === 'file' && oneFile,
     policyInPage,
-    mode !== 'file' && [addresses, offline, element, lastingAssets],
+    mode !== 'file' && [addresses, offline, element],
   ],
   build: {
     modulePreload: { polyfill: false },
@@ -43,17 +42,14 @@ export default defineConfig(({ mode }) => ({
     include: ['tests/**/*.test.ts'],
     exclude: ['tests/browser/**'],
     setupFiles: ['tests/support/seed.ts'],
-    // Modules are loaded once for all files of a worker: no test leaves anything behind in one.
+    // A worker loads each module once for all its files, so a test must not leave state in a module.
     isolate: false,
     // Not threads: a process that one thread starts would briefly keep open the ports that another has just closed.
     pool: 'forks',
-    // With its usual limit on inlining, V8's optimizing compiler takes a quarter of the tests' CPU time.
-    execArgv: ['--max-inlined-bytecode-size-cumulative=100'],
-    // Each worker compiles all modules again. While tests wait for real processes, `npm test` runs its other checks.
     maxWorkers: availableParallelism(),
-    // Of a file's tests with processes of their own, so many run at once: they must not keep each other waiting.
+    // Concurrent tests start real clusters, and more than two of those would starve each other.
     maxConcurrency: 2,
-    // A busy machine takes its time; no test asserts how long something takes.
+    // Generous, for busy machines. No test asserts how long something takes.
     testTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
     hookTimeout: 120_000,

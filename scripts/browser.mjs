@@ -20,7 +20,7 @@ const ON_PATH = [
   'google-chrome-stable',
 ];
 
-/** Without a window, Chromium takes a third less time. The font is for Chinese. */
+/** Debian's packages. The font is for Chinese. */
 const CHROMIUM = ['chromium-headless-shell', 'fonts-wqy-microhei'];
 
 const IN_USUAL_PLACES = [
@@ -51,7 +51,7 @@ export function findBrowser() {
   return [...onPath(ON_PATH), ...IN_USUAL_PLACES, chromium.executablePath()].find(works) ?? null;
 }
 
-/** Drivers for browsers with other engines, or null, with the Debian packages that contain them. */
+/** Firefox and WebKit, each with the path of its driver (null if it is missing) and the Debian packages that contain it. */
 export function findOthers() {
   const hasScreen = onPath(['Xvfb']).some(existsSync);
   const drivers = onPath(hasScreen ? ['WebKitWebDriver'] : []);
@@ -82,15 +82,16 @@ function works(/** @type {string} */ path) {
   return existsSync(path) && (platform === 'win32' || spawnSync(path, ['--version']).status === 0);
 }
 
-/** Playwright's own Chromium, if its downloads can be reached. */
 function download() {
   const cli = join(dirname(createRequire(import.meta.url).resolve('@playwright/test')), 'cli.js');
+  console.log('No browser was found. Downloading Playwright’s Chromium.');
   run(execPath, [cli, 'install', '--no-shell', 'chromium'], 10 * MINUTES);
 }
 
-/** Debian packages, one group at a time, because other distributions lack some. */
+/** Installs one group at a time, because other distributions lack some. */
 function install(/** @type {readonly (readonly string[])[]} */ groups) {
   if (groups.length === 0 || getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return;
+  console.log(`Installing browsers for the tests with apt-get: ${groups.flat().join(' ')}`);
   run('apt-get', ['update'], 5 * MINUTES);
   for (const group of groups) {
     run('apt-get', ['install', '-y', '--no-install-recommends', ...group], 15 * MINUTES);
@@ -130,5 +131,8 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
       'No browser to test with: install Chromium or Chrome, or set CHROMIUM_PATH to the one you have.',
     );
     exit(1);
+  }
+  for (const { name, path, packages } of findOthers()) {
+    if (path === null) console.log(`To test in ${name} too, install ${packages.join(' and ')}.`);
   }
 }

@@ -19,8 +19,6 @@ const LASTS = 400;
 /** Further minutes at the highest speed: `SOAK=10 npx playwright test frames.spec --timeout 0`. */
 const SOAK = Number(process.env['SOAK'] ?? 0);
 
-test.use({ windsClock: true });
-
 test('All parts of a frame show the same moment, at every speed', async ({ app, page }) => {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(1000);

@@ -3,7 +3,7 @@ import { words } from '../support/words.js';
 import { Releases } from './support/releases.js';
 import { expect, test } from './support/test.js';
 
-test.use({ contextOptions: { serviceWorkers: 'allow', reducedMotion: 'reduce' } });
+test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } });
 
 test('After one visit everything is there without a network: scenarios by their addresses, the lab, the other language', async ({
   app,

@@ -14,7 +14,7 @@ import { expect, test } from './support/test.js';
 import { WINDOWS } from './support/windows.js';
 import { spoiltWriting } from './support/writing.js';
 
-/** Times with much text in little space. Every second window of each language shows them. */
+/** Times with much text in little space. They are checked in every window size. */
 const WORDY: Readonly<Partial<Record<ScenarioName, readonly number[]>>> = {
   'first-election': [0],
   'minority-leader': [750],
@@ -70,8 +70,7 @@ for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
 /** The scenarios and times that are due in a turn. */
 function shownIn(turn: number) {
   return scenarioNames.flatMap((name, i) => {
-    const isDue = IS_SOAK || (i + Math.floor(turn / 2)) % 2 === 0;
-    const wordy = (isDue ? WORDY[name] : undefined) ?? [];
+    const wordy = WORDY[name] ?? [];
     const times = new Set([...wordy, ...((i + turn) % APART === 0 ? busiest(name) : [])]);
     return times.size === 0 ? [] : [{ name, wordy, times }];
   });

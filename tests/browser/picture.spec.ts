@@ -73,7 +73,7 @@ test('A clip is the same film on a slow machine', async ({ app, page }) => {
   await page.getByRole('combobox', { name: words.page.transport.speed }).selectOption('1/20×');
   const film = await saved(page, words.picture.clip.make);
   const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: 2 });
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 3 });
   expect((await saved(page, words.picture.clip.make)).equals(film)).toBe(true);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   // 30 ms at 1/20 are 0.6 s with 20 frames per second, plus the first frame.

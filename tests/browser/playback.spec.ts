@@ -17,53 +17,49 @@ declare global {
 }
 
 test.describe('Playback', () => {
-  test.describe('By a clock that is wound on', () => {
-    test.use({ windsClock: true });
-
-    test('On opening it plays: the first election within five seconds, each message for about one', async ({
-      app,
-      page,
-    }) => {
-      await page.addInitScript(() => {
-        window.flights = new Map();
-        new MutationObserver(() => {
-          const shown = new Set<string>();
-          for (const message of document.querySelectorAll('[role="button"][aria-label*=" → "]')) {
-            const name = message.getAttribute('aria-label') ?? '';
-            shown.add(name);
-            if (!window.flights.has(name)) {
-              window.flights.set(name, { begin: performance.now(), end: null });
-            }
+  test('On opening it plays: the first election within five seconds, each message for about one', async ({
+    app,
+    page,
+  }) => {
+    await page.addInitScript(() => {
+      window.flights = new Map();
+      new MutationObserver(() => {
+        const shown = new Set<string>();
+        for (const message of document.querySelectorAll('[role="button"][aria-label*=" → "]')) {
+          const name = message.getAttribute('aria-label') ?? '';
+          shown.add(name);
+          if (!window.flights.has(name)) {
+            window.flights.set(name, { begin: performance.now(), end: null });
           }
-          for (const [name, flight] of window.flights) {
-            if (!shown.has(name)) flight.end ??= performance.now();
-          }
-        }).observe(document, { childList: true, subtree: true });
-      });
-      // The page's clock is controlled by the test, so a busy machine makes no difference.
-      await page.clock.install({ time: 0 });
-      await page.clock.pauseAt(1000);
-      await page.goto('/');
-      await expect(app.pauseButton).toBeVisible();
-      await page.clock.runFor(5000);
-      const opened = await page.evaluate(
-        () => [...window.flights.values()].map(({ begin }) => begin)[0] ?? Infinity,
-      );
-      expect(opened, 'ms from opening the page to the first request').toBeLessThan(5000);
-
-      await page.clock.runFor(3000);
-      await expect(
-        app.cluster.getByRole('button', { name: like(named(ANY, 'leader')) }),
-      ).toBeVisible();
-      const flights = await page.evaluate(() =>
-        [...window.flights.values()].flatMap(({ begin, end }) => (end === null ? [] : end - begin)),
-      );
-      expect(flights.length).toBeGreaterThan(1);
-      for (const ms of flights) {
-        expect(ms).toBeGreaterThan(350);
-        expect(ms).toBeLessThan(2000);
-      }
+        }
+        for (const [name, flight] of window.flights) {
+          if (!shown.has(name)) flight.end ??= performance.now();
+        }
+      }).observe(document, { childList: true, subtree: true });
     });
+    // The page's clock is controlled by the test, so a busy machine makes no difference.
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(1000);
+    await page.goto('/');
+    await expect(app.pauseButton).toBeVisible();
+    await page.clock.runFor(5000);
+    const opened = await page.evaluate(
+      () => [...window.flights.values()].map(({ begin }) => begin)[0] ?? Infinity,
+    );
+    expect(opened, 'ms from opening the page to the first request').toBeLessThan(5000);
+
+    await page.clock.runFor(3000);
+    await expect(
+      app.cluster.getByRole('button', { name: like(named(ANY, 'leader')) }),
+    ).toBeVisible();
+    const flights = await page.evaluate(() =>
+      [...window.flights.values()].flatMap(({ begin, end }) => (end === null ? [] : end - begin)),
+    );
+    expect(flights.length).toBeGreaterThan(1);
+    for (const ms of flights) {
+      expect(ms).toBeGreaterThan(350);
+      expect(ms).toBeLessThan(2000);
+    }
   });
 
   test('Keys play, pause and change the speed', async ({ app, page }) => {

@@ -56,20 +56,11 @@ const KEYS: Readonly<Record<string, string>> = {
   Enter: '\uE007',
 };
 
-/** Any free port, and no more processes than one page needs. */
-const FIREFOX = {
-  'marionette.port': 0,
-  'fission.autostart': false,
-  'dom.ipc.processCount': 1,
-  'dom.ipc.processPrelaunch.enabled': false,
-  'browser.newtab.preload': false,
-};
-
 /** Firefox listens on a socket, and prints its port. */
 async function openFirefox(path: string, folder: string): Promise<AnyBrowser> {
   const profile = await mkdtemp(join(folder, 'firefox-'));
-  const lines = Object.entries(FIREFOX).map(([name, value]) => `user_pref("${name}", ${value});`);
-  await writeFile(join(profile, 'user.js'), lines.join('\n'));
+  // Any free port.
+  await writeFile(join(profile, 'user.js'), 'user_pref("marionette.port", 0);');
   const firefox = spawn(path, ['--headless', '--marionette', '--profile', profile], PIPED);
   const port = await said(firefox, /Listening on port (\d+)/);
   const socket = connect(Number(port), '127.0.0.1');
