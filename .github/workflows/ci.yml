@@ -10,7 +10,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 45
     strategy:
       matrix:
         node: [20, 22, 24]
@@ -20,5 +20,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
       - run: npm ci
       - run: npm test
