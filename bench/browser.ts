@@ -1,7 +1,12 @@
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, CDPSession, Page } from '@playwright/test';
+import { reportProgress } from './progress.js';
+
+/** The pages that ours is compared with. They are served under the same paths. */
+export const MINIMAL_PAGE = 'bench/floor.html';
+export const EMPTY_PAGE = 'bench/empty.html';
 
 /** The built page and the pages it is compared with, served locally, and a browser to open them. */
 export interface Bench {
@@ -19,10 +24,9 @@ export async function startBench(): Promise<Bench> {
   const { findBrowser, launchOptions } = await import('../scripts/browser.mjs');
   // A folder of its own, in case another build or bench runs at the same time.
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-bench-'));
+  reportProgress('building the page');
   await build({ build: { outDir: folder, emptyOutDir: true }, logLevel: 'warn' });
-  for (const file of ['floor.html', 'empty.html']) {
-    copyFileSync(join('bench', file), join(folder, file));
-  }
+  for (const file of [MINIMAL_PAGE, EMPTY_PAGE]) cpSync(file, join(folder, file));
   const server = await preview({ build: { outDir: folder }, preview: { port: 47931 } });
   const executablePath = findBrowser();
   const browser = await chromium.launch({

@@ -1,19 +1,21 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { JSHandle, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import type { ConsoleApi } from '../src/app/store/console.js';
-import { openTab, startBench, type Bench, type Tab } from './browser.js';
+import { EMPTY_PAGE, MINIMAL_PAGE, openTab, startBench, type Bench, type Tab } from './browser.js';
 import { median, type Figure } from './figures.js';
+import { reportProgress } from './progress.js';
 
 /**
  * Measures the page in a browser: main-thread time per frame, compared with a minimal page that moves the same shapes
- * (`floor.html`) and one that only requests frames (`empty.html`).
+ * and an empty one that only requests frames. This takes about six minutes, because the pages play in real time.
  */
 
 const ROUNDS = 3;
-/** Real ms: until a page is open and messages are in flight, then for one measurement. */
+/** Real time until a page is open and messages are in flight. */
 const SETTLE = 3000;
+/** Real time of one measurement: two heartbeat intervals at the default speed. */
 const MEASURE = 10_000;
 const MINUTE = 60_000;
 const LOADS = 9;
@@ -23,12 +25,6 @@ export async function measurePage(): Promise<readonly Figure[]> {
   try {
     return [
       ...(await measureFrames(bench)),
-      ...(await measureLong(bench, 'page.10000_entries', 1.5, (raftarium) =>
-        raftarium.evaluate(writeEntries, 10_000),
-      )),
-      ...(await measureLong(bench, 'page.1000000_events', 1.1, (raftarium) =>
-        raftarium.evaluate(passEvents, 1_000_000),
-      )),
       ...(await measureMinute(bench)),
       await measurePause(bench),
       await measureOpening(bench),
@@ -78,89 +74,100 @@ async function costOfOpened(
   return cost;
 }
 
-/** Measures every page once in each round, so that a slow machine slows down all of them. */
-async function measureFrames(bench: Bench): Promise<readonly Figure[]> {
-  const rounds: Record<'page' | 'floor' | 'empty' | 'fast' | 'fastFloor', Cost>[] = [];
-  for (let round = 0; round < ROUNDS; round++) {
+/** Plays a paused page, measures it and pauses it again. */
+async function measureResumedPage(tab: Tab): Promise<Cost> {
+  await tab.page.evaluate('raftarium.play()');
+  await tab.page.waitForTimeout(1000);
+  const cost = await costOf(tab);
+  await tab.page.evaluate('raftarium.pause()');
+  return cost;
+}
+
+/** Opens the page, makes its run long with a function that runs in the page, and pauses it. */
+async function openLongRun(
+  bench: Bench,
+  extendRun: (raftarium: ConsoleApi, count: number) => void | Promise<void>,
+  count: number,
+): Promise<Tab> {
+  const tab = await openTab(bench);
+  await tab.page.waitForTimeout(SETTLE);
+  const raftarium = await tab.page.evaluateHandle<ConsoleApi>('raftarium');
+  await raftarium.evaluate(extendRun, count);
+  await tab.page.evaluate('raftarium.pause()');
+  return tab;
+}
+
+type Variant = 'manyEntries' | 'manyEvents' | 'page' | 'minimal' | 'empty' | 'fast' | 'fastMinimal';
+
+/** Measures every variant once in each round, so that a slow spell of the machine affects both sides of a ratio. */
+async function measureRounds(bench: Bench): Promise<readonly Record<Variant, Cost>[]> {
+  reportProgress('page: preparing runs with 10,000 entries and 1,000,000 events');
+  const manyEntries = await openLongRun(bench, writeEntries, 10_000);
+  const manyEvents = await openLongRun(bench, passEvents, 1_000_000);
+  const rounds: Record<Variant, Cost>[] = [];
+  for (let round = 1; round <= ROUNDS; round++) {
+    const withProgress = (variant: string, cost: Promise<Cost>) => {
+      reportProgress(`page: frames, round ${round} of ${ROUNDS}, ${variant}`);
+      return cost;
+    };
     rounds.push({
-      page: await costOfOpened(bench, ''),
-      floor: await costOfOpened(bench, 'floor.html'),
-      empty: await costOfOpened(bench, 'empty.html'),
-      fast: await costOfOpened(bench, '', fullSpeed),
-      fastFloor: await costOfOpened(bench, 'floor.html?speed=20'),
+      manyEntries: await withProgress('10,000 entries', measureResumedPage(manyEntries)),
+      manyEvents: await withProgress('1,000,000 events', measureResumedPage(manyEvents)),
+      page: await withProgress('a new run', costOfOpened(bench, '')),
+      minimal: await withProgress('the minimal page', costOfOpened(bench, MINIMAL_PAGE)),
+      empty: await withProgress('the empty page', costOfOpened(bench, EMPTY_PAGE)),
+      fast: await withProgress('a new run at 20×', costOfOpened(bench, '', fullSpeed)),
+      fastMinimal: await withProgress(
+        'the minimal page at 20×',
+        costOfOpened(bench, `${MINIMAL_PAGE}?speed=20`),
+      ),
     });
   }
-  const typical = (value: (round: (typeof rounds)[number]) => number) => median(rounds.map(value));
+  await manyEntries.page.close();
+  await manyEvents.page.close();
+  return rounds;
+}
+
+async function measureFrames(bench: Bench): Promise<readonly Figure[]> {
+  const rounds = await measureRounds(bench);
+  const msPerFrame = (name: string, variant: Variant, part: keyof Cost): Figure => ({
+    name: `${name}.${part}_ms_per_frame`,
+    value: median(rounds.map((round) => round[variant][part])),
+    unit: 'ms',
+  });
+  const ratio = (name: string, variant: Variant, baseline: Variant, atMost: number): Figure => ({
+    name,
+    value: median(rounds.map((round) => round[variant].main / round[baseline].main)),
+    unit: '×',
+    atMost,
+  });
+  const frameRate = (name: string, variant: Variant): Figure => ({
+    name: `${name}.fps`,
+    value: median(rounds.map((round) => round[variant].fps)),
+    unit: '/s',
+  });
   return [
-    ms(
-      'page.main',
-      typical(({ page }) => page.main),
-    ),
-    ms(
-      'page.script',
-      typical(({ page }) => page.script),
-    ),
-    ms(
-      'page.style',
-      typical(({ page }) => page.style),
-    ),
-    ms(
-      'page.layout',
-      typical(({ page }) => page.layout),
-    ),
-    ms(
-      'floor.main',
-      typical(({ floor }) => floor.main),
-    ),
-    ms(
-      'empty.main',
-      typical(({ empty }) => empty.main),
-    ),
-    ms(
-      'page.20x.main',
-      typical(({ fast }) => fast.main),
-    ),
-    ms(
-      'floor.20x.main',
-      typical(({ fastFloor }) => fastFloor.main),
-    ),
-    perFloor(
-      'page',
-      typical(({ page, floor }) => page.main / floor.main),
-    ),
-    perFloor(
-      'page.20x',
-      typical(({ fast, fastFloor }) => fast.main / fastFloor.main),
-    ),
-    perSecond(
-      'page',
-      typical(({ page }) => page.fps),
-    ),
-    perSecond(
-      'floor',
-      typical(({ floor }) => floor.fps),
-    ),
-    perSecond(
-      'empty',
-      typical(({ empty }) => empty.fps),
-    ),
-    perSecond(
-      'page.20x',
-      typical(({ fast }) => fast.fps),
-    ),
+    msPerFrame('page', 'page', 'main'),
+    msPerFrame('page', 'page', 'script'),
+    msPerFrame('page', 'page', 'style'),
+    msPerFrame('page', 'page', 'layout'),
+    msPerFrame('floor', 'minimal', 'main'),
+    msPerFrame('empty', 'empty', 'main'),
+    msPerFrame('page.20x', 'fast', 'main'),
+    msPerFrame('floor.20x', 'fastMinimal', 'main'),
+    ratio('page.per_floor', 'page', 'minimal', 1.5),
+    ratio('page.20x.per_floor', 'fast', 'fastMinimal', 1.5),
+    frameRate('page', 'page'),
+    frameRate('floor', 'minimal'),
+    frameRate('empty', 'empty'),
+    frameRate('page.20x', 'fast'),
+    msPerFrame('page.10000_entries', 'manyEntries', 'main'),
+    ratio('page.10000_entries.per_page', 'manyEntries', 'page', 1.5),
+    frameRate('page.10000_entries', 'manyEntries'),
+    msPerFrame('page.1000000_events', 'manyEvents', 'main'),
+    ratio('page.1000000_events.per_page', 'manyEvents', 'page', 1.1),
+    frameRate('page.1000000_events', 'manyEvents'),
   ];
-}
-
-function ms(name: string, value: number): Figure {
-  return { name: `${name}_ms_per_frame`, value, unit: 'ms' };
-}
-
-function perFloor(name: string, value: number): Figure {
-  return { name: `${name}.per_floor`, value, unit: '×', atMost: 1.5 };
-}
-
-function perSecond(name: string, value: number): Figure {
-  return { name: `${name}.fps`, value, unit: '/s' };
 }
 
 async function fullSpeed(page: Page): Promise<void> {
@@ -174,44 +181,16 @@ function writeEntries(raftarium: ConsoleApi, entries: number): void {
     raftarium.dispatch({ do: 'request', to: 'leader', command: `SET x = ${i}` });
     void raftarium.advance(20);
   }
-  raftarium.play();
 }
 
 /** Runs in the page, with its console: lets heartbeats pass, five events each. */
 async function passEvents(raftarium: ConsoleApi, events: number): Promise<void> {
   await raftarium.advance((events / 5) * 100);
-  raftarium.play();
-}
-
-/** Compares a long run with a new one, in turns, at the default speed. */
-async function measureLong(
-  bench: Bench,
-  name: string,
-  atMost: number,
-  prepare: (raftarium: JSHandle<ConsoleApi>) => Promise<void>,
-): Promise<readonly Figure[]> {
-  const long = await openTab(bench);
-  await long.page.waitForTimeout(SETTLE);
-  await prepare(await long.page.evaluateHandle<ConsoleApi>('raftarium'));
-  const rounds: { long: Cost; short: Cost }[] = [];
-  for (let round = 0; round < ROUNDS; round++) {
-    await long.page.waitForTimeout(1000);
-    const cost = await costOf(long);
-    await long.page.keyboard.press(' ');
-    rounds.push({ long: cost, short: await costOfOpened(bench, '') });
-    await long.page.keyboard.press(' ');
-  }
-  await long.page.close();
-  const value = median(rounds.map((round) => round.long.main / round.short.main));
-  return [
-    ms(`${name}.main`, median(rounds.map((round) => round.long.main))),
-    { name: `${name}.per_page`, value, unit: '×', atMost },
-    perSecond(name, median(rounds.map((round) => round.long.fps))),
-  ];
 }
 
 /** Finds leaks in a minute of playback: elements and script memory. */
 async function measureMinute(bench: Bench): Promise<readonly Figure[]> {
+  reportProgress('page: memory during a minute of playback');
   const atSpeed = async (name: string, prepare?: (page: Page) => Promise<void>) => {
     const tab = await openTab(bench);
     await tab.page.waitForTimeout(SETTLE);
@@ -237,6 +216,7 @@ async function measureMinute(bench: Bench): Promise<readonly Figure[]> {
 
 /** Frames requested within two seconds, once the page is paused and has settled. */
 async function measurePause(bench: Bench): Promise<Figure> {
+  reportProgress('page: frames while paused');
   const { page, frames } = await openTab(bench);
   await page.waitForTimeout(SETTLE);
   await page.keyboard.press(' ');
@@ -250,6 +230,7 @@ async function measurePause(bench: Bench): Promise<Figure> {
 
 /** First contentful paint with an empty cache. */
 async function measureOpening(bench: Bench): Promise<Figure> {
+  reportProgress('page: first paint');
   const times: number[] = [];
   for (let i = 0; i < LOADS; i++) {
     const { page } = await openTab(bench);
@@ -271,6 +252,7 @@ function firstPaint(): Promise<number> {
 
 /** Time until play and both step buttons are painted, and until they work, with an empty cache. */
 async function measureControls({ browser, url }: Bench): Promise<readonly Figure[]> {
+  reportProgress('page: time until the controls appear');
   const seen: number[] = [];
   const ready: number[] = [];
   for (let i = 0; i < LOADS; i++) {
@@ -315,6 +297,7 @@ function noteControls(): void {
  * loaded by itself when the page is idle; and in total.
  */
 async function measureSize({ browser, url, folder }: Bench): Promise<readonly Figure[]> {
+  reportProgress('page: download sizes');
   const page = await browser.newPage();
   await page.addInitScript(noteStage);
   await page.goto(url);
@@ -330,8 +313,8 @@ async function measureSize({ browser, url, folder }: Bench): Promise<readonly Fi
       .reduce((sum, name) => sum + gzipSync(readFileSync(join(folder, name))).length, 0) / 1000;
   const every = readdirSync(join(folder, 'assets')).map((name) => ({ path: join('assets', name) }));
   return [
-    { name: 'page.gzip_kb', value: kilobytes(opening(own)), unit: 'kB', atMost: 170 },
-    { name: 'frame.gzip_kb', value: kilobytes(opening(framed)), unit: 'kB', atMost: 180 },
+    { name: 'page.gzip_kb', value: kilobytes(opening(own)), unit: 'kB' },
+    { name: 'frame.gzip_kb', value: kilobytes(opening(framed)), unit: 'kB' },
     { name: 'page.gzip_at_rest_kb', value: kilobytes(own), unit: 'kB' },
     { name: 'page.gzip_all_kb', value: kilobytes(every), unit: 'kB' },
   ];

@@ -6,6 +6,7 @@ import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
 import { measureLinks } from './link.js';
 import { measurePage } from './page.js';
+import { reportProgress } from './progress.js';
 import { measureSearch } from './search.js';
 import { measureStrangers } from './strangers.js';
 import { measureTraces } from './traces.js';
@@ -30,7 +31,8 @@ const { values, positionals } = parseArgs({
 const figures: Figure[] = [];
 for (const [name, measure] of Object.entries(groups)) {
   if (positionals.length > 0 && !positionals.includes(name)) continue;
-  // One group after the other: they would only measure each other.
+  reportProgress(name);
+  // Groups that ran at the same time would slow each other down.
   // oxlint-disable-next-line no-await-in-loop
   const measured = await measure();
   console.log(`${table(measured)}\n`);

@@ -6,6 +6,7 @@ import { packing } from '../src/formats/link-packing.js';
 import { openTab, startBench } from './browser.js';
 import type { Figure } from './figures.js';
 import { documentWith } from './link.js';
+import { reportProgress } from './progress.js';
 
 /**
  * Gives the page damaged links and files: runs in which something was changed. Each must be rejected, opened or
@@ -26,6 +27,7 @@ export async function measureStrangers(): Promise<readonly Figure[]> {
     let lost = 0;
     let longest = 0;
     for (let from = 0; from < COUNT; from += PORTION) {
+      if (from % 1000 === 0) reportProgress(`damaged inputs: ${from} of ${COUNT}`);
       const portion = Array.from({ length: PORTION }, (_, i) => strangerOf(from + i));
       /* oxlint-disable no-await-in-loop */
       await bench.browser.startTracing(page, { categories: ['toplevel'] });
