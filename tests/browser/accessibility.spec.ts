@@ -16,7 +16,7 @@ for (const { viewport, locale } of LOOKS) {
   test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
     test.use({ viewport, locale, contextOptions: { reducedMotion: 'reduce' } });
 
-    test('axe finds nothing wrong, from an election to a killed node, in any tab or sheet', async ({
+    test('passes axe during an election, after a crash, and in every tab and sheet', async ({
       app,
       page,
     }) => {
@@ -50,7 +50,7 @@ for (const { viewport, locale } of LOOKS) {
   });
 }
 
-test('Title and language of the document follow the language; language and theme survive a reload', async ({
+test('The document’s title and lang attribute follow the language, and language and theme survive a reload', async ({
   app,
   page,
 }) => {

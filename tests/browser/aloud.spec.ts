@@ -22,10 +22,7 @@ test('A screen reader hears each lesson step, its answers and the feedback, each
   await expect(told).not.toContainText(question);
 });
 
-test('Announcements reach a screen reader wherever the page hides its headline', async ({
-  app,
-  page,
-}) => {
+test('A step is announced even when the headline is hidden', async ({ app, page }) => {
   for (const address of ['/lesson/one-two/', '/scenario/replication/?parts=stage,log&play=no']) {
     await app.open(address);
     await app.step();
@@ -33,48 +30,48 @@ test('Announcements reach a screen reader wherever the page hides its headline',
   }
 });
 
-test('The focus follows actions, messages and what is opened from a list', async ({
+test('The focus moves from a delivered message to its node, and stays on a button that turns from Freeze into Thaw', async ({
   app,
   page,
 }) => {
   await app.openQuietRun();
+  await app.stepUntil('headline', caption('starts-election'));
+  await page.keyboard.press('Tab');
+  await app.messages().first().focus();
+  await app.stepUntil('headline', caption('votes-for'));
+  await expect(page.locator('[data-node]:focus')).toHaveCount(1);
+  await page.keyboard.press('2');
+  const { names } = words.page.acts;
+  await app.acts.getByRole('button', { name: names.freeze }).press('Enter');
+  await expect(app.acts.getByRole('button', { name: names.thaw })).toBeFocused();
+});
 
-  await test.step('The focus stays on an action that becomes its opposite, and goes from a message to its node', async () => {
-    await app.stepUntil('headline', caption('starts-election'));
-    await page.keyboard.press('Tab');
-    await app.messages().first().focus();
-    await app.stepUntil('headline', caption('votes-for'));
-    await expect(page.locator('[data-node]:focus')).toHaveCount(1);
-    await page.keyboard.press('2');
-    const { names } = words.page.acts;
-    await app.acts.getByRole('button', { name: names.freeze }).press('Enter');
-    await expect(app.acts.getByRole('button', { name: names.thaw })).toBeFocused();
-  });
-
-  await test.step('A scenario or lesson opened from a list is announced, and its next control gets the focus', async () => {
-    await page.keyboard.press('Escape');
-    const told = page.getByRole('status').first();
-    await app.command.press('Escape');
-    await expect(page.locator('.acts:focus-within')).toBeVisible();
-    const { title } = words.scenarios.stories['split-vote'];
-    await page.locator('.to-scenarios').press('Enter');
-    const entry = app.sheet().getByRole('button', { name: new RegExp(`^${title}`) });
-    await entry.waitFor();
-    // These letters are shortcuts elsewhere, and the space would press the entry.
-    await page.keyboard.type(title.slice(0, 7));
-    await expect(entry).toBeFocused();
-    await page.keyboard.press('Enter');
-    await expect(told).toContainText(title);
-    await expect(told).toContainText(enHints.paused);
-    await expect(app.playButton).toBeFocused();
-    await page.keyboard.press('1');
-    await page.keyboard.press('k');
-    await page.keyboard.press('Escape');
-    await expect(told).toContainText(enHints.back);
-    await page.locator('.to-lessons').press('Enter');
-    await app.sheet().locator('.next').press('Enter');
-    await expect(page.locator('.lesson-card .primary')).toBeFocused();
-    await page.keyboard.press('Enter');
-    await expect(told).toContainText(words.lesson.did(''));
-  });
+test('Opening a scenario or lesson from a list announces it and focuses its next control', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun();
+  const told = page.getByRole('status').first();
+  await app.command.press('Escape');
+  await expect(page.locator('.acts:focus-within')).toBeVisible();
+  const { title } = words.scenarios.stories['split-vote'];
+  await page.locator('.to-scenarios').press('Enter');
+  const entry = app.sheet().getByRole('button', { name: new RegExp(`^${title}`) });
+  await entry.waitFor();
+  // These letters are shortcuts elsewhere, and the space would press the entry.
+  await page.keyboard.type(title.slice(0, 7));
+  await expect(entry).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(told).toContainText(title);
+  await expect(told).toContainText(enHints.paused);
+  await expect(app.playButton).toBeFocused();
+  await page.keyboard.press('1');
+  await page.keyboard.press('k');
+  await page.keyboard.press('Escape');
+  await expect(told).toContainText(enHints.back);
+  await page.locator('.to-lessons').press('Enter');
+  await app.sheet().locator('.next').press('Enter');
+  await expect(page.locator('.lesson-card .primary')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(told).toContainText(words.lesson.did(''));
 });

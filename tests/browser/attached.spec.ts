@@ -69,7 +69,7 @@ async function leaderOn(page: Page): Promise<string> {
 }
 
 test.describe('The page attached to a real cluster', () => {
-  test('shows its leader and a request committed on all nodes; can be gone back in, not changed, and goes live again', async ({
+  test('shows the leader and a committed request, rejects requests while it shows the past, and goes live again', async ({
     app,
     page,
     real,
@@ -133,7 +133,11 @@ test.describe('The page attached to a real cluster', () => {
     await passesAxe(page, 'attached, in Chinese');
   });
 
-  test('shows nodes that are killed, paused and stopped', async ({ app, page, real }) => {
+  test('shows a node that is killed, restarted, paused and stopped', async ({
+    app,
+    page,
+    real,
+  }) => {
     await attach(page, real);
     const leader = await leaderOn(page);
 
@@ -157,7 +161,7 @@ test.describe('The page attached to a real cluster', () => {
       await expect(app.entries(leader)).toHaveCount(2);
     });
 
-    await test.step('The page uses faults, and says what it cannot do', async () => {
+    await test.step('Pause and Stop work, and actions that a real node cannot do are explained', async () => {
       // The former leader is now a follower.
       await app.select(leader);
       await app.panel.getByRole('button', { name: words.page.transport.pause }).click();
@@ -170,7 +174,7 @@ test.describe('The page attached to a real cluster', () => {
       await expect(page.getByRole('alert')).toContainText(words.live.notices['no-restart'](leader));
     });
 
-    await test.step('A node that was never reached is unknown', async () => {
+    await test.step('After a reload, the dead node is shown as never seen', async () => {
       await real.end(leader, 'SIGKILL');
       await page.reload();
       await leaderOn(page);
@@ -182,7 +186,7 @@ test.describe('The page attached to a real cluster', () => {
   });
 });
 
-test('A real cluster beyond Figure 2 takes a snapshot, gains a member, hands over and reads', async ({
+test('The page shows a snapshot, a new member, a leadership transfer and a read in a real cluster', async ({
   app,
   page,
   baseURL,
@@ -225,13 +229,17 @@ test('A real cluster beyond Figure 2 takes a snapshot, gains a member, hands ove
 test.describe('Without --allow-faults', () => {
   test.use({ faults: false });
 
-  test('the page attaches by hand, offers no faults, and detaches', async ({ app, page, real }) => {
+  test('the page attaches to a typed address, disables the fault controls, and detaches', async ({
+    app,
+    page,
+    real,
+  }) => {
     await app.openQuietRun(7);
     await app.stepUntilLeader();
     const sentence = await app.headline.innerText();
     const time = await app.time();
 
-    await test.step('It attaches from the Share fields, and says what is wrong with an address', async () => {
+    await test.step('The dialog explains each bad address, and attaches to a good one', async () => {
       await page.getByRole('button', { name: words.page.share.title }).click();
       await page.getByRole('button', { name: words.live.dialog.more }).click();
       const dialog = page.getByRole('dialog', { name: words.live.dialog.title });

@@ -11,68 +11,71 @@ const REFUSED = [
   ['10,000 characters', `SET x = ${'5'.repeat(9992)}`, words.page.client.errors['too-long']],
 ] as const;
 
-test('A command that cannot be sent is explained', async ({ app, page }) => {
+test('An invalid command is not sent, and the error beside the field says what to write instead', async ({
+  app,
+  page,
+}) => {
   await app.openQuietRun();
+  await app.stepUntilLeader();
+  await app.stepUntilQuiet();
+  await app.openTab('events');
+  const lines = app.feed.getByRole('listitem');
+  await expect(lines.first()).toBeVisible();
+  const told = await lines.count();
+  const alert = page.getByRole('alert');
 
-  await test.step('An invalid command is rejected beside the field, with what to write instead', async () => {
-    await app.stepUntilLeader();
-    await app.stepUntilQuiet();
-    await app.openTab('events');
-    const lines = app.feed.getByRole('listitem');
-    await expect(lines.first()).toBeVisible();
-    const told = await lines.count();
-    const alert = page.getByRole('alert');
+  for (const [what, command, instead] of REFUSED) {
+    await test.step(what, async () => {
+      await app.sendCommand(command);
+      await expect(alert).toHaveText(instead);
+      await expect(app.command).toHaveAttribute('aria-invalid', 'true');
+      await expect(app.command).toHaveAccessibleDescription(instead);
+      // The error replaces the headline temporarily.
+      await expect(app.headline).toBeHidden();
+    });
+  }
 
-    for (const [what, command, instead] of REFUSED) {
-      await test.step(what, async () => {
-        await app.sendCommand(command);
-        await expect(alert).toHaveText(instead);
-        await expect(app.command).toHaveAttribute('aria-invalid', 'true');
-        await expect(app.command).toHaveAccessibleDescription(instead);
-        // The error replaces the headline temporarily.
-        await expect(app.headline).toBeHidden();
-      });
-    }
+  // Nothing was sent, stored or reported.
+  await expect(app.clients).toHaveCount(0);
+  await expect(app.log.locator('.cell')).toHaveCount(0);
+  await expect(app.inFlight()).toHaveCount(0);
+  await expect(lines).toHaveCount(told);
 
-    // Nothing was sent, stored or reported.
-    await expect(app.clients).toHaveCount(0);
-    await expect(app.log.locator('.cell')).toHaveCount(0);
-    await expect(app.inFlight()).toHaveCount(0);
-    await expect(lines).toHaveCount(told);
-
-    // The error disappears with the text, and an empty field sends the example it shows.
-    await app.command.fill('');
-    await expect(alert).toHaveCount(0);
-    await expect(app.command).toHaveAttribute('placeholder', 'SET x = 5');
-    await app.send.click();
-    await expect(app.headline).toBeVisible();
-    await expect(app.clients).toHaveText(like(`SET x = 5: ${words.clients.waits(ANY, 1)}`));
-  });
-
-  await test.step('Without a leader, Send is disabled and says why; a selected node replies itself', async () => {
-    await app.newRun(1);
-    expect(await app.time()).toBe(0);
-    await expect(app.send).toBeDisabled();
-    await app.command.press('Enter');
-    await expect(app.clients).toHaveCount(0);
-
-    await app.command.blur();
-    await page.keyboard.press('1');
-    await expect(app.send).toHaveText(words.page.client.send);
-    await app.sendCommand('SET x = 5');
-    await expect(app.headline).toHaveText(caption('answers-no-leader', { node: 'S1' }));
-
-    await app.command.blur();
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('r');
-    await expect(page.getByRole('alert')).toHaveText(caption('wait-or-choose'));
-    await app.stepUntilLeader();
-    await expect(app.send).toBeEnabled();
-    await expect(page.getByRole('alert')).toHaveCount(0);
-  });
+  // The error disappears with the text, and an empty field sends the example it shows.
+  await app.command.fill('');
+  await expect(alert).toHaveCount(0);
+  await expect(app.command).toHaveAttribute('placeholder', 'SET x = 5');
+  await app.send.click();
+  await expect(app.headline).toBeVisible();
+  await expect(app.clients).toHaveText(like(`SET x = 5: ${words.clients.waits(ANY, 1)}`));
 });
 
-test('Timing outside its limits is moved in, a range never stands the wrong way round, a slow heartbeat is warned of', async ({
+test('Send is disabled while there is no leader, unless a node is selected', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun();
+  expect(await app.time()).toBe(0);
+  await expect(app.send).toBeDisabled();
+  await app.command.press('Enter');
+  await expect(app.clients).toHaveCount(0);
+
+  await app.command.blur();
+  await page.keyboard.press('1');
+  await expect(app.send).toHaveText(words.page.client.send);
+  await app.sendCommand('SET x = 5');
+  await expect(app.headline).toHaveText(caption('answers-no-leader', { node: 'S1' }));
+
+  await app.command.blur();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('r');
+  await expect(page.getByRole('alert')).toHaveText(caption('wait-or-choose'));
+  await app.stepUntilLeader();
+  await expect(app.send).toBeEnabled();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('The timing fields clamp values to their limits, keep ranges in order, and warn of a slow heartbeat', async ({
   app,
 }) => {
   await app.openQuietRun();

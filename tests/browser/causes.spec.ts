@@ -23,7 +23,7 @@ async function commitFirstEntry(app: Raftarium): Promise<void> {
   await app.stepUntil('headline', caption('commits', { to: 1 }));
 }
 
-/** Clears the highlights and leaves their tab, so that the next part of a test has to bring both back. */
+/** Presses Escape, leaves the tab, and checks that no highlight remains. */
 async function closeCauses(app: Raftarium): Promise<void> {
   await app.page.keyboard.press('Escape');
   await app.openTab('node');
@@ -44,148 +44,157 @@ const lens = (app: Raftarium, id: string) =>
   app.panel.getByRole('button', { name: words.inspector.asKnown(id) });
 
 test.describe('Causes', () => {
-  test('of a commit are listed and light up, until Escape or the next step', async ({
+  test('of a commit are the stored copies and the client’s request, and Back visits each', async ({
+    app,
+    page,
+  }) => {
+    const { leader } = await openAtCommit(app);
+    const at = await app.time();
+    await page.getByRole('button', { name: words.page.headline.ask }).click();
+    await expect(stepsIn(app)).toHaveText([
+      caption('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
+      caption('stores'),
+      caption('stores-command', { node: leader, command: 'x=5', index: 1 }),
+    ]);
+    await expect(app.panel.getByText(like(words.causes.led(2, ANY)))).toBeVisible();
+    await expect(stepsIn(app).first().getByRole('button')).toHaveAttribute('aria-current', 'step');
+
+    await backIn(app).click();
+    await expect(app.headline).toHaveText(caption('stores'));
+    await backIn(app).click();
+    await expect(app.headline).toHaveText(
+      caption('stores-command', { node: leader, command: 'x=5', index: 1 }),
+    );
+    await expect(backIn(app)).toBeDisabled();
+    await stepsIn(app).first().getByRole('button').click();
+    await expect(app.headline).toContainText(caption('commits', { to: 1 }));
+    expect(await app.time()).toBe(at);
+    await passesAxe(page, 'panel', '.panel');
+    await closeCauses(app);
+  });
+
+  test('are highlighted on the stage, in the log, on the timeline and in the space-time diagram, until Escape', async ({
     app,
     page,
   }) => {
     const { leader, followers } = await openAtCommit(app);
-    const at = await app.time();
+    await page.keyboard.press('w');
+    await expect(page.locator('.lit-way')).toHaveCount(2);
+    await expect(page.locator('.lit-node')).toHaveCount(2);
+    await expect(page.locator('.lit-stage .message')).toHaveCount(2);
+    await expect(app.row(leader).locator('.lit-cells')).toHaveCount(1);
+    const copies = followers.map((id) => app.row(id).locator('.lit-cells').count());
+    expect((await Promise.all(copies)).toSorted((a, b) => a - b)).toEqual([0, 1]);
+    await expect(page.locator('.lit-time')).toBeVisible();
+    await expect(page.locator('.lit-dots circle')).toHaveCount(3);
+    await passesAxe(page, 'stage and log', 'main');
 
-    await test.step('they are the copies and the client’s request, and Back visits each', async () => {
-      await page.getByRole('button', { name: words.page.headline.ask }).click();
-      await expect(stepsIn(app)).toHaveText([
-        caption('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
-        caption('stores'),
-        caption('stores-command', { node: leader, command: 'x=5', index: 1 }),
-      ]);
-      await expect(app.panel.getByText(like(words.causes.led(2, ANY)))).toBeVisible();
-      await expect(stepsIn(app).first().getByRole('button')).toHaveAttribute(
-        'aria-current',
-        'step',
-      );
+    await page.keyboard.press('v');
+    const diagram = page.getByRole('region', { name: words.spaceTime.label });
+    await expect(diagram.locator('.way.lit')).toHaveCount(2);
+    await expect(diagram.locator('.lit-number')).toHaveText(['1', '2', '3']);
+    await passesAxe(page, 'stage and log', 'main');
 
-      await backIn(app).click();
-      await expect(app.headline).toHaveText(caption('stores'));
-      await backIn(app).click();
-      await expect(app.headline).toHaveText(
-        caption('stores-command', { node: leader, command: 'x=5', index: 1 }),
-      );
-      await expect(backIn(app)).toBeDisabled();
-      await stepsIn(app).first().getByRole('button').click();
-      await expect(app.headline).toContainText(caption('commits', { to: 1 }));
-      expect(await app.time()).toBe(at);
-      await passesAxe(page, 'panel', '.panel');
-    });
-
-    await test.step('they light up on the stage, in the log, on the timeline and in space-time, until Escape', async () => {
-      await closeCauses(app);
-      await page.keyboard.press('w');
-      await expect(page.locator('.lit-way')).toHaveCount(2);
-      await expect(page.locator('.lit-node')).toHaveCount(2);
-      await expect(page.locator('.lit-stage .message')).toHaveCount(2);
-      await expect(app.row(leader).locator('.lit-cells')).toHaveCount(1);
-      const copies = followers.map((id) => app.row(id).locator('.lit-cells').count());
-      expect((await Promise.all(copies)).toSorted((a, b) => a - b)).toEqual([0, 1]);
-      await expect(page.locator('.lit-time')).toBeVisible();
-      await expect(page.locator('.lit-dots circle')).toHaveCount(3);
-      await passesAxe(page, 'stage and log', 'main');
-
-      await page.keyboard.press('v');
-      const diagram = page.getByRole('region', { name: words.spaceTime.label });
-      await expect(diagram.locator('.way.lit')).toHaveCount(2);
-      await expect(diagram.locator('.lit-number')).toHaveText(['1', '2', '3']);
-      await passesAxe(page, 'stage and log', 'main');
-
-      await page.keyboard.press('Escape');
-      await expect(diagram.locator('.lit, .lit-number')).toHaveCount(0);
-      await expect(page.locator('.lit-time, .lit-cells')).toHaveCount(0);
-      await expect(app.panel).toContainText(words.causes.hint);
-    });
-
-    await test.step('a mark on the timeline shows them and goes to its exact time', async () => {
-      await page.keyboard.press('v');
-      await expect(app.cluster).toBeVisible();
-      await app.drawn();
-      // Marks are below the lanes, at the earlier position of the playhead.
-      const mark = (await page.locator('.playhead polygon').last().boundingBox())!;
-      await app.advance(300);
-      await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height - 7);
-      await expect(app.headline).toHaveText(caption('commits', { to: 1 }));
-      expect(await app.time()).toBe(at);
-      await expect(page.locator('.lit-way')).toHaveCount(2);
-    });
-
-    await test.step('they disappear when the run moves on', async () => {
-      await closeCauses(app);
-      await page.keyboard.press('w');
-      await expect(page.locator('.lit-way')).toHaveCount(2);
-      await app.step();
-      await expect(page.locator('.lit-way')).toHaveCount(0);
-    });
+    await page.keyboard.press('Escape');
+    await expect(diagram.locator('.lit, .lit-number')).toHaveCount(0);
+    await expect(page.locator('.lit-time, .lit-cells')).toHaveCount(0);
+    await expect(app.panel).toContainText(words.causes.hint);
+    await page.keyboard.press('v');
+    await expect(app.cluster).toBeVisible();
   });
 
-  test('open from the keyboard, the feed, the log and space-time', async ({ app, page }) => {
+  test('are shown by a click on a timeline mark, which also seeks to its exact time', async ({
+    app,
+    page,
+  }) => {
+    await openAtCommit(app);
+    const at = await app.time();
+    await app.drawn();
+    // Marks are below the lanes, at the earlier position of the playhead.
+    const mark = (await page.locator('.playhead polygon').last().boundingBox())!;
+    await app.advance(300);
+    await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height - 7);
+    await expect(app.headline).toHaveText(caption('commits', { to: 1 }));
+    expect(await app.time()).toBe(at);
+    await expect(page.locator('.lit-way')).toHaveCount(2);
+    await closeCauses(app);
+  });
+
+  test('are no longer highlighted after the next step', async ({ app, page }) => {
+    await openAtCommit(app);
+    await page.keyboard.press('w');
+    await expect(page.locator('.lit-way')).toHaveCount(2);
+    await app.step();
+    await expect(page.locator('.lit-way')).toHaveCount(0);
+  });
+
+  test('are visited backwards with W and forwards with Shift+W', async ({ app, page }) => {
+    await app.openQuietRun();
+    await app.stepUntilLeader();
+    await page.keyboard.press('w');
+    await expect(app.panel).toContainText(words.causes.place(4, 4));
+    await page.keyboard.press('w');
+    await expect(app.headline).toHaveText(caption('votes-for'));
+    await page.keyboard.press('w');
+    await expect(app.headline).toHaveText(caption('starts-election', { term: 1 }));
+    await page.keyboard.press('w');
+    await expect.poll(() => app.time()).toBe(0);
+    await expect(stepsIn(app).last()).toContainText(words.causes.start);
+    await page.keyboard.press('Shift+W');
+    await expect(app.headline).toHaveText(caption('starts-election', { term: 1 }));
+    await closeCauses(app);
+  });
+
+  test('open from a line of the feed, a log cell or a space-time mark, and keep the selection', async ({
+    app,
+    page,
+  }) => {
     await app.openQuietRun();
     const { leader } = await app.stepUntilLeader();
+    await commitFirstEntry(app);
+    await app.stepUntilQuiet();
+    await app.select('S2');
+    await app.openTab('events');
+    await app.feed
+      .getByRole('button', { name: caption('votes-for') })
+      .last()
+      .click();
+    await expect(page.locator('.lit-number').first()).toBeVisible();
+    await expect(app.headline).toHaveText(caption('votes-for'));
+    await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
 
-    await test.step('each W goes back one cause, and Shift+W goes forward', async () => {
-      await page.keyboard.press('w');
-      await expect(app.panel).toContainText(words.causes.place(4, 4));
-      await page.keyboard.press('w');
-      await expect(app.headline).toHaveText(caption('votes-for'));
-      await page.keyboard.press('w');
-      await expect(app.headline).toHaveText(caption('starts-election', { term: 1 }));
-      await page.keyboard.press('w');
-      await expect.poll(() => app.time()).toBe(0);
-      await expect(stepsIn(app).last()).toContainText(words.causes.start);
-      await page.keyboard.press('Shift+W');
-      await expect(app.headline).toHaveText(caption('starts-election', { term: 1 }));
-    });
+    await page.keyboard.press('End');
+    await app.entry(leader, cell(1, 'SET x = 5', 1, 'committed')).click();
+    await expect(stepsIn(app).first()).toContainText(caption('commits', { node: leader, to: 1 }));
 
-    await test.step('a line of the feed, a log cell or a mark in space-time shows them, and the selection stays', async () => {
-      await closeCauses(app);
-      await page.keyboard.press('End');
-      await commitFirstEntry(app);
-      await app.stepUntilQuiet();
-      await app.select('S2');
-      await app.openTab('events');
-      await app.feed
-        .getByRole('button', { name: caption('votes-for') })
-        .last()
-        .click();
-      await expect(page.locator('.lit-number').first()).toBeVisible();
-      await expect(app.headline).toHaveText(caption('votes-for'));
-      await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('v');
+    await page
+      .getByRole('button', { name: new RegExp(`S\\d ${words.spaceTime.events.commit(1)}`) })
+      .locator('.target')
+      .click();
+    await expect(app.headline).toHaveText(caption('commits', { to: 1 }));
+    await expect(page.locator('.way.lit')).toHaveCount(2);
+    await page.keyboard.press('v');
+    await closeCauses(app);
+  });
 
-      await page.keyboard.press('End');
-      await app.entry(leader, cell(1, 'SET x = 5', 1, 'committed')).click();
-      await expect(stepsIn(app).first()).toContainText(caption('commits', { node: leader, to: 1 }));
-
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('v');
-      await page
-        .getByRole('button', { name: new RegExp(`S\\d ${words.spaceTime.events.commit(1)}`) })
-        .locator('.target')
-        .click();
-      await expect(app.headline).toHaveText(caption('commits', { to: 1 }));
-      await expect(page.locator('.way.lit')).toHaveCount(2);
-    });
-
-    await test.step('Tab enters a log, the arrow keys move between cells, and Enter shows their causes', async () => {
-      await page.keyboard.press('v');
-      await closeCauses(app);
-      await page.keyboard.press('End');
-      await app.sendCommand('SET y = 6');
-      const before = await app.time();
-      // The arrow keys belong to the log only for a user of the keyboard.
-      await page.keyboard.press('Tab');
-      await app.entries(leader).last().focus();
-      await page.keyboard.press('ArrowLeft');
-      await expect(app.entries(leader).first()).toBeFocused();
-      expect(await app.time()).toBe(before);
-      await page.keyboard.press('Enter');
-      await expect(stepsIn(app).first()).toContainText(caption('commits', { to: 1 }));
-    });
+  test('open with Enter on a log cell that was reached with Tab and the arrow keys', async ({
+    app,
+    page,
+  }) => {
+    const { leader } = await openAtCommit(app);
+    await app.stepUntilQuiet();
+    await app.sendCommand('SET y = 6');
+    const before = await app.time();
+    // The log takes the arrow keys only after the user has pressed Tab.
+    await page.keyboard.press('Tab');
+    await app.entries(leader).last().focus();
+    await page.keyboard.press('ArrowLeft');
+    await expect(app.entries(leader).first()).toBeFocused();
+    expect(await app.time()).toBe(before);
+    await page.keyboard.press('Enter');
+    await expect(stepsIn(app).first()).toContainText(caption('commits', { to: 1 }));
   });
 
   for (const { locale, viewport } of firstOrAll([
@@ -195,10 +204,7 @@ test.describe('Causes', () => {
     test.describe(`In ${locale}, ${viewport.width} wide`, () => {
       test.use({ locale });
 
-      test('axe finds nothing wrong with causes, nor with what a node knows', async ({
-        app,
-        page,
-      }) => {
+      test('the causes and a node’s view of the cluster pass axe', async ({ app, page }) => {
         await page.setViewportSize(viewport);
         await page.emulateMedia({ reducedMotion: 'reduce' });
         await app.open();
@@ -219,84 +225,90 @@ test.describe('Causes', () => {
 });
 
 test.describe('The cluster as one node knows it', () => {
-  test('follows the selection, and shows only what that node has heard', async ({ app, page }) => {
+  test('follows the selected node, and closes with Escape or the button', async ({ app, page }) => {
+    const { leader, followers } = await openAtCommit(app);
+    const [one = ''] = followers;
+    await app.select(leader);
+    await lens(app, leader).click();
+    await expect(app.headline).toHaveText(words.sight.title(leader));
+    await page.keyboard.press(one.slice(1));
+    await expect(app.headline).toHaveText(words.sight.title(one));
+    await expect(lens(app, one)).toHaveAttribute('aria-pressed', 'true');
+    await page.getByRole('button', { name: words.sight.showAll }).click();
+    await expect(app.headline).toContainText(caption('commits', { to: 1 }));
+    await lens(app, one).click();
+    await expect(app.headline).toHaveText(words.sight.title(one));
+    await page.keyboard.press('Escape');
+    await expect(app.headline).toContainText(caption('commits', { to: 1 }));
+  });
+
+  test('shows only what the node has learned from messages', async ({ app, page }) => {
     const { leader, followers } = await openAtCommit(app);
     const [one = '', other = ''] = followers;
+    await app.select(one);
+    await lens(app, one).click();
+    await expect(app.headline).toHaveText(words.sight.title(one));
+    await expect(app.sentence).toContainText(words.sight.why);
+    await expect(app.node(other)).toHaveAccessibleName(new RegExp(`^${other}, `));
+    const known = app.panel.getByRole('listitem');
+    await expect(known.filter({ hasText: leader })).toContainText(
+      [
+        leader + words.sight.asWhat(words.page.roles.leader, 1),
+        words.sight.votedFor(leader),
+        words.sight.holds(1),
+        words.sight.committed(0),
+      ].reduce((before, part) => words.sight.list([before, part])),
+    );
+    await expect(known.filter({ hasText: other })).toHaveText(`${other}${words.sight.never}`);
+    // The other follower has the entry, which this one cannot know, nor what its leader has committed.
+    await expect(app.entries(other)).toHaveCount(0);
+    await expect(app.row(other).locator('.pale')).toHaveCount(1);
+    await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+    await expect(page.locator('.countdown')).toHaveCount(1);
+    await passesAxe(page, 'stage and log', 'main');
+    await passesAxe(page, 'panel', '.panel');
 
-    await test.step('it follows the selected node, and ends with Escape or the button', async () => {
-      await app.select(leader);
-      await lens(app, leader).click();
-      await expect(app.headline).toHaveText(words.sight.title(leader));
-      await page.keyboard.press(one.slice(1));
-      await expect(app.headline).toHaveText(words.sight.title(one));
-      await expect(lens(app, one)).toHaveAttribute('aria-pressed', 'true');
-      await page.getByRole('button', { name: words.sight.showAll }).click();
-      await expect(app.headline).toContainText(caption('commits', { to: 1 }));
-      await lens(app, one).click();
-      await expect(app.headline).toHaveText(words.sight.title(one));
-      await page.keyboard.press('Escape');
-      await expect(app.headline).toContainText(caption('commits', { to: 1 }));
-    });
+    await app.advance(100);
+    await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+    await lens(app, one).click();
+    await expect(app.headline).not.toHaveText(like(words.sight.title(ANY)));
+    await expect(page.locator('.countdown')).toHaveCount(3);
+  });
 
-    await test.step('it shows what the other nodes’ messages said, and how long ago', async () => {
-      await app.select(one);
-      await lens(app, one).click();
-      await expect(app.headline).toHaveText(words.sight.title(one));
-      await expect(app.sentence).toContainText(words.sight.why);
-      await expect(app.node(other)).toHaveAccessibleName(new RegExp(`^${other}, `));
-      const known = app.panel.getByRole('listitem');
-      await expect(known.filter({ hasText: leader })).toContainText(
-        [
-          leader + words.sight.asWhat(words.page.roles.leader, 1),
-          words.sight.votedFor(leader),
-          words.sight.holds(1),
-          words.sight.committed(0),
-        ].reduce((before, part) => words.sight.list([before, part])),
-      );
-      await expect(known.filter({ hasText: other })).toHaveText(`${other}${words.sight.never}`);
-      // The other follower has the entry, which this one cannot know, nor what its leader has committed.
-      await expect(app.entries(other)).toHaveCount(0);
-      await expect(app.row(other).locator('.pale')).toHaveCount(1);
-      await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-      await expect(page.locator('.countdown')).toHaveCount(1);
-      await passesAxe(page, 'stage and log', 'main');
-      await passesAxe(page, 'panel', '.panel');
+  test('is empty for a node that is down, and fills again after a restart', async ({
+    app,
+    page,
+  }) => {
+    const { leader, followers } = await openAtCommit(app);
+    const [one = ''] = followers;
+    await app.advance(100);
+    await app.select(one);
+    await page.keyboard.press('k');
+    await lens(app, one).click();
+    await expect(app.headline).toHaveText(words.sight.down(one));
+    await expect(app.panel.getByText(words.sight.never)).toHaveCount(2);
+    await page.keyboard.press('u');
+    await app.advance(160);
+    await expect(app.panel.getByRole('listitem').filter({ hasText: leader })).toContainText(
+      words.branches.compare.roleIn(words.page.roles.leader, 1),
+    );
+  });
 
-      await app.advance(100);
-      await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-      await lens(app, one).click();
-      await expect(app.headline).not.toHaveText(like(words.sight.title(ANY)));
-      await expect(page.locator('.countdown')).toHaveCount(3);
-    });
-
-    await test.step('it is empty for a node that is down, and fills again after a restart', async () => {
-      await page.keyboard.press('k');
-      await lens(app, one).click();
-      await expect(app.headline).toHaveText(words.sight.down(one));
-      await expect(app.panel.getByText(words.sight.never)).toHaveCount(2);
-      await page.keyboard.press('u');
-      await app.advance(160);
-      await expect(app.panel.getByRole('listitem').filter({ hasText: leader })).toContainText(
-        words.branches.compare.roleIn(words.page.roles.leader, 1),
-      );
-    });
-
-    await test.step('it works for nine nodes and in space-time', async () => {
-      await app.newRun(1);
-      await app.choose(words.page.settings.nodes, '9');
-      const { leader } = await app.stepUntilLeader();
-      await app.advance(40);
-      await app.select(leader);
-      await lens(app, leader).click();
-      await expect(app.cluster.getByText(like(words.sight.ago(ANY)))).not.toHaveCount(0);
-      await expect(app.nodes()).toHaveCount(9);
-      await passesAxe(page, 'stage and log', 'main');
-      await page.keyboard.press('v');
-      const diagram = page.getByRole('region', { name: words.spaceTime.label });
-      await expect(diagram.locator('.lane.pale').first()).toBeAttached();
-      await expect(app.headline).toHaveText(words.sight.title(leader));
-      await passesAxe(page, 'stage and log', 'main');
-    });
+  test('works for nine nodes, and in the space-time diagram', async ({ app, page }) => {
+    await app.openQuietRun();
+    await app.choose(words.page.settings.nodes, '9');
+    const { leader } = await app.stepUntilLeader();
+    await app.advance(40);
+    await app.select(leader);
+    await lens(app, leader).click();
+    await expect(app.cluster.getByText(like(words.sight.ago(ANY)))).not.toHaveCount(0);
+    await expect(app.nodes()).toHaveCount(9);
+    await passesAxe(page, 'stage and log', 'main');
+    await page.keyboard.press('v');
+    const diagram = page.getByRole('region', { name: words.spaceTime.label });
+    await expect(diagram.locator('.lane.pale').first()).toBeAttached();
+    await expect(app.headline).toHaveText(words.sight.title(leader));
+    await passesAxe(page, 'stage and log', 'main');
   });
 });
 

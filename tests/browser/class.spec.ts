@@ -41,7 +41,7 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
     await lesson.locator('textarea').fill(`${who} counts votes`);
     if (who === 'Ann') await page.reload();
     await lesson.getByRole('button', { name: words.lesson.compare }).press('Enter');
-    // The form is open, since the lesson was made for it.
+    // A teacher's lesson opens the form for submitting by itself.
     await lesson.getByLabel(handIn.who).fill(who);
     lines.push(await lesson.getByLabel(handIn.line).inputValue());
     await page.evaluate(() => localStorage.clear());

@@ -1,7 +1,9 @@
 import { passesAxe } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
-test('a visitor changes a line of Figure 2 and sees how it breaks Raft', async ({ page }) => {
+test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can be shared without that run', async ({
+  page,
+}) => {
   await page.goto('/?play=no');
   await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('tab', { name: 'Code' }).click();
@@ -10,7 +12,7 @@ test('a visitor changes a line of Figure 2 and sees how it breaks Raft', async (
   await expect(line).toBeFocused();
   await line.fill('votedfor = null');
   await expect(page.getByText('Did you mean “votedFor”?')).toBeVisible();
-  // A line that cannot be read gets no answer.
+  // No search starts while the line has an error.
   await page.getByRole('button', { name: 'Find out' }).click();
   await expect(line).toBeFocused();
   await line.fill('true');

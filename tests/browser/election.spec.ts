@@ -3,7 +3,7 @@ import { caption, situation, words } from '../support/words.js';
 import { named } from './support/names.js';
 import { expect, test } from './support/test.js';
 
-test('An election, event by event: a candidate asks, each vote is counted, a majority makes the leader', async ({
+test('An election shows the candidate’s requests, each vote, and the new leader, one event at a time', async ({
   app,
 }) => {
   await app.openPaused();
@@ -93,47 +93,44 @@ test('An election, event by event: a candidate asks, each vote is counted, a maj
   }
 });
 
-test('A step pauses the run and takes exactly the announced time', async ({ app, page }) => {
+test('Stepping pauses a playing run', async ({ app, page }) => {
   await app.open('/');
+  await expect(app.pauseButton).toBeVisible();
+  const before = await app.headline.innerText();
+  await page.keyboard.press('ArrowRight');
+  await expect(app.playButton).toBeVisible();
+  await expect(app.headline).not.toHaveText(before);
 
-  await test.step('Stepping pauses a playing run', async () => {
-    await expect(app.pauseButton).toBeVisible();
-    const before = await app.headline.innerText();
-    await page.keyboard.press('ArrowRight');
-    await expect(app.playButton).toBeVisible();
-    await expect(app.headline).not.toHaveText(before);
+  await app.playButton.click();
+  await expect(app.pauseButton).toBeVisible();
+  await app.stepButton.click();
+  await expect(app.playButton).toBeVisible();
+});
 
-    await app.playButton.click();
-    await expect(app.pauseButton).toBeVisible();
-    await app.stepButton.click();
-    await expect(app.playButton).toBeVisible();
-  });
+test('Each event happens at the time that its timer or message showed', async ({ app }) => {
+  await app.openQuietRun();
+  expect(await app.time()).toBe(0);
+  // The stage's text is fetched after the first picture.
+  await expect(app.cluster).toContainText(words.page.stage.noMessages);
+  const waiting = await app.cluster
+    .getByRole('listitem')
+    .filter({ hasText: like(words.page.stage.electionLeft(ANY)) })
+    .allInnerTexts();
+  const timers = waiting.map((text) => Number(/(\d+) ms/.exec(text)?.[1]));
+  expect(timers).toHaveLength(3);
 
-  await test.step('Every event happens when its timer or message said it would', async () => {
-    await app.newRun(1);
-    expect(await app.time()).toBe(0);
-    // The stage's text is fetched after the first picture.
-    await expect(app.cluster).toContainText(words.page.stage.noMessages);
-    const waiting = await app.cluster
-      .getByRole('listitem')
-      .filter({ hasText: like(words.page.stage.electionLeft(ANY)) })
-      .allInnerTexts();
-    const timers = waiting.map((text) => Number(/(\d+) ms/.exec(text)?.[1]));
-    expect(timers).toHaveLength(3);
+  // From time 0 to the first election, which is the shortest timer.
+  await app.step();
+  expect(await app.time()).toBe(Math.min(...timers));
+  await app.openTab('events');
+  await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)}`);
 
-    // From time 0 to the first election, which is the shortest timer.
+  // Then from message to message.
+  for (let event = 0; event < 5; event++) {
+    const before = await app.time();
+    const flying = await app.inFlight().allInnerTexts();
+    const arrivals = flying.map((text) => Number(/(\d+) ms$/.exec(text)?.[1]));
     await app.step();
-    expect(await app.time()).toBe(Math.min(...timers));
-    await app.openTab('events');
-    await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)}`);
-
-    // Then from message to message.
-    for (let event = 0; event < 5; event++) {
-      const before = await app.time();
-      const flying = await app.inFlight().allInnerTexts();
-      const arrivals = flying.map((text) => Number(/(\d+) ms$/.exec(text)?.[1]));
-      await app.step();
-      expect(await app.time()).toBe(before + Math.min(...arrivals));
-    }
-  });
+    expect(await app.time()).toBe(before + Math.min(...arrivals));
+  }
 });

@@ -39,7 +39,7 @@ test('A leader is elected, commits a request, crashes and is replaced', async ({
   await isTidy(visitor);
 });
 
-test('For a presenter all of it is larger', async ({ visit }) => {
+test('Presenter mode enlarges the text, and nothing overlaps', async ({ visit }) => {
   const visitor = await visit(LAPTOP);
   const size = () =>
     visitor.page.evaluate(() =>
@@ -52,7 +52,7 @@ test('For a presenter all of it is larger', async ({ visit }) => {
   await isTidy(visitor);
 });
 
-test('On a phone there is room for all that matters', async ({ visit }) => {
+test('Nothing overlaps or is cut off on a phone', async ({ visit }) => {
   const visitor = await visit(PHONE);
   await visitor.stepTo(caption('stores-command', { node: 'S3', command: 'x=1', index: 1 }));
   await isTidy(visitor);

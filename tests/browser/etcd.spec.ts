@@ -9,7 +9,7 @@ import { expect, test } from './support/test.js';
 
 const etcd = await findEtcd(process.env['ETCD'] ?? null).catch(() => null);
 
-test('A real etcd is stopped and restarted on the page, and ends with its program', async ({
+test('A real etcd can be stopped and restarted from the page, and ends when the command is killed', async ({
   app,
   page,
   baseURL,

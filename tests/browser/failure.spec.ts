@@ -21,7 +21,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.entry(old, cell(1, 'SET x = 5', 1, 'kept'))).toBeVisible();
   await expect(app.panel).toContainText(words.inspector.offDown);
 
-  // Nobody can send to it, and it says so.
+  // A request to it is rejected with a reason.
   await app.sendCommand('SET x = 6');
   await expect(page.getByRole('alert')).toHaveText(words.page.client.down(old));
   await app.command.blur();
@@ -53,56 +53,55 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.entry(old, cell(2, 'SET x = 7', term, 'committed'))).toBeVisible();
 });
 
-test('Nodes are crashed with buttons, and an election needs a majority', async ({ app, page }) => {
+test('Buttons crash a node, restart it, and expire its election timer', async ({ app, page }) => {
   await app.openQuietRun();
+  const { leader: old } = await app.stepUntilLeader();
+  await app.node(old).click();
+  await expect(app.acts.getByRole('button', { name: words.page.acts.names.timeOut })).toHaveCount(
+    0,
+  );
+  await app.acts.getByRole('button', { name: words.page.acts.names.crash }).click();
+  await expect(app.node(old)).toHaveAccessibleName(named(old, 'down', 1));
 
-  await test.step('Crashing or restarting takes a click on the node and one on a button', async () => {
-    const { leader: old } = await app.stepUntilLeader();
-    await app.node(old).click();
-    await expect(app.acts.getByRole('button', { name: words.page.acts.names.timeOut })).toHaveCount(
-      0,
-    );
-    await app.acts.getByRole('button', { name: words.page.acts.names.crash }).click();
-    await expect(app.node(old)).toHaveAccessibleName(named(old, 'down', 1));
+  const { leader } = await app.stepUntilLeader();
+  expect(leader).not.toBe(old);
+  await app.acts.getByRole('button', { name: words.page.acts.names.restart }).click();
+  await expect(app.node(old)).toHaveAccessibleName(named(old, 'follower', 1));
 
-    const { leader } = await app.stepUntilLeader();
-    expect(leader).not.toBe(old);
-    await app.acts.getByRole('button', { name: words.page.acts.names.restart }).click();
-    await expect(app.node(old)).toHaveAccessibleName(named(old, 'follower', 1));
+  // Actions that fit the moment are offered without a selection. A double click does not press the button that appears
+  // next.
+  await page.keyboard.press('Escape');
+  await app.acts.getByRole('button', { name: words.page.acts.crashLeader(leader) }).dblclick();
+  await expect(app.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, Down`));
+  await app.node(old).click();
+  await app.panel.getByRole('button', { name: words.page.acts.names.timeOut }).click();
+  await expect(app.node(old)).toHaveAccessibleName(new RegExp(`^${old}, Candidate`));
+  // The headline gives the user's action as the reason, not the missing leader.
+  const said = page.locator('.headline');
+  await expect(said).toHaveText(caption('starts-election', { node: old, term: 2 }));
+  await expect(said).toHaveText(caption('you-expired-timer', { node: old }));
+});
 
-    // Actions that fit the moment are offered without a selection. A double click does not press the button that appears
-    // next.
-    await page.keyboard.press('Escape');
-    await app.acts.getByRole('button', { name: words.page.acts.crashLeader(leader) }).dblclick();
-    await expect(app.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, Down`));
-    await app.node(old).click();
-    await app.panel.getByRole('button', { name: words.page.acts.names.timeOut }).click();
-    await expect(app.node(old)).toHaveAccessibleName(new RegExp(`^${old}, Candidate`));
-    // The headline gives the user's action as the reason, not the missing leader.
-    const said = page.locator('.headline');
-    await expect(said).toHaveText(caption('starts-election', { node: old, term: 2 }));
-    await expect(said).toHaveText(caption('you-expired-timer', { node: old }));
-  });
-
-  await test.step('Without a majority no leader is elected, and the page says why', async () => {
-    await page.keyboard.press('Escape');
-    await app.newRun(1);
-    expect(await app.time()).toBe(0);
-    const { followers } = await app.stepUntilLeader();
-    for (const id of followers) {
-      await app.select(id);
-      await page.keyboard.press('k');
-    }
-    await page.keyboard.press('Escape');
-    await app.sendCommand('SET x = 5');
-    await app.command.blur();
-    // During playback, the headline describes the situation if nothing has just happened.
-    for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
-    await app.playButton.click();
-    await page.getByRole('heading', { name: situation('no-majority') }).waitFor();
-    await app.step();
-    await app.stepUntil('headline', caption('client-gives-up'));
-    await app.openTab('events');
-    await expect(app.feed).toContainText(caption('cannot-be-delivered'));
-  });
+test('A request times out when a majority is down, and the headline says why', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun();
+  expect(await app.time()).toBe(0);
+  const { followers } = await app.stepUntilLeader();
+  for (const id of followers) {
+    await app.select(id);
+    await page.keyboard.press('k');
+  }
+  await page.keyboard.press('Escape');
+  await app.sendCommand('SET x = 5');
+  await app.command.blur();
+  // During playback, the headline describes the situation if nothing has just happened.
+  for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
+  await app.playButton.click();
+  await page.getByRole('heading', { name: situation('no-majority') }).waitFor();
+  await app.step();
+  await app.stepUntil('headline', caption('client-gives-up'));
+  await app.openTab('events');
+  await expect(app.feed).toContainText(caption('cannot-be-delivered'));
 });

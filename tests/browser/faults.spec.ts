@@ -26,303 +26,300 @@ async function closeAll(page: Page): Promise<void> {
   await expect(page.locator('.sheet')).toBeHidden();
 }
 
-/** Clicks a link, which is a thin line, where nothing covers it. */
+/** Uses the keyboard, because a link is a thin line that messages can cover. */
 async function pressLink(app: Raftarium, a: string, b: string): Promise<void> {
   await link(app, a, b).focus();
   await app.page.keyboard.press('Enter');
 }
 
-test('A partition and a single link are cut and healed', async ({ app, page }) => {
+test('A leader in the minority of a partition commits nothing, and steps down after healing', async ({
+  app,
+  page,
+}) => {
   await app.openQuietRun();
+  const { leader, followers } = await app.stepUntilLeader();
+  await app.stepUntilQuiet();
+  await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.partition }).click();
+  const split = app.sentence.getByRole('button', { name: words.faults.tool.split });
+  await expect(split).toBeDisabled();
+  await expect(app.sentence).toContainText(words.faults.tool.oneGroup);
+  await app.node(leader).click();
+  await expect(app.sentence).toContainText(`${followers.join(', ')} | ${leader}`);
+  await split.click();
+  await expect(app.headline).toHaveText(caption('you-split-network'));
+  await expect(page.locator('.wall')).toHaveCount(1);
+  for (const [a, b] of [
+    ['S1', 'S2'],
+    ['S1', 'S3'],
+    ['S2', 'S3'],
+  ] as const) {
+    const cut = leader === a || leader === b;
+    await expect(link(app, a, b)).toHaveAccessibleName(
+      words.faults.link.label(a, b, words.faults.link.states[cut ? 'cut' : 'open']),
+    );
+  }
 
-  await test.step('Clicking nodes makes a partition: the minority’s leader commits nothing, and steps down after healing', async () => {
-    const { leader, followers } = await app.stepUntilLeader();
-    await app.stepUntilQuiet();
-    await (
-      await allActs(page)
-    )
-      .getByRole('button', { name: words.faults.breakIt.partition })
-      .click();
-    const split = app.sentence.getByRole('button', { name: words.faults.tool.split });
-    await expect(split).toBeDisabled();
-    await expect(app.sentence).toContainText(words.faults.tool.oneGroup);
-    await app.node(leader).click();
-    await expect(app.sentence).toContainText(`${followers.join(', ')} | ${leader}`);
-    await split.click();
-    await expect(app.headline).toHaveText(caption('you-split-network'));
-    await expect(page.locator('.wall')).toHaveCount(1);
-    for (const [a, b] of [
-      ['S1', 'S2'],
-      ['S1', 'S3'],
-      ['S2', 'S3'],
-    ] as const) {
-      const cut = leader === a || leader === b;
-      await expect(link(app, a, b)).toHaveAccessibleName(
-        words.faults.link.label(a, b, words.faults.link.states[cut ? 'cut' : 'open']),
-      );
-    }
-
-    await page.keyboard.press(leader.slice(1));
-    await app.sendCommand('SET x = 5');
-    await app.command.blur();
-    await app.stepUntil('headline', caption('wins', { votes: 2, clusterSize: 3 }));
-    await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-    await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.healAll }).click();
-    await expect(app.headline).toHaveText(caption('you-healed-network'));
-    await expect(page.locator('.wall')).toHaveCount(0);
-    await app.stepUntil(
-      'headline',
-      new RegExp(
-        `${caption('learns-term', { node: leader }).source.slice(0, -2)}|${caption('follows', { node: leader }).source}`,
-      ),
-    );
-  });
-
-  await test.step('A link is cut and healed: both ways with X, one way in its panel, or with the tool', async () => {
-    await closeAll(page);
-    await pressLink(app, 'S1', 'S2');
-    await expect(app.panel).toContainText(words.faults.link.open);
-    await page.keyboard.press('x');
-    await expect(app.headline).toHaveText(caption('you-cut-link', { link: 'S1 ↔ S2' }));
-    await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
-      words.faults.link.label('S1', 'S2', words.faults.link.states.cut),
-    );
-    await page.keyboard.press('x');
-    await expect(app.headline).toHaveText(caption('you-healed-link', { link: 'S1 ↔ S2' }));
-
-    const oneWay = app.panel.getByRole('region', { name: 'S2 → S1' });
-    await oneWay.getByRole('button', { name: words.faults.link.cutOne }).click();
-    await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
-      words.faults.link.label('S1', 'S2', words.faults.link.states.oneWay('S2', 'S1')),
-    );
-    await oneWay.getByRole('button', { name: words.faults.link.own }).click();
-    await oneWay.getByRole('spinbutton', { name: words.settings.latencyMin }).fill('90');
-    await page.keyboard.press('Enter');
-    await expect(app.headline).toHaveText(
-      caption('link-takes-and-loses', { from: 'S2', to: 'S1' }),
-    );
-    await oneWay.getByRole('button', { name: words.faults.link.usual }).click();
-    await expect(app.headline).toHaveText(caption('link-is-usual', { from: 'S2', to: 'S1' }));
-    await app.acts.getByRole('button', { name: words.page.acts.names.healLink }).click();
-    await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
-      words.faults.link.label('S1', 'S2', words.faults.link.states.open),
-    );
-
-    // Arrow keys move from link to link while a tool is active.
-    await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.cut }).click();
-    await expect(app.headline).toHaveText(words.faults.tool.cut);
-    await link(app, 'S1', 'S2').focus();
-    await page.keyboard.press('ArrowDown');
-    await expect(link(app, 'S1', 'S3')).toBeFocused();
-    await page.keyboard.press('Enter');
-    await expect(link(app, 'S1', 'S3')).toHaveAccessibleName(
-      words.faults.link.label('S1', 'S3', words.faults.link.states.cut),
-    );
-    await page.keyboard.press('Escape');
-    await expect(app.headline).not.toHaveText(words.faults.tool.cut);
-  });
+  await page.keyboard.press(leader.slice(1));
+  await app.sendCommand('SET x = 5');
+  await app.command.blur();
+  await app.stepUntil('headline', caption('wins', { votes: 2, clusterSize: 3 }));
+  await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+  await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.healAll }).click();
+  await expect(app.headline).toHaveText(caption('you-healed-network'));
+  await expect(page.locator('.wall')).toHaveCount(0);
+  await app.stepUntil(
+    'headline',
+    new RegExp(
+      `${caption('learns-term', { node: leader }).source.slice(0, -2)}|${caption('follows', { node: leader }).source}`,
+    ),
+  );
+  await closeAll(page);
 });
 
-test('A node is frozen, slowed down, cut off and wiped', async ({ app, page }) => {
+test('A link is cut and healed both ways with X, one way in its panel, and with the tool', async ({
+  app,
+  page,
+}) => {
   await app.openQuietRun();
+  await pressLink(app, 'S1', 'S2');
+  await expect(app.panel).toContainText(words.faults.link.open);
+  await page.keyboard.press('x');
+  await expect(app.headline).toHaveText(caption('you-cut-link', { link: 'S1 ↔ S2' }));
+  await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
+    words.faults.link.label('S1', 'S2', words.faults.link.states.cut),
+  );
+  await page.keyboard.press('x');
+  await expect(app.headline).toHaveText(caption('you-healed-link', { link: 'S1 ↔ S2' }));
 
-  await test.step('Messages to a frozen node wait, and arrive once it is thawed', async () => {
-    const { leader, followers } = await app.stepUntilLeader();
-    const [frozen = ''] = followers;
-    await app.stepUntilQuiet();
-    await app.select(frozen);
-    await page.keyboard.press('f');
-    await expect(app.headline).toHaveText(caption('you-froze', { node: frozen }));
-    await expect(app.node(frozen)).toHaveAccessibleName(
-      named(frozen, 'follower', 1, words.page.stage.frozen),
-    );
-    await page.keyboard.press('Escape');
-    await app.sendCommand('SET x = 5');
-    await app.command.blur();
-    await app.stepUntil('sentence', answer(1, '5'));
-    await expect(app.entries(frozen)).toHaveCount(0);
-    await app.openTab('events');
-    await expect(app.feed).toContainText(caption('is-held', { receiver: frozen }));
+  const oneWay = app.panel.getByRole('region', { name: 'S2 → S1' });
+  await oneWay.getByRole('button', { name: words.faults.link.cutOne }).click();
+  await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
+    words.faults.link.label('S1', 'S2', words.faults.link.states.oneWay('S2', 'S1')),
+  );
+  await oneWay.getByRole('button', { name: words.faults.link.own }).click();
+  await oneWay.getByRole('spinbutton', { name: words.settings.latencyMin }).fill('90');
+  await page.keyboard.press('Enter');
+  await expect(app.headline).toHaveText(caption('link-takes-and-loses', { from: 'S2', to: 'S1' }));
+  await oneWay.getByRole('button', { name: words.faults.link.usual }).click();
+  await expect(app.headline).toHaveText(caption('link-is-usual', { from: 'S2', to: 'S1' }));
+  await app.acts.getByRole('button', { name: words.page.acts.names.healLink }).click();
+  await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
+    words.faults.link.label('S1', 'S2', words.faults.link.states.open),
+  );
 
-    await app.select(frozen);
-    await app.acts.getByRole('button', { name: words.page.acts.names.thaw }).click();
-    await expect(app.headline).toHaveText(caption('you-thawed', { node: frozen }));
-    await app.stepUntil('headline', caption('stores', { node: frozen }));
-    // The same with a key; the others notice that the leader is frozen.
-    await app.select(leader);
-    await page.keyboard.press('f');
-    await expect(app.node(leader)).toHaveAccessibleName(
-      named(leader, 'leader', 1, words.page.stage.frozen),
-    );
-    await page.keyboard.press('t');
-    await expect(app.headline).toHaveText(caption('node-paused', { node: leader }));
-    await app.stepUntil('headline', caption('wins'));
-  });
-
-  await test.step('More offers a slow clock, a lost disk, and cutting a node off', async () => {
-    await app.newRun(1);
-    expect(await app.time()).toBe(0);
-    await app.stepUntilLeader();
-    await app.select('S1');
-    const more = await allActs(page);
-    await more.getByRole('combobox', { name: words.faults.node.clock }).selectOption('½×');
-    await expect(app.headline).toHaveText(caption('clock-runs-at', { node: 'S1', rate: 0.5 }));
-    await expect(app.cluster).toContainText(words.faults.node.clockAt(0.5));
-    await more.getByRole('button', { name: words.page.acts.names.cutOff, exact: true }).click();
-    await expect(app.headline).toHaveText(caption('you-split-network', { groups: 'S1 | S2, S3' }));
-    await more.getByRole('button', { name: words.faults.node.wipe }).click();
-    await expect(app.headline).toHaveText(caption('you-wiped', { node: 'S1' }));
-    await expect(app.node('S1')).toHaveAccessibleName(named('S1', 'down', 0));
-  });
+  // Arrow keys move from link to link while a tool is active.
+  await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.cut }).click();
+  await expect(app.headline).toHaveText(words.faults.tool.cut);
+  await link(app, 'S1', 'S2').focus();
+  await page.keyboard.press('ArrowDown');
+  await expect(link(app, 'S1', 'S3')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(link(app, 'S1', 'S3')).toHaveAccessibleName(
+    words.faults.link.label('S1', 'S3', words.faults.link.states.cut),
+  );
+  await page.keyboard.press('Escape');
+  await expect(app.headline).not.toHaveText(words.faults.tool.cut);
 });
 
-test('Messages are delivered and dropped by hand', async ({ app, page }) => {
+test('Messages to a frozen node wait, and arrive when it is thawed', async ({ app, page }) => {
   await app.openQuietRun();
+  const { leader, followers } = await app.stepUntilLeader();
+  const [frozen = ''] = followers;
+  await app.stepUntilQuiet();
+  await app.select(frozen);
+  await page.keyboard.press('f');
+  await expect(app.headline).toHaveText(caption('you-froze', { node: frozen }));
+  await expect(app.node(frozen)).toHaveAccessibleName(
+    named(frozen, 'follower', 1, words.page.stage.frozen),
+  );
+  await page.keyboard.press('Escape');
+  await app.sendCommand('SET x = 5');
+  await app.command.blur();
+  await app.stepUntil('sentence', answer(1, '5'));
+  await expect(app.entries(frozen)).toHaveCount(0);
+  await app.openTab('events');
+  await expect(app.feed).toContainText(caption('is-held', { receiver: frozen }));
 
-  await test.step('A run by hand elects a leader and commits an entry while time stands still', async () => {
-    await page.keyboard.press('h');
-    const hand = page.getByRole('region', { name: words.faults.hand.title });
-    const { deliverThis, dropThis } = words.faults.hand;
-    const { append } = words.verbs;
-    const next = (name: string) => hand.getByRole('button', { name }).first().click();
-    await expect(hand).toContainText(words.page.stage.noMessages);
-    await next(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.election));
-    await expect(app.headline).toHaveText(caption('starts-election', { node: 'S2', term: 1 }));
-    await next(dropThis('S2 → S1, '));
-    await next(deliverThis('S2 → S3, '));
-    await expect(app.headline).toHaveText(
-      caption('votes-for', { node: 'S3', candidate: 'S2', term: 1 }),
-    );
-    // The same on the stage.
-    await page.locator('.message.reply .halo').click();
-    await expect(app.headline).toHaveText(
-      caption('wins', { node: 'S2', term: 1, votes: 2, clusterSize: 3 }),
-    );
-
-    await app.sendCommand('SET x = 5');
-    await next(deliverThis(`S2 → S3, ${append.heartbeat}`));
-    await next(deliverThis(`S3 → S2, ${append.yes}`));
-    await next(deliverThis(`S2 → S3, ${append.entries(1)}`));
-    await next(deliverThis(`S3 → S2, ${append.yes}`));
-    await expect(app.sentence).toContainText(answer(1, '5'));
-    await expect(app.entry('S2', cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-    // A click on a node makes its timer expire.
-    await app.node('S2').click();
-    await expect(app.headline).toHaveText(caption('you-made-beat', { node: 'S2' }));
-    expect(await app.time()).toBe(0);
-
-    await app.playButton.click();
-    await expect(hand).toHaveCount(0);
-  });
-
-  await test.step('A message is dropped, and another delivered at once', async () => {
-    // A step pauses the run.
-    await app.step();
-    await expect(app.playButton).toBeVisible();
-    await app.newRun(1);
-    expect(await app.time()).toBe(0);
-    await app.stepUntil('headline', caption('starts-election'));
-    await expect(app.inFlight()).toHaveCount(2);
-    const time = await app.time();
-    await app.messages().first().focus();
-    await page.keyboard.press('Enter');
-    await app.acts.getByRole('button', { name: words.page.acts.names.drop }).click();
-    await expect(app.headline).toHaveText(caption('you-dropped'));
-    await expect(
-      app.inFlight().filter({ hasText: like(words.verbs.inWordsLost(ANY, ANY, ANY)) }),
-    ).toHaveCount(1);
-    // Immediately, not only when its arrival was due.
-    await expect(page.locator('.message.gone')).toHaveCount(1);
-    // A lost message can only be restored.
-    await expect(
-      app.acts.getByRole('button', { name: words.page.acts.names.deliver }),
-    ).toBeVisible();
-    await expect(app.acts.getByRole('button', { name: words.page.acts.names.drop })).toHaveCount(0);
-
-    await app.messages().and(page.locator(':not(.doomed)')).focus();
-    await page.keyboard.press('Enter');
-    await expect(
-      app.acts.getByRole('button', { name: words.page.acts.names.deliver }),
-    ).toBeVisible();
-    await page.keyboard.press('n');
-    await expect(app.headline).toHaveText(caption('votes-for', { term: 1 }));
-    await app.openTab('events');
-    await expect(app.feed).toContainText(caption('you-delivered'));
-    expect(await app.time()).toBe(time);
-  });
+  await app.select(frozen);
+  await app.acts.getByRole('button', { name: words.page.acts.names.thaw }).click();
+  await expect(app.headline).toHaveText(caption('you-thawed', { node: frozen }));
+  await app.stepUntil('headline', caption('stores', { node: frozen }));
+  // The same with a key; the others notice that the leader is frozen.
+  await app.select(leader);
+  await page.keyboard.press('f');
+  await expect(app.node(leader)).toHaveAccessibleName(
+    named(leader, 'leader', 1, words.page.stage.frozen),
+  );
+  await page.keyboard.press('t');
+  await expect(app.headline).toHaveText(caption('node-paused', { node: leader }));
+  await app.stepUntil('headline', caption('wins'));
 });
 
-test('A split vote, a stream of requests and bad weather', async ({ app, page }) => {
+test('The actions sheet slows a node’s clock, cuts the node off, and wipes its disk', async ({
+  app,
+  page,
+}) => {
   await app.openQuietRun();
+  expect(await app.time()).toBe(0);
+  await app.stepUntilLeader();
+  await app.select('S1');
+  const more = await allActs(page);
+  await more.getByRole('combobox', { name: words.faults.node.clock }).selectOption('½×');
+  await expect(app.headline).toHaveText(caption('clock-runs-at', { node: 'S1', rate: 0.5 }));
+  await expect(app.cluster).toContainText(words.faults.node.clockAt(0.5));
+  await more.getByRole('button', { name: words.page.acts.names.cutOff, exact: true }).click();
+  await expect(app.headline).toHaveText(caption('you-split-network', { groups: 'S1 | S2, S3' }));
+  await more.getByRole('button', { name: words.faults.node.wipe }).click();
+  await expect(app.headline).toHaveText(caption('you-wiped', { node: 'S1' }));
+  await expect(app.node('S1')).toHaveAccessibleName(named('S1', 'down', 0));
+});
 
-  await test.step('Aligning the election timers causes a split vote', async () => {
-    await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.meet }).click();
-    await expect(app.headline).toHaveText(caption('timers-meet'));
-    await app.step();
-    await app.step();
-    await app.step();
-    await expect(app.nodes().and(page.getByLabel(words.page.roles.candidate))).toHaveCount(3);
+test('Delivering messages by hand elects a leader and commits an entry while time stands still', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun();
+  await page.keyboard.press('h');
+  const hand = page.getByRole('region', { name: words.faults.hand.title });
+  const { deliverThis, dropThis } = words.faults.hand;
+  const { append } = words.verbs;
+  const next = (name: string) => hand.getByRole('button', { name }).first().click();
+  await expect(hand).toContainText(words.page.stage.noMessages);
+  await next(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.election));
+  await expect(app.headline).toHaveText(caption('starts-election', { node: 'S2', term: 1 }));
+  await next(dropThis('S2 → S1, '));
+  await next(deliverThis('S2 → S3, '));
+  await expect(app.headline).toHaveText(
+    caption('votes-for', { node: 'S3', candidate: 'S2', term: 1 }),
+  );
+  // The same on the stage.
+  await page.locator('.message.reply .halo').click();
+  await expect(app.headline).toHaveText(
+    caption('wins', { node: 'S2', term: 1, votes: 2, clusterSize: 3 }),
+  );
+
+  await app.sendCommand('SET x = 5');
+  await next(deliverThis(`S2 → S3, ${append.heartbeat}`));
+  await next(deliverThis(`S3 → S2, ${append.yes}`));
+  await next(deliverThis(`S2 → S3, ${append.entries(1)}`));
+  await next(deliverThis(`S3 → S2, ${append.yes}`));
+  await expect(app.sentence).toContainText(answer(1, '5'));
+  await expect(app.entry('S2', cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+  // A click on a node makes its timer expire.
+  await app.node('S2').click();
+  await expect(app.headline).toHaveText(caption('you-made-beat', { node: 'S2' }));
+  expect(await app.time()).toBe(0);
+
+  await app.playButton.click();
+  await expect(hand).toHaveCount(0);
+  // A step pauses the run.
+  await app.step();
+  await expect(app.playButton).toBeVisible();
+});
+
+test('A selected message can be dropped, or delivered at once', async ({ app, page }) => {
+  await app.openQuietRun();
+  expect(await app.time()).toBe(0);
+  await app.stepUntil('headline', caption('starts-election'));
+  await expect(app.inFlight()).toHaveCount(2);
+  const time = await app.time();
+  await app.messages().first().focus();
+  await page.keyboard.press('Enter');
+  await app.acts.getByRole('button', { name: words.page.acts.names.drop }).click();
+  await expect(app.headline).toHaveText(caption('you-dropped'));
+  await expect(
+    app.inFlight().filter({ hasText: like(words.verbs.inWordsLost(ANY, ANY, ANY)) }),
+  ).toHaveCount(1);
+  // Immediately, not only when its arrival was due.
+  await expect(page.locator('.message.gone')).toHaveCount(1);
+  // A lost message can only be restored.
+  await expect(app.acts.getByRole('button', { name: words.page.acts.names.deliver })).toBeVisible();
+  await expect(app.acts.getByRole('button', { name: words.page.acts.names.drop })).toHaveCount(0);
+
+  await app.messages().and(page.locator(':not(.doomed)')).focus();
+  await page.keyboard.press('Enter');
+  await expect(app.acts.getByRole('button', { name: words.page.acts.names.deliver })).toBeVisible();
+  await page.keyboard.press('n');
+  await expect(app.headline).toHaveText(caption('votes-for', { term: 1 }));
+  await app.openTab('events');
+  await expect(app.feed).toContainText(caption('you-delivered'));
+  expect(await app.time()).toBe(time);
+});
+
+test('Aligning the election timers causes a split vote', async ({ app, page }) => {
+  await app.openQuietRun();
+  await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.meet }).click();
+  await expect(app.headline).toHaveText(caption('timers-meet'));
+  await app.step();
+  await app.step();
+  await app.step();
+  await expect(app.nodes().and(page.getByLabel(words.page.roles.candidate))).toHaveCount(3);
+  await closeAll(page);
+});
+
+test('A stream of requests fills the log until it is switched off', async ({ app, page }) => {
+  await app.openQuietRun();
+  expect(await app.time()).toBe(0);
+  await app.stepUntilLeader();
+  const rhythm = (await allActs(page)).getByRole('combobox', {
+    name: words.faults.stream.rhythm,
   });
+  await rhythm.selectOption(words.faults.stream.every(100));
+  await expect(app.headline).toHaveText(caption('stream-to-leader', { every: 100 }));
+  await app.advance(1000);
+  await rhythm.selectOption('off');
+  await expect(app.headline).toHaveText(caption('no-stream'));
+  await closeAll(page);
+  await expect(app.entries('S1').last()).toHaveAccessibleName(/ ([6-9]|\d\d):/);
+});
 
-  await test.step('A stream of requests is started and stopped', async () => {
-    await closeAll(page);
-    await app.newRun(1);
-    expect(await app.time()).toBe(0);
-    await app.stepUntilLeader();
-    const rhythm = (await allActs(page)).getByRole('combobox', {
-      name: words.faults.stream.rhythm,
-    });
-    await rhythm.selectOption(words.faults.stream.every(100));
-    await expect(app.headline).toHaveText(caption('stream-to-leader', { every: 100 }));
-    await app.advance(1000);
-    await rhythm.selectOption('off');
-    await expect(app.headline).toHaveText(caption('no-stream'));
-    await closeAll(page);
-    await expect(app.entries('S1').last()).toHaveAccessibleName(/ ([6-9]|\d\d):/);
-  });
-
-  await test.step('Weather comes and goes, and afterwards all nodes and links work', async () => {
-    await app.newRun(1);
-    expect(await app.time()).toBe(0);
-    const fields = await allActs(page);
-    await fields.getByRole('button', { name: words.faults.breakIt.strengths.storm }).click();
-    await expect(app.headline).toHaveText(caption('rough'));
-    await app.advance(3000);
-    await app.openTab('events');
-    await expect(app.feed).toContainText(
-      new RegExp(
-        (['is-frozen', 'crashes', 'link-is-cut', 'clock-runs-at'] as const)
-          .map((key) => caption(key).source)
-          .join('|'),
-      ),
+test('Random faults occur while they are switched on, and switching them off repairs all nodes and links', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun();
+  expect(await app.time()).toBe(0);
+  const fields = await allActs(page);
+  await fields.getByRole('button', { name: words.faults.breakIt.strengths.storm }).click();
+  await expect(app.headline).toHaveText(caption('rough'));
+  await app.advance(3000);
+  await app.openTab('events');
+  await expect(app.feed).toContainText(
+    new RegExp(
+      (['is-frozen', 'crashes', 'link-is-cut', 'clock-runs-at'] as const)
+        .map((key) => caption(key).source)
+        .join('|'),
+    ),
+  );
+  await (
+    await allActs(page)
+  )
+    .getByRole('button', { name: words.faults.breakIt.strengths.off, exact: true })
+    .click();
+  await expect(app.headline).toHaveText(caption('fair'));
+  for (const node of await app.nodes().all()) {
+    await expect(node).not.toHaveAccessibleName(
+      new RegExp(`${words.page.roles.down}|${words.page.stage.frozen}`),
     );
-    await (
-      await allActs(page)
-    )
-      .getByRole('button', { name: words.faults.breakIt.strengths.off, exact: true })
-      .click();
-    await expect(app.headline).toHaveText(caption('fair'));
-    for (const node of await app.nodes().all()) {
-      await expect(node).not.toHaveAccessibleName(
-        new RegExp(`${words.page.roles.down}|${words.page.stage.frozen}`),
-      );
-    }
-    await expect(
-      app.cluster.getByRole('button', {
-        name: like(words.faults.link.label(ANY, ANY, words.faults.link.states.cut)),
-      }),
-    ).toHaveCount(0);
-  });
+  }
+  await expect(
+    app.cluster.getByRole('button', {
+      name: like(words.faults.link.label(ANY, ANY, words.faults.link.states.cut)),
+    }),
+  ).toHaveCount(0);
 });
 
 test.describe('In Chinese', () => {
   test.use({ locale: 'zh-CN', contextOptions: { reducedMotion: 'reduce' } });
 
-  test('axe finds nothing wrong with what breaks things', async ({ app, page }) => {
+  test('the partition tool, the link panel and delivery by hand pass axe', async ({
+    app,
+    page,
+  }) => {
     await app.open();
     await (await allActs(page)).getByRole('button', { name: '网络分区' }).click();
     await page.locator('[data-node="S1"]').click();
-    await passesAxe(page, 'a partition to be', 'main');
+    await passesAxe(page, 'a planned partition', 'main');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^链路 S1 – S2/ }).focus();
     await page.keyboard.press('Enter');
@@ -340,7 +337,10 @@ test.describe('On a phone', () => {
     isMobile: true,
   });
 
-  test('all of it is behind Act: a partition and a run by hand by touch', async ({ app, page }) => {
+  test('a partition and delivery by hand work by touch, from the actions sheet', async ({
+    app,
+    page,
+  }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await app.open();
     await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.partition }).tap();

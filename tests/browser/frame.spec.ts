@@ -34,7 +34,7 @@ const isOpen = (one: Page | Frame) => one.waitForFunction(() => 'raftarium' in w
 
 const timeIn = (frame: Frame): Promise<number> => frame.evaluate('raftarium.world().time');
 
-test('The example of docs/embed.md, from another origin: the page plays, goes to a time, crashes a node, and hears of it', async ({
+test('The example in docs/embed.md controls a frame from another origin, and receives its replies', async ({
   page,
   serve,
 }) => {
@@ -93,7 +93,7 @@ test('The example of docs/embed.md, from another origin: the page plays, goes to
   expect(await whole.evaluate('raftarium.world().servers[0].status')).toBe('down');
 });
 
-test('Three frames on one page are three runs, each as its address says', async ({
+test('Three frames on one page run independently, each with the options in its address', async ({
   page,
   serve,
 }) => {
@@ -121,7 +121,7 @@ test('Three frames on one page are three runs, each as its address says', async 
   await expect(log.getByRole('region', { name: words.page.log.title })).toBeInViewport();
 });
 
-test('A frame on the page’s own site neither takes its last run nor changes what it keeps', async ({
+test('A frame on the same origin neither restores the last run nor writes to storage', async ({
   app,
   page,
 }) => {

@@ -16,15 +16,18 @@ const STORM: readonly Command[] = [
 /** Real ms at each speed. */
 const LASTS = 400;
 
-/** Further minutes at the highest speed: `SOAK=10 npx playwright test frames.spec --timeout 0`. */
+/** Extra minutes at the highest speed. To soak, run this file with `SOAK=10` and `--timeout 0`. */
 const SOAK = Number(process.env['SOAK'] ?? 0);
 
-test('All parts of a frame show the same moment, at every speed', async ({ app, page }) => {
+test('All parts of an animation frame show the same moment, at every speed', async ({
+  app,
+  page,
+}) => {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(1000);
   await page.goto('/?play=no');
   await expect(app.playButton).toBeVisible();
-  /** Winds the clock on until something that is fetched has arrived. */
+  /** Advances the fake clock until a lazily loaded part has arrived. */
   const until = (isThere: () => Promise<boolean>) =>
     expect.poll(() => page.clock.runFor(100).then(isThere)).toBe(true);
   await until(() => page.evaluate(() => 'raftarium' in window));

@@ -19,147 +19,160 @@ for (const { viewport, locale } of firstOrAll(LOOKS)) {
   test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
     test.use({ viewport, locale });
 
-    test('lessons fit the window, and axe finds nothing wrong', async ({ page }) => {
+    test('a lesson’s question and buttons are fully visible, and pass axe', async ({ page }) => {
       const lesson = page.locator('.lesson-card');
-
-      await test.step('a lesson’s question and buttons are fully visible', async () => {
-        await page.goto('/#lesson=one-two');
-        for (const press of ['act', 'next', 'act', 'next']) {
-          await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
-          await lesson.locator('.primary').click();
-          await expect(lesson.locator('.seen')).toHaveCount(press === 'act' ? 1 : 0);
-        }
-        await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
-        await passesAxe(page, 'a question');
-        expect(await overflow(page)).toEqual([0, 0]);
-        await turnTo(page, 'five-logs');
-        await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
-        await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
-        await lesson.locator('.answers button').first().click();
-        await expect(lesson.locator('.told .right')).toBeVisible();
-        await expect(lesson.locator('.figure td').first()).toHaveText('t1');
-        if (viewport.width < 400) await expect(page.locator('.stage')).toBeHidden();
-        await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
-        // Stage, step and logs each have their own place.
-        await turnTo(page, 'own-term');
+      await page.goto('/#lesson=one-two');
+      for (const press of ['act', 'next', 'act', 'next']) {
         await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
-        expect((await boxOf(page.locator('.stage'))).width).toBeGreaterThan(viewport.width / 3);
-        await expect(page.locator('.log')).toBeVisible();
-      });
-
-      await test.step('the result of an answer is visible, and so is the next button', async () => {
-        await turnTo(page, 'write');
         await lesson.locator('.primary').click();
-        for (const step of [2, 3]) {
-          await lesson.locator(':has(.seen) ~ footer .primary').click();
-          await expect(lesson.locator('header')).toContainText(` ${step} `);
-          await expect(lesson.locator('header')).toBeInViewport({ ratio: 1 });
-          await lesson.locator('.answers button').last().click();
-          await expect(lesson.locator('.seen')).toBeInViewport({ ratio: 1 });
-          if (viewport.width < 400)
-            await expect(lesson.locator('header > button')).toBeInViewport({ ratio: 1 });
-          await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
-        }
-      });
+        await expect(lesson.locator('.seen')).toHaveCount(press === 'act' ? 1 : 0);
+      }
+      await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
+      await passesAxe(page, 'a question');
+      expect(await overflow(page)).toEqual([0, 0]);
+      await turnTo(page, 'five-logs');
+      await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
+      await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
+      await lesson.locator('.answers button').first().click();
+      await expect(lesson.locator('.told .right')).toBeVisible();
+      await expect(lesson.locator('.figure td').first()).toHaveText('t1');
+      if (viewport.width < 400) await expect(page.locator('.stage')).toBeHidden();
+      await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
+      // Stage, step and logs each have their own place.
+      await turnTo(page, 'own-term');
+      await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+      expect((await boxOf(page.locator('.stage'))).width).toBeGreaterThan(viewport.width / 3);
+      await expect(page.locator('.log')).toBeVisible();
+    });
+
+    test('the result of an answer is fully visible, and so is the next button', async ({
+      page,
+    }) => {
+      const lesson = page.locator('.lesson-card');
+      await page.goto('/#lesson=write');
+      await lesson.locator('.primary').click();
+      for (const step of [2, 3]) {
+        await lesson.locator(':has(.seen) ~ footer .primary').click();
+        await expect(lesson.locator('header')).toContainText(` ${step} `);
+        await expect(lesson.locator('header')).toBeInViewport({ ratio: 1 });
+        await lesson.locator('.answers button').last().click();
+        await expect(lesson.locator('.seen')).toBeInViewport({ ratio: 1 });
+        if (viewport.width < 400)
+          await expect(lesson.locator('header > button')).toBeInViewport({ ratio: 1 });
+        await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+      }
     });
   });
 }
 
-test('A learner follows a lesson, takes a detour, and takes a test', async ({ page }) => {
+test('The space bar leads through a lesson, but waits for each answer', async ({ page }) => {
   const lesson = page.locator('.lesson-card');
-
-  await test.step('The space bar leads through a lesson, but waits for each answer', async () => {
-    await page.goto('/lesson/write/');
-    for (const [step, stops] of [
-      [1, ['.primary', '.seen']],
-      [2, ['.answers', '.seen']],
-      [3, ['.answers', '.seen']],
-      [4, ['.answers']],
-    ] as const) {
-      for (const stop of stops) {
-        await expect(lesson.locator(stop)).toBeVisible();
-        await expect(lesson.locator('header')).toContainText(`step ${step} of`);
-        await page.keyboard.press('Space');
-        if (stop !== '.answers') continue;
-        await expect(lesson.locator(stop)).toBeVisible();
-        await page.keyboard.press('1');
-      }
+  await page.goto('/lesson/write/');
+  for (const [step, stops] of [
+    [1, ['.primary', '.seen']],
+    [2, ['.answers', '.seen']],
+    [3, ['.answers', '.seen']],
+    [4, ['.answers']],
+  ] as const) {
+    for (const stop of stops) {
+      await expect(lesson.locator(stop)).toBeVisible();
+      await expect(lesson.locator('header')).toContainText(`step ${step} of`);
+      await page.keyboard.press('Space');
+      if (stop !== '.answers') continue;
+      await expect(lesson.locator(stop)).toBeVisible();
+      await page.keyboard.press('1');
     }
-  });
+  }
+});
 
-  await test.step('Time runs on during a detour, and the lesson waits where it was left', async () => {
-    await turnTo(page, 'leader-dies');
-    await page.getByRole('button', { name: words.page.acts.crashLeader('S1') }).click();
-    await expect(page.getByRole('button', { name: words.page.transport.pause })).toBeVisible();
-    await page.getByRole('button', { name: words.lesson.comeBack }).click();
-    await expect(page.getByRole('button', { name: words.page.transport.play })).toBeVisible();
-    await expect(page.locator('.lesson-card .primary')).toHaveText('Ask S1 to write x = 2');
-  });
+test('Time runs during a detour from a lesson, and the lesson resumes where it was left', async ({
+  app,
+  page,
+}) => {
+  await app.open('/lesson/leader-dies/');
+  await page.getByRole('button', { name: words.page.acts.crashLeader('S1') }).click();
+  await expect(page.getByRole('button', { name: words.page.transport.pause })).toBeVisible();
+  await page.getByRole('button', { name: words.lesson.comeBack }).click();
+  await expect(page.getByRole('button', { name: words.page.transport.play })).toBeVisible();
+  await expect(page.locator('.lesson-card .primary')).toHaveText('Ask S1 to write x = 2');
+});
 
-  await test.step('A test ends with what was wrong, why, and the lesson that helps', async () => {
-    await turnTo(page, 'test-a');
-    for (let question = 1; question <= 14; question++) {
-      await expect(lesson.locator('header')).toContainText(`step ${question} of 14`);
-      await lesson.locator('.answers button').first().click();
-    }
-    const wrong = lesson.locator('.mistaken > li');
-    await expect(wrong.first()).toBeVisible();
-    await expect(lesson).toContainText(words.lesson.score(14 - (await wrong.count()), 14, true));
-    await expect(wrong.first().locator('.right')).toHaveCount(1);
-    await wrong.first().getByRole('button').click();
-    await expect(lesson).toHaveAccessibleName(titleOfLesson('five-logs'));
-  });
+test('A quiz ends with the wrong answers, the right ones, and a link to the lesson for each', async ({
+  app,
+  page,
+}) => {
+  const lesson = page.locator('.lesson-card');
+  await app.open('/lesson/test-a/');
+  for (let question = 1; question <= 14; question++) {
+    await expect(lesson.locator('header')).toContainText(`step ${question} of 14`);
+    await lesson.locator('.answers button').first().click();
+  }
+  const wrong = lesson.locator('.mistaken > li');
+  await expect(wrong.first()).toBeVisible();
+  await expect(lesson).toContainText(words.lesson.score(14 - (await wrong.count()), 14, true));
+  await expect(wrong.first().locator('.right')).toHaveCount(1);
+  await wrong.first().getByRole('button').click();
+  await expect(lesson).toHaveAccessibleName(titleOfLesson('five-logs'));
 });
 
 test.describe('A newcomer', () => {
-  test('reads the greeting, then looks up the shapes in the help', async ({ app, page }) => {
-    await test.step('The greeting says what Raft is for and what is happening, until the first action', async () => {
-      await app.open('/');
-      await expect(app.headline).toHaveText(words.page.greeting.title);
-      await expect(app.sentence).toContainText(greeting('leads-all-have', { leader: 'S3' }));
-      await expect(
-        page.getByRole('banner').getByRole('button', { name: /^Scenarios/ }),
-      ).toBeVisible();
-      await app.acts.getByRole('button', { name: words.page.acts.crashLeader('S3') }).click();
-      await expect(app.node('S3')).toHaveAccessibleName(/Down/);
-      await expect(app.headline).not.toHaveText(words.page.greeting.title);
-    });
+  test('sees a greeting that says what Raft is for and what is happening, until the first action', async ({
+    app,
+    page,
+  }) => {
+    await app.open('/');
+    await expect(app.headline).toHaveText(words.page.greeting.title);
+    await expect(app.sentence).toContainText(greeting('leads-all-have', { leader: 'S3' }));
+    await expect(
+      page.getByRole('banner').getByRole('button', { name: /^Scenarios/ }),
+    ).toBeVisible();
+    await app.acts.getByRole('button', { name: words.page.acts.crashLeader('S3') }).click();
+    await expect(app.node('S3')).toHaveAccessibleName(/Down/);
+    await expect(app.headline).not.toHaveText(words.page.greeting.title);
+  });
 
-    await test.step('The help shows every shape on one sheet: each kind of message, role, cell, ballot, lane and mark', async () => {
-      await page.evaluate('raftarium.pause()');
-      await page.keyboard.press('?');
-      const { help } = app;
-      for (const kind of [
-        words.guide.legend.messages.vote,
-        words.guide.legend.messages.denied,
-        words.guide.legend.messages.heartbeat,
-        words.guide.legend.messages.entry,
-        words.guide.legend.messages.stored,
-        words.guide.legend.messages.lost,
-        words.guide.legend.messages.cut,
-      ]) {
-        await expect(
-          help.getByRole('listitem').filter({ hasText: new RegExp(`${kind}$`) }),
-        ).not.toHaveCount(0);
-      }
-      for (const role of ['leader', 'candidate', 'follower', 'down']) {
-        await expect(help.locator(`.node.${role}`)).not.toHaveCount(0);
-      }
-      for (const cell of ['committed', 'stored', 'kept']) {
-        await expect(help.locator(`.cell.${cell}`)).not.toHaveCount(0);
-      }
-      await expect(help.locator('.slip')).toHaveCount(4);
-      // Four lanes and six marks, none of them blank.
-      const drawn = await help.locator('canvas').evaluateAll((swatches) =>
-        swatches.map((swatch) => {
-          const { width, height } = swatch as HTMLCanvasElement;
-          const context = new OffscreenCanvas(width, height).getContext('2d');
-          context?.drawImage(swatch as HTMLCanvasElement, 0, 0);
-          return context?.getImageData(0, 0, width, height).data.some((value) => value > 0);
-        }),
-      );
-      expect(drawn).toEqual(Array.from({ length: 10 }, () => true));
-    });
+  test('finds every shape in the help: each kind of message, role, cell, ballot, lane and mark', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    await page.keyboard.press('?');
+    const { help } = app;
+    for (const kind of [
+      words.guide.legend.messages.vote,
+      words.guide.legend.messages.denied,
+      words.guide.legend.messages.heartbeat,
+      words.guide.legend.messages.entry,
+      words.guide.legend.messages.stored,
+      words.guide.legend.messages.lost,
+      words.guide.legend.messages.cut,
+    ]) {
+      await expect(
+        help.getByRole('listitem').filter({ hasText: new RegExp(`${kind}$`) }),
+      ).not.toHaveCount(0);
+    }
+    for (const role of ['leader', 'candidate', 'follower', 'down']) {
+      await expect(help.locator(`.node.${role}`)).not.toHaveCount(0);
+    }
+    for (const cell of ['committed', 'stored', 'kept']) {
+      await expect(help.locator(`.cell.${cell}`)).not.toHaveCount(0);
+    }
+    await expect(help.locator('.slip')).toHaveCount(4);
+    // Four lanes and six marks, none of them blank.
+    const drawn = await help.locator('canvas').evaluateAll((swatches) =>
+      swatches.map((swatch) => {
+        const { width, height } = swatch as HTMLCanvasElement;
+        const context = new OffscreenCanvas(width, height).getContext('2d');
+        context?.drawImage(swatch as HTMLCanvasElement, 0, 0);
+        return context?.getImageData(0, 0, width, height).data.some((value) => value > 0);
+      }),
+    );
+    expect(drawn).toEqual(Array.from({ length: 10 }, () => true));
+  });
+
+  test('is not greeted if the address says how the run opens', async ({ app }) => {
+    await app.openPaused();
+    await expect(app.headline).toHaveText(START);
   });
 
   test('can press a control before the scripts have loaded', async ({ app, page }) => {
@@ -207,10 +220,6 @@ test.describe('The invitation', () => {
 
   test('appears on the first visit, and never again once declined', async ({ app, page }) => {
     await app.openPaused();
-
-    await test.step('There is no greeting if the address says how the run opens', async () => {
-      await expect(app.headline).toHaveText(START);
-    });
 
     const invitation = page.getByRole('region', { name: words.guide.invitation.label });
     await expect(invitation).toBeVisible();

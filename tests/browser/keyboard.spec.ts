@@ -5,95 +5,96 @@ import { named } from './support/names.js';
 import { expect, test } from './support/test.js';
 
 test.describe('Keyboard', () => {
-  test('The help lists the keys, and they control the run, messages and nodes', async ({
+  test('The help lists every key', async ({ app, page }) => {
+    await app.openPaused();
+    await page.keyboard.press('?');
+    await expect(app.help).toBeVisible();
+    const { keyList } = words.guide.help;
+    expect(keyList.length).toBeGreaterThan(25);
+    const meanings = app.help.locator('.keys').getByRole('definition');
+    await expect(meanings).toHaveText(keyList.map(([, meaning]) => meaning));
+    await expect(meanings.locator('xpath=preceding-sibling::dt')).toHaveText(
+      keyList.map(([keys]) => keys.replaceAll(' ', '')),
+    );
+    expect(new Set(keyList.map(([, meaning]) => meaning)).size).toBe(keyList.length);
+    await page.keyboard.press('Escape');
+    await expect(app.help).toHaveCount(0);
+  });
+
+  test('Space plays and pauses, + and - change the speed, → steps, and Shift+N starts a new run', async ({
     app,
     page,
   }) => {
     await app.openPaused();
+    await page.keyboard.press(' ');
+    await expect(app.pauseButton).toBeVisible();
+    await page.keyboard.press(' ');
+    await expect(app.playButton).toBeVisible();
+    await page.keyboard.press('-');
+    await expect(app.speed).toContainText('1/100×');
+    await page.keyboard.press('+');
+    await expect(app.speed).toContainText('1/50×');
+    await page.keyboard.press('ArrowRight');
+    await expect(app.headline).toHaveText(caption('starts-election'));
+    await app.chooseSeed(4711);
+    await page.keyboard.press('Shift+N');
+    expect(await app.seed()).toBe(4711);
+    await expect(app.headline).toHaveText(situation('three-nodes'));
+  });
 
-    await test.step('The help lists every key, and the keys for the run do what it says', async () => {
-      await page.keyboard.press('?');
-      await expect(app.help).toBeVisible();
-      const { keyList } = words.guide.help;
-      expect(keyList.length).toBeGreaterThan(25);
-      const meanings = app.help.locator('.keys').getByRole('definition');
-      await expect(meanings).toHaveText(keyList.map(([, meaning]) => meaning));
-      await expect(meanings.locator('xpath=preceding-sibling::dt')).toHaveText(
-        keyList.map(([keys]) => keys.replaceAll(' ', '')),
-      );
-      expect(new Set(keyList.map(([, meaning]) => meaning)).size).toBe(keyList.length);
-      await page.keyboard.press('Escape');
-      await expect(app.help).toHaveCount(0);
-      await forgetFocus(page);
+  test('D drops, L delays and S duplicates the selected message', async ({ app, page }) => {
+    await app.openQuietRun(7);
+    await app.stepUntil('headline', caption('starts-election'));
+    await expect(app.inFlight()).toHaveCount(2);
+    await app.messages().first().focus();
+    await page.keyboard.press('Enter');
+    await expect(app.panel).toContainText('POST /request_vote');
+    await page.keyboard.press('Tab');
 
-      await page.keyboard.press(' ');
-      await expect(app.pauseButton).toBeVisible();
-      await page.keyboard.press(' ');
-      await expect(app.playButton).toBeVisible();
-      await page.keyboard.press('-');
-      await expect(app.speed).toContainText('1/100×');
-      await page.keyboard.press('+');
-      await expect(app.speed).toContainText('1/50×');
-      await page.keyboard.press('ArrowRight');
-      await expect(app.headline).toHaveText(caption('starts-election'));
-      await app.chooseSeed(4711);
-      await page.keyboard.press('Shift+N');
-      expect(await app.seed()).toBe(4711);
-      await expect(app.headline).toHaveText(situation('three-nodes'));
-    });
+    await page.keyboard.press('s');
+    await expect(app.headline).toHaveText(caption('you-duplicated'));
+    await expect(app.inFlight()).toHaveCount(3);
+    await page.keyboard.press('l');
+    await expect(app.headline).toHaveText(caption('you-delayed', { ms: 50 }));
+    await page.keyboard.press('d');
+    await expect(app.headline).toHaveText(caption('you-dropped'));
+    await expect(
+      app.inFlight().filter({ hasText: like(words.verbs.inWordsLost(ANY, ANY, ANY)) }),
+    ).toHaveCount(1);
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.message.selected')).toHaveCount(0);
+  });
 
-    await test.step('D drops, L delays and S duplicates the selected message', async () => {
-      await app.newRun(7);
-      await app.stepUntil('headline', caption('starts-election'));
-      await expect(app.inFlight()).toHaveCount(2);
-      await app.messages().first().focus();
-      await page.keyboard.press('Enter');
-      await expect(app.panel).toContainText('POST /request_vote');
-      await page.keyboard.press('Tab');
+  test('1 to 9 select a node, T times out, R sends a request, K kills, U restarts, Escape deselects', async ({
+    app,
+    page,
+  }) => {
+    await app.openQuietRun(7);
+    expect(await app.time()).toBe(0);
+    // Without a leader, there is no receiver. The field shows the error.
+    await page.keyboard.press('r');
+    await expect(page.getByRole('alert')).toHaveText(caption('wait-or-choose'));
+    await expect(app.clients).toHaveCount(0);
 
-      await page.keyboard.press('s');
-      await expect(app.headline).toHaveText(caption('you-duplicated'));
-      await expect(app.inFlight()).toHaveCount(3);
-      await page.keyboard.press('l');
-      await expect(app.headline).toHaveText(caption('you-delayed', { ms: 50 }));
-      await page.keyboard.press('d');
-      await expect(app.headline).toHaveText(caption('you-dropped'));
-      await expect(
-        app.inFlight().filter({ hasText: like(words.verbs.inWordsLost(ANY, ANY, ANY)) }),
-      ).toHaveCount(1);
-      await page.keyboard.press('Escape');
-      await expect(page.locator('.message.selected')).toHaveCount(0);
-    });
-
-    await test.step('1 to 9 select a node, T times out, R sends a request, K kills, U restarts, Escape deselects', async () => {
-      await app.newRun(7);
-      expect(await app.time()).toBe(0);
-      await forgetFocus(page);
-      // Without a leader, there is no receiver. The field shows the error.
-      await page.keyboard.press('r');
-      await expect(page.getByRole('alert')).toHaveText(caption('wait-or-choose'));
-      await expect(app.clients).toHaveCount(0);
-
-      await page.keyboard.press('2');
-      await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
-      await page.keyboard.press('t');
-      await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'candidate', 1));
-      await app.stepUntil('headline', caption('wins', { node: 'S2', term: 1 }));
-      await page.keyboard.press('r');
-      await expect(app.headline).toHaveText(
-        caption('stores-command', { node: 'S2', command: 'x=5', index: 1 }),
-      );
-      await page.keyboard.press('K');
-      await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'down', 1));
-      await page.keyboard.press('u');
-      await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'follower', 1));
-      // Without a selection, nothing is killed. A missing node cannot be selected.
-      await page.keyboard.press('Escape');
-      await expect(page.locator('[data-node][aria-pressed="true"]')).toHaveCount(0);
-      await page.keyboard.press('9');
-      await page.keyboard.press('k');
-      await expect(app.nodes().and(page.getByLabel(words.page.roles.down))).toHaveCount(0);
-    });
+    await page.keyboard.press('2');
+    await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
+    await page.keyboard.press('t');
+    await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'candidate', 1));
+    await app.stepUntil('headline', caption('wins', { node: 'S2', term: 1 }));
+    await page.keyboard.press('r');
+    await expect(app.headline).toHaveText(
+      caption('stores-command', { node: 'S2', command: 'x=5', index: 1 }),
+    );
+    await page.keyboard.press('K');
+    await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'down', 1));
+    await page.keyboard.press('u');
+    await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'follower', 1));
+    // Without a selection, nothing is killed. A missing node cannot be selected.
+    await page.keyboard.press('Escape');
+    await expect(page.locator('[data-node][aria-pressed="true"]')).toHaveCount(0);
+    await page.keyboard.press('9');
+    await page.keyboard.press('k');
+    await expect(app.nodes().and(page.getByLabel(words.page.roles.down))).toHaveCount(0);
   });
 
   test('I opens and closes the panel; an open panel is still open after a reload', async ({
@@ -113,76 +114,81 @@ test.describe('Keyboard', () => {
     await expect(app.panel).toHaveCount(0);
   });
 
-  test('Tab reaches controls, nodes and messages, and Enter presses them', async ({
+  test('The first Tab stop skips to the controls, and without it Play is at most 24 stops away', async ({
     app,
     page,
   }) => {
     await app.openPaused();
-
-    await test.step('The first Tab stop skips to the controls; without it, Play is at most 24 stops away', async () => {
-      // A newcomer's page has the most elements.
-      await expect(page.getByRole('region', { name: words.guide.invitation.label })).toBeVisible();
-      const stops: string[] = [];
-      while (stops.at(-1) !== 'Play' && stops.length < 30) {
-        await page.keyboard.press('Tab');
-        stops.push(await page.locator(':focus').evaluate((at) => at.ariaLabel ?? at.textContent));
-      }
-      expect(stops[0]).toBe(words.page.top.skip);
-      expect(stops.length, stops.join(' | ')).toBeLessThanOrEqual(24);
-      await forgetFocus(page);
-      await page.getByRole('button', { name: words.page.top.skip }).press('Enter');
-      await expect(
-        page.getByRole('button', { name: words.page.transport.play, exact: true }),
-      ).toBeFocused();
-    });
-
-    await test.step('Tab goes through controls, nodes and messages, and the focus is always visible', async () => {
-      await app.stepUntil('headline', caption('starts-election'));
-      // Start again from the first stop.
-      await page.getByRole('button', { name: words.page.top.skip }).focus();
-      const visited: string[] = [];
-      for (let stop = 0; stop < 80; stop++) {
-        const focus = await focused(page);
-        if (focus === null || visited.includes(focus.key)) break;
-        visited.push(focus.key);
-        expect(focus.seen, `the focus on ${focus.key}`).toBe(true);
-        await page.keyboard.press('Tab');
-      }
-      const order = visited.map((key) => key.replace(/^\d+\s+/, ''));
-      for (const name of [
-        like(words.page.top.nodes(3)),
-        like(words.page.share.title),
-        like(words.page.top.details),
-        like(words.page.top.menu),
-        like(words.page.client.command),
-        /^S1, /,
-        /^S\d → S\d: POST \/request_vote/,
-        like(words.page.acts.more),
-        like(words.page.transport.play),
-        like(words.page.transport.step),
-      ]) {
-        expect(
-          order.some((visit) => name.test(visit)),
-          `${name} by Tab: ${order.join(' | ')}`,
-        ).toBe(true);
-      }
-    });
-
-    await test.step('Enter and the space bar press a focused node or message', async () => {
-      await app.node('S2').focus();
-      await page.keyboard.press('Enter');
-      await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
-      await app.messages().first().focus();
-      await page.keyboard.press('Enter');
-      await expect(app.panel).toContainText('POST /request_vote');
-      await app.node('S3').focus();
-      await page.keyboard.press(' ');
-      await expect(app.node('S3')).toHaveAttribute('aria-pressed', 'true');
-      await expect(app.playButton).toBeVisible();
-    });
+    // A newcomer's page has the most elements.
+    await expect(page.getByRole('region', { name: words.guide.invitation.label })).toBeVisible();
+    const stops: string[] = [];
+    while (stops.at(-1) !== 'Play' && stops.length < 30) {
+      await page.keyboard.press('Tab');
+      stops.push(await page.locator(':focus').evaluate((at) => at.ariaLabel ?? at.textContent));
+    }
+    expect(stops[0]).toBe(words.page.top.skip);
+    expect(stops.length, stops.join(' | ')).toBeLessThanOrEqual(24);
+    await forgetFocus(page);
+    await page.getByRole('button', { name: words.page.top.skip }).press('Enter');
+    await expect(
+      page.getByRole('button', { name: words.page.transport.play, exact: true }),
+    ).toBeFocused();
   });
 
-  test('Single characters can be turned off in the help; the other keys stay', async ({
+  test('Tab goes through controls, nodes and messages, and the focus is always visible', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    await page.keyboard.press('Tab');
+    await app.stepUntil('headline', caption('starts-election'));
+    // Start again from the first stop.
+    await page.getByRole('button', { name: words.page.top.skip }).focus();
+    const visited: string[] = [];
+    for (let stop = 0; stop < 80; stop++) {
+      const focus = await focused(page);
+      if (focus === null || visited.includes(focus.key)) break;
+      visited.push(focus.key);
+      expect(focus.seen, `the focus on ${focus.key}`).toBe(true);
+      await page.keyboard.press('Tab');
+    }
+    const order = visited.map((key) => key.replace(/^\d+\s+/, ''));
+    for (const name of [
+      like(words.page.top.nodes(3)),
+      like(words.page.share.title),
+      like(words.page.top.details),
+      like(words.page.top.menu),
+      like(words.page.client.command),
+      /^S1, /,
+      /^S\d → S\d: POST \/request_vote/,
+      like(words.page.acts.more),
+      like(words.page.transport.play),
+      like(words.page.transport.step),
+    ]) {
+      expect(
+        order.some((visit) => name.test(visit)),
+        `${name} by Tab: ${order.join(' | ')}`,
+      ).toBe(true);
+    }
+  });
+
+  test('Enter and the space bar press a focused node or message', async ({ app, page }) => {
+    await app.openPaused();
+    await app.stepUntil('headline', caption('starts-election'));
+    await page.keyboard.press('Tab');
+    await app.node('S2').focus();
+    await page.keyboard.press('Enter');
+    await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
+    await app.messages().first().focus();
+    await page.keyboard.press('Enter');
+    await expect(app.panel).toContainText('POST /request_vote');
+    await app.node('S3').focus();
+    await page.keyboard.press(' ');
+    await expect(app.node('S3')).toHaveAttribute('aria-pressed', 'true');
+    await expect(app.playButton).toBeVisible();
+  });
+
+  test('Single-character shortcuts can be switched off in the help, and the other keys still work', async ({
     app,
     page,
   }) => {
@@ -213,93 +219,97 @@ test.describe('Keyboard', () => {
     await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
   });
 
-  test('Typing and focus in the action bar', async ({ app, page }) => {
+  test('Typing a command never triggers a shortcut', async ({ app, page }) => {
     await app.openQuietRun(7);
     await app.stepUntilLeader();
-
-    await test.step('Typing a command never triggers a shortcut', async () => {
-      const before = await app.headline.innerText();
-      const time = await app.time();
-      await app.command.fill('');
-      await app.command.pressSequentially('knt rub 123 +-=? dli');
-      await page.keyboard.press('ArrowLeft');
-      await page.keyboard.press('ArrowRight');
-      await expect(app.command).toHaveValue('knt rub 123 +-=? dli');
-      await expect(app.headline).toHaveText(before);
-      await expect(app.speed).toContainText('1/50×');
-      expect(await app.seed()).toBe(7);
-      await expect(app.help).toHaveCount(0);
-      await expect(app.playButton).toBeVisible();
-      expect(await app.time()).toBe(time);
-    });
-
-    await test.step('The focus stays near a control that disappears, and does not return to one the user left', async () => {
-      await app.command.blur();
-      await page.keyboard.press('Tab');
-      await page.keyboard.press('1');
-      await app.acts.getByRole('button', { name: words.page.acts.names.crash }).focus();
-      await page.keyboard.press('Enter');
-      await expect(app.acts.locator(':focus')).toHaveCount(1);
-
-      await app.playButton.focus();
-      await app.playButton.blur();
-      await page.evaluate('raftarium.advance(400)');
-      await expect(page.locator(':focus')).toHaveCount(0);
-    });
+    const before = await app.headline.innerText();
+    const time = await app.time();
+    await app.command.fill('');
+    await app.command.pressSequentially('knt rub 123 +-=? dli');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ArrowRight');
+    await expect(app.command).toHaveValue('knt rub 123 +-=? dli');
+    await expect(app.headline).toHaveText(before);
+    await expect(app.speed).toContainText('1/50×');
+    expect(await app.seed()).toBe(7);
+    await expect(app.help).toHaveCount(0);
+    await expect(app.playButton).toBeVisible();
+    expect(await app.time()).toBe(time);
   });
 
-  test('Dialogs and sheets take the focus and give it back', async ({ app, page }) => {
+  test('The focus stays near a control that disappears, and does not return to one that the user left', async ({
+    app,
+    page,
+  }) => {
+    await app.openQuietRun(7);
+    await app.stepUntilLeader();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('1');
+    await app.acts.getByRole('button', { name: words.page.acts.names.crash }).focus();
+    await page.keyboard.press('Enter');
+    await expect(app.acts.locator(':focus')).toHaveCount(1);
+
+    await app.playButton.focus();
+    await app.playButton.blur();
+    await page.evaluate('raftarium.advance(400)');
+    await expect(page.locator(':focus')).toHaveCount(0);
+  });
+
+  test('A dialog captures the keyboard, and Escape closes it and gives the focus back', async ({
+    app,
+    page,
+  }) => {
     await app.openPaused();
+    await page.getByRole('button', { name: words.page.top.menu }).press('Enter');
+    const help = app.sheet().getByRole('button', { name: words.page.top.help });
+    await help.focus();
+    await page.keyboard.press('Enter');
+    await expect(app.help).toBeVisible();
+    expect(await app.help.evaluate((dialog) => dialog.contains(document.activeElement))).toBe(true);
+    for (const key of ['ArrowRight', 'k', 'n']) await page.keyboard.press(key);
+    await page.keyboard.press('Escape');
+    await expect(app.help).toHaveCount(0);
+    expect(await app.seed()).toBe(1);
+    await expect(app.headline).toHaveText(situation('three-nodes'));
+    // If nothing had the focus before, nothing has it afterwards.
+    await forgetFocus(page);
+    await page.keyboard.press('?');
+    await expect(app.help).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(app.help).toHaveCount(0);
+    await app.drawn();
+    await expect(page.getByRole('button', { name: words.page.top.skip })).not.toBeFocused();
+  });
 
-    await test.step('A dialog captures the keyboard; Escape closes it and gives the focus back', async () => {
-      await page.getByRole('button', { name: words.page.top.menu }).press('Enter');
-      const help = app.sheet().getByRole('button', { name: words.page.top.help });
-      await help.focus();
-      await page.keyboard.press('Enter');
-      await expect(app.help).toBeVisible();
-      expect(await app.help.evaluate((dialog) => dialog.contains(document.activeElement))).toBe(
-        true,
-      );
-      for (const key of ['ArrowRight', 'k', 'n']) await page.keyboard.press(key);
-      await page.keyboard.press('Escape');
-      await expect(app.help).toHaveCount(0);
-      expect(await app.seed()).toBe(1);
-      await expect(app.headline).toHaveText(situation('three-nodes'));
-      // If nothing had the focus before, nothing has it afterwards.
-      await forgetFocus(page);
-      await page.keyboard.press('?');
-      await expect(app.help).toBeVisible();
-      await page.keyboard.press('Escape');
-      await expect(app.help).toHaveCount(0);
-      await app.drawn();
-      await expect(page.getByRole('button', { name: words.page.top.skip })).not.toBeFocused();
-    });
+  test('Escape closes a sheet wherever the focus is, and gives the focus back', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    const run = page.getByRole('button', { name: words.page.top.nodes(3) });
+    await run.focus();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Shift+Tab');
+    await page.keyboard.press('Enter');
+    const sheet = app.sheet();
+    await sheet.getByRole('button', { name: words.page.top.newRun }).focus();
+    await page.keyboard.press('Escape');
+    await expect(sheet).toBeHidden();
+    await expect(run).toBeFocused();
+  });
 
-    await test.step('Escape closes a sheet wherever the focus is, and gives the focus back', async () => {
-      const run = page.getByRole('button', { name: words.page.top.nodes(3) });
-      await run.focus();
-      await page.keyboard.press('Tab');
-      await page.keyboard.press('Shift+Tab');
-      await page.keyboard.press('Enter');
-      const sheet = app.sheet();
-      await sheet.getByRole('button', { name: words.page.top.newRun }).focus();
-      await page.keyboard.press('Escape');
-      await expect(sheet).toBeHidden();
-      await expect(run).toBeFocused();
-    });
-
-    await test.step('Entering a number keeps the focus in the fields', async () => {
-      await (await app.openRun()).getByText(words.page.settings.network, { exact: true }).click();
-      const from = page.getByRole('spinbutton', { name: words.settings.latencyMin });
-      await from.fill('12');
-      await from.press('Enter');
-      await expect(from).toBeFocused();
-      // The other end of the range must move too.
-      await from.fill('60');
-      await from.press('Tab');
-      await expect(page.getByRole('spinbutton', { name: 'to', exact: true })).toHaveValue('60');
-      await expect(page.getByRole('spinbutton', { name: 'to', exact: true })).toBeFocused();
-    });
+  test('Entering a number in the settings keeps the focus in the fields', async ({ app, page }) => {
+    await app.openPaused();
+    await (await app.openRun()).getByText(words.page.settings.network, { exact: true }).click();
+    const from = page.getByRole('spinbutton', { name: words.settings.latencyMin });
+    await from.fill('12');
+    await from.press('Enter');
+    await expect(from).toBeFocused();
+    // The other end of the range must move too.
+    await from.fill('60');
+    await from.press('Tab');
+    await expect(page.getByRole('spinbutton', { name: 'to', exact: true })).toHaveValue('60');
+    await expect(page.getByRole('spinbutton', { name: 'to', exact: true })).toBeFocused();
   });
 });
 

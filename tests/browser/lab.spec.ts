@@ -13,7 +13,7 @@ import { expect, test } from './support/test.js';
 const lab = (page: Page) => page.getByRole('dialog', { name: words.page.top.lab });
 const card = (page: Page, mistake: string) => lab(page).getByRole('region', { name: mistake });
 const proof = (page: Page) => page.getByRole('region', { name: words.proof.title });
-/** The name of a mistake in the list. */
+/** The name of a bug in the list. */
 const nameOf = (mistake: MistakeName) => asHeading(words.page.mistakes[mistake]);
 /** The name of the active bug, in red. */
 const mark = (page: Page) => page.locator('.mistake-mark');
@@ -34,83 +34,98 @@ async function show(app: Raftarium, mistake: string): Promise<void> {
   await expect(app.sentence).toContainText(words.page.safety.violatedAt(''));
 }
 
-test('The lab lists the bugs, measures them, and puts them into a run', async ({ app, page }) => {
+test('The lab opens with M or from the menu, lists every bug under its heading, and closes with Escape', async ({
+  app,
+  page,
+}) => {
   await app.openPaused();
-
-  await test.step('M opens the lab, with every bug under its heading; Escape closes it', async () => {
-    await page.keyboard.press('m');
-    const list = lab(page).getByRole('navigation', { name: words.lab.list });
-    await expect(list.getByRole('button')).toHaveCount(Object.keys(mistakes).length);
-    const first = list.getByRole('region', { name: words.lab.groups.first });
-    await expect(first.getByRole('button')).toHaveText([
-      nameOf('one-timer'),
-      nameOf('log-from-zero'),
-      nameOf('reply-term-ignored'),
-      nameOf('reply-success-ignored'),
-      nameOf('no-bounds-check'),
-    ]);
-    await page.keyboard.press('Escape');
-    await expect(lab(page)).toHaveCount(0);
-    await page.getByRole('button', { name: words.page.top.menu }).click();
-    await page.getByRole('button', { name: words.page.top.lab }).click();
-    await expect(lab(page)).toBeVisible();
-  });
-
-  await test.step('A liveness bug shows its symptom in figures, measured in the page', async () => {
-    const name = nameOf('heartbeats-do-not-count');
-    await lab(page).getByRole('button', { name, exact: true }).click();
-    const chosen = card(page, name);
-    await expect(chosen).toContainText(words.lab.figures.title);
-    const row = chosen.getByRole('row', { name: words.lab.figures.names.elections });
-    const [wrong, right] = await row.getByRole('cell').allInnerTexts();
-    expect(Number(wrong)).toBeGreaterThan(40);
-    expect(right).toBe('0');
-    await page.keyboard.press('Escape');
-    await expect(lab(page)).toHaveCount(0);
-  });
-
-  await test.step('A bug is put into one node of the user’s run, shown in red at the top, and removed', async () => {
-    await app.newRun(1);
-    const { leader } = await app.stepUntilLeader();
-    const chosen = await choose(page, nameOf('log-from-zero'));
-    await chosen.getByRole('combobox', { name: words.lab.where }).selectOption(leader);
-    await chosen.getByRole('button', { name: words.lab.putOn }).click();
-    await expect(mark(page)).toHaveText(like(nameOf('log-from-zero')));
-    await expect(mark(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
-    await app.openTab('events');
-    await expect(app.feed).toContainText(caption('mistake-in', { node: leader }));
-
-    // Confirmations are one too low, so the entry is stored everywhere but never committed.
-    await app.sendCommand('SET x = 5');
-    await app.advance(400);
-    await expect(app.entries('S1')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
-    await expect(app.entries('S2')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
-
-    await page.keyboard.press('m');
-    await expect(lab(page)).toContainText(words.lab.on(leader));
-    await lab(page).getByRole('button', { name: words.lab.takeOut }).click();
-    await expect(mark(page)).toHaveCount(0);
-    await app.advance(400);
-    await expect(app.entries(leader)).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'committed')));
-  });
-
-  await test.step('A node whose code throws goes down with its error, and the others keep running', async () => {
-    const chosen = await choose(page, nameOf('no-bounds-check'));
-    await chosen.getByRole('button', { name: words.lab.showIt }).click();
-    await app.pauseButton.click();
-    await page.evaluate('raftarium.seek(0)');
-    await app.advance(400);
-    await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
-    await app.openTab('events');
-    await expect(app.feed).toContainText(caption('panicked', { node: 'S3' }));
-    await app.select('S3');
-    await expect(app.panel).toContainText(words.inspector.panic);
-    await expect(app.panel).toContainText('no position 1 in a sequence of 0');
-    await expect(app.node('S1')).toHaveAccessibleName(like(named('S1', 'leader')));
-  });
+  await page.keyboard.press('m');
+  const list = lab(page).getByRole('navigation', { name: words.lab.list });
+  await expect(list.getByRole('button')).toHaveCount(Object.keys(mistakes).length);
+  const first = list.getByRole('region', { name: words.lab.groups.first });
+  await expect(first.getByRole('button')).toHaveText([
+    nameOf('one-timer'),
+    nameOf('log-from-zero'),
+    nameOf('reply-term-ignored'),
+    nameOf('reply-success-ignored'),
+    nameOf('no-bounds-check'),
+  ]);
+  await page.keyboard.press('Escape');
+  await expect(lab(page)).toHaveCount(0);
+  await page.getByRole('button', { name: words.page.top.menu }).click();
+  await page.getByRole('button', { name: words.page.top.lab }).click();
+  await expect(lab(page)).toBeVisible();
 });
 
-test('A violation is proved, and the run is repeated without the bug', async ({ app, page }) => {
+test('The card of a liveness bug shows measurements with and without the bug', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await page.keyboard.press('m');
+  const name = nameOf('heartbeats-do-not-count');
+  await lab(page).getByRole('button', { name, exact: true }).click();
+  const chosen = card(page, name);
+  await expect(chosen).toContainText(words.lab.figures.title);
+  const row = chosen.getByRole('row', { name: words.lab.figures.names.elections });
+  const [wrong, right] = await row.getByRole('cell').allInnerTexts();
+  expect(Number(wrong)).toBeGreaterThan(40);
+  expect(right).toBe('0');
+  await page.keyboard.press('Escape');
+  await expect(lab(page)).toHaveCount(0);
+});
+
+test('A bug can be put into one node of the user’s run, is shown in red at the top, and can be removed', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun();
+  const { leader } = await app.stepUntilLeader();
+  const chosen = await choose(page, nameOf('log-from-zero'));
+  await chosen.getByRole('combobox', { name: words.lab.where }).selectOption(leader);
+  await chosen.getByRole('button', { name: words.lab.putOn }).click();
+  await expect(mark(page)).toHaveText(like(nameOf('log-from-zero')));
+  await expect(mark(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
+  await app.openTab('events');
+  await expect(app.feed).toContainText(caption('mistake-in', { node: leader }));
+
+  // Confirmations are one too low, so the entry is stored everywhere but never committed.
+  await app.sendCommand('SET x = 5');
+  await app.advance(400);
+  await expect(app.entries('S1')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
+  await expect(app.entries('S2')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
+
+  await page.keyboard.press('m');
+  await expect(lab(page)).toContainText(words.lab.on(leader));
+  await lab(page).getByRole('button', { name: words.lab.takeOut }).click();
+  await expect(mark(page)).toHaveCount(0);
+  await app.advance(400);
+  await expect(app.entries(leader)).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'committed')));
+});
+
+test('A node whose code throws goes down with its error, and the others keep running', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  const chosen = await choose(page, nameOf('no-bounds-check'));
+  await chosen.getByRole('button', { name: words.lab.showIt }).click();
+  await app.pauseButton.click();
+  await page.evaluate('raftarium.seek(0)');
+  await app.advance(400);
+  await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
+  await app.openTab('events');
+  await expect(app.feed).toContainText(caption('panicked', { node: 'S3' }));
+  await app.select('S3');
+  await expect(app.panel).toContainText(words.inspector.panic);
+  await expect(app.panel).toContainText('no position 1 in a sequence of 0');
+  await expect(app.node('S1')).toHaveAccessibleName(like(named('S1', 'leader')));
+});
+
+test('A violation shows its proof, and does not recur when the run is repeated without the bug', async ({
+  app,
+  page,
+}) => {
   await app.openPaused();
 
   await test.step('A violation stops the run and shows its proof: evidence, the two majorities, and the lines', async () => {
@@ -213,26 +228,30 @@ test('A violation is proved, and the run is repeated without the bug', async ({ 
   });
 });
 
-test('Figure 8 and nodes without a disk break safety', async ({ app, page }) => {
+test('The bug of Figure 8 violates Leader Completeness, and the log marks the conflicting entries', async ({
+  app,
+  page,
+}) => {
   await app.openPaused();
+  await show(app, nameOf('commits-old-terms'));
+  await expect(app.sentence).toContainText(
+    words.page.safety.violatedAt(words.page.safety.properties['leader-completeness']),
+  );
+  await expect(app.row('S2')).toContainText('t1 ≠ t2');
+  await expect(app.row('S3')).not.toContainText('≠');
+  await app.openTab('causes');
+  await expect(proof(page)).toContainText(/S1.*x=1 t1.*2.*3/);
+  await expect(proof(page)).toContainText(
+    words.proof.why('leader-completeness', { kind: 'old-term', node: 'S1' }, 3).text,
+  );
+});
 
-  await test.step('Two conflicting entries are framed in the log: Figure 8', async () => {
-    await show(app, nameOf('commits-old-terms'));
-    await expect(app.sentence).toContainText(
-      words.page.safety.violatedAt(words.page.safety.properties['leader-completeness']),
-    );
-    await expect(app.row('S2')).toContainText('t1 ≠ t2');
-    await expect(app.row('S3')).not.toContainText('≠');
-    await app.openTab('causes');
-    await expect(proof(page)).toContainText(/S1.*x=1 t1.*2.*3/);
-    await expect(proof(page)).toContainText(
-      words.proof.why('leader-completeness', { kind: 'old-term', node: 'S1' }, 3).text,
-    );
-  });
-
-  await test.step('Nodes that keep nothing on disk are replaced by those of Figure 2, and the run is repeated', async () => {
-    await app.newRun(1);
-    await page.evaluate(`
+test('A violation by memory-only nodes does not recur when the run is repeated with disks', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun();
+  await page.evaluate(`
     raftarium.dispatch({ do: 'cluster', nodes: 3, preset: 'memory-only' });
     raftarium.dispatch({ do: 'configure', settings: { latency: [10, 10] } });
     const acts = [
@@ -248,22 +267,21 @@ test('Figure 8 and nodes without a disk break safety', async ({ app, page }) => 
     }
     raftarium.advance(40);
   `);
-    await expect(app.sentence).toContainText(
-      words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
-    );
-    await app.sentence.getByRole('button', { name: words.proof.mend }).click();
-    await expect(app.sentence).not.toContainText(words.page.safety.violatedAt(''));
-    await app.openTab('causes');
-    const verdict = page.getByRole('status').filter({ hasText: words.proof.mended.title });
-    await expect(verdict).toContainText(
-      caption('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
-    );
-    expect(await page.evaluate('raftarium.world().preset')).toBe('figure-2');
-    await verdict.getByRole('button', { name: words.proof.mended.back }).click();
-    await expect(app.sentence).toContainText(
-      words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
-    );
-  });
+  await expect(app.sentence).toContainText(
+    words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+  );
+  await app.sentence.getByRole('button', { name: words.proof.mend }).click();
+  await expect(app.sentence).not.toContainText(words.page.safety.violatedAt(''));
+  await app.openTab('causes');
+  const verdict = page.getByRole('status').filter({ hasText: words.proof.mended.title });
+  await expect(verdict).toContainText(
+    caption('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
+  );
+  expect(await page.evaluate('raftarium.world().preset')).toBe('figure-2');
+  await verdict.getByRole('button', { name: words.proof.mended.back }).click();
+  await expect(app.sentence).toContainText(
+    words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+  );
 });
 
 const LOOKS = [
@@ -276,10 +294,7 @@ for (const { viewport, locale } of firstOrAll(LOOKS)) {
     const phone = viewport.width < 768;
     test.use({ viewport, locale, contextOptions: { reducedMotion: 'reduce' } });
 
-    test('axe finds nothing wrong in the lab, the proof and the rerun, and nothing is clipped', async ({
-      app,
-      page,
-    }) => {
+    test('the lab, the proof and the rerun pass axe, and fit the window', async ({ app, page }) => {
       await app.open();
       await page.evaluate('raftarium.pause()');
       await page.keyboard.press('m');

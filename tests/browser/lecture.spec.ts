@@ -5,7 +5,7 @@ import { countMeasuring } from './support/measuring.js';
 import { cell } from './support/names.js';
 import { expect, test } from './support/test.js';
 
-test('The keys of a clicker mean forward, back and black, whatever was clicked last', async ({
+test('A clicker’s keys step forward, step back and blank the screen, whichever control was clicked last', async ({
   app,
   page,
 }) => {
@@ -44,7 +44,7 @@ test('The keys of a clicker mean forward, back and black, whatever was clicked l
   }
 });
 
-test('The lecturer’s window has the controls, and the projector only the run', async ({
+test('The presenter’s window has the controls, and the projector shows only the run', async ({
   app,
   page,
 }) => {
@@ -85,7 +85,10 @@ test('The lecturer’s window has the controls, and the projector only the run',
   await expect(page.getByRole('button', forward)).toBeVisible();
 });
 
-test('A detour from a lesson waits, has captions, and outlasts a reload', async ({ app, page }) => {
+test('In class, a detour from a lesson stays paused, shows its headline, and survives a reload', async ({
+  app,
+  page,
+}) => {
   await app.open('/#class=lesson/five-logs');
   const card = page.locator('.lesson-card');
   const question = await card.locator('.ask').innerText();
@@ -104,9 +107,7 @@ test('A detour from a lesson waits, has captions, and outlasts a reload', async 
 /** The headline about an entry of x = 1. */
 const said = (text: string) => inWords(enUncommitted, say(text, { command: 'x=1' }));
 
-test('A press on an entry that is only stored says why it is not committed now', async ({
-  app,
-}) => {
+test('Clicking an uncommitted entry says why it is not committed yet', async ({ app }) => {
   await app.open('/scenario/unanswered/?present=yes&play=no');
   const entry = app.entry('S2', cell(1, 'SET x = 1', 1, 'stored'));
   for (const [time, text] of [

@@ -2,98 +2,99 @@ import type { Locator, Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expect, test } from './support/test.js';
 
-test.describe('The explanation of a name', () => {
-  // The first use fetches the explanations, so pointer, focus and tap each begin a visit.
-  test('appears under the pointer', async ({ app, page }) => {
+test.describe('The tooltip of a Raft term', () => {
+  test('stays while the pointer is on the term or the tooltip, and closes with Escape', async ({
+    app,
+    page,
+  }) => {
     await app.openPaused();
-
-    await test.step('it stays while the pointer is on the name or the explanation, and Escape hides it', async () => {
-      await app.openTab('node');
-      const name = field(app.panel, 'votedFor');
-      await name.hover();
-      const meaning = page.getByRole('tooltip');
-      await expect(meaning).toHaveText(/Figure 2, §5\.2$/);
-      await expect(meaning).toBeInViewport({ ratio: 1 });
-      await meaning.hover();
-      await expect(meaning).toBeVisible();
-      await app.headline.hover();
-      await expect(meaning).toHaveCount(0);
-      await name.hover();
-      await expect(meaning).toBeVisible();
-      await page.keyboard.press('Escape');
-      await expect(meaning).toHaveCount(0);
-    });
-
-    await test.step('every field of a message’s JSON has one', async () => {
-      await app.step();
-      await app.messages().first().focus();
-      await page.keyboard.press('Enter');
-      for (const name of ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm']) {
-        // An explanation stays while the pointer is on it, and can cover the next name.
-        await app.headline.hover();
-        await expect(page.getByRole('tooltip')).toHaveCount(0);
-        await field(app.panel, `"${name}"`).hover();
-        await expect(page.getByRole('tooltip')).toHaveText(/Figure 2, §5/);
-      }
-    });
-
-    await test.step('it is fully visible wherever the name is', async () => {
-      await page.keyboard.press('Escape');
-      await app.headline.hover();
-      await expect(page.getByRole('tooltip')).toHaveCount(0);
-      await app.advance(900);
-      await app.openTab('node');
-      for (const [place, name] of [
-        [app.log, new RegExp(`^${words.page.log.committed}`)],
-        [app.panel, 'currentTerm'],
-      ] as const) {
-        await field(place, name).hover();
-        const meaning = page.getByRole('tooltip');
-        await expect(meaning).toBeInViewport({ ratio: 1 });
-        await app.headline.hover();
-        await expect(meaning).toHaveCount(0);
-      }
-    });
+    await app.openTab('node');
+    const name = field(app.panel, 'votedFor');
+    await name.hover();
+    const meaning = page.getByRole('tooltip');
+    await expect(meaning).toHaveText(/Figure 2, §5\.2$/);
+    await expect(meaning).toBeInViewport({ ratio: 1 });
+    await meaning.hover();
+    await expect(meaning).toBeVisible();
+    await app.headline.hover();
+    await expect(meaning).toHaveCount(0);
+    await name.hover();
+    await expect(meaning).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(meaning).toHaveCount(0);
   });
 
-  test('appears on focus, in the help and in Chinese', async ({ app, page }) => {
+  test('exists for every field of a message’s JSON', async ({ app, page }) => {
     await app.openPaused();
-
-    await test.step('it is the description of the focused control', async () => {
-      await app.openTab('node');
-      for (const [place, name, says] of [
-        [app.panel, 'currentTerm', /Figure 2, §5\.1$/],
-        [app.panel, 'nextIndex[]', /Figure 2, §5\.3$/],
-        [app.panel, words.inspector.election, /§5\.2$/],
-        [app.panel, words.inspector.heartbeat, /§5\.2$/],
-        [app.panel, words.inspector.machine, /§2$/],
-      ] as const) {
-        const control = field(place, name);
-        await app.stepButton.focus();
-        await focusByKey(control);
-        await expect(control).toHaveAccessibleDescription(says);
-      }
-      await app.openRun();
-      await focusByKey(app.sheet().getByRole('button', { pressed: true }));
-      await expect(page.getByRole('tooltip')).toContainText('currentTerm');
-      await page.keyboard.press('Escape');
+    await app.step();
+    await app.messages().first().focus();
+    await page.keyboard.press('Enter');
+    for (const name of ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm']) {
+      // An explanation stays while the pointer is on it, and can cover the next name.
+      await app.headline.hover();
       await expect(page.getByRole('tooltip')).toHaveCount(0);
-    });
+      await field(app.panel, `"${name}"`).hover();
+      await expect(page.getByRole('tooltip')).toHaveText(/Figure 2, §5/);
+    }
+    await page.keyboard.press('Escape');
+    await app.headline.hover();
+    await expect(page.getByRole('tooltip')).toHaveCount(0);
+  });
 
-    await test.step('in the help, it appears above the dialog', async () => {
-      await page.keyboard.press('?');
-      await field(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
-      await expect(page.getByRole('tooltip')).toBeVisible();
-      await expect(app.help.getByRole('tooltip')).toHaveCount(1);
-    });
+  test('is fully visible in the log and in the panel', async ({ app, page }) => {
+    await app.openPaused();
+    await app.advance(900);
+    await app.openTab('node');
+    for (const [place, name] of [
+      [app.log, new RegExp(`^${words.page.log.committed}`)],
+      [app.panel, 'currentTerm'],
+    ] as const) {
+      await field(place, name).hover();
+      const meaning = page.getByRole('tooltip');
+      await expect(meaning).toBeInViewport({ ratio: 1 });
+      await app.headline.hover();
+      await expect(meaning).toHaveCount(0);
+    }
+  });
 
-    await test.step('it is in Chinese on a Chinese page', async () => {
-      await page.keyboard.press('Escape');
-      await expect(app.help).toBeHidden();
-      await app.speak('中文');
-      await page.getByRole('button', { name: 'votedFor' }).hover();
-      await expect(page.getByRole('tooltip')).toHaveText(/图 2，§5\.2$/);
-    });
+  test('is the accessible description of the focused control', async ({ app, page }) => {
+    await app.openPaused();
+    await app.openTab('node');
+    for (const [place, name, says] of [
+      [app.panel, 'currentTerm', /Figure 2, §5\.1$/],
+      [app.panel, 'nextIndex[]', /Figure 2, §5\.3$/],
+      [app.panel, words.inspector.election, /§5\.2$/],
+      [app.panel, words.inspector.heartbeat, /§5\.2$/],
+      [app.panel, words.inspector.machine, /§2$/],
+    ] as const) {
+      const control = field(place, name);
+      await app.stepButton.focus();
+      await focusByKey(control);
+      await expect(control).toHaveAccessibleDescription(says);
+    }
+    await app.openRun();
+    await focusByKey(app.sheet().getByRole('button', { pressed: true }));
+    await expect(page.getByRole('tooltip')).toContainText('currentTerm');
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('tooltip')).toHaveCount(0);
+  });
+
+  test('appears above the help dialog', async ({ app, page }) => {
+    await app.openPaused();
+    await page.keyboard.press('?');
+    await field(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
+    await expect(page.getByRole('tooltip')).toBeVisible();
+    await expect(app.help.getByRole('tooltip')).toHaveCount(1);
+    await page.keyboard.press('Escape');
+    await expect(app.help).toBeHidden();
+  });
+
+  test('is in Chinese on a Chinese page', async ({ app, page }) => {
+    await app.openPaused();
+    await app.openTab('node');
+    await app.speak('中文');
+    await page.getByRole('button', { name: 'votedFor' }).hover();
+    await expect(page.getByRole('tooltip')).toHaveText(/图 2，§5\.2$/);
   });
 
   test.describe('On a phone', () => {

@@ -5,7 +5,7 @@ import { expect, test } from './support/test.js';
 
 test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } });
 
-test('After one visit everything is there without a network: scenarios by their addresses, the lab, the other language', async ({
+test('After one visit, scenario addresses, the lab and the other language work offline', async ({
   app,
   page,
 }) => {
@@ -24,7 +24,7 @@ test('After one visit everything is there without a network: scenarios by their 
   await page.context().setOffline(false);
 });
 
-test('One file is the whole page, from wherever it lies', async ({ app, page }) => {
+test('The single-file build works from a file: address', async ({ app, page }) => {
   await page.goto(pathToFileURL('dist/raftarium.html').href);
   await app.openScenario(words.scenarios.stories['figure-7'].title);
   await expect(app.nodes()).toHaveCount(7);
@@ -32,7 +32,7 @@ test('One file is the whole page, from wherever it lies', async ({ app, page }) 
   await expect(app.nodes()).toHaveCount(7);
 });
 
-test('After a new release the new page opens without a network, though the browser has kept the old one', async ({
+test('After a new release, the new page opens offline although the browser has cached the old one', async ({
   page,
   context,
 }) => {

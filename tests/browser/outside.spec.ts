@@ -8,14 +8,14 @@ const test = base.extend<{ quietConsole: void }>({
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.message));
     await provide();
-    expect(errors, 'errors that nobody has caught').toEqual([]);
+    expect(errors, 'uncaught errors').toEqual([]);
   },
 });
 
 /** A short link to 1,000,000 events of nine nodes with thousands of messages in flight, which take minutes to play. */
 const ENDLESS = 'HcexCcAwAAPBXVw_QSK48BpphTYw6bJ_wNddjMni_fYmFvEUt1RiXHTNlmQ8gynhM-sgbfsD';
 
-test('A link to a run that takes minutes leaves the page alive; stopped, the run stays that was there', async ({
+test('The page stays responsive while a very long run opens, and Stop keeps the previous run', async ({
   app,
   page,
 }) => {
@@ -28,7 +28,7 @@ test('A link to a run that takes minutes leaves the page alive; stopped, the run
   await expect(app.pauseButton).toBeVisible();
 });
 
-test('A part that cannot be fetched says so in its place; the run goes on, and is still there once the part has come', async ({
+test('A part that fails to load shows an error, and the run survives the retry', async ({
   app,
   page,
 }) => {
@@ -55,9 +55,7 @@ test('A part that cannot be fetched says so in its place; the run goes on, and i
   await expect(page.getByRole('dialog', { name: words.page.top.lab })).toBeVisible();
 });
 
-test('A link to remote nodes connects only after the user agrees, and only the page’s own scripts run', async ({
-  page,
-}) => {
+test('A link to remote nodes connects only after the user agrees', async ({ page }) => {
   const asked: string[] = [];
   await page.route('http://node.example:7001/**', (route) => {
     asked.push(route.request().url());
@@ -73,7 +71,13 @@ test('A link to remote nodes connects only after the user agrees, and only the p
   );
   // A node that does not answer is asked once more.
   expect([...new Set(asked)]).toEqual(['http://node.example:7001/state?limit=0']);
+});
 
+test('The page’s security policy blocks an inline script that is added later', async ({
+  app,
+  page,
+}) => {
+  await app.open();
   const ran = await page.evaluate(() => {
     const script = document.createElement('script');
     script.textContent = 'window.stranger = true';
@@ -83,7 +87,7 @@ test('A link to remote nodes connects only after the user agrees, and only the p
   expect(ran).toBe(false);
 });
 
-test('A scenario has an address, which stands in the bar while it is open; a wrong one leads to the list and the nearest name', async ({
+test('The address bar names the open scenario, and a reload keeps the position', async ({
   app,
   page,
 }) => {
@@ -106,7 +110,12 @@ test('A scenario has an address, which stands in the bar while it is open; a wro
   await expect(page).toHaveURL('/scenario/real-etcd/');
   await page.reload();
   await expect(app.panel).toContainText(words.recorded.watch['real-etcd']);
+});
 
+test('A misspelled scenario address opens the list, and suggests the nearest name', async ({
+  app,
+  page,
+}) => {
   await page.goto('/scenario/figur-8/');
   await expect(page.getByRole('alert')).toContainText('"figure-8"');
   await expect(
@@ -117,7 +126,7 @@ test('A scenario has an address, which stands in the bar while it is open; a wro
   ).toBeVisible();
 });
 
-test('the address of a lesson that there is not tells the nearest, beside the lesson that was left', async ({
+test('A misspelled lesson address suggests the nearest name, and keeps the previous lesson open', async ({
   page,
 }) => {
   await page.goto('/lesson/majority/');

@@ -21,10 +21,10 @@ const WORDY: Readonly<Partial<Record<ScenarioName, readonly number[]>>> = {
   'figure-8-mistake': [500, 645, 3000],
 };
 
-/** Each test takes every second window of its language. */
+/** Each of two tests takes half of its language's window sizes. */
 const PARTS = [0, 1];
 
-/** The languages share the windows, and the windows share the scenarios. A soak shows everything everywhere. */
+/** Each window size is checked in one language, and each scenario in one size. A soak checks all combinations. */
 const APART = IS_SOAK ? 1 : WINDOWS.length;
 
 for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
@@ -36,7 +36,7 @@ for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
       const windows = own.filter((_, i) => i % PARTS.length === part);
       const widths = windows.map(([width]) => width).join(', ');
 
-      test(`nothing on the stage lies on anything else, and no writing around it is cut off, ${widths} px wide`, async ({
+      test(`nothing on the stage overlaps, and no text is cut off, at widths of ${widths} px`, async ({
         app,
         page,
       }) => {
@@ -49,7 +49,7 @@ for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
           for (const { name, wordy, times } of shownIn(WINDOWS.indexOf(size))) {
             await page.evaluate(`location.hash = '#scenario=${name}'`);
             await page.waitForURL(`**/scenario/${name}/**`);
-            // The stage of a Raft beyond Figure 2 is fetched when it is first needed.
+            // The stage for a cluster with capabilities may still be loading.
             await page.waitForFunction(() =>
               document.querySelector('.stage-box .disc')?.checkVisibility(),
             );
@@ -67,7 +67,7 @@ for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
   });
 }
 
-/** The scenarios and times that are due in a turn. */
+/** The scenarios and times to check in the window size with this index. */
 function shownIn(turn: number) {
   return scenarioNames.flatMap((name, i) => {
     const wordy = WORDY[name] ?? [];

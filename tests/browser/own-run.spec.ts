@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { ANY, like } from '../support/like.js';
 import { words } from '../support/words.js';
 import { passesAxe } from './support/axe.js';
+import type { Raftarium } from './support/raftarium.js';
 import { expect, test } from './support/test.js';
 
 const SAMPLE = 'tests/external/judge/samples/always-truncates.ndjson';
@@ -31,54 +32,58 @@ async function give(
   );
 }
 
-test('Runs of the user’s own Raft are pasted and dropped, and axe finds nothing wrong in the verdict', async ({
+/** The code that accepts files loads when the page is idle. */
+async function openReadyForFiles(app: Raftarium): Promise<void> {
+  await app.openPaused();
+  await app.page.waitForLoadState('networkidle');
+}
+
+test('A pasted trace opens, and stays open when a dropped file is rejected', async ({
   app,
   page,
 }) => {
-  await app.openPaused();
-  // The code that accepts files loads when the page is idle.
-  await page.waitForLoadState('networkidle');
+  await openReadyForFiles(app);
+  await give(page, 'paste', [['', '{"node":1,"ev":"start"}\n{"node":1,"ev":"timeo']]);
+  await expect(app.panel).toContainText(like(words.judge.unread(1, ANY)));
 
-  await test.step('Text is pasted; a file without a run is rejected with a reason, and the run stays', async () => {
-    await give(page, 'paste', [['', '{"node":1,"ev":"start"}\n{"node":1,"ev":"timeo']]);
-    await expect(app.panel).toContainText(like(words.judge.unread(1, ANY)));
+  await give(page, 'drop', [['notes.txt', 'Remember the milk.']]);
+  await expect(page.getByRole('alert')).toContainText(
+    words.problems.noTrace('notes.txt', words.problems.unreadable.unknown),
+  );
+  await expect(app.panel).toContainText(like(words.judge.unread(1, ANY)));
+  await page.getByRole('button', { name: words.problems.dismiss }).click();
+  await page.keyboard.press('i');
+  await expect(page.getByRole('tab')).toHaveCount(0);
+});
 
-    await give(page, 'drop', [['notes.txt', 'Remember the milk.']]);
-    await expect(page.getByRole('alert')).toContainText(
-      words.problems.noTrace('notes.txt', words.problems.unreadable.unknown),
-    );
-    await expect(app.panel).toContainText(like(words.judge.unread(1, ANY)));
-    await page.getByRole('button', { name: words.problems.dismiss }).click();
-    // The next run must open the panel itself.
-    await page.keyboard.press('i');
-    await expect(page.getByRole('tab')).toHaveCount(0);
-  });
+test('A dropped trace shows its first wrong step, and what should have happened', async ({
+  app,
+  page,
+}) => {
+  await openReadyForFiles(app);
+  await give(page, 'drop', [['run.ndjson', await readFile(SAMPLE, 'utf8')]]);
 
-  await test.step('A dropped run shows its first wrong step, and what should have happened', async () => {
-    await give(page, 'drop', [['run.ndjson', await readFile(SAMPLE, 'utf8')]]);
+  const wrong = { kind: 'entries-lost', from: 1, to: 2 } as const;
+  const [deletes = ''] = words.judge.what[wrong.kind](wrong, 'S0', String).split('. ');
+  const first = app.panel.getByRole('button', { name: /^S0 / }).first();
+  await expect(first).toContainText(`${words.feed.rules['append-entries-3']}, §5.3`);
+  await expect(first).toContainText(/\b52\b/);
+  await expect(first).toHaveAttribute('aria-current', 'step');
+  // The finding replaces the headline, with the server, the deciding values and the rule.
+  await expect(app.headline).toContainText(deletes);
+  await expect(page.locator('.headline')).toContainText(
+    `${words.feed.rules['append-entries-3']}, §5.3`,
+  );
+  await expect(app.panel).toContainText(words.page.safety.properties['leader-completeness']);
+  await passesAxe(page, 'the verdict');
 
-    const wrong = { kind: 'entries-lost', from: 1, to: 2 } as const;
-    const [deletes = ''] = words.judge.what[wrong.kind](wrong, 'S0', String).split('. ');
-    const first = app.panel.getByRole('button', { name: /^S0 / }).first();
-    await expect(first).toContainText(`${words.feed.rules['append-entries-3']}, §5.3`);
-    await expect(first).toContainText(/\b52\b/);
-    await expect(first).toHaveAttribute('aria-current', 'step');
-    // The finding replaces the headline, with the server, the deciding values and the rule.
-    await expect(app.headline).toContainText(deletes);
-    await expect(page.locator('.headline')).toContainText(
-      `${words.feed.rules['append-entries-3']}, §5.3`,
-    );
-    await expect(app.panel).toContainText(words.page.safety.properties['leader-completeness']);
-    await passesAxe(page, 'the verdict');
+  await app.panel.getByRole('button', { name: words.recorded.verdict.right }).click();
+  await expect(app.headline).not.toContainText(deletes);
+  await expect(app.panel).toContainText(like(words.proof.mended.not(ANY)));
 
-    await app.panel.getByRole('button', { name: words.recorded.verdict.right }).click();
-    await expect(app.headline).not.toContainText(deletes);
-    await expect(app.panel).toContainText(like(words.proof.mended.not(ANY)));
-
-    await page.reload();
-    await expect(app.panel).toContainText(like(words.proof.mended.not(ANY)));
-    await app.panel.getByRole('button', { name: words.proof.mended.back }).click();
-    await expect(app.headline).toContainText(deletes);
-    await expect(first).toHaveAttribute('aria-current', 'step');
-  });
+  await page.reload();
+  await expect(app.panel).toContainText(like(words.proof.mended.not(ANY)));
+  await app.panel.getByRole('button', { name: words.proof.mended.back }).click();
+  await expect(app.headline).toContainText(deletes);
+  await expect(first).toHaveAttribute('aria-current', 'step');
 });

@@ -56,7 +56,7 @@ test('The package is small and brings nothing else', () => {
   );
 });
 
-test('The programs in docs/api.md print what stands below them', () => {
+test('Each example in docs/api.md prints the output shown below it', () => {
   const docs = readFileSync('docs/api.md', 'utf8');
   const examples = [...docs.matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g)];
   expect(examples.length).toBeGreaterThan(3);
@@ -65,7 +65,7 @@ test('The programs in docs/api.md print what stands below them', () => {
   }
 });
 
-test('The types are complete, however they are looked up', () => {
+test('The package’s types compile with both nodenext and bundler resolution', () => {
   writeFileSync(
     join(folder, 'types.ts'),
     `import { createNode, type Step } from 'raftarium/raft';
@@ -86,7 +86,7 @@ world.leeder;
   }
 });
 
-test('Every program of a checkout is in the package', () => {
+test('The package has a subcommand for every program among the npm scripts', () => {
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: object };
   // These work on the project itself.
   const own = /^(?:start|build|postbuild|preview|prepare|typecheck|lint|test.*|soak|bench)$/;
@@ -98,7 +98,7 @@ test('Every program of a checkout is in the package', () => {
   }
 });
 
-test('It serves the page, with an address for each scenario', async ({ page }) => {
+test('The command serves the page, with an address for each scenario', async ({ page }) => {
   const [place] = await ownPlaces(1);
   const { port } = new URL(place?.url ?? '');
   const address = await started(/http:\S+/, '--no-open', '--port', port);
@@ -109,7 +109,7 @@ test('It serves the page, with an address for each scenario', async ({ page }) =
   await expect(page.getByRole('button', { name: /^S\d, (?!index)/ })).toHaveCount(5);
 });
 
-test('A cluster brings the page that its link opens', async ({ page }) => {
+test('The cluster command prints a link that opens the attached page', async ({ page }) => {
   const [place] = await ownPlaces(3);
   const link = await started(
     /http:\S+#attach=\S+/,
@@ -121,7 +121,10 @@ test('A cluster brings the page that its link opens', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^S\d, Leader, term \d+$/ })).toHaveCount(1);
 });
 
-test('A script tag brings a run into any page', async ({ page, baseURL }) => {
+test('A script tag defines <raftarium-run> on a page of another origin', async ({
+  page,
+  baseURL,
+}) => {
   const html = `<!doctype html><script src="${baseURL}/element.js"></script>
     <raftarium-run scenario="figure-8" parts="stage,log" lang="en"></raftarium-run>`;
   const server = createServer((_, answer) =>
@@ -141,7 +144,7 @@ test('A script tag brings a run into any page', async ({ page, baseURL }) => {
     return (await seek.call(element, 250)).time;
   });
   expect(time).toBeLessThanOrEqual(250);
-  // Another run replaces the one that was asked.
+  // A pending call is rejected when another run replaces its run.
   const end = await run.evaluate((element) => {
     const { seek } = element as unknown as { seek: (ms: number) => Promise<unknown> };
     const call = seek.call(element, 100).catch((error: Error) => error.message);

@@ -11,7 +11,7 @@ for (const locale of ['en', 'zh-CN']) {
   test.describe(`In ${locale}`, () => {
     test.use({ locale, contextOptions: { reducedMotion: 'reduce' } });
 
-    test('no region lies on another in any window, no control out of its own, and no text is below 12 px', async ({
+    test('at every window size, no regions overlap, no control leaves its region, and no text is smaller than 12 px', async ({
       app,
       page,
     }) => {
@@ -88,10 +88,10 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   expect(await app.time()).toBe(time);
 });
 
-test.describe('For a finger', () => {
+test.describe('On a touch screen', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('controls are as large as a fingertip in every tab and sheet, and a run works by touch', async ({
+  test('controls are 44 px high in every tab and sheet, and a request and a crash work by touch', async ({
     app,
     page,
   }) => {
@@ -135,7 +135,7 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
     await app.step();
     await expect(told).toContainText(await app.headline.innerText());
     const sentence = await told.innerText();
-    // The first step can come soon enough to be told together with the scenario's name.
+    // The first step can come soon enough to be announced together with the scenario's name.
     expect(sentence).toMatch(step === 0 ? /\d+ ms: / : /^\d+ ms: /);
     heard.add(sentence);
   }
@@ -143,7 +143,7 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
   const last = await told.innerText();
   for (let back = 0; back < 3; back++) await page.keyboard.press('ArrowLeft');
   await expect(told).not.toHaveText(last);
-  // The last step must have been told, or it would share an announcement with the next key.
+  // The last step must have been announced, or it would share an announcement with the next key.
   await app.drawn();
   await expect(told).toContainText(await app.headline.innerText());
   await page.keyboard.press('2');

@@ -4,115 +4,122 @@ import { expect, test } from './support/test.js';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-test('Pause, the timeline and Back work on a phone', async ({ app, page }) => {
+test('A tap on Pause does not resume a run that has just paused by itself', async ({
+  app,
+  page,
+}) => {
   await app.openPaused();
-
-  await test.step('A press on Pause does not play again if the run has just paused by itself', async () => {
-    await app.playButton.tap();
-    const { x, y, width, height } = (await app.pauseButton.boundingBox())!;
-    // Both happen before anyone could notice the first.
-    await page.evaluate(
-      ([left, top]) => {
-        const control = document.elementFromPoint(left, top)!.closest('button')!;
-        const at = { bubbles: true, clientX: left, clientY: top, detail: 1 };
-        (window as unknown as { raftarium: { pause: () => void } }).raftarium.pause();
-        control.dispatchEvent(new PointerEvent('pointerdown', at));
-        return new Promise<void>((done) => {
-          queueMicrotask(() => {
-            control.dispatchEvent(new PointerEvent('click', at));
-            done();
-          });
+  await app.playButton.tap();
+  const { x, y, width, height } = (await app.pauseButton.boundingBox())!;
+  // Both happen before anyone could notice the first.
+  await page.evaluate(
+    ([left, top]) => {
+      const control = document.elementFromPoint(left, top)!.closest('button')!;
+      const at = { bubbles: true, clientX: left, clientY: top, detail: 1 };
+      (window as unknown as { raftarium: { pause: () => void } }).raftarium.pause();
+      control.dispatchEvent(new PointerEvent('pointerdown', at));
+      return new Promise<void>((done) => {
+        queueMicrotask(() => {
+          control.dispatchEvent(new PointerEvent('click', at));
+          done();
         });
-      },
-      [x + width / 2, y + height / 2] as const,
-    );
-    await expect(app.playButton).toBeVisible();
-  });
-
-  await test.step('A thumb that drifts upwards keeps its hold on the timeline', async () => {
-    await app.newRun(1);
-    await app.advance(600);
-    await page.evaluate('raftarium.pause()');
-    const timeline = page.locator('.scrubber');
-    const { x, y, width, height } = (await timeline.boundingBox())!;
-    const touch = (type: string, at: number, drift: number) =>
-      timeline.dispatchEvent(type, {
-        pointerId: 1,
-        pointerType: 'touch',
-        buttons: type === 'pointerup' ? 0 : 1,
-        clientX: x + at * width,
-        clientY: y + height - 2 - drift,
       });
-    // Only a real finger can be captured.
-    await timeline.evaluate((element) => {
-      element.setPointerCapture = () => {};
-      element.hasPointerCapture = () => true;
-    });
-    await touch('pointerdown', 0.5, 0);
-    const pressed = await app.time();
-    await touch('pointermove', 0.25, 60);
-    await touch('pointerup', 0.25, 60);
-    const dragged = await app.time();
-    expect(dragged).toBeGreaterThan(0);
-    expect(dragged).toBeLessThan(0.7 * pressed);
-    await expect(page.locator('.space-time')).toHaveCount(0);
-  });
-
-  await test.step('Back closes what is open, then returns to the run before a scenario', async () => {
-    await app.newRun(1);
-    await app.stepUntilLeader();
-    const time = await app.time();
-    await app.openScenario(words.scenarios.stories['split-vote'].title);
-    await expect(page).toHaveURL(/\/scenario\/split-vote\//);
-    await page.locator('.to-act:visible').tap();
-    await expect(app.sheet().getByText(words.goTo.below)).toBeVisible();
-    await page.evaluate(() => history.back());
-    await expect(app.sheet()).toBeHidden();
-    await expect(page).toHaveURL(/\/scenario\/split-vote\//);
-    await page.evaluate(() => history.back());
-    await expect.poll(() => app.time()).toBe(time);
-  });
+    },
+    [x + width / 2, y + height / 2] as const,
+  );
+  await expect(app.playButton).toBeVisible();
 });
 
-test('A lesson fits on a phone', async ({ app, page }) => {
-  await test.step('A lesson keeps its subject in view, and ends with the result', async () => {
-    await app.open('/lesson/write/');
-    const card = page.locator('.lesson-card');
-    const [answers, sentence] = [card.locator('.answers button'), card.locator('textarea')];
-    while ((await sentence.count()) === 0) {
-      if ((await answers.count()) > 0) await page.keyboard.press('1');
-      else if ((await card.locator('.primary').count()) > 0)
-        await card.locator('.primary').dispatchEvent('click');
-      else await page.keyboard.press('PageDown');
-      if ((await card.locator('.seen').count()) === 0) continue;
-      for (const part of [
-        app.cluster,
-        app.row('S3'),
-        card.locator('.seen'),
-        card.locator('.primary'),
-      ])
-        await expect(part).toBeInViewport({ ratio: 0.95 });
-    }
-    await card.getByRole('button', { name: words.lesson.compare }).tap();
+test('Dragging the timeline continues when the thumb drifts upwards', async ({ app, page }) => {
+  await app.openQuietRun();
+  await app.advance(600);
+  await page.evaluate('raftarium.pause()');
+  const timeline = page.locator('.scrubber');
+  const { x, y, width, height } = (await timeline.boundingBox())!;
+  const touch = (type: string, at: number, drift: number) =>
+    timeline.dispatchEvent(type, {
+      pointerId: 1,
+      pointerType: 'touch',
+      buttons: type === 'pointerup' ? 0 : 1,
+      clientX: x + at * width,
+      clientY: y + height - 2 - drift,
+    });
+  // Only a real finger can be captured.
+  await timeline.evaluate((element) => {
+    element.setPointerCapture = () => {};
+    element.hasPointerCapture = () => true;
+  });
+  await touch('pointerdown', 0.5, 0);
+  const pressed = await app.time();
+  await touch('pointermove', 0.25, 60);
+  await touch('pointerup', 0.25, 60);
+  const dragged = await app.time();
+  expect(dragged).toBeGreaterThan(0);
+  expect(dragged).toBeLessThan(0.7 * pressed);
+  await expect(page.locator('.space-time')).toHaveCount(0);
+});
+
+test('Back closes the open sheet, then returns to the run before the scenario', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun();
+  await app.stepUntilLeader();
+  const time = await app.time();
+  await app.openScenario(words.scenarios.stories['split-vote'].title);
+  await expect(page).toHaveURL(/\/scenario\/split-vote\//);
+  await page.locator('.to-act:visible').tap();
+  await expect(app.sheet().getByText(words.goTo.below)).toBeVisible();
+  await page.evaluate(() => history.back());
+  await expect(app.sheet()).toBeHidden();
+  await expect(page).toHaveURL(/\/scenario\/split-vote\//);
+  await page.evaluate(() => history.back());
+  await expect.poll(() => app.time()).toBe(time);
+});
+
+test('A lesson keeps the cluster, the log and its text in view, up to the last step', async ({
+  app,
+  page,
+}) => {
+  await app.open('/lesson/write/');
+  const card = page.locator('.lesson-card');
+  const [answers, sentence] = [card.locator('.answers button'), card.locator('textarea')];
+  while ((await sentence.count()) === 0) {
+    if ((await answers.count()) > 0) await page.keyboard.press('1');
+    else if ((await card.locator('.primary').count()) > 0)
+      await card.locator('.primary').dispatchEvent('click');
+    else await page.keyboard.press('PageDown');
+    if ((await card.locator('.seen').count()) === 0) continue;
     for (const part of [
-      sentence,
-      card.getByText(words.lesson.handIn.title),
-      card.getByText(words.lesson.startOver, { exact: true }),
+      app.cluster,
+      app.row('S3'),
+      card.locator('.seen'),
       card.locator('.primary'),
     ])
-      await expect(part).toBeInViewport({ ratio: 1 });
-  });
-
-  await test.step('On a small phone, a question shows all its answers', async () => {
-    await page.setViewportSize({ width: 360, height: 560 });
-    await turnTo(page, 'leader');
-    const answers = page.locator('.answers button');
-    await expect(answers).toHaveCount(3);
-    for (const answer of await answers.all()) await expect(answer).toBeInViewport({ ratio: 1 });
-  });
+      await expect(part).toBeInViewport({ ratio: 0.95 });
+  }
+  await card.getByRole('button', { name: words.lesson.compare }).tap();
+  for (const part of [
+    sentence,
+    card.getByText(words.lesson.handIn.title),
+    card.getByText(words.lesson.startOver, { exact: true }),
+    card.locator('.primary'),
+  ])
+    await expect(part).toBeInViewport({ ratio: 1 });
 });
 
-test('A lesson shows its subject, and always a way to continue', async ({ app, page }) => {
+test('A question shows all its answers on a small phone', async ({ app, page }) => {
+  await page.setViewportSize({ width: 360, height: 560 });
+  await app.open('/lesson/leader/');
+  const answers = page.locator('.answers button');
+  await expect(answers).toHaveCount(3);
+  for (const answer of await answers.all()) await expect(answer).toBeInViewport({ ratio: 1 });
+});
+
+test('Lesson steps about logs, snapshots and members show their subject and a button to continue', async ({
+  app,
+  page,
+}) => {
   await page.addInitScript(() => {
     const at = { began: 1, done: false, answers: {} };
     const progress = {

@@ -3,66 +3,67 @@ import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expect, test } from './support/test.js';
 
-test('A moment is saved as a picture', async ({ app, page }) => {
-  await test.step('A picture crosses out a duplicate, and does not cover it', async () => {
-    await app.open('/scenario/with-sessions/?play=no');
-    await app.advance(2000);
-    const duplicates = page.locator('.cell.skipped');
-    await expect(duplicates.first()).toBeVisible();
-    await page.getByRole('button', { name: words.page.share.title }).click();
-    const svg = (await saved(page, words.picture.svg)).toString();
-    // Each line is an outline with four corners.
-    expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toHaveLength(await duplicates.count());
-    await page.keyboard.press('Escape');
-    await expect(app.sheet()).toBeHidden();
-  });
-
-  await test.step('A picture has all the text of its moment, in plain SVG, and nothing outside its edges', async () => {
-    await app.newRun(7);
-    // An election is in progress.
-    await page.keyboard.press('e');
-    await app.advance(15);
-    const names = await app
-      .nodes()
-      .evaluateAll((nodes) =>
-        nodes.flatMap((node) =>
-          Array.from(node.querySelectorAll('text'), (text) => text.textContent),
-        ),
-      );
-    const headline = await app.headline.textContent();
-    await page.getByRole('button', { name: words.page.share.title }).click();
-    const svg = (await saved(page, words.picture.svg)).toString();
-    expect(svg).not.toMatch(/var\(|foreignObject|class=|NaN|undefined/);
-
-    // Opened separately, where the page's security policy does not apply.
-    await page.route('/picture.svg', (route) =>
-      route.fulfill({ body: svg, contentType: 'image/svg+xml' }),
-    );
-    await page.goto('/picture.svg');
-    const { texts, outside } = await page.evaluate(() => {
-      const picture = document.querySelector('svg') as SVGSVGElement;
-      const paper = picture.getBoundingClientRect();
-      const all = Array.from(picture.querySelectorAll('text, path'));
-      return {
-        texts: Array.from(picture.querySelectorAll('text'), (text) => text.textContent).join('\n'),
-        outside: all.filter((one) => {
-          const box = one.getBoundingClientRect();
-          const isWithin =
-            box.left >= paper.left - 1 &&
-            box.right <= paper.right + 1 &&
-            box.top >= paper.top - 1 &&
-            box.bottom <= paper.bottom + 1;
-          return !isWithin && one.closest('[clip-path]') === null;
-        }).length,
-      };
-    });
-    expect(names.length).toBeGreaterThan(5);
-    for (const name of [headline, ...names]) expect(texts).toContain(name);
-    expect(outside).toBe(0);
-  });
+test('A saved picture crosses out a duplicate entry without covering it', async ({ app, page }) => {
+  await app.open('/scenario/with-sessions/?play=no');
+  await app.advance(2000);
+  const duplicates = page.locator('.cell.skipped');
+  await expect(duplicates.first()).toBeVisible();
+  await page.getByRole('button', { name: words.page.share.title }).click();
+  const svg = (await saved(page, words.picture.svg)).toString();
+  // Each line is an outline with four corners.
+  expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toHaveLength(await duplicates.count());
+  await page.keyboard.press('Escape');
+  await expect(app.sheet()).toBeHidden();
 });
 
-test('A clip is the same film on a slow machine', async ({ app, page }) => {
+test('A saved picture is plain SVG, has all the text of its moment, and nothing outside its edges', async ({
+  app,
+  page,
+}) => {
+  await app.openQuietRun(7);
+  // An election is in progress.
+  await page.keyboard.press('e');
+  await app.advance(15);
+  const names = await app
+    .nodes()
+    .evaluateAll((nodes) =>
+      nodes.flatMap((node) =>
+        Array.from(node.querySelectorAll('text'), (text) => text.textContent),
+      ),
+    );
+  const headline = await app.headline.textContent();
+  await page.getByRole('button', { name: words.page.share.title }).click();
+  const svg = (await saved(page, words.picture.svg)).toString();
+  expect(svg).not.toMatch(/var\(|foreignObject|class=|NaN|undefined/);
+
+  // Opened separately, where the page's security policy does not apply.
+  await page.route('/picture.svg', (route) =>
+    route.fulfill({ body: svg, contentType: 'image/svg+xml' }),
+  );
+  await page.goto('/picture.svg');
+  const { texts, outside } = await page.evaluate(() => {
+    const picture = document.querySelector('svg') as SVGSVGElement;
+    const paper = picture.getBoundingClientRect();
+    const all = Array.from(picture.querySelectorAll('text, path'));
+    return {
+      texts: Array.from(picture.querySelectorAll('text'), (text) => text.textContent).join('\n'),
+      outside: all.filter((one) => {
+        const box = one.getBoundingClientRect();
+        const isWithin =
+          box.left >= paper.left - 1 &&
+          box.right <= paper.right + 1 &&
+          box.top >= paper.top - 1 &&
+          box.bottom <= paper.bottom + 1;
+        return !isWithin && one.closest('[clip-path]') === null;
+      }).length,
+    };
+  });
+  expect(names.length).toBeGreaterThan(5);
+  for (const name of [headline, ...names]) expect(texts).toContain(name);
+  expect(outside).toBe(0);
+});
+
+test('A saved clip is identical on a slower machine', async ({ app, page }) => {
   await app.openQuietRun(7);
   await app.advance(30);
   await page.getByRole('button', { name: words.page.share.title }).click();

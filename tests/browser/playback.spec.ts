@@ -17,7 +17,7 @@ declare global {
 }
 
 test.describe('Playback', () => {
-  test('On opening it plays: the first election within five seconds, each message for about one', async ({
+  test('The first election starts within five seconds of opening, and each message is visible for about a second', async ({
     app,
     page,
   }) => {
@@ -62,107 +62,110 @@ test.describe('Playback', () => {
     }
   });
 
-  test('Keys play, pause and change the speed', async ({ app, page }) => {
+  test('The space bar plays and pauses', async ({ app, page }) => {
     await app.openPaused();
-
-    await test.step('The space bar plays and pauses', async () => {
-      await page.getByRole('button', { name: words.page.top.menu }).focus();
-      await page.evaluate(() => (document.activeElement as HTMLElement).blur());
-      await page.keyboard.press(' ');
-      await expect(app.pauseButton).toBeVisible();
-      await expect.poll(() => app.time()).toBeGreaterThan(0);
-      await page.keyboard.press(' ');
-      await expect(app.playButton).toBeVisible();
-      const paused = await app.time();
-      await app.drawn();
-      expect(await app.time()).toBe(paused);
-    });
-
-    await test.step('Steps do not measure the text size, which would lay out the page once more', async () => {
-      const measured = await countMeasuring(page);
-      await app.stepUntilLeader();
-      expect(await measured()).toBeLessThan(3);
-    });
-
-    await test.step('+ and - change the speed up to its limits, and time runs faster', async () => {
-      await app.seek(0);
-      await expect(app.speed).toContainText('1/50×');
-      await page.keyboard.press('+');
-      await expect(app.speed).toContainText('1/20×');
-      await page.keyboard.press('-');
-      await page.keyboard.press('-');
-      await expect(app.speed).toContainText('1/100×');
-      await pressRepeatedly(page, '-', 20);
-      await expect(app.speed).toContainText('1/1000×');
-      await pressRepeatedly(page, '+', 20);
-      await expect(app.speed).toContainText(/(?<!\/)20×/);
-      await app.speed.click();
-      const sheet = app.sheet();
-      // After a pointer click, the keys of a clicker step the run.
-      await page.keyboard.press('Tab');
-      const slider = sheet.getByRole('slider', { name: words.page.transport.speed });
-      await slider.press('Home');
-      await expect(app.speed).toContainText('1/1000×');
-      await slider.press('ArrowRight');
-      await expect(app.speed).toContainText('1/500×');
-      expect(await app.time()).toBe(0);
-
-      // At 20×, the time visibly runs.
-      await slider.press('End');
-      await app.playButton.click();
-      await expect.poll(() => app.time()).toBeGreaterThan(5000);
-      await app.step();
-      await app.speed.click();
-      await expect(app.log).toContainText(words.page.safety.hold(5));
-    });
+    await page.getByRole('button', { name: words.page.top.menu }).focus();
+    await page.evaluate(() => (document.activeElement as HTMLElement).blur());
+    await page.keyboard.press(' ');
+    await expect(app.pauseButton).toBeVisible();
+    await expect.poll(() => app.time()).toBeGreaterThan(0);
+    await page.keyboard.press(' ');
+    await expect(app.playButton).toBeVisible();
+    const paused = await app.time();
+    await app.drawn();
+    expect(await app.time()).toBe(paused);
   });
 
-  test('A paused run and a hidden tab request no animation frames', async ({ app, page }) => {
+  test('Steps do not measure the text size, which would force a layout', async ({ app, page }) => {
+    await app.openPaused();
+    const measured = await countMeasuring(page);
+    await app.stepUntilLeader();
+    expect(await measured()).toBeLessThan(3);
+  });
+
+  test('The keys + and - and the slider change the speed within its limits', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    await expect(app.speed).toContainText('1/50×');
+    await page.keyboard.press('+');
+    await expect(app.speed).toContainText('1/20×');
+    await page.keyboard.press('-');
+    await page.keyboard.press('-');
+    await expect(app.speed).toContainText('1/100×');
+    await pressRepeatedly(page, '-', 20);
+    await expect(app.speed).toContainText('1/1000×');
+    await pressRepeatedly(page, '+', 20);
+    await expect(app.speed).toContainText(/(?<!\/)20×/);
+    await app.speed.click();
+    const sheet = app.sheet();
+    // After a pointer click, the keys of a clicker step the run.
+    await page.keyboard.press('Tab');
+    const slider = sheet.getByRole('slider', { name: words.page.transport.speed });
+    await slider.press('Home');
+    await expect(app.speed).toContainText('1/1000×');
+    await slider.press('ArrowRight');
+    await expect(app.speed).toContainText('1/500×');
+    expect(await app.time()).toBe(0);
+
+    // At 20×, the time visibly runs.
+    await slider.press('End');
+    await app.playButton.click();
+    await expect.poll(() => app.time()).toBeGreaterThan(5000);
+    await app.step();
+    await app.speed.click();
+    await expect(app.log).toContainText(words.page.safety.hold(5));
+  });
+
+  test('A paused run requests no animation frames', async ({ app, page }) => {
     await countFrames(page);
     await app.open('/');
+    await expect.poll(() => asked(page)).toBeGreaterThan(10);
+    await page.keyboard.press('ArrowRight');
+    await expect(app.playButton).toBeVisible();
+    await framesGoBy(page, 5);
+    const before = await asked(page);
+    await framesGoBy(page, 30);
+    expect(await asked(page)).toBe(before);
 
-    await test.step('A paused run requests no frames', async () => {
-      await expect.poll(() => asked(page)).toBeGreaterThan(10);
-      await page.keyboard.press('ArrowRight');
-      await expect(app.playButton).toBeVisible();
-      await framesGoBy(page, 5);
-      const before = await asked(page);
-      await framesGoBy(page, 30);
-      expect(await asked(page)).toBe(before);
+    // One step needs one frame, not a loop.
+    await page.keyboard.press('ArrowRight');
+    await framesGoBy(page, 30);
+    expect((await asked(page)) - before).toBeGreaterThan(0);
+    expect((await asked(page)) - before).toBeLessThan(4);
+  });
 
-      // One step needs one frame, not a loop.
-      await page.keyboard.press('ArrowRight');
-      await framesGoBy(page, 30);
-      expect((await asked(page)) - before).toBeGreaterThan(0);
-      expect((await asked(page)) - before).toBeLessThan(4);
+  test('A hidden tab pauses, requests no frames, and says so when it is shown again', async ({
+    app,
+    page,
+  }) => {
+    await countFrames(page);
+    await app.openPaused();
+    // A paused run is not affected.
+    await setHidden(page, true);
+    await setHidden(page, false);
+    await expect(page.getByText(words.page.transport.hidden)).toHaveCount(0);
+
+    await page.evaluate(() => {
+      window.framesAsked = 0;
     });
+    await app.playButton.click();
+    await expect.poll(() => asked(page)).toBeGreaterThan(10);
+    await setHidden(page, true);
+    await framesGoBy(page, 5);
+    const before = await asked(page);
+    await framesGoBy(page, 30);
+    expect(await asked(page)).toBe(before);
 
-    await test.step('A hidden tab pauses, requests no frames, and says so when it is shown again', async () => {
-      // A paused run is not affected.
-      await setHidden(page, true);
-      await setHidden(page, false);
-      await expect(page.getByText(words.page.transport.hidden)).toHaveCount(0);
-
-      await page.evaluate(() => {
-        window.framesAsked = 0;
-      });
-      await app.playButton.click();
-      await expect.poll(() => asked(page)).toBeGreaterThan(10);
-      await setHidden(page, true);
-      await framesGoBy(page, 5);
-      const before = await asked(page);
-      await framesGoBy(page, 30);
-      expect(await asked(page)).toBe(before);
-
-      await setHidden(page, false);
-      await expect(app.sentence).toContainText(words.page.transport.hidden);
-      const paused = await app.time();
-      await framesGoBy(page, 10);
-      expect(await app.time()).toBe(paused);
-      await app.playButton.click();
-      await expect(app.sentence).not.toContainText(words.page.transport.hidden);
-      await expect.poll(() => app.time()).toBeGreaterThan(paused);
-    });
+    await setHidden(page, false);
+    await expect(app.sentence).toContainText(words.page.transport.hidden);
+    const paused = await app.time();
+    await framesGoBy(page, 10);
+    expect(await app.time()).toBe(paused);
+    await app.playButton.click();
+    await expect(app.sentence).not.toContainText(words.page.transport.hidden);
+    await expect.poll(() => app.time()).toBeGreaterThan(paused);
   });
 
   test('With reduced motion, the run starts paused', async ({ app, page }) => {

@@ -24,184 +24,185 @@ async function openFastRun(app: Raftarium): Promise<void> {
   for (let i = 0; i < 5; i++) await app.page.keyboard.press('+');
 }
 
-test.describe('Predict what happens', () => {
-  test('in a challenge and in a scenario', async ({ app, page }) => {
-    await test.step('shows at once that it has begun, even over a challenge', async () => {
-      await page.goto('/scenario/lost-write/');
-      await expect(page.getByRole('tab', { name: 'Challenge' })).toBeVisible();
-      await page.evaluate(() => 'raftarium' in window);
-      await page.keyboard.press('g');
-      await expect(panel(page)).toBeVisible();
-      await page.keyboard.press('g');
-      await expect(panel(page)).toHaveCount(0);
-    });
+test.describe('Prediction mode', () => {
+  test('opens its panel at once, even over a challenge', async ({ page }) => {
+    await page.goto('/scenario/lost-write/');
+    await expect(page.getByRole('tab', { name: 'Challenge' })).toBeVisible();
+    await page.evaluate(() => 'raftarium' in window);
+    await page.keyboard.press('g');
+    await expect(panel(page)).toBeVisible();
+    await page.keyboard.press('g');
+    await expect(panel(page)).toHaveCount(0);
+  });
 
-    await test.step('also asks where no message decides', async () => {
-      await app.openScenario(words.scenarios.stories['with-check-quorum'].title);
-      // Just before the heartbeat at which S1 steps down.
-      await page.evaluate(`raftarium.pause(); raftarium.advance(100);
+  test('also asks about a decision that a timer triggers', async ({ app, page }) => {
+    await app.openPaused();
+    await app.openScenario(words.scenarios.stories['with-check-quorum'].title);
+    // Just before the heartbeat at which S1 steps down.
+    await page.evaluate(`raftarium.pause(); raftarium.advance(100);
       while (raftarium.world().servers[0].node.leadership) raftarium.advance(1);
       raftarium.seek(raftarium.world().time - 1)`);
-      await page.keyboard.press('g');
-      await panel(page)
-        .getByRole('button', { name: words.predict.outcomes.quorum.resigns })
-        .click();
-      await expect(panel(page)).toContainText(words.predict.right);
-      await expect(app.headline).toContainText(caption('steps-down-alone'));
-    });
+    await page.keyboard.press('g');
+    await panel(page).getByRole('button', { name: words.predict.outcomes.quorum.resigns }).click();
+    await expect(panel(page)).toContainText(words.predict.right);
+    await expect(app.headline).toContainText(caption('steps-down-alone'));
   });
 
-  test('by the keyboard, from the list, and in the past', async ({ app, page }) => {
+  test('works with the keyboard alone', async ({ app, page }) => {
     await openFastRun(app);
-
-    await test.step('by the keyboard alone', async () => {
-      const asked = await firstQuestion(app);
-      await expect(asked).toBeFocused();
-      await page.keyboard.press('Tab');
-      await expect(
-        asked.getByRole('button', { name: words.predict.outcomes.vote.granted }),
-      ).toBeFocused();
-      await page.keyboard.press('Enter');
-      await expect(asked).toContainText(words.predict.right);
-      await expect(asked.getByRole('button', { name: words.predict.goOn })).toBeFocused();
-      await page.keyboard.press('Enter');
-      await expect(asked.getByRole('button', { name: words.predict.show })).toBeVisible();
-      // Continuing without an answer reveals it.
-      await page.keyboard.press('ArrowRight');
-      await expect(asked).toContainText(words.predict.shown);
-      await expect(asked).toContainText(words.predict.score(1, 1));
-      await page.keyboard.press(' ');
-      await expect(asked.getByRole('button', { name: words.predict.show })).toBeVisible();
-      // A digit chooses an answer. Escape clears the selection, and predictions continue.
-      await page.keyboard.press('1');
-      await expect(asked).toContainText(like(words.predict.score(ANY, 2)));
-      await page.keyboard.press('Escape');
-      await expect(asked).toBeVisible();
-      await page.keyboard.press('g');
-      await expect(asked).toHaveCount(0);
-      // The next part must bring up its own tab.
-      await app.openTab('events');
-    });
-
-    await test.step('from the list: a wrong answer and a right one, with what decided it', async () => {
-      await app.newRun(1);
-      await app.openList();
-      await page.getByRole('button', { name: words.predict.start }).click();
-
-      const asked = panel(page);
-      await expect(app.headline).toContainText(/^S\d .*\?$/);
-      const time = await app.time();
-      await expect(app.playButton).toBeVisible();
-      // The message in question is above all others.
-      await expect(page.locator('.messages > *').last()).toHaveClass(/selected/);
-      await asked.getByRole('button', { name: words.predict.outcomes.vote['log-behind'] }).click();
-      await expect(asked).toContainText(words.predict.wrong);
-      const empty = { index: 0, term: 0 };
-      const question = { node: ANY, exchange: { from: ANY } } as never;
-      const upToDate = words.predict.against(question, {
-        kind: 'up-to-date',
-        last: empty,
-        own: empty,
-      });
-      await expect(asked).toContainText(like(upToDate));
-      await expect(asked).toContainText(caption('vote-was-free'));
-      await expect(asked).toContainText('§5.2, §5.4');
-      await expect(asked).toContainText(words.predict.score(0, 1));
-      expect(await app.time()).toBe(time);
-      await expect(app.headline).toHaveText(caption('votes-for', { term: 1 }));
-
-      await asked.getByRole('button', { name: words.predict.goOn }).click();
-      await expect(app.headline).toContainText('?');
-      await asked.getByRole('button', { name: words.predict.outcomes.vote.granted }).click();
-      await expect(asked).toContainText(words.predict.right);
-      await expect(asked).toContainText(words.predict.score(1, 2));
-
-      await app.openList();
-      await page.getByRole('button', { name: words.predict.start, pressed: true }).click();
-      await expect(asked).toHaveCount(0);
-    });
-
-    await test.step('a question in the past hides the future in space-time', async () => {
-      await app.newRun(1);
-      await app.advance(2000);
-      await page.keyboard.press('Home');
-      await page.keyboard.press('v');
-      const veil = page.locator('.diagram .veil');
-      await expect(veil).toHaveCSS('opacity', '0.45');
-      await page.keyboard.press('g');
-      await expect(app.headline).toContainText('?');
-      await expect(veil).toHaveCSS('opacity', '1');
-    });
+    const asked = await firstQuestion(app);
+    await expect(asked).toBeFocused();
+    await page.keyboard.press('Tab');
+    await expect(
+      asked.getByRole('button', { name: words.predict.outcomes.vote.granted }),
+    ).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(asked).toContainText(words.predict.right);
+    await expect(asked.getByRole('button', { name: words.predict.goOn })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(asked.getByRole('button', { name: words.predict.show })).toBeVisible();
+    // Continuing without an answer reveals it.
+    await page.keyboard.press('ArrowRight');
+    await expect(asked).toContainText(words.predict.shown);
+    await expect(asked).toContainText(words.predict.score(1, 1));
+    await page.keyboard.press(' ');
+    await expect(asked.getByRole('button', { name: words.predict.show })).toBeVisible();
+    // A digit chooses an answer. Escape clears the selection, and predictions continue.
+    await page.keyboard.press('1');
+    await expect(asked).toContainText(like(words.predict.score(ANY, 2)));
+    await page.keyboard.press('Escape');
+    await expect(asked).toBeVisible();
+    await page.keyboard.press('g');
+    await expect(asked).toHaveCount(0);
   });
 
-  test('when the user acts or opens a scenario instead of answering', async ({ app, page }) => {
+  test('starts from the scenario list, scores a wrong and a right answer, and explains the decision', async ({
+    app,
+    page,
+  }) => {
     await openFastRun(app);
+    await app.openList();
+    await page.getByRole('button', { name: words.predict.start }).click();
 
-    await test.step('an action happens at once, and starts no branch', async () => {
-      const asked = await firstQuestion(app);
-      await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
-      await expect(app.headline).toHaveText(caption('you-crashed', { node: 'S1' }));
-      // The run has stopped, and says how to continue.
-      await expect(asked.getByRole('button', { name: words.predict.goOn })).toBeVisible();
-      await expect(asked).toContainText(words.predict.waits);
-      await expect(
-        page.getByRole('button', { name: new RegExp(`^${words.page.branches.title}`) }),
-      ).toHaveCount(0);
-      await page.keyboard.press('g');
-      await expect(panel(page)).toHaveCount(0);
+    const asked = panel(page);
+    await expect(app.headline).toContainText(/^S\d .*\?$/);
+    const time = await app.time();
+    await expect(app.playButton).toBeVisible();
+    // The message in question is above all others.
+    await expect(page.locator('.messages > *').last()).toHaveClass(/selected/);
+    await asked.getByRole('button', { name: words.predict.outcomes.vote['log-behind'] }).click();
+    await expect(asked).toContainText(words.predict.wrong);
+    const empty = { index: 0, term: 0 };
+    const question = { node: ANY, exchange: { from: ANY } } as never;
+    const upToDate = words.predict.against(question, {
+      kind: 'up-to-date',
+      last: empty,
+      own: empty,
     });
+    await expect(asked).toContainText(like(upToDate));
+    await expect(asked).toContainText(caption('vote-was-free'));
+    await expect(asked).toContainText('§5.2, §5.4');
+    await expect(asked).toContainText(words.predict.score(0, 1));
+    expect(await app.time()).toBe(time);
+    await expect(app.headline).toHaveText(caption('votes-for', { term: 1 }));
 
-    await test.step('a scenario does not give away the answer; with a bug, correct Raft’s answer counts', async () => {
-      await app.newRun(1);
-      const asked = await firstQuestion(app);
-      await app.openList();
-      await page
-        .getByRole('button', {
-          name: new RegExp(`^${words.scenarios.stories['figure-8-mistake'].title}`),
-        })
-        .click();
-      // It plays, because the run had only stopped for a question.
-      await expect(app.headline).toContainText('2');
-      await app.openTab('scenario');
-      const card = page.getByRole('region', {
-        name: words.scenarios.stories['figure-8-mistake'].title,
-      });
-      await expect(card).toContainText(words.scenarios.card.untold);
-      await expect(card.getByRole('listitem')).toHaveCount(0);
-      await page.keyboard.press('g');
-      await expect(card.getByRole('listitem')).not.toHaveCount(0);
+    await asked.getByRole('button', { name: words.predict.goOn }).click();
+    await expect(app.headline).toContainText('?');
+    await asked.getByRole('button', { name: words.predict.outcomes.vote.granted }).click();
+    await expect(asked).toContainText(words.predict.right);
+    await expect(asked).toContainText(words.predict.score(1, 2));
 
-      await page.evaluate('raftarium.pause()');
-      await app.advance(104 - (await app.time()));
-      await page.keyboard.press('g');
-      const waits = words.predict.outcomes.commit['earlier-term'];
-      const stored = {
-        node: 'S1',
-        exchange: {
-          path: '/append_entries',
-          from: 'S1',
-          to: ANY,
-          request: { prevLogIndex: 1, entries: [] },
-          reply: { body: { success: true } },
-        },
-      } as never;
-      await expect(app.headline).toHaveText(like(words.predict.ask(stored)));
-      // No majority is known to have it yet.
-      await asked.getByRole('button', { name: waits }).click();
-      await expect(asked).toContainText(words.predict.wrong);
-      await asked.getByRole('button', { name: words.predict.goOn }).click();
-      await asked.getByRole('button', { name: waits }).click();
-      await expect(asked).toContainText(words.predict.rightByPaper);
-      await expect(asked).toContainText(waits);
-      await expect(asked).toContainText(words.page.mistakes['commits-old-terms']);
-      await expect(asked).toContainText(words.predict.score(1, 2));
+    await app.openList();
+    await page.getByRole('button', { name: words.predict.start, pressed: true }).click();
+    await expect(asked).toHaveCount(0);
+  });
+
+  test('hides the future in the space-time diagram while it asks about the past', async ({
+    app,
+    page,
+  }) => {
+    await openFastRun(app);
+    await app.advance(2000);
+    await page.keyboard.press('Home');
+    await page.keyboard.press('v');
+    const veil = page.locator('.diagram .veil');
+    await expect(veil).toHaveCSS('opacity', '0.45');
+    await page.keyboard.press('g');
+    await expect(app.headline).toContainText('?');
+    await expect(veil).toHaveCSS('opacity', '1');
+  });
+
+  test('applies an action at once during a question, and starts no branch', async ({
+    app,
+    page,
+  }) => {
+    await openFastRun(app);
+    const asked = await firstQuestion(app);
+    await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' })`);
+    await expect(app.headline).toHaveText(caption('you-crashed', { node: 'S1' }));
+    // The run has stopped, and says how to continue.
+    await expect(asked.getByRole('button', { name: words.predict.goOn })).toBeVisible();
+    await expect(asked).toContainText(words.predict.waits);
+    await expect(
+      page.getByRole('button', { name: new RegExp(`^${words.page.branches.title}`) }),
+    ).toHaveCount(0);
+    await page.keyboard.press('g');
+    await expect(panel(page)).toHaveCount(0);
+  });
+
+  test('hides a scenario’s expectations, and counts correct Raft’s answer as right when a bug is on', async ({
+    app,
+    page,
+  }) => {
+    await openFastRun(app);
+    const asked = await firstQuestion(app);
+    await app.openList();
+    await page
+      .getByRole('button', {
+        name: new RegExp(`^${words.scenarios.stories['figure-8-mistake'].title}`),
+      })
+      .click();
+    // It plays, because the run had only stopped for a question.
+    await expect(app.headline).toContainText('2');
+    await app.openTab('scenario');
+    const card = page.getByRole('region', {
+      name: words.scenarios.stories['figure-8-mistake'].title,
     });
+    await expect(card).toContainText(words.scenarios.card.untold);
+    await expect(card.getByRole('listitem')).toHaveCount(0);
+    await page.keyboard.press('g');
+    await expect(card.getByRole('listitem')).not.toHaveCount(0);
+
+    await page.evaluate('raftarium.pause()');
+    await app.advance(104 - (await app.time()));
+    await page.keyboard.press('g');
+    const waits = words.predict.outcomes.commit['earlier-term'];
+    const stored = {
+      node: 'S1',
+      exchange: {
+        path: '/append_entries',
+        from: 'S1',
+        to: ANY,
+        request: { prevLogIndex: 1, entries: [] },
+        reply: { body: { success: true } },
+      },
+    } as never;
+    await expect(app.headline).toHaveText(like(words.predict.ask(stored)));
+    // No majority is known to have it yet.
+    await asked.getByRole('button', { name: waits }).click();
+    await expect(asked).toContainText(words.predict.wrong);
+    await asked.getByRole('button', { name: words.predict.goOn }).click();
+    await asked.getByRole('button', { name: waits }).click();
+    await expect(asked).toContainText(words.predict.rightByPaper);
+    await expect(asked).toContainText(waits);
+    await expect(asked).toContainText(words.page.mistakes['commits-old-terms']);
+    await expect(asked).toContainText(words.predict.score(1, 2));
   });
 
   test.describe('on a phone', () => {
     test.use(PHONE);
 
-    test('the answers replace the log, with room for a thumb', async ({ app, page }) => {
+    test('shows the answers in place of the log, at least 44 px high', async ({ app, page }) => {
       await app.openPaused();
       for (let i = 0; i < 5; i++) await page.keyboard.press('+');
       await app.openList();
@@ -222,7 +223,7 @@ test.describe('Predict what happens', () => {
   test.describe('in Chinese', () => {
     test.use({ locale: 'zh-CN', contextOptions: { reducedMotion: 'reduce' } });
 
-    test('axe finds nothing wrong in the question or the result', async ({ app, page }) => {
+    test('passes axe in the question and in the result', async ({ app, page }) => {
       await app.open();
       for (let i = 0; i < 5; i++) await page.keyboard.press('+');
       await page.keyboard.press('g');

@@ -3,7 +3,7 @@ import { named } from './support/names.js';
 import { chooseMinimal } from './support/setup.js';
 import { expect, test } from './support/test.js';
 
-test('Memory only breaks a promise of Raft: a voter that forgets its vote elects a second leader', async ({
+test('A memory-only voter that forgets its vote elects a second leader, and the run stops at the violation', async ({
   app,
   page,
 }) => {

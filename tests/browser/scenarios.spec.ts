@@ -10,85 +10,85 @@ const card = (page: Page, title: string) => page.getByRole('region', { name: tit
 test.describe('In a large window', () => {
   test.use({ viewport: { width: 1440, height: 900 } });
 
-  test('A scenario is opened from the list and from a file', async ({ app, page }) => {
+  test('A scenario from the list opens at its start, and its expectations are ticked off', async ({
+    app,
+    page,
+  }) => {
     await app.openPaused();
+    await app.openScenario(words.scenarios.stories.replication.title);
+    await expect(page.getByRole('banner')).toContainText(words.scenarios.stories.replication.title);
+    const about = card(page, words.scenarios.stories.replication.title);
+    expect(await app.time()).toBe(285);
+    await expect(
+      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
+    ).toHaveCount(5);
+    await app.advance(55);
+    await expect(app.entry('S1', cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+    await expect(
+      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
+    ).toHaveCount(4);
+    await app.advance(100);
+    await expect(
+      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
+    ).toHaveCount(5);
 
-    await test.step('A scenario from the list opens at its start, and its expectations are ticked off', async () => {
-      await app.openScenario(words.scenarios.stories.replication.title);
-      await expect(page.getByRole('banner')).toContainText(
-        words.scenarios.stories.replication.title,
-      );
-      const about = card(page, words.scenarios.stories.replication.title);
-      expect(await app.time()).toBe(285);
-      await expect(
-        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
-      ).toHaveCount(5);
-      await app.advance(55);
-      await expect(app.entry('S1', cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-      await expect(
-        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
-      ).toHaveCount(4);
-      await app.advance(100);
-      await expect(
-        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
-      ).toHaveCount(5);
+    // On another branch, the card says that the scenario no longer applies.
+    await page.keyboard.press('Home');
+    await app.advance(10);
+    await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S3' })`);
+    await app.advance(350);
+    await expect(
+      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.missed }),
+    ).not.toHaveCount(0);
+    await expect(about).toContainText(words.scenarios.card.ended('10'));
 
-      // On another branch, the card says that the scenario no longer applies.
-      await page.keyboard.press('Home');
-      await app.advance(10);
-      await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S3' })`);
-      await app.advance(350);
-      await expect(
-        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.missed }),
-      ).not.toHaveCount(0);
-      await expect(about).toContainText(words.scenarios.card.ended('10'));
+    await about.getByRole('button', { name: words.scenarios.card.again }).click();
+    await expect(about).not.toContainText(words.scenarios.card.ended('10'));
+    await expect(
+      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
+    ).toHaveCount(5);
+  });
 
-      await about.getByRole('button', { name: words.scenarios.card.again }).click();
-      await expect(about).not.toContainText(words.scenarios.card.ended('10'));
-      await expect(
-        about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
-      ).toHaveCount(5);
-      // The next part must bring up its own tab.
-      await app.openTab('events');
-    });
-
-    await test.step('A custom scenario opens from a file; each error in a file is reported with its location', async () => {
-      const mine = {
-        raftarium: 1,
-        seed: 1,
-        title: 'Mine',
-        watch: 'Look at S3.',
-        from: 200,
-        expect: [{ by: 250, leader: 'S3', term: 1 }],
-      };
-      const choose = async (scenario: unknown) => {
-        await page.getByRole('button', { name: words.page.share.title }).click();
-        await page.locator('input[type="file"]').setInputFiles({
-          name: 'mine.json',
-          mimeType: 'application/json',
-          buffer: Buffer.from(JSON.stringify(scenario)),
-        });
-      };
-      await choose(mine);
-      const about = card(page, 'Mine');
-      await expect(about).toContainText('Look at S3.');
-      expect(await app.time()).toBe(200);
-
-      await choose({
-        ...mine,
-        title: 'Wrong',
-        expect: [
-          { by: 250, leader: 'S12' },
-          { at: -3, splitVotes: 1 },
-        ],
+  test('A scenario opens from a file, and each error in a bad file is reported with its location', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    const mine = {
+      raftarium: 1,
+      seed: 1,
+      title: 'Mine',
+      watch: 'Look at S3.',
+      from: 200,
+      expect: [{ by: 250, leader: 'S3', term: 1 }],
+    };
+    const choose = async (scenario: unknown) => {
+      await page.getByRole('button', { name: words.page.share.title }).click();
+      await page.locator('input[type="file"]').setInputFiles({
+        name: 'mine.json',
+        mimeType: 'application/json',
+        buffer: Buffer.from(JSON.stringify(scenario)),
       });
-      const problem = page.getByRole('alert');
-      await expect(problem).toContainText('expect[0]');
-      await expect(problem).toContainText('expect[1]');
-      // Existing text stays.
-      await expect(about).toContainText('Look at S3.');
-      expect(await app.time()).toBe(200);
+    };
+    await choose(mine);
+    const about = card(page, 'Mine');
+    await expect(about).toContainText('Look at S3.');
+    expect(await app.time()).toBe(200);
+
+    await choose({
+      ...mine,
+      title: 'Wrong',
+      expect: [
+        { by: 250, leader: 'S12' },
+        { at: -3, splitVotes: 1 },
+      ],
     });
+    const problem = page.getByRole('alert');
+    await expect(problem).toContainText('expect[0]');
+    await expect(problem).toContainText('expect[1]');
+    // Existing text stays.
+    await expect(about).toContainText('Look at S3.');
+    expect(await app.time()).toBe(200);
   });
 
   test('A solved challenge shows its number of steps, and the best result is remembered', async ({
@@ -132,45 +132,44 @@ test.describe('In a large window', () => {
     await expect(takeOn).toContainText(best(steps(1)).slice(0, -1));
   });
 
-  test('Membership scenarios lead to the same run with a safeguard', async ({ app, page }) => {
-    await test.step('The moves that make two leaders are repeated with joint consensus, and the missing majority is named', async () => {
-      const { joint } = words.scenarios;
-      await app.open('/scenario/change-the-members/');
-      await expect(page.getByText(words.scenarios.tasks['change-the-members'].goal)).toBeVisible();
-      await page.evaluate(`
+  test('The moves that elect two leaders can be replayed with joint consensus, which names the missing majority', async ({
+    app,
+    page,
+  }) => {
+    const { joint } = words.scenarios;
+    await app.open('/scenario/change-the-members/');
+    await expect(page.getByText(words.scenarios.tasks['change-the-members'].goal)).toBeVisible();
+    await page.evaluate(`
     raftarium.dispatch({ do: 'partition', groups: [['S2', 'S3']] });
     raftarium.dispatch({ do: 'reconfigure', voters: ['S1', 'S4', 'S5'], learners: [] });
     raftarium.seek(80);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
   `);
-      await app.advance(400);
-      await app.openTab('challenge');
-      await page.getByRole('button', { name: joint.replay }).click();
-      await expect(page.getByText(joint.missing.old)).toBeInViewport();
-      await expect(page.getByText(joint.missing.new)).toHaveCount(0);
-      await page.getByRole('button', { name: joint.back }).click();
-      await expect(page.getByRole('button', { name: joint.replay })).toBeVisible();
-    });
+    await app.advance(400);
+    await app.openTab('challenge');
+    await page.getByRole('button', { name: joint.replay }).click();
+    await expect(page.getByText(joint.missing.old)).toBeInViewport();
+    await expect(page.getByText(joint.missing.new)).toHaveCount(0);
+    await page.getByRole('button', { name: joint.back }).click();
+    await expect(page.getByRole('button', { name: joint.replay })).toBeVisible();
+  });
 
-    await test.step('The runs without and with a capability lead to each other', async () => {
-      const { stories, card: said } = words.scenarios;
-      const [harm, fix] = [stories['without-learners'], stories['with-learners']];
-      await app.openScenario(harm.title);
-      await page.evaluate('raftarium.pause()');
-      await page.getByRole('button', { name: said.compare(fix.title) }).click();
-      await expect(card(page, fix.title)).toContainText(fix.products!);
-      await page.getByRole('button', { name: said.compare(harm.title) }).click();
-      await expect(card(page, harm.title)).toContainText(harm.watch);
-    });
+  test('The scenarios without and with a capability link to each other', async ({ app, page }) => {
+    await app.openPaused();
+    const { stories, card: said } = words.scenarios;
+    const [harm, fix] = [stories['without-learners'], stories['with-learners']];
+    await app.openScenario(harm.title);
+    await page.evaluate('raftarium.pause()');
+    await page.getByRole('button', { name: said.compare(fix.title) }).click();
+    await expect(card(page, fix.title)).toContainText(fix.products!);
+    await page.getByRole('button', { name: said.compare(harm.title) }).click();
+    await expect(card(page, harm.title)).toContainText(harm.watch);
   });
 
   test.describe('In Chinese', () => {
     test.use({ locale: 'zh-CN', contextOptions: { reducedMotion: 'reduce' } });
 
-    test('axe finds nothing wrong in the list, the challenges and the card', async ({
-      app,
-      page,
-    }) => {
+    test('the scenario list, the challenges and their cards pass axe', async ({ app, page }) => {
       await app.open();
       const list = page.locator('.scenario-list');
       const picker = page.locator('.to-scenarios');
@@ -193,53 +192,52 @@ test.describe('In a large window', () => {
   });
 });
 
-test('The user can return from a scenario, and its card fits a small screen', async ({
+test('A user who leaves their run for a scenario can return to it as they left it', async ({
   app,
   page,
 }) => {
   await app.openPaused();
+  const back = page.getByRole('button', { name: words.share.back });
+  await expect(back).toHaveCount(0);
+  await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' })`);
+  const seed = await page.evaluate('raftarium.world().seed');
+  await app.advance(200);
+  const list = await app.openList();
+  await list
+    .getByRole('button', {
+      name: new RegExp(`^${words.scenarios.stories['slow-network'].title}`),
+    })
+    .click();
+  await app.openRun();
+  await expect(back).toBeVisible();
+  await back.click();
+  expect(await app.time()).toBe(200);
+  expect(await page.evaluate('raftarium.world().seed')).toBe(seed);
+  await expect(page.locator('.node.down')).toHaveCount(1);
+  await expect(back).toHaveCount(0);
+});
 
-  await test.step('A user who leaves their run for a scenario can return to it as they left it', async () => {
-    const back = page.getByRole('button', { name: words.share.back });
-    await expect(back).toHaveCount(0);
-    await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' })`);
-    const seed = await page.evaluate('raftarium.world().seed');
-    await app.advance(200);
-    const list = await app.openList();
-    await list
-      .getByRole('button', {
-        name: new RegExp(`^${words.scenarios.stories['slow-network'].title}`),
-      })
-      .click();
-    await app.openRun();
-    await expect(back).toBeVisible();
-    await back.click();
-    expect(await app.time()).toBe(200);
-    expect(await page.evaluate('raftarium.world().seed')).toBe(seed);
-    await expect(page.locator('.node.down')).toHaveCount(1);
-    await expect(back).toHaveCount(0);
-    // The next part must bring up its own tab.
-    await app.openTab('events');
+test('A scenario’s expectations show their times in ms, and are fully visible', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  const list = await app.openList();
+  // The longest description.
+  await list
+    .getByRole('button', { name: new RegExp(`^${words.scenarios.stories['figure-7'].title}`) })
+    .click();
+  const expected = card(page, words.scenarios.stories['figure-7'].title).getByRole('list', {
+    name: `${words.scenarios.card.expected} ${words.scenarios.card.since}`,
   });
-
-  await test.step('Expectations say when their times start, in ms, and are fully visible', async () => {
-    const list = await app.openList();
-    // The longest description.
-    await list
-      .getByRole('button', { name: new RegExp(`^${words.scenarios.stories['figure-7'].title}`) })
-      .click();
-    const expected = card(page, words.scenarios.stories['figure-7'].title).getByRole('list', {
-      name: `${words.scenarios.card.expected} ${words.scenarios.card.since}`,
-    });
-    const lines = expected.getByRole('listitem');
-    await expect(lines).toHaveCount(8);
-    await expect(lines.first()).toHaveText(
-      new RegExp(`^${words.scenarios.card.when.by('85')} .*${words.scenarios.card.is.open}$`),
-    );
-    await expect(lines.nth(1)).toHaveText(new RegExp(`^${words.scenarios.card.when.at('410')} S2`));
-    await expect(lines.first()).toBeInViewport({ ratio: 1 });
-    await expect(lines.last()).toBeInViewport({ ratio: 1 });
-  });
+  const lines = expected.getByRole('listitem');
+  await expect(lines).toHaveCount(8);
+  await expect(lines.first()).toHaveText(
+    new RegExp(`^${words.scenarios.card.when.by('85')} .*${words.scenarios.card.is.open}$`),
+  );
+  await expect(lines.nth(1)).toHaveText(new RegExp(`^${words.scenarios.card.when.at('410')} S2`));
+  await expect(lines.first()).toBeInViewport({ ratio: 1 });
+  await expect(lines.last()).toBeInViewport({ ratio: 1 });
 });
 
 test('A challenge shows its goal, even where that hides the log', async ({ app, page }) => {

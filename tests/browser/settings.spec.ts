@@ -5,118 +5,114 @@ import { answer, cell, named } from './support/names.js';
 import { chooseMinimal } from './support/setup.js';
 import { expect, test } from './support/test.js';
 
-test('Memory only is labelled unsafe, stays in a new run, and loses the log', async ({
+test('Memory only is labelled unsafe, and a new run keeps it and the node count but has another seed', async ({
   app,
   page,
 }) => {
   await app.openPaused();
   const unsafe = app.sentence.getByText(words.page.preset.unsafe);
-
-  await test.step('A new run has another seed, and keeps nodes, preset and settings', async () => {
-    expect(await app.seed()).toBe(1);
-    await app.choose(words.page.settings.nodes, '5');
-    await expect(unsafe).toHaveCount(0);
-    await chooseMinimal(app);
-    await expect(unsafe).toBeVisible();
-    expect(await app.seed()).toBe(1);
-    await app.step();
-    await (await app.openRun()).getByRole('button', { name: words.page.top.newRun }).click();
-    expect(await app.seed()).not.toBe(1);
-    await expect(app.nodes()).toHaveCount(5);
-    expect(await page.evaluate('raftarium.world().preset')).toBe('memory-only');
-    expect(await app.time()).toBe(0);
-  });
-
-  await test.step('A node that is killed and restarted has lost its log', async () => {
-    await page.keyboard.press('Escape');
-    await expect(app.sheet()).toBeHidden();
-    await app.newRun(1);
-    await app.openTab('node');
-    await expect(app.panel).toContainText(words.inspector.persistentMemory);
-
-    const { followers } = await app.stepUntilLeader();
-    await app.sendCommand('SET x = 5');
-    await app.command.blur();
-    await app.stepUntil('sentence', /200/);
-    await app.stepUntilQuiet();
-    const [follower = ''] = followers;
-    await expect(app.entries(follower)).toHaveCount(1);
-    await app.select(follower);
-    await page.keyboard.press('k');
-    await expect(app.entries(follower)).toHaveCount(0);
-    await expect(app.node(follower)).toHaveAccessibleName(named(follower, 'down', 0));
-    await page.keyboard.press('u');
-    await expect(app.node(follower)).toHaveAccessibleName(named(follower, 'follower', 0));
-    await expect(app.row(follower)).toHaveAccessibleName(
-      words.page.log.row(follower, words.page.roles.follower, 0, 0),
-    );
-  });
+  expect(await app.seed()).toBe(1);
+  await app.choose(words.page.settings.nodes, '5');
+  await expect(unsafe).toHaveCount(0);
+  await chooseMinimal(app);
+  await expect(unsafe).toBeVisible();
+  expect(await app.seed()).toBe(1);
+  await app.step();
+  await (await app.openRun()).getByRole('button', { name: words.page.top.newRun }).click();
+  expect(await app.seed()).not.toBe(1);
+  await expect(app.nodes()).toHaveCount(5);
+  expect(await page.evaluate('raftarium.world().preset')).toBe('memory-only');
+  expect(await app.time()).toBe(0);
+  await page.keyboard.press('Escape');
+  await expect(app.sheet()).toBeHidden();
 });
 
-test('Clusters of 5 nodes, 1 node and 9 nodes', async ({ app, page }) => {
+test('A memory-only node loses its log when it is killed', async ({ app, page }) => {
+  await app.openPaused();
+  await chooseMinimal(app);
+  await app.newRun(1);
+  await app.openTab('node');
+  await expect(app.panel).toContainText(words.inspector.persistentMemory);
+
+  const { followers } = await app.stepUntilLeader();
+  await app.sendCommand('SET x = 5');
+  await app.command.blur();
+  await app.stepUntil('sentence', /200/);
+  await app.stepUntilQuiet();
+  const [follower = ''] = followers;
+  await expect(app.entries(follower)).toHaveCount(1);
+  await app.select(follower);
+  await page.keyboard.press('k');
+  await expect(app.entries(follower)).toHaveCount(0);
+  await expect(app.node(follower)).toHaveAccessibleName(named(follower, 'down', 0));
+  await page.keyboard.press('u');
+  await expect(app.node(follower)).toHaveAccessibleName(named(follower, 'follower', 0));
+  await expect(app.row(follower)).toHaveAccessibleName(
+    words.page.log.row(follower, words.page.roles.follower, 0, 0),
+  );
+});
+
+test('Changing the number of nodes starts another cluster, and the old one stays in the run’s past', async ({
+  app,
+  page,
+}) => {
   await app.openQuietRun();
-
-  await test.step('Changing the number of nodes starts another cluster, and the old one stays in the run’s past', async () => {
-    await app.stepUntilLeader();
-    const time = await app.time();
-    await app.choose(words.page.settings.nodes, '5');
-    await expect(app.nodes()).toHaveCount(5);
-    expect(await app.time()).toBe(time);
-    await page.getByRole('button', { name: words.page.transport.back }).click();
-    await expect(app.nodes()).toHaveCount(3);
-    await expect(app.headline).toContainText(caption('wins', { term: 1 }));
-    await page.getByRole('button', { name: words.page.transport.step }).click();
-    await expect(app.nodes()).toHaveCount(5);
-  });
-
-  await test.step('A single node elects itself at once and commits alone', async () => {
-    await app.newRun(7);
-    await app.choose(words.page.settings.nodes, '1');
-    await expect(app.nodes()).toHaveCount(1);
-    await expect(app.headline).toHaveText(caption('another-cluster', { nodes: 1 }));
-    await app.stepUntil('headline', caption('wins', { node: 'S1', votes: 1, clusterSize: 1 }));
-    await app.sendCommand('SET x = 5');
-    await expect(app.sentence).toContainText(answer(1, '5'));
-    await expect(app.entry('S1', cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-    await expect(app.inFlight()).toHaveCount(0);
-  });
-
-  await test.step('A cluster of 9 elects with 5 votes, shown in a separate tab', async () => {
-    const [nodes, needed] = [9, 5];
-    await app.command.blur();
-    await app.newRun(7);
-    expect(await app.time()).toBe(0);
-    await app.choose(words.page.settings.nodes, `${nodes}`);
-    await expect(app.nodes()).toHaveCount(nodes);
-    await expect(app.headline).toHaveText(caption('another-cluster', { nodes }));
-    await expect(app.log.getByRole('listitem', { name: /^S\d, / })).toHaveCount(nodes);
-
-    const { leader, term } = await app.stepUntilLeader();
-    await expect(app.headline).toContainText(
-      caption('wins', { votes: needed, clusterSize: nodes }),
-    );
-    await app.openTab('votes');
-    const ballots = app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) });
-    await expect(ballots).toContainText(enLog.votes.won(leader));
-    await expect(
-      ballots.getByRole('img', {
-        name: like(enLog.votes.cell(ANY, leader, enLog.votes.states.counted)),
-      }),
-    ).toHaveCount(needed);
-
-    // The first heartbeats have their replies by then.
-    await app.advance(60);
-    await expect(app.cluster).toContainText(words.page.stage.noMessages);
-    await app.sendCommand('SET x = 5');
-    await app.stepUntil(
-      'headline',
-      caption('commits', { to: 1, copies: needed, clusterSize: nodes }),
-    );
-    await expect(app.sentence).toContainText(answer(1, '5'));
-  });
+  await app.stepUntilLeader();
+  const time = await app.time();
+  await app.choose(words.page.settings.nodes, '5');
+  await expect(app.nodes()).toHaveCount(5);
+  expect(await app.time()).toBe(time);
+  await page.getByRole('button', { name: words.page.transport.back }).click();
+  await expect(app.nodes()).toHaveCount(3);
+  await expect(app.headline).toContainText(caption('wins', { term: 1 }));
+  await page.getByRole('button', { name: words.page.transport.step }).click();
+  await expect(app.nodes()).toHaveCount(5);
 });
 
-test('Latency and loss show beside their name, and in the messages that are sent next', async ({
+test('A single node elects itself at once and commits alone', async ({ app }) => {
+  await app.openQuietRun(7);
+  await app.choose(words.page.settings.nodes, '1');
+  await expect(app.nodes()).toHaveCount(1);
+  await expect(app.headline).toHaveText(caption('another-cluster', { nodes: 1 }));
+  await app.stepUntil('headline', caption('wins', { node: 'S1', votes: 1, clusterSize: 1 }));
+  await app.sendCommand('SET x = 5');
+  await expect(app.sentence).toContainText(answer(1, '5'));
+  await expect(app.entry('S1', cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+  await expect(app.inFlight()).toHaveCount(0);
+});
+
+test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', async ({ app }) => {
+  await app.openQuietRun(7);
+  const [nodes, needed] = [9, 5];
+  expect(await app.time()).toBe(0);
+  await app.choose(words.page.settings.nodes, `${nodes}`);
+  await expect(app.nodes()).toHaveCount(nodes);
+  await expect(app.headline).toHaveText(caption('another-cluster', { nodes }));
+  await expect(app.log.getByRole('listitem', { name: /^S\d, / })).toHaveCount(nodes);
+
+  const { leader, term } = await app.stepUntilLeader();
+  await expect(app.headline).toContainText(caption('wins', { votes: needed, clusterSize: nodes }));
+  await app.openTab('votes');
+  const ballots = app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) });
+  await expect(ballots).toContainText(enLog.votes.won(leader));
+  await expect(
+    ballots.getByRole('img', {
+      name: like(enLog.votes.cell(ANY, leader, enLog.votes.states.counted)),
+    }),
+  ).toHaveCount(needed);
+
+  // The first heartbeats have their replies by then.
+  await app.advance(60);
+  await expect(app.cluster).toContainText(words.page.stage.noMessages);
+  await app.sendCommand('SET x = 5');
+  await app.stepUntil(
+    'headline',
+    caption('commits', { to: 1, copies: needed, clusterSize: nodes }),
+  );
+  await expect(app.sentence).toContainText(answer(1, '5'));
+});
+
+test('Changed latency and loss appear in the setting’s summary, and apply to the next messages', async ({
   app,
   page,
 }) => {

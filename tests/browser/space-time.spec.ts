@@ -23,89 +23,92 @@ async function openDiagram(app: Raftarium): Promise<Locator> {
 
 const messages = (diagram: Locator) => diagram.getByRole('button', { name: / to S\d: / });
 
-test.describe('Space-time', () => {
-  test('It replaces the cluster, responds to the pointer and follows the playhead', async ({
+test.describe('The space-time diagram', () => {
+  test('replaces the cluster when V is pressed, and its shapes have accessible names', async ({
     app,
     page,
   }) => {
     const diagram = await openDiagram(app);
+    await expect(app.cluster).toHaveCount(0);
+    await expect(messages(diagram).filter({ hasText: '?' })).toHaveCount(2);
+    const { events } = words.spaceTime;
+    for (const what of [events.election, events.request('x=5'), events.commit(1)]) {
+      await expect(diagram.getByRole('button', { name: what })).toBeVisible();
+    }
+    await page.keyboard.press('v');
+    await expect(app.cluster).toBeVisible();
+    await expect(diagram).toHaveCount(0);
+    await page.keyboard.press('v');
+    await expect(diagram).toBeVisible();
+  });
 
-    await test.step('V swaps it with the cluster, and its shapes have names', async () => {
-      await expect(app.cluster).toHaveCount(0);
-      await expect(messages(diagram).filter({ hasText: '?' })).toHaveCount(2);
-      const { events } = words.spaceTime;
-      for (const what of [events.election, events.request('x=5'), events.commit(1)]) {
-        await expect(diagram.getByRole('button', { name: what })).toBeVisible();
-      }
-      await page.keyboard.press('v');
-      await expect(app.cluster).toBeVisible();
-      await expect(diagram).toHaveCount(0);
-      await page.keyboard.press('v');
-      await expect(diagram).toBeVisible();
-    });
+  test('zooms with the wheel, pans by dragging, and has a button to follow the playhead again', async ({
+    app,
+    page,
+  }) => {
+    const diagram = await openDiagram(app);
+    const box = await diagram.boundingBox();
+    if (box === null) throw new Error('no diagram');
+    const numbers = () => diagram.locator('.axis text').allTextContents();
+    const middle = { x: box.x + box.width / 2, y: box.y + box.height - 60 };
+    const time = await app.time();
+    await page.mouse.move(middle.x, middle.y);
+    await page.mouse.down();
+    await page.mouse.move(middle.x + 200, middle.y, { steps: 4 });
+    await page.mouse.up();
+    expect(await app.time()).toBeLessThan(time - 20);
+    const follow = diagram.getByRole('button', { name: words.spaceTime.follow });
+    await expect(follow).toHaveCount(0);
+    await page.mouse.wheel(0, -100);
+    await expect(follow).toBeVisible();
+    const [zoomed, there] = [await numbers(), await app.time()];
+    await page.mouse.down();
+    await page.mouse.move(middle.x - 300, middle.y, { steps: 4 });
+    await page.mouse.up();
+    await expect.poll(numbers).not.toEqual(zoomed);
+    expect(await app.time()).toBe(there);
+    for (let i = 0; i < 30; i++) await page.mouse.wheel(0, 100);
+    await follow.click();
+    await expect(follow).toHaveCount(0);
+    await expect(
+      diagram.getByRole('button', { name: like(words.spaceTime.events.leader(1)) }),
+    ).toBeVisible();
+  });
 
-    await test.step('The wheel zooms, dragging pans, and a button follows the playhead again', async () => {
-      const box = await diagram.boundingBox();
-      if (box === null) throw new Error('no diagram');
-      const numbers = () => diagram.locator('.axis text').allTextContents();
-      const middle = { x: box.x + box.width / 2, y: box.y + box.height - 60 };
-      const time = await app.time();
-      await page.mouse.move(middle.x, middle.y);
-      await page.mouse.down();
-      await page.mouse.move(middle.x + 200, middle.y, { steps: 4 });
-      await page.mouse.up();
-      expect(await app.time()).toBeLessThan(time - 20);
-      const follow = diagram.getByRole('button', { name: words.spaceTime.follow });
-      await expect(follow).toHaveCount(0);
-      await page.mouse.wheel(0, -100);
-      await expect(follow).toBeVisible();
-      const [zoomed, there] = [await numbers(), await app.time()];
-      await page.mouse.down();
-      await page.mouse.move(middle.x - 300, middle.y, { steps: 4 });
-      await page.mouse.up();
-      await expect.poll(numbers).not.toEqual(zoomed);
-      expect(await app.time()).toBe(there);
-      for (let i = 0; i < 30; i++) await page.mouse.wheel(0, 100);
-      await follow.click();
-      await expect(follow).toHaveCount(0);
-      await expect(
-        diagram.getByRole('button', { name: like(words.spaceTime.events.leader(1)) }),
-      ).toBeVisible();
-    });
+  test('selects a message, seeks to a clicked event, and selects a clicked node', async ({
+    app,
+    page,
+  }) => {
+    const diagram = await openDiagram(app);
+    await app.drawn();
+    const asked = messages(diagram).filter({ hasText: '?' }).first();
+    await asked.focus();
+    await page.keyboard.press('Enter');
+    await expect(app.panel).toContainText('/request_vote');
+    await expect(asked).toHaveClass(/selected/);
+    const won = diagram.getByRole('button', { name: like(words.spaceTime.events.leader(1)) });
+    const at = Number(/^([\d,]+) ms/.exec((await won.getAttribute('aria-label')) ?? '')?.[1]);
+    await won.locator('.target').click();
+    await expect(app.headline).toHaveText(caption('wins', { term: 1 }));
+    expect(await app.time()).toBe(at);
+    await diagram.getByRole('button', { name: /^S2, / }).click();
+    await expect(app.panel.getByRole('heading', { level: 2 })).toContainText('S2');
+  });
 
-    await test.step('A message can be selected, an event leads to its moment, a name to its node', async () => {
-      await page.keyboard.press('End');
-      await app.drawn();
-      const asked = messages(diagram).filter({ hasText: '?' }).first();
-      await asked.focus();
-      await page.keyboard.press('Enter');
-      await expect(app.panel).toContainText('/request_vote');
-      await expect(asked).toHaveClass(/selected/);
-      const won = diagram.getByRole('button', { name: like(words.spaceTime.events.leader(1)) });
-      const at = Number(/^([\d,]+) ms/.exec((await won.getAttribute('aria-label')) ?? '')?.[1]);
-      await won.locator('.target').click();
-      await expect(app.headline).toHaveText(caption('wins', { term: 1 }));
-      expect(await app.time()).toBe(at);
-      await diagram.getByRole('button', { name: /^S2, / }).click();
-      await expect(app.panel.getByRole('heading', { level: 2 })).toContainText('S2');
-    });
-
-    await test.step('The playhead moves with the run, and the picture with the playhead', async () => {
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('End');
-      // At a tenth of real time, 60 ms take less than a second.
-      await page.keyboard.press('+');
-      await page.keyboard.press('+');
-      const before = await app.time();
-      const numbers = diagram.locator('.axis text');
-      const first = (await numbers.first().textContent()) ?? '';
-      await page.keyboard.press('Space');
-      await expect.poll(() => app.time()).toBeGreaterThan(before + 60);
-      await page.keyboard.press('Space');
-      await expect(numbers.first()).not.toHaveText(first);
-      await app.seek(40);
-      await expect(numbers.first()).toHaveText('20');
-    });
+  test('scrolls with the playhead', async ({ app, page }) => {
+    const diagram = await openDiagram(app);
+    // At a tenth of real time, 60 ms take less than a second.
+    await page.keyboard.press('+');
+    await page.keyboard.press('+');
+    const before = await app.time();
+    const numbers = diagram.locator('.axis text');
+    const first = (await numbers.first().textContent()) ?? '';
+    await page.keyboard.press('Space');
+    await expect.poll(() => app.time()).toBeGreaterThan(before + 60);
+    await page.keyboard.press('Space');
+    await expect(numbers.first()).not.toHaveText(first);
+    await app.seek(40);
+    await expect(numbers.first()).toHaveText('20');
   });
 
   for (const { locale, viewport } of firstOrAll([
@@ -115,7 +118,7 @@ test.describe('Space-time', () => {
     test.describe(`In ${locale}, ${viewport.width} wide`, () => {
       test.use({ locale });
 
-      test('axe finds nothing wrong', async ({ app, page }) => {
+      test('passes axe during an election and with a node down', async ({ app, page }) => {
         await page.setViewportSize(viewport);
         await page.emulateMedia({ reducedMotion: 'reduce' });
         await app.open();

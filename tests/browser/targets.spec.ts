@@ -11,7 +11,7 @@ for (const device of [
   test.describe(`On ${device.viewport.width} × ${device.viewport.height}`, () => {
     test.use(device);
 
-    test('every target of the page is large enough for a finger, in any tab, sheet and dialog', async ({
+    test('every click target is at least 24 px in each direction, in every tab, sheet and dialog', async ({
       app,
       page,
     }) => {
@@ -49,7 +49,7 @@ for (const device of [
       expect(found).toEqual([]);
     });
 
-    test('every target of a lesson is large enough, from a question to its end', async ({
+    test('every click target of a lesson is at least 24 px, before and after an answer', async ({
       app,
       page,
     }) => {
@@ -65,10 +65,10 @@ for (const device of [
   });
 }
 
-test.describe('With a thumb', () => {
+test.describe('On a touch screen', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('the two nodes of a link cut it, one after the other', async ({ app, page }) => {
+  test('tapping two nodes with the cut tool cuts the link between them', async ({ app, page }) => {
     await app.openQuietRun();
     await page.locator('.to-act:visible').tap();
     await app.sheet().getByRole('button', { name: words.faults.breakIt.cut }).tap();

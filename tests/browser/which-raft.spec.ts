@@ -6,7 +6,7 @@ import { enWhichRaft as which } from '../../src/i18n/en/which-raft.js';
 import { passesAxe } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
-test('A comparison takes the keys, and leaves the user’s run and switches as they are', async ({
+test('Keys control an open comparison, and the user’s run stays unchanged', async ({
   app,
   page,
 }) => {
@@ -47,7 +47,7 @@ const middleOf = (element: Locator) =>
     return [x + width / 2, y + height / 2] as const;
   });
 
-test('A snapshot opens as a table; its edge stops at lastApplied, and marks who would need it', async ({
+test('A snapshot opens as a table, whose boundary stops at lastApplied and shows which follower would need it', async ({
   app,
   page,
 }) => {

@@ -15,155 +15,159 @@ async function lookAt(app: Raftarium, reads: RegExp): Promise<void> {
 const NOTHING = { index: 0, term: 0 };
 
 test.describe('The message inspector', () => {
-  test('copies a request, and explains votes that are granted, lost or refused', async ({
-    app,
-    page,
-    context,
-  }) => {
+  test('copies a request as a curl command', async ({ app, page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await app.openQuietRun();
     await app.stepUntil('headline', caption('starts-election', { term: 1 }));
     await lookAt(app, /POST \/request_vote/);
+    await page.getByRole('button', { name: words.why.curl }).click();
+    await expect(app.panel.getByRole('status')).toHaveText(words.why.copied);
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    expect(copied).toMatch(
+      /^curl -X POST http:\/\/S\d\/request_vote -H 'content-type: application\/json' -d '\{"term":1,.*\}'$/,
+    );
+  });
 
-    await test.step('copies a request as a command line', async () => {
-      await page.getByRole('button', { name: words.why.curl }).click();
-      await expect(app.panel.getByRole('status')).toHaveText(words.why.copied);
-      const copied = await page.evaluate(() => navigator.clipboard.readText());
-      expect(copied).toMatch(
-        /^curl -X POST http:\/\/S\d\/request_vote -H 'content-type: application\/json' -d '\{"term":1,.*\}'$/,
-      );
-    });
+  test('follows a vote from the request to the count, and reveals nothing early', async ({
+    app,
+    page,
+  }) => {
+    await app.openQuietRun();
+    await app.stepUntil('headline', caption('starts-election', { term: 1 }));
+    await lookAt(app, /POST \/request_vote/);
+    const [, from = '', to = ''] = /(S\d) → (S\d)/.exec(await app.panel.innerText()) ?? [];
+    await expect(app.panel).toContainText(words.why.underWay(to));
+    await expect(app.panel).not.toContainText(words.why.receiver('RequestVote'));
 
-    await test.step('follows a vote from the request to the count, and reveals nothing early', async () => {
-      const [, from = '', to = ''] = /(S\d) → (S\d)/.exec(await app.panel.innerText()) ?? [];
-      await expect(app.panel).toContainText(words.why.underWay(to));
-      await expect(app.panel).not.toContainText(words.why.receiver('RequestVote'));
+    await app.stepUntil('headline', caption('votes-for', { node: to, candidate: from, term: 1 }));
+    await expect(app.panel).toContainText(
+      caption('votes-for', { node: to, candidate: from, term: 1 }),
+    );
+    const checks = app.panel.getByRole('list').getByRole('listitem');
+    await expect(checks).toHaveText([
+      '1term ≥ currentTerm: 1 ≥ 0',
+      `2${words.why.check({ rule: 'request-vote-2', asks: 'vote', candidate: from, votedFor: null, holds: true })}`,
+      like(
+        words.why.check({
+          rule: 'request-vote-2',
+          asks: 'log',
+          last: NOTHING,
+          own: null,
+          holds: true,
+        }),
+      ),
+    ]);
+    await expect(checks.getByRole('img', { name: words.why.holds })).toHaveCount(3);
+    await expect(app.panel).toContainText(
+      `${words.why.next} ${words.why.expected({ says: 'vote', term: 1 }, from, to)}`,
+    );
+    await passesAxe(page, 'panel', '.panel');
 
-      await app.stepUntil('headline', caption('votes-for', { node: to, candidate: from, term: 1 }));
-      await expect(app.panel).toContainText(
-        caption('votes-for', { node: to, candidate: from, term: 1 }),
-      );
-      const checks = app.panel.getByRole('list').getByRole('listitem');
-      await expect(checks).toHaveText([
-        '1term ≥ currentTerm: 1 ≥ 0',
-        `2${words.why.check({ rule: 'request-vote-2', asks: 'vote', candidate: from, votedFor: null, holds: true })}`,
-        like(
-          words.why.check({
-            rule: 'request-vote-2',
-            asks: 'log',
-            last: NOTHING,
-            own: null,
-            holds: true,
-          }),
-        ),
-      ]);
-      await expect(checks.getByRole('img', { name: words.why.holds })).toHaveCount(3);
-      await expect(app.panel).toContainText(
-        `${words.why.next} ${words.why.expected({ says: 'vote', term: 1 }, from, to)}`,
-      );
-      await passesAxe(page, 'panel', '.panel');
+    await app.advance(40);
+    await expect(app.panel).toContainText(words.why.after);
+    await app.seek(1);
+    await expect(app.panel).toContainText(words.why.notSent);
+    await expect(app.panel).not.toContainText('200 OK');
+  });
 
-      await app.advance(40);
-      await expect(app.panel).toContainText(words.why.after);
-      await app.seek(1);
-      await expect(app.panel).toContainText(words.why.notSent);
-      await expect(app.panel).not.toContainText('200 OK');
-    });
+  test('distinguishes a request that arrived from its lost reply', async ({ app }) => {
+    await app.openQuietRun();
+    await app.stepUntil('headline', caption('starts-election', { term: 1 }));
+    await lookAt(app, /POST \/request_vote/);
+    await app.stepUntil('headline', caption('votes-for'));
+    await app.advance(6);
+    await app.acts.getByRole('button', { name: words.page.acts.names.drop }).click();
+    await expect(app.panel).toContainText(like(words.why.expected({ says: 'nothing' }, ANY, ANY)));
+    await app.advance(40);
+    await expect(app.panel).toContainText(like(words.why.sent(ANY, ANY, true)));
+    await expect(app.panel).toContainText(like(words.why.sentLost(ANY)));
+    await expect(app.panel).toContainText(caption('message-lost'));
+  });
 
-    await test.step('distinguishes a request that arrived from its lost reply', async () => {
-      await app.newRun(1);
-      await app.stepUntil('headline', caption('starts-election', { term: 1 }));
-      await lookAt(app, /POST \/request_vote/);
-      await app.stepUntil('headline', caption('votes-for'));
-      await app.advance(6);
-      await app.acts.getByRole('button', { name: words.page.acts.names.drop }).click();
-      await expect(app.panel).toContainText(
-        like(words.why.expected({ says: 'nothing' }, ANY, ANY)),
-      );
-      await app.advance(40);
-      await expect(app.panel).toContainText(like(words.why.sent(ANY, ANY, true)));
-      await expect(app.panel).toContainText(like(words.why.sentLost(ANY)));
-      await expect(app.panel).toContainText(caption('message-lost'));
-    });
+  test('shows what changed since the previous message, and why a vote is rejected', async ({
+    app,
+    page,
+  }) => {
+    await app.openQuietRun();
+    const { leader, followers } = await app.stepUntilLeader();
+    await app.advance(100);
+    const [follower] = followers;
+    await page.evaluate(`raftarium.dispatch({ do: 'kill', node: '${follower}' })`);
+    await app.sendCommand('SET x = 5');
+    await lookAt(app, new RegExp(`${leader} → ${follower}: POST /append_entries, x=5`));
+    await expect(app.panel).toContainText(words.why.differs(['entries [0] → [1]']));
 
-    await test.step('shows what changed since the previous message, and why a vote is refused, with the values', async () => {
-      await app.newRun(1);
-      const { leader, followers } = await app.stepUntilLeader();
-      await app.advance(100);
-      const [follower] = followers;
-      await page.evaluate(`raftarium.dispatch({ do: 'kill', node: '${follower}' })`);
-      await app.sendCommand('SET x = 5');
-      await lookAt(app, new RegExp(`${leader} → ${follower}: POST /append_entries, x=5`));
-      await expect(app.panel).toContainText(words.why.differs(['entries [0] → [1]']));
-
-      await app.advance(60);
-      await page.evaluate(`raftarium.dispatch({ do: 'restart', node: '${follower}' })`);
-      await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: '${follower}' })`);
-      await lookAt(app, new RegExp(`${follower} → ${leader}: POST /request_vote`));
-      await app.advance(40);
-      await expect(app.panel).toContainText(
-        caption('log-behind', { node: leader, candidate: follower }),
-      );
-      const last = app.panel.getByRole('list').getByRole('listitem').last();
-      await expect(last).toHaveText(
-        `2${words.why.check({ rule: 'request-vote-2', asks: 'log', last: NOTHING, own: { index: 1, term: 1 }, holds: false })}`,
-      );
-      await expect(last.getByRole('img', { name: words.why.fails })).toBeVisible();
-      await passesAxe(page, 'panel', '.panel');
-    });
+    await app.advance(60);
+    await page.evaluate(`raftarium.dispatch({ do: 'restart', node: '${follower}' })`);
+    await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: '${follower}' })`);
+    await lookAt(app, new RegExp(`${follower} → ${leader}: POST /request_vote`));
+    await app.advance(40);
+    await expect(app.panel).toContainText(
+      caption('log-behind', { node: leader, candidate: follower }),
+    );
+    const last = app.panel.getByRole('list').getByRole('listitem').last();
+    await expect(last).toHaveText(
+      `2${words.why.check({ rule: 'request-vote-2', asks: 'log', last: NOTHING, own: { index: 1, term: 1 }, holds: false })}`,
+    );
+    await expect(last.getByRole('img', { name: words.why.fails })).toBeVisible();
+    await passesAxe(page, 'panel', '.panel');
   });
 });
 
 test.describe('The code panel', () => {
-  test('opens with the arrow keys, and marks the lines that ran', async ({ app, page }) => {
+  test('is reached with the arrow keys in the tab list, which do not step the run', async ({
+    app,
+    page,
+  }) => {
     await app.openQuietRun();
+    const state = page.getByRole('tab', { name: words.page.tabs.node });
+    const code = page.getByRole('tab', { name: words.page.tabs.code });
+    await app.openTab('node');
+    // After a click, the arrow keys of a clicker would step the run.
+    await page.keyboard.press('Tab');
+    await state.focus();
+    await page.keyboard.press('ArrowLeft');
+    await expect(code).toBeFocused();
+    await expect(code).toHaveAttribute('aria-selected', 'true');
+    await expect(state).toHaveAttribute('tabindex', '-1');
+    await expect(page.getByRole('tabpanel', { name: words.page.tabs.code })).toContainText(
+      'on election timeout:',
+    );
+    expect(await app.time()).toBe(0);
+    await page.keyboard.press('ArrowRight');
+    await expect(state).toBeFocused();
+    await page.keyboard.press('ArrowRight');
+    await expect(page.getByRole('tab', { name: words.page.tabs.causes })).toBeFocused();
+  });
 
-    await test.step('the arrow keys choose its tab without stepping the run', async () => {
-      const state = page.getByRole('tab', { name: words.page.tabs.node });
-      const code = page.getByRole('tab', { name: words.page.tabs.code });
-      await app.openTab('node');
-      // After a click, the arrow keys of a clicker would step the run.
-      await page.keyboard.press('Tab');
-      await state.focus();
-      await page.keyboard.press('ArrowLeft');
-      await expect(code).toBeFocused();
-      await expect(code).toHaveAttribute('aria-selected', 'true');
-      await expect(state).toHaveAttribute('tabindex', '-1');
-      await expect(page.getByRole('tabpanel', { name: words.page.tabs.code })).toContainText(
-        'on election timeout:',
-      );
-      expect(await app.time()).toBe(0);
-      await page.keyboard.press('ArrowRight');
-      await expect(state).toBeFocused();
-      await page.keyboard.press('ArrowRight');
-      await expect(page.getByRole('tab', { name: words.page.tabs.causes })).toBeFocused();
-    });
+  test('marks the lines that ran in the current event, with their values', async ({
+    app,
+    page,
+  }) => {
+    await app.openQuietRun();
+    await app.openTab('code');
+    await expect(app.panel.locator('.code-now')).toHaveText(words.code.nothing);
+    await app.stepUntil('headline', caption('starts-election', { term: 1 }));
+    const ran = app.panel.locator('mark');
+    await expect(ran.first()).toHaveText(
+      new RegExp(`^${words.code.ran}: convert to candidate\\d+ ms$`),
+    );
+    await expect(app.panel.locator('.code-now')).toHaveText(
+      like(words.code.at(ANY, [words.code.procedures.election.name])),
+    );
 
-    await test.step('it marks the lines of the event at the playhead, with the values they had', async () => {
-      await app.openTab('code');
-      await expect(app.panel.locator('.code-now')).toHaveText(words.code.nothing);
-      await app.stepUntil('headline', caption('starts-election', { term: 1 }));
-      const ran = app.panel.locator('mark');
-      await expect(ran.first()).toHaveText(
-        new RegExp(`^${words.code.ran}: convert to candidate\\d+ ms$`),
-      );
-      await expect(app.panel.locator('.code-now')).toHaveText(
-        like(words.code.at(ANY, [words.code.procedures.election.name])),
-      );
-
-      const { leader } = await app.stepUntilLeader();
-      await expect(app.panel.locator('.code-now')).toHaveText(
-        words.code.at(leader, [
-          words.code.procedures['vote-reply'].name,
-          words.code.procedures.leader.name,
-        ]),
-      );
-      await expect(ran.filter({ hasText: 'if votes ≥ majority: become leader' })).toContainText(
-        '2 ≥ 2',
-      );
-      await expect(ran.first()).toBeInViewport();
-      await passesAxe(page, 'panel', '.panel');
-    });
+    const { leader } = await app.stepUntilLeader();
+    await expect(app.panel.locator('.code-now')).toHaveText(
+      words.code.at(leader, [
+        words.code.procedures['vote-reply'].name,
+        words.code.procedures.leader.name,
+      ]),
+    );
+    await expect(ran.filter({ hasText: 'if votes ≥ majority: become leader' })).toContainText(
+      '2 ≥ 2',
+    );
+    await expect(ran.first()).toBeInViewport();
+    await passesAxe(page, 'panel', '.panel');
   });
 
   test.describe('In Chinese', () => {
@@ -185,55 +189,55 @@ test.describe('The code panel', () => {
 });
 
 test.describe('The feed', () => {
-  test('shows older lines, and filters by node and topic', async ({ app, page }) => {
+  test('shows older lines when its button is pressed', async ({ app, page }) => {
     await app.openQuietRun();
     const lines = app.feed.getByRole('listitem');
-
-    await test.step('a button shows older lines', async () => {
-      await app.stepUntilLeader();
-      await page.evaluate(`(async () => {
+    await app.stepUntilLeader();
+    await page.evaluate(`(async () => {
         for (let i = 0; i < 30; i++) {
           raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = ' + i });
           await raftarium.advance(60);
         }
       })()`);
-      await app.openTab('events');
-      await expect(lines).toHaveCount(60);
-      await app.feed.getByRole('button', { name: words.feed.older }).click();
-      await expect(lines).toHaveCount(120);
-      await passesAxe(page, 'feed', '.feed');
-    });
+    await app.openTab('events');
+    await expect(lines).toHaveCount(60);
+    await app.feed.getByRole('button', { name: words.feed.older }).click();
+    await expect(lines).toHaveCount(120);
+    await passesAxe(page, 'feed', '.feed');
+  });
 
-    await test.step('it filters by node and topic, and keeps the filter in the phone layout', async () => {
-      await app.openTab('node');
-      await app.newRun(1);
-      const { leader } = await app.stepUntilLeader();
-      await app.sendCommand('SET x = 5');
-      await app.advance(200);
-      await page.evaluate("raftarium.dispatch({ do: 'cut', from: 'S1', to: 'S2' })");
-      await app.openTab('events');
-      const topic = page.getByRole('combobox', { name: words.feed.topic });
-      const node = page.getByRole('combobox', { name: words.feed.node });
+  test('filters by node and topic, and keeps the filter in the phone layout', async ({
+    app,
+    page,
+  }) => {
+    await app.openQuietRun();
+    const lines = app.feed.getByRole('listitem');
+    const { leader } = await app.stepUntilLeader();
+    await app.sendCommand('SET x = 5');
+    await app.advance(200);
+    await page.evaluate("raftarium.dispatch({ do: 'cut', from: 'S1', to: 'S2' })");
+    await app.openTab('events');
+    const topic = page.getByRole('combobox', { name: words.feed.topic });
+    const node = page.getByRole('combobox', { name: words.feed.node });
 
-      await topic.selectOption(words.feed.topics.elections);
-      await expect(lines.first()).toContainText(caption('follows'));
-      await expect(lines.filter({ hasText: caption('stores-command') })).toHaveCount(0);
-      await topic.selectOption(words.feed.topics.faults);
-      await expect(lines).toHaveCount(1);
-      await expect(lines).toContainText(caption('you-cut-link', { link: 'S1 → S2' }));
-      await node.selectOption('S3');
-      await expect(lines).toHaveCount(0);
-      await expect(app.feed).toContainText(like(words.feed.none(ANY)));
-      await passesAxe(page, 'feed', '.feed');
+    await topic.selectOption(words.feed.topics.elections);
+    await expect(lines.first()).toContainText(caption('follows'));
+    await expect(lines.filter({ hasText: caption('stores-command') })).toHaveCount(0);
+    await topic.selectOption(words.feed.topics.faults);
+    await expect(lines).toHaveCount(1);
+    await expect(lines).toContainText(caption('you-cut-link', { link: 'S1 → S2' }));
+    await node.selectOption('S3');
+    await expect(lines).toHaveCount(0);
+    await expect(app.feed).toContainText(like(words.feed.none(ANY)));
+    await passesAxe(page, 'feed', '.feed');
 
-      await node.selectOption(leader);
-      await topic.selectOption(words.page.tabs.log);
-      await expect(lines.first()).toContainText(caption('commits', { node: leader, to: 1 }));
-      await page.setViewportSize({ width: 390, height: 844 });
-      await page.getByRole('tab', { name: words.page.tabs.events }).click();
-      await expect(topic).toHaveValue('log');
-      await expect(lines.first()).toContainText(caption('commits', { node: leader, to: 1 }));
-      await passesAxe(page, 'feed', '.feed');
-    });
+    await node.selectOption(leader);
+    await topic.selectOption(words.page.tabs.log);
+    await expect(lines.first()).toContainText(caption('commits', { node: leader, to: 1 }));
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole('tab', { name: words.page.tabs.events }).click();
+    await expect(topic).toHaveValue('log');
+    await expect(lines.first()).toContainText(caption('commits', { node: leader, to: 1 }));
+    await passesAxe(page, 'feed', '.feed');
   });
 });

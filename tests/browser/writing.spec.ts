@@ -11,10 +11,7 @@ for (const [where, address, width, height] of [
   test.describe(where, () => {
     test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
 
-    test('no writing is cut off or overlaps, in a long run or in a dialog', async ({
-      app,
-      page,
-    }) => {
+    test('no text is cut off or overlaps, in a long run or in a dialog', async ({ app, page }) => {
       await app.open(address);
       await app.seek(LATE);
       await app.drawn();
@@ -32,7 +29,7 @@ for (const [where, address, width, height] of [
   });
 }
 
-test('every waiting client is drawn or counted, in any window', async ({ app, page }) => {
+test('Every waiting client is drawn or counted, at every window size', async ({ app, page }) => {
   await app.openPaused();
   await app.seek(2000);
   for (let x = 1; x <= 6; x++)
@@ -56,7 +53,7 @@ test('every waiting client is drawn or counted, in any window', async ({ app, pa
   }
 });
 
-test('The page is printed as it is on the screen, on one sheet', async ({ app, page }) => {
+test('The page prints on one sheet of the window’s size', async ({ app, page }) => {
   await app.openPaused();
   const { width, height } = page.viewportSize()!;
   const print = async () => {
