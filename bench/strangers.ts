@@ -9,12 +9,11 @@ import { documentWith } from './link.js';
 import { reportProgress } from './progress.js';
 
 /**
- * Gives the page damaged links and files: runs in which something was changed. Each must be rejected, opened or
+ * Gives the page damaged links and files, made by changing values in valid runs. Each must be rejected, opened or
  * stopped, while the page stays responsive and keeps its current run.
  */
 
 const COUNT = 10_000;
-/** Number of inputs per batch. */
 const PORTION = 100;
 
 export async function measureStrangers(): Promise<readonly Figure[]> {
@@ -55,7 +54,6 @@ type Json = null | boolean | number | string | Json[] | { [name: string]: Json }
 
 const WHOLE = [3, 20, 60].map((commands) => JSON.stringify(toScenario(documentWith(commands))));
 
-/** Replacements for any value. */
 const ODD: readonly Json[] = [
   null,
   true,

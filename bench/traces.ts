@@ -23,7 +23,7 @@ export async function measureTraces(): Promise<readonly Figure[]> {
     for (const line of lines) JSON.parse(line);
     const parsed = cpuTime();
     const raftarium = createRaftarium({ seed: 1 }, preferences);
-    // One after the other: they would only measure each other.
+    // Rounds that ran at the same time would slow each other down.
     // oxlint-disable-next-line no-await-in-loop
     await openTraces(raftarium, files);
     const shown = cpuTime();
@@ -40,7 +40,7 @@ export async function measureTraces(): Promise<readonly Figure[]> {
   ];
 }
 
-/** The first line of each server. */
+/** The trace begins with one line for each server. */
 function linesOf(from: World): readonly string[] {
   const writer = new TraceWriter();
   const lines = [...writer.linesOf(from)];

@@ -110,7 +110,7 @@ test('Stepping pauses a playing run', async ({ app, page }) => {
 test('Each event happens at the time that its timer or message showed', async ({ app }) => {
   await app.openQuietRun();
   expect(await app.time()).toBe(0);
-  // The stage's text is fetched after the first picture.
+  // The stage's text is fetched after the first paint.
   await expect(app.cluster).toContainText(words.page.stage.noMessages);
   const waiting = await app.cluster
     .getByRole('listitem')

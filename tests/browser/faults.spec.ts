@@ -9,7 +9,6 @@ import { expect, test } from './support/test.js';
 // Wide enough for all buttons.
 test.use({ viewport: { width: 1440, height: 900 } });
 
-/** Opens the list of all actions. */
 async function allActs(page: Page): Promise<Locator> {
   await page.locator('.to-act:visible').first().click();
   return page.locator('.sheet');

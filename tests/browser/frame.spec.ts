@@ -29,7 +29,6 @@ const test = base.extend<{ serve: (html: string) => Promise<string> }>({
   },
 });
 
-/** Resolves when a page or frame has its run. */
 const isOpen = (one: Page | Frame) => one.waitForFunction(() => 'raftarium' in window);
 
 const timeIn = (frame: Frame): Promise<number> => frame.evaluate('raftarium.world().time');

@@ -67,13 +67,13 @@ test('The presenter’s window has the controls, and the projector shows only th
   await desk.setViewportSize({ width: 1700, height: 900 });
   await expect.poll(measured).toBeGreaterThan(0);
 
-  // A command starts a detour, and leaves the keys to the clicker.
+  // A command starts a detour, and the field gives up the focus so that the clicker works.
   const left = await app.headline.innerText();
   await desk.getByRole('textbox', { name: words.page.client.command }).fill('SET z = 1');
   await desk.keyboard.press('Enter');
   await desk.keyboard.press('b');
   await desk.getByText(words.presenting.black).click();
-  // The window and the way back outlast a reload.
+  // The presenter's window and its button to end the detour survive a reload.
   await page.reload();
   await desk.getByRole('button', { name: words.presenting.wayHome.toRun }).click();
   await expect(app.headline).toHaveText(left);

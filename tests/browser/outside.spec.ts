@@ -2,7 +2,7 @@ import { ANY, like } from '../support/like.js';
 import { titleOfLesson, words } from '../support/words.js';
 import { expect, test as base } from './support/test.js';
 
-/** Tests with bad or missing responses, about which the browser may complain. */
+/** These tests cause failed requests, which the browser logs. Only uncaught errors fail them. */
 const test = base.extend<{ quietConsole: void }>({
   quietConsole: async ({ page }, provide) => {
     const errors: string[] = [];

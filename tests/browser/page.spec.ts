@@ -77,7 +77,7 @@ test('Presenter mode shows the same page, large enough for the back row, and can
     .getByRole('button', { name: like(words.page.acts.crashLeader(ANY)) })
     .click();
   await expect(app.headline).toHaveText(caption('you-crashed'));
-  // Out of the sheet, back from the detour, and once too often.
+  // The first closes the sheet, the second ends the detour, and the third must not leave presenter mode.
   for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
   await page.getByRole('button', { name: words.presenting.wayOut }).click();
   await expect(
@@ -207,7 +207,7 @@ function smallTargets(page: Page): Promise<readonly string[]> {
     [...document.querySelectorAll('button, select, summary, input, [role="tab"]')].flatMap(
       (control) => {
         if (!control.checkVisibility({ visibilityProperty: true })) return [];
-        // Explained names are text, the clock is a single button, and the grabber is as wide as the page.
+        // Glossary terms are text, the clock is a single button, and the grabber is as wide as the page.
         if (control.matches('.explained, .ask, .skip, .clock *, .grabber')) return [];
         const { height } = (control.closest('label') ?? control).getBoundingClientRect();
         return height < 43.5 ? [`${control.ariaLabel ?? control.textContent}: ${height}`] : [];

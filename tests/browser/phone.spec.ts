@@ -134,7 +134,7 @@ test('Lesson steps about logs, snapshots and members show their subject and a bu
   // Play is the largest button, and must not give the answer away.
   await app.playButton.tap();
   await expect(page.locator('.answers button').first()).toBeVisible();
-  // Even the smallest snapshot has a spine and pages.
+  // Even the smallest snapshot is drawn as a book, with a spine and pages.
   await turnTo(page, 'log-grows');
   await expect(page.locator('.message.request .filled + .outlined')).toHaveCount(1);
   await turnTo(page, 'fourth-server');

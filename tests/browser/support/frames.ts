@@ -119,10 +119,10 @@ function straysFrom(
   return strays;
 }
 
-/** A headline stays until it can be read. After this time in ms, there is another one at any speed. */
+/** A headline stays until it can be read. After this much simulated time, it has been replaced at any speed. */
 const OLDEST = 3000;
 
-/** Whether a headline is about a recent event, or about the situation after one. */
+/** True if a headline is about a recent event, or about the situation after one. */
 function wasTold(headline: string, run: Run, branch: number, moment: Moment): boolean {
   const { feed, world } = moment;
   const recent = new Map<number, Fact[]>();
@@ -145,10 +145,10 @@ function situationAfter(run: Run, branch: number, event: number): string {
   return title;
 }
 
-/** Duration of a frame, in real ms. */
+/** Real time. */
 const FRAME = 17;
 
-/** What a node's countdown can say between two times, in ms. */
+/** The texts that a node's countdown can show between two times. */
 function countdownsIn({ world }: Moment, i: number, from: number, to: number): string[] {
   const { node, status } = world.servers[i] as Server;
   const timer = status === 'up' ? shownTimer(node) : null;
@@ -168,7 +168,7 @@ function laterThan(run: Run, branch: number, from: Moment, time: number): Moment
   return moments;
 }
 
-/** The same before it. */
+/** The moments before one, back to a time, that differ from it only in motion. */
 function earlierThan(run: Run, branch: number, from: Moment, time: number): Moment[] {
   const moments: Moment[] = [];
   for (let one = from; one.world.events > 0 && one.world.time >= time; moments.push(one)) {

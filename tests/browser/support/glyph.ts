@@ -1,6 +1,6 @@
 import type { AnyPage } from './other-engines.js';
 
-/** The visible share of the outline of a reply's shape, from 0 to 1, measured by the colours in a screenshot. */
+/** The visible fraction of the outline of a reply's shape, from 0 to 1, measured by the colours in a screenshot. */
 export async function outlineSeen(page: AnyPage): Promise<number> {
   const picture = await page.screenshot();
   return page.evaluate(async (data) => {

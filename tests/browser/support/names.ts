@@ -15,7 +15,7 @@ export const cell = (
   state: keyof typeof log.states,
 ): string => log.cell(index, command, term, log.states[state]);
 
-/** The answer to a client: `200, index 1, value 5`. */
+/** The reply to a client: `200, index 1, value 5`. */
 export const answer = (index: number, result: string | null): string =>
   `200, index ${index}, ${result === null ? 'no value' : `value ${result}`}`;
 

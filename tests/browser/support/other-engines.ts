@@ -129,7 +129,7 @@ async function freePort(): Promise<number> {
 
 const PIPED: SpawnOptions = { stdio: ['ignore', 'pipe', 'ignore'] };
 
-/** Waits for a line in a program's output. */
+/** Resolves with the pattern's first group, from the first line of output that matches. */
 function said(program: ChildProcess, what: RegExp): Promise<string> {
   return new Promise((resolve, reject) => {
     createInterface({ input: program.stdout! }).on('line', (line) => {

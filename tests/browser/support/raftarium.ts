@@ -10,7 +10,7 @@ const AT_START = '/?play=no';
 /** More events than any test needs. */
 const MOST_STEPS = 400;
 
-/** Places whose text a test can wait for; the first of each kind. */
+/** Regions whose text a test can wait for. Only the first match is read. */
 const PLACES = {
   headline: 'h1',
   sentence: '.sentence',
@@ -27,7 +27,7 @@ export class Raftarium {
   /** The headline with its explanation, or anything that replaces it. */
   readonly sentence: Locator;
   readonly clock: Locator;
-  /** Beside the time. A click opens everything about time. */
+  /** Opens the sheet with the speed, the jumps and the branches. */
   readonly speed: Locator;
   readonly playButton: Locator;
   readonly pauseButton: Locator;
@@ -38,7 +38,6 @@ export class Raftarium {
   readonly log: Locator;
   readonly votes: Locator;
   readonly feed: Locator;
-  /** The current actions. */
   readonly acts: Locator;
   readonly command: Locator;
   readonly send: Locator;
@@ -83,7 +82,7 @@ export class Raftarium {
   async openPaused(): Promise<void> {
     await this.open();
     await expect(this.playButton).toBeVisible();
-    // The stage's text is fetched after the first picture.
+    // The stage's text is fetched after the first paint.
     await this.page.waitForFunction((place) => document.querySelector(place), PLACES.clients);
   }
 
@@ -192,7 +191,6 @@ export class Raftarium {
     return this.page.locator('.sheet');
   }
 
-  /** Opens the setup of the run. */
   async openRun(): Promise<Locator> {
     const button = this.page.locator('.to-run:visible');
     // On narrow pages, it is in the menu.
@@ -201,7 +199,6 @@ export class Raftarium {
     return this.sheet();
   }
 
-  /** Opens the list of scenarios. */
   async openList(): Promise<Locator> {
     await this.page.locator('.to-scenarios:visible').click();
     return this.sheet();
@@ -213,7 +210,6 @@ export class Raftarium {
     await expect(sheet).toBeHidden();
   }
 
-  /** Changes a setting of the run. */
   async choose(setting: string, value: string): Promise<void> {
     const sheet = await this.openRun();
     await sheet.getByRole('combobox', { name: setting }).selectOption(value);
@@ -227,7 +223,7 @@ export class Raftarium {
     await this.page.locator('.to-menu:visible').click();
     const button = this.page.getByRole('button', { name: language, exact: true });
     await button.waitFor();
-    // A press within 300 ms of a change counts for what was there before.
+    // The page redirects a click within 300 ms of a layout change to the control that was there before.
     await this.page.waitForTimeout(400);
     await button.click();
     // The language changes when its text has been fetched.
@@ -254,7 +250,7 @@ export class Raftarium {
   }
 
   /**
-   * Clicks the step button until a place on the page shows the text, and returns the nodes it then names. It runs
+   * Clicks the step button until a region of the page shows the text, and returns the nodes it then names. It runs
    * inside the page: hundreds of separate clicks from the test would be slow.
    */
   async stepUntil(place: Place, reads: RegExp | string): Promise<readonly string[]> {

@@ -1,7 +1,7 @@
 import { enWhichRaft } from '../../../src/i18n/en/which-raft.js';
 import type { Raftarium } from './raftarium.js';
 
-/** Continues with nodes that keep everything in memory. */
+/** Switches the run to nodes that keep everything in memory. */
 export async function chooseMinimal(app: Raftarium): Promise<void> {
   const sheet = await app.openRun();
   await sheet.getByRole('button', { name: enWhichRaft.kinds.minimal }).click();

@@ -4,9 +4,9 @@ import type { Page } from '@playwright/test';
 const LEAST = 24;
 
 /**
- * The targets in which no square of the minimum size fits, with their class and name. Exceptions of the criterion:
- * words within a sentence, and the events and messages of a diagram of time, whose place is their meaning. Hidden from
- * screen readers are only duplicates of other controls.
+ * The targets in which no square of the minimum size fits, with their class and name. The criterion exempts
+ * words within a sentence, and shapes in the space-time diagram, whose position carries meaning. Targets that are hidden
+ * from screen readers are skipped, because they duplicate other controls.
  */
 export function smallTargets(page: Page, within = 'body'): Promise<readonly string[]> {
   return page.evaluate(
@@ -30,7 +30,7 @@ export function smallTargets(page: Page, within = 'body'): Promise<readonly stri
         const middle = Array.from({ length: side }, (_, i) => (i - (side - 1) / 2) * stride);
         const [x, y] = [left + width / 2, top + height / 2];
         if (middle.every((dx) => middle.every((dy) => reaches(x + dx, y + dy)))) return false;
-        // Around the middle, because what reacts can be larger than what is drawn.
+        // Search beyond the box, because the clickable area can be larger than the drawing.
         const reachOf = (size: number) => Math.min(most, size + 2 * least);
         const [x0, y0] = [width, height]
           .map(reachOf)

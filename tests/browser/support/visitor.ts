@@ -29,7 +29,6 @@ export class Visitor {
     }, selector);
   }
 
-  /** Waits for a text. */
   async sees(selector: string, words: RegExp | string): Promise<void> {
     await expect.poll(() => this.reads(selector), SOON).toMatch(words);
   }

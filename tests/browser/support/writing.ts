@@ -16,7 +16,7 @@ export function spoiltWriting(
     }
     const found = new Set<string>();
 
-    // Only here can the page call it.
+    // The page can only call functions that are defined here.
     // oxlint-disable-next-line unicorn/consistent-function-scoping
     const common = (a: DOMRect, b: DOMRect) => {
       const [x, y] = [Math.max(a.x, b.x), Math.max(a.y, b.y)];
