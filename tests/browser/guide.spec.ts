@@ -102,7 +102,7 @@ test('A quiz ends with the wrong answers, the right ones, and a link to the less
   page,
 }) => {
   const lesson = page.locator('.lesson-card');
-  await app.open('/lesson/test-a/');
+  await app.open('/#lesson=test-a');
   for (let question = 1; question <= 14; question++) {
     await expect(lesson.locator('header')).toContainText(`step ${question} of 14`);
     await lesson.locator('.answers button').first().click();
