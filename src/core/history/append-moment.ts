@@ -2,8 +2,11 @@ import { firstWhere } from '../util/binary-search.js';
 import type { Action, Branch } from './run-source.js';
 import { act, next, type Moment } from './moment.js';
 
-/** Number of events between kept moments. Those in between are replayed. */
-const EVERY = 128;
+/**
+ * A seek replays the events since the last checkpoint. More checkpoints make it faster and take more memory; `npm run
+ * bench -- history` has a limit for each.
+ */
+const EVERY = 96;
 
 /**
  * Kept moments contain a list of the messages in flight. With thousands of messages, moments are kept less often, so

@@ -30,9 +30,11 @@ export const isVoter = ({ voters }: Configuration, id: NodeId): boolean =>
   voters.some((set) => set.includes(id));
 
 /** All voters and learners, each once. */
-export const membersOf = ({ voters, learners }: Configuration): readonly NodeId[] => [
-  ...new Set([...voters.flat(), ...learners]),
-];
+export function membersOf({ voters, learners }: Configuration): readonly NodeId[] {
+  const members = new Set<NodeId>();
+  for (const set of [...voters, learners]) for (const id of set) members.add(id);
+  return [...members];
+}
 
 /** The text of a configuration's entry, which state machines ignore: `MEMBERS S1,S2 + S1,S3 LEARNERS S4`. */
 export function formatConfiguration({ voters, learners }: Configuration): string {

@@ -186,7 +186,10 @@ export function followConfiguration(turn: Turn, was: RaftNode): void {
   const { node, rules } = turn;
   if (hasFixedMembers(was) && hasFixedMembers(node)) return;
   const [before, configuration] = [configurationOf(was), configurationOf(node)];
-  if (node.log !== was.log && formatConfiguration(configuration) !== formatConfiguration(before)) {
+  if (
+    node.log.configured !== was.log.configured &&
+    formatConfiguration(configuration) !== formatConfiguration(before)
+  ) {
     const hadIt =
       formatConfiguration(configurationOf(was, node.log.configured?.index ?? 0)) ===
       formatConfiguration(configuration);

@@ -8,8 +8,8 @@ export type { Voters };
 export function votersOf(node: RaftNode, rules: Rules = figure2): Voters {
   const { voters, learners } = configurationOf(node);
   if (hasFixedMembers(node)) return voters;
-  const sets = rules.needsBothMajorities() ? voters : [voters.flat()];
-  return sets.map((set) => [...new Set([...set, ...(rules.countsLearners() ? learners : [])])]);
+  const sets = rules.needsBothMajorities() ? voters : [[...new Set(voters.flat())]];
+  return rules.countsLearners() ? sets.map((set) => [...new Set([...set, ...learners])]) : sets;
 }
 
 /** The servers that get a leader's entries. */
@@ -22,8 +22,8 @@ const otherMembersOf = (node: RaftNode) =>
 
 /** The servers that a candidate asks for their votes. */
 export function otherVotersOf(node: RaftNode, rules: Rules = figure2): readonly NodeId[] {
-  const voters = votersOf(node, rules).flat();
-  return followersOf(node).filter((id) => voters.includes(id));
+  const sets = votersOf(node, rules);
+  return followersOf(node).filter((id) => sets.some((set) => set.includes(id)));
 }
 
 /**
@@ -76,9 +76,11 @@ export interface Joint {
 /** The numbers for a fact about these servers, by a node's configuration. */
 export function tallyOf(node: RaftNode, ids: readonly NodeId[]): Tally & { readonly joint: Joint } {
   const [first = [], second] = votersOf(node);
-  const old = second === undefined ? {} : { old: tallyIn(first, ids) };
-  const joint: Joint = hasFixedMembers(node) ? {} : { ofVoters: true, ...old };
-  return { ...tallyIn(second ?? first, ids), joint };
+  const { count, needed, size } = tallyIn(second ?? first, ids);
+  if (hasFixedMembers(node)) return { count, needed, size, joint: {} };
+  const joint: Joint =
+    second === undefined ? { ofVoters: true } : { ofVoters: true, old: tallyIn(first, ids) };
+  return { count, needed, size, joint };
 }
 
 /** For each server of a set: how far its log is known to match the leader's. */

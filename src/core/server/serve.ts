@@ -39,7 +39,9 @@ function withData(server: Server, wanted: number | undefined, rules: Rules): Inp
 function carryOn(server: Server, taken: Step, rules: Rules, client?: ClientInput): Served {
   const { node, sends, reply, facts, reads } = taken;
   // An unchanged server stays the same object. Taking a command or applying an entry always changes the node.
-  const next = node === server.node ? server : { ...server, node };
+  const { id, status, machine, sessions, waiting, panic } = server;
+  const next =
+    node === server.node ? server : { id, status, node, machine, sessions, waiting, panic };
   const served: ServedDraft = { server: next, sends, reply, answers: [], forward: null, facts };
   if (client !== undefined) takeCommand(served, client, server.node.log);
   // A snapshot that comes with a request is the leader's.
@@ -49,8 +51,12 @@ function carryOn(server: Server, taken: Step, rules: Rules, client?: ClientInput
   } else if (node.lastApplied !== server.node.lastApplied) {
     applyEntries(served, server.node.lastApplied, rules);
   }
-  answerReads(served, reads);
-  if (node.leadership === null && facts.some(({ kind }) => kind === 'stepped-down')) {
+  if (reads.length > 0) answerReads(served, reads);
+  if (
+    waiting.length > 0 &&
+    node.leadership === null &&
+    facts.some(({ kind }) => kind === 'stepped-down')
+  ) {
     leaveClients(served, Infinity);
   }
   return served;

@@ -80,11 +80,10 @@ const without = (cuts: readonly string[], names: readonly string[]) =>
   cuts.filter((cut) => !names.includes(cut));
 
 function loseOn(draft: Draft, names: readonly string[]): void {
-  draft.exchanges.forEach((exchange, i) => {
+  draft.exchanges = draft.exchanges.map((exchange) => {
     const { phase, from, to } = exchange;
     const link = phase === 'reply' ? linkName(to, from) : linkName(from, to);
-    if (isFlying(exchange) && names.includes(link))
-      draft.exchanges[i] = { ...exchange, lost: 'cut' };
+    return isFlying(exchange) && names.includes(link) ? { ...exchange, lost: 'cut' } : exchange;
   });
 }
 

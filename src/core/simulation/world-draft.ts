@@ -32,8 +32,8 @@ export class Draft {
   /** The source of this event's command, if it has one. */
   readonly by: Actor;
   servers: readonly Server[];
-  readonly exchanges: Exchange[];
-  readonly facts: Fact[] = [];
+  exchanges: readonly Exchange[];
+  facts: readonly Fact[] = [];
   private readonly base: World;
   private nextExchangeId: number;
 
@@ -42,7 +42,7 @@ export class Draft {
     this.now = now;
     this.by = by;
     this.servers = base.servers;
-    this.exchanges = base.exchanges.slice();
+    this.exchanges = base.exchanges;
     this.nextExchangeId = base.nextExchangeId;
   }
 
@@ -70,7 +70,7 @@ export class Draft {
   }
 
   tell(fact: Fact): void {
-    this.facts.push(fact);
+    this.facts = this.facts.concat(fact);
   }
 
   indexOf(id: NodeId): number {
@@ -101,7 +101,7 @@ export class Draft {
       return null;
     }
     this.setServer(index, served.server);
-    for (const fact of served.facts) this.tell(fact);
+    this.facts = this.facts.concat(served.facts);
     for (const send of served.sends) this.send(server.id, send, null);
     for (const { call, status, body } of served.answers) {
       this.answer(call, { status, body, failure: null });
@@ -141,7 +141,7 @@ export class Draft {
   end(index: number, stopped: Server): void {
     const { id } = stopped;
     this.setServer(index, stopped);
-    for (const exchange of this.exchanges.slice()) {
+    for (const exchange of this.exchanges) {
       if (exchange.from === id) this.hangUp(exchange);
       else if (exchange.to === id && isWithReceiver(exchange)) {
         this.replyWith(exchange, failed('connection-reset'));
@@ -182,14 +182,23 @@ export class Draft {
       this.tellClient(exchange, answer);
       return;
     }
-    const { from: caller, to: callee } = exchange;
-    const arrivesAt = this.now + this.latency(callee, caller);
+    const { id, from, to, path, request, sentAt, arrivesAt, onBehalfOf } = exchange;
+    const { status, body, failure } = answer;
+    const replyArrivesAt = this.now + this.latency(to, from);
     this.put({
-      ...exchange,
-      reply: { ...answer, sentAt: this.now, arrivesAt },
+      id,
+      from,
+      to,
+      path,
+      request,
+      sentAt,
+      arrivesAt,
+      reply: { status, body, failure, sentAt: this.now, arrivesAt: replyArrivesAt },
       phase: 'reply',
-      lost: this.lossOn(callee, caller),
+      lost: this.lossOn(to, from),
       held: false,
+      abandoned: false,
+      onBehalfOf,
     } as Exchange);
   }
 
@@ -225,12 +234,12 @@ export class Draft {
   put(exchange: Exchange): void {
     const due = dueAt(exchange);
     const position = this.exchanges.findLastIndex((other) => dueAt(other) <= due) + 1;
-    this.exchanges.splice(position, 0, exchange);
+    this.exchanges = this.exchanges.toSpliced(position, 0, exchange);
   }
 
   take(exchange: Exchange): void {
     const position = this.exchanges.indexOf(exchange);
-    if (position >= 0) this.exchanges.splice(position, 1);
+    if (position >= 0) this.exchanges = this.exchanges.toSpliced(position, 1);
   }
 
   replace(exchange: Exchange, by: Exchange): void {
@@ -249,7 +258,7 @@ export class Draft {
     const link = linkName(from, to);
     if (cuts.includes(link)) return 'cut';
     const loss = oddities.links[link]?.loss ?? settings.loss;
-    return this.randomOnLink(Purpose.loss, from, to) < loss ? 'chance' : null;
+    return loss > 0 && this.randomOnLink(Purpose.loss, from, to) < loss ? 'chance' : null;
   }
 
   private randomOnLink(purpose: Purpose, from: NodeId, to: NodeId): number {

@@ -208,13 +208,13 @@ export function rulesOf({ preset, capabilities, edits, oddities }: World, id?: N
 export function nextEventAt(world: World): number {
   if (compacting(world) !== undefined) return world.time;
   const exchange = world.exchanges[0];
-  const next = Math.min(
+  let next = Math.min(
     world.agenda[0]?.at ?? Infinity,
     world.stream?.next ?? Infinity,
     world.weather?.next ?? Infinity,
     exchange === undefined ? Infinity : dueAt(exchange),
-    ...world.servers.map(deadlineOf),
   );
+  for (const server of world.servers) next = Math.min(next, deadlineOf(server));
   // Events that became due while a process was frozen happen when it resumes.
   return Math.max(world.time, next);
 }
