@@ -18,13 +18,13 @@ import { blindContext } from './blind-context.js';
 const LENGTHS = [10_000, 100_000, 1_000_000];
 const ACT_EVERY = 1600;
 
-/** Number of places to go to, after some uncounted ones. */
+/** Number of measured seeks, after some that warm up the compiler. */
 const SEEKS = 4000;
 const WARM_UP = 500;
-/** Number of drags, and of places in each. */
+/** Number of drags of the playhead, and of seeks in each. */
 const DRAGS = 80;
 const DRAGGED = 50;
-/** Frames before the measurement, while V8 compiles the drawing code. */
+/** Frames before the measurement, while the drawing code is compiled. */
 const DRAWN_BEFORE = 240;
 const DRAWN = 120;
 
@@ -91,8 +91,8 @@ function timeTo(run: Run, event: number): number {
 }
 
 /**
- * Upper limit for the main thread's time in ms: the smaller of CPU time, which includes V8's compiler threads, and
- * elapsed time, which includes other processes.
+ * Upper limit for the main thread's time in ms: the smaller of CPU time, which includes background threads, and elapsed
+ * time, which includes other processes.
  */
 function msOf(work: () => void): number {
   const [cpu, clock] = [cpuTime(), performance.now()];
@@ -100,7 +100,7 @@ function msOf(work: () => void): number {
   return Math.min((cpuTime() - cpu) / 1000, performance.now() - clock);
 }
 
-/** Drags back from a place, one to twenty events at a time. */
+/** Drags back from an event, one to twenty events at a time. */
 function dragFrom(run: Run, event: number): readonly number[] {
   const step = 1 + Math.floor(Math.random() * 20);
   return Array.from({ length: DRAGGED }, (_, i) => timeTo(run, Math.max(0, event - i * step)));

@@ -3,10 +3,7 @@ import { beyondFigure2 } from './capability-bugs.js';
 import { withEdits } from './with-edits.js';
 import type { Rules } from '../raft/rules.js';
 
-/**
- * Common bugs in Raft implementations, each as edited lines of Figure 2: one, or two that express the same thing for
- * sender and receiver. The engine knows nothing about them.
- */
+/** Common bugs in Raft implementations, each as one or two edited lines of Figure 2. */
 const inFigure2 = {
   // The five most likely bugs in a first Raft
 
@@ -51,7 +48,7 @@ const inFigure2 = {
   'heartbeats-do-not-count': { 'append-resets-timer': '|entries| > 0 and term ≥ currentTerm' },
   /** §5.1, §5.2: an AppendEntries from an older term is rejected, but still resets the election timer. */
   'old-terms-restart-timer': { 'append-resets-timer': 'true' },
-  /** §5.2: refusing a vote also resets the voter's election timer. */
+  /** §5.2: rejecting a vote request also resets the voter's election timer. */
   'refusals-restart-timer': { 'vote-resets-timer': 'true' },
 
   // The log

@@ -16,7 +16,7 @@ const single = lineOf('single-server');
 const timeout = { electionTimeout: 'number' } as const;
 const committed = { committedTerm: 'number', currentTerm: 'number' } as const;
 
-/** The decisions that capabilities add to Figure 2. `rules-beyond.ts` says what each is asked for. */
+/** The decisions that capabilities add to Figure 2. `compile-capability-rules.ts` turns them into rules. */
 export const linesBeyond = {
   /** The term of the empty entry with which a leader begins. */
   'first-entry': noOp('the first entry’s term ←', 'number', 'currentTerm', {
@@ -63,7 +63,7 @@ export const linesBeyond = {
     },
   ),
 
-  /** Pre-vote asks this line too. */
+  /** Pre-vote uses this line too. */
   'hears-leader': quorum('a leader was heard lately if', 'truth', 'ago < electionTimeout', {
     ago: 'number',
     ...timeout,
@@ -142,7 +142,7 @@ export const linesBeyond = {
     changed: 'number',
   }),
   'both-majorities': joint('old and new voters each need a majority if', 'truth', 'true'),
-  /** Both ways to change the voters ask this line and the next. */
+  /** Both ways to change the voters use this line and the next. */
   'outsider-counts': joint('a leader outside a set counts itself in it if', 'truth', 'false'),
   'change-open': single('refuse another change if', 'truth', 'isChanging', { isChanging: 'truth' }),
   'small-change': single('allow the change only if', 'truth', 'changed ≤ 1', { changed: 'number' }),

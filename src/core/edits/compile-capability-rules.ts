@@ -5,7 +5,6 @@ import { whole, type Makers } from './rule-builders.js';
 /** A line can switch off a part of a capability, but cannot switch it on in a cluster without it. */
 const ifOn = (isOn: boolean, line: () => boolean) => () => isOn && line();
 
-/** The rules of capabilities. */
 export const makersBeyond: Makers = {
   firstEntryTerm(ask, base) {
     const term = ask('first-entry');

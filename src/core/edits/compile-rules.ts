@@ -185,7 +185,7 @@ const makers: Makers = {
   ...makersBeyond,
 };
 
-/** The rules of which at least one line is edited. Throws a `Wrong` if a line cannot be read. */
+/** The rules that have at least one edited line. Throws an `ExpressionException` if a line is invalid. */
 export function rulesFrom(edits: Edits, base: Rules = figure2): Partial<Rules> {
   const made = Object.entries(makers).flatMap(([rule, make]) => {
     const asked: LineName[] = [];
@@ -197,7 +197,7 @@ export function rulesFrom(edits: Edits, base: Rules = figure2): Partial<Rules> {
   return Object.fromEntries(made) as Partial<Rules>;
 }
 
-/** A line as a function. What is not edited is as in Figure 2. */
+/** A line as a function. Without an edit, it has the text from Figure 2. */
 function computed(name: LineName, edited: string | undefined): (...values: unknown[]) => unknown {
   const { text, type, scope } = lines[name];
   const compute = compile(parse(edited ?? text), scope, type);

@@ -6,7 +6,7 @@ import type { Type, Values } from './types.js';
 /** The names that an expression can use, in the order of their values. */
 export type Scope = readonly (readonly [name: string, type: Type])[];
 
-/** Computes a value from those of the names. */
+/** Computes a value from the values of the names in scope. */
 type Compute<T extends Type> = (values: unknown[]) => Values[T];
 
 /** A value's type, and how to compute it. */
@@ -24,8 +24,8 @@ const CONSTANTS: ReadonlyMap<string, Meaning> = new Map([
 const EACH = 'i';
 
 /**
- * Makes a function of a tree. Every type is checked here, so that computing cannot fail, except for an entry that does
- * not exist. Throws a `Wrong` if something does not fit.
+ * Turns a tree into a function. Types are checked here, so that the function cannot fail, except for an entry that does
+ * not exist. Throws an `ExpressionException` for a wrong type or an unknown name.
  */
 export function compile<T extends Type>(tree: Tree, scope: Scope, type: T): Compute<T> {
   return new Compiler(scope).as(tree, type);
@@ -159,7 +159,7 @@ class Compiler {
     }
   }
 
-  /** The number of servers for which something is true. */
+  /** The number of servers for which a condition holds. */
   #count(tree: Tree): Meaning {
     const list = this.#scope.findIndex(([, type]) => type === 'indexes');
     if (list < 0) throw new Wrong(tree, { kind: 'unknown', name: 'count', known: this.#names() });
@@ -247,7 +247,6 @@ function inOrder(a: readonly number[], b: readonly number[]): number {
   return 0;
 }
 
-/** Refuses values that a function has no use for. */
 function only(parts: readonly Tree[], most: number): void {
   const extra = parts[most];
   if (extra !== undefined) throw new Wrong(extra, { kind: 'left-over', sign: ',' });

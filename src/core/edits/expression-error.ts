@@ -1,20 +1,20 @@
 import type { Type } from './types.js';
 
-/** What is wrong with an expression. Plain data, so that it can be put into any language. */
+/** Plain data, so that it can be translated. */
 export type Reason =
   | { readonly kind: 'empty' }
   | { readonly kind: 'too-long'; readonly most: number }
   /** A character that the language does not have. */
   | { readonly kind: 'strange'; readonly sign: string }
-  /** The text ends, or goes on with a sign, where a value should be. */
+  /** The text ends, or continues with an operator, where a value should be. */
   | { readonly kind: 'value-missing' }
-  /** A sign or word that does not fit after the part before it. */
+  /** A token that cannot follow the part before it. */
   | { readonly kind: 'left-over'; readonly sign: string }
   | { readonly kind: 'unclosed'; readonly sign: string }
   /** An unknown name; `known` are those that can be used here. */
   | { readonly kind: 'unknown'; readonly name: string; readonly known: readonly string[] }
   | { readonly kind: 'type'; readonly expected: Type; readonly found: Type }
-  /** A comparison of things that are never equal. */
+  /** A comparison of different types. */
   | { readonly kind: 'unlike'; readonly left: Type; readonly right: Type }
   /** Only numbers have an order. */
   | { readonly kind: 'no-order'; readonly found: Type }
@@ -28,7 +28,7 @@ export interface Slip {
   readonly reason: Reason;
 }
 
-/** Thrown while an expression is read, and caught by `readLine`. */
+/** Thrown while an expression is parsed or compiled, and caught by `validateEditedLine`. */
 export class Wrong extends Error {
   readonly slip: Slip;
 

@@ -1,6 +1,6 @@
 import type { Tree } from './parse.js';
 
-/** How tightly an operator binds; a value without operators binds most tightly. */
+/** Higher numbers bind more tightly. */
 const TIGHTNESS: Readonly<Record<string, number>> = {
   or: 0,
   and: 1,
@@ -22,7 +22,7 @@ const TIGHTNESS: Readonly<Record<string, number>> = {
 
 const SINGLE = 7;
 
-/** An expression in the paper's own signs, with only the parentheses that it needs. */
+/** An expression in the paper's notation, with only the parentheses that it needs. */
 export function format(tree: Tree): string {
   switch (tree.kind) {
     case 'number':

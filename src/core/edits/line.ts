@@ -9,11 +9,11 @@ export interface Line<T extends Type> {
   readonly type: T;
   readonly text: string;
   readonly scope: Scope;
-  /** The capabilities that bring this line; none for Figure 2. */
+  /** The capabilities that add this line; none for Figure 2. */
   readonly needs: readonly CapabilityName[];
 }
 
-/** Makes the lines that some capabilities bring. */
+/** Returns a function that defines the lines of these capabilities. */
 export const lineOf =
   (...needs: readonly CapabilityName[]) =>
   <T extends Type>(

@@ -9,8 +9,8 @@ const terms = { term: 'number', currentTerm: 'number' } as const;
 const reply = { requestTerm: 'number', currentTerm: 'number' } as const;
 
 /**
- * Every decision of Figure 2 as an expression. `src/core/edits/compile-rules.ts` says what each is asked for. Links and files contain
- * the names, so they never change.
+ * Every decision of Figure 2 as an expression. `compile-rules.ts` turns them into rules. Links and files contain the
+ * names, so they never change.
  */
 export const lines = {
   // Elections
@@ -79,7 +79,7 @@ export const lines = {
     'prevLogIndex ≤ lastLogIndex and log[prevLogIndex].term = prevLogTerm',
     { prevLogIndex: 'number', prevLogTerm: 'number', ...log },
   ),
-  /** Asked for each entry `i` after prevLogIndex. The first one that conflicts is deleted. */
+  /** Evaluated for each entry `i` after prevLogIndex. The first one that conflicts is deleted. */
   conflict: line(
     'entry i conflicts if',
     'truth',
@@ -96,7 +96,7 @@ export const lines = {
     i: 'number',
     lastLogIndex: 'number',
   }),
-  /** Asked for each new entry `i`. */
+  /** Evaluated for each new entry `i`. */
   append: line('append new entry i if', 'truth', 'i > lastLogIndex', {
     i: 'number',
     lastLogIndex: 'number',
@@ -126,9 +126,9 @@ export const lines = {
     lastLogIndex: 'number',
   }),
   'tells-length': line('tell the leader the log’s length if', 'truth', 'false', {}),
-  /** How many of the missing entries a heartbeat carries. */
+  /** The number of missing entries that a heartbeat carries. */
   'heartbeat-entries': line('entries in a heartbeat:', 'number', 'missing', { missing: 'number' }),
-  /** Asked for each index `N` above commitIndex, the highest first. */
+  /** Evaluated for each index `N` above commitIndex, the highest first. */
   commit: line(
     'commit the highest N with',
     'truth',

@@ -1,7 +1,7 @@
 import { Wrong } from './expression-error.js';
 import { tokensOf, type Token } from './tokens.js';
 
-/** An operation: a sign, or the name of a function. */
+/** A symbol, or the name of a function. */
 export type Operator = (typeof LEVELS)[number][number] | (typeof FUNCTIONS)[number];
 
 /** An expression as a tree. `from` and `to` are its place in the text. */
@@ -35,7 +35,6 @@ const COMPARISON = 2;
 
 export const FUNCTIONS = ['min', 'max', 'floor', 'ceil', 'count'] as const;
 
-/** Pairs of signs that enclose a value. */
 const CLOSING: Readonly<Record<string, string>> = {
   '(': ')',
   '{': '}',
@@ -46,7 +45,7 @@ const CLOSING: Readonly<Record<string, string>> = {
 
 const ENCLOSES = { '{': 'set', '⌊': 'floor', '⌈': 'ceil', '|': 'size' } as const;
 
-/** Reads an expression. Throws a `Wrong` if it cannot be read. */
+/** Throws an `ExpressionException` for a syntax error. */
 export function parse(text: string): Tree {
   return new Parser(tokensOf(text)).whole();
 }
@@ -70,7 +69,7 @@ class Parser {
     return this.#tokens[this.#at] as Token;
   }
 
-  /** Takes the next token if it is this sign. */
+  /** Consumes the next token if it is this symbol. */
   #takes(sign: string): Token | null {
     const next = this.#next();
     if (next.kind !== 'sign' || next.text !== sign) return null;

@@ -5,12 +5,12 @@ import { parse } from './parse.js';
 import { Wrong, type Slip } from './expression-error.js';
 import { MAX_LENGTH } from './tokens.js';
 
-/** An edited line in the paper's signs, or what is wrong with it. */
+/** An edited line in the paper's notation, or its error. */
 export type ReadLine =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly slip: Slip };
 
-/** Reads what somebody typed for a line, on any keyboard. */
+/** Checks the text that a user typed for a line, and converts it to the paper's notation. */
 export function readLine(name: LineName, typed: string): ReadLine {
   try {
     const tree = parse(typed);

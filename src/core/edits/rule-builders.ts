@@ -2,15 +2,15 @@ import type { Rules } from '../raft/rules.js';
 import type { LineName, lines } from './lines.js';
 import type { Values } from './types.js';
 
-/** Looks a line up, as a function of the values that it can use, in the order of its scope. */
+/** Returns a line as a function. Its arguments are the values of the line's scope, in order. */
 export type Ask = <L extends LineName>(
   line: L,
 ) => (...values: unknown[]) => Values[(typeof lines)[L]['type']];
 
-/** Rules of the engine, each made of the lines that it consists of. `base` are the rules without edits. */
+/** For each rule, a function that builds it from its lines. `base` are the rules without edits. */
 export type Makers = { readonly [Rule in keyof Rules]?: (ask: Ask, base: Rules) => Rules[Rule] };
 
-/** An index, term or time is a whole number, whatever an edited line says. */
+/** An edited line can return any number, but an index, term or time must be an integer. */
 export function whole(
   value: number,
   least = Number.MIN_SAFE_INTEGER,

@@ -8,10 +8,10 @@ export interface Token {
   readonly to: number;
 }
 
-/** Longer expressions are refused. */
+/** In characters. */
 export const MAX_LENGTH = 200;
 
-/** What a plain keyboard has instead of the paper's signs, and what programmers are used to. */
+/** Alternative spellings of the paper's symbols, from ordinary keyboards and programming languages. */
 const SPELLINGS: Readonly<Record<string, string>> = {
   '>=': '≥',
   '<=': '≤',
@@ -40,7 +40,6 @@ const SPELLINGS: Readonly<Record<string, string>> = {
 const PARTS =
   /(?<space>\s+)|(?<number>\d+(?:\.\d+)?)|(?<name>[A-Za-z_]\w*)|(?<sign>[!=]==?|[<>]=|<>|&&|\|\||[-+*/()[\]{}<>=!,.|≥≤≠∈∉⌊⌋⌈⌉∧∨¬−–·×÷（），])/u;
 
-/** Splits an expression into words, numbers and signs. */
 export function tokensOf(text: string): readonly Token[] {
   const all = { from: 0, to: text.length };
   if (text.trim() === '') throw new Wrong(all, { kind: 'empty' });
@@ -68,5 +67,5 @@ export function tokensOf(text: string): readonly Token[] {
   return [...tokens, { kind: 'end', text: '', from: text.length, to: text.length }];
 }
 
-/** Words that join values, so they name none. */
+/** Operators that look like names. */
 const WORDS: ReadonlySet<string> = new Set(['and', 'or', 'not', '∈']);

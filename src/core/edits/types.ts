@@ -8,9 +8,9 @@ export interface Values {
   readonly node: NodeId | null;
   readonly nodes: readonly NodeId[];
   readonly entries: readonly Entry[];
-  /** Entries that are found by their index: the term of each. Throws if there is none. */
+  /** Returns the term of the entry at an index. Throws if there is none. */
   readonly log: (index: number) => number;
-  /** How far each server's log matches the leader's. Only `count` looks at them, one at a time. */
+  /** The matchIndex of each server. Only `count` reads them, one at a time. */
   readonly indexes: readonly number[];
   /** Numbers in parentheses, compared from the left. */
   readonly pair: readonly number[];

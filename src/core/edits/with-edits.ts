@@ -2,12 +2,14 @@ import type { Rules } from '../raft/rules.js';
 import type { Edits } from './lines.js';
 import { rulesFrom } from './compile-rules.js';
 
-/** Figure 2 as it is. */
 export const NO_EDITS: Edits = {};
 
 const made = new WeakMap<Edits, Map<Rules, Rules>>();
 
-/** A set of rules with edited lines; the same object each time. Throws if a line cannot be read. */
+/**
+ * A set of rules with edited lines. They are compiled once, so the result is the same object each time. Throws if a
+ * line is invalid.
+ */
 export function withEdits(rules: Rules, edits: Edits): Rules {
   if (edits === NO_EDITS) return rules;
   const known = made.get(edits) ?? new Map<Rules, Rules>();

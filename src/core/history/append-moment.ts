@@ -9,12 +9,12 @@ import { act, next, type Moment } from './moment.js';
 const EVERY = 96;
 
 /**
- * Kept moments contain a list of the messages in flight. With thousands of messages, moments are kept less often, so
- * that these lists don't outgrow the run.
+ * A checkpoint contains a list of the messages in flight. With thousands of messages, checkpoints are made less often,
+ * so that these lists don't outgrow the run.
  */
 const MESSAGES_PER_EVENT = 16;
 
-/** A branch that can still grow. */
+/** A branch as `Run` stores it. Other code gets a read-only `Branch`. */
 export interface Growing {
   readonly id: number;
   name: string | null;
@@ -22,11 +22,13 @@ export interface Growing {
   fork: number;
   readonly actions: Action[];
   tip: Moment;
-  /** The moment at the fork, then one every `EVERY` events. A cache: all of them could be computed again. */
+  /**
+   * The moment at the fork, then one every `EVENTS_PER_CHECKPOINT` events. A cache: all of them could be computed
+   * again.
+   */
   readonly kept: Moment[];
 }
 
-/** Adds a moment to the end of a branch. */
 export function grow(branch: Growing, tip: Moment): void {
   if (tip === branch.tip) return;
   branch.tip = tip;
@@ -41,7 +43,6 @@ export function view({ id, name, parent, fork, actions, tip, kept }: Growing): B
   return { id, name, parent: parent?.id ?? null, fork, forkAt, actions, tip };
 }
 
-/** Sorts branches so that parents come first. */
 export function parentsFirst(branches: Iterable<Growing>): Map<number, Growing> {
   const ordered = new Map<number, Growing>();
   const put = (branch: Growing) => {
@@ -62,14 +63,14 @@ export function before(actions: readonly Action[], events: number): Action[] {
   return actions.filter(({ after }) => after < events);
 }
 
-/** The branch that keeps the moments around an event: this one or an ancestor. */
+/** The branch that has the checkpoints around an event: this one or an ancestor. */
 export function ownerOf(branch: Growing, events: number): Growing {
   let owner = branch;
   while (owner.parent !== null && events <= owner.fork) owner = owner.parent;
   return owner;
 }
 
-/** The last kept moment before one that is too late. The first kept moment always counts. */
+/** The last checkpoint that is not too late. The first one always counts. */
 export function lastKept({ kept }: Growing, isTooLate: (moment: Moment) => boolean): Moment {
   return kept[firstWhere(1, kept.length, (at) => isTooLate(kept[at] as Moment)) - 1] as Moment;
 }
@@ -90,7 +91,7 @@ export function sharedBy(a: Growing, b: Growing): readonly [on: Growing, events:
   return [other, Math.min(most, shared.get(other) ?? 0)];
 }
 
-/** Repeats the next moment, by its saved command or by itself. */
+/** Computes the next moment again, with the user's action at that point if there was one. */
 export function replay(moment: Moment, actions: readonly Action[]): Moment {
   const action = actionAfter(actions, moment.world.events);
   return action === undefined ? next(moment) : act(moment, action.timed);

@@ -36,13 +36,13 @@ export interface End {
 
 type Refusal = Exclude<ClientReply, { index: number }>;
 
-/** Simulated ms for which a client stays visible after its reply. The run is shown slowed down. */
+/** In simulated time, which is shown slowed down. */
 const STAYS = 150;
 /** Time in ms within which the same request after a failure counts as the same client. */
 const COMES_BACK = 1500;
 
 /**
- * The clients at each node, in order of arrival: those that wait, and those that finished in the last `stays` ms.
+ * The clients at each node, in order of arrival: those that wait, and those that finished in the last `visibleMs`.
  * Derived from open calls and recent events, so that a moment always shows the same clients.
  */
 export function clientsOf(
@@ -74,7 +74,7 @@ function newsSince(feed: Moment['feed'], since: number): readonly Told[] {
   return feed.slice(first);
 }
 
-/** The clients in these events, after `before` others. */
+/** The calls in these facts, numbered after the earlier ones. */
 function clientsIn(news: readonly Told[], before: number, world: World): readonly Client[] {
   const rules = rulesOf(world);
   const clients = new Map<number, Client>();

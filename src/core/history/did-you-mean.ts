@@ -25,7 +25,7 @@ export function nearestOf(
   return nearest !== null && nearest[1] >= least ? nearest[0] : null;
 }
 
-/** The share of letters that two names have in common, in the same order; 1 if `b` contains `a`. */
+/** The fraction of letters that two names have in common, in the same order; 1 if `b` contains `a`. */
 function likeness(a: string, b: string): number {
   if (a.length > 3 && b.includes(a)) return 1;
   let shared = Array.from(b, () => 0);

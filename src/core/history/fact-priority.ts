@@ -14,7 +14,7 @@ export function weightOf(fact: Fact): number {
   return traitOf(fact, 'priority') ?? 0;
 }
 
-/** The most important fact of an event; null if there is none worth mentioning. */
+/** Null if no fact of the event is worth mentioning. */
 export function headlineOf(facts: readonly Fact[]): Fact | null {
   let best: Fact | null = null;
   for (const fact of facts) {

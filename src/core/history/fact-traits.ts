@@ -14,11 +14,11 @@ interface Traits {
   readonly mark: MarkKind | null;
   /** The entries that it is about. For a rejection, that is the index of the missing or conflicting entry. */
   readonly entries: Touched | null;
-  /** Its part in an explanation. */
+  /** Its roles in an explanation. */
   readonly does: readonly Deed[];
 }
 
-/** The topic of an item in the feed. */
+/** The category by which the list of events is filtered. */
 export type Topic = 'elections' | 'log' | 'clients' | 'faults';
 
 export const MARKS = ['request', 'commit', 'election', 'crash', 'restart', 'cut'] as const;
@@ -64,7 +64,7 @@ type Row<F extends Fact> = Pick<Traits, 'does'> & {
   readonly [T in Exclude<keyof Traits, 'does'>]: Traits[T] | ((fact: F) => Traits[T]);
 };
 
-/** Most facts have no mark, no entries and no part in an explanation. */
+/** Most facts have no mark, no entries and no role in an explanation. */
 const plain = { mark: null, entries: null, does: [] } as const;
 const election = { ...plain, topic: 'elections' } as const;
 const log = { ...plain, topic: 'log' } as const;
@@ -150,7 +150,7 @@ const TRAITS = {
   'timers-met': { ...election, priority: 2 },
   'timers-spread': { ...election, priority: 2 },
 
-  // Leaders and candidates beyond Figure 2
+  // Pre-vote, CheckQuorum and leadership transfer
   'pre-vote-started': {
     ...election,
     priority: 7,
@@ -338,7 +338,7 @@ const TRAITS = {
   },
 } as const satisfies { readonly [K in Kind]: Row<Of<K>> };
 
-/** A counted vote is only news if it leaves the candidate with one of two majorities. */
+/** A counted vote is only worth showing if it leaves the candidate with one of two majorities. */
 function ofCount({ old, votes, needed }: Of<'vote-counted' | 'pre-vote-counted'>): number {
   return old !== undefined && old.count >= old.needed !== votes >= needed ? 9 : 0;
 }
@@ -361,7 +361,6 @@ function after({ node, from, to }: Of<'committed' | 'commit-learned' | 'applied'
 
 const traitsOf = ({ kind }: Fact): Row<Fact> => TRAITS[kind] as Row<Fact>;
 
-/** A trait of a fact. */
 export function traitOf<T extends Exclude<keyof Traits, 'does'>>(fact: Fact, trait: T): Traits[T] {
   const value = traitsOf(fact)[trait];
   return (typeof value === 'function' ? value(fact) : value) as Traits[T];
@@ -369,12 +368,11 @@ export function traitOf<T extends Exclude<keyof Traits, 'does'>>(fact: Fact, tra
 
 type Table = typeof TRAITS;
 
-/** The kinds of facts with a part, for a `switch` that must handle all of them. */
+/** The kinds of facts that have a role, for a `switch` that must handle all of them. */
 export type Doing<D extends Deed> = {
   [K in keyof Table]: D extends Table[K]['does'][number] ? K : never;
 }[keyof Table];
 
-/** True if a fact has this part in an explanation. */
 export function does<D extends Deed>(fact: Fact, deed: D): fact is Of<Doing<D>> {
   return traitsOf(fact).does.includes(deed);
 }

@@ -53,14 +53,14 @@ export function act(moment: Moment, timed: Timed): Moment {
   return remember(moment, apply(moment.world, timed));
 }
 
-/** Adds the next world. */
+/** The moment of the world that follows this one's, with its safety check. */
 export function remember(moment: Moment, world: World): Moment {
   if (world === moment.world) return moment;
   const safety = beginsCluster(world) ? seenIn(world) : observe(moment.safety, moment.world, world);
   return noted(moment, world, safety);
 }
 
-/** The same with a known result of the safety check. */
+/** The same for a world whose safety has been checked already. */
 export function noted(moment: Moment, world: World, safety: Safety): Moment {
   let { votes, timeline, feed, answers } = moment;
   if (beginsCluster(world)) votes = Sequence.empty;

@@ -11,7 +11,7 @@ export type Told =
   | 'matchIndex'
   | 'promises';
 
-/** An observed past, which is not simulated. On other branches, correct Raft continues from it. */
+/** The first branch of a recorded run, which is not simulated. On other branches, correct Raft continues from it. */
 export interface Past {
   /** The initial moment. */
   readonly first: Moment;
@@ -25,5 +25,4 @@ export interface Past {
   readonly untold: ReadonlySet<Told>;
 }
 
-/** For runs without unknown parts. */
 export const ALL_TOLD: ReadonlySet<Told> = new Set();

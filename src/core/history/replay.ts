@@ -4,18 +4,17 @@ import { bounds, type View } from './run-schema.js';
 import type { Moment } from './moment.js';
 import { Run, type BranchData, type RunData } from './run.js';
 
-/** A place in a saved run: its time in ms, and the number of events before it. */
+/** A position in a saved run: its time in ms, and the number of events before it. */
 interface Place {
   readonly time: number;
   readonly events: number;
 }
 
-/** A place that now comes after a different number of events. */
+/** A position that the replay reaches after a different number of events than `saved`. */
 export interface Difference extends Place {
   readonly saved: number;
 }
 
-/** A replayed branch. */
 interface Played {
   /** Its number in the run. */
   readonly id: number;
@@ -31,7 +30,6 @@ export class Replay {
   readonly run: Run;
   readonly #branches: Played[] = [];
   #difference: Difference | null = null;
-  /** The expected and the actual number of events. */
   #all = 0;
   #played = 0;
   readonly #most: number;
@@ -119,7 +117,7 @@ export class Replay {
     return played;
   }
 
-  /** The moment of a branch at a saved place. */
+  /** The moment of a branch at a saved position. */
   *#find(played: Played, place: Place): Generator<number, Moment> {
     const { run } = this;
     const { id, saved } = played;
@@ -141,7 +139,7 @@ export class Replay {
     return this.run.at(id, Math.max(0, Math.min(events + this.#shiftOf(played, done), most)));
   }
 
-  /** Advances from a moment to a place, or up to an event. */
+  /** Advances from a moment to a position, or up to an event. */
   *#walk(id: number, from: Moment, to: Place, most = Infinity): Generator<number, Moment> {
     const { run } = this;
     const known = run.branch(id).tip.world.events;

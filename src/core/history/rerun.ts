@@ -103,9 +103,8 @@ export function* rerun(run: Run, branch: number, broken: Moment): Generator<numb
 }
 
 /**
- * The branch that another one repeats with correct Raft: it continues with a bug, or with memory-only nodes, where the
- * other continues without. If there are several, the newest one with a violation. Null if the other is no such
- * repetition.
+ * The original of a rerun: it continues with a bug, or with memory-only nodes, where the rerun continues without. If
+ * there are several, the newest one with a violation. Null if the branch is not a rerun.
  */
 export function repeatedBy(run: Run, branch: number): number | null {
   const { parent, fork, actions } = run.branch(branch);
@@ -119,7 +118,7 @@ export function repeatedBy(run: Run, branch: number): number | null {
       (run.isSeen || isCured(run.at(id, fork + 1).world, first)),
   );
   const broken = beside.findLast(({ tip }) => tip.safety.violations.length > 0);
-  // Choosing Figure 2 at the start is no repetition if nothing was broken.
+  // Choosing Figure 2 at the start is not a rerun if nothing was broken.
   return (broken ?? (first.do === 'mistake' ? beside[0] : undefined))?.id ?? null;
 }
 
@@ -128,7 +127,7 @@ const isCure = (command: Command) =>
   (command.do === 'mistake' && command.mistake === null) ||
   (command.do === 'cluster' && command.preset === 'figure-2');
 
-/** True if the cure replaces the event before this world, which introduced the problem. */
+/** True if the correction replaces the event before this world, which introduced the problem. */
 function isCured({ event, events, edits, preset, servers }: World, cure: Command): boolean {
   if (cure.do === 'edit') return Object.keys(edits).length > 0;
   const came = event.kind === 'command' ? event.command : null;
@@ -145,7 +144,7 @@ function commandOf({ agenda }: World, { event }: World): Command | null {
   return event.by === 'you' || scripted ? event.command : null;
 }
 
-/** Advances a branch up to and including a time; yields the share of the time until `end`. */
+/** Advances a branch up to and including a time; yields its progress towards `end`. */
 function* growing(run: Run, branch: number, time: number, end: number): Generator<number, void> {
   for (let { tip } = run.branch(branch); run.nextAt(branch, tip) <= time;) {
     tip = run.next(branch, tip);
@@ -153,7 +152,6 @@ function* growing(run: Run, branch: number, time: number, end: number): Generato
   }
 }
 
-/** A number that no message has. */
 const NONE = 0;
 
 /**
@@ -176,10 +174,10 @@ function ofSame(command: Command, was: World, is: World): Command {
   return { ...command, exchange: same?.id ?? NONE };
 }
 
-/** The first difference of a repetition: an event that is new in it, or one that is missing. */
+/** The first difference of a rerun: a fact that only occurs in it (`isInRerun`), or only in the original. */
 export interface Difference {
-  readonly told: Told;
-  readonly happens: boolean;
+  readonly timedFact: Told;
+  readonly isInRerun: boolean;
 }
 
 /** Null if no difference can be found. */
@@ -190,9 +188,9 @@ export function firstDifference(run: Run, broken: number, mended: number): Diffe
   const news = firstLacking(was, is, ({ fact }) => 'rule' in fact);
   const missed = firstLacking(is, was, () => true);
   if (news !== null && (missed === null || missed.at >= news.at)) {
-    return { told: news, happens: true };
+    return { timedFact: news, isInRerun: true };
   }
-  return missed && { told: missed, happens: false };
+  return missed && { timedFact: missed, isInRerun: false };
 }
 
 /** The events after a position, without commands. */
@@ -200,7 +198,7 @@ function happened({ feed }: Moment, after: number): readonly Told[] {
   return feed.slice(after + 1).filter(({ fact }) => !('by' in fact));
 }
 
-/** The most important fact of the first event in `list` that is missing in `known`. */
+/** The most important fact of the first event in `list` that is missing in `reference`. */
 function firstLacking(
   known: readonly Told[],
   list: readonly Told[],
@@ -229,7 +227,6 @@ function factsAt(list: readonly Told[], from: number, at: number): readonly Told
 
 const keyOf = ({ fact }: Told) => JSON.stringify(fact);
 
-/** The most important fact of an event. */
 function weightiest(first: Told, list: readonly Told[]): Told {
   const same = list.filter(({ event }) => event === first.event);
   const fact = headlineOf(same.map((told) => told.fact));

@@ -131,7 +131,8 @@ function canonical({
 }
 
 /**
- * Reads a run from `toDocument` or from a person. Checks every field, and that the branches fit together. Never throws.
+ * Reads a run that `toRunFileJson` or a person wrote. Checks every field, and that the branches fit together. Never
+ * throws.
  */
 export function readDocument(value: unknown): Read<RunDocument> {
   return attempt((ctx) => readRun(value, '', ctx));
@@ -139,7 +140,7 @@ export function readDocument(value: unknown): Read<RunDocument> {
 
 const form = object({ raftarium: whole(1, VERSION) });
 
-/** The same as a `Reader`. */
+/** The same as a `Validator`, for files that contain a run. */
 export const readRun: Reader<RunDocument> = (value, path, ctx) => {
   checkVersion(value);
   const readers = together(form, together(origin, course(mostNodes(value))));

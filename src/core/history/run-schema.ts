@@ -51,7 +51,7 @@ import type { Action } from './run-source.js';
 import { legible, meantBy, nearestOf } from './did-you-mean.js';
 import type { BranchData } from './run.js';
 
-/** The place in a run that its user was looking at. */
+/** The position in a run that its user was looking at. */
 export interface View {
   /** The position of the branch in the run's list. */
   readonly branch: number;
@@ -196,7 +196,7 @@ const disks: Reader<readonly FirstDisk[]> = (value, path, ctx) => {
   return read;
 };
 
-/** Edited lines of Figure 2, in the paper's signs. A line that says what the paper says is not edited. */
+/** Edited lines of Figure 2, in the paper's notation. Lines that equal the paper's are left out. */
 const edits: Reader<Edits> = (value, path, ctx) => {
   if (!isObject(value)) return wrong(path, 'object');
   const read = Object.entries(value).map(([name, typed]: [string, unknown]) => {
@@ -230,7 +230,7 @@ export const origin = object({
   ),
 });
 
-/** A reader for the fields of each command. */
+/** A validator for the fields of each command. */
 type CommandReaders = {
   readonly [Do in Command['do']]: Reader<Omit<Extract<Command, { do: Do }>, 'do'>>;
 };

@@ -8,7 +8,7 @@ export interface Action {
 }
 
 /**
- * One course of a run. Its first `fork` events are shared with its parent. `actions` contains all commands that lead to
+ * One branch of a run. Its first `fork` events are shared with its parent. `actions` contains all commands that lead to
  * its end, including the parent's before the fork, earliest first.
  */
 export interface Branch {
@@ -26,9 +26,9 @@ export interface Branch {
   readonly tip: Moment;
 }
 
-/** A sequence of moments: a simulated `Run`, or real processes that are only watched. Times in ms. */
+/** A sequence of moments: a simulated `Run`, or live processes. Times in ms. */
 export interface Chronicle {
-  /** A watched cluster has only one branch. */
+  /** A live cluster has only one branch. */
   readonly branches: readonly Branch[];
   branch(id: number): Branch;
   /** The moment after a number of events, or the first one still available. Throws a RangeError past the end. */

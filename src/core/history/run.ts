@@ -36,8 +36,8 @@ export interface BranchData {
 }
 
 /**
- * A run as a tree of branches. You can go to any moment. The run is defined by its starting point and its commands;
- * moments are only kept to be found faster.
+ * A run as a tree of branches, in which any moment can be reached. The run is defined by its starting point and its
+ * commands; checkpoints only make seeking faster.
  */
 export class Run implements Chronicle {
   readonly origin: Origin;
@@ -53,7 +53,7 @@ export class Run implements Chronicle {
     this.#add(null, 0, [], past?.first ?? begin(origin));
   }
 
-  /** True if the first branch was observed. Such a run cannot be saved as data. */
+  /** True if the first branch was recorded from a real system. Such a run cannot be saved as data. */
   get isSeen(): boolean {
     return this.#past !== null;
   }
@@ -135,12 +135,12 @@ export class Run implements Chronicle {
     return this.#after(this.#get(id), moment);
   }
 
-  /** The unknown parts of a branch. */
+  /** The fields that a recorded branch does not contain. */
   untoldOn(id: number): ReadonlySet<Told> {
     return this.#past !== null && this.#isSeen(this.#get(id)) ? this.#past.untold : ALL_TOLD;
   }
 
-  /** The last possible time of a branch in ms. An observed branch has an end. */
+  /** The last possible time of a branch in ms. Only a recorded branch has an end. */
   endOf(id: number): number {
     const branch = this.#get(id);
     return this.#past !== null && this.#isSeen(branch) ? this.#past.end : Infinity;
@@ -235,7 +235,7 @@ export class Run implements Chronicle {
   }
 
   /**
-   * The branch that continues from a moment: the same one at its end, otherwise a new one. An observed branch never
+   * The branch that continues from a moment: the same one at its end, otherwise a new one. A recorded branch never
    * continues.
    */
   #from(id: number, { world: { events } }: Moment): Growing {
@@ -250,19 +250,19 @@ export class Run implements Chronicle {
     return this.#add(from, events, before(from.actions, events), moment);
   }
 
-  /** The next moment of a branch: observed, by a saved command, or simulated. */
+  /** The next moment of a branch: recorded, caused by a saved command, or simulated. */
   #after(branch: Growing, moment: Moment): Moment {
     return this.#seenAfter(branch, moment) ?? replay(this.#awake(branch, moment), branch.actions);
   }
 
-  /** The next observed moment, or the same one at the end; null on simulated branches. */
+  /** The next recorded moment, or the same one at the end; null on simulated branches. */
   #seenAfter(branch: Growing, moment: Moment): Moment | null {
     const { events } = moment.world;
     if (this.#past === null || !this.#isSeen(ownerOf(branch, events + 1))) return null;
     return this.#past.after(moment) ?? moment;
   }
 
-  /** Extends an observed branch while its last moment is too early. */
+  /** Extends a recorded branch while its last moment is too early. */
   #see(branch: Growing, isEarly: (tip: Moment) => boolean): void {
     if (!this.#isSeen(branch)) return;
     while (isEarly(branch.tip)) {
@@ -286,12 +286,12 @@ export class Run implements Chronicle {
   #act(branch: Growing, timed: Timed): void {
     const after = branch.tip.world.events;
     const tip = act(branch.tip, timed);
-    // Saves the actual time, because `act` moves times outside the possible interval into it.
+    // Saves the actual time, because a command's time is clamped to the interval between two events.
     branch.actions.push({ after, timed: { at: tip.world.time, command: timed.command } });
     grow(branch, tip);
   }
 
-  /** Extends a branch by one event, observed or simulated. */
+  /** Extends a branch by one event, recorded or simulated. */
   #goOn(branch: Growing): void {
     grow(branch, this.#seenAfter(branch, branch.tip) ?? next(branch.tip));
   }

@@ -2,7 +2,7 @@ import type { Slip } from '../edits/expression-error.js';
 import type { Settings } from '../simulation/settings.js';
 import { legible, nearestOf } from './did-you-mean.js';
 
-/** Kinds of values that a place can require. */
+/** Kinds of values that a path can require. */
 export type Expected =
   | 'object'
   | 'list'
@@ -58,8 +58,8 @@ export type JsonMistake =
   | 'unfinished';
 
 /**
- * A problem with a run that was to be read. Plain data, so that it can be put into any language. `path` names the place
- * in the document, such as `branches[1].actions[3].command`. Sizes in bytes.
+ * A problem with a file or link. Plain data, so that it can be translated. `path` names the place in the document, such
+ * as `branches[1].actions[3].command`. Sizes in bytes.
  */
 export type Problem =
   /** Not a run at all. */
@@ -134,11 +134,11 @@ export type Problem =
   /** An address that returned nothing. */
   | { readonly kind: 'not-fetched'; readonly address: string };
 
-/** The state that the readers of one document share. */
+/** The state that the validators of one document share. */
 export interface ReadContext {
   /** Collects the unknown fields. */
   readonly ignored: Ignored[];
-  /** Set if several readers share an object. Each adds its fields, and the outermost one reports all others. */
+  /** Set if several validators share an object. Each adds its fields, and the outermost one reports all others. */
   readonly knownFields?: Set<string>;
 }
 
@@ -156,7 +156,7 @@ export type Read<T> =
   | { readonly ok: true; readonly value: T; readonly ignored?: readonly Ignored[] }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-/** Carries problems up to the call that started reading. */
+/** Carries problems up to `tryValidate`. */
 class Refused extends Error {
   readonly problems: readonly Problem[];
 
@@ -174,7 +174,7 @@ export function refuse(...problems: readonly Problem[]): never {
 export const wrong = (path: string, expected: Expected, nearest: string | null = null): never =>
   refuse({ kind: 'wrong', path, expected, ...(nearest !== null && { nearest }) });
 
-/** The result of `read` with the fields that it ignored, or its problems. */
+/** The result of a validation with the fields that it ignored, or its problems. */
 export function attempt<T>(read: (ctx: ReadContext) => T): Read<T> {
   const ignored: Ignored[] = [];
   try {
@@ -186,10 +186,9 @@ export function attempt<T>(read: (ctx: ReadContext) => T): Read<T> {
   }
 }
 
-/** Limit for the reported problems. */
 const MOST_PROBLEMS = 20;
 
-/** Runs all readers, so that each can report its problems. */
+/** Runs all validations, even after one fails, so that all problems are reported together. */
 function all<T>(reads: readonly (() => T)[]): T[] {
   const values: T[] = [];
   const problems: Problem[] = [];
@@ -202,7 +201,6 @@ function all<T>(reads: readonly (() => T)[]): T[] {
   return problems.length === 0 ? values : refuse(...problems.slice(0, MOST_PROBLEMS));
 }
 
-/** Extends a path. */
 export function under(path: string, key: string | number): string {
   if (typeof key === 'number') return `${path}[${key}]`;
   return path === '' ? key : `${path}.${key}`;
@@ -258,7 +256,6 @@ export const text =
       : refuse({ kind: 'too-many', path, of: 'characters', count, most });
   };
 
-/** One of these words. */
 export const oneOf =
   <T extends string>(words: readonly T[], expected: Expected): Reader<T> =>
   (value, path) =>
@@ -280,7 +277,6 @@ export const orNull =
   (value, path, ctx) =>
     value === null ? null : read(value, path, ctx);
 
-/** A field with a default. */
 export const usually =
   <T>(usual: T, read: Reader<T>): Reader<T> =>
   (value, path, ctx) =>
@@ -295,7 +291,7 @@ export const list =
     return all(value.map((item: unknown, i) => () => read(item, under(path, i), { ignored })));
   };
 
-/** Reads an object with several readers. The outermost one then records the fields that none of them requested. */
+/** Validates an object in several parts. The outermost call then records the fields that no part knows. */
 function inParts<T>(
   value: object,
   path: string,
@@ -317,7 +313,6 @@ function inParts<T>(
   return refuse(...read.problems, ...unknown);
 }
 
-/** The fields with unknown names. */
 function othersIn(value: object, path: string, known: ReadonlySet<string>): readonly Ignored[] {
   const names = Object.keys(value).filter((name) => !known.has(name));
   const free = [...known].filter((name) => !Object.hasOwn(value, name));
@@ -345,7 +340,7 @@ export const object =
     return Object.fromEntries(fields) as T;
   };
 
-/** Combines several readers of one object. */
+/** Combines two validators of one object. */
 export const together =
   <A extends object, B extends object>(one: Reader<A>, other: Reader<B>): Reader<A & B> =>
   (value, path, ctx) => {
@@ -369,8 +364,8 @@ export const some =
   };
 
 /**
- * Chooses a reader by the object's content. If `choose` rejects it, the possible fields are unknown, so those of all
- * readers are accepted.
+ * Chooses a validator by the object's content. If `choose` rejects it, the possible fields are unknown, so those of all
+ * validators are accepted.
  */
 export const oneOfThese =
   <T extends object>(

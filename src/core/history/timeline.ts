@@ -26,11 +26,11 @@ export interface Mark {
   readonly event: number;
 }
 
-/** An overview of a run: a lane for each node, the reigns, and events to look for. */
+/** An overview of a run: a lane for each node, the terms of the whole cluster, and marks for notable events. */
 export interface Timeline {
   readonly lanes: readonly Sequence<Stretch>[];
   readonly reigns: Sequence<Reign>;
-  /** Separate lists in the order of `MARKS`, so that frequent marks don't hide rare ones. */
+  /** Separate lists in the order of `TIMELINE_MARK_KINDS`, so that frequent marks don't hide rare ones. */
   readonly marks: readonly Sequence<Mark>[];
 }
 
@@ -46,7 +46,7 @@ export function beginTimeline(world: World): Timeline {
 /** The timeline after an event; the same object if no node has changed its term or role. */
 export function withLanes(timeline: Timeline, world: World): Timeline {
   const lanes = drawLanes(timeline.lanes, world);
-  // The lanes show the leader of each term, so unchanged lanes mean an unchanged reign.
+  // The lanes show the leader of each term, so if they are unchanged, the term periods are too.
   return lanes === timeline.lanes
     ? timeline
     : { ...timeline, lanes, reigns: drawReign(timeline.reigns, world) };
@@ -76,7 +76,7 @@ function drawLanes(lanes: Timeline['lanes'], world: World): Timeline['lanes'] {
   return drawn;
 }
 
-/** A reign begins when most nodes have reached its term. Terms of a minority are not shown. */
+/** A period begins when most nodes have reached its term. Terms of a minority are not shown. */
 function drawReign(reigns: Sequence<Reign>, world: World): Sequence<Reign> {
   const { servers, time } = world;
   const last = reigns.at(reigns.length);
@@ -91,7 +91,7 @@ function drawReign(reigns: Sequence<Reign>, world: World): Sequence<Reign> {
   const leader = leaders.find((id) => id === last.leader) ?? leaders[0] ?? null;
   if (term > last.term || isAnother) return reigns.append({ from: time, term, leader });
   if (leader === last.leader) return reigns;
-  // The first node to win the term leads the reign that its election began.
+  // The first node to win the term is the leader of the period that its election began.
   const isFirst = reigns.length === 1 || reigns.at(reigns.length - 1).term < term;
   return last.leader === null && isFirst
     ? reigns.truncate(reigns.length - 1).append({ ...last, leader })

@@ -16,7 +16,7 @@ export interface TermVotes {
   readonly term: number;
   readonly ballots: readonly Ballot[];
   readonly leader: NodeId | null;
-  /** The sets that each candidate went by. Left out for candidates that count all nodes. */
+  /** The voter sets that each candidate used. Left out for candidates that count all nodes. */
   readonly voters?: Readonly<Record<NodeId, Voters>>;
 }
 

@@ -43,7 +43,7 @@ export function parseCommand(text: string): Parsed {
   return isSet ? readAsWritten(`SET ${plain}`) : plain === text ? parsed : readAsWritten(plain);
 }
 
-/** A command as it was written, or in log form if the first releases could not read it. */
+/** A command as it was typed, or in log form if the first releases could not parse it. */
 export function readByAll(text: string): string {
   const parsed = parseCommand(text);
   return !parsed.ok || readAsWritten(text).ok ? text : formatCommand(parsed.command);

@@ -17,7 +17,7 @@ export function receiveAppendEntries(turn: Turn, request: AppendEntries): void {
   turn.reply = success ? reply : { ...reply, ...hintFor(turn, request) };
 }
 
-/** §5.3, end: what a follower tells the leader about its log with a rejection, which saves the leader many tries. */
+/** §5.3, end: the hint that a follower adds to a rejection, so that the leader need not try every index. */
 function hintFor({ node, rules }: Turn, { term, prevLogIndex }: AppendEntries): Hint {
   const { currentTerm, log } = node;
   if (rules.isTooShort(prevLogIndex, log.length))

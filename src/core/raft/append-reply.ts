@@ -11,7 +11,10 @@ import type { Turn } from './step-context.js';
 
 type Answered = ReplyInput<'/append_entries'>;
 
-/** AppendEntries RPC, the reply at the leader (Leaders 3): sends the next missing entries, or steps back. */
+/**
+ * AppendEntries RPC, the reply at the leader (Leaders 3): sends the next missing entries, or retries from an earlier
+ * index.
+ */
 export function receiveAppendReply(turn: Turn, answered: Answered): void {
   const { from, request, body } = answered;
   if (heedReply(turn, body.term, '/append_entries')) return;
@@ -57,7 +60,7 @@ function acknowledge(turn: Turn, leadership: Leadership, answered: Answered, nex
 
 type Acknowledged = Extract<RaftFact, { kind: 'append-acknowledged' }>;
 
-/** The paper's objection to counting a reply as a confirmation up to an index; null if it has none. */
+/** The reason why correct Raft would not count this reply as confirming an index; null if it would. */
 function objectionToCounting(
   { currentTerm, log }: RaftNode,
   { request, body }: Answered,

@@ -2,7 +2,7 @@ import { termAt } from './node.js';
 import { figure2, type Rules } from './rules.js';
 
 /**
- * What real systems add to Figure 2, each as a set of rules. The engine asks the rules and never the capabilities.
+ * Features that real systems add to Figure 2, each as a set of rules. The node only consults the rules.
  *
  * Links contain positions in this list, so it only grows at its end.
  */
@@ -23,7 +23,7 @@ export const CAPABILITIES = [
 
 export type CapabilityName = (typeof CAPABILITIES)[number];
 
-/** The capabilities of etcd. It does not recognise retries, and reads without leases. */
+/** etcd does not detect retries, and reads without leases. */
 export const AS_ETCD: readonly CapabilityName[] = [
   'no-op',
   'fast-backup',
@@ -48,14 +48,14 @@ interface Capability {
 export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
   /** §8, D§6.4: a new leader appends an empty entry, which commits everything before it. */
   'no-op': { needs: [], rules: { firstEntryTerm: (currentTerm) => currentTerm } },
-  /** §5.3, after Figure 7; D§4.2.1: a follower that refuses entries tells where its log differs. */
+  /** §5.3, after Figure 7; D§4.2.1: a follower that rejects entries reports where its log differs. */
   'fast-backup': {
     needs: [],
     rules: {
       hintsLogLength: () => true,
       hintsConflict: () => true,
-      // The follower has only entries of `conflictTerm` from `conflictIndex` on, so the logs can match there at most
-      // where the leader has one too.
+      // From `conflictIndex` on, the follower only has entries from `conflictTerm`. So the logs can only match there at
+      // an index where the leader's entry is from that term too.
       nextIndexAfterRejection: (request, reply, log) => {
         const { conflictTerm, conflictIndex = 1 } = reply;
         let next = figure2.nextIndexAfterRejection(request, reply, log);
@@ -69,8 +69,9 @@ export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
   /** D§9.6: a node asks whether it would win before it starts a new term. */
   'pre-vote': { needs: [], rules: { usesPreVote: () => true } },
   /**
-   * D§6.2, D§4.2.3: a leader that no majority answers steps down, and a node that hears from a leader ignores other
-   * candidates. They belong together: nobody could depose a deaf leader otherwise.
+   * D§6.2, D§4.2.3: a leader steps down when no majority replies, and a node that hears from a leader ignores
+   * candidates. The second rule needs the first: otherwise, a leader that can send but not receive would never be
+   * replaced.
    */
   'check-quorum': {
     needs: [],
@@ -110,7 +111,7 @@ export function areCompatible(names: readonly CapabilityName[]): boolean {
   return names.every((name) => !names.some((other) => capabilities[other].excludes === name));
 }
 
-/** The list in its usual order, with everything that its members need. */
+/** Adds the capabilities that these depend on. The result is in the order of `CAPABILITY_NAMES`. */
 export function complete(names: readonly CapabilityName[]): readonly CapabilityName[] {
   const wanted = new Set<CapabilityName>();
   const want = (name: CapabilityName) => {
@@ -135,7 +136,7 @@ export function withCapabilities(rules: Rules, names: readonly CapabilityName[])
   return extended as Rules;
 }
 
-/** The list with everything that it needs; null if a name is unknown or excludes another. */
+/** Validates names and adds their dependencies; null if a name is unknown or excludes another. */
 export function resolveCapabilities(given: readonly string[]): readonly CapabilityName[] | null {
   const names = CAPABILITIES.filter((name) => given.includes(name));
   const isValid = names.length === new Set(given).size && areCompatible(names);

@@ -18,7 +18,7 @@ export type ChangeRefusal =
   | 'too-many'
   | 'no-commit-in-term';
 
-/** An InstallSnapshot at its receiver. */
+/** Fields of all facts about a received InstallSnapshot. */
 export interface Offered extends By<'snapshots'> {
   readonly leader: NodeId;
   readonly term: number;
@@ -76,7 +76,7 @@ export type BeyondFact =
         readonly term: number;
         readonly votes: number;
         readonly needed: number;
-        /** With a buggy rule: the election has started, so the answer counts as a vote. */
+        /** With a buggy rule: the election has started, so the reply counts as a vote. */
         readonly despite?: 'as-vote';
       })
   // The end of a leadership
@@ -139,7 +139,7 @@ export type BeyondFact =
         readonly despite?: 'no-commit-in-term' | 'too-few';
       })
   | (By<'read-index'> & {
-      /** Answered from the node's own state, which may be stale, because the client asked for that. */
+      /** Served from the node's own state, which may be stale, because the client asked for that. */
       readonly kind: 'read-locally';
       readonly command: string;
       readonly lastApplied: number;
@@ -180,7 +180,7 @@ export type BeyondFact =
   | (Offered & {
       readonly kind: 'snapshot-installed';
       readonly lastIncludedTerm: number;
-      /** Number of its entries that stay after the snapshot, and of all its others. */
+      /** Number of its entries that remain after the snapshot, and number of those that it deleted. */
       readonly kept: number;
       readonly discarded: number;
       /** With a buggy rule: the snapshot had nothing new, or the entries after it were wrongly kept or deleted. */

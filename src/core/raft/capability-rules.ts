@@ -6,7 +6,7 @@ export interface BeyondRules {
   // Pre-vote, D§9.6
   /** Decides if a node asks whether it would win before it starts a new term. */
   usesPreVote(): boolean;
-  /** Decides if an answer counts: one to a pre-vote only while the node asks, a vote only in an election. */
+  /** Decides if a reply counts: a pre-vote only at a pre-candidate, a vote only at a candidate. */
   isExpectedVoteReply(isPreVote: boolean, isAsking: boolean): boolean;
   /** Decides if a node that would vote for the candidate resets its election timer. */
   preVoteRestartsTimer(): boolean;
@@ -18,7 +18,7 @@ export interface BeyondRules {
   ignoresCandidates(): boolean;
   /** Decides if it adopts the term of the request that it ignores. */
   adoptsIgnoredTerm(): boolean;
-  /** Decides if a leader that no majority answers steps down. */
+  /** Decides if a leader steps down when no majority replies. */
   checksQuorum(): boolean;
   /** The time up to which a reply shows that the follower still followed this leader. */
   contactAt(sentAt: number, arrivedAt: number): number;
@@ -98,10 +98,10 @@ export interface BeyondRules {
   isReadyToChange(termAtCommitIndex: number, currentTerm: number): boolean;
 }
 
-/** The share of the shortest election timeout that a lease lasts: no clock may run faster than another by more. */
+/** The fraction of the shortest election timeout that a lease lasts. The rest allows for clock drift. */
 const LEASE_SHARE = 0.8;
 
-/** All capabilities off. What is true here does not matter while its capability is off. */
+/** All capabilities off. The other rules of a capability have no effect until it is switched on. */
 export const beyond: BeyondRules = {
   usesPreVote: () => false,
   isExpectedVoteReply: (isPreVote, isAsking) => isPreVote === isAsking,

@@ -9,7 +9,7 @@ export function inContact(node: RaftNode, isRecent: (at: number) => boolean): re
   return [node.id, ...followersOf(node).filter((peer) => isRecent(heardAt[peer] ?? -Infinity))];
 }
 
-/** D§6.2: a leader that no majority has answered for an election timeout steps down. */
+/** D§6.2: a leader steps down if no majority has replied for an election timeout. */
 export function stepDownAlone(turn: Turn): void {
   const { node, rules, at } = turn;
   const beyond = node.leadership?.beyond;

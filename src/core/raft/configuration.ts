@@ -9,7 +9,7 @@ export interface Configuration {
   readonly voters: Voters;
   /** They get entries, but count in no majority (D§4.2.1). An old voter that is listed here still counts as one. */
   readonly learners: readonly NodeId[];
-  /** Where real processes listen. Raft only passes these on. */
+  /** The URLs of real processes. Raft only passes these on. */
   readonly addresses?: Readonly<Record<NodeId, string>>;
 }
 

@@ -5,7 +5,7 @@ import type { By } from './rule-ids.js';
 
 export { RULES, type By, type RuleId } from './rule-ids.js';
 
-/** With a buggy rule, a refused request resets the election timer; correct Raft leaves it alone. */
+/** With a buggy rule, a rejected request resets the election timer; correct Raft leaves it alone. */
 export interface Refused {
   readonly resetsTimer?: true;
 }
@@ -42,7 +42,7 @@ export type RaftFact =
       readonly votedFor: NodeId | null;
       /** True if this resets its election timer. A leader has none. */
       readonly restartsTimer: boolean;
-      /** With a buggy rule: the reason for which correct Raft would have refused. */
+      /** With a buggy rule: the reason why correct Raft would have rejected the request. */
       readonly despite?: 'already-voted' | 'log-behind';
     })
   | (By<'request-vote-1'> &
@@ -94,7 +94,7 @@ export type RaftFact =
         readonly leader: NodeId | null;
         /** Time in ms since it heard from the leader; 0 if it leads itself. */
         readonly ago: number;
-        /** With a buggy rule: it adopts the term all the same. */
+        /** With a buggy rule: it adopts the term anyway. */
         readonly despite?: 'adopts-term';
       })
   | (By<'candidates-2'> &
@@ -126,7 +126,7 @@ export type RaftFact =
       readonly kind: 'term-adopted';
       readonly from: number;
       readonly to: number;
-      /** The node's role before. A candidate or leader gives it up. */
+      /** The node's previous role. A candidate or leader steps down. */
       readonly role: 'follower' | 'candidate' | 'leader';
     })
   | (By<'followers-1' | 'candidates-3'> & {
@@ -154,7 +154,7 @@ export type RaftFact =
       readonly lastLogIndex: number;
       /** The term of the node's own entry at prevLogIndex; null if it has none. */
       readonly ownTerm: number | null;
-      /** The first index in its log with that term, if it tells the leader (§5.3, end). */
+      /** The first index in its log with that term, if it sends the leader a hint (§5.3, end). */
       readonly conflictIndex?: number;
     })
   | (By<'append-entries-3'> & {

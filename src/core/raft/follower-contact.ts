@@ -1,14 +1,14 @@
 import type { Beyond, NodeId } from './node.js';
 import type { Turn } from './step-context.js';
 
-/** A new leader's state beyond Figure 2; null if no capability needs it. */
+/** A new leader's state for capabilities; null if no capability needs it. */
 export function beyondAtStart({ rules, at }: Turn): Beyond | null {
   return rules.checksQuorum() || rules.transfers() || rules.readsByIndex() || rules.hasLearners()
     ? { since: at.now, heardAt: {}, transfer: null, hasYielded: false, reads: [] }
     : null;
 }
 
-/** Changes a leader's state beyond Figure 2. */
+/** Does nothing unless the node leads and has such state. */
 export function amend(turn: Turn, changes: Partial<Beyond>): void {
   const { leadership } = turn.node;
   if (leadership?.beyond == null) return;

@@ -85,7 +85,7 @@ export function replicate(turn: Turn, rule: 'leaders-2' | 'members'): void {
   tellStored(turn, rule, turn.sends.length - before);
 }
 
-/** The leader has appended an entry to its log and sent it. */
+/** Reports the leader's last entry, which it has just sent to `sent` followers. */
 function tellStored(turn: Turn, rule: 'leaders-2' | 'no-op' | 'members', sent: number): void {
   const { id, log, currentTerm, leadership } = turn.node;
   const index = lastLogIndex(log);

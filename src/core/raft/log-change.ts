@@ -6,7 +6,7 @@ export interface LogChange {
   readonly from: number;
   /** The number of entries in the new version that the old one does not have at the same index. */
   readonly stored: number;
-  /** The last index at which the old version lost its entry; below `from` if there is none. */
+  /** The last index whose entry was deleted or replaced; below `from` if there is none. */
   readonly goneTo: number;
 }
 

@@ -26,7 +26,7 @@ export interface Snapshot {
   readonly data: unknown;
 }
 
-/** A configuration in a log. That of a snapshot has the snapshot's last index. */
+/** A configuration with its log index. If it comes from a snapshot, that is the snapshot's last index. */
 export interface Configured {
   readonly index: number;
   readonly configuration: Configuration;
@@ -120,12 +120,12 @@ export class Log implements Iterable<Entry> {
     return Log.of(this.#entries.with(index - this.start, entry).slice(1), this.snapshot);
   }
 
-  /** Replaces the entries that a snapshot covers. */
+  /** A copy in which a snapshot replaces the entries that it covers. */
   after(snapshot: Snapshot): Log {
     return Log.of(this.slice(snapshot.lastIncludedIndex + 1), snapshot);
   }
 
-  /** Checks if all entries of `earlier` are still here. Those in a snapshot count as present. */
+  /** True if this log begins with all entries of `earlier`. Those in a snapshot count as present. */
   extends(earlier: Log): boolean {
     if (earlier.start === this.start) return this.#entries.extends(earlier.#entries);
     if (earlier.length > this.length) return false;

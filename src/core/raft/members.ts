@@ -98,7 +98,7 @@ function changeTo(turn: Turn, members: Members): void {
   append(turn, { ...members, voters: needsBoth ? [old, members.voters] : [members.voters] });
 }
 
-/** D§4.1: the leader goes by a configuration as soon as it is in its log. */
+/** D§4.1: the leader uses a configuration as soon as it is in its log. */
 function append(turn: Turn, wanted: Configuration): void {
   const node = turn.edit();
   const { leadership, currentTerm: term } = node;
@@ -181,7 +181,7 @@ function continueCatchUp(turn: Turn): void {
   else turn.tell({ kind: 'catch-up-failed', ...about, reason: 'silent', learners: silent });
 }
 
-/** D§4.1: a follower goes by the latest configuration in its log, also after entries were deleted. */
+/** D§4.1: a follower uses the latest configuration in its log, also after entries were deleted. */
 export function followConfiguration(turn: Turn, was: RaftNode): void {
   const { node, rules } = turn;
   if (hasFixedMembers(was) && hasFixedMembers(node)) return;

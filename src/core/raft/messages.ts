@@ -32,10 +32,10 @@ export interface AppendEntriesReply {
   readonly term: number;
   readonly success: boolean;
   readonly matchIndex: number;
-  /** The length of the follower's log after a rejection, if its rules tell it (§5.3, after Figure 7). */
+  /** The length of the follower's log after a rejection, if it sends hints (§5.3, after Figure 7). */
   readonly lastLogIndex?: number;
   /**
-   * After a rejection because of a conflicting entry, if the follower's rules tell them: the term of its own entry at
+   * After a rejection because of a conflicting entry, if the follower sends hints: the term of its own entry at
    * prevLogIndex, and the first index in its log with that term (§5.3, end).
    */
   readonly conflictTerm?: number;
@@ -93,7 +93,7 @@ export type RaftReply = Rpcs[RpcPath]['reply'];
 export type PaperRequest = RaftRequest<'/request_vote' | '/append_entries'>;
 export type PaperReply = RequestVoteReply | AppendEntriesReply;
 
-/** A reply with its request, as in HTTP: its meaning depends on the question and on the term in which it was asked. */
+/** A reply with its request, as in HTTP: its meaning depends on the request and on the term in which that was sent. */
 export type ReplyInput<Path extends RpcPath = RpcPath> = {
   readonly [P in Path]: {
     readonly kind: 'reply';
@@ -121,10 +121,10 @@ export type Input =
   | ({ readonly kind: 'request' } & RaftRequest)
   | ReplyInput;
 
-/** How a leader makes sure that a read is not stale: by asking a majority, or by its lease (D§6.4). */
+/** The way in which a leader makes sure that a read is not stale: by asking a majority, or by its lease (D§6.4). */
 export type ReadBy = 'index' | 'lease';
 
-/** The time of a step and the durations it may use, in ms. A node has neither a clock nor randomness. */
+/** The time of a step and the durations it may use, in ms. A node has no clock or randomness of its own. */
 export interface At {
   readonly now: number;
   /** The election timeout to use if the step resets the timer. Random for every step. */

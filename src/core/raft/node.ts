@@ -11,9 +11,9 @@ export interface Timer {
   readonly unsure?: number;
 }
 
-/** State of a node while it collects votes (§5.2), or asks whether it would get them (D§9.6). */
+/** State of a node while it collects votes (§5.2) or pre-votes (D§9.6). */
 export interface Candidacy {
-  /** The term that it wants to lead. It is above the node's own while it only asks. */
+  /** The term that it wants to lead. During a pre-vote, it is above the node's own. */
   readonly term: number;
   /**
    * Voters that granted their vote in this term, starting with the candidate itself. Each counts once, even if its
@@ -21,7 +21,7 @@ export interface Candidacy {
    */
   readonly granted: readonly NodeId[];
   readonly refused: readonly NodeId[];
-  /** When it asks silent voters again (§5.1: servers retry RPCs). */
+  /** Expires when it is time to ask again those voters that have not replied (§5.1: servers retry RPCs). */
   readonly retryTimer: Timer;
   /** Set if its leader has asked for this election (D§3.10). */
   readonly isTransfer?: true;
@@ -43,7 +43,7 @@ export interface Leadership {
 
 /** State of a leader that Figure 2 does not have. Times in ms, by the node's own clock. */
 export interface Beyond {
-  /** When it was elected, or last changed the members. */
+  /** The time at which it was elected, or last changed the members. */
   readonly since: number;
   /** For each follower: the time of the latest contact, as far as its replies prove it (D§6.2). */
   readonly heardAt: Readonly<Record<NodeId, number>>;
@@ -69,7 +69,7 @@ export interface CatchUp {
 export interface Transfer {
   readonly to: NodeId;
   readonly since: number;
-  /** When the leader gives up. */
+  /** The time at which the leader aborts the transfer. */
   readonly until: number;
   /** True once the other node has been told to start an election. */
   readonly isTold: boolean;
@@ -80,7 +80,7 @@ export interface PendingRead {
   readonly call: number;
   readonly command: string;
   readonly askedAt: number;
-  /** The commitIndex that the answer must include; null until the leader knows what is committed. */
+  /** The commitIndex that the reply must include; null until the leader knows what is committed. */
   readonly readIndex: number | null;
 }
 
@@ -90,7 +90,7 @@ export interface PendingRead {
 export interface Sent {
   /** The index of the last entry. */
   readonly upTo: number;
-  /** When they were sent first and last. */
+  /** The times at which they were first and last sent. */
   readonly since: number;
   readonly at: number;
   /** Set if they were sent as a snapshot. */
@@ -126,7 +126,10 @@ export interface RaftNode {
   readonly leadership: Leadership | null;
   /** State that a buggy Raft keeps from an earlier time as leader. Null with Figure 2. */
   readonly rememberedMatch: Indexes | null;
-  /** When it last heard from a leader of any term, by its own clock in ms; null if never since its start. */
+  /**
+   * The time at which it last heard from a leader of any term, by its own clock in ms; null if it has not since its
+   * start.
+   */
   readonly leaderHeardAt: number | null;
 }
 
@@ -157,7 +160,7 @@ export function emptyNode(
 }
 
 /**
- * What a crash leaves of each field (Figure 2, "Persistent state"). Everything that depends on it is derived from here,
+ * The place where each field is stored (Figure 2, "Persistent state"). The types and lists below are derived from it,
  * so that a new field cannot be forgotten.
  */
 const storage = {
@@ -193,7 +196,7 @@ export function emptied({ id, peers, firstConfiguration }: RaftNode): RaftNode {
   return emptyNode(id, peers, firstConfiguration);
 }
 
-/** A node that knows only what is on its disk. */
+/** The node as a crash leaves it. */
 export function onDisk(node: RaftNode): RaftNode {
   const kept = DISK_FIELDS.map((field) => [field, node[field]] as const);
   return Object.assign(draftOf(emptied(node)), Object.fromEntries(kept));
@@ -207,13 +210,12 @@ export function draftOf(node: RaftNode): NodeDraft {
   return { ...node };
 }
 
-/** Derived, because two stored fields that must agree will one day disagree. */
 export function roleOf(node: RaftNode): Role {
   if (node.leadership !== null) return 'leader';
   return node.candidacy !== null ? 'candidate' : 'follower';
 }
 
-/** D§9.6: true while a node only asks whether it would win the next election. */
+/** D§9.6: true while a node collects pre-votes. */
 export function isAsking({ candidacy, currentTerm }: RaftNode): boolean {
   return candidacy !== null && candidacy.term > currentTerm;
 }

@@ -21,7 +21,7 @@ export function startPreVote(turn: Turn): void {
     asked: voters.length,
   });
   const candidate = turn.edit();
-  // Otherwise it would not support anybody else.
+  // The leader has timed out, so clients should no longer be sent to it.
   candidate.leaderId = null;
   candidate.electionTimer = turn.electionTimer();
   candidate.candidacy = {
@@ -34,7 +34,7 @@ export function startPreVote(turn: Turn): void {
   startIfSupported(turn);
 }
 
-/** The receiver. Its term, vote and timer stay as they are. */
+/** PreVote RPC, receiver. Its term, vote and timer stay as they are. */
 export function receivePreVote(turn: Turn, request: RequestVote): void {
   const { node, rules } = turn;
   const {
@@ -79,7 +79,7 @@ export function receivePreVote(turn: Turn, request: RequestVote): void {
 
 const leaderOf = ({ id, leadership, leaderId }: RaftNode) => (leadership === null ? leaderId : id);
 
-/** The reply at the node that asks. */
+/** PreVote RPC, the reply at the pre-candidate. */
 export function receivePreVoteReply(turn: Turn, reply: ReplyInput<'/pre_vote'>): void {
   const { from: voter, request, body } = reply;
   if (heedReply(turn, body.term, '/pre_vote')) return;
@@ -119,7 +119,7 @@ export function receivePreVoteReply(turn: Turn, reply: ReplyInput<'/pre_vote'>):
     ...joint,
     ...(!isAsking(node) && { despite: 'as-vote' }),
   });
-  // Only a bug lets an answer count here after the election has started.
+  // Only a bug lets a pre-vote count after the election has started.
   if (isAsking(turn.node)) startIfSupported(turn);
   else winIfElected(turn, body.term);
 }

@@ -51,7 +51,7 @@ export function hasQuorum(
 const countIn = (set: readonly NodeId[], ids: readonly NodeId[]) =>
   ids.reduce((count, id) => (set.includes(id) ? count + 1 : count), 0);
 
-/** All of a node's voters but these, each once even if it is in both sets. */
+/** Lists each voter once, even if it is in both sets. */
 export const votersBut = (node: RaftNode, others: readonly NodeId[]): readonly NodeId[] =>
   [...new Set(votersOf(node).flat())].filter((id) => !others.includes(id));
 
@@ -66,14 +66,14 @@ export function tallyIn(set: readonly NodeId[], ids: readonly NodeId[]): Tally {
   return { count: countIn(set, ids), needed: figure2.majority(set.length), size: set.length };
 }
 
-/** The numbers of a fact refer to the new voters. In a joint configuration, it also has those of the old ones. */
+/** The counts in a fact refer to the new voters. In a joint configuration, `old` has those of the old ones. */
 export interface Joint {
   readonly old?: Tally;
   /** Set unless the members are fixed: there may be servers that do not count. */
   readonly ofVoters?: true;
 }
 
-/** The numbers for a fact about these servers, by a node's configuration. */
+/** Counts these servers against a node's configuration, for a fact. */
 export function tallyOf(node: RaftNode, ids: readonly NodeId[]): Tally & { readonly joint: Joint } {
   const [first = [], second] = votersOf(node);
   const { count, needed, size } = tallyIn(second ?? first, ids);

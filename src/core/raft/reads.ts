@@ -10,7 +10,7 @@ import type { Turn } from './step-context.js';
 type Read = Extract<Input, { kind: 'read' }>;
 
 /**
- * D§6.4: a read that needs no log entry. The leader notes its commitIndex, and answers once a majority has confirmed
+ * D§6.4: a read that needs no log entry. The leader notes its commitIndex, and replies once a majority has confirmed
  * that it still led after the read arrived.
  */
 export function receiveRead(turn: Turn, { call, command, by }: Read): void {
@@ -73,7 +73,7 @@ function leaseLeft(turn: Turn, rules = turn.rules): number {
   return sure === undefined ? 0 : Math.max(0, sure + lease - at.now);
 }
 
-/** Answers the reads that a majority has confirmed. */
+/** Resolves the reads that a majority has confirmed. The others keep waiting. */
 export function settleReads(turn: Turn): void {
   const { node, rules } = turn;
   const open = node.leadership?.beyond?.reads ?? [];

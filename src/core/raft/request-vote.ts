@@ -72,7 +72,7 @@ export function retryVotes(turn: Turn): void {
   askForVotes(turn, silent);
 }
 
-/** Asks for votes in the term of the candidacy, or whether the others would vote (D§9.6). */
+/** Sends RequestVote for the term of the candidacy, or PreVote if the node is a pre-candidate (D§9.6). */
 export function askForVotes(turn: Turn, voters: readonly NodeId[]): void {
   const { id, candidacy, log } = turn.node;
   if (candidacy === null) return;
@@ -253,7 +253,7 @@ export function receiveVote(
   winIfElected(turn, request.term);
 }
 
-/** §5.2, Candidates 2: a majority of the whole cluster makes it leader. */
+/** §5.2, Candidates 2: a candidate with votes from a majority becomes leader. */
 export function winIfElected(turn: Turn, voteTerm = turn.node.currentTerm): void {
   const { node, rules } = turn;
   const granted = node.candidacy?.granted ?? [];

@@ -16,8 +16,8 @@ import {
 /**
  * The decisions of the paper, each as a small function with its section.
  *
- * The rest of the engine decides nothing itself, so a buggy Raft is `{ ...figure2, logMatches: () => true }`, and no
- * other code knows about it.
+ * The node calls these for every decision, so a buggy Raft is `{ ...FIGURE_2_RULES, logMatches: () => true }`. Facts
+ * compare such a decision with the correct one, and name the difference in `despite`.
  */
 export interface Rules extends BeyondRules {
   /** §5.2, Candidates: the number of votes, or copies of an entry, that a cluster of this size needs. */
@@ -92,7 +92,9 @@ export interface Rules extends BeyondRules {
   heartbeatEntries(missing: readonly Entry[]): readonly Entry[];
   /** §5.3: the log of a leader after it steps down. Correct Raft keeps all of it, committed or not. */
   logAfterStepDown(log: Log, commitIndex: number): Log;
-  /** Figure 2, "Reinitialized after election": what a leader remembers about its followers after it steps down. */
+  /**
+   * Figure 2, "Reinitialized after election": the matchIndex that a leader keeps after it steps down; null for none.
+   */
   matchIndexAfterStepDown(matchIndex: Indexes): Indexes | null;
   /** §8: the term of the empty entry that a new leader appends, which commits earlier entries; null if it appends none. */
   firstEntryTerm(currentTerm: number, log: Log): number | null;
@@ -234,7 +236,9 @@ export const memoryOnly: Rules = {
   hintsLogLength: () => true,
 };
 
-/** The paper's objection to committing an index with this number of copies (§5.3, §5.4.2); null if it has none. */
+/**
+ * The reason why correct Raft would not commit an index with this number of copies (§5.3, §5.4.2); null if it would.
+ */
 export function objectionTo(
   node: RaftNode,
   index: number,

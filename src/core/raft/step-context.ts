@@ -10,11 +10,11 @@ export interface Step {
   readonly sends: readonly Send[];
   readonly reply: RaftReply | null;
   readonly facts: readonly RaftFact[];
-  /** Reads that can be answered now, or no longer. */
+  /** Reads that can be served now, or that have failed. */
   readonly reads: readonly SettledRead[];
 }
 
-/** A read whose answer must include everything up to `readIndex`. Null if the node no longer leads. */
+/** A read whose reply must include everything up to `readIndex`, which is null if the node no longer leads. */
 export interface SettledRead {
   readonly call: number;
   readonly command: string;
@@ -57,14 +57,14 @@ export class Turn {
     return this.node;
   }
 
-  /** A fresh election timer with this step's random timeout (§5.2). */
+  /** Uses this step's random timeout (§5.2). */
   electionTimer(): Timer {
     const { now, electionTimeout, heartbeatInterval } = this.at;
     const duration = this.rules.electionTimeout(electionTimeout, heartbeatInterval);
     return { deadline: now + duration, duration };
   }
 
-  /** A fresh timer for one heartbeat interval (§5.2). */
+  /** Lasts for one heartbeat interval (§5.2). */
   heartbeatTimer(): Timer {
     const { now, electionTimeout, heartbeatInterval } = this.at;
     const duration = this.rules.heartbeatInterval(heartbeatInterval, electionTimeout);

@@ -15,7 +15,8 @@ import { receiveTimeoutNow } from './timeout-now.js';
 import { continueTransfer, startTransfer } from './transfer.js';
 
 /**
- * Takes one node through one input. Pure: the node's driver sends `sends`, answers with `reply` and reports `facts`.
+ * Takes one node through one input. Pure: the node's driver sends `sends`, returns `reply` to the caller and reports
+ * `facts`.
  *
  * Implements all of Figure 2 in the extended Raft paper: elections (§5.2, §5.4.1) and log replication (§5.3, §5.4.2).
  */
@@ -48,7 +49,7 @@ function receiveInput(turn: Turn, input: Input): void {
   }
 }
 
-/** Every node answers every RPC. Capabilities only decide who sends one. */
+/** Every node handles every RPC. Capabilities only decide who sends one. */
 function receiveRequest(turn: Turn, { path, body }: RaftRequest): void {
   switch (path) {
     case '/request_vote':

@@ -31,7 +31,7 @@ export function adoptTerm(turn: Turn, term: number): void {
   giveUpLeadership(turn);
 }
 
-/** §5.1: adopts a higher term from a reply. Returns true if that ends the matter. */
+/** §5.1: adopts a higher term from a reply. Returns true if it did; the caller then ignores the reply. */
 export function heedReply(turn: Turn, term: number, path: RpcPath): boolean {
   const heeds = turn.rules.replyHasNewerTerm(term, turn.node.currentTerm, path);
   if (heeds) adoptTerm(turn, term);
@@ -82,7 +82,7 @@ export function heedHeartbeat(turn: Turn, request: AppendEntries): void {
   turn.edit().electionTimer = turn.electionTimer();
 }
 
-/** §5.1: a reply only counts in the term in which its request was sent. */
+/** §5.1: a reply only counts in the term in which its request was sent. Emits a fact if it does not count. */
 export function isCurrentReply(
   turn: Turn,
   from: NodeId,

@@ -2,8 +2,8 @@ import { termAt, type Log, type RaftNode } from '../raft/node.js';
 import { agrees, broken, holds, type Safety, type Settled, type Sight } from './safety-state.js';
 
 /**
- * Logs that were compared with everything applied up to an entry, and agree with it. A cache: restarted nodes apply
- * their log from the start, and comparing all of it each time would slow down long runs.
+ * For an applied entry, a log that is known to match everything applied up to it. A cache: restarted nodes apply their
+ * log from the start, and comparing all of it each time would slow down long runs.
  */
 const agreed = new WeakMap<Settled, Log>();
 

@@ -18,7 +18,7 @@ const noting = (safety: Safety, part: Partial<Clients>): Safety => ({
 
 /**
  * With snapshots and sessions, the same entries no longer imply the same state, so the states are compared too.
- * `before` is the check before the server applied its latest entries.
+ * `before` is the safety state from before the server applied its latest entries.
  */
 export function checkState(safety: Safety, before: Safety, server: Sighted, world: Sight): Safety {
   const {
@@ -33,7 +33,7 @@ export function checkState(safety: Safety, before: Safety, server: Sighted, worl
     return checkOnce(seen, before.applied.length + 1, server, world);
   }
   const other = first.machine ?? machine;
-  // After another violation, different states are no news.
+  // After another violation, different states are to be expected.
   if (other === machine || safety.violations.length > 0) return safety;
   const key = [...Object.keys(other), ...Object.keys(machine)].find(
     (one) => valueOf(other, one) !== valueOf(machine, one),

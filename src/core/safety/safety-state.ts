@@ -28,7 +28,7 @@ export function propertiesOf(capabilities: readonly CapabilityName[]): readonly 
   return [...PROPERTIES, ...given.map(([property]) => property)];
 }
 
-/** A broken property: the event, the nodes involved, and the index and term. */
+/** A violation of a property: the event, the nodes involved, and the index and term. */
 export interface Violation {
   readonly property: Property;
   readonly at: number;
@@ -140,7 +140,7 @@ export function broken(
   return { ...safety, violations: [...safety.violations, violation] };
 }
 
-/** Stands for an entry that was already in a snapshot when the check first saw a real cluster. */
+/** Placeholder for an entry that was already in a snapshot when the check first saw a real cluster. */
 export const UNSEEN: Settled = { entry: { term: 0, command: '' }, node: '', term: 0 };
 
 export const agrees = (settled: Settled, entry: Entry): boolean =>

@@ -73,13 +73,13 @@ export function observe(safety: Safety, before: Sight, after: Sight): Safety {
   return seen;
 }
 
-/** Each index takes memory, so logs that start further beyond the known entries are not checked. */
+/** Each placeholder takes memory, so a log that starts further than this after the known entries is not checked. */
 const MOST_UNSEEN = 2_000_000;
 
 const isOutOfReach = ({ applied }: Safety, { log }: RaftNode) =>
   log.start - applied.length > MOST_UNSEEN;
 
-/** Fills in the entries of a node's snapshot that the check has never seen. */
+/** Adds placeholders for the entries of a node's snapshot that the check has never seen. */
 function upToSnapshot(safety: Safety, { log }: RaftNode): Safety {
   const filled = <T>(known: Sequence<T>, unseen: T): Sequence<T> => {
     let all = known;

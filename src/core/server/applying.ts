@@ -5,14 +5,13 @@ import { stateAt } from './checkpoints.js';
 import { execute, sessionOf, type Executed } from './state.js';
 import type { Answer, Served, Server, Waiting } from './server.js';
 
-/** A value under construction. */
 type Made<T> = { -readonly [Field in keyof T]: T[Field] };
 export type ServedDraft = Made<Omit<Served, 'server'>> & { readonly server: Made<Server> };
 
 /** A restarted server applies this many of its last entries one by one, and takes the rest from a checkpoint. */
 const RECENT = 8;
 
-/** Applies the entries after index `before` up to `lastApplied`, and answers the clients that waited for them. */
+/** Applies the newly committed entries, and replies to the clients that waited for them. */
 export function applyEntries(served: ServedDraft, before: number, rules: Rules): void {
   const { server } = served;
   const { log, lastApplied, leadership } = server.node;

@@ -70,7 +70,7 @@ export type Observed =
       readonly from: NodeId;
       readonly failure: 'connection-refused' | 'connection-reset' | 'timed-out' | 'bad-answer';
     }
-  /** A fault from `--allow-faults`. Only an address that outlives its process knows `start`. */
+  /** A fault from `--allow-faults`. `start` is only possible if the address outlives its process. */
   | {
       readonly kind: 'fault';
       readonly fault: 'pause' | 'resume' | 'cut' | 'heal' | 'stop' | 'start';
@@ -80,7 +80,7 @@ export type Observed =
 export type Sent = {
   readonly exchange: string;
   readonly to: NodeId;
-  /** When it will arrive, if that is known. */
+  /** The time at which it will arrive, if that is known. */
   readonly arrives?: number;
 } & (RaftRequest | { readonly path: '/request'; readonly body: ClientRequest });
 
@@ -88,11 +88,11 @@ export interface Answered {
   readonly exchange: string;
   readonly status: number;
   readonly body: RaftReply | ClientReply | { readonly error: string };
-  /** When it will arrive, if that is known. */
+  /** The time at which it will arrive, if that is known. */
   readonly arrives?: number;
 }
 
-/** Real systems may not tell their timers, which are then null. */
+/** Real systems may not report their timers, which are then null. */
 export type MaybeTimed<Office, Field extends keyof Office> = Omit<Office, Field> & {
   readonly [Key in Field]: Timer | null;
 };
@@ -135,7 +135,7 @@ export interface NodeState {
   readonly machine: Machine;
   readonly sessions?: Sessions;
   readonly paused: boolean;
-  /** True if the process has ended and another one speaks for it. Then the state is that on its disk. */
+  /** True if the process has ended and another one reports for it. Then the state is the one on its disk. */
   readonly down?: boolean;
   /** Peers that a fault has cut off. */
   readonly cut: readonly NodeId[];

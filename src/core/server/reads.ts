@@ -5,14 +5,14 @@ import type { RaftNode } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 
 /**
- * Ways to answer a GET: through the log like any command, after the leader has confirmed that it still leads, by its
- * lease, or from the state of whichever node is asked, which may be stale.
+ * Modes for a GET: through the log like any command, after the leader has confirmed that it still leads, by its lease,
+ * or from the state of any node, which may be stale.
  */
 export const READ_WAYS = ['log', 'index', 'lease', 'local'] as const;
 
 export type ReadWay = (typeof READ_WAYS)[number];
 
-/** The way to carry out a command: for a GET, the one that the client wants, or the best that the cluster has. */
+/** For a GET, the mode that the client wants, or the fastest that the cluster has. Writes always use the log. */
 export function wayOf(command: string, wanted: ReadWay | undefined, rules: Rules): ReadWay {
   const way = wanted ?? best(rules) ?? 'log';
   return way !== 'log' && isRead(command) ? way : 'log';
@@ -23,7 +23,6 @@ function best(rules: Rules): ReadBy | null {
   return rules.readsByIndex() ? 'index' : null;
 }
 
-/** Detects a way that the cluster does not have. */
 export function hasWay(way: ReadWay, rules: Rules): boolean {
   if (way === 'index') return rules.readsByIndex();
   return way === 'lease' ? rules.readsByLease() : true;

@@ -18,7 +18,10 @@ export function serve(server: Server, input: ServerInput, at: At, rules: Rules):
   return carryOn(server, step(server.node, given, at, rules), rules);
 }
 
-/** True if a server has applied `after` entries since its last snapshot. Its driver then gives it the input `compact`. */
+/**
+ * True if a server has applied `threshold` entries since its last snapshot. Its driver then gives it the input
+ * `compact`.
+ */
 export function isSnapshotDue(
   { status, node: { log, lastApplied } }: Server,
   after: number,
@@ -35,7 +38,7 @@ function withData(server: Server, wanted: number | undefined, rules: Rules): Inp
   return { kind: 'compact', index, data: { machine: state.machine, sessions } satisfies State };
 }
 
-/** Passes on the results of the node's step, with what follows for the state machine and the clients. */
+/** Adds to a node's step its effects on the state machine and on the clients. */
 function carryOn(server: Server, taken: Step, rules: Rules, client?: ClientInput): Served {
   const { node, sends, reply, facts, reads } = taken;
   // An unchanged server stays the same object. Taking a command or applying an entry always changes the node.
@@ -110,7 +113,7 @@ function takeCommand(served: ServedDraft, input: ClientInput, before: Log): void
   }
 }
 
-/** Answers the reads that the leader has confirmed, and those that it cannot confirm any more. */
+/** Replies to the reads that the leader has confirmed, and to those that it can no longer confirm. */
 function answerReads(served: ServedDraft, reads: readonly SettledRead[]): void {
   const { node, machine } = served.server;
   const { leaderId: leader } = node;

@@ -52,7 +52,6 @@ export function isRunning({ status }: Server): boolean {
   return status === 'up' || status === 'paused';
 }
 
-/** True if the process was never reached. */
 export function isUnknown({ status, node }: Server): boolean {
   return status === 'unreachable' && node.currentTerm === 0;
 }
@@ -83,7 +82,7 @@ export interface Answer {
 /** Body of `POST /request`. `client` and `sequence` come together; a cluster without sessions ignores them. */
 export interface ClientRequest extends Partial<Numbered> {
   readonly command: string;
-  /** For a GET. Default: the best way that the cluster has. */
+  /** For a GET. Default: the fastest mode that the cluster has. */
   readonly read?: ReadWay;
 }
 
@@ -93,7 +92,7 @@ export interface Forward extends ClientRequest {
   readonly to: NodeId;
 }
 
-/** The result of an input: that of the node's step, and what concerns clients. */
+/** The result of the node's step, with the replies to clients and any command to forward. */
 export interface Served {
   readonly server: Server;
   readonly sends: readonly Send[];
@@ -152,7 +151,6 @@ export function withoutNewest(server: Server, entries: number): Server {
 /** A lost part of a node's disk: a whole field, or a number of its newest log entries. */
 export type Lost = keyof OnDisk | { readonly newest: number };
 
-/** Compares a node's disk before and after. */
 export function lostSince(was: RaftNode, is: RaftNode): readonly Lost[] {
   const loses: Lost[] = [];
   if (is.currentTerm < was.currentTerm) loses.push('currentTerm');
@@ -162,7 +160,7 @@ export function lostSince(was: RaftNode, is: RaftNode): readonly Lost[] {
   return loses;
 }
 
-/** Ends the process and deletes its disk, which correct Raft does not survive either. */
+/** Ends the process and deletes its disk. Raft is not safe against this fault. */
 export function wipe(server: Server): Server {
   return stopped(emptied(server.node));
 }

@@ -14,7 +14,6 @@ export interface Session {
 /** Limit in characters for a client's name. A UUID fits. */
 export const MAX_CLIENT_LENGTH = 40;
 
-/** By the client's name. */
 export type Sessions = Readonly<Record<string, Session>>;
 
 /** Everything that applied entries produce, and so the `data` of a snapshot. */
@@ -34,7 +33,7 @@ export const sessionOf = (sessions: Sessions, client: string): Session | null =>
 
 export interface Executed extends State {
   readonly result: string | null;
-  /** The session because of which the entry was skipped; null if it was executed. */
+  /** The session that shows the entry to be a retry; null if it was executed. */
   readonly skippedBy: Session | null;
 }
 

@@ -43,7 +43,7 @@ function expire(world: World, draft: Draft): World {
   });
 }
 
-/** Includes the events at `time`. */
+/** Includes the events at exactly `time`. */
 export function advanceTo(world: World, time: number): World {
   let at = world;
   while (nextEventAt(at) <= time) at = advance(at);

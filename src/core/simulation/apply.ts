@@ -40,14 +40,14 @@ import {
 } from './world.js';
 
 /**
- * Carries out a user's command between the last event and the next one; other times are moved into this interval. The
- * rest of the agenda is cancelled. If the command is not possible, nothing else changes, and a fact gives the reason.
+ * Applies a user's command between the last event and the next one; other times are clamped to this interval. The rest
+ * of the agenda is cancelled. If the command is not possible, nothing else changes, and a fact gives the reason.
  */
 export function apply(world: World, timed: Timed): World {
   return obey(world.agenda.length === 0 ? world : { ...world, agenda: [] }, timed, 'you');
 }
 
-/** Carries out a command from any source. */
+/** Applies a command from the user, the script or the random faults. */
 export function obey(world: World, { at, command }: Timed, by: Actor): World {
   const now = Math.max(world.time, Math.min(Math.floor(at), nextEventAt(world)));
   if (command.do === 'cluster') return replaceCluster(world, now, command, by);

@@ -5,10 +5,13 @@ import type { NodeId } from '../raft/node.js';
 import type { ClientRequest } from '../server/server.js';
 import type { PresetName, Range, Settings } from './settings.js';
 
-/** Stands for the current leader when a request is carried out. */
+/** Stands for the node that leads when a request is sent. */
 export const LEADER = 'leader';
 
-/** Everything that a user can do to a run, as data. Times in ms. A request goes to a node by name, or to `LEADER`. */
+/**
+ * Everything that a user can do to a run, as data. Times in ms. A request goes to a node by name, or to
+ * `CURRENT_LEADER`.
+ */
 export type Command =
   // Clients
   /**

@@ -3,7 +3,7 @@ import { serveClient } from './client.js';
 import { failed, messageRef, type Draft } from './world-draft.js';
 import { arrivalOf, CLIENT, type Exchange, type Loss } from './exchange.js';
 
-/** Handles an exchange that is due: its message arrives or is missed, or its caller gives up. */
+/** Handles an exchange that is due: its message arrives or is lost, or its caller times out. */
 export function deliver(draft: Draft, exchange: Exchange): void {
   const { phase, from, to, lost } = exchange;
   if (arrivalOf(exchange) > draft.now) return giveUp(draft, exchange);

@@ -3,8 +3,8 @@ import type { NodeId } from '../raft/node.js';
 import type { ClientReply, ClientRequest } from '../server/server.js';
 
 /**
- * Reasons why a caller gets no HTTP reply: nobody listens, the process crashed while it worked, nothing came in time,
- * or a real process sent nonsense.
+ * Reasons why a caller gets no HTTP reply: no process listens, the process crashed before it replied, the call timed
+ * out, or a real process sent an invalid reply.
  */
 export type Failure = 'connection-refused' | 'connection-reset' | 'timed-out' | 'bad-answer';
 
@@ -45,7 +45,7 @@ export interface ExchangeOf<Path extends CallPath> {
   readonly lost: Loss | null;
   /** True while the message waits for a frozen process. */
   readonly held: boolean;
-  /** True if the caller has given up or crashed, so that nobody reads the reply. */
+  /** True if the caller has timed out or crashed, so that nobody reads the reply. */
   readonly abandoned: boolean;
   /** For a forwarded client command, the original call. */
   readonly onBehalfOf: number | null;

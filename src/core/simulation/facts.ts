@@ -42,7 +42,7 @@ export type Refusal =
   | 'nothing-to-compact'
   | 'not-applied';
 
-/** Facts about a command say who gave it. */
+/** Facts about a command name its source. */
 export interface Done {
   readonly by: Actor;
 }

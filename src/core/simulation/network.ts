@@ -65,7 +65,7 @@ export function setQuality(
   });
 }
 
-/** Acts on the directions of a link, if both ends exist. */
+/** Runs an action with the names of the link's directions, or refuses the command if there is no such link. */
 function withLink(draft: Draft, link: Link, act: (names: readonly string[]) => Changes): Changes {
   const { from, to, both } = link;
   const unknown = [from, to].find((id) => draft.indexOf(id) < 0);

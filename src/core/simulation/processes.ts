@@ -6,7 +6,7 @@ import { refuse } from './refusal.js';
 import { fits, limits, type Range } from './settings.js';
 import { rulesOf, type World } from './world.js';
 
-/** Acts on a server, if it exists. */
+/** Runs an action on a server, or refuses the command if there is no such server. */
 export function known(
   draft: Draft,
   id: NodeId,
@@ -18,7 +18,7 @@ export function known(
   else act(index, server);
 }
 
-/** Acts on a server that has not crashed, even if it is frozen. */
+/** The same for a server that has not crashed, even if it is frozen. */
 function running(draft: Draft, id: NodeId, act: (index: number, server: Server) => void): void {
   known(draft, id, (index, server) => {
     if (server.status === 'down') refuse(draft, 'node-down', id);
@@ -26,7 +26,7 @@ function running(draft: Draft, id: NodeId, act: (index: number, server: Server) 
   });
 }
 
-/** Acts on a server that is neither crashed nor frozen. */
+/** The same for a server that is neither crashed nor frozen. */
 export function atWork(
   draft: Draft,
   id: NodeId,
@@ -170,7 +170,6 @@ function withElectionTimer({ servers }: Draft): readonly Waiting[] {
   );
 }
 
-/** The same timer with another end. */
 function endingAt({ deadline, duration }: Timer, at: number): Timer {
   return { deadline: at, duration: duration + at - deadline };
 }

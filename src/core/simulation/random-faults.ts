@@ -4,7 +4,7 @@ import { isFlying } from './exchange.js';
 import { draw, Purpose } from './random.js';
 import type { Weather, World } from './world.js';
 
-/** Average time in ms between faults at full strength; ten times as long at a tenth of it. */
+/** At full strength. At a tenth of it, the interval is ten times as long. */
 const MEAN = 20;
 
 /** Relative frequency of each fault. */

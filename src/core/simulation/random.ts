@@ -34,7 +34,7 @@ function mix(hash: number, value: number): number {
   return (Math.imul((h << 13) | (h >>> 19), 5) + 0xe6546b64) | 0;
 }
 
-/** Maps a random value from 0 to 1 to a whole number between `min` and `max`, both included. */
+/** Maps a random value from 0 to 1 to an integer between `min` and `max`, both included. */
 export function within([min, max]: readonly [number, number], drawn: number): number {
   return min + Math.floor(drawn * (max - min + 1));
 }

@@ -1,6 +1,6 @@
 import { figure2, memoryOnly, type Rules } from '../raft/rules.js';
 
-/** A range of whole milliseconds, both ends included. */
+/** A range that includes both ends. */
 export type Range = readonly [min: number, max: number];
 
 /** Settings that can change during a run. Times in ms. */
@@ -11,13 +11,12 @@ export interface Settings {
   readonly electionTimeout: Range;
   /** Travel time of a message, one way. */
   readonly latency: Range;
-  /** Share of messages that get lost, from 0 to 1. */
+  /** Fraction of messages that get lost, from 0 to 1. */
   readonly loss: number;
   /** With snapshots: the number of applied entries after which a node takes one by itself; 0 for never. */
   readonly snapshotAfter?: number;
 }
 
-/** The default for `snapshotAfter`. */
 export const SNAPSHOT_AFTER = 20;
 
 export const defaultSettings: Settings = {

@@ -174,7 +174,7 @@ export class Draft {
     this.send(node, { to, path: '/request', body: request }, call);
   }
 
-  /** Sends a reply or a failure to the caller of an exchange that was taken out of the list. */
+  /** Sends a reply or a failure to the caller of an exchange. */
   replyWith(exchange: Exchange, answer: Answered): void {
     this.take(exchange);
     if (exchange.abandoned) return;
@@ -202,13 +202,13 @@ export class Draft {
     } as Exchange);
   }
 
-  /** Answers a client's call by its number; ignores calls that nobody waits for. */
+  /** Replies to a client's call by its number; ignores calls that nobody waits for. */
   answer(call: number, answer: Answered): void {
     const exchange = this.exchanges.find(({ id }) => id === call);
     if (exchange !== undefined) this.replyWith(exchange, answer);
   }
 
-  /** Answers a client at once, since no network lies between it and its node. */
+  /** Replies at once, because there is no network between a client and its node. */
   private tellClient(exchange: Exchange, answer: Answered): void {
     if (exchange.path !== '/request') return;
     this.tell({
@@ -276,7 +276,7 @@ export function failed(failure: Failure): Answered {
   return { status: null, body: null, failure };
 }
 
-/** The current message of an exchange, by name. */
+/** Refers to the exchange's current message: its request or its reply. */
 export function messageRef(exchange: Exchange): MessageRef {
   const { id, from, to, path, phase } = exchange;
   return { exchange: id, from, to, path, leg: phase === 'reply' ? 'reply' : 'request' };

@@ -44,9 +44,9 @@ export type Event = { readonly facts: readonly Fact[] } & (
 export interface World {
   readonly seed: number;
   readonly preset: PresetName;
-  /** What the cluster does beyond Figure 2. Fixed for its life. */
+  /** The cluster's additions to Figure 2. Fixed for its life. */
   readonly capabilities: readonly CapabilityName[];
-  /** Lines of Figure 2 that all nodes follow in another form. */
+  /** Edited lines of Figure 2, which all nodes follow. */
   readonly edits: Edits;
   readonly settings: Settings;
   readonly time: number;
@@ -56,7 +56,7 @@ export interface World {
   /** Open exchanges, ordered by their next event. */
   readonly exchanges: readonly Exchange[];
   readonly nextExchangeId: number;
-  /** Links that carry nothing, each as `linkName(from, to)`. */
+  /** Links that are cut, each as `linkName(from, to)`. */
   readonly cuts: readonly string[];
   /** Differences between nodes or links: link quality, clock speed, and bugs. */
   readonly oddities: Oddities;
@@ -69,7 +69,7 @@ export interface World {
   readonly event: Event;
 }
 
-/** Usually all empty. */
+/** Settings for single links and nodes. Usually all empty. */
 export interface Oddities {
   /** Links with their own latency or loss, by `linkName`. */
   readonly links: Readonly<Record<string, LinkQuality>>;

@@ -1,6 +1,6 @@
 /**
- * Binary search for the first whole number from `from` on that satisfies `holds`, or `end` if none does. Once it holds,
- * it must hold for all later numbers.
+ * The first integer from `from` on that satisfies `predicate`, or `end` if none does. Once the predicate holds, it must
+ * hold for all later integers.
  */
 export function firstWhere(from: number, end: number, holds: (at: number) => boolean): number {
   let low = from;

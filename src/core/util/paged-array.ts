@@ -24,7 +24,7 @@ export function push<T>(pages: Pages<T>, index: number, item: T): void {
   else (pages[index >> BITS] as T[]).push(item);
 }
 
-/** A copy with the first items. */
+/** A copy of the first `count` items. */
 export function firstOf<T>(pages: Pages<T>, count: number): Pages<T> {
   const copy = pages.slice(0, Math.ceil(count / SIZE));
   const last = count >> BITS;
@@ -32,14 +32,14 @@ export function firstOf<T>(pages: Pages<T>, count: number): Pages<T> {
   return copy;
 }
 
-/** The same, with one of them replaced. */
+/** A copy of the first `count` items, with the one at `index` replaced. */
 export function replaced<T>(pages: Pages<T>, count: number, index: number, item: T): Pages<T> {
   const copy = firstOf(pages, count);
   copy[index >> BITS] = (copy[index >> BITS] as T[]).with(index % SIZE, item);
   return copy;
 }
 
-/** Compares the first items of two lists. */
+/** True if the first `count` items of two lists are equal. */
 export function startAlike<T>(a: Pages<T>, b: Pages<T>, count: number): boolean {
   // From the end, where logs differ.
   for (let i = (count - 1) >> BITS; i >= 0; i--) {
@@ -66,7 +66,6 @@ function agree(a: readonly unknown[], b: readonly unknown[], length: number): bo
   return i >= length;
 }
 
-/** Deep equality. */
 export function same(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -78,7 +77,7 @@ export function same(a: unknown, b: unknown): boolean {
   );
 }
 
-/** Detects sequences and logs, whose items are private. */
+/** True for persistent lists and logs, whose items are private. */
 function isExtensible(value: object): value is { extends(earlier: object): boolean } {
   return 'extends' in value && typeof value.extends === 'function';
 }

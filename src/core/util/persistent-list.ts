@@ -11,11 +11,11 @@ import {
 } from './paged-array.js';
 
 /**
- * A persistent sequence. Positions start at 1, like the paper's log indexes.
+ * An immutable list whose versions share their items. Positions start at 1, like the paper's log indexes.
  *
- * Versions share a list with all items but their last. An item moves to the list when another is appended after it.
- * The list is only copied if a different item already has that place, which means that a branch begins. So appending,
- * truncating and replacing the last item take constant time, and an old version costs three words.
+ * Versions share an array with all items but their last. An item moves to the array when another is appended after it.
+ * The array is only copied if a different item already has that place, which means that a branch begins. So appending,
+ * truncating and replacing the last item take constant time, and an old version takes almost no memory.
  */
 export class Sequence<T> implements Iterable<T> {
   static readonly empty: Sequence<never> = new Sequence<never>([], 0, undefined);
@@ -55,7 +55,7 @@ export class Sequence<T> implements Iterable<T> {
     return new Sequence(items, length + 1, isKnown ? itemAt(items, length) : item);
   }
 
-  /** A list that also contains the last item. */
+  /** The shared array, after the last item has been added to it. */
   #settled(): Pages<T> {
     if (this.length === 0) return [];
     const index = this.length - 1;
@@ -72,7 +72,7 @@ export class Sequence<T> implements Iterable<T> {
     return length <= 0 ? Sequence.empty : new Sequence(this.#items, length, this.at(length));
   }
 
-  /** Replaces an item. Copies the list, unless it is the last item. */
+  /** Replaces an item. Copies the shared array, unless it is the last item. */
   with(position: number, item: T): Sequence<T> {
     this.at(position);
     if (position === this.length) return new Sequence(this.#items, position, item);
@@ -90,7 +90,7 @@ export class Sequence<T> implements Iterable<T> {
     return items;
   }
 
-  /** Checks if all items of `earlier` are still here. Immediate if both share the list. */
+  /** True if this list begins with all items of `earlier`. Takes constant time if both share their array. */
   extends(earlier: Sequence<T>): boolean {
     const { length } = earlier;
     if (length === 0 || earlier === this) return true;

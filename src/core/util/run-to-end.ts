@@ -6,7 +6,7 @@ export function atOnce<Result>(work: Generator<unknown, Result>): Result {
   }
 }
 
-/** Scales the progress of a partial computation to a section of the whole. Progress is a share from 0 to 1. */
+/** Maps the progress of a subtask, from 0 to 1, to the range that it takes up in the overall progress. */
 export function* part<Result>(
   work: Generator<number, Result>,
   from: number,

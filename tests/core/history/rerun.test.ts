@@ -46,19 +46,16 @@ function dropped(mistake: MistakeName, isMeant: (exchange: Exchange) => boolean)
   return { was: exchange, is: mended.tip.world.event };
 }
 
-describe('fix it and run again', () => {
-  it.each(all)(
-    '%s: breaks nothing by the paper’s rules, on a branch beside the broken one',
-    (name) => {
-      const { run, moment } = shown(name);
-      const before = run.branch(0);
-      const mended = rerun(run, 0, moment)!;
-      expect(mended.tip.safety.violations).toEqual([]);
-      expect(mended).toMatchObject({ parent: 0, fork: 0 });
-      expect(run.branch(0)).toEqual(before);
-      expect(mistakesAt(mended.tip)).toEqual([]);
-    },
-  );
+describe('a rerun with correct Raft', () => {
+  it.each(all)('has no violation and leaves the original branch alone, for the bug %s', (name) => {
+    const { run, moment } = shown(name);
+    const before = run.branch(0);
+    const mended = rerun(run, 0, moment)!;
+    expect(mended.tip.safety.violations).toEqual([]);
+    expect(mended).toMatchObject({ parent: 0, fork: 0 });
+    expect(run.branch(0)).toEqual(before);
+    expect(mistakesAt(mended.tip)).toEqual([]);
+  });
 
   it.each(['at the start', 'during the run'])('restores lines that were edited %s', (when) => {
     const { agenda: [, ...deeds] = [], ...origin } = originOf(
@@ -80,7 +77,7 @@ describe('fix it and run again', () => {
     expect(repeatedBy(run, mended.id)).toBe(0);
   });
 
-  it('leaves no branch where it is ended before it is over', () => {
+  it('leaves no branch when it is cancelled', () => {
     const { run, moment } = shown('votes-for-anyone');
     const playing = rerunning(run, 0, moment);
     const { value: share } = playing.next();
@@ -90,7 +87,7 @@ describe('fix it and run again', () => {
     expect(run.branches).toHaveLength(1);
   });
 
-  it.each(all)('%s: the same commands at the same times, those of the script too', (name) => {
+  it.each(all)('repeats all commands at the same times, for the bug %s', (name) => {
     const { run, moment } = shown(name);
     const mended = rerun(run, 0, moment)!;
     expect(commandsOf(run, mended)).toEqual(commandsOf(run, run.branch(0)));
@@ -98,7 +95,7 @@ describe('fix it and run again', () => {
     expect(mended.tip.world.time).toBeLessThanOrEqual(moment.world.time);
   });
 
-  it('makes nothing of a run in which no mistake is on', () => {
+  it('returns null when no bug is active', () => {
     const run = new Run({ seed: 1 });
     expect(rerun(run, 0, run.at(0, 0))).toBeNull();
     const on = run.act(0, run.at(0, 0), { at: 5, command: put('one-timer') });
@@ -106,7 +103,7 @@ describe('fix it and run again', () => {
     expect(rerun(run, off.id, off.tip)).toBeNull();
   });
 
-  it('leaves just before the mistake came into a run of one’s own', () => {
+  it('forks just before the user switched the bug on', () => {
     const run = new Run({ seed: 1 });
     const until = (ms: number) => {
       let { tip } = run.branch(0);
@@ -125,7 +122,7 @@ describe('fix it and run again', () => {
     expect(commandsOf(run, mended)).toEqual(commandsOf(run, run.branch(0)));
   });
 
-  it('finds the same message, though it has another number', () => {
+  it('drops the corresponding message, although it has another id', () => {
     // With correct Raft, S1 no longer leads by then, and has sent less.
     const { was, is } = dropped(
       'reply-term-ignored',
@@ -135,7 +132,7 @@ describe('fix it and run again', () => {
     expect(is).not.toMatchObject({ command: { exchange: was } });
   });
 
-  it('finds nothing where a message was never sent', () => {
+  it('refuses to drop a message that correct Raft never sent', () => {
     const { is } = dropped('half-is-majority', ({ path }) => path === '/append_entries');
     expect(is.facts).toMatchObject([{ kind: 'command-refused', reason: 'no-such-message' }]);
   });
@@ -158,39 +155,42 @@ function forgetful(start: 0 | 50, more: Partial<Origin> = {}) {
   return { run, moment };
 }
 
-describe('fix it and run again, where nodes keep nothing on disk', () => {
-  it.each([0, 50] as const)('is the same run by Figure 2, from %d ms on', (start) => {
-    const { run, moment } = forgetful(start);
-    const mended = rerun(run, 0, moment)!;
-    expect(mended).toMatchObject({ parent: 0, forkAt: start });
-    expect(mended.tip.world.preset).toBe('figure-2');
-    expect(mended.tip.safety.violations).toEqual([]);
-    expect(moment.world.time).toBe(start + 90);
-    const [begun, ...others] = commandsOf(run, mended);
-    expect(begun).toEqual([start, { do: 'cluster', nodes: 3, preset: 'figure-2' }]);
-    expect(others).toEqual(
-      commandsOf(run, run.branch(0)).filter(([, one]) => one.do !== 'cluster'),
-    );
-    expect(firstDifference(run, 0, mended.id)).toMatchObject({
-      happens: true,
-      told: { at: start + 80, fact: { kind: 'vote-refused', reason: 'already-voted' } },
-    });
-    expect(repeatedBy(run, mended.id)).toBe(0);
-  });
+describe('a rerun of memory-only nodes', () => {
+  it.each([0, 50] as const)(
+    'repeats the run with disks, for a cluster that began at %d ms',
+    (start) => {
+      const { run, moment } = forgetful(start);
+      const mended = rerun(run, 0, moment)!;
+      expect(mended).toMatchObject({ parent: 0, forkAt: start });
+      expect(mended.tip.world.preset).toBe('figure-2');
+      expect(mended.tip.safety.violations).toEqual([]);
+      expect(moment.world.time).toBe(start + 90);
+      const [begun, ...others] = commandsOf(run, mended);
+      expect(begun).toEqual([start, { do: 'cluster', nodes: 3, preset: 'figure-2' }]);
+      expect(others).toEqual(
+        commandsOf(run, run.branch(0)).filter(([, one]) => one.do !== 'cluster'),
+      );
+      expect(firstDifference(run, 0, mended.id)).toMatchObject({
+        isInRerun: true,
+        timedFact: { at: start + 80, fact: { kind: 'vote-refused', reason: 'already-voted' } },
+      });
+      expect(repeatedBy(run, mended.id)).toBe(0);
+    },
+  );
 
-  it('sets a mistake right first', () => {
+  it('removes an active bug before it changes the preset', () => {
     const { run, moment } = forgetful(0);
     const branch = run.act(0, run.at(0, 0), { at: 0, command: put('half-is-majority') });
     expect(cureOf(run, branch.tip)?.command).toEqual(put(null));
     expect(cureOf(run, moment)?.command.do).toBe('cluster');
   });
 
-  it('is not to be had where something was on the disks at the start', () => {
+  it('returns null when the nodes began with data on their disks', () => {
     const { run, moment } = forgetful(0, { disks: [{ currentTerm: 0, votedFor: null, log: [] }] });
     expect(rerun(run, 0, moment)).toBeNull();
   });
 
-  it('is no branch on which somebody has only chosen Figure 2 at some later time, or where nothing broke', () => {
+  it('is not detected when the user chose Figure 2 later, or when nothing broke', () => {
     const figure2 = { do: 'cluster', nodes: 3, preset: 'figure-2' } as const;
     const { run } = forgetful(0);
     const later = run.act(0, run.at(0, 4), { at: 40, command: figure2 });
@@ -213,14 +213,14 @@ function names(...commands: readonly Command[]) {
   return mistakesAt(after(...commands)).map(({ mistake, node }) => [mistake, node]);
 }
 
-describe('the mistakes that are on', () => {
-  it('are known with the event by which they came', () => {
+describe('the active bugs', () => {
+  it('include the event that switched them on', () => {
     expect(mistakesAt(after({ do: 'meet' }, put('one-timer')))).toEqual([
       { mistake: 'one-timer', node: null, event: 2 },
     ]);
   });
 
-  it('are one for each node, and what all get takes the place of each', () => {
+  it('are one per node, and a cluster-wide bug replaces them all', () => {
     expect(names(put('one-timer'), put('tail-kept', 'S2'))).toEqual([
       ['one-timer', null],
       ['tail-kept', 'S2'],
@@ -232,7 +232,7 @@ describe('the mistakes that are on', () => {
     expect(names(put('tail-kept', 'S2'), put(null))).toEqual([]);
   });
 
-  it('are gone with their cluster', () => {
+  it('are cleared when the cluster is replaced', () => {
     expect(names(put('one-timer'), { do: 'cluster', nodes: 5, preset: 'figure-2' })).toEqual([]);
   });
 });
@@ -242,21 +242,21 @@ function differenceIn(name: MistakeName) {
   return firstDifference(run, 0, rerun(run, 0, moment)!.id);
 }
 
-describe('the first difference', () => {
+describe('the first difference of a rerun', () => {
   it.each([
     ['vote-forgotten', 80, { kind: 'vote-refused', node: 'S3', reason: 'already-voted' }],
     ['no-bounds-check', 50, { kind: 'append-refused', node: 'S3', reason: 'no-entry' }],
     ['late-votes-counted', 90, { kind: 'reply-ignored', node: 'S1' }],
     ['log-from-zero', 80, { kind: 'committed', node: 'S1', to: 1 }],
     ['commits-old-terms', 180, { kind: 'commit-withheld', node: 'S1', copies: 2 }],
-  ] as const)('with %s is what happens instead', (name, at, fact) => {
-    expect(differenceIn(name)).toMatchObject({ happens: true, told: { at, fact } });
+  ] as const)('is a fact that only the rerun has, for the bug %s', (name, at, fact) => {
+    expect(differenceIn(name)).toMatchObject({ isInRerun: true, timedFact: { at, fact } });
   });
 
   it.each([['half-is-majority', 40, { kind: 'became-leader', node: 'S1' }]] as const)(
-    'with %s is what does not happen',
+    'is a fact that only the original has, for the bug %s',
     (name, at, fact) => {
-      expect(differenceIn(name)).toMatchObject({ happens: false, told: { at, fact } });
+      expect(differenceIn(name)).toMatchObject({ isInRerun: false, timedFact: { at, fact } });
     },
   );
 });
@@ -265,21 +265,21 @@ function put(mistake: MistakeName | null, node: string | null = null): Command {
   return { do: 'mistake', mistake, node };
 }
 
-describe('a branch that repeats another', () => {
-  it('is known by where it leaves: just before the mistake', () => {
+describe('the original of a rerun', () => {
+  it('is found when the rerun forks just before the bug', () => {
     const { run, moment } = shown('vote-forgotten');
     const { id } = rerun(run, 0, moment)!;
     expect(repeatedBy(run, id)).toBe(0);
     expect(repeatedBy(run, 0)).toBeNull();
   });
 
-  it('is none where a mistake was only taken out', () => {
+  it('is null when the user only switched the bug off later', () => {
     const { run } = shown('vote-forgotten');
     const { id } = run.act(0, run.at(0, 5), { at: 30, command: put(null) });
     expect(repeatedBy(run, id)).toBeNull();
   });
 
-  it('repeats the one that has broken something, of all that go on with the mistake', () => {
+  it('is the branch with a violation when several have the bug', () => {
     const { run } = shown('vote-forgotten');
     // Another branch, on which S3 does not return.
     const early = run.at(0, 5);

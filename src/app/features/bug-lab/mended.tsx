@@ -77,11 +77,11 @@ function Difference({ repeated }: { readonly repeated: number }) {
     [branch, raftarium, repeated],
   );
   if (difference === null) return null;
-  const { happens, told } = difference;
+  const { isInRerun, timedFact } = difference;
   return (
     <p>
-      {(happens ? words.instead : words.not)(formatMs(told.at))}{' '}
-      <q>{tell(facts, told.fact).title}</q>
+      {(isInRerun ? words.instead : words.not)(formatMs(timedFact.at))}{' '}
+      <q>{tell(facts, timedFact.fact).title}</q>
     </p>
   );
 }
