@@ -22,7 +22,7 @@ const beyondFigure2 = [500, 900, 1300, 1700].flatMap((at): readonly Timed[] => [
   { at: at + 1, command: { do: 'request', to: LEADER, command: 'GET x' } },
 ]);
 
-it('gives the same run if all lines say what correct Raft does, with any capabilities', () => {
+it('gives the same run with interpreted lines as with built-in rules, for any capabilities', () => {
   fc.assert(
     fc.property(troubled, fc.subarray([...CAPABILITIES]), (troubles, names) => {
       const agenda = [...(troubles.agenda ?? []), ...beyondFigure2];
@@ -41,23 +41,26 @@ it('gives the same run if all lines say what correct Raft does, with any capabil
   );
 });
 
-it.each(Object.entries(runs))('gives the same run where the bug %s would show', (_, run) => {
-  const origin = originOf(null, run);
-  const [plain, edited] = [origin, { ...origin, edits: interpreted }].map((one) => {
-    const { world, feed } = lived(one, 700).branch(0).tip;
-    return JSON.stringify([world.servers, [...feed]]);
-  });
-  expect(edited === plain).toBe(true);
-});
+it.each(Object.entries(runs))(
+  'gives the same run with interpreted lines in the repro of %s',
+  (_, run) => {
+    const origin = originOf(null, run);
+    const [plain, edited] = [origin, { ...origin, edits: interpreted }].map((one) => {
+      const { world, feed } = lived(one, 700).branch(0).tip;
+      return JSON.stringify([world.servers, [...feed]]);
+    });
+    expect(edited === plain).toBe(true);
+  },
+);
 
-it('does not count down forever from a matchIndex beyond all logs', () => {
+it('terminates when an edited line makes matchIndex infinite', () => {
   const edits = { 'match-index': '1 / 0', commit: 'false' };
   expect(lived({ seed: 1, edits }, 400).branch(0).tip.world.time).toBeGreaterThan(300);
 });
 
 const edit = (edits: Edits) => ({ at: 0, command: { do: 'edit', edits } }) as const;
 
-it('follows edited lines from the moment at which they are edited, in a new cluster too', () => {
+it('applies valid edits from the edit command on, and keeps them in a new cluster', () => {
   let moment = act(begin({ seed: 1 }), edit({ vote: 'true' }));
   expect(moment.world.edits).toEqual({ vote: 'true' });
   moment = act(moment, { at: 0, command: { do: 'cluster', nodes: 5, preset: 'figure-2' } });
@@ -71,7 +74,7 @@ it('follows edited lines from the moment at which they are edited, in a new clus
 
 const file = (edits: unknown) => ({ raftarium: 2, seed: 1, edits });
 
-it('is saved with the run, in the paper’s signs', () => {
+it('saves edited lines with the run, in the paper’s notation', () => {
   const read = readDocument(file({ majority: 'floor(n/2)', vote: lines.vote.text }));
   if (!read.ok) throw new Error('not read');
   const { run } = read.value;
@@ -85,6 +88,6 @@ it.each([
   [{ majority: 3 }, { kind: 'wrong', path: 'edits.majority', expected: 'text' }],
   [['n'], { kind: 'wrong', path: 'edits', expected: 'object' }],
   [{ constructor: 'n' }, { kind: 'unknown', path: 'edits.constructor' }],
-])('is refused in a file if it cannot be read: %j', (edits, problem) => {
+])('rejects a run file with the invalid edits %j', (edits, problem) => {
   expect(readDocument(file(edits))).toMatchObject({ ok: false, problems: [problem] });
 });

@@ -9,7 +9,7 @@ import { entriesFrom, logOf, termsOf } from '../../support/nodes.js';
 
 const names = Object.keys(lines) as readonly LineName[];
 
-/** The reason of a slip and the text that it marks. */
+/** The kind of the error in a line, and the text that it marks. */
 function slipIn(name: LineName, typed: string) {
   const read = readLine(name, typed);
   if (read.ok) throw new Error(`${typed} was read as ${read.text}`);
@@ -21,8 +21,8 @@ function slipIn(name: LineName, typed: string) {
 const stored = (edits: Edits) =>
   termsOf(rulesFrom(edits).store?.(logOf(1, 1, 1, 1), 1, entriesFrom(2, 2, 2)) ?? logOf());
 
-describe('a line of Figure 2', () => {
-  it('stands in the docs', () => {
+describe('an editable line', () => {
+  it('is listed in the docs with its current text', () => {
     const page = readFileSync('docs/edit-figure-2.md', 'utf8').replaceAll('\\|', '|');
     const rows = names.map(
       (name) => new RegExp(`^\\| \`${name}\` +\\| \`(.*?)\` `, 'm').exec(page)?.[1],
@@ -30,11 +30,11 @@ describe('a line of Figure 2', () => {
     expect(rows).toEqual(names.map((name) => lines[name].text));
   });
 
-  it.each(names)('is written as it would be formatted: %s', (name) => {
+  it.each(names)('is already in formatted form: %s', (name) => {
     expect(readLine(name, lines[name].text)).toEqual({ ok: true, text: lines[name].text });
   });
 
-  it.each(Object.entries(mistakes))('is written so in the bug %s, too', (_, edits) => {
+  it.each(Object.entries(mistakes))('is already in formatted form in the bug %s', (_, edits) => {
     for (const [name, text] of Object.entries(edits))
       expect(readLine(name as LineName, text)).toEqual({ ok: true, text });
   });
@@ -61,7 +61,7 @@ describe('a line of Figure 2', () => {
       'count(matchIndex[i] >= N) >= majority && log[N].term == currentTerm',
       lines.commit.text,
     ],
-  ] as const)('takes any keyboard: %s = %s', (name, typed, text) => {
+  ] as const)('is converted from ASCII to the paper’s notation: %s = %s', (name, typed, text) => {
     expect(readLine(name, typed)).toEqual({ ok: true, text });
     expect(readLine(name, text)).toEqual({ ok: true, text });
   });
@@ -87,11 +87,14 @@ describe('a line of Figure 2', () => {
     ['log-matches', 'log[1].constructor = 1', 'unknown', 'log[1].constructor'],
     ['log-matches', 'log = 1', 'unlike', '1'],
     ['commit', 'matchIndex[N] > 1', 'type', 'matchIndex[N]'],
-  ] as const)('marks what is wrong: %s = %s', (name, typed, kind, marked) => {
-    expect(slipIn(name, typed)).toEqual([kind, marked]);
-  });
+  ] as const)(
+    'reports the kind and the position of an error: %s = %s',
+    (name, typed, kind, marked) => {
+      expect(slipIn(name, typed)).toEqual([kind, marked]);
+    },
+  );
 
-  it.each(names)('can be read or refused while it is typed or deleted: %s', (name) => {
+  it.each(names)('never throws while it is half typed: %s', (name) => {
     const { text } = lines[name];
     for (let at = 0; at <= text.length; at++) {
       const [before, after] = [text.slice(0, at), text.slice(at)];
@@ -100,19 +103,19 @@ describe('a line of Figure 2', () => {
     }
   });
 
-  it('has a limited length, so that reading it takes no time', () => {
+  it('is rejected when it is too long', () => {
     expect(slipIn('vote', `${'('.repeat(MAX_LENGTH)}true`)[0]).toBe('too-long');
     expect(slipIn('vote', '('.repeat(MAX_LENGTH))[0]).toBe('value-missing');
   });
 
-  it('finds no name that every object has', () => {
+  it('treats the properties of Object.prototype as unknown names', () => {
     for (const name of ['toString', 'valueOf', 'hasOwnProperty', 'constructor', '__proto__'])
       expect(slipIn('majority', name)).toEqual(['unknown', name]);
   });
 });
 
-describe('rules made of edited lines', () => {
-  it('replace only what is edited', () => {
+describe('rules compiled from edited lines', () => {
+  it('replace only the rules whose lines were edited', () => {
     const rules = rulesFrom({ vote: 'votedFor ≠ candidateId' });
     expect(Object.keys(rules)).toEqual(['mayVoteFor']);
     expect(rules.mayVoteFor?.('S1', 'S1')).toBe(false);
@@ -126,12 +129,12 @@ describe('rules made of edited lines', () => {
     expect([of(2, 1), of(2, 2), of(1, 9), of(3, 0)]).toEqual([false, true, false, true]);
   });
 
-  it('count servers', () => {
+  it('count the servers that satisfy a condition', () => {
     const { leaderCommit } = rulesFrom({ commit: 'count(matchIndex[i] ≥ N) ≥ majority' });
     expect(leaderCommit?.(0, [3, 2, 1], 2, logOf(1, 1, 1), 2)).toBe(2);
   });
 
-  it('give whole numbers, and timers that let time pass', () => {
+  it('round terms down and keep timers between 10 ms and 60 s', () => {
     const rules = rulesFrom({ 'election-term': 'currentTerm / 2', 'election-timeout': '0 / 0' });
     expect(rules.electionTerm?.(5)).toBe(2);
     expect(rules.electionTimeout?.(200, 100)).toBe(10);
@@ -146,12 +149,12 @@ describe('rules made of edited lines', () => {
   });
 });
 
-it('refuses a count within a count, which could take years', () => {
+it('rejects a count inside a count, whose cost would be exponential', () => {
   expect(slipIn('commit', 'count(count(true) > 0) > 0')).toEqual(['left-over', 'true']);
 });
 
 it.each(['0.0000001', '1'.padEnd(30, '0'), `n${'+1'.repeat(90)}`])(
-  'can read again what it has made of %s',
+  'accepts its own formatted output for %s',
   (typed) => {
     const read = readLine('majority', typed);
     expect(read.ok && readLine('majority', read.text)).toEqual(read);
@@ -164,6 +167,6 @@ it.each([
   ['vote', `${'not '.repeat(45)}true`],
   ['vote', `${'1=1||'.repeat(38)}true`],
   ['vote', `${'('.repeat(27)}true${'=true)'.repeat(27)}`],
-] as const)('reads a deeply nested line: %s = %s', (name, typed) => {
+] as const)('accepts a deeply nested line: %s = %s', (name, typed) => {
   expect(readLine(name, typed).ok).toBe(true);
 });

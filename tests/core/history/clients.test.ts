@@ -28,7 +28,7 @@ function stranded(): Moment {
 }
 
 describe('A client', () => {
-  it('stands at the door of the node that it has asked, and waits', () => {
+  it('is shown as waiting at the node that it called', () => {
     const moment = ask(pass(led(), 50));
     const leader = leaderIn(moment);
     const waits = {
@@ -43,7 +43,7 @@ describe('A client', () => {
     expect(clientsOf(pass(moment, 2))).toMatchObject([waits]);
   });
 
-  it('is answered when its entry is committed, and goes after a while', () => {
+  it('gets its reply when its entry is committed, and disappears soon after', () => {
     const asked = ask(pass(led(), 50));
     const done = answered(asked);
     const { time } = done.world;
@@ -52,7 +52,7 @@ describe('A client', () => {
     expect(clientsOf(pass(done, 400))).toEqual([]);
   });
 
-  it('who asks a follower stays at its door until the leader’s word is there', () => {
+  it('waits at a follower until the leader’s reply is relayed', () => {
     const moment = pass(led(), 150);
     const follower = otherThan(moment, leaderIn(moment));
     const asked = ask(moment, 'SET x = 5', follower);
@@ -60,14 +60,14 @@ describe('A client', () => {
     expect(clientsOf(answered(asked))).toMatchObject([{ node: follower, end: { answer: 'done' } }]);
   });
 
-  it('is refused where nobody leads', () => {
+  it('gets no-leader when there is no leader', () => {
     const moment = ask(begin({ seed: 1 }), 'SET x = 5', 'S2');
     expect(clientsOf(moment)).toMatchObject([
       { node: 'S2', end: { at: 0, answer: { error: 'no-leader' } } },
     ]);
   });
 
-  it('waits at a leader in a minority until it gives up', () => {
+  it('times out at a leader in a minority', () => {
     const asked = stranded();
     const late = pass(asked, CALL_TIMEOUT - 10);
     expect(clientsOf(late)).toMatchObject([{ node: leaderIn(asked), end: null }]);
@@ -77,14 +77,14 @@ describe('A client', () => {
     ]);
   });
 
-  it('is the same one when it asks again after it has given up', () => {
+  it('keeps its number when it retries after a timeout', () => {
     const over = until(stranded(), (moment) => clientsOf(moment)[0]?.end !== null);
     const again = ask(pass(over, 300));
     expect(clientsOf(again)).toMatchObject([{ number: 0, tries: 2, end: null }]);
     expect(clientsOf(ask(again, 'SET y = 1'))).toMatchObject([{ tries: 2 }, { tries: 1 }]);
   });
 
-  it('is another one when it asks again for what was done', () => {
+  it('gets a new number when it repeats a request that succeeded', () => {
     const again = ask(answered(ask(pass(led(), 50))));
     expect(clientsOf(again)).toMatchObject([
       { number: 0, end: { answer: 'done' } },
@@ -92,7 +92,7 @@ describe('A client', () => {
     ]);
   });
 
-  it('comes with the commands of a script as well', () => {
+  it('is also shown for a scripted request', () => {
     const to = { do: 'request', to: 'S1', command: 'SET x = 1' } as const;
     const moment = until(begin({ seed: 1, agenda: [{ at: 20, command: to }] }), ({ world }) => {
       return world.time >= 20;
@@ -100,12 +100,12 @@ describe('A client', () => {
     expect(clientsOf(moment)).toMatchObject([{ node: 'S1', askedAt: 20 }]);
   });
 
-  it('is gone with the cluster that it had asked', () => {
+  it('disappears when the cluster is replaced', () => {
     const another = { do: 'cluster', nodes: 5, preset: 'figure-2' } as const;
     expect(clientsOf(command(stranded(), another))).toEqual([]);
   });
 
-  it('is the same however one has come to a moment', () => {
+  it('is the same after seeking to a moment as after playing to it', () => {
     const run = new Run({ seed: 1 });
     let { tip } = run.branch(0);
     for (const [i, every] of [600, 20, 20, 700, 200].entries()) {
@@ -128,7 +128,7 @@ describe('A client', () => {
 });
 
 describe('Several clients', () => {
-  it('stand in the order in which they came, and wait for their own answers', () => {
+  it('are listed in order of arrival, and each gets its reply', () => {
     let moment = pass(led(), 50);
     for (const value of [1, 2, 3]) moment = ask(moment, `SET x = ${value}`);
     expect(clientsOf(moment).map(({ number, command: what }) => [number, what])).toEqual([
@@ -146,14 +146,14 @@ const add = (moment: Moment, session = nextSession(moment)) =>
 describe('With sessions and ReadIndex', () => {
   const first = pass(begin({ seed: 1, capabilities: complete(['sessions', 'read-index']) }), 500);
 
-  it('a client has one open command at a time, and never uses a number again', () => {
+  it('the next request uses a client that is not waiting, and an unused sequence number', () => {
     expect(nextSession(add(first))).toEqual({ client: 'C2', sequence: 1 });
     expect(nextSession(answered(add(first)))).toEqual({ client: 'C1', sequence: 2 });
     const lost = command(add(first), { do: 'kill', node: leaderIn(first) });
     expect(nextSession(answered(lost))).toEqual({ client: 'C1', sequence: 2 });
   });
 
-  it('a retry is the same client with the same result, and a read shows its value', () => {
+  it('a retry is shown as the same client with the first result', () => {
     const session = nextSession(first);
     const again = answered(add(answered(add(first)), session));
     expect(clientsOf(answered(ask(again, 'GET x')))).toMatchObject([

@@ -48,8 +48,8 @@ function problemIn(value: unknown): Problem {
 
 const json = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
-describe('A document', () => {
-  it('gives back the run and the view that were written', () => {
+describe('A run file', () => {
+  it('is read back as the run and the view that were written', () => {
     fc.assert(
       fc.property(documents, (document) => {
         expect(read(json(toDocument(document.run, document.view)))).toEqual(document);
@@ -57,7 +57,7 @@ describe('A document', () => {
     );
   });
 
-  it('can be opened, and the run goes on being the same', () => {
+  it('replays to the same worlds after it is written and read', () => {
     fc.assert(
       fc.property(documents, ({ run, view }) => {
         const opened = Replay.of(read(toDocument(run, view)).run).run;
@@ -70,13 +70,13 @@ describe('A document', () => {
     );
   });
 
-  it('is short where all is as usual', () => {
+  it('contains only the version and the seed when everything else is a default', () => {
     const { run, view } = { run: new Run({ seed: 5 }).data(), view: atBeginning };
     expect(toDocument(run, view)).toEqual({ raftarium: 1, seed: 5 });
     expect(read({ raftarium: 1, seed: 5 })).toEqual({ run, view });
   });
 
-  it('leaves out what an origin says as usual, and begins in the same world', () => {
+  it('leaves out values that equal the defaults, and still starts the same world', () => {
     const origin = {
       seed: 5,
       nodes: 3,
@@ -89,7 +89,7 @@ describe('A document', () => {
     expect(createWorld(read(document).run.origin)).toEqual(createWorld(origin));
   });
 
-  it('says of an action when it was, and what', () => {
+  it('writes an action as one flat object with its time and command', () => {
     const run: RunData = {
       origin: { seed: 1, nodes: 5 },
       branches: [
@@ -113,7 +113,7 @@ describe('A document', () => {
     });
   });
 
-  it('keeps the time of the view to a thousandth of a ms, down, and once for all', () => {
+  it('rounds the time of the view down to 0.001 ms, and not again when it is saved twice', () => {
     const { run } = read({ raftarium: 1, seed: 1 });
     const kept = (time: number) => read(toDocument(run, { ...atBeginning, time })).view.time;
     fc.assert(
@@ -129,7 +129,7 @@ describe('A document', () => {
     );
   });
 
-  it('leaves out what was usual in version 1, whatever a new run begins with', () => {
+  it('has the same defaults as in version 1', () => {
     expect(FIRST_VERSION).toBe(1);
     expect(defaultSettings).toEqual({
       heartbeatInterval: 100,
@@ -144,11 +144,11 @@ describe('A document', () => {
   });
 });
 
-describe('The documented example', () => {
+describe('docs/run-file.md', () => {
   const page = readFileSync('docs/run-file.md', 'utf8');
   const example: unknown = JSON.parse(/```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '');
 
-  it('is a run that can be opened', () => {
+  it('has an example that opens at its saved view', () => {
     const { run, view } = read(example);
     const replay = Replay.of(run);
     expect(replay.run.branches.map(({ name, fork }) => [name, fork])).toEqual([
@@ -160,12 +160,12 @@ describe('The documented example', () => {
     expect(replay.difference).toBeNull();
   });
 
-  it('stands beside every kind of command', () => {
+  it('lists every kind of command', () => {
     const kinds = [...page.matchAll(/^\| `"([a-z-]+)"`/gm)].map(([, kind = '']) => kind);
     expect(kinds.toSorted()).toEqual(Object.keys(examples).toSorted());
   });
 
-  it('can hold every kind of command', () => {
+  it('lists only commands that a run file accepts', () => {
     const commands = Object.values(examples);
     const agenda = commands.map((command) => ({ ...command, at: 1 }));
     const { run } = read({ raftarium: 1, seed: 1, agenda });
@@ -198,7 +198,7 @@ const outside = (path: string, least: number, most: number) => ({
 });
 const deed = (field: string) => `branches[0].actions[0].${field}`;
 
-describe('What is no run', () => {
+describe('An invalid run file', () => {
   it.each([
     null,
     true,
@@ -208,11 +208,11 @@ describe('What is no run', () => {
     {},
     { raftarium: 0, seed: 1 },
     { raftarium: '1', seed: 1 },
-  ])('is told from one: %j', (value) => {
+  ])('is reported as not-a-run: %j', (value) => {
     expect(problemIn(value)).toEqual({ kind: 'not-a-run' });
   });
 
-  it('is not opened from a later version', () => {
+  it('is reported as newer when its version is unknown', () => {
     expect(problemIn({ raftarium: VERSION + 1 })).toEqual({ kind: 'newer', version: VERSION + 1 });
   });
 
@@ -255,7 +255,7 @@ describe('What is no run', () => {
     [looking({ time: '1' }), wrong('view.time', 'number')],
     [looking({ selected: 'S7' }), wrong('view.selected', 'node')],
     [{ raftarium: 1, seed: 1, view: null }, wrong('view', 'object')],
-  ])('is found where it is of another kind: %j', (value, problem) => {
+  ])('is reported with the path of a value of the wrong type: %j', (value, problem) => {
     expect(problemIn(value)).toEqual(problem);
   });
 
@@ -289,7 +289,7 @@ describe('What is no run', () => {
     [looking({ time: -0.5 }), outside('view.time', 0, 1e11)],
     [looking({ speed: 0 }), outside('view.speed', 0.001, 20)],
     [looking({ speed: 21 }), outside('view.speed', 0.001, 20)],
-  ])('is found where it lies outside: %j', (value, problem) => {
+  ])('is reported with the path of a value out of range: %j', (value, problem) => {
     expect(problemIn(value)).toEqual(problem);
   });
 
@@ -298,20 +298,23 @@ describe('What is no run', () => {
     [{ electionTimeout: [300, 150] }, { setting: 'electionTimeout', least: 10, most: 60_000 }],
     [{ latency: [1, 2.5] }, { setting: 'latency', least: 1, most: 500 }],
     [{ loss: 1 }, { setting: 'loss', least: 0, most: 0.9 }],
-  ])('is found in the settings of a cluster and of an action: %j', (settings, problem) => {
-    const [setting] = Object.keys(settings);
-    for (const [value, path] of [
-      [clustered({ settings }), `cluster.settings.${setting}`],
-      [acting({ do: 'configure', settings }), deed(`settings.${setting}`)],
-    ] as const) {
-      expect(problemIn(value)).toEqual({ kind: 'setting', path, ...problem });
-    }
-  });
+  ])(
+    'is reported with the path of an invalid setting, in a cluster or an action: %j',
+    (settings, problem) => {
+      const [setting] = Object.keys(settings);
+      for (const [value, path] of [
+        [clustered({ settings }), `cluster.settings.${setting}`],
+        [acting({ do: 'configure', settings }), deed(`settings.${setting}`)],
+      ] as const) {
+        expect(problemIn(value)).toEqual({ kind: 'setting', path, ...problem });
+      }
+    },
+  );
 });
 
 const unknown = (path: string, nearest: string | null) => ({ path, nearest });
 
-describe('A field that is not known', () => {
+describe('An unknown field', () => {
   it.each<readonly [unknown, object]>([
     [{ raftarium: 1, seed: 1, agendas: [] }, unknown('agendas', 'agenda')],
     [clustered({ node: 5 }), unknown('cluster.node', 'nodes')],
@@ -331,24 +334,24 @@ describe('A field that is not known', () => {
     ],
     [acting({ do: 'configure', settings: { Loss: 0.5 } }), unknown(deed('settings.Loss'), 'loss')],
     [{ raftarium: 1, seed: 1, ['__proto__']: { a: 1 } }, unknown('__proto__', null)],
-  ])('is ignored, and told with the one that may have been meant: %j', (value, ignored) => {
+  ])('is ignored and reported with a suggestion: %j', (value, ignored) => {
     expect(readDocument(value)).toMatchObject({ ok: true, ignored: [ignored] });
   });
 
-  it('is told beside all that is wrong', () => {
+  it('is reported together with the other problems', () => {
     expect(problemsIn(acting({ do: 'kill', nodes: 'S1' }))).toEqual([
       wrong(deed('node'), 'node'),
       { kind: 'unknown', ...unknown(deed('nodes'), 'node') },
     ]);
   });
 
-  it('is not looked for where nobody can tell what is done', () => {
+  it('is not reported when the command itself is unknown', () => {
     expect(problemsIn(acting({ do: 'fly', node: 'S1', to: 'S2' }))).toEqual([
       wrong(deed('do'), 'deed'),
     ]);
   });
 
-  it('is shown short and on one line, whoever has written it', () => {
+  it('is reported with a shortened name without control characters', () => {
     const paths = ['a\nb\u009b1m', 'x'.repeat(1_000_000), ''].map((name) => {
       const result = readDocument({ raftarium: 1, seed: 1, [name]: 1 });
       return result.ok && result.ignored?.[0]?.path;
@@ -357,7 +360,7 @@ describe('A field that is not known', () => {
   });
 });
 
-it('What is to be known of a run that could be opened is said in both languages, however much it is', () => {
+it('The notes about ignored fields and a differing replay are shortened, and translated into both languages', () => {
   const ignored = Array.from('abcdefghijklmno', (path) => ({ path, nearest: null }));
   const difference = { time: 1806, events: 45, saved: 55 };
   const [en, zh] = [problemWords.en, problemWords.zh].map((words) =>
@@ -376,25 +379,28 @@ it('What is to be known of a run that could be opened is said in both languages,
 });
 
 describe('A client’s command', () => {
-  it.each(['MUL x 2', '', 'SET x', 'GET x y'])('is one that there is, and not %j', (command) => {
-    const request = { at: 1, do: 'request', command };
-    expect(problemIn(asked(command))).toEqual(wrong(deed('command'), 'command'));
-    expect(problemIn({ raftarium: 1, seed: 1, agenda: [request] })).toEqual(
-      wrong('agenda[0].command', 'command'),
-    );
-    expect(problemIn(clustered({ disks: [{ log: [{ term: 1, command }] }] }))).toEqual(
-      wrong('cluster.disks[0].log[0].command', 'command'),
-    );
-  });
+  it.each(['MUL x 2', '', 'SET x', 'GET x y'])(
+    'is rejected in actions, the agenda and disks if it is %j',
+    (command) => {
+      const request = { at: 1, do: 'request', command };
+      expect(problemIn(asked(command))).toEqual(wrong(deed('command'), 'command'));
+      expect(problemIn({ raftarium: 1, seed: 1, agenda: [request] })).toEqual(
+        wrong('agenda[0].command', 'command'),
+      );
+      expect(problemIn(clustered({ disks: [{ log: [{ term: 1, command }] }] }))).toEqual(
+        wrong('cluster.disks[0].log[0].command', 'command'),
+      );
+    },
+  );
 
-  it('may be written in any way, and stays as it is written', () => {
+  it('keeps the author’s spelling', () => {
     expect(read(asked(' set x 5')).run.branches[0]?.actions[0]?.timed.command).toMatchObject({
       command: ' set x 5',
     });
   });
 
   it.each(['x = 5', 'SET x ＝ 5'])(
-    'that the first releases cannot read is kept as they can: %s',
+    'is normalized if the first releases could not parse it: %s',
     (written) => {
       expect(read(asked(written)).run.branches[0]?.actions[0]?.timed.command).toMatchObject({
         command: 'SET x = 5',
@@ -403,13 +409,13 @@ describe('A client’s command', () => {
   );
 });
 
-describe('The first disks', () => {
+describe('The initial disks', () => {
   const log = [
     { term: 1, command: 'SET a = 1' },
     { term: 2, command: 'SET b = 2' },
   ];
 
-  it('may say what of them had been committed, and of terms up to 2^48', () => {
+  it('accept a count of committed entries and terms up to 2^48', () => {
     const disks = [{ currentTerm: 2 ** 48, votedFor: null, log, committed: 2 }, { log }];
     const { run, view } = read(clustered({ disks }));
     expect(run.origin.disks).toEqual([disks[0], { currentTerm: 0, votedFor: null, log }]);
@@ -419,7 +425,7 @@ describe('The first disks', () => {
     );
   });
 
-  it('cannot have more committed than there is, or something else at one index', () => {
+  it('are rejected if committed entries are missing or differ between disks', () => {
     const other = [
       { term: 1, command: 'SET a = 1' },
       { term: 1, command: 'SET c = 3' },
@@ -441,8 +447,8 @@ describe('The first disks', () => {
   });
 });
 
-describe('All that is wrong', () => {
-  it('is told at once, in the order of the file', () => {
+describe('Several problems', () => {
+  it('are reported together, in the order of the file', () => {
     const agenda = [{ do: 'kill', node: 'S9' }, { at: 5, do: 'fly' }, 7];
     const value = {
       raftarium: 1,
@@ -460,14 +466,14 @@ describe('All that is wrong', () => {
     ]);
   });
 
-  it('is cut short where it is more than anybody reads', () => {
+  it('are limited to the first 20', () => {
     const agenda = Array.from({ length: 10_000 }, () => 1);
     expect(problemsIn({ raftarium: 1, seed: 1, agenda })).toHaveLength(20);
   });
 });
 
-describe('A run that is too much', () => {
-  it('has a name of more than 200 characters, or a command of more than 40', () => {
+describe('A run file is rejected', () => {
+  it('if a name has more than 200 characters', () => {
     const most = bounds.characters;
     const line = 'a'.repeat(most);
     const tooLong = { kind: 'too-many', of: 'characters', count: most + 1, most };
@@ -476,24 +482,28 @@ describe('A run that is too much', () => {
       ...tooLong,
       path: 'branches[0].name',
     });
+  });
+
+  it('if a command has more than 40 characters', () => {
     const key = 'k'.repeat(MAX_COMMAND_LENGTH - 'GET '.length);
     expect(readDocument(asked(`GET ${key}`)).ok).toBe(true);
     expect(problemIn(asked(`GET ${key}k`))).toEqual({
-      ...tooLong,
+      kind: 'too-many',
+      of: 'characters',
       path: deed('command'),
       count: MAX_COMMAND_LENGTH + 1,
       most: MAX_COMMAND_LENGTH,
     });
   });
 
-  it('has more than 200 branches', () => {
+  it('if it has more than 200 branches', () => {
     const most = bounds.branches;
     expect(readDocument(branched(most)).ok).toBe(true);
     const problem = { kind: 'too-many', path: 'branches', of: 'items', count: most + 1, most };
     expect(problemIn(branched(most + 1))).toEqual(problem);
   });
 
-  it('has more than 10,000 actions, in one branch or in all', () => {
+  it('if it has more than 10,000 actions, in one branch or in all', () => {
     const most = bounds.actions;
     const problem = { kind: 'too-many', count: most + 1, most };
     const full = { events: most, actions: deeds(most) };
@@ -515,7 +525,7 @@ describe('A run that is too much', () => {
     });
   });
 
-  it('has more than 10,000,000 events, in one branch or in all that are its own', () => {
+  it('if it has more than 10,000,000 events, with shared events counted once', () => {
     const most = bounds.events;
     expect(readDocument(course({ events: most })).ok).toBe(true);
     expect(problemIn(course({ events: most + 1 }))).toEqual({
@@ -558,8 +568,8 @@ function endingOf(value: unknown): string {
 
 const ENDINGS = ['run', 'problem'];
 
-describe('Whatever is to be read', () => {
-  it('is a run or a problem, for any JSON', () => {
+describe('Reading a run file', () => {
+  it('never throws for any JSON', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(ENDINGS).toContain(endingOf(value));
@@ -575,7 +585,7 @@ describe('Whatever is to be read', () => {
     );
   });
 
-  it('is a run or a problem, for a document in which any one thing is another', () => {
+  it('never throws when one value of a valid file is replaced', () => {
     const other = fc.oneof(
       fc.jsonValue(),
       fc.constantFrom(undefined, null, -1, 0.5, 1e15, Number.NaN, '', 'S9', 'toString', [], {}),
@@ -591,7 +601,7 @@ describe('Whatever is to be read', () => {
     );
   });
 
-  it('may be as deep as it likes', () => {
+  it('does not overflow the stack on deeply nested JSON', () => {
     let deep: unknown = 1;
     for (let i = 0; i < 100_000; i++) deep = [deep];
     expect(problemIn({ raftarium: 1, seed: 1, agenda: deep })).toEqual(
@@ -600,7 +610,7 @@ describe('Whatever is to be read', () => {
   });
 });
 
-describe('What is said of a problem', () => {
+describe('The message for a problem', () => {
   const { problems } = words;
 
   it.each<readonly [Problem, string]>([
@@ -639,11 +649,11 @@ describe('What is said of a problem', () => {
       { kind: 'too-long', events: 1_000_001, most: 1e6 },
       problems.tooLong('1,000,001', '1,000,000'),
     ],
-  ])('is a sentence with its place: %j', (problem, sentence) => {
+  ])('includes its path and values: %j', (problem, sentence) => {
     expect(said(problem)[0]).toBe(sentence);
   });
 
-  it('has no English in Chinese but what stands in the file', () => {
+  it('has no English words in Chinese, apart from names in the file', () => {
     const path = 'cluster';
     const all: Problem[] = [
       { kind: 'newer', version: 2 },

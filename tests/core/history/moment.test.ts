@@ -11,25 +11,25 @@ const request: Command = { do: 'request', to: 'leader', command: 'SET x = 1' };
 const play = (seed: number) => pass(command(pass(begin({ seed }), 400), request), 600);
 
 describe('a moment', () => {
-  it('begins with nothing to tell', () => {
+  it('starts at time 0 without votes, facts or violations', () => {
     const { world, safety, votes, feed } = begin({ seed: 1 });
     expect({ time: world.time, events: world.events }).toEqual({ time: 0, events: 0 });
     expect([votes.length, feed.length, safety.violations.length]).toEqual([0, 0, 0]);
   });
 
-  it('goes on by one event, or by a command', () => {
+  it('advances by one event, or by a command', () => {
     const moment = begin({ seed: 1 });
     expect(next(moment).world.events).toBe(1);
     const killed = act(moment, { at: 7, command: { do: 'kill', node: 'S1' } });
     expect(killed.world).toMatchObject({ events: 1, time: 7 });
   });
 
-  it('is the same where nothing can happen any more', () => {
+  it('stays the same object when no event is left', () => {
     const moment = command(begin({ seed: 1, nodes: 1 }), { do: 'kill', node: 'S1' });
     expect(next(moment)).toBe(moment);
   });
 
-  it('is never changed by those that follow it, so that one can go back', () => {
+  it('is not changed by the moments that follow it', () => {
     const early = pass(begin({ seed: 1 }), 300);
     const told = [...early.feed];
     const one = pass(command(early, request), 700);
@@ -40,12 +40,12 @@ describe('a moment', () => {
     expect([...one.feed]).not.toEqual([...other.feed]);
   });
 
-  it('comes out the same for the same origin and commands', () => {
+  it('is the same for the same origin and commands', () => {
     expect(play(3)).toEqual(play(3));
     expect(play(3)).not.toEqual(play(4));
   });
 
-  it('sees nothing unsafe in a run by the paper’s rules', () => {
+  it('has no violation in a run of correct Raft', () => {
     const moment = pass(play(1), 2000);
     expect(moment.safety.violations).toEqual([]);
     expect(moment.safety.committed.length).toBe(1);
@@ -56,7 +56,7 @@ describe('the feed', () => {
   const moment = play(1);
   const feed = [...moment.feed];
 
-  it('tells facts with their time and their event, in the order in which they happened', () => {
+  it('lists facts in order, with their time and event number', () => {
     expect(feed[0]).toMatchObject({ event: 1, fact: { kind: 'election-started' } });
     expect(feed.map(({ event }) => event)).toEqual(
       feed.map(({ event }) => event).toSorted((a, b) => a - b),
@@ -64,7 +64,7 @@ describe('the feed', () => {
     for (const { at } of feed) expect(at).toBeLessThanOrEqual(moment.world.time);
   });
 
-  it('tells of an election and of a request, from beginning to end', () => {
+  it('contains the main facts of an election and of a request', () => {
     const kinds = feed.map(({ fact }) => fact.kind);
     for (const kind of [
       'vote-granted',
@@ -77,7 +77,7 @@ describe('the feed', () => {
     }
   });
 
-  it('leaves out what changes nothing', () => {
+  it('leaves out heartbeats and their empty replies', () => {
     const beat: Fact = { kind: 'heartbeat-sent', rule: 'leaders-1', node: 'S1', term: 1 };
     expect(weightOf(beat)).toBe(0);
     expect(feed.map(({ fact }) => fact.kind)).not.toContain('heartbeat-sent');

@@ -34,20 +34,20 @@ const adopted = (role: 'follower' | 'candidate' | 'leader'): Fact => ({
   role,
 });
 
-describe('the weight of a fact', () => {
-  it('is nothing where nothing has changed', () => {
+describe('the priority of a fact', () => {
+  it('is 0 when nothing has changed', () => {
     expect(weightOf(beat)).toBe(0);
     expect(weightOf(accepted(0))).toBe(0);
     expect(weightOf(adopted('follower'))).toBe(0);
   });
 
-  it('is something where a log has grown, or a role is given up', () => {
+  it('is positive when a log grows or a node steps down', () => {
     expect(weightOf(accepted(1))).toBeGreaterThan(0);
     expect(weightOf(adopted('candidate'))).toBeGreaterThan(0);
     expect(weightOf(adopted('leader'))).toBeGreaterThan(0);
   });
 
-  it('is something for every refusal that a client gets, and nothing for the answer that it hoped for', () => {
+  it('is positive for a client’s error and 0 for its success', () => {
     const answered = { kind: 'client-answered', call: 1, node: 'S1', command: 'GET x' } as const;
     expect(weightOf({ ...answered, answer: { index: 1, term: 1, result: null } })).toBe(0);
     expect(weightOf({ ...answered, answer: { error: 'no-leader' } })).toBeGreaterThan(0);
@@ -55,24 +55,24 @@ describe('the weight of a fact', () => {
   });
 });
 
-describe('the headline of an event', () => {
-  it('is its weightiest fact, and the first of those that weigh the same', () => {
+describe('the most important fact of an event', () => {
+  it('is the first one with the highest priority', () => {
     expect(headlineOf([beat, accepted(1), won])).toBe(won);
     const first = accepted(1);
     expect(headlineOf([first, accepted(2)])).toBe(first);
   });
 
-  it('is none where nothing of note happened', () => {
+  it('is null when all priorities are 0', () => {
     expect(headlineOf([])).toBeNull();
     expect(headlineOf([beat, accepted(0)])).toBeNull();
   });
 
-  it('tells that a node leads, not the vote that made it so', () => {
+  it('is the new leader, not the deciding vote', () => {
     const run = new Run({ seed: 1 }).untilLeader();
     expect(headlineOf(run.world.event.facts)).toMatchObject({ kind: 'became-leader' });
   });
 
-  it('tells that a leader steps down, not what it then does', () => {
+  it('is the leader’s stepping down, not the error for its client', () => {
     const stepsDown: Fact = {
       kind: 'term-adopted',
       rule: 'all-servers-2',
@@ -91,7 +91,7 @@ describe('the headline of an event', () => {
     expect(headlineOf([stepsDown, answers])).toBe(stepsDown);
   });
 
-  it('stands in the feed whenever there is one', () => {
+  it('is always in the feed', () => {
     let moment = begin({ seed: 1 });
     for (let events = 0; events < 100; events++) {
       moment = next(moment);

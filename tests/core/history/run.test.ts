@@ -68,7 +68,7 @@ const move: fc.Arbitrary<Move> = fc.oneof(
     weight: 5,
     arbitrary: fc.record({ do: is('watch' as const), events: fc.integer({ min: 1, max: 30 }) }),
   },
-  // Long enough for several kept moments.
+  // Long enough for several checkpoints.
   {
     weight: 1,
     arbitrary: fc.record({ do: is('watch' as const), events: fc.integer({ min: 200, max: 300 }) }),
@@ -321,7 +321,7 @@ function shuffled(length: number, dice: () => number): readonly number[] {
 }
 
 describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
-  it('can be gone to at any event of every branch, in any order', () => {
+  it('returns the original moment for any event of any branch, in any order', () => {
     const seen = { branches: 0, events: 0, kinds: new Set<string>() };
     forAll(20, ({ run, lived }, dice) => {
       const wrong: unknown[] = [];
@@ -352,7 +352,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
     expect(kinds.filter((kind) => !seen.kinds.has(kind))).toEqual([]);
   });
 
-  it('is at a time where its last event up to then has left it', () => {
+  it('returns the last moment up to a time when it seeks by time', () => {
     forAll(12, ({ run, lived }, dice) => {
       for (const [id, moments] of lived) {
         const end = run.branch(id).tip.world.time;
@@ -372,7 +372,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
     });
   });
 
-  it('begins another branch where its past is changed, and leaves the others as they were', () => {
+  it('starts a new branch for a command in the past, and leaves the others alone', () => {
     forAll(12, ({ acts }) => {
       for (const { inPast, isNew, events, timed, recorded, branch, before, after } of acts) {
         expect(isNew).toBe(inPast);
@@ -386,7 +386,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
     });
   });
 
-  it('goes the way that it went, when it is played again', () => {
+  it('passes through the same moments when it is played again', () => {
     forAll(12, ({ run, lived }) => {
       const wrong: unknown[] = [];
       for (const [id, moments] of lived) {
@@ -404,7 +404,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
     });
   });
 
-  it('knows where two of its branches part', () => {
+  it('finds the last moment that two branches share', () => {
     forAll(12, ({ run, lived }) => {
       for (const [a, one] of lived) {
         for (const [b, other] of lived) {
@@ -416,7 +416,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
     });
   });
 
-  it('is the same run when it is worked out from its data', () => {
+  it('is the same after a replay from its saved data', () => {
     forAll(12, ({ run, lived }, dice) => {
       const data = run.data();
       const again = Replay.of(JSON.parse(JSON.stringify(data)) as RunData).run;
@@ -433,7 +433,7 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
     });
   });
 
-  it('loses a branch, and nothing else', () => {
+  it('keeps all other branches intact when one is removed', () => {
     forAll(
       12,
       ({ run, lived }, dice) => {
@@ -481,7 +481,7 @@ function grown() {
 }
 
 describe('the branches', () => {
-  it('know where they come from, and all that led to them', () => {
+  it('have their parent, their fork and the actions that they inherit', () => {
     const { run, child, grandchild } = grown();
     expect(run.branch(0)).toMatchObject({ name: null, parent: null, fork: 0 });
     expect(run.branch(child)).toMatchObject({ parent: 0, fork: 10 });
@@ -493,14 +493,14 @@ describe('the branches', () => {
     ]);
   });
 
-  it('begin where their past was shared, not at the branch from which one looked', () => {
+  it('fork from the ancestor that owns the moment, not from the viewed branch', () => {
     const { run, grandchild } = grown();
     const moment = run.at(grandchild, 4);
     const timed = { at: moment.world.time, command: { do: 'kill', node: 'S2' } } as const;
     expect(run.act(grandchild, moment, timed)).toMatchObject({ parent: 0, fork: 4 });
   });
 
-  it('part when somebody acts, which may be long after the event before', () => {
+  it('fork at the time of the command, not of the event before it', () => {
     const { run } = grown();
     const moment = run.at(0, 0);
     const timed = { at: moment.world.time + 7, command: { do: 'kill', node: 'S2' } } as const;
@@ -508,7 +508,7 @@ describe('the branches', () => {
     expect(run.branch(0).forkAt).toBe(0);
   });
 
-  it('part at their last shared event where nobody has acted, as may be in a file', () => {
+  it('fork at the last shared event when they have no action', () => {
     const { origin, branches } = grown().run.data();
     const [first] = branches;
     if (first === undefined) throw new Error('every run has a branch');
@@ -517,7 +517,7 @@ describe('the branches', () => {
     expect(run.branch(1).forkAt).toBe(run.at(0, 12).world.time);
   });
 
-  it('keep the name that they are given', () => {
+  it('keep their names, also in saved data', () => {
     const { run, child } = grown();
     run.rename(child, 'without S1');
     expect(run.branch(child).name).toBe('without S1');
@@ -530,7 +530,7 @@ describe('the branches', () => {
     expect(run.branch(child).name).toBeNull();
   });
 
-  it('stay when the one goes that they have grown from, the one that shares most in its place', () => {
+  it('survive the removal of their parent, which the child with the latest fork replaces', () => {
     const { run, child, grandchild } = grown();
     const moment = run.at(child, 18);
     const timed = { at: moment.world.time, command: { do: 'kill', node: 'S2' } } as const;
@@ -545,7 +545,7 @@ describe('the branches', () => {
     expect(run.data().branches.map(({ parent }) => parent)).toEqual([null, 0, 1]);
   });
 
-  it('part when something happens in one of them that has not happened in the other', () => {
+  it('diverge at the time of the first event that they do not share', () => {
     const { run, child, grandchild } = grown();
     const moment = run.at(0, 4);
     const at = moment.world.time + 2;
@@ -555,13 +555,13 @@ describe('the branches', () => {
     expect(run.partsAt(child, 0)).toBe(run.branch(child).forkAt);
   });
 
-  it('do not go with one that has grown from them', () => {
+  it('stay when their child is removed', () => {
     const { run, child, grandchild } = grown();
     run.remove(grandchild);
     expect(run.branches.map(({ id }) => id)).toEqual([0, child]);
   });
 
-  it('get numbers that no other has had', () => {
+  it('never reuse the id of a removed branch', () => {
     const { run, grandchild } = grown();
     run.remove(grandchild);
     const moment = run.at(0, 3);
@@ -597,24 +597,27 @@ describe('a script', () => {
     ['kill', 'you'],
   ];
 
-  it('has done all that it does at a time before somebody acts at this time; what comes later is given up', () => {
+  it('runs its commands for the current time before a user’s command, and drops the later ones', () => {
     const run = new Run(origin);
     run.act(0, run.at(0, 0), { at: 0, command: kill });
     while (run.branch(0).tip.world.time < 600) run.next(0, run.branch(0).tip);
     expect(commandsOf(run, 0)).toEqual(asScripted);
   });
 
-  it.each([0, 1, 2])('has done so on a branch that leaves after event %d, too', (event) => {
-    const run = new Run(origin);
-    while (run.branch(0).tip.world.time < 300) run.next(0, run.branch(0).tip);
-    const branch = run.act(0, run.at(0, event), { at: 0, command: kill });
-    expect(branch).toMatchObject({ parent: 0, forkAt: 0 });
-    expect(commandsOf(run, branch.id)).toEqual(asScripted);
-    expect(branch.tip.world.oddities.mistakes).toHaveProperty('S3', 'vote-forgotten');
-    expect(Replay.of(run.data()).run.branch(branch.id).tip).toEqual(branch.tip);
-  });
+  it.each([0, 1, 2])(
+    'runs its commands for the current time first on a branch that forks after event %d',
+    (event) => {
+      const run = new Run(origin);
+      while (run.branch(0).tip.world.time < 300) run.next(0, run.branch(0).tip);
+      const branch = run.act(0, run.at(0, event), { at: 0, command: kill });
+      expect(branch).toMatchObject({ parent: 0, forkAt: 0 });
+      expect(commandsOf(run, branch.id)).toEqual(asScripted);
+      expect(branch.tip.world.oddities.mistakes).toHaveProperty('S3', 'vote-forgotten');
+      expect(Replay.of(run.data()).run.branch(branch.id).tip).toEqual(branch.tip);
+    },
+  );
 
-  it('is done beside a branch of a file on which somebody has acted before it', () => {
+  it('still runs first on a new branch when a saved branch had skipped it', () => {
     const actions = [{ after: 0, timed: { at: 0, command: kill } }];
     const run = Replay.of({ origin, branches: [{ ...begun, actions, events: 20 }] }).run;
     expect(commandsOf(run, 0)).toEqual([['kill', 'you']]);
@@ -622,24 +625,24 @@ describe('a script', () => {
     expect(commandsOf(run, id)).toEqual(asScripted);
   });
 
-  it('is not done where a command comes in its place', () => {
+  it('is skipped when a command is added instead of it', () => {
     const run = new Run(origin);
     run.actInstead(0, run.at(0, 0), { at: 0, command: kill });
     expect(commandsOf(run, 0)).toEqual([['kill', 'you']]);
   });
 });
 
-describe('what there is not', () => {
+describe('a run with invalid arguments', () => {
   const { run, child } = grown();
   const data = run.data();
   const [first, second] = data.branches;
   if (first === undefined || second === undefined) throw new Error('there are three branches');
 
-  it.each([-1, 42, 0.5, NaN, Infinity])('event %d of 41', (event) => {
+  it.each([-1, 42, 0.5, NaN, Infinity])('throws for event %d of 41', (event) => {
     expect(() => run.at(0, event)).toThrow(RangeError);
   });
 
-  it('a branch of another number', () => {
+  it('throws for an unknown branch id', () => {
     const nobody = 99;
     expect(() => run.branch(nobody)).toThrow(RangeError);
     expect(() => run.at(nobody, 0)).toThrow(RangeError);
@@ -649,12 +652,12 @@ describe('what there is not', () => {
     expect(() => run.remove(nobody)).toThrow(RangeError);
   });
 
-  it('a run without its first branch', () => {
+  it('throws when the first branch is to be removed', () => {
     expect(() => run.remove(0)).toThrow(RangeError);
     expect(run.branch(child).parent).toBe(0);
   });
 
-  it('a time that is none: the newest moment stands for it', () => {
+  it('returns the newest moment for the time NaN', () => {
     expect(run.atTime(0, NaN)).toBe(run.branch(0).tip);
   });
 
@@ -663,7 +666,7 @@ describe('what there is not', () => {
     ['a first branch with a parent', [{ ...first, parent: 0 }]],
     ['two first branches', [first, { ...second, parent: null }]],
     ['a parent that comes later', [first, { ...second, parent: 2 }, second]],
-  ])('a run of %s', (_, branches) => {
+  ])('throws when it replays data with %s', (_, branches) => {
     expect(() => Replay.of({ ...data, branches })).toThrow(RangeError);
   });
 });

@@ -12,12 +12,12 @@ function lane({ timeline, world }: Moment, id: string): readonly string[] {
 }
 
 describe('the lanes', () => {
-  it('begin with followers of term 0', () => {
+  it('begin with followers in term 0', () => {
     const moment = begin({ seed: 1 });
     for (const id of ['S1', 'S2', 'S3']) expect(lane(moment, id)).toEqual(['follower 0']);
   });
 
-  it('show a node on its way to the lead, and the others as they join its term', () => {
+  it('show the winner as follower, candidate and leader, and the others joining its term', () => {
     const moment = pass(led(), 60);
     const leader = leaderOf(moment.world)?.id ?? '';
     expect(lane(moment, leader)).toEqual(['follower 0', 'candidate 1', 'leader 1']);
@@ -25,7 +25,7 @@ describe('the lanes', () => {
     for (const id of others) expect(lane(moment, id)).toEqual(['follower 0', 'follower 1']);
   });
 
-  it('begin a stretch at the time of its event, and none where nothing changes', () => {
+  it('start a period at the time of a change, and stay the same object otherwise', () => {
     const moment = led();
     const { id } = leaderOf(moment.world)!;
     const index = moment.world.servers.findIndex((server) => server.id === id);
@@ -34,7 +34,7 @@ describe('the lanes', () => {
     expect(later.timeline.lanes[index]).toBe(moment.timeline.lanes[index]);
   });
 
-  it('end with what is, after every event of a troubled run', () => {
+  it('end with each node’s current term and role after every event of a run with faults', () => {
     let moment = begin({ seed: 3, nodes: 5, settings: { loss: 0.2 } });
     const blows = ['time-out', 'kill', 'time-out', 'restart'] as const;
     for (let events = 1; events < 2000; events++) {
@@ -52,7 +52,7 @@ describe('the lanes', () => {
     expect(moment.timeline.reigns.length).toBeGreaterThan(10);
   });
 
-  it('show a process that is down, and its return', () => {
+  it('show a crash and a restart', () => {
     const { id } = leaderOf(led().world)!;
     const killed = command(led(), { do: 'kill', node: id });
     expect(lane(killed, id).at(-1)).toBe('down 1');
@@ -68,12 +68,12 @@ const reigns = ({ timeline }: Moment) =>
 const terms = ({ world }: Moment) =>
   world.servers.map(({ node }) => node.currentTerm).toSorted((a, b) => a - b);
 
-describe('the reigns', () => {
-  it('begin without term and leader', () => {
+describe('the term periods', () => {
+  it('begin with term 0 and no leader', () => {
     expect([...begin({ seed: 1 }).timeline.reigns]).toEqual([{ from: 0, term: 0, leader: null }]);
   });
 
-  it('begin when most nodes have come to a term, and get their leader when its election is won', () => {
+  it('begin when a majority reaches a term, and get their leader when it is elected', () => {
     const asked = next(begin({ seed: 1 }));
     expect(reigns(asked)).toEqual([[0, null]]);
     const joined = next(asked);
@@ -90,7 +90,7 @@ describe('the reigns', () => {
     expect(won.timeline.reigns.at(2).from).toBe(joined.world.time);
   });
 
-  it('go on while a node that nobody hears stands for one term after another', () => {
+  it('ignore the terms of an isolated candidate until it rejoins', () => {
     let moment = led();
     const leader = leaderOf(moment.world)!.id;
     const alone = moment.world.servers.map(({ id }) => id).find((id) => id !== leader)!;
@@ -103,7 +103,7 @@ describe('the reigns', () => {
     expect(moment.timeline.reigns.last()?.term).toBeGreaterThanOrEqual(term);
   });
 
-  it('end with the process that leads', () => {
+  it('end when the leader crashes', () => {
     const { id } = leaderOf(led().world)!;
     const killed = command(led(), { do: 'kill', node: id });
     expect(reigns(killed).slice(1)).toEqual([
@@ -112,7 +112,7 @@ describe('the reigns', () => {
     ]);
   });
 
-  it('do not go back where most processes have forgotten their term', () => {
+  it('keep their term when most nodes forget theirs', () => {
     const origin = { seed: 1, preset: 'memory-only' } as const;
     let moment = until(begin(origin), ({ world }) => leaderOf(world) !== null);
     const leader = leaderOf(moment.world)!.id;
@@ -124,12 +124,12 @@ describe('the reigns', () => {
     expect(reigns(moment).at(-1)).toEqual([1, leader]);
   });
 
-  it('begin anew with another cluster', () => {
+  it('restart at term 0 in a new cluster', () => {
     const moment = command(led(), { do: 'cluster', nodes: 5, preset: 'figure-2' });
     expect(reigns(moment).at(-1)).toEqual([0, null]);
   });
 
-  it('leave a term without a leader where its election came to nothing', () => {
+  it('have no leader for a term with a split vote', () => {
     let moment = begin({ seed: 5 });
     for (const node of ['S1', 'S2', 'S3']) moment = command(moment, { do: 'time-out', node });
     moment = until(moment, ({ world }) => leaderOf(world) !== null);
@@ -140,7 +140,7 @@ describe('the reigns', () => {
     ]);
   });
 
-  it('are not begun anew by a candidate of a term that has been', () => {
+  it('are not repeated for a second candidate in the same term', () => {
     let moment = begin({ seed: 5 });
     moment = command(moment, { do: 'time-out', node: 'S1' });
     moment = command(moment, { do: 'time-out', node: 'S2' });
@@ -150,7 +150,7 @@ describe('the reigns', () => {
     ]);
   });
 
-  it('leave an earlier timeline as it was', () => {
+  it('of an earlier moment do not change when a leader is elected', () => {
     const asked = next(next(begin({ seed: 1 })));
     until(asked, ({ world }) => leaderOf(world) !== null);
     expect(reigns(asked).at(-1)).toEqual([1, null]);
@@ -158,7 +158,7 @@ describe('the reigns', () => {
 });
 
 describe('the marks', () => {
-  it('stand at elections, requests, commits, crashes and restarts', () => {
+  it('are set for elections, requests, commits, crashes and restarts', () => {
     let moment = led();
     const { id } = leaderOf(moment.world)!;
     moment = pass(command(moment, { do: 'request', to: id, command: 'SET x = 1' }), 100);
@@ -172,7 +172,7 @@ describe('the marks', () => {
     expect(marksOf(moment.timeline, 'cut')).toEqual([]);
   });
 
-  it('stand at a link that is cut, and know their event', () => {
+  it('have the time and the number of their event', () => {
     const moment = command(led(), { do: 'cut', from: 'S1', to: 'S2' });
     const { time, events } = moment.world;
     expect(marksOf(moment.timeline, 'cut')).toEqual([{ at: time, event: events }]);
@@ -180,7 +180,7 @@ describe('the marks', () => {
     expect(marksOf(moment.timeline, 'election')).toEqual([{ at: started, event: 1 }]);
   });
 
-  it('do not stand at a command that was refused', () => {
+  it('are not set for a refused command', () => {
     const moment = command(begin({ seed: 1 }), { do: 'kill', node: 'S9' });
     expect(MARKS.flatMap((kind) => marksOf(moment.timeline, kind))).toEqual([]);
   });

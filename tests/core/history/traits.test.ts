@@ -6,8 +6,8 @@ import { lived } from '../../support/random-runs.js';
 
 const entriesOf = (fact: Fact) => traitOf(fact, 'entries');
 
-describe('The entries of which a fact tells', () => {
-  it('are there after it, or were before it if it deletes or refuses them', () => {
+describe('The entry range of a fact', () => {
+  it('lies within the node’s log after the event', () => {
     const run = lived(
       {
         seed: 5,
@@ -38,7 +38,7 @@ describe('The entries of which a fact tells', () => {
     ]);
   });
 
-  it('are the new ones of a request that brings old ones too', () => {
+  it('covers only the new entries of a request that repeats old ones', () => {
     expect(
       entriesOf({
         kind: 'append-accepted',
@@ -54,7 +54,7 @@ describe('The entries of which a fact tells', () => {
     ).toEqual({ node: 'S2', from: 6, to: 7 });
   });
 
-  it('of a refusal are the place where the entry is missing or in the way', () => {
+  it('is the missing or conflicting index for a rejection, and null if no index is involved', () => {
     const refusal = { kind: 'append-refused', node: 'S2', leader: 'S1', term: 2 } as const;
     expect(
       entriesOf({

@@ -65,7 +65,7 @@ function ballots(votes: Votes): readonly string[] {
 }
 
 describe('the votes of a term (§5.2)', () => {
-  it('begin with the candidate’s own, which counts at once', () => {
+  it('begin with the candidate’s own vote, already counted', () => {
     const votes = votesAfter(stands('S1', 1));
     expect([...votes]).toEqual([
       {
@@ -76,20 +76,20 @@ describe('the votes of a term (§5.2)', () => {
     ]);
   });
 
-  it('show a vote that is given and on its way, and may still get lost', () => {
+  it('show a vote in flight as granted', () => {
     expect(ballots(votesAfter(stands('S1', 1), grants('S2', 'S1', 1)))).toEqual([
       'S1>S1: counted',
       'S2>S1: granted',
     ]);
   });
 
-  it('show it as counted, with the time, once it has arrived', () => {
+  it('show a vote as counted, with its time, once it arrives', () => {
     const votes = votesAfter(stands('S1', 1), grants('S2', 'S1', 1), counts('S1', 'S2', 1));
     expect(ballots(votes)).toEqual(['S1>S1: counted', 'S2>S1: counted']);
     expect(votes.last()?.ballots[1]?.at).toBe(2);
   });
 
-  it('keep a counted vote counted, when its question comes a second time', () => {
+  it('keep a vote counted when the request is duplicated', () => {
     const votes = votesAfter(
       stands('S1', 1),
       grants('S2', 'S1', 1),
@@ -99,7 +99,7 @@ describe('the votes of a term (§5.2)', () => {
     expect(ballots(votes)).toEqual(['S1>S1: counted', 'S2>S1: counted']);
   });
 
-  it('show a refusal, once', () => {
+  it('show a repeated rejection only once', () => {
     const votes = votesAfter(
       stands('S1', 1),
       refuses('S2', 'S1', 1),
@@ -109,12 +109,12 @@ describe('the votes of a term (§5.2)', () => {
     expect(ballots(votes)).toEqual(['S1>S1: counted', 'S2>S1: refused']);
   });
 
-  it('name who won', () => {
+  it('name the winner', () => {
     const votes = votesAfter(stands('S1', 1), counts('S1', 'S2', 1), wins('S1', 1));
     expect(votes.last()?.leader).toBe('S1');
   });
 
-  it('may be split among candidates, so that nobody wins', () => {
+  it('have no winner after a split vote', () => {
     const votes = votesAfter(
       stands('S1', 1),
       stands('S2', 1),
@@ -130,7 +130,7 @@ describe('the votes of a term (§5.2)', () => {
     expect(votes.last()?.leader).toBeNull();
   });
 
-  it('stand in the order of the terms, even where word of an old one comes late', () => {
+  it('stay sorted by term when a vote from an old term comes late', () => {
     const votes = votesAfter(
       stands('S1', 2),
       stands('S3', 5),
@@ -142,13 +142,13 @@ describe('the votes of a term (§5.2)', () => {
     expect(votes.at(2).ballots.map(({ voter }) => voter)).toEqual(['S1', 'S2']);
   });
 
-  it('are no concern of other facts', () => {
+  it('are unchanged by facts that are not about votes', () => {
     const before = votesAfter(stands('S1', 1));
     const beat: Fact = { kind: 'heartbeat-sent', rule: 'leaders-1', node: 'S1', term: 1 };
     expect(countVotes(before, beat, 9)).toBe(before);
   });
 
-  it('tell of a run how its leader came about', () => {
+  it('include a majority of counted votes for the leader of a simulated run', () => {
     const moment = led();
     const { leader, ballots: cast } = moment.votes.at(1);
     const counted = cast.filter(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatCommand, MAX_COMMAND_LENGTH, parseCommand } from '../../../src/core/kv/command.js';
 
-describe('reading a command', () => {
+describe('parsing a command', () => {
   it.each([
     ['SET x 5', { do: 'SET', key: 'x', value: '5' }],
     ['SET x = 5', { do: 'SET', key: 'x', value: '5' }],
@@ -18,7 +18,7 @@ describe('reading a command', () => {
     ['ＧＥＴ ｘ', { do: 'GET', key: 'x' }],
     // A value that the first release accepted stays the same value.
     ['SET x = ５', { do: 'SET', key: 'x', value: '５' }],
-  ])('%s', (text, command) => {
+  ])('accepts %s', (text, command) => {
     expect(parseCommand(text)).toEqual({ ok: true, command });
   });
 
@@ -39,14 +39,14 @@ describe('reading a command', () => {
     ['SET x 5 6', 'extra'],
     ['GET x y', 'extra'],
     ['DEL x = 5', 'extra'],
-  ])('tells what is wrong with "%s": %s', (text, error) => {
+  ])('rejects "%s" with the error %s', (text, error) => {
     expect(parseCommand(text)).toEqual({ ok: false, error });
   });
 
   it.each([
     ['SET x=', 'SET x = '],
     ['GET ', ' get  '],
-  ])('takes %s… of 40 characters, however much white space is typed with it', (short, long) => {
+  ])('limits %s… to 40 characters, not counting extra white space', (short, long) => {
     const rest = 'v'.repeat(MAX_COMMAND_LENGTH - short.length);
     expect(parseCommand(`${short}${rest}`).ok).toBe(true);
     expect(parseCommand(`${long}${rest} `).ok).toBe(true);
@@ -55,8 +55,8 @@ describe('reading a command', () => {
   });
 });
 
-describe('writing a command', () => {
-  it.each(['SET x = 5', 'GET x', 'DEL x'])('gives back what it reads: %s', (text) => {
+describe('formatting a command', () => {
+  it.each(['SET x = 5', 'GET x', 'DEL x'])('returns the parsed text for %s', (text) => {
     const parsed = parseCommand(text);
     expect(parsed.ok && formatCommand(parsed.command)).toBe(text);
   });

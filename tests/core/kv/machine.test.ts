@@ -4,7 +4,7 @@ import { applyCommand, emptyMachine } from '../../../src/core/kv/machine.js';
 const machine = { x: '1', y: '2' };
 
 describe('the state machine', () => {
-  it('is empty to begin with', () => {
+  it('starts empty', () => {
     expect(emptyMachine).toEqual({});
   });
 
@@ -15,25 +15,40 @@ describe('the state machine', () => {
     ['GET z', machine, null],
     ['DEL x', { y: '2' }, '1'],
     ['DEL z', machine, null],
-  ])('%s', (command, after, result) => {
+  ])('applies %s and returns its result', (command, after, result) => {
     expect(applyCommand(machine, command)).toEqual({ machine: after, result });
   });
 
-  it('never changes the machine that it was given', () => {
+  it('does not mutate the previous state', () => {
     applyCommand(machine, 'SET x = 9');
     applyCommand(machine, 'DEL y');
     expect(machine).toEqual({ x: '1', y: '2' });
   });
 
-  it('ignores a command that it cannot read, as every other node does', () => {
+  it('ignores an invalid command', () => {
     expect(applyCommand(machine, 'whatever')).toEqual({ machine, result: null });
   });
 
-  it.each(['toString', 'constructor', '__proto__'])('has no key %s of itself', (key) => {
+  it.each(['toString', 'constructor', '__proto__'])('treats %s as an ordinary key', (key) => {
     expect(applyCommand(emptyMachine, `GET ${key}`).result).toBeNull();
     const { machine: set } = applyCommand(emptyMachine, `SET ${key} = 1`);
     expect(applyCommand(set, `GET ${key}`).result).toBe('1');
     const { machine: without } = applyCommand(set, `DEL ${key}`);
     expect(applyCommand(without, `GET ${key}`).result).toBeNull();
+  });
+});
+
+describe('ADD', () => {
+  it.each([
+    [{}, 'ADD x 1', '1'],
+    [{ x: '5' }, 'add x -7', '-2'],
+    [{ x: '9007199254740992' }, 'ADD x ＋１', '9007199254740993'],
+    [{ x: 'anna' }, 'ADD x 1', null],
+    [{ x: '1' }, 'ADD x 0.5', null],
+  ])('turns %j with %s into %s', (before, command, result) => {
+    expect(applyCommand(before, command)).toEqual({
+      machine: result === null ? before : { x: result },
+      result,
+    });
   });
 });

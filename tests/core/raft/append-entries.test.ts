@@ -35,12 +35,12 @@ const confirm = (from: string, term: number, index: number) =>
   appendReply(from, success(term), { prevLogIndex: index, prevLogTerm: term });
 
 describe('AppendEntries receiver (Figure 2, §5.3)', () => {
-  describe('of an older term (AppendEntries 1, §5.1)', () => {
+  describe('with an older term (AppendEntries 1, §5.1)', () => {
     it.each([
       ['follower', nodeWith({ currentTerm: 4 })],
       ['candidate', candidateWith({ currentTerm: 4 })],
       ['leader', leaderWith({ currentTerm: 4 })],
-    ])('is refused by a %s with its own term, and changes nothing at all', (_, before) => {
+    ])('rejects it as a %s, replies with its own term and changes nothing', (_, before) => {
       const stale = appendEntries({ term: 3, entries: entriesFrom(1, 3), leaderCommit: 1 });
       const { node, reply } = take(before, stale);
       expect(reply).toEqual({ term: 4, success: false, matchIndex: 0 });
@@ -48,8 +48,8 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
     });
   });
 
-  describe('of the present term: its sender is the leader (§5.2)', () => {
-    it('makes a candidate follow, with its vote kept', () => {
+  describe('with the current term (§5.2)', () => {
+    it('makes a candidate a follower that keeps its vote', () => {
       const { node, reply } = take(candidateWith(), appendEntries());
       expect(roleOf(node)).toBe('follower');
       expect(node).toMatchObject({ currentTerm: 1, votedFor: 'S1', leaderId: 'S2' });
@@ -57,12 +57,12 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
       expect(reply).toEqual({ term: 1, success: true, matchIndex: 0 });
     });
 
-    it('restarts the election timer, by a heartbeat too', () => {
+    it('resets the election timer on a heartbeat', () => {
       const { node } = take(nodeWith({ currentTerm: 1, leaderId: 'S2' }), appendEntries());
       expect(node.electionTimer).toEqual(FRESH_TIMER);
     });
 
-    it('restarts the election timer even where the consistency check fails', () => {
+    it('resets the election timer even if the consistency check fails', () => {
       const gap = appendEntries({ prevLogIndex: 4, prevLogTerm: 1 });
       const { node } = take(nodeWith({ currentTerm: 1, leaderId: 'S2' }), gap);
       expect(node.electionTimer).toEqual(FRESH_TIMER);
@@ -73,7 +73,7 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
     ['follower', nodeWith({ currentTerm: 2, votedFor: 'S3', leaderId: 'S3' })],
     ['candidate', candidateWith({ currentTerm: 2 })],
     ['leader', leaderWith({ currentTerm: 2 })],
-  ])('of a higher term makes a %s adopt it and follow (§5.1)', (_, before) => {
+  ])('adopts a higher term as a %s and becomes a follower (§5.1)', (_, before) => {
     const { node, reply } = take(before, appendEntries({ term: 3 }));
     expect(roleOf(node)).toBe('follower');
     expect(node).toMatchObject({ currentTerm: 3, votedFor: null, leaderId: 'S2' });
@@ -85,11 +85,11 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
     const follower = nodeWith({ currentTerm: 4, log: logOf(1, 1, 3) });
 
     it.each([
-      ['where the log ends before prevLogIndex', 5, 3],
-      ['where the log ends just before prevLogIndex', 4, 3],
-      ['where its entry there is of another term', 3, 2],
-      ['where its entry there is of an earlier term than the one before the leader’s', 2, 3],
-    ])('refuses %s', (_, prevLogIndex, prevLogTerm) => {
+      ['when the log ends before prevLogIndex', 5, 3],
+      ['when the log ends just before prevLogIndex', 4, 3],
+      ['when its entry there is from another term', 3, 2],
+      ['when its entry there is from an earlier term than prevLogTerm', 2, 3],
+    ])('rejects the request %s', (_, prevLogIndex, prevLogTerm) => {
       const entries = entriesFrom(prevLogIndex + 1, 4);
       const { node, reply } = take(
         follower,
@@ -99,7 +99,7 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
       expect(node).toMatchObject({ log: follower.log, commitIndex: 0 });
     });
 
-    it('holds for heartbeats as for any other', () => {
+    it('also applies to heartbeats', () => {
       const heartbeat = appendEntries({
         term: 4,
         prevLogIndex: 3,
@@ -111,7 +111,7 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
       expect(node.commitIndex).toBe(0);
     });
 
-    it('accepts where index and term agree, and vouches for what comes with the request', () => {
+    it('accepts the entries when index and term match, and confirms up to the last of them', () => {
       const { node, reply } = take(
         follower,
         appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3, entries: entriesFrom(4, 4, 4) }),
@@ -126,7 +126,7 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
     });
   });
 
-  describe('what it stores (AppendEntries 3 and 4)', () => {
+  describe('storing entries (AppendEntries 3 and 4)', () => {
     const follower = nodeWith({ currentTerm: 4, log: logOf(1, 2, 2, 2) });
     const after = (prevLogIndex: number, prevLogTerm: number, ...terms: number[]) =>
       take(
@@ -149,23 +149,23 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
       expect(node.log.at(2)).toBe(follower.log.at(2));
     });
 
-    it('appends what is new behind what it has already', () => {
+    it('appends only the entries that it does not have', () => {
       expect(termsOf(after(3, 2, 2, 4, 4).node.log)).toEqual([1, 2, 2, 2, 4, 4]);
     });
 
-    it('keeps what a late and shorter request merely does not mention', () => {
+    it('keeps later entries when a delayed, shorter request arrives', () => {
       const { node, reply } = after(1, 1, 2);
       expect(node.log).toBe(follower.log);
       expect(reply).toEqual({ term: 4, success: true, matchIndex: 2 });
     });
 
-    it('keeps its tail on a heartbeat that passes the check below it', () => {
+    it('keeps the entries after a heartbeat’s prevLogIndex', () => {
       const { node, reply } = after(2, 2);
       expect(node.log).toBe(follower.log);
       expect(reply).toEqual({ term: 4, success: true, matchIndex: 2 });
     });
 
-    it('changes nothing the second time', () => {
+    it('changes nothing when the request is duplicated', () => {
       const twice = appendEntries({
         term: 4,
         prevLogIndex: 4,
@@ -178,14 +178,14 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
       expect(again.reply).toEqual(once.reply);
     });
 
-    it('leaves earlier versions of the log as they were', () => {
+    it('does not mutate the previous log', () => {
       const { node } = after(1, 1, 3);
       expect(termsOf(follower.log)).toEqual([1, 2, 2, 2]);
       expect(termsOf(node.log)).toEqual([1, 3]);
     });
   });
 
-  describe('how far it commits (AppendEntries 5)', () => {
+  describe('updating commitIndex (AppendEntries 5)', () => {
     const follower = nodeWith({
       currentTerm: 4,
       log: logOf(1, 2, 2, 2),
@@ -200,12 +200,12 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
       expect(node).toMatchObject({ commitIndex: 3, lastApplied: 3 });
     });
 
-    it('goes no further than the last entry that this request vouches for, not its own last', () => {
+    it('commits only up to the last entry that the request confirms', () => {
       const node = committed({ prevLogIndex: 2, prevLogTerm: 2, leaderCommit: 4 });
       expect(node).toMatchObject({ commitIndex: 2, lastApplied: 2 });
     });
 
-    it('counts the entries of the request to what it vouches for', () => {
+    it('commits the entries of the request itself', () => {
       const node = committed({
         prevLogIndex: 4,
         prevLogTerm: 2,
@@ -217,8 +217,8 @@ describe('AppendEntries receiver (Figure 2, §5.3)', () => {
 
     it.each([
       ['a late request with an older leaderCommit', { prevLogIndex: 4, prevLogTerm: 2 }],
-      ['a late request that vouches for less', { leaderCommit: 4 }],
-    ])('never falls: %s', (_, changes) => {
+      ['a late request that confirms less', { leaderCommit: 4 }],
+    ])('never lowers it after %s', (_, changes) => {
       expect(committed(changes)).toMatchObject({ commitIndex: 1, lastApplied: 1 });
     });
   });
@@ -229,12 +229,12 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
     const leader = leaderWith({ currentTerm: 3, log: logOf(1, 3) });
     const { node, sends } = take(leader, commandInput('SET y = 7'));
 
-    it('goes to the end of the leader’s log in its own term', () => {
+    it('is appended to the leader’s log in the current term', () => {
       expect(node.log.length).toBe(3);
       expect(node.log.at(3)).toEqual({ term: 3, command: 'SET y = 7' });
     });
 
-    it('goes to every follower at once, with the entry before it', () => {
+    it('is sent to every follower at once, with the previous index and term', () => {
       const body = {
         term: 3,
         leaderId: 'S1',
@@ -249,7 +249,7 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       ]);
     });
 
-    it('is not committed yet, and does not move the heartbeat', () => {
+    it('is not committed yet, and does not reset the heartbeat timer', () => {
       expect(node.commitIndex).toBe(0);
       expect(node.leadership?.heartbeatTimer).toBe(leader.leadership?.heartbeatTimer);
     });
@@ -257,7 +257,7 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
     it.each([
       ['follower', nodeWith({ leaderId: 'S2' })],
       ['candidate', candidateWith()],
-    ])('is not taken by a %s', (_, before) => {
+    ])('is not accepted by a %s', (_, before) => {
       const taken = take(before, commandInput());
       expect(taken.node).toBe(before);
       expect(taken.sends).toEqual([]);
@@ -276,33 +276,33 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
     );
     const { node, sends } = take(leader, DEADLINE);
 
-    it('goes out again one interval later', () => {
+    it('is scheduled again one interval later', () => {
       expect(node.leadership?.heartbeatTimer).toEqual({ deadline: 1050, duration: 50 });
     });
 
-    it('sends again what a follower has not confirmed (§5.1), and nothing to one who has all', () => {
+    it('carries unconfirmed entries (§5.1), and none for a follower that is up to date', () => {
       expect(sends.map(({ body }) => body)).toMatchObject([
         { prevLogIndex: 3, entries: [], leaderCommit: 1 },
         { prevLogIndex: 1, entries: entriesFrom(2, 1, 1), leaderCommit: 1 },
       ]);
     });
 
-    it('sends the same again as long as no answer comes', () => {
+    it('repeats the same requests while no reply arrives', () => {
       expect(take(node, DEADLINE, { at: later(AT.heartbeatInterval) }).sends).toEqual(sends);
     });
   });
 
-  describe('an entry travels once', () => {
+  describe('while an entry is in flight', () => {
     const leader = leaderWith({ log: logOf(1) }, { match: { S2: 1, S3: 1 } });
     const asked = take(leader, commandInput('SET y = 7')).node;
 
-    it('so that a heartbeat shortly after it is empty, and asks for what is confirmed', () => {
+    it('a heartbeat does not carry it again', () => {
       const beat = take(asked, DEADLINE, { at: later(3) });
       expect(carried(beat)).toEqual([0, 0]);
       expect(beat.sends[0]?.body).toMatchObject({ prevLogIndex: 1 });
     });
 
-    it('and the next command waits for the answer, then goes by itself', () => {
+    it('the next entry is sent only after the reply', () => {
       const more = take(asked, commandInput('SET y = 8'), { at: later(3) });
       expect(more.sends).toEqual([]);
       const entries = asked.log.slice(2, 2);
@@ -312,13 +312,13 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       ]);
     });
 
-    it('unless it, or the answer, is late by a heartbeat interval: then it goes again (§5.1)', () => {
+    it('the entry is sent again after a heartbeat interval without a reply (§5.1)', () => {
       const late = later(AT.heartbeatInterval);
       expect(carried(take(asked, DEADLINE, { at: late }))).toEqual([1, 1]);
       expect(carried(take(asked, commandInput(), { at: late }))).toEqual([2, 2]);
     });
 
-    it('unless it is refused: then it goes again at once, with the one before it', () => {
+    it('a rejection makes the leader resend it at once, with the previous entry', () => {
       const refused = appendReply('S2', refusal(), { prevLogIndex: 1, prevLogTerm: 1 });
       expect(carried(take(asked, refused, { at: later(3) }))).toEqual([2]);
     });
@@ -339,7 +339,7 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
     });
   });
 
-  it('goes on from what a request confirms, where the follower has forgotten what it confirmed before', () => {
+  it('continues after the confirmed entries when a follower has lost its log', () => {
     const log = logOf(...Array.from({ length: MAX_ENTRIES + 50 }, () => 1));
     const leader = leaderWith({ log }, { next: { S2: 1 }, match: { S2: log.length } });
     const entries = log.slice(1, MAX_ENTRIES);
@@ -359,49 +359,49 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
     );
     const asked = { prevLogIndex: 1, prevLogTerm: 1, entries: entriesFrom(2, 1) };
 
-    it('knows that the follower holds what that request vouched for, not the whole log', () => {
+    it('sets matchIndex to the end of that request, not of its own log', () => {
       const { node } = take(leader, appendReply('S2', success(), asked));
       expect(node.leadership?.matchIndex['S2']).toBe(2);
       expect(node.leadership?.nextIndex['S2']).toBe(3);
     });
 
-    it('sends on at once what is missing still', () => {
+    it('sends the remaining entries at once', () => {
       const { sends } = take(leader, appendReply('S2', success(), asked));
       expect(sends).toMatchObject([
         { to: 'S2', body: { prevLogIndex: 2, entries: entriesFrom(3, 1) } },
       ]);
     });
 
-    it('sends nothing where nothing is missing', () => {
+    it('sends nothing when the follower is up to date', () => {
       const all = { ...asked, entries: entriesFrom(2, 1, 1) };
       expect(take(leader, appendReply('S2', success(), all)).sends).toEqual([]);
     });
 
-    it('hears the same answer twice without harm', () => {
+    it('changes nothing when the reply is duplicated', () => {
       const once = take(leader, appendReply('S2', success(), asked)).node;
       const again = take(once, appendReply('S2', success(), asked));
       expect(again.node.leadership).toEqual(once.leadership);
       expect(again.sends).toEqual([]);
     });
 
-    it('does not go back with what it sends next for a late confirmation of less', () => {
+    it('does not lower nextIndex for a delayed reply', () => {
       const ahead = leaderWith({ log: logOf(1, 1, 1) }, { next: { S2: 4 }, match: { S2: 1 } });
       const { node } = take(ahead, appendReply('S2', success(), asked));
       expect(node.leadership?.matchIndex['S2']).toBe(2);
       expect(node.leadership?.nextIndex['S2']).toBe(4);
     });
 
-    it('never takes back a confirmation for a late one that says less', () => {
+    it('does not lower matchIndex for a delayed reply', () => {
       const ahead = leaderWith({ log: logOf(1, 1, 1) }, { next: { S2: 4 }, match: { S2: 3 } });
       const { node } = take(ahead, appendReply('S2', success(), asked));
       expect(node.leadership).toEqual(ahead.leadership);
     });
   });
 
-  describe('on a refusal (Leaders 3)', () => {
+  describe('on a rejection (Leaders 3)', () => {
     const leader = leaderWith({ log: logOf(1, 1, 1, 1) });
 
-    it('goes one step back and tries again at once', () => {
+    it('decrements nextIndex and retries at once', () => {
       const asked = { prevLogIndex: 4, prevLogTerm: 1 };
       const { node, sends } = take(leader, appendReply('S2', refusal(), asked));
       expect(node.leadership?.nextIndex).toEqual({ S2: 4, S3: 5 });
@@ -410,7 +410,7 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       ]);
     });
 
-    it('takes one step for a refusal, however often it hears it', () => {
+    it('decrements nextIndex only once when the rejection is duplicated', () => {
       const heard = appendReply('S2', refusal(), { prevLogIndex: 4, prevLogTerm: 1 });
       const once = take(leader, heard).node;
       const again = take(once, heard);
@@ -418,20 +418,20 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       expect(again.sends).toEqual([]);
     });
 
-    it('is not pulled back up by a late refusal from further on', () => {
+    it('does not raise nextIndex for a delayed rejection of a higher index', () => {
       const down = leaderWith({ log: logOf(1, 1, 1, 1) }, { next: { S2: 2 } });
       const late = appendReply('S2', refusal(), { prevLogIndex: 4, prevLogTerm: 1 });
       expect(take(down, late).node.leadership?.nextIndex['S2']).toBe(2);
     });
 
-    it('goes back below what the follower once confirmed: its disk may have lost it', () => {
+    it('lowers nextIndex below matchIndex, because the follower may have lost entries', () => {
       const ahead = leaderWith({ log: logOf(1, 1, 1, 1) }, { match: { S2: 4 } });
       const asked = { prevLogIndex: 4, prevLogTerm: 1 };
       const { node } = take(ahead, appendReply('S2', refusal(), asked));
       expect(node.leadership?.nextIndex['S2']).toBe(4);
     });
 
-    it('goes to the end of the follower’s log, where its refusal says how long that is', () => {
+    it('jumps to the end of the follower’s log when the rejection has its length', () => {
       const asked = { prevLogIndex: 4, prevLogTerm: 1 };
       const told = { ...refusal(), lastLogIndex: 0 };
       const { node, sends } = take(leader, appendReply('S2', told, asked));
@@ -441,7 +441,7 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       ]);
     });
 
-    it('is not moved by a late refusal of what was sent before', () => {
+    it('ignores a delayed rejection of a lower index', () => {
       const ahead = leaderWith({ log: logOf(1, 1, 1, 1) }, { next: { S2: 4 }, match: { S2: 3 } });
       const late = appendReply('S2', refusal(), { prevLogIndex: 2, prevLogTerm: 1 });
       const { node, sends } = take(ahead, late);
@@ -449,21 +449,21 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       expect(sends).toEqual([]);
     });
 
-    it('never goes below index 1', () => {
+    it('never lowers nextIndex below 1', () => {
       const first = leaderWith({ log: logOf(1) }, { next: { S2: 1 } });
       const { node } = take(first, appendReply('S2', refusal()));
       expect(node.leadership?.nextIndex['S2']).toBe(1);
     });
 
-    it('does not count the follower', () => {
+    it('leaves matchIndex and commitIndex unchanged', () => {
       const { node } = take(leader, appendReply('S2', refusal(), { prevLogIndex: 4 }));
       expect(node.leadership?.matchIndex['S2']).toBe(0);
       expect(node.commitIndex).toBe(0);
     });
   });
 
-  describe('a reply’s term (§5.1)', () => {
-    it('deposes a leader where it is higher, and starts its election timer', () => {
+  describe('a reply (§5.1)', () => {
+    it('with a higher term makes the leader step down and start its election timer', () => {
       const { node } = take(
         leaderWith({ log: logOf(1) }),
         appendReply('S2', refusal(5), { term: 1 }),
@@ -473,7 +473,7 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       expect(node.electionTimer).toEqual(FRESH_TIMER);
     });
 
-    it('makes it void where it was asked in an earlier term', () => {
+    it('to a request from an earlier term is ignored', () => {
       const leader = leaderWith({ currentTerm: 3, log: logOf(1, 1) });
       const late = { term: 1, prevLogIndex: 0, entries: entriesFrom(1, 1, 1) };
       const heard = take(leader, appendReply('S2', success(), late));
@@ -481,14 +481,14 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       expect(take(leader, appendReply('S2', refusal(), { term: 1 })).node).toBe(leader);
     });
 
-    it('makes it void for one who does not lead any more', () => {
+    it('is ignored by a node that no longer leads', () => {
       const follower = nodeWith({ currentTerm: 1, log: logOf(1) });
       const late = appendReply('S2', success(), { entries: entriesFrom(1, 1) });
       expect(take(follower, late).node).toBe(follower);
     });
   });
 
-  describe('what it commits (Leaders 4, §5.4.2)', () => {
+  describe('committing (Leaders 4, §5.4.2)', () => {
     const five = ['S2', 'S3', 'S4', 'S5'];
 
     it('commits and applies what a majority holds, counting itself', () => {
@@ -504,14 +504,14 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       expect(take(two, confirm('S3', 1, 1)).node.commitIndex).toBe(1);
     });
 
-    it('never commits an entry of an older term by counting', () => {
+    it('never commits an entry from an older term by counting replicas', () => {
       const leader = leaderWith({ currentTerm: 4, log: logOf(1, 2) });
       const both = take(take(leader, confirm('S2', 4, 2)).node, confirm('S3', 4, 2)).node;
       expect(both.leadership?.matchIndex).toEqual({ S2: 2, S3: 2 });
       expect(both.commitIndex).toBe(0);
     });
 
-    it('commits older entries along with one of its own term', () => {
+    it('commits older entries together with one from its own term', () => {
       const leader = leaderWith({ currentTerm: 4, log: logOf(1, 2, 4) });
       const { node } = take(leader, confirm('S2', 4, 3));
       expect(node).toMatchObject({ commitIndex: 3, lastApplied: 3 });
@@ -522,7 +522,7 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       expect(take(leader, confirm('S3', 1, 2)).node.commitIndex).toBe(2);
     });
 
-    it('never falls, whatever comes late', () => {
+    it('never lowers commitIndex for a delayed reply', () => {
       const leader = leaderWith(
         { log: logOf(1, 1), commitIndex: 2, lastApplied: 2 },
         { next: { S2: 3 }, match: { S2: 2 } },
@@ -531,13 +531,13 @@ describe('AppendEntries sender (Figure 2, Leaders, §5.3)', () => {
       expect(node).toMatchObject({ commitIndex: 2, lastApplied: 2 });
     });
 
-    it('tells the followers with the next heartbeat', () => {
+    it('sends the new commitIndex with the next heartbeat', () => {
       const { node } = take(leaderWith({ log: logOf(1) }), confirm('S2', 1, 1));
       expect(take(node, DEADLINE).sends[0]?.body).toMatchObject({ leaderCommit: 1 });
     });
   });
 
-  it('asks its rules and decides nothing itself', () => {
+  it('accepts a mismatching request when the rule logMatches is replaced', () => {
     const rules = { ...figure2, logMatches: () => true };
     const blind = appendEntries({ prevLogIndex: 1, prevLogTerm: 9, entries: entriesFrom(2, 1) });
     const follower = nodeWith({ currentTerm: 1, log: logOf(1) });

@@ -41,14 +41,14 @@ function both<T>(
 
 const candidate = () => candidateWith({ electionTimer: OLD_TIMER });
 
-describe('the engine decides nothing by itself: it asks', () => {
-  it('replyHasNewerTerm, whether a reply’s term ends an office', () => {
+describe('replacing a rule changes the step', () => {
+  it('replyHasNewerTerm decides if a reply’s term makes a leader step down', () => {
     const input = appendReply('S2', { term: 4, success: false }, { term: 1 });
     const changed = { replyHasNewerTerm: () => false };
     expect(both(leaderWith(), input, changed, ({ node }) => node.currentTerm)).toEqual([4, 1]);
   });
 
-  it('countVote, what a grant makes of the votes', () => {
+  it('countVote decides if a duplicated vote counts twice', () => {
     const peers = ['S2', 'S3', 'S4', 'S5'];
     const node = candidateWith({
       peers,
@@ -59,7 +59,7 @@ describe('the engine decides nothing by itself: it asks', () => {
     expect(both(node, input, changed, leads)).toEqual([false, true]);
   });
 
-  it('voteAfterYielding, what is left of a candidate’s vote when it follows', () => {
+  it('voteAfterYielding decides if a candidate keeps its vote when it follows a leader', () => {
     const changed = { voteAfterYielding: () => null };
     expect(both(candidate(), appendEntries(), changed, vote)).toEqual(['S1', null]);
     // A follower's vote stays the same.
@@ -67,7 +67,7 @@ describe('the engine decides nothing by itself: it asks', () => {
     expect(both(follower, appendEntries(), changed, vote)).toEqual(['S3', 'S3']);
   });
 
-  it('voteRestartsTimer, whether a refusal gives the voter more time', () => {
+  it('voteRestartsTimer decides if a rejected vote request resets the election timer', () => {
     const node = nodeWith({ currentTerm: 1, votedFor: 'S3' });
     const changed = { voteRestartsTimer: () => true };
     expect(both(node, requestVote(), changed, electionTimer)).toEqual([OLD_TIMER, FRESH_TIMER]);
@@ -76,7 +76,7 @@ describe('the engine decides nothing by itself: it asks', () => {
     expect(both(leader, requestVote(), changed, electionTimer)).toEqual([null, null]);
   });
 
-  it('appendRestartsTimer, whether a heartbeat gives a follower more time', () => {
+  it('appendRestartsTimer decides if a heartbeat resets the election timer', () => {
     const changed: Partial<Rules> = { appendRestartsTimer: ({ entries }) => entries.length > 0 };
     expect(both(nodeWith(), appendEntries(), changed, electionTimer)).toEqual([
       FRESH_TIMER,
@@ -89,20 +89,20 @@ describe('the engine decides nothing by itself: it asks', () => {
     expect(deposed).toEqual([FRESH_TIMER, FRESH_TIMER]);
   });
 
-  it('isChecked, whether a request has to match', () => {
+  it('isChecked decides if a request must pass the consistency check', () => {
     const input = appendEntries({ prevLogIndex: 3, prevLogTerm: 1 });
     const changed = { isChecked: () => false };
     expect(both(nodeWith(), input, changed, success)).toEqual([false, true]);
   });
 
-  it('isSuccess, what an answer means', () => {
+  it('isSuccess decides if a reply raises matchIndex', () => {
     const node = leaderWith({ log: logOf(1, 1) });
     const input = appendReply('S2', { term: 1, success: false }, { prevLogIndex: 2 });
     const changed = { isSuccess: () => true };
     expect(both(node, input, changed, matchOfS2)).toEqual([0, 2]);
   });
 
-  it('heartbeatInterval, when the next heartbeat is due', () => {
+  it('heartbeatInterval decides when the next heartbeat is due', () => {
     const changed: Partial<Rules> = { heartbeatInterval: (_, electionTimeout) => electionTimeout };
     expect(both(leaderWith(), DEADLINE, changed, heartbeatTimer)).toEqual([
       { deadline: AT.now + AT.heartbeatInterval, duration: AT.heartbeatInterval },
@@ -110,7 +110,7 @@ describe('the engine decides nothing by itself: it asks', () => {
     ]);
   });
 
-  it('leaderTimer, with which timer an office begins', () => {
+  it('leaderTimer decides which timer a new leader starts with', () => {
     const changed: Partial<Rules> = { leaderTimer: (fresh, election) => election ?? fresh };
     const input = voteReply('S2', { term: 1, voteGranted: true });
     expect(both(candidate(), input, changed, heartbeatTimer)).toEqual([
@@ -119,7 +119,7 @@ describe('the engine decides nothing by itself: it asks', () => {
     ]);
   });
 
-  it('heartbeatEntries, what goes with a heartbeat; a command’s own request is none', () => {
+  it('heartbeatEntries decides which entries heartbeats carry, but not other requests', () => {
     const node = leaderWith({ log: logOf(1, 1) }, { next: { S2: 2 } });
     const changed = { heartbeatEntries: () => [] };
     expect(both(node, DEADLINE, changed, sent)).toEqual([
@@ -133,7 +133,7 @@ describe('the engine decides nothing by itself: it asks', () => {
     ]);
   });
 
-  it('matchIndexAfterStepDown, what a deposed leader takes along to its next office', () => {
+  it('matchIndexAfterStepDown decides which matchIndex a re-elected leader starts with', () => {
     const changed: Partial<Rules> = { matchIndexAfterStepDown: (match) => match };
     const deposed = both(
       leaderWith({}, { match: { S2: 3 } }),

@@ -34,12 +34,15 @@ describe('capabilities', () => {
   it('share no rule, so that their order does not matter', () => {
     const together = CAPABILITIES.filter((name) => name !== 'single-server');
     expect(areCompatible(together)).toBe(true);
-    expect(() => createWorld({ seed: 1, capabilities: CAPABILITIES })).toThrow(RangeError);
     const rules = together.flatMap((name) => Object.keys(capabilities[name].rules));
     expect(rules).toEqual([...new Set(rules)]);
   });
 
-  it('bring what they need, in the usual order', () => {
+  it('cannot include both ways to change the voters', () => {
+    expect(() => createWorld({ seed: 1, capabilities: CAPABILITIES })).toThrow(RangeError);
+  });
+
+  it('are completed with their dependencies, in a fixed order', () => {
     for (const name of CAPABILITIES) {
       const all = complete([name]);
       expect(all).toContain(name);
@@ -50,7 +53,7 @@ describe('capabilities', () => {
     }
   });
 
-  it('keep Figure 2 itself while all are off', () => {
+  it('leave the rules of Figure 2 unchanged when all are off', () => {
     expect(withCapabilities(figure2, [])).toBe(figure2);
     expect(createWorld({ seed: 1 }).capabilities).toEqual([]);
   });
@@ -70,7 +73,7 @@ function survived(one: ScriptBeyond): Run {
 }
 
 describe('random faults', () => {
-  it('break nothing with each capability, alone and with each other one', () => {
+  it('cause no violation or panic with any capability or pair of capabilities', () => {
     const happened = new Set<string>();
     const pairs = CAPABILITIES.flatMap((one, i) =>
       CAPABILITIES.slice(i).map((other) => [one, other]),

@@ -31,7 +31,7 @@ const due = { at: { ...AT, now: OLD_TIMER.deadline } };
 const log = logOf(1, 1, 3);
 const follower = nodeWith({ currentTerm: 4, leaderId: 'S2', log });
 
-/** The paper's objection to the step of a node with a bug, from its fact. */
+/** The `despite` field of the fact that a node with a bug emits. */
 function despite(
   node: RaftNode,
   input: Input,
@@ -43,7 +43,6 @@ function despite(
   return fact !== undefined && 'despite' in fact ? fact.despite : undefined;
 }
 
-/** All capabilities. */
 const beyond = withCapabilities(figure2, CAPABILITIES);
 
 const leading = (changes: Partial<RaftNode>, more: object = {}): RaftNode => {
@@ -82,7 +81,7 @@ const preVoteReply = (voteGranted: boolean): Input => ({
   body: { term: 1, voteGranted },
 });
 
-/** Answered by the process around the node. */
+/** Emitted by the server around the node. */
 type ByServer = 'read-locally';
 
 /** Their facts take several steps, and have their own tests. */
@@ -94,19 +93,19 @@ type OfOneStep = Exclude<RaftFact, { rule: (typeof IN_RUNS)[number] }>['kind'];
 const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'election-started': [
     [
-      'a follower’s timer runs out',
+      'a follower’s timer expires',
       take(nodeWith({ currentTerm: 2 }), DEADLINE, due),
       { rule: 'followers-2', node: 'S1', term: 3, before: 2, waited: 150, asked: 2 },
     ],
     [
-      'a candidate’s timer runs out',
+      'a candidate’s timer expires',
       take(candidateWith({ currentTerm: 2 }), DEADLINE, due),
       { rule: 'candidates-4', node: 'S1', term: 3, before: 2, waited: 150, asked: 2 },
     ],
   ],
   'votes-requested-again': [
     [
-      'a candidate has no answer yet',
+      'a candidate has no reply yet',
       take(candidateWith(), DEADLINE),
       { rule: 'retry-rpc', node: 'S1', term: 1, from: ['S2', 'S3'] },
     ],
@@ -213,7 +212,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
       ['leader', leaderWith()],
     ] as const
   ).map(([role, node]) => [
-    `a ${role} hears of a higher one`,
+    `a ${role} learns of a higher term`,
     take(node, requestVote({ term: 6 })),
     { rule: 'all-servers-2', node: 'S1', from: 1, to: 6, role },
   ]),
@@ -258,7 +257,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
       },
     ],
     [
-      'the entry there is of another term',
+      'the entry there is from another term',
       take(follower, appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 2 })),
       {
         rule: 'append-entries-2',
@@ -275,7 +274,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   ],
   'append-accepted': [
     [
-      'a heartbeat fits',
+      'a heartbeat passes the consistency check',
       take(follower, appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3 })),
       {
         rule: 'append-entries-2',
@@ -357,7 +356,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
       { rule: 'leaders-3', node: 'S1', follower: 'S2', matchIndex: 3, before: 1 },
     ],
     [
-      'it confirms what was known',
+      'a follower confirms the same index again',
       take(
         leaderWith({ currentTerm: 3, log }, { match: { S2: 3 } }),
         appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }),
@@ -367,7 +366,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   ],
   'commit-withheld': [
     [
-      'a majority has an entry of an earlier term',
+      'a majority has an entry from an earlier term',
       take(
         leaderWith({ currentTerm: 4, log }),
         appendReply('S2', { term: 4, success: true }, { prevLogIndex: 3 }),
@@ -386,7 +385,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   ],
   'next-index-lowered': [
     [
-      'a follower refuses',
+      'a follower rejects entries',
       take(
         leaderWith({ currentTerm: 3, log }),
         appendReply('S2', { term: 3, success: false }, { prevLogIndex: 3 }),
@@ -426,7 +425,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   ],
   'reply-ignored': [
     [
-      'it was asked in an earlier term',
+      'its request is from an earlier term',
       take(
         leaderWith({ currentTerm: 5 }),
         appendReply('S3', { term: 4, success: true }, { prevLogIndex: 0 }),
@@ -469,7 +468,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   // Beyond Figure 2
   'pre-vote-started': [
     [
-      'a follower’s timer runs out',
+      'a follower’s timer expires',
       take(nodeWith({ currentTerm: 2 }), DEADLINE, { ...due, rules: beyond }),
       { rule: 'pre-vote', node: 'S1', term: 3, currentTerm: 2, waited: 150, asked: 2 },
     ],
@@ -508,7 +507,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
       },
     ],
     [
-      'its log is better',
+      'its own log is newer',
       take(follower, preVote({ term: 5, lastLogIndex: 1, lastLogTerm: 1 })),
       {
         rule: 'pre-vote',
@@ -525,7 +524,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   ],
   'pre-vote-counted': [
     [
-      'a node says what it would do',
+      'a voter replies',
       take(asking, preVoteReply(false)),
       {
         rule: 'pre-vote',
@@ -540,7 +539,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   ],
   'stepped-down': [
     [
-      'nobody has answered',
+      'no follower has replied',
       take(beyondLeader, DEADLINE, { rules: beyond }),
       {
         rule: 'check-quorum',
@@ -638,7 +637,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
 };
 
 describe.each(Object.entries(told))('the fact %s', (kind, cases) => {
-  it.each(cases)('is told when %s, with what was compared', (_, taken, values) => {
+  it.each(cases)('is emitted with the compared values when %s', (_, taken, values) => {
     const fact = factOf(taken, kind as Kind);
     expect(fact).toEqual({ kind, ...values });
     expect(RULES).toHaveProperty([fact?.rule ?? '']);
@@ -646,14 +645,14 @@ describe.each(Object.entries(told))('the fact %s', (kind, cases) => {
 });
 
 describe('facts', () => {
-  it('are told by every rule of Figure 2 that the program cites', () => {
+  it('cite every rule that has a section in the paper', () => {
     const cited = Object.values(told).flatMap((cases) =>
       cases.flatMap(([, taken]) => taken.facts.map(({ rule }) => rule)),
     );
     expect([...new Set(cited), ...IN_RUNS].toSorted()).toEqual(Object.keys(RULES).toSorted());
   });
 
-  it('come in the order in which the decisions fell', () => {
+  it('are emitted in the order of the decisions', () => {
     const deposed = take(leaderWith({ log: logOf(1) }), requestVote({ term: 2 }));
     expect(deposed.facts.map(({ kind }) => kind)).toEqual(['term-adopted', 'vote-refused']);
     const replaced = take(
@@ -676,7 +675,7 @@ describe('facts', () => {
     ]);
   });
 
-  it('say what the paper would have done, where a wrong rule decides', () => {
+  it('name the correct decision in "despite" when a buggy rule decides', () => {
     const beyond = appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4, leaderCommit: 5 });
     const first = appendEntries({ term: 4, entries: entriesFrom(1, 1) });
     const conflict = appendEntries({
@@ -700,7 +699,7 @@ describe('facts', () => {
     expect(despite(leads, short, 'match-is-last-index', acknowledged)).toEqual({ vouched: 1 });
   });
 
-  it('are silent where nothing is decided: a leader that is known already needs no telling', () => {
+  it('do not report a leader that the follower already knows', () => {
     const known = take(nodeWith({ currentTerm: 1, leaderId: 'S2' }), appendEntries());
     expect(known.facts.map(({ kind }) => kind)).toEqual(['append-accepted']);
   });

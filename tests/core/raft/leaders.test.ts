@@ -19,13 +19,13 @@ function returned(capabilities: readonly CapabilityName[]) {
   return run.pass(1000);
 }
 
-describe('a node that returns after it could not reach anybody', () => {
+describe('a node that rejoins after a partition', () => {
   it('deposes a healthy leader with its higher term', () => {
     const run = returned([]);
     expect(termOf(run, run.leader)).toBeGreaterThan(3);
   });
 
-  it('disturbs nobody with pre-vote (D§9.6)', () => {
+  it('leaves the leader and the term unchanged with pre-vote (D§9.6)', () => {
     const run = returned(['pre-vote']);
     expect(run.leader).toBe('S1');
     expect(run.world.servers.map(({ node }) => node.currentTerm)).toEqual([1, 1, 1]);
@@ -109,13 +109,13 @@ describe('a read at an old leader behind a partition', () => {
     expect(answerTo('local', [])).toMatchObject({ result: '1' });
   });
 
-  it('is not answered with a value by ReadIndex or through the log (D§6.4)', () => {
+  it('returns no value with ReadIndex or through the log (D§6.4)', () => {
     for (const way of ['log', 'index'] as const) {
       expect(answerTo(way, ['read-index'])).not.toHaveProperty('result');
     }
   });
 
-  it('is answered by lease only while nobody else can be elected, unless a clock is far too slow', () => {
+  it('returns a stale value by lease only if the leader’s clock is far too slow', () => {
     expect(answerTo('lease', ['lease-reads'])).not.toHaveProperty('result');
     expect(answerTo('lease', ['lease-reads'], 0.1)).toMatchObject({ result: '1' });
   });

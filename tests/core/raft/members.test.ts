@@ -21,7 +21,7 @@ it('a server outside the cluster gets nothing and starts no election', () => {
 });
 
 describe('joint consensus (§6)', () => {
-  it('goes through both sets, and a removed leader then steps down for good', () => {
+  it('commits the joint and then the new configuration, after which a removed leader steps down', () => {
     const run = cluster('joint-consensus', 'pre-vote');
     change(run, '345');
     run.pass(2000);
@@ -85,7 +85,7 @@ describe('one server at a time (D§4.1)', () => {
     ['1233', '', 'named-twice'],
     ['321', '', 'unchanged'],
     ['123', '4', 'no-learners'],
-  ])('refuses the voters "%s" with the learners "%s": %s', (voters, learners, reason) => {
+  ])('rejects the voters "%s" with the learners "%s": %s', (voters, learners, reason) => {
     expect(change(cluster('single-server'), voters, learners)).toMatchObject({
       kind: 'configuration-refused',
       reason,
@@ -118,7 +118,7 @@ describe('a learner (D§4.2.1)', () => {
     expect(run.told('caught-up')).toMatchObject([{ learners: ['S4'], rounds: 1 }]);
   });
 
-  it('stays one if it is down, and can be removed again', () => {
+  it('is not promoted while it is down, and can be removed again', () => {
     const run = cluster('learners', 'single-server');
     run.do({ do: 'kill', node: 'S4' });
     change(run, '1234');
@@ -126,7 +126,7 @@ describe('a learner (D§4.2.1)', () => {
     expect(change(run, '123')).toMatchObject({ configuration: { learners: [] } });
   });
 
-  it('stays one if it cannot keep up', () => {
+  it('is not promoted if it cannot keep up', () => {
     const run = cluster('learners', 'single-server');
     run.do({ do: 'link', from: 'S1', to: 'S4', latency: [480, 480], loss: null });
     run.do({ do: 'stream', to: 'S1', every: 90 });

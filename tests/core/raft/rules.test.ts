@@ -12,7 +12,7 @@ import {
 
 const refused = (prevLogIndex: number) => appendRequest({ prevLogIndex });
 
-describe('the rules of Figure 2, one by one', () => {
+describe('the rules of Figure 2', () => {
   it.each([
     [1, 1],
     [2, 2],
@@ -38,14 +38,14 @@ describe('the rules of Figure 2, one by one', () => {
     expect([2, 3, 4].map((term) => figure2.isNewer(term, 3))).toEqual([false, false, true]);
   });
 
-  it('a reply counts in the term of its question only (§5.1)', () => {
+  it('a reply counts only in the term of its request (§5.1)', () => {
     for (const path of ['/request_vote', '/append_entries'] as const) {
       const isCurrent = (term: number) => figure2.isCurrentReply(term, 3, path);
       expect([2, 3, 4].map(isCurrent)).toEqual([false, true, false]);
     }
   });
 
-  it('one vote a term (§5.2)', () => {
+  it('a node votes for at most one candidate per term (§5.2)', () => {
     expect(figure2.mayVoteFor(null, 'S2')).toBe(true);
     expect(figure2.mayVoteFor('S2', 'S2')).toBe(true);
     expect(figure2.mayVoteFor('S3', 'S2')).toBe(false);
@@ -60,7 +60,7 @@ describe('the rules of Figure 2, one by one', () => {
     expect(figure2.isUpToDate({ index: 99, term: 2 }, voter)).toBe(false);
   });
 
-  it('looks for an entry only inside the log, so that a gap is a refusal and no crash (§5.3)', () => {
+  it('logMatches returns false, and does not throw, for an index past the end (§5.3)', () => {
     const log = logOf(1, 1, 4);
     expect(figure2.logMatches(log, 0, 0)).toBe(true);
     expect(figure2.logMatches(log, 3, 4)).toBe(true);
@@ -88,7 +88,7 @@ describe('the rules of Figure 2, one by one', () => {
     ['replaces from the conflict on', [1, 1, 1, 1], 1, [1, 2], [1, 1, 2]],
     ['replaces the whole log', [1, 1], 0, [3], [3]],
     ['keeps the tail where nothing differs', [1, 1, 1], 0, [1], [1, 1, 1]],
-  ])('%s (§5.3)', (_, before, prevLogIndex, sent, after) => {
+  ])('store %s (§5.3)', (_, before, prevLogIndex, sent, after) => {
     const log = figure2.store(
       logOf(...before),
       prevLogIndex,
@@ -97,7 +97,7 @@ describe('the rules of Figure 2, one by one', () => {
     expect(termsOf(log)).toEqual(after);
   });
 
-  it('lets a follower commit as far as leader and request go, and never back (§5.3)', () => {
+  it('followerCommit is limited by leaderCommit and the request, and never decreases (§5.3)', () => {
     const asked = appendRequest({ prevLogIndex: 2, entries: entriesFrom(3, 1), leaderCommit: 5 });
     const log = logOf(1, 1, 1, 1, 1);
     expect(figure2.followerCommit(0, { ...asked, leaderCommit: 2 }, log)).toBe(2);
@@ -105,12 +105,12 @@ describe('the rules of Figure 2, one by one', () => {
     expect(figure2.followerCommit(4, asked, log)).toBe(4);
   });
 
-  it('takes a success for what that request carried (§5.3)', () => {
+  it('matchAfter is the index of the request’s last entry (§5.3)', () => {
     const request = appendRequest({ prevLogIndex: 4, entries: entriesFrom(5, 1, 1) });
     expect(figure2.matchAfter(request, logOf(1, 1, 1, 1, 1, 1, 1, 1, 1))).toBe(6);
   });
 
-  it('goes one back on a refusal of what is sent now, never below the first index (§5.3)', () => {
+  it('a current rejection lowers nextIndex by one or to the hinted length, but not below 1 (§5.3)', () => {
     const refusal = { term: 1, success: false, matchIndex: 0 };
     const next = (before: number, prevLogIndex: number, lastLogIndex?: number) =>
       figure2.isLateRejection(refused(prevLogIndex), 5, before, 5)
@@ -136,7 +136,7 @@ describe('the rules of Figure 2, one by one', () => {
     it.each([
       ['what a majority of three holds', [4, 3, 0], 2, 3],
       ['what a majority of five holds', [4, 4, 3, 1, 0], 3, 3],
-      ['in whatever order the copies stand', [0, 4, 1, 3, 4], 3, 3],
+      ['the same in any order of the matchIndex values', [0, 4, 1, 3, 4], 3, 3],
       ['nothing that half of four hold', [4, 4, 0, 0], 3, 0],
       ['no entry of an older term', [4, 2, 2], 2, 0],
       ['nothing that it alone holds', [4, 0, 0], 2, 0],
@@ -149,17 +149,20 @@ describe('the rules of Figure 2, one by one', () => {
     });
   });
 
-  it('takes the timeout that was drawn, and one interval to the next heartbeat (§5.2)', () => {
+  it('the election timeout is the random one (§5.2)', () => {
     expect(figure2.electionTimeout(231, 100)).toBe(231);
+  });
+
+  it('the heartbeat interval does not depend on the election timeout (§5.2)', () => {
     expect(figure2.heartbeatInterval(100, 237)).toBe(100);
   });
 
-  it('begins an office with a timer of its own, not with what is left of the election’s (§5.2)', () => {
+  it('a new leader starts a fresh timer (§5.2)', () => {
     const fresh = { deadline: 1050, duration: 50 };
     expect(figure2.leaderTimer(fresh, { deadline: 1190, duration: 200 })).toBe(fresh);
   });
 
-  it('heeds the term of a reply only if it is higher (§5.1)', () => {
+  it('the term of a reply is adopted only if it is higher (§5.1)', () => {
     expect([2, 3, 4].map((term) => figure2.replyHasNewerTerm(term, 3, '/request_vote'))).toEqual([
       false,
       false,
@@ -176,39 +179,44 @@ describe('the rules of Figure 2, one by one', () => {
     expect(figure2.voteAfterYielding('S1')).toBe('S1');
   });
 
-  it('restarts the election timer for a vote that is granted, and for no other (§5.2)', () => {
+  it('only a granted vote resets the election timer (§5.2)', () => {
     expect([true, false].map((granted) => figure2.voteRestartsTimer(granted))).toEqual([
       true,
       false,
     ]);
   });
 
-  it('restarts it for every AppendEntries of the present term, and checks every one (§5.2, §5.3)', () => {
+  it('AppendEntries resets the election timer unless it is from an older term (§5.2)', () => {
     for (const entries of [[], entriesFrom(1, 1)]) {
       expect(figure2.appendRestartsTimer(appendRequest({ term: 2, entries }), 2)).toBe(true);
       expect(figure2.appendRestartsTimer(appendRequest({ term: 1, entries }), 2)).toBe(false);
+    }
+  });
+
+  it('the consistency check applies with and without entries (§5.3)', () => {
+    for (const entries of [[], entriesFrom(1, 1)]) {
       expect(figure2.isChecked(appendRequest({ entries }))).toBe(true);
     }
   });
 
-  it('sends along with a heartbeat all that a follower lacks (§5.3)', () => {
+  it('a heartbeat carries all entries that a follower lacks (§5.3)', () => {
     const missing = entriesFrom(3, 1, 2);
     expect(figure2.heartbeatEntries(missing)).toEqual(missing);
   });
 
-  it('takes a follower at its word (§5.3)', () => {
+  it('isSuccess returns the reply’s success field (§5.3)', () => {
     const taken = [true, false].map((success) =>
       figure2.isSuccess({ term: 1, success, matchIndex: 0 }),
     );
     expect(taken).toEqual([true, false]);
   });
 
-  it('remembers nothing of an earlier office (Figure 2, “Reinitialized after election”)', () => {
+  it('a leader forgets matchIndex when it steps down (Figure 2, “Reinitialized after election”)', () => {
     expect(figure2.matchIndexAfterStepDown({ S2: 5, S3: 4 })).toBeNull();
   });
 });
 
-describe('what a restart keeps (Figure 2, "Persistent state")', () => {
+describe('a restart (Figure 2, "Persistent state")', () => {
   const dying = leaderWith({
     currentTerm: 7,
     log: logOf(1, 7),

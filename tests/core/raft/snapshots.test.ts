@@ -60,7 +60,7 @@ describe('a log with a snapshot', () => {
     ]);
   });
 
-  it('takes an AppendEntries that starts inside the snapshot', () => {
+  it('accepts an AppendEntries that starts inside the snapshot', () => {
     const node = nodeWith({ currentTerm: 3, log });
     const long = take(node, appendEntries({ term: 3, entries: entriesFrom(1, 1, 1, 2, 3, 3) }));
     expect([termsOf(long.node.log), long.reply]).toEqual([
@@ -76,7 +76,7 @@ describe('a log with a snapshot', () => {
 describe('InstallSnapshot (Figure 13)', () => {
   const log = logOf(1, 1, 2, 2);
 
-  it('keeps what follows its last entry', () => {
+  it('keeps the entries after the snapshot when its last entry matches', () => {
     const taken = offered({ log }, upTo(3, 2));
     expect(factOf(taken, 'snapshot-installed')).toMatchObject({ kept: 1, discarded: 3 });
     expect(taken.node).toMatchObject({ commitIndex: 3, lastApplied: 3, log: { length: 4 } });
@@ -139,7 +139,7 @@ describe('a cluster with snapshots', () => {
     expect(taken[0]!.at).toBeLessThan(taken[1]!.at);
   });
 
-  it('saves the state at the chosen index, and restarts from it', () => {
+  it('refuses to compact entries that are not applied, or are compacted already', () => {
     const run = added(cluster(0), 5).pass(200);
     expect(run.do({ do: 'compact', node: 'S2', index: 6 })).toMatchObject([
       { reason: 'not-applied' },
@@ -148,6 +148,11 @@ describe('a cluster with snapshots', () => {
     expect(run.do({ do: 'compact', node: 'S2', index: 3 })).toMatchObject([
       { reason: 'nothing-to-compact' },
     ]);
+  });
+
+  it('saves the state at the chosen index, and restarts from it', () => {
+    const run = added(cluster(0), 5).pass(200);
+    run.do({ do: 'compact', node: 'S2', index: 3 });
     expect(stateOf(run.node('S2').log.snapshot).machine).toEqual({ x: '3' });
     run.do({ do: 'kill', node: 'S2' });
     run.do({ do: 'restart', node: 'S2' });

@@ -56,13 +56,16 @@ describe('step', () => {
     expect(second).toEqual(first);
   });
 
-  it.each(every)('leaves one role and one timer: a %s and %s', (_role, _what, node, input) => {
-    const after = take(node, input).node;
-    const role = roleOf(after);
-    expect(after.leadership !== null).toBe(role === 'leader');
-    expect(after.candidacy !== null).toBe(role === 'candidate');
-    expect(after.electionTimer === null).toBe(role === 'leader');
-  });
+  it.each(every)(
+    'leaves exactly one role and its timer: a %s and %s',
+    (_role, _what, node, input) => {
+      const after = take(node, input).node;
+      const role = roleOf(after);
+      expect(after.leadership !== null).toBe(role === 'leader');
+      expect(after.candidacy !== null).toBe(role === 'candidate');
+      expect(after.electionTimer === null).toBe(role === 'leader');
+    },
+  );
 
   it.each(every)('never lowers term, commitIndex, lastApplied: %s, %s', (_r, _w, node, input) => {
     const before = { ...node, commitIndex: 2, lastApplied: 2 };
@@ -72,7 +75,7 @@ describe('step', () => {
     expect(after.lastApplied).toBe(2);
   });
 
-  it.each(roles)('answers requests, and nothing else, as a %s', (_, node) => {
+  it.each(roles)('replies to requests and to no other input as a %s', (_, node) => {
     for (const [, input] of inputs) {
       expect(take(node, input).reply !== null).toBe(input.kind === 'request');
     }
@@ -89,7 +92,7 @@ describe('a higher term (All servers 2, §5.1)', () => {
   ];
 
   it.each(roles.flatMap(([role, node]) => news.map(([what, input]) => [role, what, node, input])))(
-    'is adopted by a %s from %s, who follows then',
+    'makes a %s a follower when it comes in %s',
     (_role, _what, node, input) => {
       const after = take(node as RaftNode, input as Input).node;
       expect(after.currentTerm).toBe(9);
@@ -98,19 +101,19 @@ describe('a higher term (All servers 2, §5.1)', () => {
   );
 });
 
-describe('the two timers (§5.2)', () => {
-  it('wakes a follower by its election timer', () => {
+describe('the next deadline (§5.2)', () => {
+  it('is the election timer for a follower', () => {
     expect(nextDeadline(nodeWith())).toBe(OLD_TIMER.deadline);
   });
 
-  it('wakes a leader by its heartbeat timer only', () => {
+  it('is the heartbeat timer for a leader, which never starts an election', () => {
     expect(nextDeadline(leaderWith())).toBe(1010);
     const late = take(leaderWith(), DEADLINE, { at: { ...AT, now: 99_999 } });
     expect(roleOf(late.node)).toBe('leader');
     expect(late.node.currentTerm).toBe(1);
   });
 
-  it('wakes a candidate to ask again or to stand again, whichever comes first', () => {
+  it('is the earlier of the retry timer and the election timer for a candidate', () => {
     const candidate = candidateWith();
     expect(nextDeadline(candidate)).toBe(1050);
     expect(nextDeadline({ ...candidate, electionTimer: { deadline: 1020, duration: 150 } })).toBe(
@@ -118,11 +121,11 @@ describe('the two timers (§5.2)', () => {
     );
   });
 
-  it('never wakes a process that does not run', () => {
+  it('is Infinity for a stopped node', () => {
     expect(nextDeadline(nodeWith({ electionTimer: null }))).toBe(Infinity);
   });
 
-  it('gives every election a timeout of its own draw', () => {
+  it('uses the step’s random timeout for each new election', () => {
     const draws = [151, 298].map((electionTimeout) => {
       const at = { ...AT, now: OLD_TIMER.deadline, electionTimeout };
       return take(nodeWith(), DEADLINE, { at }).node.electionTimer;
@@ -133,12 +136,12 @@ describe('the two timers (§5.2)', () => {
     ]);
   });
 
-  it('lets a deposed leader wait a whole election timeout before it stands again', () => {
+  it('is a full election timeout away after a leader steps down', () => {
     const { node } = take(leaderWith(), requestVote({ term: 2 }));
     expect(nextDeadline(node)).toBe(AT.now + AT.electionTimeout);
   });
 
-  it('starts the deposed leader’s timer even if the candidate is refused', () => {
+  it('is a full election timeout away even if the deposed leader rejects the candidate', () => {
     const leader = leaderWith({ log: logOf(1) });
     const { node, reply } = take(leader, requestVote({ term: 2 }));
     expect(reply).toEqual({ term: 2, voteGranted: false });

@@ -15,14 +15,14 @@ const countsOldTerms: Rules = {
 const terms = (cluster: Cluster) => ALL.map((id) => termsOf(cluster.node(id).log));
 
 describe('Figure 8 (§5.4.2)', () => {
-  it('comes to (c): an entry of term 2 on a majority, under a leader of term 4', () => {
+  it('reaches (c): a majority has an entry from term 2, and the leader is in term 4', () => {
     const cluster = figure8(figure2);
     expect(terms(cluster)).toEqual([[1, 2], [1, 2], [1, 2], [1], [1, 3]]);
     expect(cluster.node('S1').currentTerm).toBe(4);
     expect(roleOf(cluster.node('S1'))).toBe('leader');
   });
 
-  it('does not commit it by its copies, so that (d) overwrites nothing that was promised', () => {
+  it('does not commit that entry by counting replicas, so overwriting it in (d) is safe', () => {
     const cluster = figure8(figure2);
     expect(cluster.node('S1').commitIndex).toBe(0);
     comeback(cluster);
@@ -34,7 +34,7 @@ describe('Figure 8 (§5.4.2)', () => {
     expect(cluster.broken).toEqual([]);
   });
 
-  it('commits it along with an entry of term 4, after which S5 cannot win: (e)', () => {
+  it('commits it together with an entry from term 4, after which S5 cannot win: (e)', () => {
     const cluster = figure8(figure2);
     cluster.command('S1', 'SET x = 4');
     cluster.settle('S1', 'S2', 'S3');
@@ -44,10 +44,10 @@ describe('Figure 8 (§5.4.2)', () => {
     expect(cluster.broken).toEqual([]);
   });
 
-  describe('with entries of older terms committed by counting', () => {
+  describe('when entries from older terms are committed by counting replicas', () => {
     const cluster = figure8(countsOldTerms);
 
-    it('takes the entry of term 2 for committed in (c), with three copies', () => {
+    it('commits the entry from term 2 in (c)', () => {
       expect(cluster.node('S1').commitIndex).toBe(2);
       expect(cluster.broken).toEqual([]);
     });

@@ -51,7 +51,7 @@ const mistakes: readonly Mistake[] = [
     },
   },
   {
-    what: 'a node votes for whoever asks (§5.2)',
+    what: 'a node votes for every candidate (§5.2)',
     wrong: { mayVoteFor: () => true },
     breaks: 'election-safety',
     nodes: 3,
@@ -63,7 +63,7 @@ const mistakes: readonly Mistake[] = [
     },
   },
   {
-    what: 'votes of an earlier election are counted (§5.1)',
+    what: 'votes from an earlier election are counted (§5.1)',
     wrong: { isCurrentReply: () => true },
     breaks: 'election-safety',
     nodes: 3,
@@ -186,7 +186,7 @@ const mistakes: readonly Mistake[] = [
     },
   },
   {
-    what: 'entries are appended without a look at what is there (§5.3)',
+    what: 'entries are appended without checking for duplicates (§5.3)',
     wrong: { store: (log, _, entries) => entries.reduce((all, entry) => all.append(entry), log) },
     breaks: 'log-matching',
     nodes: 3,
@@ -221,7 +221,7 @@ const mistakes: readonly Mistake[] = [
     },
   },
   {
-    what: 'a success is taken for the whole log (§5.3)',
+    what: 'a success counts for the leader’s whole log (§5.3)',
     wrong: { matchAfter: (_, log) => log.length },
     breaks: 'leader-completeness',
     nodes: 3,
@@ -236,7 +236,7 @@ const mistakes: readonly Mistake[] = [
     },
   },
   {
-    what: 'a request of an older term is obeyed (§5.1)',
+    what: 'a request from an older term is accepted (§5.1)',
     wrong: { isStale: () => false },
     breaks: 'leader-completeness',
     nodes: 3,
@@ -260,9 +260,9 @@ function brokenBy(rules: Rules, { nodes, run }: Mistake): readonly string[] {
   return cluster.broken;
 }
 
-describe('one wrong rule', () => {
+describe('a run that is safe with correct Raft', () => {
   const named = mistakes.map((mistake) => [mistake.what, mistake.breaks, mistake] as const);
-  it.each(named)('%s: breaks %s', (_, breaks, mistake) => {
+  it.each(named)('with the bug "%s" violates %s', (_, breaks, mistake) => {
     expect(brokenBy(figure2, mistake)).toEqual([]);
     expect(brokenBy({ ...figure2, ...mistake.wrong }, mistake)).toContain(breaks);
   });
@@ -278,20 +278,20 @@ describe('a leader in a minority (§5.2, §5.3)', () => {
   cluster.command('S3', 'SET x = kept');
   cluster.settle('S3', 'S4', 'S5');
 
-  it('goes on leading its term, and commits nothing', () => {
+  it('stays leader of its term, but commits nothing', () => {
     expect(roleOf(cluster.node('S1'))).toBe('leader');
     expect(cluster.node('S1')).toMatchObject({ currentTerm: 1, commitIndex: 0 });
     expect(cluster.node('S3')).toMatchObject({ currentTerm: 2, commitIndex: 1 });
   });
 
-  it('steps down for the first answer of a later term', () => {
+  it('steps down on the first reply with a later term', () => {
     cluster.heartbeat('S1');
     cluster.settle('S1', 'S4');
     expect(roleOf(cluster.node('S1'))).toBe('follower');
     expect(cluster.node('S1').currentTerm).toBe(2);
   });
 
-  it('takes over the new leader’s log, and what it had not committed is gone', () => {
+  it('replaces its uncommitted entry with the new leader’s', () => {
     for (const _ of ['what is missing', 'what is committed']) {
       cluster.heartbeat('S3');
       cluster.settle(...ALL);

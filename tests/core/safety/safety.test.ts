@@ -27,7 +27,7 @@ function violations(...moments: readonly (readonly RaftNode[])[]): readonly Viol
 }
 
 describe('the five properties (Figure 3)', () => {
-  it('are all there', () => {
+  it('are all listed', () => {
     expect(PROPERTIES).toHaveLength(5);
   });
 
@@ -101,7 +101,7 @@ describe('the five properties (Figure 3)', () => {
       ]);
     });
 
-    it('is broken by the same entry behind different ones', () => {
+    it('is broken by the same entry after different previous entries', () => {
       const found = violations(
         [s1(), s2()],
         [s1({ log: logOf(1, 3) }), s2()],
@@ -151,7 +151,7 @@ describe('the five properties (Figure 3)', () => {
       expect(found).toMatchObject([{ property: 'leader-completeness', term: 3, index: 1 }]);
     });
 
-    it('is broken by a commit that a later leader, who is there already, does not have', () => {
+    it('is broken when an entry is committed that an existing later leader lacks', () => {
       const later = leader('S2', { currentTerm: 2 });
       const found = violations(
         [s1(), s2()],
@@ -164,7 +164,7 @@ describe('the five properties (Figure 3)', () => {
       ]);
     });
 
-    it('counts what was committed before anyone looked at the index where it is', () => {
+    it('uses the right indexes for entries that were committed before the check began', () => {
       // S1 is first seen as a follower that knows two commits, and leads when it commits a third entry.
       const known = s1({ currentTerm: 1, log: logOf(1, 1, 2), commitIndex: 2 });
       const leads = leader('S1', { currentTerm: 2, log: logOf(1, 1, 2), commitIndex: 2 });
@@ -176,7 +176,7 @@ describe('the five properties (Figure 3)', () => {
       expect(found(next(1, 1))).toMatchObject([{ property: 'leader-completeness', index: 3 }]);
     });
 
-    it('holds for a later leader that has it, and for one of an earlier term that has not', () => {
+    it('holds if later leaders have the entry, even if an earlier one does not', () => {
       const later = leader('S2', { currentTerm: 2, log: logOf(1, 2) });
       expect(
         violations([s1(), s2()], [committing, s2()], [committed, s2()], [committed, later]),
@@ -208,7 +208,7 @@ describe('the five properties (Figure 3)', () => {
       ]);
     });
 
-    it('is broken by a node that applies what it does not hold', () => {
+    it('is broken by a node that applies an entry that it does not have', () => {
       const nothing = s2({ commitIndex: 1, lastApplied: 1 });
       const found = violations([s1(), s2()], [applied(s1, 1), s2()], [applied(s1, 1), nothing]);
       expect(found).toMatchObject([
@@ -233,7 +233,7 @@ describe('the five properties (Figure 3)', () => {
       ]);
     });
 
-    it('holds for the same entries, and over a restart that applies them anew', () => {
+    it('holds when nodes apply the same entries, also again after a restart', () => {
       const restarted = s1({ currentTerm: 9, log: logOf(1) });
       expect(
         violations(

@@ -43,7 +43,7 @@ it('A restarted server applies only the newest entries of its log again', () => 
   expect(after.machine).toEqual(before.machine);
 });
 
-it('A log that differs in an early entry leads to a state machine of its own', () => {
+it('A checkpoint is not used for a log that differs in an earlier entry', () => {
   const { entries } = countedEntries();
   const other = entries.with(2, { term: 1, command: 'SET other = 1' });
   const { machine } = applied(begun(entries));

@@ -60,7 +60,7 @@ describe('a client’s command (§8)', () => {
     expect(confirmed.server.machine).toEqual({ x: '5' });
   });
 
-  it('goes on waiting while only an earlier entry is applied', () => {
+  it('keeps waiting while only an earlier entry is applied', () => {
     const first = take(serverWith(leaderWith()), client(1, 'SET x = 5')).server;
     const second = take(first, client(2, 'GET x')).server;
     const entries = second.node.log.slice(1, 1);
@@ -77,7 +77,7 @@ describe('a client’s command (§8)', () => {
     expect(answers).toEqual([{ call: 3, status: 200, body: { index: 1, term: 1, result: '1' } }]);
   });
 
-  it('goes on from a follower to the leader that it knows', () => {
+  it('is forwarded by a follower to its leader', () => {
     const follower = serverWith(nodeWith({ currentTerm: 1, leaderId: 'S2' }));
     const { server, answers, forward } = take(follower, client(4, 'GET x'));
     expect(forward).toEqual({ call: 4, to: 'S2', command: 'GET x' });
@@ -88,13 +88,13 @@ describe('a client’s command (§8)', () => {
   it.each([
     ['follower', nodeWith()],
     ['candidate', candidateWith()],
-  ])('is refused by a %s that knows no leader', (_, node) => {
+  ])('gets no-leader from a %s that knows no leader', (_, node) => {
     const { answers, forward } = take(serverWith(node), client(5, 'GET x'));
     expect(answers).toEqual([{ call: 5, status: 503, body: { error: 'no-leader' } }]);
     expect(forward).toBeNull();
   });
 
-  it('is not passed on a second time, but refused with the leader’s name', () => {
+  it('gets not-leader with the leader’s name instead of being forwarded twice', () => {
     const follower = serverWith(nodeWith({ leaderId: 'S2' }));
     const { answers, forward } = take(follower, client(6, 'GET x', true));
     expect(answers).toEqual([
@@ -103,7 +103,7 @@ describe('a client’s command (§8)', () => {
     expect(forward).toBeNull();
   });
 
-  it('is refused as overwritten where another term’s entry is applied in its place (§5.3)', () => {
+  it('gets overwritten when an entry from another term is applied at its index (§5.3)', () => {
     const waiting = [{ call: 8, index: 2, term: 1 }];
     const deposed = serverWith(nodeWith({ currentTerm: 2, log: logOf(1, 1) }), { waiting });
     const { server, answers } = take(
@@ -149,16 +149,16 @@ describe('the state machine of a server (All servers 1, §5.3)', () => {
   });
 });
 
-describe('a process, as the others have it,', () => {
+describe('a server’s status', () => {
   const leader = serverWith(leaderWith({ currentTerm: 3 }));
 
-  it('has its role while it runs, and none where it is down or nobody reaches it', () => {
+  it('is its role while it runs, and otherwise down or unreachable', () => {
     expect(standingOf(leader)).toBe('leader');
     expect(standingOf({ ...leader, status: 'unreachable' })).toBe('unreachable');
     expect(standingOf(crash(leader, figure2))).toBe('down');
   });
 
-  it('is unknown only where it has never been reached', () => {
+  it('counts as never reached only if it is unreachable and in term 0', () => {
     const never = newServer('S1', ['S2']);
     expect(isUnknown({ ...never, status: 'unreachable' })).toBe(true);
     expect(isUnknown({ ...leader, status: 'unreachable' })).toBe(false);
@@ -172,11 +172,11 @@ describe('a process', () => {
     { machine: { x: '1' }, waiting: [{ call: 1, index: 3, term: 3 }] },
   );
 
-  it('has not been started yet when it is new', () => {
+  it('is down until it is started', () => {
     expect(newServer('S1', ['S2'])).toMatchObject({ status: 'down', panic: null, waiting: [] });
   });
 
-  it('loses with a crash all but what is on its disk: state machine, clients, volatile state', () => {
+  it('loses its state machine, waiting clients and volatile state in a crash', () => {
     const { node, ...rest } = crash(running, figure2);
     expect(rest).toEqual({
       id: 'S1',
@@ -191,7 +191,7 @@ describe('a process', () => {
     expect(node.electionTimer).toBeNull();
   });
 
-  it('remembers the error that brought it down, until it is started again', () => {
+  it('keeps the message of a panic until it is restarted', () => {
     const down = crash(running, figure2, 'no position 3');
     expect(down.panic).toBe('no position 3');
     expect(start(down, AT, figure2).panic).toBeNull();
@@ -204,7 +204,7 @@ describe('a process', () => {
   });
 
   it.each([
-    ['keeps its vote by the paper’s rules (§5.2)', figure2, false],
+    ['keeps its vote across a restart (§5.2)', figure2, false],
     ['votes a second time in a term with the memory-only rules', memoryOnly, true],
   ])('%s', (_, rules, voteGranted) => {
     const voted = serve(serverWith(nodeWith()), requestVote(), AT, rules).server;

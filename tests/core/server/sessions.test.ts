@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { applyCommand } from '../../../src/core/kv/machine.js';
 import { ledByS1 } from '../../support/led.js';
 import type { Run } from '../../support/run.js';
 
@@ -7,21 +6,6 @@ function send(run: Run, sequence: number, client = 'C1', to = 'leader') {
   run.do({ do: 'request', to, command: 'ADD x 1', client, sequence });
   return run.pass(200).answers.at(-1);
 }
-
-describe('ADD', () => {
-  it.each([
-    [{}, 'ADD x 1', '1'],
-    [{ x: '5' }, 'add x -7', '-2'],
-    [{ x: '9007199254740992' }, 'ADD x ＋１', '9007199254740993'],
-    [{ x: 'anna' }, 'ADD x 1', null],
-    [{ x: '1' }, 'ADD x 0.5', null],
-  ])('turns %j with %s into %s', (machine, command, result) => {
-    expect(applyCommand(machine, command)).toEqual({
-      machine: result === null ? machine : { x: result },
-      result,
-    });
-  });
-});
 
 describe('a retry', () => {
   it('is executed again without sessions', () => {
@@ -39,7 +23,7 @@ describe('a retry', () => {
   });
 
   it.each(['C2', 'constructor', '__proto__'])(
-    'is told apart from the same number of %s',
+    'is not confused with the same sequence number from the client %s',
     (other) => {
       const run = ledByS1({ capabilities: ['sessions'] });
       send(run, 1);

@@ -18,8 +18,8 @@ const commandsOf = ({ messages, timers }: Choices): readonly Command[] => [
   ...messages.map(({ id }): Command => ({ do: 'drop', exchange: id })),
 ];
 
-describe('what could happen next', () => {
-  it('is at first an election timer for every node, the shortest first (§5.2)', () => {
+describe('the possible next events', () => {
+  it('are the election timers in a new cluster, the earliest first (§5.2)', () => {
     const run = new Run({ seed: 1 });
     const order = run.world.servers
       .toSorted((a, b) => a.node.electionTimer!.deadline - b.node.electionTimer!.deadline)
@@ -30,7 +30,7 @@ describe('what could happen next', () => {
     expect(run.world.event).toMatchObject({ kind: 'timer', node: first });
   });
 
-  it('is for a candidate that its timer runs out or that it asks again, and that its requests arrive or do not', () => {
+  it('include a candidate’s requests, its retry and its election timeout', () => {
     const run = new Run({ seed: 1 });
     run.do({ do: 'time-out', node: 'S2' });
     const { messages, timers } = choices(run);
@@ -42,7 +42,7 @@ describe('what could happen next', () => {
     ]);
   });
 
-  it('is not that a candidate asks again, once all have answered', () => {
+  it('include no retry once all voters have replied', () => {
     const run = new Run({ seed: 1, nodes: 5 });
     run.do({ do: 'time-out', node: 'S1' });
     for (const node of ['S2', 'S3', 'S4', 'S5']) run.do({ do: 'time-out', node });
@@ -55,18 +55,18 @@ describe('what could happen next', () => {
     expect(inWords(choices(run)).timers).toContain('S1 election');
   });
 
-  it('is for a leader its heartbeat, and no election', () => {
+  it('include a leader’s heartbeat, but no election timeout for it', () => {
     const run = new Run({ seed: 1 }).untilLeader();
     const timers = choices(run).timers.filter(({ node }) => node === run.leader);
     expect(timers).toMatchObject([{ kind: 'heartbeat', command: { do: 'beat' } }]);
   });
 
-  it('is nothing for a leader without followers', () => {
+  it('are empty for a leader without followers', () => {
     const run = new Run({ seed: 1, nodes: 1 }).untilLeader();
     expect(choices(run)).toEqual({ messages: [], timers: [] });
   });
 
-  it('is nothing of a node that is down or stands still, nor a message that is lost or waits', () => {
+  it('exclude timers of crashed or frozen nodes, and lost or held messages', () => {
     const run = new Run({ seed: 1 }).untilLeader();
     const [down = '', frozen = ''] = run.others;
     run.do({ do: 'kill', node: down });
@@ -78,8 +78,8 @@ describe('what could happen next', () => {
   });
 });
 
-describe('a run by hand', { timeout: 600_000 }, () => {
-  it('comes to a leader and to a committed entry while time stands still', () => {
+describe('a run in which the user picks each event', { timeout: 600_000 }, () => {
+  it('elects a leader and commits an entry without any time passing', () => {
     const run = new Run({ seed: 1 });
     run.do({ do: 'time-out', node: 'S3' });
     const deliver = (from: string, to: string) => {
@@ -101,7 +101,7 @@ describe('a run by hand', { timeout: 600_000 }, () => {
     expect(run.world.time).toBe(0);
   });
 
-  it('can always be carried out as it was chosen, and breaks no promise', () => {
+  it('never has a choice refused, and never violates safety', () => {
     const picks = fc.array(fc.nat(1000), { minLength: 60, maxLength: 120, size: 'max' });
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom(3, 5), picks, (seed, nodes, picks) => {

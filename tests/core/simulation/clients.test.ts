@@ -36,7 +36,7 @@ describe('a client’s request (§8)', () => {
     expect(took).toBeLessThanOrEqual(2 * max);
   });
 
-  it('to "leader" finds whoever leads', () => {
+  it('to "leader" goes to the current leader', () => {
     const run = led();
     expect(ask(run, LEADER)[0]).toMatchObject({ kind: 'client-asked', node: run.leader });
   });
@@ -52,7 +52,7 @@ describe('a client’s request (§8)', () => {
     );
   });
 
-  it('is applied by every server in the end, in the same order', () => {
+  it('is eventually applied by every server, in the same order', () => {
     const run = led(5);
     for (const value of [1, 2, 3]) ask(run, LEADER, `SET x = ${value}`);
     run.pass(500);
@@ -62,7 +62,7 @@ describe('a client’s request (§8)', () => {
     }
   });
 
-  it('to a follower goes on to the leader, and its answer comes back the same way', () => {
+  it('to a follower is forwarded to the leader, and the reply is relayed', () => {
     const run = led();
     const [follower = ''] = run.others;
     expect(ask(run, follower).slice(-1)).toMatchObject([
@@ -74,7 +74,7 @@ describe('a client’s request (§8)', () => {
     ]);
   });
 
-  it('is answered at once where one node is the whole cluster', () => {
+  it('is answered at once in a cluster of one', () => {
     const run = new Run({ seed: 1, nodes: 1 }).untilLeader();
     ask(run, 'S1');
     expect(run.told('client-answered')).toMatchObject([
@@ -82,7 +82,7 @@ describe('a client’s request (§8)', () => {
     ]);
   });
 
-  it('closes its call with the answer', () => {
+  it('leaves no open exchange or waiting client after the reply', () => {
     const run = led();
     ask(run, LEADER);
     run.pass(100);
@@ -91,8 +91,8 @@ describe('a client’s request (§8)', () => {
   });
 });
 
-describe('a client’s request that fails', () => {
-  it('finds nobody at a server that is down', () => {
+describe('a failing client request', () => {
+  it('gets connection-refused from a crashed server', () => {
     const run = led();
     const [node = ''] = run.others;
     run.do({ do: 'kill', node });
@@ -101,13 +101,13 @@ describe('a client’s request that fails', () => {
     expect(run.world.exchanges.every(({ from }) => from !== 'client')).toBe(true);
   });
 
-  it('no-leader: the node has not heard of one', () => {
+  it('gets no-leader when the node knows no leader', () => {
     const run = new Run({ seed: 1 });
     ask(run, 'S2');
     expect(run.answers).toEqual([{ error: 'no-leader' }]);
   });
 
-  it('not-leader: the one whom it was passed on to has stepped down meanwhile', () => {
+  it('gets not-leader when it is forwarded to a node that has stepped down', () => {
     const run = led();
     const { leader } = run;
     const [follower = '', other = ''] = run.others;
@@ -124,7 +124,7 @@ describe('a client’s request that fails', () => {
     expect(run.node(leader).leaderId).toBe(other);
   });
 
-  it('unreachable: the leader to whom it should go does not run any more', () => {
+  it('gets unreachable when it is forwarded to a crashed leader', () => {
     const run = led();
     const { leader } = run;
     const [follower = ''] = run.others;
@@ -134,7 +134,7 @@ describe('a client’s request that fails', () => {
     expect(last(run)).toEqual({ error: 'unreachable', leader });
   });
 
-  it('unreachable: the leader dies while it works on it', () => {
+  it('gets unreachable when the leader crashes before it replies to the follower', () => {
     const { run, leader, companion } = divided();
     ask(run, companion);
     run.pass(60);
@@ -149,7 +149,7 @@ describe('a client’s request that fails', () => {
     });
   });
 
-  it('timed out: nothing comes back from the leader to whom it went on', () => {
+  it('times out when it is forwarded across a partition', () => {
     const { run, rest } = divided();
     const [follower = ''] = rest;
     const [asked] = ask(run, follower);
@@ -160,7 +160,7 @@ describe('a client’s request that fails', () => {
     ]);
   });
 
-  it('timed out: the leader has no majority', () => {
+  it('times out when the leader has no majority', () => {
     const { run, leader } = divided();
     const [asked] = ask(run, leader);
     run.pass(CALL_TIMEOUT - 1);
@@ -171,7 +171,7 @@ describe('a client’s request that fails', () => {
     ]);
   });
 
-  it('overwritten: a later leader has put another entry in its place (§5.3)', () => {
+  it('gets overwritten when a later leader replaces its entry (§5.3)', () => {
     const { run, leader, companion, rest } = divided();
     ask(run, leader, 'SET x = lost');
     run.until(() => rest.includes(run.leader));
@@ -184,7 +184,7 @@ describe('a client’s request that fails', () => {
     for (const { machine } of run.world.servers) expect(machine).toEqual({ x: 'kept' });
   });
 
-  it('reset: the node to which it was sent dies', () => {
+  it('gets connection-reset when its node crashes', () => {
     const { run, leader } = divided();
     ask(run, leader);
     run.do({ do: 'kill', node: leader });
@@ -193,7 +193,7 @@ describe('a client’s request that fails', () => {
     ]);
   });
 
-  it('is told so only once, whatever comes later', () => {
+  it('gets only one reply, even if the network heals after the timeout', () => {
     const { run, leader, rest } = divided();
     ask(run, leader);
     run.pass(CALL_TIMEOUT + 500);

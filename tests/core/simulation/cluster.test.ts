@@ -6,8 +6,8 @@ import { Run } from '../../support/run.js';
 
 const five: Command = { do: 'cluster', nodes: 5, preset: 'memory-only' };
 
-describe('another cluster', () => {
-  it('begins in term 0 with empty disks, at the time at which the one before was left', () => {
+describe('a cluster that replaces another', () => {
+  it('starts in term 0 with empty disks and no cuts, and time continues', () => {
     const run = new Run({ seed: 3 }).untilLeader();
     run.do({ do: 'request', to: 'leader', command: 'SET x = 1' });
     const { time } = run.pass(60).world;
@@ -30,7 +30,7 @@ describe('another cluster', () => {
     expect(run.world.settings.latency).toEqual([5, 6]);
   });
 
-  it('breaks the connection of a client who still waits', () => {
+  it('resets the connection of a waiting client', () => {
     const run = new Run({ seed: 3 }).untilLeader();
     run.do({ do: 'request', to: 'leader', command: 'SET x = 1' });
     run.do(five);
@@ -45,7 +45,7 @@ describe('another cluster', () => {
     expect(run.world.servers).toHaveLength(3);
   });
 
-  it('elects a leader of its own, and no promise is held against it that was given before', () => {
+  it('elects its own leader, without violations against the old cluster’s history', () => {
     const history = new History({ seed: 3 });
     let moment = history.at(0, 0);
     const until = (ms: number) => {
@@ -61,7 +61,7 @@ describe('another cluster', () => {
     expect(history.atTime(0, 599).world.servers).toHaveLength(3);
   });
 
-  it('gives back the lanes that it does not need', () => {
+  it('marks the timeline’s surplus lanes as absent', () => {
     const history = new History({ seed: 3, nodes: 5 });
     const { tip } = history.act(0, history.at(0, 0), {
       at: 0,
@@ -76,11 +76,11 @@ describe('another cluster', () => {
 
 const read = (agenda: object[]) => readDocument({ raftarium: 1, seed: 1, agenda }).ok;
 
-describe('a document', () => {
+describe('a run file', () => {
   const begin = { at: 0, do: 'cluster', nodes: 5, preset: 'figure-2' };
   const kill = { at: 1, do: 'kill', node: 'S5' };
 
-  it('may name the nodes of any cluster of its run, and no others', () => {
+  it('can only name nodes that exist in one of its clusters', () => {
     expect(read([begin, kill])).toBe(true);
     expect(read([kill])).toBe(false);
     expect(read([begin, { ...kill, node: 'S6' }])).toBe(false);

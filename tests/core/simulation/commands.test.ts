@@ -24,7 +24,7 @@ describe('a command', () => {
 });
 
 describe('a client’s command', () => {
-  it('is stored as it is where it is for another state machine', () => {
+  it('is stored unchanged if it is for another state machine', () => {
     const { world } = new Run({ seed: 1 }).untilLeader();
     const command: Command = { do: 'request', to: LEADER, command: 'PUT x', foreign: true };
     const { event } = apply(world, { at: world.time, command });
@@ -56,7 +56,7 @@ describe('a refused command', () => {
     ['no-such-message', led, { do: 'delay', exchange: 999, by: 5 }, null],
     ['no-such-message', led, { do: 'duplicate', exchange: 999 }, null],
     ['wrong-setting', led, { do: 'configure', settings: { loss: 2 } }, null],
-  ])('says %s', (reason, run, command, node) => {
+  ])('is reported with the reason %s', (reason, run, command, node) => {
     const { time } = run.world;
     const after = apply(run.world, { at: time, command });
     expect(after.event.facts).toEqual([{ kind: 'command-refused', reason, node }]);
@@ -70,7 +70,7 @@ describe('a refused command', () => {
 });
 
 describe('kill and restart', () => {
-  it('take a process away and bring it back with what was on its disk', () => {
+  it('stop a process and bring it back with the contents of its disk', () => {
     const run = new Run({ seed: 2 }).untilLeader();
     const { leader } = run;
     run.do({ do: 'request', to: leader, command: 'SET x = 1' });
@@ -89,7 +89,7 @@ describe('kill and restart', () => {
     expect(run.server(leader).machine).toEqual({ x: '1' });
   });
 
-  it('take the newest entries away that had not reached the disk, and no more', () => {
+  it('lose exactly the given number of unsynced entries', () => {
     const run = new Run({ seed: 2 }).untilLeader();
     for (const value of [1, 2, 3]) {
       run.do({ do: 'request', to: LEADER, command: `SET x = ${value}` });
@@ -107,7 +107,7 @@ describe('kill and restart', () => {
     expect(run.do({ do: 'kill', node: leader, loses: 9 })[0]).toMatchObject({ loses: ['log'] });
   });
 
-  it('tell what a mistake in the code loses, and nothing else', () => {
+  it('report which fields a buggy node loses', () => {
     const run = new Run({ seed: 2 }).untilLeader();
     run.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
     run.pass(300);
@@ -118,7 +118,7 @@ describe('kill and restart', () => {
     expect(run.do({ do: 'kill', node: other })[0]).toMatchObject({ loses: ['votedFor'] });
   });
 
-  it('take everything away with the memory-only preset', () => {
+  it('lose everything with the memory-only preset', () => {
     const run = new Run({ seed: 2, preset: 'memory-only' }).untilLeader();
     run.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
     run.pass(300);
@@ -130,7 +130,7 @@ describe('kill and restart', () => {
     expect(run.node(follower)).toMatchObject({ currentTerm: 0, votedFor: null });
   });
 
-  it('let a wiped node have its log back from its leader (memory-only, §5.3)', () => {
+  it('let a memory-only node get its log back from the leader (§5.3)', () => {
     const run = new Run({ seed: 2, preset: 'memory-only' }).untilLeader();
     for (const value of [1, 2, 3]) {
       run.do({ do: 'request', to: LEADER, command: `SET x = ${value}` });
@@ -146,7 +146,7 @@ describe('kill and restart', () => {
 });
 
 describe('time-out', () => {
-  it('runs a node’s election timer out now (§5.2)', () => {
+  it('makes a node’s election timer expire at once (§5.2)', () => {
     const run = new Run({ seed: 1 }).pass(20);
     const facts = run.do({ do: 'time-out', node: 'S2' });
     expect(facts).toMatchObject([
@@ -157,7 +157,7 @@ describe('time-out', () => {
     expect(run.leader).toBe('S2');
   });
 
-  it('is only possible while there is a timer: on followers and candidates', () => {
+  it('starts another election on a candidate', () => {
     const run = new Run({ seed: 1 }).pass(20);
     run.do({ do: 'time-out', node: 'S2' });
     run.do({ do: 'time-out', node: 'S2' });
@@ -175,7 +175,7 @@ describe('configure', () => {
     expect(run.world.settings).toEqual(settings);
   });
 
-  it('holds from the next message and the next timer on, not for those under way', () => {
+  it('applies to new messages and timers, not to those in progress', () => {
     const run = new Run({ seed: 1 }).untilLeader();
     const before = run.world.exchanges.map(({ id, arrivesAt }) => [id, arrivesAt]);
     const { heartbeatTimer } = run.node(run.leader).leadership!;
@@ -198,7 +198,7 @@ function lostOn(run: Run): readonly string[] {
 }
 
 describe('cut and heal', () => {
-  it('take what is on the link and what is sent over it, in this direction only', () => {
+  it('lose the messages in flight and later ones, in that direction only', () => {
     const run = new Run({ seed: 1 }).untilLeader();
     const { leader } = run;
     const [one = '', other = ''] = run.others;
@@ -215,7 +215,7 @@ describe('cut and heal', () => {
   it.each([
     ['from the replier', 'cut'],
     ['to the replier', null],
-  ])('take a reply that is under way only where the link %s is cut', (_, lost) => {
+  ])('lose a reply in flight only if its own direction is cut: link %s', (_, lost) => {
     const run = new Run({ seed: 1 }).until(({ world }) =>
       world.exchanges.some(({ phase }) => phase === 'reply'),
     );
@@ -224,7 +224,7 @@ describe('cut and heal', () => {
     expect(run.world.exchanges.find((exchange) => exchange.id === id)?.lost).toBe(lost);
   });
 
-  it('take the replies where the way back is cut', () => {
+  it('lose only replies when the link back to the leader is cut', () => {
     const run = new Run({ seed: 1 }).untilLeader();
     const { leader } = run;
     const [one = ''] = run.others;
@@ -234,7 +234,7 @@ describe('cut and heal', () => {
     expect(run.node(one).leaderId).toBe(leader);
   });
 
-  it('count once, however often they are said', () => {
+  it('record a link once, even if it is cut twice', () => {
     const run = new Run({ seed: 1 });
     const [cut] = run.do({ do: 'cut', from: 'S1', to: 'S2' });
     run.do({ do: 'cut', from: 'S1', to: 'S2' });
@@ -263,7 +263,7 @@ function asking(): Run {
 }
 
 describe('drop, delay and duplicate', () => {
-  it('drop: the message is missed when it should have come', () => {
+  it('drop reports the loss at the time when the message would have arrived', () => {
     const run = asking();
     const { id, from, to, path, arrivesAt } = run.world.exchanges[0]!;
     const message = { exchange: id, from, to, path, leg: 'request' };
@@ -274,7 +274,7 @@ describe('drop, delay and duplicate', () => {
     expect(run.told('message-lost')).toMatchObject([{ ...message, at: arrivesAt }]);
   });
 
-  it('delay: it comes so much later', () => {
+  it('delay postpones the arrival by the given time', () => {
     const run = asking();
     const { id, to, arrivesAt } = run.world.exchanges[0]!;
     expect(run.do({ do: 'delay', exchange: id, by: 500 })).toMatchObject([
@@ -288,14 +288,14 @@ describe('drop, delay and duplicate', () => {
     expect(run.world.event).toMatchObject({ exchange: { id, to } });
   });
 
-  it('delay: never makes a message early', () => {
+  it('delay ignores a negative time', () => {
     const run = asking();
     const { id, arrivesAt } = run.world.exchanges[0]!;
     run.do({ do: 'delay', exchange: id, by: -500 });
     expect(run.world.exchanges.find((exchange) => exchange.id === id)?.arrivesAt).toBe(arrivesAt);
   });
 
-  it('duplicate: it comes twice, the copy later, and the vote counts once (§5.2)', () => {
+  it('duplicate delivers a request twice, and the vote still counts once (§5.2)', () => {
     const run = asking();
     const { id, to, request } = run.world.exchanges[0]!;
     expect(run.do({ do: 'duplicate', exchange: id })).toMatchObject([
@@ -310,7 +310,7 @@ describe('drop, delay and duplicate', () => {
     expect(run.told('became-leader')).toMatchObject([{ votes: 2 }]);
   });
 
-  it('take hold of a reply as of a request', () => {
+  it('delay also works on a reply', () => {
     const run = asking().until(({ world }) =>
       world.exchanges.some(({ phase }) => phase === 'reply'),
     );
@@ -320,7 +320,7 @@ describe('drop, delay and duplicate', () => {
     expect(later?.reply?.arrivesAt).toBe((reply?.arrivesAt ?? 0) + 40);
   });
 
-  it('find no message where the request is being worked on', () => {
+  it('drop is refused while the request is being served', () => {
     const run = new Run({ seed: 1 }).untilLeader();
     run.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
     const served = run.world.exchanges.find(({ from }) => from === CLIENT)!;

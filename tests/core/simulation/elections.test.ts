@@ -2,11 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { roleOf } from '../../../src/core/raft/node.js';
 import { Run } from '../../support/run.js';
 
-/** The time of the first election in a thousand clusters, and the events of the next ten seconds. */
 const seeds = Array.from({ length: 1000 }, (_, seed) => seed);
 
 describe('the first leader (§5.2, §9.3)', () => {
-  it('comes after about 205 ms, and seldom after more than 390 ms', () => {
+  it('is elected after about 205 ms, and in 99 % of runs within 450 ms', () => {
     const times = seeds
       .map((seed) => new Run({ seed, settings: { latency: [5, 20] } }).untilLeader().world.time)
       .toSorted((a, b) => a - b);
@@ -17,14 +16,14 @@ describe('the first leader (§5.2, §9.3)', () => {
     expect(times[990]).toBeLessThan(450);
   });
 
-  it.each([1, 2, 3, 4, 5, 7, 9])('comes in a cluster of %i', (nodes) => {
+  it.each([1, 2, 3, 4, 5, 7, 9])('is elected and followed in a cluster of %i', (nodes) => {
     const run = new Run({ seed: 6, nodes }).untilLeader(5000).pass(500);
     const followers = run.others.map((id) => run.node(id));
     expect(followers.every(({ leaderId }) => leaderId === run.leader)).toBe(true);
     expect(followers.every((node) => roleOf(node) === 'follower')).toBe(true);
   });
 
-  it('is not challenged in ten quiet seconds: its heartbeats keep the others from standing', () => {
+  it('prevents further elections for ten seconds without faults', () => {
     for (const seed of seeds.slice(0, 20)) {
       const run = new Run({ seed, nodes: 3 + 2 * (seed % 2) }).untilLeader().pass(200);
       const before = run.told('election-started').length;
@@ -52,7 +51,7 @@ describe('a healthy leader with 1 % of the messages lost', () => {
 });
 
 describe('an election', () => {
-  it('follows the death of a leader, within a few timeouts, in a higher term', () => {
+  it('replaces a crashed leader within a second, in a higher term', () => {
     const run = new Run({ seed: 3 }).untilLeader().pass(500);
     const { leader } = run;
     const { currentTerm } = run.node(leader);
@@ -64,7 +63,7 @@ describe('an election', () => {
     expect(run.world.time - time).toBeLessThan(1000);
   });
 
-  it('fails without a majority, again and again, in ever higher terms', () => {
+  it('is repeated in ever higher terms without a majority', () => {
     const run = new Run({ seed: 3 });
     run.do({ do: 'kill', node: 'S1' });
     run.do({ do: 'kill', node: 'S2' });
@@ -76,7 +75,7 @@ describe('an election', () => {
     expect(run.told('votes-requested-again').length).toBeGreaterThan(3);
   });
 
-  it('may be split: everyone votes for itself, nobody wins, and the next one decides (§5.2)', () => {
+  it('ends in a split vote when all nodes time out together, and a later one succeeds (§5.2)', () => {
     const run = new Run({ seed: 5 }).pass(100);
     for (const node of ['S1', 'S2', 'S3']) run.do({ do: 'time-out', node });
     run.untilLeader();
@@ -90,7 +89,7 @@ describe('an election', () => {
     );
   });
 
-  it('is won although requests get lost, because they are asked again within it (§5.1)', () => {
+  it('succeeds in the same term when lost requests are retried (§5.1)', () => {
     const run = new Run({ seed: 5, settings: { electionTimeout: [900, 1000] } }).pass(100);
     run.do({ do: 'time-out', node: 'S1' });
     for (const { id } of run.world.exchanges) run.do({ do: 'drop', exchange: id });
@@ -116,7 +115,7 @@ describe('an election', () => {
     ).toBe(true);
   });
 
-  it('never ends in a partial mesh, and nothing unsafe comes of it', () => {
+  it('keeps changing the leader in a partial mesh, in rising terms', () => {
     const run = new Run({ seed: 2, nodes: 5 });
     for (const [a, b] of [
       ['S4', 'S1'],
@@ -133,7 +132,7 @@ describe('an election', () => {
     expect(terms).toEqual(terms.toSorted((a, b) => a - b));
   });
 
-  it('does not come while a deaf leader goes on sending, though nothing is committed', () => {
+  it('does not start while a leader can send but not receive, although nothing commits', () => {
     const run = new Run({ seed: 2 }).untilLeader().pass(200);
     const { leader } = run;
     for (const from of run.others) run.do({ do: 'cut', from, to: leader });
@@ -149,7 +148,7 @@ describe('an election', () => {
 });
 
 describe('two votes in one term (memory-only)', () => {
-  it('happen to a node that forgets the first one, and break Election Safety (§5.2)', () => {
+  it('are cast by a node that restarts, and violate Election Safety (§5.2)', () => {
     const run = new Run({ seed: 1, preset: 'memory-only' }).pass(50);
     run.do({ do: 'time-out', node: 'S1' });
     run.do({ do: 'time-out', node: 'S2' });

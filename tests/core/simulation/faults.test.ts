@@ -51,7 +51,7 @@ describe('a command that cannot be carried out', () => {
     ['wrong-setting', run, { do: 'weather', strength: 1.1 }, null],
     ['wrong-setting', run, { do: 'link', from: 'S1', to: 'S2', latency: [9, 8], loss: null }, null],
     ['wrong-setting', run, { do: 'link', from: 'S1', to: 'S2', latency: null, loss: 2 }, null],
-  ])('says %s, and nothing else changes', (reason, { world }, command, node) => {
+  ])('is refused with %s, and changes nothing', (reason, { world }, command, node) => {
     const after = apply(world, { at: world.time, command });
     expect(after.event.facts).toEqual([{ kind: 'command-refused', reason, node }]);
     expect({ ...after, events: 0, event: null }).toEqual({ ...world, events: 0, event: null });
@@ -59,7 +59,7 @@ describe('a command that cannot be carried out', () => {
 });
 
 describe('wipe', () => {
-  it('takes the process and its disk: it comes back as one that has never run', () => {
+  it('stops the process and deletes its term, vote and log', () => {
     const run = led();
     const [node = ''] = run.others;
     ask(run, LEADER);
@@ -75,7 +75,7 @@ describe('wipe', () => {
     expect(run.do({ do: 'restart', node })).toMatchObject([{ kind: 'restarted', entries: 0 }]);
   });
 
-  it('is found out by the leader, who knew that the node held an entry: it goes back until the logs match (§5.3)', () => {
+  it('makes the leader resend entries that the node had confirmed (§5.3)', () => {
     const run = led();
     const [node = ''] = run.others;
     ask(run, LEADER);
@@ -88,7 +88,7 @@ describe('wipe', () => {
     expect(run.node(node).log.length).toBe(1);
   });
 
-  it('takes the disk of a process that is down already', () => {
+  it('deletes the disk of a process that has already crashed', () => {
     const run = led();
     const [node = ''] = run.others;
     ask(run, LEADER);
@@ -98,7 +98,7 @@ describe('wipe', () => {
     expect(run.node(node).log.length).toBe(0);
   });
 
-  it('breaks the connections of the process, as a kill does', () => {
+  it('resets the connections of the process', () => {
     const run = led();
     const { leader } = run;
     ask(run, leader);
@@ -120,8 +120,8 @@ function takenBy(run: Run, node: string, since: number): readonly string[] {
   return taken;
 }
 
-describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
-  it('keeps its role and everything else, and does nothing', () => {
+describe('a frozen process (as by SIGSTOP)', () => {
+  it('keeps its state and sends nothing', () => {
     const run = led();
     const { leader } = run;
     const before = run.node(leader);
@@ -135,7 +135,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(run.told('heartbeat-sent').filter(({ node }) => node === leader)).toHaveLength(sent);
   });
 
-  it('is missed: the others elect another leader, and it follows once it goes on (§5.2)', () => {
+  it('is replaced as leader, and follows the new one after it resumes (§5.2)', () => {
     const run = led();
     const { leader: old } = run;
     run.do({ do: 'freeze', node: old });
@@ -146,7 +146,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(run.node(old)).toMatchObject({ leadership: null, leaderId: run.leader });
   });
 
-  it('has the messages wait that come for it: nobody is refused, as long as a caller waits', () => {
+  it('queues incoming messages instead of refusing them, until their callers time out', () => {
     const run = led();
     const { leader } = run;
     const [node = ''] = run.others;
@@ -161,7 +161,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(run.told('call-failed')[0]).toMatchObject({ failure: 'timed-out', to: node });
   });
 
-  it('takes in what has waited in the order in which it came, before its timers run out', () => {
+  it('handles its queued messages in order of arrival when it resumes', () => {
     for (let seed = 1; seed <= 10; seed++) {
       const run = new Run({ seed, nodes: 5, settings: { latency: [1, 120] } }).untilLeader(5000);
       const { leader } = run;
@@ -178,7 +178,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     }
   });
 
-  it('has its election timer run out late: not while it stands still, but as soon as it goes on', () => {
+  it('starts an overdue election only when it resumes', () => {
     const run = new Run({ seed: 1 });
     const { deadline } = run.node('S1').electionTimer!;
     for (const node of ['S2', 'S3']) run.do({ do: 'kill', node });
@@ -190,7 +190,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(run.told('election-started')).toMatchObject([{ node: 'S1', at: deadline + 500 }]);
   });
 
-  it('has its heartbeat run out late too, where it still leads', () => {
+  it('sends an overdue heartbeat when it resumes as leader', () => {
     const run = led();
     const { leader } = run;
     for (const node of run.others) run.do({ do: 'kill', node });
@@ -203,7 +203,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(run.world.time - time).toBeLessThanOrEqual(700);
   });
 
-  it('takes a client’s request, and answers once it goes on', () => {
+  it('queues a client’s request, and replies after it resumes', () => {
     const run = led();
     const { leader } = run;
     run.do({ do: 'freeze', node: leader });
@@ -216,7 +216,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(run.answers).toMatchObject([{ index: 1, result: '1' }]);
   });
 
-  it('carries out the request of a client who has given up: it stands at its door all the same', () => {
+  it('still stores a queued request whose client has timed out', () => {
     const run = led();
     const { leader } = run;
     for (const node of run.others) run.do({ do: 'kill', node });
@@ -230,7 +230,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(run.answers).toHaveLength(1);
   });
 
-  it('keeps the reply that waits at its door, whatever becomes of the one who gave it', () => {
+  it('still receives a queued reply whose sender has crashed', () => {
     const run = led();
     const { leader } = run;
     const [node = ''] = run.others;
@@ -248,7 +248,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(heard()).toBe(before + 1);
   });
 
-  it('can be killed, and whoever waited at its door sees the connection break', () => {
+  it('resets the connections of queued requests when it is killed', () => {
     const run = led();
     const { leader } = run;
     const [node = ''] = run.others;
@@ -264,7 +264,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
     expect(run.world.exchanges.some(({ held }) => held)).toBe(false);
   });
 
-  it('cannot be reached by "deliver": what has come to it waits', () => {
+  it('queues a message that the command "deliver" brings', () => {
     const run = led().until(({ world }) => world.exchanges.length > 0);
     const { id, to } = run.world.exchanges[0]!;
     run.do({ do: 'freeze', node: to });
@@ -277,7 +277,7 @@ describe('a frozen process (a stopped one, as by SIGSTOP)', () => {
 });
 
 describe('a clock', () => {
-  it('that runs fast shortens the timers that are set from then on, not those that run', () => {
+  it('that runs fast shortens new timers, but not running ones', () => {
     const run = led();
     const { leader } = run;
     const { heartbeatTimer } = run.node(leader).leadership!;
@@ -292,7 +292,7 @@ describe('a clock', () => {
     expect(run.node(leader).leadership?.heartbeatTimer.duration).toBe(25);
   });
 
-  it('that runs slowly makes a leader’s heartbeats come too late: it is deposed (§5.6)', () => {
+  it('that runs slowly delays a leader’s heartbeats until it is replaced (§5.6)', () => {
     const run = led();
     const { leader } = run;
     run.do({ do: 'clock', node: leader, rate: 0.1 });
@@ -300,7 +300,7 @@ describe('a clock', () => {
     expect(run.told('became-leader').length).toBeGreaterThan(1);
   });
 
-  it('that runs fast makes a follower stand for election under a healthy leader', () => {
+  it('that runs fast makes a follower start an election despite a healthy leader', () => {
     const run = led();
     const [node = ''] = run.others;
     run.do({ do: 'clock', node, rate: 4 });
@@ -310,7 +310,7 @@ describe('a clock', () => {
     expect(run.told('election-started').at(-1)?.waited).toBeLessThanOrEqual(75);
   });
 
-  it('is like the others’ again at 1', () => {
+  it('has no override after its rate is set back to 1', () => {
     const run = led();
     run.do({ do: 'clock', node: 'S1', rate: 2 });
     expect(run.world.oddities.clocks).toEqual({ S1: 2 });
@@ -333,7 +333,7 @@ describe('beat', () => {
     expect(run.node(leader).leadership?.heartbeatTimer.deadline).toBe((facts[0]?.at ?? 0) + 100);
   });
 
-  it('makes a candidate ask those again who have not answered (§5.1)', () => {
+  it('makes a candidate retry the voters that have not replied (§5.1)', () => {
     const run = new Run({ seed: 1 });
     run.do({ do: 'time-out', node: 'S2' });
     expect(run.do({ do: 'beat', node: 'S2' })).toMatchObject([
@@ -344,7 +344,7 @@ describe('beat', () => {
 });
 
 describe('meet', () => {
-  it('makes the next vote a split one: all stand for election at once (§5.2)', () => {
+  it('makes all nodes start an election at once, which splits the vote (§5.2)', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const run = new Run({ seed }).pass(20);
       const first = Math.min(...run.world.servers.map(({ node }) => node.electionTimer!.deadline));
@@ -363,7 +363,7 @@ describe('meet', () => {
     }
   });
 
-  it('says when, and how long each has waited by then', () => {
+  it('reports the common deadline, which equals each node’s waiting time', () => {
     const run = new Run({ seed: 1 }).pass(20);
     run.do({ do: 'meet' });
     const [met] = run.world.event.facts;
@@ -372,7 +372,7 @@ describe('meet', () => {
     for (const { waited } of run.told('election-started').slice(0, 3)) expect(waited).toBe(at);
   });
 
-  it('is undone by a leader who is heard before', () => {
+  it('causes no election if a heartbeat arrives first', () => {
     const run = led();
     expect(run.do({ do: 'meet' })).toMatchObject([{ kind: 'timers-met', nodes: run.others }]);
     run.pass(1000);
@@ -381,7 +381,7 @@ describe('meet', () => {
 });
 
 describe('spread', () => {
-  it('makes the election timers run out as far apart as the settings let them', () => {
+  it('spaces the election timers evenly over the range of timeouts', () => {
     const run = new Run({ seed: 1, nodes: 4 }).pass(20);
     expect(run.do({ do: 'spread' })).toMatchObject([
       { kind: 'timers-spread', by: 'you', nodes: ['S1', 'S2', 'S3', 'S4'] },
@@ -391,7 +391,7 @@ describe('spread', () => {
     ]);
   });
 
-  it('lets the first win before the second stands: no split vote follows a meeting', () => {
+  it('prevents the split vote that "meet" would cause', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const run = new Run({ seed }).pass(20);
       run.do({ do: 'meet' });
@@ -401,7 +401,7 @@ describe('spread', () => {
     }
   });
 
-  it('does not touch the timer of a leader, or of a process that stands still or is down', () => {
+  it('leaves the timers of leaders and of frozen or crashed nodes alone', () => {
     const run = led(5);
     const [down = '', frozen = '', ...rest] = run.others;
     run.do({ do: 'kill', node: down });
@@ -427,7 +427,7 @@ describe('deliver', () => {
     expect(run.world.exchanges.find((one) => one.id === id)).toMatchObject({ phase: 'reply' });
   });
 
-  it('delivers a reply as well: an election by hand, in which no time passes', () => {
+  it('also delivers replies, so an election can finish without time passing', () => {
     const run = new Run({ seed: 1 });
     run.do({ do: 'time-out', node: 'S3' });
     const { id } = run.world.exchanges[0]!;
@@ -441,7 +441,7 @@ describe('deliver', () => {
     expect(run.leader).toBe('S3');
   });
 
-  it('brings a message that would have been lost', () => {
+  it('delivers a message that was marked as lost', () => {
     const run = new Run({ seed: 1 }).until(({ world }) => world.exchanges.length === 2);
     const { id, to } = run.world.exchanges[0]!;
     run.do({ do: 'drop', exchange: id });
@@ -452,7 +452,7 @@ describe('deliver', () => {
 });
 
 describe('a stream of requests', () => {
-  it('sends one every so many ms, each with the next value, until it ends', () => {
+  it('sends one request per interval with rising values, until it is stopped', () => {
     const run = led();
     const { time } = run.world;
     expect(run.do({ do: 'stream', to: LEADER, every: 50 })).toMatchObject([
@@ -475,7 +475,7 @@ describe('a stream of requests', () => {
     expect(run.answers).toHaveLength(4);
   });
 
-  it('goes to the node that is named, a stale leader too: there nothing is committed (§8)', () => {
+  it('keeps going to a named leader in a minority, where nothing commits (§8)', () => {
     const run = led();
     const { leader } = run;
     run.do({ do: 'partition', groups: [[leader]] });
@@ -485,7 +485,7 @@ describe('a stream of requests', () => {
     expect(run.told('committed')).toEqual([]);
   });
 
-  it('goes on through an election, though nobody can take it meanwhile', () => {
+  it('is refused during an election, and continues after it', () => {
     const run = led();
     run.do({ do: 'stream', to: LEADER, every: 50 });
     run.do({ do: 'kill', node: run.leader });
@@ -494,7 +494,7 @@ describe('a stream of requests', () => {
     expect(run.told('committed').length).toBeGreaterThan(3);
   });
 
-  it('is no command of the person’s: what the script still brings comes all the same', () => {
+  it('does not cancel the rest of the script', () => {
     const run = new Run({
       seed: 1,
       agenda: [

@@ -19,7 +19,7 @@ const seeds = Array.from({ length: 30 }, (_, seed) => seed);
 const settled = () => new Run({ seed: 1 }).untilLeader().pass(150);
 
 describe('a message', () => {
-  it('takes as long as the settings allow, both ways, and all lengths in between', () => {
+  it('has latencies that cover exactly the configured range', () => {
     const latency = [5, 20] as const;
     const seen = new Set<number>();
     for (const { exchanges } of worlds(new Run({ seed: 4, settings: { latency } }), 10_000)) {
@@ -33,7 +33,7 @@ describe('a message', () => {
     );
   });
 
-  it('is as fast as its seed says', () => {
+  it('has a latency that depends on the seed', () => {
     const times = seeds.map((seed) => {
       const run = new Run({ seed });
       run.do({ do: 'time-out', node: 'S1' });
@@ -42,14 +42,14 @@ describe('a message', () => {
     expect(new Set(times).size).toBeGreaterThan(5);
   });
 
-  it('leaves the bus with its reply', () => {
+  it('is removed from the open exchanges when its reply arrives', () => {
     const run = new Run({ seed: 4 });
     for (const { exchanges, time } of worlds(run, 5000)) {
       for (const { sentAt } of exchanges) expect(time - sentAt).toBeLessThanOrEqual(50);
     }
   });
 
-  it('waits its turn: the bus is in the order in which something happens', () => {
+  it('is never left in the open exchanges after it is due', () => {
     for (const { exchanges, time } of worlds(new Run({ seed: 4, settings: { loss: 0.2 } }), 5000)) {
       for (const { phase, arrivesAt, reply, sentAt } of exchanges) {
         const arrival = phase === 'reply' ? (reply?.arrivesAt ?? 0) : arrivesAt;
@@ -59,7 +59,7 @@ describe('a message', () => {
     }
   });
 
-  it.each([0, 0.1, 0.5])('gets lost with the share that is set: %d', (loss) => {
+  it.each([0, 0.1, 0.5])('is lost at the configured rate of %d', (loss) => {
     const run = new Run({ seed: 11, settings: { loss } });
     let sent = 0;
     for (const { event } of worlds(run, 60_000)) {
@@ -71,7 +71,7 @@ describe('a message', () => {
     expect(run.told('message-lost').every((fact) => fact.loss === 'chance')).toBe(true);
   });
 
-  it('is lost for a reason that is told: a cut link, somebody’s hand', () => {
+  it('is reported as cut or dropped, according to the cause of its loss', () => {
     const cut = settled();
     const [one = ''] = cut.others;
     cut.do({ do: 'cut', from: cut.leader, to: one });
@@ -86,7 +86,7 @@ describe('a message', () => {
 });
 
 describe('a caller', () => {
-  it('is refused where no process listens, after a way there and a way back', () => {
+  it('gets connection-refused from a crashed node after a round trip', () => {
     const run = settled();
     const { leader } = run;
     const [dead = ''] = run.others;
@@ -100,7 +100,7 @@ describe('a caller', () => {
     expect(failed?.at).toBeGreaterThan(refused?.at ?? Infinity);
   });
 
-  it('goes on calling one who is down (§5.5)', () => {
+  it('keeps retrying a crashed node (§5.5)', () => {
     const run = settled();
     const [dead = ''] = run.others;
     run.do({ do: 'kill', node: dead });
@@ -109,7 +109,7 @@ describe('a caller', () => {
   });
 
   it.each(['request', 'reply'] as const)(
-    `times out where the %s is lost, after ${CALL_TIMEOUT} ms`,
+    `times out when the %s is lost, after ${CALL_TIMEOUT} ms`,
     (leg) => {
       const run = settled().until(({ world }) =>
         world.exchanges.some(({ phase }) => phase === leg),
@@ -124,7 +124,7 @@ describe('a caller', () => {
     },
   );
 
-  it('does not hear a reply that comes after its patience has ended; a late request still arrives', () => {
+  it('gets no reply after its timeout, although its delayed request still arrives', () => {
     const run = settled().until(({ world }) => world.exchanges.length === 2);
     const { id, to } = run.world.exchanges[0]!;
     run.do({ do: 'delay', exchange: id, by: 1500 });
@@ -138,7 +138,7 @@ describe('a caller', () => {
     expect(run.world.exchanges.find((exchange) => exchange.id === id)).toBeUndefined();
   });
 
-  it('that dies hears nothing any more, but what it sent arrives', () => {
+  it('that crashes gets no replies, although its requests arrive', () => {
     const run = new Run({ seed: 1 }).until(({ world }) => world.exchanges.length > 0);
     const [{ from, to }] = run.world.exchanges as [World['exchanges'][number]];
     run.do({ do: 'kill', node: from });
@@ -148,7 +148,7 @@ describe('a caller', () => {
     expect(run.told('vote-counted').filter(({ node }) => node === from)).toEqual([]);
   });
 
-  it('that dies and comes back at once does not hear the replies to its earlier life', () => {
+  it('that crashes and restarts gets no replies to its earlier requests', () => {
     const run = new Run({ seed: 1 }).until(({ world }) => world.exchanges.length > 0);
     const [{ from }] = run.world.exchanges as [World['exchanges'][number]];
     run.do({ do: 'kill', node: from });
@@ -172,7 +172,7 @@ describe('an error in a node', () => {
   const message = 'no position 98 in a sequence of 0';
   const hasPanicked = (at: World) => serverOf(at, leader)?.panic === message;
 
-  it('brings down its process, and the event tells why', () => {
+  it('crashes its process and is reported as a panic', () => {
     let at: World = { ...world, servers };
     for (let events = 0; events < 100 && !hasPanicked(at); events++) at = advance(at);
     expect(at.event.facts).toEqual([{ kind: 'panicked', node: leader, message }]);
@@ -182,7 +182,7 @@ describe('an error in a node', () => {
     });
   });
 
-  it('is survived by the others, who elect another leader', () => {
+  it('leads the other nodes to elect a new leader', () => {
     const later = advanceTo({ ...world, servers }, world.time + 2000);
     expect(hasPanicked(later)).toBe(true);
     expect(leaderOf(later)?.id).toMatch(/^S[123]$/);

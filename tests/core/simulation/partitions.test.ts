@@ -27,7 +27,7 @@ describe('a link', () => {
     expect(run.world.cuts).toEqual([]);
   });
 
-  it('has a latency of its own in one direction; the way back is like the others', () => {
+  it('can have its own latency in one direction only', () => {
     const run = led();
     const { leader } = run;
     const [one = '', other = ''] = run.others;
@@ -52,7 +52,7 @@ describe('a link', () => {
     }
   });
 
-  it('has a loss of its own, more or less than the network’s', () => {
+  it('can have its own loss rate, which overrides the network’s', () => {
     const run = led();
     const { leader } = run;
     const [one = '', other = ''] = run.others;
@@ -71,7 +71,7 @@ describe('a link', () => {
     expect(lost).not.toContain(linkName(other, leader));
   });
 
-  it('is like the others again where nothing of its own is left', () => {
+  it('has no override after its latency and loss are reset', () => {
     const run = led();
     run.do({ do: 'link', from: 'S1', to: 'S2', latency: [1, 2], loss: null });
     expect(run.world.oddities.links).toEqual({ 'S1>S2': { latency: [1, 2], loss: null } });
@@ -81,7 +81,7 @@ describe('a link', () => {
 });
 
 describe('a partition', () => {
-  it('lets no message pass from one group to another, and every one within', () => {
+  it('loses messages between groups only, and the majority elects a new leader', () => {
     const run = led(5);
     const { leader } = run;
     const [one = '', ...rest] = run.others;
@@ -99,7 +99,7 @@ describe('a partition', () => {
     expect(rest).toContain(run.leader);
   });
 
-  it('loses what is on its way across', () => {
+  it('loses the messages in flight between groups', () => {
     const run = new Run({ seed: 1 }).untilLeader();
     const [one = ''] = run.others;
     expect(run.world.exchanges.some(({ to, lost }) => to === one && !lost)).toBe(true);
@@ -107,7 +107,7 @@ describe('a partition', () => {
     expect(run.world.exchanges.some(({ to, lost }) => to === one && !lost)).toBe(false);
   });
 
-  it('takes the place of the cuts before: within a group every link carries again', () => {
+  it('replaces earlier cuts within a group', () => {
     const run = led(4);
     run.do({ do: 'cut', from: 'S1', to: 'S2' });
     run.do({ do: 'partition', groups: [['S1', 'S2']] });
@@ -115,7 +115,7 @@ describe('a partition', () => {
     expect(run.world.cuts).toHaveLength(8);
   });
 
-  it('can be of more than two groups: then nobody has a majority', () => {
+  it('elects no leader when none of three groups has a majority', () => {
     const run = led(5);
     run.do({
       do: 'partition',
@@ -131,7 +131,7 @@ describe('a partition', () => {
     expect(groupsOf(run.world)).toEqual([['S1', 'S2'], ['S3', 'S4'], ['S5']]);
   });
 
-  it('is healed as one', () => {
+  it('is removed by heal-all', () => {
     const run = led();
     run.do({ do: 'partition', groups: [['S1']] });
     expect(run.do({ do: 'heal-all' })).toMatchObject([{ kind: 'network-healed', by: 'you' }]);
@@ -140,13 +140,13 @@ describe('a partition', () => {
 });
 
 describe('the groups of a cluster', () => {
-  it('are those into which it was split', () => {
+  it('match the groups of a partition', () => {
     const run = led(5);
     run.do({ do: 'partition', groups: [['S4', 'S1'], ['S5']] });
     expect(groupsOf(run.world)).toEqual([['S1', 'S4'], ['S2', 'S3'], ['S5']]);
   });
 
-  it('come about by single cuts as well, once the last way is gone', () => {
+  it('split once single cuts have removed the last path', () => {
     const run = led();
     run.do({ do: 'cut', from: 'S1', to: 'S2', both: true });
     expect(groupsOf(run.world)).toEqual([['S1', 'S2', 'S3']]);
@@ -156,7 +156,7 @@ describe('the groups of a cluster', () => {
     expect(groupsOf(run.world)).toEqual([['S1'], ['S2', 'S3']]);
   });
 
-  it('are chosen by moving a node on: to the next, to one of its own, to the first again', () => {
+  it('change as a node is moved to the next group, to its own, and back to the first', () => {
     const all = [['S1', 'S2', 'S3']];
     const alone = regrouped(all, 'S2');
     expect(alone).toEqual([['S1', 'S3'], ['S2']]);
@@ -169,7 +169,7 @@ describe('the groups of a cluster', () => {
     expect(regrouped(three, 'S3')).toEqual([['S2', 'S3'], ['S1']]);
   });
 
-  it('are one where every node is in reach by others: a partial mesh is no partition', () => {
+  it('are a single group in a partial mesh', () => {
     const run = led(5);
     for (const [from, to] of [
       ['S4', 'S1'],

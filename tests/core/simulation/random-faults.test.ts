@@ -14,7 +14,7 @@ function assertForAll(numRuns: number, holds: (script: Script) => void): void {
 }
 
 describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
-  it('break no promise of the paper, and no node', () => {
+  it('never violate safety or make a node panic', () => {
     const happened = new Set<string>();
     assertForAll(160, (script) => {
       const run = play(script);
@@ -38,7 +38,7 @@ describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
     }
   });
 
-  it('are got over: soon a request is answered, and all logs are one', () => {
+  it('leave a cluster that soon serves a request and has equal logs', () => {
     assertForAll(15, (script) => {
       expect(getsOver(play(script))).toBe(true);
     });

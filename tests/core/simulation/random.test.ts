@@ -3,12 +3,12 @@ import { draw, Purpose, within } from '../../../src/core/simulation/random.js';
 
 const many = Array.from({ length: 20_000 }, (_, time) => draw(7, Purpose.loss, 0, 1, time));
 
-describe('a draw', () => {
+describe('a seeded random value', () => {
   it('is the same for the same arguments', () => {
     expect(draw(1, Purpose.latency, 2, 3, 400)).toBe(draw(1, Purpose.latency, 2, 3, 400));
   });
 
-  it('is another one for any other argument', () => {
+  it('changes with each argument', () => {
     const draws = [
       draw(1, Purpose.latency, 2, 3, 400),
       draw(2, Purpose.latency, 2, 3, 400),
@@ -20,7 +20,7 @@ describe('a draw', () => {
     expect(new Set(draws).size).toBe(draws.length);
   });
 
-  it('lies from 0 to below 1, each tenth as often as the others', () => {
+  it('is uniformly distributed from 0 to below 1', () => {
     const tenths = Array.from({ length: 10 }, () => 0);
     for (const drawn of many) {
       expect(drawn >= 0 && drawn < 1).toBe(true);
@@ -31,20 +31,20 @@ describe('a draw', () => {
   });
 });
 
-describe('a whole number within a range', () => {
+describe('scaling to an integer range', () => {
   it.each([
     [0, 5],
     [0.5, 6],
     [0.999_999, 7],
-  ])('of 5 to 7 is for a draw of %d: %i', (drawn, number) => {
+  ])('maps %d to %i in the range 5 to 7', (drawn, number) => {
     expect(within([5, 7], drawn)).toBe(number);
   });
 
-  it('is the only one where there is only one', () => {
+  it('returns the only integer of a range of one', () => {
     expect(within([9, 9], 0.7)).toBe(9);
   });
 
-  it('comes up with every number of the range, both ends included', () => {
+  it('reaches every integer of the range, including both ends', () => {
     expect(
       [...new Set(many.map((drawn) => within([5, 20], drawn)))].toSorted((a, b) => a - b),
     ).toEqual(Array.from({ length: 16 }, (_, i) => i + 5));

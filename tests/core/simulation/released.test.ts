@@ -13,7 +13,7 @@ import { createWorld, type Origin } from '../../../src/core/simulation/world.js'
  * as long as the first does not.
  */
 
-/** Every so many ms a request, under faults that come by themselves. */
+/** Random faults, with a request at this interval in ms. */
 const storm = (strength: number, every: number): readonly Timed[] => [
   { at: 0, command: { do: 'weather', strength } },
   { at: 300, command: { do: 'stream', to: LEADER, every } },
@@ -55,7 +55,7 @@ const everyKind: readonly Command[] = [
   { do: 'stream', to: LEADER, every: null },
 ];
 
-/** One after the other is in the code of all nodes. */
+/** These bugs are switched on in all nodes, one after the other. */
 const everyMistake: readonly MistakeName[] = [
   'one-timer',
   'log-from-zero',
@@ -143,7 +143,7 @@ const sorted = (_: string, value: unknown) =>
     ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
     : value;
 
-/** All that decides when a message arrives, and what it says. */
+/** The fields that decide when a message arrives, and what it contains. */
 const sent = ({ id, from, to, path, request, sentAt, arrivesAt, reply, lost }: Exchange) => ({
   id,
   from,
@@ -181,6 +181,6 @@ it.each([
   ['seven nodes without disks in a storm', 'fd7ae8704ca04201', '69be012ae4bca348'],
   ['every kind of command', 'a7e51d1c4e0a4d36', '6ac6a5e69476a898'],
   ['every mistake', '7415c59a62f4115b', '7774194a2a1814d3'],
-])('%s: the same messages and facts as ever', (name, messages, facts) => {
+])('produces the same messages and facts as the released version: %s', (name, messages, facts) => {
   expect(hashesOf(runs[name] as Origin)).toEqual([messages, facts]);
 });

@@ -8,11 +8,11 @@ import {
 const check = (changes: Partial<Settings>) => wrongSetting({ ...defaultSettings, ...changes });
 
 describe('settings', () => {
-  it('are right by default', () => {
+  it('are valid by default', () => {
     expect(wrongSetting(defaultSettings)).toBeNull();
   });
 
-  it('ask an election to wait longer than a heartbeat takes (§5.6)', () => {
+  it('by default keep round trip < heartbeat interval < election timeout (§5.6)', () => {
     const { heartbeatInterval, electionTimeout, latency } = defaultSettings;
     expect(electionTimeout[0]).toBeGreaterThan(heartbeatInterval);
     expect(heartbeatInterval).toBeGreaterThan(2 * latency[1]);
@@ -33,7 +33,7 @@ describe('settings', () => {
     ['loss', { loss: -0.1 }],
     ['loss', { loss: 0.95 }],
     ['loss', { loss: Number.NaN }],
-  ])('cannot have such a %s: %j', (name, changes) => {
+  ])('are rejected for an invalid %s: %j', (name, changes) => {
     expect(check(changes)).toBe(name);
   });
 
@@ -45,7 +45,7 @@ describe('settings', () => {
     { latency: [1, 500] },
     { loss: 0 },
     { loss: 0.9 },
-  ])('may be at their limits: %j', (changes) => {
+  ])('are accepted at their limits: %j', (changes) => {
     expect(check(changes)).toBeNull();
   });
 });

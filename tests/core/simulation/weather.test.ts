@@ -20,22 +20,22 @@ function stormy(seed: number, strength: number, nodes = 5): Run {
   return run;
 }
 
-describe('weather', () => {
-  it('is from the seed: the same seed has the same faults at the same times, another has others', () => {
+describe('the random fault generator', () => {
+  it('depends only on the seed', () => {
     const [one, again, other] = [1, 1, 2].map((seed) => faultsIn(stormy(seed, 0.5), 3000));
     expect(one).toEqual(again);
     expect(one).not.toEqual(other);
     expect(one!.length).toBeGreaterThan(20);
   });
 
-  it('says how strong it is, and who made it', () => {
+  it('reports its strength and who set it', () => {
     const run = new Run({ seed: 1 });
     expect(run.do({ do: 'weather', strength: 0.3 })).toMatchObject([
       { kind: 'weather-set', by: 'you', strength: 0.3 },
     ]);
   });
 
-  it('brings the more faults the stronger it is', () => {
+  it('causes faults at a rate proportional to its strength', () => {
     const counts = [0.1, 0.3, 1].map((strength) => faultsIn(stormy(3, strength), 10_000).length);
     const [light = 0, rough = 0, storm = 0] = counts;
     // At full strength, there are 20 ms between faults on average.
@@ -44,7 +44,7 @@ describe('weather', () => {
     expect(Math.abs(light - 50)).toBeLessThan(25);
   });
 
-  it('brings every fault that Raft must survive: not a lost disk, nor a mistake', () => {
+  it('causes every fault that Raft must survive, but no lost disks or bugs', () => {
     const kinds = new Set(faultsIn(stormy(1, 1), 20_000).map((fault) => fault.do));
     expect([...kinds].toSorted()).toEqual([
       'cut',
@@ -59,7 +59,7 @@ describe('weather', () => {
     ]);
   });
 
-  it('leaves a majority at work, as far as processes go', () => {
+  it('keeps a majority of the processes running', () => {
     const run = stormy(4, 1);
     run.until(({ world: { servers, time } }) => {
       expect(servers.filter(({ status }) => status === 'up').length).toBeGreaterThanOrEqual(3);
@@ -67,20 +67,20 @@ describe('weather', () => {
     }, 11_000);
   });
 
-  it('never asks for what cannot be done', () => {
+  it('never issues a command that is refused', () => {
     for (const nodes of [1, 2, 3, 5]) {
       const run = stormy(5, 1, nodes).pass(5000);
       expect(run.told('command-refused')).toEqual([]);
     }
   });
 
-  it('says of what it does that it was not the person', () => {
+  it('names itself as the source of its faults', () => {
     const run = stormy(1, 1).pass(5000);
     const [killed] = run.told('killed');
     expect(killed).toMatchObject({ by: 'weather' });
   });
 
-  it('stops at 0: every node runs, every link carries, and nothing more comes', () => {
+  it('restarts all nodes, heals all links and stops at strength 0', () => {
     const run = stormy(6, 1);
     run.until(
       ({ world: { servers, cuts } }) =>
@@ -100,7 +100,7 @@ describe('weather', () => {
     expect(faultsIn(run, run.world.time + 5000)).toEqual([]);
   });
 
-  it('does not end the script, which is not the person’s', () => {
+  it('does not cancel the script', () => {
     const run = new Run({
       seed: 1,
       agenda: [

@@ -24,7 +24,7 @@ function* events(world: World, until: number): Generator<World> {
 }
 
 describe('a new world', () => {
-  it('has running followers of term 0 with empty logs, each with an election timer (§5.2)', () => {
+  it('has running followers in term 0 with empty logs and election timers (§5.2)', () => {
     const { servers, time, events: count } = createWorld({ seed: 1 });
     expect({ time, count }).toEqual({ time: 0, count: 0 });
     expect(servers.map(({ id, status }) => [id, status])).toEqual([
@@ -40,7 +40,7 @@ describe('a new world', () => {
     }
   });
 
-  it('has each node know all the others', () => {
+  it('gives each node all others as peers', () => {
     const { servers } = createWorld({ seed: 1, nodes: 5 });
     expect(servers[2]?.node.peers).toEqual(['S1', 'S2', 'S4', 'S5']);
   });
@@ -49,7 +49,7 @@ describe('a new world', () => {
     expect(() => createWorld({ seed: 1, nodes })).toThrow(RangeError);
   });
 
-  it('begins with the default settings, changed where the origin says so', () => {
+  it('merges the origin’s settings into the defaults', () => {
     const { settings } = createWorld({ seed: 1, settings: { loss: 0.5 } });
     expect(settings).toEqual({ ...defaultSettings, loss: 0.5 });
   });
@@ -68,24 +68,25 @@ describe('the same seed and the same commands', () => {
     expect(count).toBeGreaterThan(100);
   });
 
-  it('lead to other worlds with another seed', () => {
+  it('lead to different worlds if only the seed changes', () => {
     const [one, other] = [1, 2].map((seed) =>
       [...events(createWorld({ ...busy, seed }), 1000)].at(-1),
     );
     expect(one?.servers).not.toEqual(other?.servers);
   });
 
-  it('never change a world that has been', () => {
-    const worlds = [...events(createWorld(busy), 1000)];
-    const copies = worlds.map((world) => structuredClone(world.exchanges));
-    const later = [...events(createWorld(busy), 1000)];
-    expect(worlds.map(({ exchanges }) => exchanges)).toEqual(copies);
-    expect(later).toEqual(worlds);
+  it('never mutate the exchanges of an earlier world', () => {
+    // Each copy is made before the next event is computed.
+    const copies = Array.from(events(createWorld(busy), 1000), ({ exchanges }) => ({
+      exchanges,
+      copy: structuredClone(exchanges),
+    }));
+    for (const { exchanges, copy } of copies) expect(exchanges).toEqual(copy);
   });
 });
 
 describe('an event', () => {
-  it('comes in the order of time, counts one, and tells what it was', () => {
+  it('happens at the announced time, and raises the event count by one', () => {
     let before = createWorld(busy);
     for (const world of events(before, 2000)) {
       expect(world.time).toBe(nextEventAt(before));
@@ -96,7 +97,7 @@ describe('an event', () => {
     }
   });
 
-  it('is gone through by advanceTo as one by one, up to a time and that included', () => {
+  it('at exactly the target time is included when the world advances to that time', () => {
     const all = [...events(createWorld(busy), 1000)];
     const middle = all[Math.floor(all.length / 2)]!;
     const last = all.findLast(({ time }) => time === middle.time);
@@ -107,7 +108,7 @@ describe('an event', () => {
     for (const { time } of events(createWorld(busy), 2000)) expect(time % 1).toBe(0);
   });
 
-  it('of a timer lets one node act, at its deadline', () => {
+  it('for a timer makes the node with the earliest deadline act', () => {
     const world = createWorld({ seed: 3 });
     const first = Math.min(...world.servers.map(({ node }) => nextDeadline(node)));
     const { event, time } = advance(world);
@@ -117,13 +118,13 @@ describe('an event', () => {
     expect(event.facts[0]).toMatchObject({ kind: 'election-started', node: node?.id, term: 1 });
   });
 
-  it('of a message names the exchange that was on the bus', () => {
+  it('for a message names the first open exchange', () => {
     const world = advance(createWorld({ seed: 3 }));
     const exchange = world.exchanges[0];
     expect(advance(world).event).toMatchObject({ kind: 'message', exchange });
   });
 
-  it('never comes where every process is down', () => {
+  it('never happens when every process is down', () => {
     const run = new Run({ seed: 1 });
     for (const node of ['S1', 'S2', 'S3']) run.do({ do: 'kill', node });
     run.pass(10);
@@ -133,7 +134,7 @@ describe('an event', () => {
 });
 
 describe('the agenda', () => {
-  it('is carried out at its times, whatever order it was given in', () => {
+  it('runs its commands at their times, in any given order', () => {
     const run = new Run(busy).pass(1000);
     const carriedOut = (['client-asked', 'link-cut', 'killed', 'restarted'] as const).map((kind) =>
       run.told(kind).map(({ at }) => at),
@@ -142,7 +143,7 @@ describe('the agenda', () => {
     expect(run.world.agenda).toEqual([]);
   });
 
-  it('goes before messages and timers of the same time', () => {
+  it('runs before a timer that is due at the same time', () => {
     const deadline = nextEventAt(createWorld({ seed: 5 }));
     const node = advance(createWorld({ seed: 5 })).event;
     if (node.kind !== 'timer') throw new Error('the first event is a timer');
@@ -151,7 +152,7 @@ describe('the agenda', () => {
     expect({ time, kind: event.kind }).toEqual({ time: deadline, kind: 'command' });
   });
 
-  it('still holds what is to come', () => {
+  it('keeps only the commands that are still to come', () => {
     const world = [...events(createWorld(busy), 600)].at(-1);
     expect(world?.agenda.map(({ at }) => at)).toEqual([650, 700, 900]);
   });

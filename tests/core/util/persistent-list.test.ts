@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Sequence } from '../../../src/core/util/persistent-list.js';
 
-describe('Sequence', () => {
+describe('PersistentList', () => {
   const abc = Sequence.of(['a', 'b', 'c']);
 
   it('compares the items of two long sequences only once', () => {
@@ -43,24 +43,24 @@ describe('Sequence', () => {
     },
   );
 
-  it('counts from 1, as the log does in the paper', () => {
+  it('counts positions from 1, like the paper’s log', () => {
     expect(abc.at(1)).toBe('a');
     expect(abc.at(3)).toBe('c');
     expect(abc.length).toBe(3);
     expect(abc.last()).toBe('c');
   });
 
-  it.each([0, 4, -1])('has no position %i of three', (position) => {
+  it.each([0, 4, -1])('throws for position %i in a list of three', (position) => {
     expect(() => abc.at(position)).toThrow(RangeError);
   });
 
-  it('is empty to begin with', () => {
+  it('has an empty instance without a last item', () => {
     expect(Sequence.empty.length).toBe(0);
     expect(Sequence.empty.last()).toBeUndefined();
     expect([...Sequence.empty]).toEqual([]);
   });
 
-  it('takes no part in what becomes of the array it was made of', () => {
+  it('is not affected by changes to the array that it was made from', () => {
     const items = [1, 2];
     const made = Sequence.of(items);
     items.push(3);
@@ -68,7 +68,7 @@ describe('Sequence', () => {
     expect([...made]).toEqual([1, 2]);
   });
 
-  it('slices from and to, both included', () => {
+  it('includes both ends in a slice', () => {
     expect(abc.slice(2)).toEqual(['b', 'c']);
     expect(abc.slice(1, 2)).toEqual(['a', 'b']);
     expect(abc.slice(4)).toEqual([]);
@@ -81,7 +81,7 @@ describe('Sequence', () => {
     expect(() => abc.with(4, 'x')).toThrow(RangeError);
   });
 
-  it('knows whether it goes on where another one ends', () => {
+  it('extends another list only if it begins with all of its items', () => {
     expect(abc.append('d').extends(abc)).toBe(true);
     expect(abc.extends(abc)).toBe(true);
     expect(abc.extends(abc.append('d'))).toBe(false);
@@ -90,14 +90,14 @@ describe('Sequence', () => {
     expect(Sequence.of(['a', 'b', 'c', 'd']).extends(abc)).toBe(true);
   });
 
-  describe('appended to in the same way a second time', () => {
+  describe('when an earlier version is appended to again', () => {
     const begun = Sequence.of([{ term: 1, command: 'a' }]);
     const first = { term: 1, command: 'b' };
     const grown = begun.append(first).append({ term: 2, command: 'c' });
     // An item only moves to the shared array when another one follows.
     grown.append({ term: 3, command: 'd' });
 
-    it('gives back what was appended before', () => {
+    it('reuses the stored item if the new one is equal', () => {
       const again = begun.append({ term: 1, command: 'b' });
       expect(again.at(2)).toBe(first);
       expect(again.length).toBe(2);
@@ -112,7 +112,7 @@ describe('Sequence', () => {
       ['a field more', { term: 1, command: 'b', by: 'S1' }],
       ['a field less', { term: 1 }],
       ['a field of another name', { term: 1, text: 'b' }],
-    ])('begins a course of its own with %s', (_, item) => {
+    ])('branches off if the item has %s', (_, item) => {
       const other = (begun as Sequence<object>).append(item);
       expect([...other]).toEqual([{ term: 1, command: 'a' }, item]);
       expect(other.extends(grown.truncate(2))).toBe(false);
@@ -123,7 +123,7 @@ describe('Sequence', () => {
       expect(grown.at(3).command).toBe('c');
     });
 
-    it('compares sequences within items by what they hold', () => {
+    it('compares persistent lists inside items by their contents', () => {
       const log = Sequence.of(['a', 'b']);
       const old = Sequence.of<{ log: Sequence<string> }>([{ log: Sequence.empty }]);
       const newer = old.append({ log });
@@ -136,7 +136,7 @@ describe('Sequence', () => {
       expect(newer.at(2).log).toBe(log);
     });
 
-    it('compares lists within items by what they hold', () => {
+    it('compares arrays inside items by their contents', () => {
       const old = Sequence.of<readonly number[]>([[]]);
       const newer = old.append([1, 2]);
       newer.append([3]);
@@ -146,7 +146,7 @@ describe('Sequence', () => {
     });
   });
 
-  it('leaves every version as it was, whatever is made of it', () => {
+  it('keeps every version intact under random appends, truncations and replacements', () => {
     const change = fc.oneof(
       fc.record({ how: fc.constant('append' as const), from: fc.nat(), value: fc.nat(3) }),
       fc.record({ how: fc.constant('truncate' as const), from: fc.nat(), value: fc.nat(8) }),
