@@ -1,11 +1,13 @@
 import { defineConfig } from '@playwright/test';
-import { findBrowser, findOthers, launchOptions } from './scripts/browser.mjs';
-import type { Other } from './tests/browser/support/other-engines.js';
+import { findChromium, findOtherBrowsers, launchOptions } from './scripts/browser.mjs';
+import type { OtherBrowser } from './tests/browser/support/other-engines.js';
 
-const executablePath = findBrowser();
-const others = findOthers().flatMap(({ name, path }) => (path === null ? [] : [{ name, path }]));
+const executablePath = findChromium();
+const otherBrowsers = findOtherBrowsers().flatMap(({ name, path }) =>
+  path === null ? [] : [{ name, path }],
+);
 
-export default defineConfig<object, { other: Other }>({
+export default defineConfig<object, { other: OtherBrowser }>({
   testDir: 'tests/browser',
   outputDir: 'test-results/browser',
   reporter: [['list'], ['json', { outputFile: 'test-results/browser.json' }]],
@@ -25,7 +27,7 @@ export default defineConfig<object, { other: Other }>({
   },
   projects: [
     { name: 'Chromium' },
-    ...others.map((other) => ({
+    ...otherBrowsers.map((other) => ({
       name: other.name,
       testMatch: 'tests/browser/engines.spec.ts',
       use: { other },

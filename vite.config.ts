@@ -1,13 +1,17 @@
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { addresses } from './scripts/build/addresses.js';
-import { firstPaint } from './scripts/build/first-paint.js';
-import { element } from './scripts/build/element.js';
-import { offline } from './scripts/build/offline.js';
-import { smallFonts } from './scripts/build/fonts.js';
-import { oneFile } from './scripts/build/one-file.js';
-import { policyInPage, smallPage, stylesInPage } from './scripts/build/in-page.js';
+import { scenarioPagesPlugin } from './scripts/build/addresses.js';
+import { firstPaintPlugins } from './scripts/build/first-paint.js';
+import { elementScriptPlugin } from './scripts/build/element.js';
+import { offlinePlugin } from './scripts/build/offline.js';
+import { subsetFontsPlugin } from './scripts/build/fonts.js';
+import { singleFilePlugin } from './scripts/build/one-file.js';
+import {
+  securityPolicyPlugin,
+  minifyHtmlPlugin,
+  inlineStylesPlugin,
+} from './scripts/build/in-page.js';
 
 /** `--mode file` makes one file of the page, beside the site. */
 export default defineConfig(({ mode }) => ({
@@ -15,13 +19,13 @@ export default defineConfig(({ mode }) => ({
   appType: 'mpa',
   plugins: [
     react(),
-    firstPaint,
-    smallFonts,
-    smallPage,
-    stylesInPage,
-    mode === 'file' && oneFile,
-    policyInPage,
-    mode !== 'file' && [addresses, offline, element],
+    firstPaintPlugins,
+    subsetFontsPlugin,
+    minifyHtmlPlugin,
+    inlineStylesPlugin,
+    mode === 'file' && singleFilePlugin,
+    securityPolicyPlugin,
+    mode !== 'file' && [scenarioPagesPlugin, offlinePlugin, elementScriptPlugin],
   ],
   build: {
     modulePreload: { polyfill: false },

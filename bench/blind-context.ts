@@ -22,7 +22,7 @@ const METHODS = [
 const measureText = (text: string) => ({ width: 7 * text.length });
 
 /** A context that draws nothing, because Node has no canvas. */
-export function blindContext(): OffscreenCanvasRenderingContext2D {
+export function createStubCanvasContext(): OffscreenCanvasRenderingContext2D {
   globalThis.Path2D ??= Object as unknown as typeof Path2D;
   const context = Object.fromEntries(METHODS.map((method) => [method, () => undefined]));
   return { ...context, measureText } as unknown as OffscreenCanvasRenderingContext2D;

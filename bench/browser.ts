@@ -9,26 +9,26 @@ export const MINIMAL_PAGE = 'bench/floor.html';
 export const EMPTY_PAGE = 'bench/empty.html';
 
 /** The built page and the pages it is compared with, served locally, and a browser to open them. */
-export interface Bench {
+export interface BenchBrowser {
   readonly browser: Browser;
   readonly url: string;
   /** The folder with the built files. */
   readonly folder: string;
-  readonly end: () => Promise<void>;
+  readonly close: () => Promise<void>;
 }
 
 /** Loads Playwright only here, because it slows down all other measurements in this process. */
-export async function startBench(): Promise<Bench> {
+export async function startBenchBrowser(): Promise<BenchBrowser> {
   const { chromium } = await import('@playwright/test');
   const { build, preview } = await import('vite');
-  const { findBrowser, launchOptions } = await import('../scripts/browser.mjs');
+  const { findChromium, launchOptions } = await import('../scripts/browser.mjs');
   // A folder of its own, in case another build or bench runs at the same time.
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-bench-'));
   reportProgress('building the page');
   await build({ build: { outDir: folder, emptyOutDir: true }, logLevel: 'warn' });
   for (const file of [MINIMAL_PAGE, EMPTY_PAGE]) cpSync(file, join(folder, file));
   const server = await preview({ build: { outDir: folder }, preview: { port: 47931 } });
-  const executablePath = findBrowser();
+  const executablePath = findChromium();
   const browser = await chromium.launch({
     ...launchOptions,
     ...(executablePath !== null && { executablePath }),
@@ -37,7 +37,7 @@ export async function startBench(): Promise<Bench> {
     browser,
     url: server.resolvedUrls?.local[0] ?? '',
     folder,
-    async end() {
+    async close() {
       await browser.close();
       await server.close();
       rmSync(folder, { recursive: true });
@@ -46,16 +46,19 @@ export async function startBench(): Promise<Bench> {
 }
 
 /** A page in the browser, with access to the browser's measurements. */
-export interface Tab {
+export interface MeasuredTab {
   readonly page: Page;
-  readonly metrics: () => Promise<(name: string) => number>;
+  readonly readMetrics: () => Promise<(name: string) => number>;
   readonly collectGarbage: () => Promise<unknown>;
   /** The number of animation frames that scripts have received since the page was opened. */
-  readonly frames: () => Promise<number>;
+  readonly countFrames: () => Promise<number>;
 }
 
 /** Counts animation frames the same way on every page. */
-export async function openTab({ browser, url }: Bench, path = ''): Promise<Tab> {
+export async function openMeasuredTab(
+  { browser, url }: BenchBrowser,
+  path = '',
+): Promise<MeasuredTab> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.addInitScript(() => {
     const request = window.requestAnimationFrame.bind(window);
@@ -75,11 +78,11 @@ export async function openTab({ browser, url }: Bench, path = ''): Promise<Tab> 
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   return {
     page,
-    async metrics() {
+    async readMetrics() {
       const { metrics } = await session.send('Performance.getMetrics');
       return (name) => metrics.find((metric) => metric.name === name)?.value ?? NaN;
     },
     collectGarbage: () => session.send('HeapProfiler.collectGarbage'),
-    frames: () => page.evaluate('framesSoFar()'),
+    countFrames: () => page.evaluate('framesSoFar()'),
   };
 }

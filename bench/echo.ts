@@ -6,8 +6,8 @@ import { Hono } from 'hono';
 const app = new Hono();
 app.post('/request', async (c) => c.json(await c.req.json()));
 
-const answer = getRequestListener(app.fetch);
-createServer((incoming, outgoing) => void answer(incoming, outgoing)).listen(
+const listener = getRequestListener(app.fetch);
+createServer((incoming, outgoing) => void listener(incoming, outgoing)).listen(
   Number(process.argv[2]),
   '127.0.0.1',
   () => process.send?.('listening'),

@@ -1,5 +1,5 @@
 /** A measured value with its target. */
-export interface Figure {
+export interface Measurement {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
@@ -8,7 +8,7 @@ export interface Figure {
 }
 
 /** CPU time of this process so far in µs, including its helper threads. Other processes don't count. */
-export function cpuTime(): number {
+export function cpuTimeMicros(): number {
   const { user, system } = process.cpuUsage();
   return user + system;
 }
@@ -21,21 +21,21 @@ export function median(values: readonly number[]): number {
 }
 
 /** One line for each value, with its target and whether it is met. */
-export function table(figures: readonly Figure[]): string {
-  const width = Math.max(...figures.map(({ name }) => name.length));
-  return figures
-    .map((figure) => {
-      const { name, value, unit } = figure;
-      return `${name.padEnd(width)}  ${show(value).padStart(9)} ${unit.padEnd(8)} ${verdict(figure)}`.trimEnd();
+export function formatMeasurements(measurements: readonly Measurement[]): string {
+  const width = Math.max(...measurements.map(({ name }) => name.length));
+  return measurements
+    .map((measurement) => {
+      const { name, value, unit } = measurement;
+      return `${name.padEnd(width)}  ${formatValue(value).padStart(9)} ${unit.padEnd(8)} ${formatTarget(measurement)}`.trimEnd();
     })
     .join('\n');
 }
 
-function show(value: number): string {
+function formatValue(value: number): string {
   return value >= 100 ? value.toFixed(0) : value.toFixed(value >= 10 ? 1 : 3);
 }
 
-function verdict({ value, atMost, atLeast }: Figure): string {
+function formatTarget({ value, atMost, atLeast }: Measurement): string {
   if (atMost !== undefined) return `at most ${atMost}: ${value <= atMost ? 'met' : 'MISSED'}`;
   if (atLeast !== undefined) return `at least ${atLeast}: ${value >= atLeast ? 'met' : 'MISSED'}`;
   return '';

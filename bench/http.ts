@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { buildProgram, CLI_ENTRY } from '../scripts/bundle.mjs';
-import { Cluster, freePlaces } from '../src/node/http/cluster.js';
-import { median, type Figure } from './figures.js';
+import { LocalCluster, findFreeEndpoints } from '../src/node/http/cluster.js';
+import { median, type Measurement } from './figures.js';
 
 /**
  * Measures consensus over HTTP: commands that three processes commit, by number of simultaneous clients, compared with
@@ -12,120 +12,121 @@ import { median, type Figure } from './figures.js';
  * Clients and nodes share the machine.
  */
 
-const CLIENTS = [1, 8, 64];
+const CLIENT_COUNTS = [1, 8, 64];
 const ROUNDS = 7;
-const MEASURE = 1500;
-const WARM_UP = 3000;
+const MEASURE_MS = 1500;
+const WARM_UP_MS = 3000;
 
-export async function measureHttp(): Promise<readonly Figure[]> {
+export async function measureHttp(): Promise<readonly Measurement[]> {
   const cliFile = await buildProgram(CLI_ENTRY);
   const echoFile = await buildProgram('bench/echo.ts');
-  const [echoPlace, ...places] = await freePlaces(7);
-  const echoUrl = echoPlace?.url as string;
+  const [echoEndpoint, ...endpoints] = await findFreeEndpoints(7);
+  const echoUrl = echoEndpoint?.url as string;
   const echo = fork(echoFile, [new URL(echoUrl).port], { execArgv: [] });
-  const cluster = new Cluster(cliFile, places.slice(0, 3));
+  const cluster = new LocalCluster(cliFile, endpoints.slice(0, 3));
   // Not in the system's temporary folder, which may be in memory.
   const folder = mkdtempSync('node_modules/.cache/disks-');
-  const durable = new Cluster(cliFile, places.slice(3), [], folder);
+  const durable = new LocalCluster(cliFile, endpoints.slice(3), [], folder);
   try {
     await Promise.all([once(echo, 'message'), cluster.startAll(), durable.startAll()]);
-    const leaderUrl = async (one = cluster) => one.urlOf((await one.settled()).leader.id);
-    await load(64, WARM_UP, echoUrl);
-    await load(64, WARM_UP, await leaderUrl());
-    await load(64, WARM_UP, await leaderUrl(durable));
-    const figures: Figure[] = [];
-    for (const clients of CLIENTS) {
+    const leaderUrl = async (target = cluster) =>
+      target.urlOf((await target.waitForLeader()).leader.id);
+    await runLoad(64, WARM_UP_MS, echoUrl);
+    await runLoad(64, WARM_UP_MS, await leaderUrl());
+    await runLoad(64, WARM_UP_MS, await leaderUrl(durable));
+    const figures: Measurement[] = [];
+    for (const clients of CLIENT_COUNTS) {
       const rounds: Round[] = [];
       for (let round = 0; round < ROUNDS; round++) {
         rounds.push({
-          echo: await load(clients, MEASURE, echoUrl),
-          raft: await load(clients, MEASURE, await leaderUrl()),
-          disk: await load(clients, MEASURE, await leaderUrl(durable)),
+          echo: await runLoad(clients, MEASURE_MS, echoUrl),
+          raft: await runLoad(clients, MEASURE_MS, await leaderUrl()),
+          disk: await runLoad(clients, MEASURE_MS, await leaderUrl(durable)),
         });
       }
-      figures.push(...figuresOf(clients, rounds));
+      figures.push(...summarizeRounds(clients, rounds));
     }
     return figures;
   } finally {
     echo.kill();
-    await Promise.all([cluster.endAll(), durable.endAll()]);
+    await Promise.all([cluster.stopAll(), durable.stopAll()]);
     rmSync(folder, { recursive: true });
   }
 }
 
-type Round = Readonly<Record<'echo' | 'raft' | 'disk', Load>>;
+type Round = Readonly<Record<'echo' | 'raft' | 'disk', LoadResult>>;
 
 /** Results of a number of clients, each with one request at a time. Times in ms. */
-interface Load {
+interface LoadResult {
   readonly perSecond: number;
   readonly median: number;
   readonly p99: number;
 }
 
-async function load(clients: number, duration: number, url: string): Promise<Load> {
+async function runLoad(clients: number, duration: number, url: string): Promise<LoadResult> {
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
-  const times: number[] = [];
-  const begin = performance.now();
-  const client = async (number: number) => {
-    for (let i = 0; performance.now() < begin + duration; i++) {
-      const before = performance.now();
+  const latencies: number[] = [];
+  const startedAt = performance.now();
+  const runClient = async (number: number) => {
+    for (let i = 0; performance.now() < startedAt + duration; i++) {
+      const sentAt = performance.now();
       // oxlint-disable-next-line no-await-in-loop
       const status = await post(agent, url, JSON.stringify({ command: `SET k${number} = ${i}` }));
-      if (status === 200) times.push(performance.now() - before);
+      if (status === 200) latencies.push(performance.now() - sentAt);
     }
   };
-  await Promise.all(Array.from({ length: clients }, (_, number) => client(number)));
-  const elapsed = performance.now() - begin;
+  await Promise.all(Array.from({ length: clients }, (_, number) => runClient(number)));
+  const elapsed = performance.now() - startedAt;
   agent.destroy();
-  times.sort((a, b) => a - b);
+  latencies.sort((a, b) => a - b);
   return {
-    perSecond: (1000 * times.length) / elapsed,
-    median: median(times),
-    p99: times[Math.floor(0.99 * times.length)] ?? NaN,
+    perSecond: (1000 * latencies.length) / elapsed,
+    median: median(latencies),
+    p99: latencies[Math.floor(0.99 * latencies.length)] ?? NaN,
   };
 }
 
 function post(agent: Agent, url: string, body: string): Promise<number> {
   return new Promise((resolve, reject) => {
     const headers = { 'Content-Type': 'application/json', 'Content-Length': body.length };
-    const call = request(`${url}/request`, { method: 'POST', agent, headers }, (answer) => {
-      answer.resume();
-      answer.on('end', () => resolve(answer.statusCode ?? 0));
+    const call = request(`${url}/request`, { method: 'POST', agent, headers }, (response) => {
+      response.resume();
+      response.on('end', () => resolve(response.statusCode ?? 0));
     });
     call.on('error', reject);
     call.end(body);
   });
 }
 
-function figuresOf(clients: number, rounds: readonly Round[]): readonly Figure[] {
-  const typical = (value: (round: Round) => number) => median(rounds.map(value));
-  const of = (name: string, which: keyof Round): readonly Figure[] => [
+function summarizeRounds(clients: number, rounds: readonly Round[]): readonly Measurement[] {
+  const medianOf = (value: (round: Round) => number) => median(rounds.map(value));
+  const summarizeServer = (name: string, server: keyof Round): readonly Measurement[] => [
     {
       name: `${name}.requests_per_s`,
-      value: typical((round) => round[which].perSecond),
+      value: medianOf((round) => round[server].perSecond),
       unit: '/s',
     },
-    { name: `${name}.median_ms`, value: typical((round) => round[which].median), unit: 'ms' },
-    { name: `${name}.p99_ms`, value: typical((round) => round[which].p99), unit: 'ms' },
+    { name: `${name}.median_ms`, value: medianOf((round) => round[server].median), unit: 'ms' },
+    { name: `${name}.p99_ms`, value: medianOf((round) => round[server].p99), unit: 'ms' },
   ];
   const perEcho = {
     name: `http.${clients}.per_echo`,
-    value: typical(({ raft, echo }) => raft.perSecond / echo.perSecond),
+    value: medianOf(({ raft, echo }) => raft.perSecond / echo.perSecond),
     unit: '×',
   };
   const p99PerEcho = {
     name: `http.${clients}.p99_per_echo`,
-    value: typical(({ raft, echo }) => raft.p99 / echo.p99),
+    value: medianOf(({ raft, echo }) => raft.p99 / echo.p99),
     unit: '×',
   };
   const isTarget = clients === 64;
   return [
-    ...of(`http.${clients}`, 'raft'),
-    ...of(`http.echo.${clients}`, 'echo'),
-    ...of(`http.disk.${clients}`, 'disk'),
+    ...summarizeServer(`http.${clients}`, 'raft'),
+    ...summarizeServer(`http.echo.${clients}`, 'echo'),
+    ...summarizeServer(`http.disk.${clients}`, 'disk'),
     {
       name: `http.disk.${clients}.per_memory`,
-      value: typical(({ disk, raft }) => disk.perSecond / raft.perSecond),
+      value: medianOf(({ disk, raft }) => disk.perSecond / raft.perSecond),
       unit: '×',
     },
     { ...perEcho, ...(isTarget && { atLeast: 0.25 }) },

@@ -1,39 +1,39 @@
 import { Run } from '../src/core/history/run.js';
-import { LEADER, type Command } from '../src/core/simulation/command.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../src/core/simulation/command.js';
 import { nextEventAt } from '../src/core/simulation/world.js';
-import { DEFAULT_SPEED } from '../src/app/store/speeds.js';
+import { DEFAULT_PLAYBACK_SPEED } from '../src/app/store/speeds.js';
 import type { ScenarioDocument } from '../src/teaching/scenarios/document.js';
-import { toLink } from '../src/formats/link.js';
-import type { Figure } from './figures.js';
+import { encodeRunLink } from '../src/formats/link.js';
+import type { Measurement } from './figures.js';
 
 /** Measures the length of a run's link, with a user command every 70 ms: requests, crashes, restarts, cut links. */
-export async function measureLinks(): Promise<readonly Figure[]> {
+export async function measureLinks(): Promise<readonly Measurement[]> {
   return Promise.all(
     [10, 20, 100].map(async (commands) => {
-      const value = (await toLink(documentWith(commands)))?.length ?? Infinity;
-      const most = commands === 20 ? { atMost: 500 } : {};
-      return { name: `link.${commands}.characters`, value, unit: '', ...most };
+      const value = (await encodeRunLink(buildRunWithCommands(commands)))?.length ?? Infinity;
+      const target = commands === 20 ? { atMost: 500 } : {};
+      return { name: `link.${commands}.characters`, value, unit: '', ...target };
     }),
   );
 }
 
-const EVERY = 70;
+const COMMAND_INTERVAL_MS = 70;
 
 /** A run with this number of user commands. */
-export function documentWith(commands: number): ScenarioDocument {
+export function buildRunWithCommands(commands: number): ScenarioDocument {
   const run = new Run({ seed: 1 });
   let moment = run.at(0, 0);
   for (let i = 1; i <= commands; i++) {
-    const at = 400 + i * EVERY;
+    const at = 400 + i * COMMAND_INTERVAL_MS;
     while (nextEventAt(moment.world) < at) moment = run.next(0, moment);
-    moment = run.act(0, moment, { at, command: commandOf(i) }).tip;
+    moment = run.addAction(0, moment, { at, command: nthCommand(i) }).tip;
   }
   const { events, time } = moment.world;
-  const view = { branch: 0, events, time, speed: DEFAULT_SPEED, selected: 'S1' };
-  return { run: run.data(), view };
+  const view = { branch: 0, events, time, speed: DEFAULT_PLAYBACK_SPEED, selected: 'S1' };
+  return { run: run.toData(), view };
 }
 
-function commandOf(i: number): Command {
+function nthCommand(i: number): SimulationCommand {
   const node = `S${(i % 3) + 1}`;
   switch (i % 6) {
     case 0:
@@ -43,6 +43,6 @@ function commandOf(i: number): Command {
     case 5:
       return { do: i % 4 === 1 ? 'cut' : 'heal', from: 'S1', to: 'S2' };
     default:
-      return { do: 'request', to: LEADER, command: `SET ${'xyz'[i % 3]} = ${i}` };
+      return { do: 'request', to: CURRENT_LEADER, command: `SET ${'xyz'[i % 3]} = ${i}` };
   }
 }

@@ -3,8 +3,15 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import type { ConsoleApi } from '../src/app/store/console.js';
-import { EMPTY_PAGE, MINIMAL_PAGE, openTab, startBench, type Bench, type Tab } from './browser.js';
-import { median, type Figure } from './figures.js';
+import {
+  EMPTY_PAGE,
+  MINIMAL_PAGE,
+  openMeasuredTab,
+  startBenchBrowser,
+  type BenchBrowser,
+  type MeasuredTab,
+} from './browser.js';
+import { median, type Measurement } from './figures.js';
 import { reportProgress } from './progress.js';
 
 /**
@@ -14,30 +21,30 @@ import { reportProgress } from './progress.js';
 
 const ROUNDS = 3;
 /** Real time until a page is open and messages are in flight. */
-const SETTLE = 3000;
+const SETTLE_MS = 3000;
 /** Real time of one measurement: two heartbeat intervals at the default speed. */
-const MEASURE = 10_000;
-const MINUTE = 60_000;
-const LOADS = 9;
+const MEASURE_MS = 10_000;
+const MINUTE_MS = 60_000;
+const PAGE_LOADS = 9;
 
-export async function measurePage(): Promise<readonly Figure[]> {
-  const bench = await startBench();
+export async function measurePage(): Promise<readonly Measurement[]> {
+  const bench = await startBenchBrowser();
   try {
     return [
       ...(await measureFrames(bench)),
-      ...(await measureMinute(bench)),
-      await measurePause(bench),
-      await measureOpening(bench),
+      ...(await measureLeaks(bench)),
+      await measurePausedFrames(bench),
+      await measureFirstPaint(bench),
       ...(await measureControls(bench)),
-      ...(await measureSize(bench)),
+      ...(await measureDownloadSizes(bench)),
     ];
   } finally {
-    await bench.end();
+    await bench.close();
   }
 }
 
 /** The cost of a frame in ms: the main thread's total, and the browser's values for script, style and layout. */
-interface Cost {
+interface FrameCost {
   readonly main: number;
   readonly script: number;
   readonly style: number;
@@ -45,10 +52,10 @@ interface Cost {
   readonly fps: number;
 }
 
-async function costOf(tab: Tab): Promise<Cost> {
-  const [before, framesBefore] = [await tab.metrics(), await tab.frames()];
-  await tab.page.waitForTimeout(MEASURE);
-  const [after, framesAfter] = [await tab.metrics(), await tab.frames()];
+async function measureFrameCost(tab: MeasuredTab): Promise<FrameCost> {
+  const [before, framesBefore] = [await tab.readMetrics(), await tab.countFrames()];
+  await tab.page.waitForTimeout(MEASURE_MS);
+  const [after, framesAfter] = [await tab.readMetrics(), await tab.countFrames()];
   const frames = framesAfter - framesBefore;
   const perFrame = (name: string) => (1000 * (after(name) - before(name))) / frames;
   return {
@@ -61,36 +68,36 @@ async function costOf(tab: Tab): Promise<Cost> {
 }
 
 /** Opens a page, lets it settle and measures it. */
-async function costOfOpened(
-  bench: Bench,
+async function measureNewPage(
+  bench: BenchBrowser,
   path: string,
   prepare?: (page: Page) => Promise<void>,
-): Promise<Cost> {
-  const tab = await openTab(bench, path);
-  await tab.page.waitForTimeout(SETTLE);
+): Promise<FrameCost> {
+  const tab = await openMeasuredTab(bench, path);
+  await tab.page.waitForTimeout(SETTLE_MS);
   await prepare?.(tab.page);
-  const cost = await costOf(tab);
+  const cost = await measureFrameCost(tab);
   await tab.page.close();
   return cost;
 }
 
 /** Plays a paused page, measures it and pauses it again. */
-async function measureResumedPage(tab: Tab): Promise<Cost> {
+async function measureResumedPage(tab: MeasuredTab): Promise<FrameCost> {
   await tab.page.evaluate('raftarium.play()');
   await tab.page.waitForTimeout(1000);
-  const cost = await costOf(tab);
+  const cost = await measureFrameCost(tab);
   await tab.page.evaluate('raftarium.pause()');
   return cost;
 }
 
 /** Opens the page, makes its run long with a function that runs in the page, and pauses it. */
 async function openLongRun(
-  bench: Bench,
+  bench: BenchBrowser,
   extendRun: (raftarium: ConsoleApi, count: number) => void | Promise<void>,
   count: number,
-): Promise<Tab> {
-  const tab = await openTab(bench);
-  await tab.page.waitForTimeout(SETTLE);
+): Promise<MeasuredTab> {
+  const tab = await openMeasuredTab(bench);
+  await tab.page.waitForTimeout(SETTLE_MS);
   const raftarium = await tab.page.evaluateHandle<ConsoleApi>('raftarium');
   await raftarium.evaluate(extendRun, count);
   await tab.page.evaluate('raftarium.pause()');
@@ -100,26 +107,26 @@ async function openLongRun(
 type Variant = 'manyEntries' | 'manyEvents' | 'page' | 'minimal' | 'empty' | 'fast' | 'fastMinimal';
 
 /** Measures every variant once in each round, so that a slow spell of the machine affects both sides of a ratio. */
-async function measureRounds(bench: Bench): Promise<readonly Record<Variant, Cost>[]> {
+async function measureRounds(bench: BenchBrowser): Promise<readonly Record<Variant, FrameCost>[]> {
   reportProgress('page: preparing runs with 10,000 entries and 1,000,000 events');
   const manyEntries = await openLongRun(bench, writeEntries, 10_000);
-  const manyEvents = await openLongRun(bench, passEvents, 1_000_000);
-  const rounds: Record<Variant, Cost>[] = [];
+  const manyEvents = await openLongRun(bench, simulateEvents, 1_000_000);
+  const rounds: Record<Variant, FrameCost>[] = [];
   for (let round = 1; round <= ROUNDS; round++) {
-    const withProgress = (variant: string, cost: Promise<Cost>) => {
+    const withProgress = (variant: string, cost: Promise<FrameCost>) => {
       reportProgress(`page: frames, round ${round} of ${ROUNDS}, ${variant}`);
       return cost;
     };
     rounds.push({
       manyEntries: await withProgress('10,000 entries', measureResumedPage(manyEntries)),
       manyEvents: await withProgress('1,000,000 events', measureResumedPage(manyEvents)),
-      page: await withProgress('a new run', costOfOpened(bench, '')),
-      minimal: await withProgress('the minimal page', costOfOpened(bench, MINIMAL_PAGE)),
-      empty: await withProgress('the empty page', costOfOpened(bench, EMPTY_PAGE)),
-      fast: await withProgress('a new run at 20×', costOfOpened(bench, '', fullSpeed)),
+      page: await withProgress('a new run', measureNewPage(bench, '')),
+      minimal: await withProgress('the minimal page', measureNewPage(bench, MINIMAL_PAGE)),
+      empty: await withProgress('the empty page', measureNewPage(bench, EMPTY_PAGE)),
+      fast: await withProgress('a new run at 20×', measureNewPage(bench, '', setFullSpeed)),
       fastMinimal: await withProgress(
         'the minimal page at 20×',
-        costOfOpened(bench, `${MINIMAL_PAGE}?speed=20`),
+        measureNewPage(bench, `${MINIMAL_PAGE}?speed=20`),
       ),
     });
   }
@@ -128,20 +135,25 @@ async function measureRounds(bench: Bench): Promise<readonly Record<Variant, Cos
   return rounds;
 }
 
-async function measureFrames(bench: Bench): Promise<readonly Figure[]> {
+async function measureFrames(bench: BenchBrowser): Promise<readonly Measurement[]> {
   const rounds = await measureRounds(bench);
-  const msPerFrame = (name: string, variant: Variant, part: keyof Cost): Figure => ({
+  const msPerFrame = (name: string, variant: Variant, part: keyof FrameCost): Measurement => ({
     name: `${name}.${part}_ms_per_frame`,
     value: median(rounds.map((round) => round[variant][part])),
     unit: 'ms',
   });
-  const ratio = (name: string, variant: Variant, baseline: Variant, atMost: number): Figure => ({
+  const ratio = (
+    name: string,
+    variant: Variant,
+    baseline: Variant,
+    atMost: number,
+  ): Measurement => ({
     name,
     value: median(rounds.map((round) => round[variant].main / round[baseline].main)),
     unit: '×',
     atMost,
   });
-  const frameRate = (name: string, variant: Variant): Figure => ({
+  const frameRate = (name: string, variant: Variant): Measurement => ({
     name: `${name}.fps`,
     value: median(rounds.map((round) => round[variant].fps)),
     unit: '/s',
@@ -170,7 +182,7 @@ async function measureFrames(bench: Bench): Promise<readonly Figure[]> {
   ];
 }
 
-async function fullSpeed(page: Page): Promise<void> {
+async function setFullSpeed(page: Page): Promise<void> {
   for (let i = 0; i < 20; i++) await page.keyboard.press('+');
   await page.waitForTimeout(1000);
 }
@@ -184,25 +196,25 @@ function writeEntries(raftarium: ConsoleApi, entries: number): void {
 }
 
 /** Runs in the page, with its console: lets heartbeats pass, five events each. */
-async function passEvents(raftarium: ConsoleApi, events: number): Promise<void> {
+async function simulateEvents(raftarium: ConsoleApi, events: number): Promise<void> {
   await raftarium.advance((events / 5) * 100);
 }
 
 /** Finds leaks in a minute of playback: elements and script memory. */
-async function measureMinute(bench: Bench): Promise<readonly Figure[]> {
+async function measureLeaks(bench: BenchBrowser): Promise<readonly Measurement[]> {
   reportProgress('page: memory during a minute of playback');
-  const atSpeed = async (name: string, prepare?: (page: Page) => Promise<void>) => {
-    const tab = await openTab(bench);
-    await tab.page.waitForTimeout(SETTLE);
+  const measureAtSpeed = async (name: string, prepare?: (page: Page) => Promise<void>) => {
+    const tab = await openMeasuredTab(bench);
+    await tab.page.waitForTimeout(SETTLE_MS);
     await prepare?.(tab.page);
-    const size = async () => {
+    const measureMemory = async () => {
       await tab.collectGarbage();
-      const value = await tab.metrics();
+      const value = await tab.readMetrics();
       return { nodes: value('Nodes'), heap: value('JSHeapUsedSize') / 2 ** 20 };
     };
-    const before = await size();
-    await tab.page.waitForTimeout(MINUTE);
-    const after = await size();
+    const before = await measureMemory();
+    await tab.page.waitForTimeout(MINUTE_MS);
+    const after = await measureMemory();
     await tab.page.close();
     return [
       { name: `${name}.dom_nodes`, value: after.nodes, unit: '' },
@@ -211,37 +223,39 @@ async function measureMinute(bench: Bench): Promise<readonly Figure[]> {
       { name: `${name}.heap_mb_more`, value: after.heap - before.heap, unit: 'MiB' },
     ];
   };
-  return (await Promise.all([atSpeed('page'), atSpeed('page.20x', fullSpeed)])).flat();
+  return (
+    await Promise.all([measureAtSpeed('page'), measureAtSpeed('page.20x', setFullSpeed)])
+  ).flat();
 }
 
 /** Frames requested within two seconds, once the page is paused and has settled. */
-async function measurePause(bench: Bench): Promise<Figure> {
+async function measurePausedFrames(bench: BenchBrowser): Promise<Measurement> {
   reportProgress('page: frames while paused');
-  const { page, frames } = await openTab(bench);
-  await page.waitForTimeout(SETTLE);
+  const { page, countFrames } = await openMeasuredTab(bench);
+  await page.waitForTimeout(SETTLE_MS);
   await page.keyboard.press(' ');
   await page.waitForTimeout(1000);
-  const before = await frames();
+  const before = await countFrames();
   await page.waitForTimeout(2000);
-  const value = (await frames()) - before;
+  const value = (await countFrames()) - before;
   await page.close();
   return { name: 'page.paused_frames', value, unit: '', atMost: 0 };
 }
 
 /** First contentful paint with an empty cache. */
-async function measureOpening(bench: Bench): Promise<Figure> {
+async function measureFirstPaint(bench: BenchBrowser): Promise<Measurement> {
   reportProgress('page: first paint');
   const times: number[] = [];
-  for (let i = 0; i < LOADS; i++) {
-    const { page } = await openTab(bench);
-    times.push(await page.evaluate(firstPaint));
+  for (let i = 0; i < PAGE_LOADS; i++) {
+    const { page } = await openMeasuredTab(bench);
+    times.push(await page.evaluate(waitForFirstPaint));
     await page.close();
   }
   return { name: 'page.first_paint_ms', value: median(times), unit: 'ms', atMost: 250 };
 }
 
 /** Runs in the page. */
-function firstPaint(): Promise<number> {
+function waitForFirstPaint(): Promise<number> {
   return new Promise((resolve) => {
     new PerformanceObserver((list) => {
       const paint = list.getEntriesByName('first-contentful-paint')[0];
@@ -251,33 +265,33 @@ function firstPaint(): Promise<number> {
 }
 
 /** Time until play and both step buttons are painted, and until they work, with an empty cache. */
-async function measureControls({ browser, url }: Bench): Promise<readonly Figure[]> {
+async function measureControls({ browser, url }: BenchBrowser): Promise<readonly Measurement[]> {
   reportProgress('page: time until the controls appear');
-  const seen: number[] = [];
-  const ready: number[] = [];
-  for (let i = 0; i < LOADS; i++) {
+  const paintedTimes: number[] = [];
+  const readyTimes: number[] = [];
+  for (let i = 0; i < PAGE_LOADS; i++) {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    await page.addInitScript(noteControls);
+    await page.addInitScript(markControlTimes);
     await page.goto(url);
     await page.waitForFunction(() => performance.getEntriesByName('ready').length > 0);
-    const at = (name: string) =>
+    const timeOfMark = (name: string) =>
       page.evaluate((mark) => performance.getEntriesByName(mark)[0]?.startTime ?? NaN, name);
-    seen.push(await at('controls'));
-    ready.push(await at('ready'));
+    paintedTimes.push(await timeOfMark('controls'));
+    readyTimes.push(await timeOfMark('ready'));
     await page.close();
   }
   return [
-    { name: 'page.controls_ms', value: median(seen), unit: 'ms', atMost: 280 },
-    { name: 'page.controls_ready_ms', value: median(ready), unit: 'ms' },
+    { name: 'page.controls_ms', value: median(paintedTimes), unit: 'ms', atMost: 280 },
+    { name: 'page.controls_ready_ms', value: median(readyTimes), unit: 'ms' },
   ];
 }
 
 /**
  * Runs in the page before any other script: marks when the controls are painted, and when they have a run to control.
  */
-function noteControls(): void {
+function markControlTimes(): void {
   const marks = { controls: '.transport .buttons button:nth-child(3)', ready: '.stage svg' };
-  const look = () => {
+  const checkFrame = () => {
     for (const [name, selector] of Object.entries(marks)) {
       if (
         document.querySelector(selector) === null ||
@@ -287,59 +301,65 @@ function noteControls(): void {
       // A frame is painted by the next task.
       setTimeout(() => performance.mark(name));
     }
-    if (performance.getEntriesByName('ready').length === 0) requestAnimationFrame(look);
+    if (performance.getEntriesByName('ready').length === 0) requestAnimationFrame(checkFrame);
   };
-  requestAnimationFrame(look);
+  requestAnimationFrame(checkFrame);
 }
 
 /**
  * Compressed sizes of the page, scripts and styles: loaded until the stage is visible, in a window and in a frame;
  * loaded by itself when the page is idle; and in total.
  */
-async function measureSize({ browser, url, folder }: Bench): Promise<readonly Figure[]> {
+async function measureDownloadSizes({
+  browser,
+  url,
+  folder,
+}: BenchBrowser): Promise<readonly Measurement[]> {
   reportProgress('page: download sizes');
   const page = await browser.newPage();
-  await page.addInitScript(noteStage);
+  await page.addInitScript(markStageTime);
   await page.goto(url);
-  await page.waitForTimeout(SETTLE);
-  const own = await page.evaluate(fetchedFiles);
+  await page.waitForTimeout(SETTLE_MS);
+  const pageFiles = await page.evaluate(listFetchedFiles);
   await page.setContent(`<iframe src="${url}scenario/figure-8/" width="800" height="580">`);
-  await page.waitForTimeout(SETTLE);
-  const framed = (await page.frames()[1]?.evaluate(fetchedFiles)) ?? [];
+  await page.waitForTimeout(SETTLE_MS);
+  const frameFiles = (await page.frames()[1]?.evaluate(listFetchedFiles)) ?? [];
   await page.close();
   const kilobytes = (files: readonly { readonly path: string }[]) =>
     ['index.html', ...files.map(({ path }) => path)]
       .filter((name) => /\.(html|js|css)$/.test(name))
       .reduce((sum, name) => sum + gzipSync(readFileSync(join(folder, name))).length, 0) / 1000;
-  const every = readdirSync(join(folder, 'assets')).map((name) => ({ path: join('assets', name) }));
+  const allFiles = readdirSync(join(folder, 'assets')).map((name) => ({
+    path: join('assets', name),
+  }));
   return [
-    { name: 'page.gzip_kb', value: kilobytes(opening(own)), unit: 'kB' },
-    { name: 'frame.gzip_kb', value: kilobytes(opening(framed)), unit: 'kB' },
-    { name: 'page.gzip_at_rest_kb', value: kilobytes(own), unit: 'kB' },
-    { name: 'page.gzip_all_kb', value: kilobytes(every), unit: 'kB' },
+    { name: 'page.gzip_kb', value: kilobytes(initialFiles(pageFiles)), unit: 'kB' },
+    { name: 'frame.gzip_kb', value: kilobytes(initialFiles(frameFiles)), unit: 'kB' },
+    { name: 'page.gzip_at_rest_kb', value: kilobytes(pageFiles), unit: 'kB' },
+    { name: 'page.gzip_all_kb', value: kilobytes(allFiles), unit: 'kB' },
   ];
 }
 
 /** A requested file, and whether the stage was visible by then. */
-interface Fetched {
+interface FetchedFile {
   readonly path: string;
-  readonly isOpening: boolean;
+  readonly isInitial: boolean;
 }
 
-function opening(files: readonly Fetched[]): readonly Fetched[] {
-  return files.filter(({ isOpening }) => isOpening);
+function initialFiles(files: readonly FetchedFile[]): readonly FetchedFile[] {
+  return files.filter(({ isInitial }) => isInitial);
 }
 
 /** Runs in the page. */
-function fetchedFiles(): readonly Fetched[] {
+function listFetchedFiles(): readonly FetchedFile[] {
   return performance.getEntriesByType('resource').map(({ name, startTime }) => ({
     path: new URL(name).pathname,
-    isOpening: startTime < (performance.getEntriesByName('stage')[0]?.startTime ?? Infinity),
+    isInitial: startTime < (performance.getEntriesByName('stage')[0]?.startTime ?? Infinity),
   }));
 }
 
 /** Runs in the page before anything else: marks when the stage becomes visible. */
-function noteStage(): void {
+function markStageTime(): void {
   const observer = new MutationObserver(() => {
     if (document.querySelector('.stage svg') === null) return;
     performance.mark('stage');

@@ -1,25 +1,27 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { measureEngine } from './engine.js';
-import { table, type Figure } from './figures.js';
+import { formatMeasurements, type Measurement } from './figures.js';
 import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
 import { measureLinks } from './link.js';
 import { measurePage } from './page.js';
 import { reportProgress } from './progress.js';
 import { measureSearch } from './search.js';
-import { measureStrangers } from './strangers.js';
+import { measureDamagedInputs } from './strangers.js';
 import { measureTraces } from './traces.js';
 
 /** `npm run bench` runs all groups, or those named; `-- --json FILE` also writes the results to a file. */
-const groups: Readonly<Record<string, () => readonly Figure[] | Promise<readonly Figure[]>>> = {
+const groups: Readonly<
+  Record<string, () => readonly Measurement[] | Promise<readonly Measurement[]>>
+> = {
   engine: measureEngine,
   history: measureHistory,
   search: measureSearch,
   link: measureLinks,
   traces: measureTraces,
   page: measurePage,
-  strangers: measureStrangers,
+  strangers: measureDamagedInputs,
   http: measureHttp,
 };
 
@@ -28,17 +30,17 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 
-const figures: Figure[] = [];
+const measurements: Measurement[] = [];
 for (const [name, measure] of Object.entries(groups)) {
   if (positionals.length > 0 && !positionals.includes(name)) continue;
   reportProgress(name);
   // Groups that ran at the same time would slow each other down.
   // oxlint-disable-next-line no-await-in-loop
   const measured = await measure();
-  console.log(`${table(measured)}\n`);
-  figures.push(...measured);
+  console.log(`${formatMeasurements(measured)}\n`);
+  measurements.push(...measured);
 }
 if (values.json !== undefined) {
-  const byName = figures.map(({ name, value, unit }) => [name, { value, unit }]);
+  const byName = measurements.map(({ name, value, unit }) => [name, { value, unit }]);
   writeFileSync(values.json, `${JSON.stringify(Object.fromEntries(byName), null, 2)}\n`);
 }

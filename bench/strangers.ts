@@ -1,11 +1,11 @@
 import { deflateRawSync } from 'node:zlib';
-import { toScenario } from '../src/teaching/scenarios/document.js';
-import { draw, Purpose } from '../src/core/simulation/random.js';
+import { scenarioToJson } from '../src/teaching/scenarios/document.js';
+import { seededRandom, RandomPurpose } from '../src/core/simulation/random.js';
 import type { ConsoleApi } from '../src/app/store/console.js';
-import { packing } from '../src/formats/link-packing.js';
-import { openTab, startBench } from './browser.js';
-import type { Figure } from './figures.js';
-import { documentWith } from './link.js';
+import { linkPacking } from '../src/formats/link-packing.js';
+import { openMeasuredTab, startBenchBrowser } from './browser.js';
+import type { Measurement } from './figures.js';
+import { buildRunWithCommands } from './link.js';
 import { reportProgress } from './progress.js';
 
 /**
@@ -13,48 +13,50 @@ import { reportProgress } from './progress.js';
  * stopped, while the page stays responsive and keeps its current run.
  */
 
-const COUNT = 10_000;
-const PORTION = 100;
+const INPUT_COUNT = 10_000;
+const BATCH_SIZE = 100;
 
-export async function measureStrangers(): Promise<readonly Figure[]> {
-  const bench = await startBench();
+export async function measureDamagedInputs(): Promise<readonly Measurement[]> {
+  const bench = await startBenchBrowser();
   try {
-    const { page } = await openTab(bench);
+    const { page } = await openMeasuredTab(bench);
     let thrown = 0;
     page.on('pageerror', () => thrown++);
     await page.waitForFunction(() => 'raftarium' in window);
     let lost = 0;
     let longest = 0;
-    for (let from = 0; from < COUNT; from += PORTION) {
-      if (from % 1000 === 0) reportProgress(`damaged inputs: ${from} of ${COUNT}`);
-      const portion = Array.from({ length: PORTION }, (_, i) => strangerOf(from + i));
+    for (let from = 0; from < INPUT_COUNT; from += BATCH_SIZE) {
+      if (from % 1000 === 0) reportProgress(`damaged inputs: ${from} of ${INPUT_COUNT}`);
+      const batch = Array.from({ length: BATCH_SIZE }, (_, i) => createDamagedInput(from + i));
       /* oxlint-disable no-await-in-loop */
       await bench.browser.startTracing(page, { categories: ['toplevel'] });
-      lost += await page.evaluate(give, portion);
-      longest = Math.max(longest, longestTaskIn(await bench.browser.stopTracing()));
+      lost += await page.evaluate(openInputs, batch);
+      longest = Math.max(longest, longestTaskMs(await bench.browser.stopTracing()));
       /* oxlint-enable no-await-in-loop */
     }
     return [
-      { name: `strangers.${COUNT}.thrown`, value: thrown, unit: '', atMost: 0 },
-      { name: `strangers.${COUNT}.lost`, value: lost, unit: '', atMost: 0 },
-      { name: `strangers.${COUNT}.longest_task_ms`, value: longest, unit: 'ms', atMost: 100 },
+      { name: `strangers.${INPUT_COUNT}.thrown`, value: thrown, unit: '', atMost: 0 },
+      { name: `strangers.${INPUT_COUNT}.lost`, value: lost, unit: '', atMost: 0 },
+      { name: `strangers.${INPUT_COUNT}.longest_task_ms`, value: longest, unit: 'ms', atMost: 100 },
     ];
   } finally {
-    await bench.end();
+    await bench.close();
   }
 }
 
 /** An input for the page: the text of a file, or of a link after `#run=`. */
-interface Stranger {
-  readonly file: boolean;
+interface DamagedInput {
+  readonly isFile: boolean;
   readonly text: string;
 }
 
 type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
 
-const WHOLE = [3, 20, 60].map((commands) => JSON.stringify(toScenario(documentWith(commands))));
+const VALID_RUNS = [3, 20, 60].map((commands) =>
+  JSON.stringify(scenarioToJson(buildRunWithCommands(commands))),
+);
 
-const ODD: readonly Json[] = [
+const REPLACEMENT_VALUES: readonly Json[] = [
   null,
   true,
   '',
@@ -71,33 +73,35 @@ const ODD: readonly Json[] = [
   1e308,
 ];
 
-function strangerOf(seed: number): Stranger {
-  let drawn = 0;
-  const below = (end: number) => Math.floor(draw(seed, Purpose.weather, drawn++, 0, 0) * end);
-  const run = JSON.parse(WHOLE[seed % WHOLE.length] ?? '') as Json;
-  for (let changes = 0; changes <= seed % 3; changes++) change(run, below);
-  const file = seed % 2 === 0;
-  const text = file
+function createDamagedInput(seed: number): DamagedInput {
+  let draws = 0;
+  const randomBelow = (end: number) =>
+    Math.floor(seededRandom(seed, RandomPurpose.weather, draws++, 0, 0) * end);
+  const run = JSON.parse(VALID_RUNS[seed % VALID_RUNS.length] ?? '') as Json;
+  for (let changes = 0; changes <= seed % 3; changes++) damageValue(run, randomBelow);
+  const isFile = seed % 2 === 0;
+  const text = isFile
     ? JSON.stringify(run)
-    : deflateRawSync(JSON.stringify(packing.pack(run))).toString('base64url');
+    : deflateRawSync(JSON.stringify(linkPacking.pack(run))).toString('base64url');
   // Some arrive incomplete.
-  return { file, text: seed % 10 < 2 ? text.slice(0, below(text.length)) : text };
+  return { isFile, text: seed % 10 < 2 ? text.slice(0, randomBelow(text.length)) : text };
 }
 
 /** Replaces or removes a value somewhere in a run. */
-function change(value: Json, below: (end: number) => number): void {
+function damageValue(value: Json, randomBelow: (end: number) => number): void {
   if (typeof value !== 'object' || value === null) return;
   const keys = Object.keys(value);
-  const key = keys[below(keys.length)];
+  const key = keys[randomBelow(keys.length)];
   if (key === undefined) return;
   const inner = Reflect.get(value, key) as Json;
-  if (typeof inner === 'object' && inner !== null && below(4) > 0) change(inner, below);
-  else if (below(5) === 0) Reflect.deleteProperty(value, key);
-  else Reflect.set(value, key, ODD[below(ODD.length)]);
+  if (typeof inner === 'object' && inner !== null && randomBelow(4) > 0)
+    damageValue(inner, randomBelow);
+  else if (randomBelow(5) === 0) Reflect.deleteProperty(value, key);
+  else Reflect.set(value, key, REPLACEMENT_VALUES[randomBelow(REPLACEMENT_VALUES.length)]);
 }
 
 /** The parts of the browser's trace used here; times in µs. */
-interface Trace {
+interface BrowserTrace {
   readonly traceEvents: readonly {
     readonly name: string;
     readonly pid: number;
@@ -108,10 +112,10 @@ interface Trace {
 }
 
 /** The page's longest uninterrupted main-thread task in ms, independent of other programs. */
-function longestTaskIn(trace: Buffer): number {
-  const { traceEvents } = JSON.parse(trace.toString()) as Trace;
+function longestTaskMs(trace: Buffer): number {
+  const { traceEvents } = JSON.parse(trace.toString()) as BrowserTrace;
   const main = traceEvents.filter(({ args }) => args.name === 'CrRendererMain');
-  const isMain = ({ pid, tid }: Trace['traceEvents'][number]) =>
+  const isMain = ({ pid, tid }: BrowserTrace['traceEvents'][number]) =>
     main.some((thread) => thread.pid === pid && thread.tid === tid);
   return traceEvents
     .filter(isMain)
@@ -119,42 +123,44 @@ function longestTaskIn(trace: Buffer): number {
 }
 
 /** Runs in the page: opens the inputs one by one, and counts how often the current run was lost. */
-async function give(strangers: readonly Stranger[]): Promise<number> {
+async function openInputs(inputs: readonly DamagedInput[]): Promise<number> {
   const raftarium = Reflect.get(window, 'raftarium') as ConsoleApi;
   // Only this function is sent to the page.
   /* oxlint-disable unicorn/consistent-function-scoping */
-  const input = () => document.querySelector<HTMLInputElement>('input[type=file]');
-  const speaker = () => document.querySelector<HTMLElement>('.complaint');
-  const breathe = () =>
+  const fileInput = () => document.querySelector<HTMLInputElement>('input[type=file]');
+  const errorBanner = () => document.querySelector<HTMLElement>('.complaint');
+  const yieldToBrowser = () =>
     new Promise((resolve) => {
       setTimeout(resolve);
     });
   /* oxlint-enable unicorn/consistent-function-scoping */
-  const until = async (isSo: () => boolean) => {
+  const waitUntil = async (condition: () => boolean) => {
     const end = performance.now() + 5000;
-    while (!isSo() && performance.now() < end) await breathe();
-    return isSo();
+    while (!condition() && performance.now() < end) await yieldToBrowser();
+    return condition();
   };
   const share = [...document.querySelectorAll('button')].find((one) => one.innerText === 'Share');
   raftarium.pause();
   let lost = 0;
-  for (const { file, text } of strangers) {
+  for (const { isFile, text } of inputs) {
     const before = raftarium.world();
-    if (input() === null) share?.click();
-    await until(() => input() !== null);
-    const field = input();
-    if (file && field !== null) {
-      const given = new DataTransfer();
-      given.items.add(new File([text], 'run.json'));
-      field.files = given.files;
+    if (fileInput() === null) share?.click();
+    await waitUntil(() => fileInput() !== null);
+    const field = fileInput();
+    if (isFile && field !== null) {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([text], 'run.json'));
+      field.files = transfer.files;
       field.dispatchEvent(new Event('change', { bubbles: true }));
     } else window.location.hash = `#run=${text}`;
     // Either it was rejected, or it is still opening after a while (both can be cancelled), or there is a new run.
-    const isAnswered = await until(() => speaker() !== null || raftarium.world() !== before);
-    const refused = speaker();
-    refused?.querySelector('button')?.click();
-    const isQuiet = await until(() => speaker() === null);
-    if (!isAnswered || !isQuiet || (refused !== null && raftarium.world() !== before)) lost++;
+    const isAnswered = await waitUntil(
+      () => errorBanner() !== null || raftarium.world() !== before,
+    );
+    const rejection = errorBanner();
+    rejection?.querySelector('button')?.click();
+    const isDismissed = await waitUntil(() => errorBanner() === null);
+    if (!isAnswered || !isDismissed || (rejection !== null && raftarium.world() !== before)) lost++;
   }
   return lost;
 }

@@ -1,12 +1,12 @@
-import { advance } from '../src/core/simulation/advance.js';
-import { apply } from '../src/core/simulation/apply.js';
+import { advanceWorld } from '../src/core/simulation/advance.js';
+import { applyUserCommand } from '../src/core/simulation/apply.js';
 import { nextEventAt, type World } from '../src/core/simulation/world.js';
-import { cpuTime, median } from './figures.js';
+import { cpuTimeMicros, median } from './figures.js';
 
 const ROUNDS = 25;
-const WARM_UP = 8;
+const WARM_UP_ROUNDS = 8;
 /** Messages per measurement. */
-const MESSAGES = 8000;
+const MESSAGES_PER_ROUND = 8000;
 
 export interface Workload {
   readonly name: string;
@@ -15,14 +15,14 @@ export interface Workload {
   readonly writeEvery: number;
 }
 
-export const write70 = (nodes: number): Workload => ({
+export const writeEvery70Ms = (nodes: number): Workload => ({
   name: `${nodes}.write70`,
   nodes,
   writeEvery: 70,
 });
 
 /** Advances a world until `isDone`, with the workload's writes. */
-export function play(
+export function runWorkload(
   from: World,
   { writeEvery }: Workload,
   isDone: (world: World) => boolean,
@@ -31,10 +31,13 @@ export function play(
   let writeAt = world.time + writeEvery;
   for (let writes = 1; !isDone(world);) {
     if (nextEventAt(world) < writeAt) {
-      world = advance(world);
+      world = advanceWorld(world);
     } else {
       const command = `SET ${'xyz'[writes % 3]} = ${writes}`;
-      world = apply(world, { at: writeAt, command: { do: 'request', to: 'leader', command } });
+      world = applyUserCommand(world, {
+        at: writeAt,
+        command: { do: 'request', to: 'leader', command },
+      });
       writeAt += writeEvery;
       writes++;
     }
@@ -47,27 +50,29 @@ export function hasLeader(world: World): boolean {
 }
 
 /** Advances a world until the messages of one measurement have arrived. */
-export function deliver(from: World, workload: Workload): void {
+export function runMessageRound(from: World, workload: Workload): void {
   let messages = 0;
-  play(from, workload, ({ event }) => {
+  runWorkload(from, workload, ({ event }) => {
     if (event.kind === 'message') messages++;
-    return messages === MESSAGES;
+    return messages === MESSAGES_PER_ROUND;
   });
 }
 
 /** CPU time per message, in µs. */
-function perMessage(work: () => void): number {
-  const before = cpuTime();
+function microsPerMessage(work: () => void): number {
+  const before = cpuTimeMicros();
   work();
-  return (cpuTime() - before) / MESSAGES;
+  return (cpuTimeMicros() - before) / MESSAGES_PER_ROUND;
 }
 
 /** Repeats several measurements in turns, so that a slow machine slows down all of them. */
-export function inTurn<Name extends string>(works: Record<Name, () => void>): Results<Name> {
-  const names = Object.keys(works) as Name[];
-  const rounds = Array.from({ length: WARM_UP + ROUNDS }, () =>
-    Object.fromEntries(names.map((name) => [name, perMessage(works[name])])),
-  ).slice(WARM_UP) as Record<Name, number>[];
+export function measureAlternately<Name extends string>(
+  tasks: Record<Name, () => void>,
+): Results<Name> {
+  const names = Object.keys(tasks) as Name[];
+  const rounds = Array.from({ length: WARM_UP_ROUNDS + ROUNDS }, () =>
+    Object.fromEntries(names.map((name) => [name, microsPerMessage(tasks[name])])),
+  ).slice(WARM_UP_ROUNDS) as Record<Name, number>[];
   return {
     cost: (name) => median(rounds.map((round) => round[name])),
     ratio: (name, to) => median(rounds.map((round) => round[name] / round[to])),

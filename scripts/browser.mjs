@@ -10,9 +10,9 @@ import { env, execPath, exit, getuid, platform } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { chromium } from '@playwright/test';
 
-const MINUTES = 60_000;
+const MINUTE_MS = 60_000;
 
-const ON_PATH = [
+const CHROMIUM_COMMANDS = [
   'chromium-headless-shell',
   'chromium',
   'chromium-browser',
@@ -21,9 +21,9 @@ const ON_PATH = [
 ];
 
 /** Debian's packages. The font is for Chinese. */
-const CHROMIUM = ['chromium-headless-shell', 'fonts-wqy-microhei'];
+const CHROMIUM_PACKAGES = ['chromium-headless-shell', 'fonts-wqy-microhei'];
 
-const IN_USUAL_PLACES = [
+const CHROMIUM_INSTALL_PATHS = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   ...[env.PROGRAMFILES, env['PROGRAMFILES(X86)'], env.LOCALAPPDATA].map((folder) =>
@@ -46,19 +46,25 @@ export const launchOptions = {
 };
 
 /** The path of a working browser, or null: CHROMIUM_PATH, then an installed one, then Playwright's. */
-export function findBrowser() {
+export function findChromium() {
   if (env.CHROMIUM_PATH) return env.CHROMIUM_PATH;
-  return [...onPath(ON_PATH), ...IN_USUAL_PLACES, chromium.executablePath()].find(works) ?? null;
+  return (
+    [
+      ...candidatesOnPath(CHROMIUM_COMMANDS),
+      ...CHROMIUM_INSTALL_PATHS,
+      chromium.executablePath(),
+    ].find(isWorkingBrowser) ?? null
+  );
 }
 
 /** Firefox and WebKit, each with the path of its driver (null if it is missing) and the Debian packages that contain it. */
-export function findOthers() {
-  const hasScreen = onPath(['Xvfb']).some(existsSync);
-  const drivers = onPath(hasScreen ? ['WebKitWebDriver'] : []);
+export function findOtherBrowsers() {
+  const hasXvfb = candidatesOnPath(['Xvfb']).some(existsSync);
+  const drivers = candidatesOnPath(hasXvfb ? ['WebKitWebDriver'] : []);
   return [
     {
       name: 'Firefox',
-      path: onPath(['firefox-esr', 'firefox']).find(works) ?? null,
+      path: candidatesOnPath(['firefox-esr', 'firefox']).find(isWorkingBrowser) ?? null,
       packages: ['firefox-esr'],
     },
     {
@@ -69,7 +75,7 @@ export function findOthers() {
   ];
 }
 
-function onPath(/** @type {string[]} */ names) {
+function candidatesOnPath(/** @type {string[]} */ names) {
   const folders = (env.PATH ?? '').split(delimiter);
   return names.flatMap((name) => folders.map((folder) => join(folder, name)));
 }
@@ -78,23 +84,23 @@ function onPath(/** @type {string[]} */ names) {
  * A file with that name can be a stub or lack its libraries. On Windows, asking Chrome for its version would open a
  * window.
  */
-function works(/** @type {string} */ path) {
+function isWorkingBrowser(/** @type {string} */ path) {
   return existsSync(path) && (platform === 'win32' || spawnSync(path, ['--version']).status === 0);
 }
 
-function download() {
+function downloadChromium() {
   const cli = join(dirname(createRequire(import.meta.url).resolve('@playwright/test')), 'cli.js');
   console.log('No browser was found. Downloading Playwright’s Chromium.');
-  run(execPath, [cli, 'install', '--no-shell', 'chromium'], 10 * MINUTES);
+  run(execPath, [cli, 'install', '--no-shell', 'chromium'], 10 * MINUTE_MS);
 }
 
 /** Installs one group at a time, because other distributions lack some. */
-function install(/** @type {readonly (readonly string[])[]} */ groups) {
+function installDebianPackages(/** @type {readonly (readonly string[])[]} */ groups) {
   if (groups.length === 0 || getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return;
   console.log(`Installing browsers for the tests with apt-get: ${groups.flat().join(' ')}`);
-  run('apt-get', ['update'], 5 * MINUTES);
+  run('apt-get', ['update'], 5 * MINUTE_MS);
   for (const group of groups) {
-    run('apt-get', ['install', '-y', '--no-install-recommends', ...group], 15 * MINUTES);
+    run('apt-get', ['install', '-y', '--no-install-recommends', ...group], 15 * MINUTE_MS);
   }
 }
 
@@ -115,24 +121,25 @@ function run(
 }
 
 /** Installs a Chromium, and on a CI machine the other engines too. */
-function getBrowsers() {
-  const others = env.CI === undefined ? [] : findOthers().filter(({ path }) => path === null);
-  install([
-    ...(findBrowser() === null ? [CHROMIUM] : []),
-    ...others.map(({ packages }) => packages),
+function installMissingBrowsers() {
+  const missingBrowsers =
+    env.CI === undefined ? [] : findOtherBrowsers().filter(({ path }) => path === null);
+  installDebianPackages([
+    ...(findChromium() === null ? [CHROMIUM_PACKAGES] : []),
+    ...missingBrowsers.map(({ packages }) => packages),
   ]);
-  if (findBrowser() === null) download();
+  if (findChromium() === null) downloadChromium();
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  getBrowsers();
-  if (findBrowser() === null) {
+  installMissingBrowsers();
+  if (findChromium() === null) {
     console.error(
       'No browser to test with: install Chromium or Chrome, or set CHROMIUM_PATH to the one you have.',
     );
     exit(1);
   }
-  for (const { name, path, packages } of findOthers()) {
+  for (const { name, path, packages } of findOtherBrowsers()) {
     if (path === null) console.log(`To test in ${name} too, install ${packages.join(' and ')}.`);
   }
 }

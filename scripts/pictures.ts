@@ -2,10 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
-import { dueAt } from '../src/teaching/scenarios/expectation.js';
-import { expectedOf, scenarioCalled } from '../src/teaching/scenarios/library.js';
-import { scenarioNames, type ScenarioName } from '../src/teaching/scenarios/names.js';
-import { findBrowser, launchOptions } from './browser.mjs';
+import { expectationDeadline } from '../src/teaching/scenarios/expectation.js';
+import { expectationsOfSubject, loadScenario } from '../src/teaching/scenarios/library.js';
+import { SCENARIO_NAMES, type ScenarioName } from '../src/teaching/scenarios/names.js';
+import { findChromium, launchOptions } from './browser.mjs';
 
 /*
  * Run after `npm run build`: takes the preview pictures for shared links, which show the built page at a moment of that
@@ -31,7 +31,7 @@ try {
 }
 
 async function takePictures(): Promise<void> {
-  const executablePath = findBrowser();
+  const executablePath = findChromium();
   if (executablePath === null) throw new Error('no browser was found.');
   const browser = await chromium.launch({ ...launchOptions, executablePath });
   const server = await preview({ preview: { port: 47_731 }, logLevel: 'warn' });
@@ -44,7 +44,7 @@ async function takePictures(): Promise<void> {
     });
     const url = server.resolvedUrls?.local[0] ?? '';
     await takePicture(page, url, '', OPENING);
-    for (const name of scenarioNames) {
+    for (const name of SCENARIO_NAMES) {
       // oxlint-disable-next-line no-await-in-loop
       await takePicture(page, url, `scenario/${name}/`, telling(name));
     }
@@ -77,10 +77,10 @@ async function takePicture(page: Page, url: string, folder: string, time: number
 
 /** A time in ms at which a scenario shows its subject: when half of its expectations have been met. */
 function telling(name: ScenarioName): number {
-  const { from = 0 } = scenarioCalled(name);
-  const times = expectedOf({ name, title: null, watch: null, expect: null })
+  const { from = 0 } = loadScenario(name);
+  const times = expectationsOfSubject({ name, title: null, watch: null, expect: null })
     .filter((one) => !('never' in one))
-    .map(dueAt)
+    .map(expectationDeadline)
     .toSorted((a, b) => a - b);
   return Math.max(from, times[Math.floor(times.length / 2)] ?? 0);
 }

@@ -2,112 +2,125 @@ import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { loadLanguage } from './i18n/languages.js';
-import { GREETING, opening } from './app/store/default-run.js';
+import { GREETING_TIME_MS, DEFAULT_RUN_ORIGIN } from './app/store/default-run.js';
 import { readPreferences, writePreferences } from './app/store/preferences.js';
 import { createRaftarium, type Raftarium } from './app/store/store.js';
-import { strangeIn, wishesIn, type Part } from './app/store/url-options.js';
-import { createAnnouncer, type Announcer } from './app/ui/announcer.js';
+import {
+  findInvalidUrlOptions,
+  parseUrlOptions,
+  type HideablePagePart,
+} from './app/store/url-options.js';
+import { createAnnouncer, type ScreenReaderAnnouncer } from './app/ui/announcer.js';
 import { AppProvider } from './app/ui/app-context.js';
-import { Boundary, Missing } from './app/ui/lazy-component.js';
-import { startFrames } from './app/ui/frame-loop.js';
-import { whenIdle } from './app/ui/idle.js';
-import { isFramed } from './app/ui/is-embedded.js';
-import { hasRun } from './app/features/share/address.js';
-import { handOver } from './app/shell/idle-setup.js';
-import { listenToKeys } from './app/shell/keyboard.js';
+import { ErrorBoundary, LoadFailedNotice } from './app/ui/lazy-component.js';
+import { startFrameLoop } from './app/ui/frame-loop.js';
+import { runWhenIdle } from './app/ui/idle.js';
+import { isEmbedded } from './app/ui/is-embedded.js';
+import { hasRunToOpen } from './app/features/share/address.js';
+import { finishSetupWhenIdle } from './app/shell/idle-setup.js';
+import { installKeyboardShortcuts } from './app/shell/keyboard.js';
 import { Page } from './app/shell/page.js';
-import { isApart } from './app/ui/has-side-panel.js';
-import { keepPresenting, wasPresenting } from './app/features/presenter/kept.js';
+import { hasSidePanel } from './app/ui/has-side-panel.js';
+import { savePresenterMode, wasPresentingBeforeReload } from './app/features/presenter/kept.js';
 import { loadShare } from './app/features/share/lazy.js';
 import './app/ui/styles/fonts.css';
 import './app/ui/styles/index.css';
 
-void open();
+void startApp();
 
 /** A function, because a top-level `await` would block all modules that import from this one. */
-async function open(): Promise<void> {
-  const wishes = wishesIn(window.location.search);
+async function startApp(): Promise<void> {
+  const urlOptions = parseUrlOptions(window.location.search);
   // Warns the URL's author; visitors cannot fix it.
-  for (const [strange, known] of strangeIn(window.location.search))
-    console.warn(`Unknown in this address: ${strange}. Known: ${known.join(', ')}`);
-  const preferences = { ...readPreferences(), ...wishes.preferences };
+  for (const [option, validValues] of findInvalidUrlOptions(window.location.search))
+    console.warn(`Unknown in this address: ${option}. Known: ${validValues.join(', ')}`);
+  const preferences = { ...readPreferences(), ...urlOptions.preferences };
   await loadLanguage(preferences.language);
-  const raftarium = createRaftarium(opening, preferences, !isFramed());
-  if (preferences.details && isApart()) raftarium.turnTo('state');
+  const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, preferences, !isEmbedded());
+  if (preferences.details && hasSidePanel()) raftarium.selectTab('state');
 
-  if (!isFramed()) {
+  if (!isEmbedded()) {
     raftarium.store.subscribe((state, before) => {
       if (state.preferences !== before.preferences)
         writePreferences(state.preferences, before.preferences);
-      if (state.presenting !== before.presenting) keepPresenting(state.presenting);
+      if (state.presenting !== before.presenting) savePresenterMode(state.presenting);
     });
   }
 
-  if (wishes.presents ?? (!isFramed() && wasPresenting())) raftarium.present(true);
+  if (urlOptions.presenting ?? (!isEmbedded() && wasPresentingBeforeReload()))
+    raftarium.setPresenting(true);
 
   // Newcomers get the greeting, unless the URL has options for the run.
   const { presenting } = raftarium.store.getState();
-  const asksForRun =
-    presenting || wishes.speed !== null || wishes.plays !== null || wishes.without.length > 0;
-  if (preferences.newcomer && !isFramed() && !hasRun() && !asksForRun) raftarium.greet(GREETING);
+  const hasRunOptions =
+    presenting ||
+    urlOptions.speed !== null ||
+    urlOptions.autoplay !== null ||
+    urlOptions.hiddenParts.length > 0;
+  if (preferences.newcomer && !isEmbedded() && !hasRunToOpen() && !hasRunOptions)
+    raftarium.showGreetingAt(GREETING_TIME_MS);
 
-  const opened = openRun(raftarium).then((isThere) => {
+  const runOpened = openSavedRun(raftarium).then((hasOpenedRun) => {
     // With `?parts=`, the panel stays closed unless a lesson needs it.
     const isLesson = raftarium.store.getState().subject?.lesson !== undefined;
-    if (wishes.without.length > 0 && !isLesson) raftarium.turnTo('log');
-    return isThere;
+    if (urlOptions.hiddenParts.length > 0 && !isLesson) raftarium.selectTab('log');
+    return hasOpenedRun;
   });
-  await soon(opened, raftarium);
+  await waitForRunOrProgress(runOpened, raftarium);
   const announcer = createAnnouncer();
-  show(raftarium, announcer, wishes.without);
+  renderPage(raftarium, announcer, urlOptions.hiddenParts);
 
   // Plays on opening, unless the visitor prefers reduced motion, the page is embedded, or an opened run was paused.
-  const isCalm = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-  const plays = !(await opened) && !isFramed() && !presenting;
-  if (wishes.speed !== null) raftarium.setSpeed(wishes.speed);
-  if ((wishes.plays ?? plays) && !isCalm) raftarium.play();
-  if (!(wishes.plays ?? !isFramed())) raftarium.pause();
-  setTimeout(pressAgain);
-  listenToKeys(raftarium);
-  whenIdle(() => void handOver(raftarium, announcer));
+  const prefersReducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const autoplays = !(await runOpened) && !isEmbedded() && !presenting;
+  if (urlOptions.speed !== null) raftarium.setSpeed(urlOptions.speed);
+  if ((urlOptions.autoplay ?? autoplays) && !prefersReducedMotion) raftarium.play();
+  if (!(urlOptions.autoplay ?? !isEmbedded())) raftarium.pause();
+  setTimeout(replayEarlyClick);
+  installKeyboardShortcuts(raftarium);
+  runWhenIdle(() => void finishSetupWhenIdle(raftarium, announcer));
 }
 
 /** Opens the run in the address or in the tab; false if there is none. */
-async function openRun(raftarium: Raftarium): Promise<boolean> {
-  return hasRun() && (await loadShare()).openLast(raftarium);
+async function openSavedRun(raftarium: Raftarium): Promise<boolean> {
+  return hasRunToOpen() && (await loadShare()).openInitialRun(raftarium);
 }
 
 /** Resolves once the run is open, so that the default run does not flash first, or once its progress is shown. */
-function soon(opened: Promise<boolean>, { store }: Raftarium): Promise<void> {
+function waitForRunOrProgress(runOpened: Promise<boolean>, { store }: Raftarium): Promise<void> {
   return new Promise((resolve) => {
-    const stop = store.subscribe(({ opening }) => {
-      if (opening !== null) go();
+    const unsubscribe = store.subscribe(({ loadProgress }) => {
+      if (loadProgress !== null) finish();
     });
-    const go = () => {
-      stop();
+    const finish = () => {
+      unsubscribe();
       resolve();
     };
-    void opened.then(go, go);
+    void runOpened.then(finish, finish);
   });
 }
 
-function show(raftarium: Raftarium, announcer: Announcer, without: readonly Part[]): void {
+function renderPage(
+  raftarium: Raftarium,
+  announcer: ScreenReaderAnnouncer,
+  hiddenParts: readonly HideablePagePart[],
+): void {
   const root = document.getElementById('root');
   if (root === null) return;
-  root.dataset['without'] = without.join(' ');
+  root.dataset['without'] = hiddenParts.join(' ');
   const page = (
     <StrictMode>
       <AppProvider
         value={{
           raftarium,
-          frames: startFrames(raftarium),
+          frames: startFrameLoop(raftarium),
           announcer,
           root: document.documentElement,
         }}
       >
-        <Boundary instead={<Missing />}>
+        <ErrorBoundary fallback={<LoadFailedNotice />}>
           <Page />
-        </Boundary>
+        </ErrorBoundary>
       </AppProvider>
     </StrictMode>
   );
@@ -116,9 +129,9 @@ function show(raftarium: Raftarium, announcer: Announcer, without: readonly Part
 }
 
 /** Repeats a click on a button that did not work yet (`index.html`), if the button still has the same name. */
-function pressAgain(): void {
+function replayEarlyClick(): void {
   const { pressed } = document.getElementById('root')?.dataset ?? {};
   if (pressed === undefined) return;
   const buttons = [...document.querySelectorAll<HTMLElement>('#root button')];
-  buttons.find((one) => (one.ariaLabel ?? one.textContent) === pressed)?.click();
+  buttons.find((button) => (button.ariaLabel ?? button.textContent) === pressed)?.click();
 }

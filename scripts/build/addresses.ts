@@ -3,23 +3,23 @@ import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
 import {
-  ABOUT,
-  introduced,
-  lessonPage,
+  DESCRIPTION_META_PATTERN,
+  addLinkPreviewTags,
+  renderLessonPage,
   renderRecordedRunPage,
-  scenarioPage,
-  type LessonFile,
+  renderScenarioPage,
+  type LessonPageTexts,
 } from '../../src/node/cli/page-html.js';
-import { scenarioNames } from '../../src/teaching/scenarios/names.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/names.js';
 
-const LESSONS = 'src/teaching/scenarios/lessons';
+const LESSONS_FOLDER = 'src/teaching/scenarios/lessons';
 
 /**
  * Adds the page's own location, so that it finds its files whatever the address bar says. Also creates an addressable
  * page for every scenario and lesson, with a title and description for link previews. `404.html` handles unknown
  * addresses, as on GitHub Pages.
  */
-export const addresses: Plugin = {
+export const scenarioPagesPlugin: Plugin = {
   name: 'addresses',
   transformIndexHtml: (html, { server }) =>
     html.replace('<link', `<base href="${server === undefined ? './' : '/'}" />\n    <link`),
@@ -29,24 +29,26 @@ export const addresses: Plugin = {
       const page = bundle['index.html'];
       if (page?.type !== 'asset') return;
       const html = String(page.source);
-      for (const name of scenarioNames) {
-        const source = scenarioPage(html, name);
+      for (const name of SCENARIO_NAMES) {
+        const source = renderScenarioPage(html, name);
         this.emitFile({ type: 'asset', fileName: `scenario/${name}/index.html`, source });
       }
-      for (const [name, story] of Object.entries(enScenarios.recorded.stories)) {
+      for (const [name, story] of Object.entries(enScenarios.recorded.descriptions)) {
         const source = renderRecordedRunPage(html, story);
         this.emitFile({ type: 'asset', fileName: `scenario/${name}/index.html`, source });
       }
-      for (const file of readdirSync(LESSONS)) {
+      for (const file of readdirSync(LESSONS_FOLDER)) {
         const name = basename(file, '.json');
-        const lesson = JSON.parse(readFileSync(join(LESSONS, file), 'utf8')) as LessonFile;
-        const source = lessonPage(html, lesson);
+        const lesson = JSON.parse(
+          readFileSync(join(LESSONS_FOLDER, file), 'utf8'),
+        ) as LessonPageTexts;
+        const source = renderLessonPage(html, lesson);
         this.emitFile({ type: 'asset', fileName: `lesson/${name}/index.html`, source });
       }
-      const [title = '', about = ''] = [/<title>(.*)<\/title>/, ABOUT].map(
-        (said) => said.exec(html)?.[1],
+      const [title = '', about = ''] = [/<title>(.*)<\/title>/, DESCRIPTION_META_PATTERN].map(
+        (pattern) => pattern.exec(html)?.[1],
       );
-      page.source = introduced(html, title, about);
+      page.source = addLinkPreviewTags(html, title, about);
     },
   },
   configureServer({ middlewares }) {

@@ -4,7 +4,7 @@ import { build, type Plugin } from 'vite';
  * `element.js` beside the page: a script tag with its address brings `<raftarium-run>` to any other page
  * (docs/embed.md). It works as a module and as a classic script, which cannot have exports.
  */
-export const element: Plugin = {
+export const elementScriptPlugin: Plugin = {
   name: 'element',
   apply: 'build',
   async generateBundle() {

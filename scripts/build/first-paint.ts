@@ -13,7 +13,7 @@ const withoutStyles: Plugin = {
  * Puts the bar, headline and controls into the built HTML, so that they appear before any script has loaded. The normal
  * components draw them; `index.html` chooses among the templates.
  */
-const drawn: Plugin = {
+const prerenderPlugin: Plugin = {
   name: 'first-paint',
   apply: 'build',
   transformIndexHtml: {
@@ -23,13 +23,13 @@ const drawn: Plugin = {
       const window = { parent: {} };
       window.parent = window;
       Object.assign(globalThis, { window });
-      const program = join(import.meta.dirname, 'shell.tsx');
-      const { module } = await runnerImport<typeof import('./shell.js')>(program, {
+      const entry = join(import.meta.dirname, 'shell.tsx');
+      const { module } = await runnerImport<typeof import('./shell.js')>(entry, {
         configFile: false,
         plugins: [withoutStyles],
       });
       Reflect.deleteProperty(globalThis, 'window');
-      return html.replace('<!-- templates -->', () => module.shells);
+      return html.replace('<!-- templates -->', () => module.firstPaintTemplates);
     },
   },
 };
@@ -38,7 +38,7 @@ const drawn: Plugin = {
  * Names the files with each language's text in its template, so that they load together with the script that needs
  * them.
  */
-const worded: Plugin = {
+const preloadWordsPlugin: Plugin = {
   name: 'words-of-first-paint',
   apply: 'build',
   transformIndexHtml: {
@@ -46,21 +46,23 @@ const worded: Plugin = {
     handler: (html, { bundle = {} }) =>
       html.replaceAll(/data-words="(\w+)"/g, (_, language: string) => {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
-        const words = chunks.find(({ facadeModuleId }) =>
+        const wordsChunk = chunks.find(({ facadeModuleId }) =>
           facadeModuleId?.endsWith(`/src/i18n/${language}/messages.ts`),
         );
-        return `data-words="${words === undefined ? '' : filesOf(words, chunks).join(' ')}"`;
+        return `data-words="${wordsChunk === undefined ? '' : filesToPreload(wordsChunk, chunks).join(' ')}"`;
       }),
   },
 };
 
 /** A chunk and its imports, without those that the page loads anyway. */
-function filesOf(
+function filesToPreload(
   chunk: Rolldown.OutputChunk,
-  all: readonly Rolldown.OutputChunk[],
+  chunks: readonly Rolldown.OutputChunk[],
 ): readonly string[] {
-  const more = all.filter(({ fileName, isEntry }) => !isEntry && chunk.imports.includes(fileName));
-  return [chunk, ...more].map(({ fileName }) => fileName);
+  const imported = chunks.filter(
+    ({ fileName, isEntry }) => !isEntry && chunk.imports.includes(fileName),
+  );
+  return [chunk, ...imported].map(({ fileName }) => fileName);
 }
 
-export const firstPaint = [drawn, worded];
+export const firstPaintPlugins = [prerenderPlugin, preloadWordsPlugin];

@@ -4,26 +4,26 @@ import { pid } from 'node:process';
 import subsetFont from 'subset-font';
 import type { Plugin } from 'vite';
 
-const letters = (from: number, to: number) =>
+const characterRange = (from: number, to: number) =>
   String.fromCodePoint(...Array.from({ length: to - from + 1 }, (_, i) => from + i));
 
 /** Characters shown in these fonts: western letters, dashes, quotation marks, the ellipsis and the minus sign. */
-const LETTERS = `${letters(0x20, 0x7e)}${letters(0xa0, 0xff)}${letters(0x2010, 0x2026)}−`;
+const USED_CHARACTERS = `${characterRange(0x20, 0x7e)}${characterRange(0xa0, 0xff)}${characterRange(0x2010, 0x2026)}−`;
 
 /** Lightest and boldest weight in the style sheets. */
-const WEIGHTS = { min: 400, max: 700 };
+const USED_WEIGHTS = { min: 400, max: 700 };
 
-const CACHE = 'node_modules/.cache/fonts';
+const CACHE_FOLDER = 'node_modules/.cache/fonts';
 
 /** Cached, because it takes a third of a build's time. */
-async function subset(font: Buffer): Promise<Buffer> {
+async function subsetFontCached(font: Buffer): Promise<Buffer> {
   const hash = createHash('sha256')
     .update(font)
-    .update(JSON.stringify([LETTERS, WEIGHTS]));
-  const path = `${CACHE}/${hash.digest('hex')}`;
+    .update(JSON.stringify([USED_CHARACTERS, USED_WEIGHTS]));
+  const path = `${CACHE_FOLDER}/${hash.digest('hex')}`;
   if (existsSync(path)) return readFileSync(path);
-  const small = await subsetFont(font, LETTERS, { variationAxes: { wght: WEIGHTS } });
-  mkdirSync(CACHE, { recursive: true });
+  const small = await subsetFont(font, USED_CHARACTERS, { variationAxes: { wght: USED_WEIGHTS } });
+  mkdirSync(CACHE_FOLDER, { recursive: true });
   // Another build may read it at any moment.
   writeFileSync(`${path}.${pid}`, small);
   renameSync(`${path}.${pid}`, path);
@@ -31,13 +31,13 @@ async function subset(font: Buffer): Promise<Buffer> {
 }
 
 /** Removes unused characters and weights from the fonts, which halves them. */
-export const smallFonts: Plugin = {
+export const subsetFontsPlugin: Plugin = {
   name: 'small-fonts',
   apply: 'build',
   async generateBundle(_, bundle) {
     for (const file of Object.values(bundle)) {
       if (file.type !== 'asset' || !file.fileName.endsWith('.woff2')) continue;
-      file.source = await subset(Buffer.from(file.source));
+      file.source = await subsetFontCached(Buffer.from(file.source));
     }
   },
 };

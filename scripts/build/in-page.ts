@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { minifySync, type Plugin } from 'vite';
 
 /** Vite leaves classic scripts and comments in the page as they are. These scripts share their top-level names. */
-export const smallPage: Plugin = {
+export const minifyHtmlPlugin: Plugin = {
   name: 'small-page',
   apply: 'build',
   transformIndexHtml: {
@@ -22,7 +22,7 @@ export const smallPage: Plugin = {
  * Puts the opening styles into the page, so that the first paint does not wait for another file. Paths in a style sheet
  * are relative to that file.
  */
-export const stylesInPage: Plugin = {
+export const inlineStylesPlugin: Plugin = {
   name: 'styles-in-page',
   apply: 'build',
   transformIndexHtml: {
@@ -44,7 +44,7 @@ export const stylesInPage: Plugin = {
  * The security policy of the built page. Scripts and styles must come from its own site or be part of the page. It may
  * send HTTP requests anywhere, because real nodes can be anywhere, and other sites may embed it.
  */
-export const policyInPage: Plugin = {
+export const securityPolicyPlugin: Plugin = {
   name: 'policy-in-page',
   apply: 'build',
   generateBundle: {
@@ -55,8 +55,8 @@ export const policyInPage: Plugin = {
       const html = String(page.source);
       const policy = [
         "default-src 'self'",
-        `script-src 'self' ${hashesOf(html, /<script(?: type="module")?>([\s\S]*?)<\/script>/g)}`,
-        `style-src 'self' ${hashesOf(html, /<style>([\s\S]*?)<\/style>/g)}`,
+        `script-src 'self' ${hashInlineCode(html, /<script(?: type="module")?>([\s\S]*?)<\/script>/g)}`,
+        `style-src 'self' ${hashInlineCode(html, /<style>([\s\S]*?)<\/style>/g)}`,
         "img-src 'self' data:",
         "font-src 'self' data:",
         'connect-src http: https:',
@@ -73,7 +73,7 @@ export const policyInPage: Plugin = {
 };
 
 /** Hashes of the code in the page. If a letter changes, the browser ignores that code. */
-function hashesOf(html: string, inline: RegExp): string {
+function hashInlineCode(html: string, inline: RegExp): string {
   return Array.from(html.matchAll(inline), ([, text = '']) => {
     const hash = createHash('sha256').update(text).digest('base64');
     return `'sha256-${hash}'`;

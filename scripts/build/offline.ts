@@ -17,7 +17,7 @@ const MANIFEST = {
 };
 
 /** Makes the page installable, and stores all its files so that it works offline after one visit. */
-export const offline: Plugin = {
+export const offlinePlugin: Plugin = {
   name: 'offline',
   apply: 'build',
   transformIndexHtml: () => [

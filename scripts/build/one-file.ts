@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
 
 /** Builds the whole page as one HTML file, which opens with a double click. */
-export const oneFile: Plugin = {
+export const singleFilePlugin: Plugin = {
   name: 'one-file',
   config: () => ({
     publicDir: false,

@@ -1,32 +1,32 @@
 import { renderToStaticMarkup } from 'react-dom/server';
-import { LANGUAGES, loadLanguage, type Language } from '../../src/i18n/languages.js';
-import { GREETING, opening } from '../../src/app/store/default-run.js';
+import { LANGUAGE_NAMES, loadLanguage, type Language } from '../../src/i18n/languages.js';
+import { GREETING_TIME_MS, DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
 import { createRaftarium } from '../../src/app/store/store.js';
-import { Actions } from '../../src/app/features/actions/actions.js';
+import { ActionBar } from '../../src/app/features/actions/actions.js';
 import { createAnnouncer } from '../../src/app/ui/announcer.js';
 import { AppProvider } from '../../src/app/ui/app-context.js';
-import { Bar, FootMenu } from '../../src/app/shell/bar.js';
-import { Sentence } from '../../src/app/diagrams/headline/headline.js';
-import { Transport } from '../../src/app/features/playback/transport.js';
+import { TopBar, FooterMenu } from '../../src/app/shell/bar.js';
+import { HeadlineBar } from '../../src/app/diagrams/headline/headline.js';
+import { PlaybackBar } from '../../src/app/features/playback/transport.js';
 
 /** Opening states: for a newcomer, or with a run that only the scripts can read. */
-const KINDS = ['first', 'other'] as const;
+const START_KINDS = ['first', 'other'] as const;
 
-const languages = Object.keys(LANGUAGES) as Language[];
+const languages = Object.keys(LANGUAGE_NAMES) as Language[];
 await Promise.all(languages.map(loadLanguage));
 
 /** The first view before any script has loaded: a template for each language and opening state. */
-export const shells = languages
+export const firstPaintTemplates = languages
   .flatMap((language) =>
-    KINDS.map(
+    START_KINDS.map(
       (kind) =>
-        `<template id="${kind}-${language}" data-words="${language}">${shell(language, kind)}</template>`,
+        `<template id="${kind}-${language}" data-words="${language}">${renderFirstPaint(language, kind)}</template>`,
     ),
   )
   .join('');
 
-function shell(language: Language, kind: (typeof KINDS)[number]): string {
-  const raftarium = createRaftarium(opening, {
+function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]): string {
+  const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, {
     theme: 'light',
     language,
     text: 1,
@@ -37,10 +37,10 @@ function shell(language: Language, kind: (typeof KINDS)[number]): string {
     newcomer: true,
   });
   if (kind === 'first') {
-    raftarium.greet(GREETING);
+    raftarium.showGreetingAt(GREETING_TIME_MS);
     raftarium.play();
   } else {
-    raftarium.tellSubject({ name: null, title: null, watch: null, expect: null });
+    raftarium.setSubject({ name: null, title: null, watch: null, expect: null });
   }
   const { store } = raftarium;
   // Server rendering uses a store's initial state.
@@ -51,18 +51,18 @@ function shell(language: Language, kind: (typeof KINDS)[number]): string {
       value={{ raftarium, frames, announcer: createAnnouncer(), root: undefined as never }}
     >
       <div className="page">
-        <Bar />
+        <TopBar />
         <main>
           {kind === 'first' && (
             <>
-              <Sentence />
-              <Actions />
+              <HeadlineBar />
+              <ActionBar />
             </>
           )}
         </main>
-        <Transport>
-          <FootMenu />
-        </Transport>
+        <PlaybackBar>
+          <FooterMenu />
+        </PlaybackBar>
       </div>
     </AppProvider>,
   );

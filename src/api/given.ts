@@ -1,22 +1,22 @@
-import { attempt, refuse, type Reader } from '../core/history/schema.js';
-import { enProblems } from '../i18n/en/problems.js';
-import { problemSentence } from '../i18n/catalogs/problems.js';
+import { tryValidate, throwProblems, type Validator } from '../core/history/schema.js';
+import { enFileProblems } from '../i18n/en/problems.js';
+import { formatFileProblem } from '../i18n/catalogs/problems.js';
 
 /** Throws a TypeError that names each wrong field. */
-export function given<T>(name: string, read: Reader<T>, value: unknown): T {
-  const result = attempt((ctx) => read(value, name, ctx));
+export function parseArgument<T>(name: string, reader: Validator<T>, value: unknown): T {
+  const result = tryValidate((ctx) => reader(value, name, ctx));
   if (result.ok) return result.value;
   throw new TypeError(
-    result.problems.map((problem) => problemSentence(problem, enProblems)).join(' '),
+    result.problems.map((problem) => formatFileProblem(problem, enFileProblems)).join(' '),
   );
 }
 
 /** Without this, a misspelled option would silently have no effect. */
-export const exactly =
-  <T>(read: Reader<T>): Reader<T> =>
+export const rejectUnknownFields =
+  <T>(reader: Validator<T>): Validator<T> =>
   (value, path) => {
-    const result = attempt((ctx) => read(value, path, ctx));
-    if (!result.ok) return refuse(...result.problems);
-    const unknown = (result.ignored ?? []).map((one) => ({ kind: 'unknown', ...one }) as const);
-    return unknown.length === 0 ? result.value : refuse(...unknown);
+    const result = tryValidate((ctx) => reader(value, path, ctx));
+    if (!result.ok) return throwProblems(...result.problems);
+    const unknown = (result.ignored ?? []).map((field) => ({ kind: 'unknown', ...field }) as const);
+    return unknown.length === 0 ? result.value : throwProblems(...unknown);
   };

@@ -1,10 +1,10 @@
-import { list, object, text, type Reader } from '../core/history/schema.js';
-import { problemWords } from '../i18n/catalogs/problems.js';
-import { findingSentence, judgeWords } from '../i18n/catalogs/judge.js';
-import { judge as judgeTrace } from '../external/judge/judge.js';
-import { readTrace } from '../external/traces/reading.js';
-import type { Place } from '../external/traces/trace.js';
-import { given } from './given.js';
+import { listOf, objectWith, stringUpTo, type Validator } from '../core/history/schema.js';
+import { fileProblemWords } from '../i18n/catalogs/problems.js';
+import { formatFinding, judgeWords } from '../i18n/catalogs/judge.js';
+import { judgeTrace } from '../external/judge/judge.js';
+import { parseTrace } from '../external/traces/reading.js';
+import type { TraceFileLocation } from '../external/traces/trace.js';
+import { parseArgument } from './given.js';
 
 /** A recorded run, or the part of it that one server wrote. */
 export interface TraceFile {
@@ -35,11 +35,11 @@ export interface Report {
   readonly wrong: readonly WrongStep[];
 }
 
-const anyText = text(Infinity);
-const someFiles = list(Infinity, object({ name: anyText, text: anyText }));
-const files: Reader<readonly TraceFile[]> = (value, path, ctx) => {
+const anyText = stringUpTo(Infinity);
+const fileListReader = listOf(Infinity, objectWith({ name: anyText, text: anyText }));
+const traceFilesReader: Validator<readonly TraceFile[]> = (value, path, ctx) => {
   if (typeof value === 'string') return [{ name: path, text: value }];
-  if (Array.isArray(value) && value.length > 0) return someFiles(value, path, ctx);
+  if (Array.isArray(value) && value.length > 0) return fileListReader(value, path, ctx);
   throw new TypeError('judge takes the text of a recorded run, or a list of { name, text }.');
 };
 
@@ -48,23 +48,23 @@ const files: Reader<readonly TraceFile[]> = (value, path, ctx) => {
  * the text of one file or several files of the same run. Throws a TypeError if a file holds no trace.
  */
 export function judge(trace: string | readonly TraceFile[]): Report {
-  const read = given('trace', files, trace);
-  const reading = readTrace(read);
-  if (!reading.ok) {
-    const { file, why } = reading.problem;
-    throw new TypeError(`${file}: ${problemWords.en.unreadable[why]}`);
+  const traceFiles = parseArgument('trace', traceFilesReader, trace);
+  const parsed = parseTrace(traceFiles);
+  if (!parsed.ok) {
+    const { file, why } = parsed.problem;
+    throw new TypeError(`${file}: ${fileProblemWords.en.unreadable[why]}`);
   }
-  const { lines: steps, unread } = reading.trace;
-  const nameOf = ({ file }: Place) => read[file - 1]?.name ?? '';
-  const where = ({ place }: { readonly place: Place }) =>
-    judgeWords.en.place(place, read.length > 1 ? nameOf(place) : null);
-  const wrong = judgeTrace(reading.trace).findings.map((finding) => ({
-    file: nameOf(finding.step.place),
+  const { lines: steps, unread } = parsed.trace;
+  const fileNameOf = ({ file }: TraceFileLocation) => traceFiles[file - 1]?.name ?? '';
+  const formatLocation = ({ place }: { readonly place: TraceFileLocation }) =>
+    judgeWords.en.place(place, traceFiles.length > 1 ? fileNameOf(place) : null);
+  const wrong = judgeTrace(parsed.trace).findings.map((finding) => ({
+    file: fileNameOf(finding.step.place),
     line: finding.step.place.line,
     node: finding.step.node,
     rule: finding.rule,
     weight: finding.weight,
-    sentence: findingSentence(finding, 'en', where),
+    sentence: formatFinding(finding, 'en', formatLocation),
   }));
   return { steps, unread: unread.length, wrong };
 }

@@ -1,65 +1,65 @@
 import {
-  flag,
-  list,
-  number,
-  object,
-  oneOfThese,
-  orNull,
-  some,
-  text,
-  together,
-  usually,
-  whole,
-  type Reader,
+  anyBoolean,
+  listOf,
+  numberBetween,
+  objectWith,
+  discriminatedUnion,
+  nullable,
+  optionalFields,
+  stringUpTo,
+  mergeValidators,
+  withDefault,
+  integerBetween,
+  type Validator,
 } from '../core/history/schema.js';
-import { LATEST_TERM } from '../core/raft/terms.js';
-import { exactly } from './given.js';
+import { MAX_TERM } from '../core/raft/terms.js';
+import { rejectUnknownFields } from './given.js';
 import type { Input, NodeOptions, Reply, Request, Send, Time } from './node-input.js';
 
-const anyText = text(Infinity);
-const anyTexts = list(Infinity, anyText);
-const index = whole(0, Number.MAX_SAFE_INTEGER);
-const term = whole(0, LATEST_TERM);
-const log = list(Infinity, object({ term: whole(1, LATEST_TERM), command: anyText }));
-const ms = number(0, Number.MAX_SAFE_INTEGER);
+const anyText = stringUpTo(Infinity);
+const anyTexts = listOf(Infinity, anyText);
+const index = integerBetween(0, Number.MAX_SAFE_INTEGER);
+const term = integerBetween(0, MAX_TERM);
+const log = listOf(Infinity, objectWith({ term: integerBetween(1, MAX_TERM), command: anyText }));
+const ms = numberBetween(0, Number.MAX_SAFE_INTEGER);
 
-export const nodeOptions: Reader<Required<NodeOptions>> = exactly(
-  object({
+export const nodeOptionsReader: Validator<Required<NodeOptions>> = rejectUnknownFields(
+  objectWith({
     id: anyText,
     peers: anyTexts,
-    currentTerm: usually(0, term),
-    votedFor: usually(null, orNull(anyText)),
-    log: usually([], log),
+    currentTerm: withDefault(0, term),
+    votedFor: withDefault(null, nullable(anyText)),
+    log: withDefault([], log),
   }),
 );
 
-export const time: Reader<Time> = together(
-  object({ now: ms, electionTimeout: ms }),
-  some({ heartbeatInterval: ms }),
+export const timeReader: Validator<Time> = mergeValidators(
+  objectWith({ now: ms, electionTimeout: ms }),
+  optionalFields({ heartbeatInterval: ms }),
 );
 
 /** Accepts only the given strings, such as the values of a `kind` field. */
-const word =
-  <T extends string>(...words: readonly T[]): Reader<T> =>
+const literal =
+  <T extends string>(...allowed: readonly T[]): Validator<T> =>
   (value, path) => {
-    const known = words.find((one) => one === value);
-    if (known !== undefined) return known;
-    throw new TypeError(`${path}: one of "${words.join('", "')}" is needed here.`);
+    const match = allowed.find((candidate) => candidate === value);
+    if (match !== undefined) return match;
+    throw new TypeError(`${path}: one of "${allowed.join('", "')}" is needed here.`);
   };
 
 /** The bodies of each RPC. */
-const rpcs: {
+const rpcReaders: {
   readonly [Path in Request['path']]: {
-    readonly request: Reader<Extract<Request, { path: Path }>['body']>;
-    readonly reply: Reader<Reply>;
+    readonly request: Validator<Extract<Request, { path: Path }>['body']>;
+    readonly reply: Validator<Reply>;
   };
 } = {
   '/request_vote': {
-    request: object({ term, candidateId: anyText, lastLogIndex: index, lastLogTerm: term }),
-    reply: object({ term, voteGranted: flag }),
+    request: objectWith({ term, candidateId: anyText, lastLogIndex: index, lastLogTerm: term }),
+    reply: objectWith({ term, voteGranted: anyBoolean }),
   },
   '/append_entries': {
-    request: object({
+    request: objectWith({
       term,
       leaderId: anyText,
       prevLogIndex: index,
@@ -67,39 +67,46 @@ const rpcs: {
       entries: log,
       leaderCommit: index,
     }),
-    reply: object({ term, success: flag, matchIndex: index }),
+    reply: objectWith({ term, success: anyBoolean, matchIndex: index }),
   },
 };
 
-const paths = Object.keys(rpcs) as Request['path'][];
-const path = object({ path: word(...paths) });
+const paths = Object.keys(rpcReaders) as Request['path'][];
+const path = objectWith({ path: literal(...paths) });
 
-const request = oneOfThese<Request>(
+const request = discriminatedUnion<Request>(
   Object.fromEntries(
-    paths.map((one) => [
-      one,
-      object({ path: word(one), body: rpcs[one].request }) as Reader<Request>,
+    paths.map((candidate) => [
+      candidate,
+      objectWith({
+        path: literal(candidate),
+        body: rpcReaders[candidate].request,
+      }) as Validator<Request>,
     ]),
   ),
-  (...given) => path(...given).path,
+  (...args) => path(...args).path,
 );
 
-const send: Reader<Send> = together(object({ to: anyText, sentAt: ms }), request);
+const send: Validator<Send> = mergeValidators(objectWith({ to: anyText, sentAt: ms }), request);
 
-const reply: Reader<Input> = (value, at, ctx) => {
-  const parts = { kind: word('reply'), send };
-  const { path: asks } = object({ ...parts, body: (body) => body })(value, at, ctx).send;
-  return object({ ...parts, body: rpcs[asks].reply })(value, at, ctx);
+const reply: Validator<Input> = (value, fieldPath, ctx) => {
+  const parts = { kind: literal('reply'), send };
+  const { path: sentPath } = objectWith({ ...parts, body: (body) => body })(
+    value,
+    fieldPath,
+    ctx,
+  ).send;
+  return objectWith({ ...parts, body: rpcReaders[sentPath].reply })(value, fieldPath, ctx);
 };
 
-const kind = object({ kind: word('timeout', 'request', 'reply', 'command') });
+const kind = objectWith({ kind: literal('timeout', 'request', 'reply', 'command') });
 
-export const input: Reader<Input> = oneOfThese<Input>(
+export const inputReader: Validator<Input> = discriminatedUnion<Input>(
   {
-    timeout: object({ kind: word('timeout') }),
-    request: together(object({ kind: word('request') }), request),
+    timeout: objectWith({ kind: literal('timeout') }),
+    request: mergeValidators(objectWith({ kind: literal('request') }), request),
     reply,
-    command: object({ kind: word('command'), command: anyText }),
+    command: objectWith({ kind: literal('command'), command: anyText }),
   },
-  (...given) => kind(...given).kind,
+  (...args) => kind(...args).kind,
 );

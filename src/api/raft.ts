@@ -1,13 +1,13 @@
-import type { At, Input as StepInput } from '../core/raft/messages.js';
+import type { StepTime, RaftInput as StepInput } from '../core/raft/messages.js';
 import type { RaftNode } from '../core/raft/node.js';
-import { figure2 } from '../core/raft/rules.js';
+import { FIGURE_2_RULES } from '../core/raft/rules.js';
 import { step } from '../core/raft/step.js';
-import { crash, newServer, start, type Server } from '../core/server/server.js';
-import { given } from './given.js';
-import { input as inputReader, nodeOptions, time as timeReader } from './node-arguments.js';
+import { crashServer, createServer, startServer, type Server } from '../core/server/server.js';
+import { parseArgument } from './given.js';
+import { inputReader, nodeOptionsReader, timeReader } from './node-arguments.js';
 import type { Input, NodeOptions, Reply, Send, Time } from './node-input.js';
 import type { Entry, NodeState } from './node-state.js';
-import { stateOf } from './state-of.js';
+import { toNodeState } from './state-of.js';
 
 export type * from './node-input.js';
 export type { Entry, NodeState };
@@ -33,54 +33,59 @@ export interface Node {
 
 /** A node that has just been started as a follower. Like `step`, it throws a TypeError that names each wrong field. */
 export function createNode(options: NodeOptions, time: Time): Node {
-  const { id, peers, ...disk } = given('options', nodeOptions, options);
+  const { id, peers, ...disk } = parseArgument('options', nodeOptionsReader, options);
   if (peers.includes(id)) throw new TypeError(`options.peers: ${id} cannot be its own peer.`);
-  return started(newServer(id, peers, disk), time);
+  return startNode(createServer(id, peers, disk), time);
 }
 
-function started(server: Server, time: Time): Node {
-  return wrap(start(server, at(time), figure2));
+function startNode(server: Server, time: Time): Node {
+  return wrapServer(startServer(server, toStepTiming(time), FIGURE_2_RULES));
 }
 
-function wrap(server: Server): Node {
+function wrapServer(server: Server): Node {
   const { node } = server;
   let state: NodeState | null = null;
   return {
     get state() {
-      return (state ??= stateOf(node));
+      return (state ??= toNodeState(node));
     },
     step(input, time) {
       const {
         node: next,
         sends,
         reply,
-      } = step(node, inner(given('input', inputReader, input)), at(time), figure2);
+      } = step(
+        node,
+        toStepInput(parseArgument('input', inputReader, input)),
+        toStepTiming(time),
+        FIGURE_2_RULES,
+      );
       return {
-        node: next === node ? this : wrap({ ...server, node: next }),
+        node: next === node ? this : wrapServer({ ...server, node: next }),
         // Figure 2 only has the two RPCs that `Send` and `Reply` know.
         sends: sends.map((send) => ({ ...send, sentAt: time.now }) as Send),
         reply: reply as Reply | null,
-        applied: appliedSince(node, next),
+        applied: entriesAppliedSince(node, next),
       };
     },
-    restart: (time) => started(crash(server, figure2), time),
+    restart: (time) => startNode(crashServer(server, FIGURE_2_RULES), time),
   };
 }
 
-const HEARTBEAT_INTERVAL = 100;
+const DEFAULT_HEARTBEAT_INTERVAL_MS = 100;
 
-const at = (time: Time): At => ({
-  heartbeatInterval: HEARTBEAT_INTERVAL,
-  ...given('time', timeReader, time),
+const toStepTiming = (time: Time): StepTime => ({
+  heartbeatInterval: DEFAULT_HEARTBEAT_INTERVAL_MS,
+  ...parseArgument('time', timeReader, time),
 });
 
-function appliedSince({ lastApplied }: RaftNode, next: RaftNode): readonly Entry[] {
+function entriesAppliedSince({ lastApplied }: RaftNode, next: RaftNode): readonly Entry[] {
   return next.log
     .slice(lastApplied + 1, next.lastApplied)
     .map(({ term, command }) => ({ term, command }));
 }
 
-function inner(input: Input): StepInput {
+function toStepInput(input: Input): StepInput {
   if (input.kind === 'timeout') return { kind: 'deadline' };
   if (input.kind !== 'reply') return input;
   const { to: from, path, body: request, sentAt } = input.send;

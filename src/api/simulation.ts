@@ -1,26 +1,26 @@
 import {
-  bounds,
-  capabilities,
-  commandIn,
-  settings,
-  withMembers,
+  RUN_FILE_LIMITS,
+  capabilitiesSchema,
+  commandSchemaFor,
+  settingsSchema,
+  withMembersSchema,
 } from '../core/history/run-schema.js';
-import { number, object, usually, whole } from '../core/history/schema.js';
+import { numberBetween, objectWith, withDefault, integerBetween } from '../core/history/schema.js';
 import { configurationOf, termAt } from '../core/raft/node.js';
-import { advance } from '../core/simulation/advance.js';
-import { apply } from '../core/simulation/apply.js';
-import { isFlying, type Exchange } from '../core/simulation/exchange.js';
-import { limits } from '../core/simulation/settings.js';
+import { advanceWorld } from '../core/simulation/advance.js';
+import { applyUserCommand } from '../core/simulation/apply.js';
+import { isInFlight, type Exchange } from '../core/simulation/exchange.js';
+import { SETTING_LIMITS } from '../core/simulation/settings.js';
 import {
   createWorld as createEngineWorld,
-  leaderOf,
+  findLeader,
   nextEventAt,
   type World as EngineWorld,
 } from '../core/simulation/world.js';
 import type { Server } from '../core/server/server.js';
-import { exactly, given } from './given.js';
+import { rejectUnknownFields, parseArgument } from './given.js';
 import type { Entry, NodeState } from './node-state.js';
-import { stateOf } from './state-of.js';
+import { toNodeState } from './state-of.js';
 
 export type { Entry, NodeState };
 
@@ -110,59 +110,59 @@ export interface World {
   dispatch(command: Command): World;
 }
 
-const worldOptions = exactly(
-  withMembers(
-    object({
-      seed: whole(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-      nodes: usually(3, whole(...limits.nodes)),
-      settings: usually({}, settings),
-      capabilities: usually([], capabilities),
+const worldOptionsReader = rejectUnknownFields(
+  withMembersSchema(
+    objectWith({
+      seed: integerBetween(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+      nodes: withDefault(3, integerBetween(...SETTING_LIMITS.nodes)),
+      settings: withDefault({}, settingsSchema),
+      capabilities: withDefault([], capabilitiesSchema),
     }),
   ),
 );
 
 /** A cluster whose servers have just been started. Throws a TypeError that names each wrong option. */
 export function createWorld(options: WorldOptions): World {
-  const world = createEngineWorld(given('options', worldOptions, options));
-  return wrap(world, world.time);
+  const world = createEngineWorld(parseArgument('options', worldOptionsReader, options));
+  return wrapWorld(world, world.time);
 }
 
 /** `time` can be later than the last event. */
-function wrap(world: EngineWorld, time: number): World {
+function wrapWorld(world: EngineWorld, time: number): World {
   let servers: readonly ServerState[] | null = null;
   let messages: readonly Message[] | null = null;
   return {
     time,
     events: world.events,
     get servers() {
-      return (servers ??= world.servers.map(serverState));
+      return (servers ??= world.servers.map(toServerState));
     },
     get messages() {
-      return (messages ??= world.exchanges.filter(isFlying).map(messageOf));
+      return (messages ??= world.exchanges.filter(isInFlight).map(toMessage));
     },
-    leader: leaderOf(world)?.id ?? null,
+    leader: findLeader(world)?.id ?? null,
     step() {
-      const next = advance(world);
-      return next === world ? this : wrap(next, next.time);
+      const next = advanceWorld(world);
+      return next === world ? this : wrapWorld(next, next.time);
     },
     advance(ms) {
-      const until = time + given('ms', number(0, bounds.time), ms);
+      const until = time + parseArgument('ms', numberBetween(0, RUN_FILE_LIMITS.time), ms);
       let next = world;
-      while (nextEventAt(next) <= until) next = advance(next);
-      return wrap(next, until);
+      while (nextEventAt(next) <= until) next = advanceWorld(next);
+      return wrapWorld(next, until);
     },
     dispatch(command) {
-      const read = given('command', commandIn(world.servers.length), command);
-      return wrap(apply(world, { at: time, command: read }), time);
+      const parsed = parseArgument('command', commandSchemaFor(world.servers.length), command);
+      return wrapWorld(applyUserCommand(world, { at: time, command: parsed }), time);
     },
   };
 }
 
-function serverState({ node, status, machine }: Server): ServerState {
+function toServerState({ node, status, machine }: Server): ServerState {
   const { voters, learners } = configurationOf(node);
   // Only real processes can be out of reach.
   return {
-    ...stateOf(node),
+    ...toNodeState(node),
     status: status === 'unreachable' ? 'down' : status,
     data: { ...machine },
     lastIncludedIndex: node.log.start,
@@ -172,7 +172,7 @@ function serverState({ node, status, machine }: Server): ServerState {
   };
 }
 
-function messageOf(exchange: Exchange): Message {
+function toMessage(exchange: Exchange): Message {
   const { id, path, reply } = exchange;
   const isReply = exchange.phase === 'reply' && reply !== null;
   const { sentAt, arrivesAt } = isReply ? reply : exchange;

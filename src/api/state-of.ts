@@ -2,7 +2,7 @@ import { nextDeadline, roleOf, type RaftNode } from '../core/raft/node.js';
 import type { NodeState } from './node-state.js';
 
 /** A node as plain values, independent of how the engine keeps them. */
-export function stateOf(node: RaftNode): NodeState {
+export function toNodeState(node: RaftNode): NodeState {
   const { id, currentTerm, votedFor, log, commitIndex, lastApplied, leaderId, leadership } = node;
   return {
     id,

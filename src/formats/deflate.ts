@@ -1,33 +1,36 @@
 /** Null if the result would have more than `maxChars` characters. */
-export async function deflate(text: string, most: number): Promise<string | null> {
-  const deflating = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
+export async function deflateToBase64Url(text: string, maxChars: number): Promise<string | null> {
+  const compressed = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   // Four characters encode three bytes.
-  const bytes = await atMost(Math.floor((most * 3) / 4), deflating);
+  const bytes = await readStreamUpTo(Math.floor((maxChars * 3) / 4), compressed);
   return bytes && toBase64Url(new Uint8Array(bytes));
 }
 
 /** Null if the text has more than `maxBytes` bytes. Rejects if the input is invalid. */
-export async function inflate(letters: string, most: number): Promise<string | null> {
-  const inflating = new Blob([fromBase64Url(letters)])
+export async function inflateFromBase64Url(
+  encoded: string,
+  maxBytes: number,
+): Promise<string | null> {
+  const decompressed = new Blob([fromBase64Url(encoded)])
     .stream()
     .pipeThrough(new DecompressionStream('deflate-raw'));
-  const bytes = await atMost(most, inflating);
+  const bytes = await readStreamUpTo(maxBytes, decompressed);
   return bytes && new TextDecoder('utf-8', { fatal: true }).decode(bytes);
 }
 
 /** Returns null, and cancels the stream, if it has more than `maxBytes` bytes. */
-export async function atMost(
-  most: number,
+export async function readStreamUpTo(
+  maxBytes: number,
   stream: ReadableStream<Uint8Array<ArrayBuffer>>,
 ): Promise<ArrayBuffer | null> {
-  const pieces: Uint8Array<ArrayBuffer>[] = [];
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
   let length = 0;
   for (const reader = stream.getReader(); ;) {
     const { done, value } = await reader.read();
-    if (done) return new Blob(pieces).arrayBuffer();
-    pieces.push(value);
+    if (done) return new Blob(chunks).arrayBuffer();
+    chunks.push(value);
     length += value.length;
-    if (length > most) {
+    if (length > maxBytes) {
       await reader.cancel();
       return null;
     }
@@ -35,12 +38,12 @@ export async function atMost(
 }
 
 /** Number of arguments that a function accepts in every browser. */
-const PORTION = 8192;
+const MAX_ARGUMENTS = 8192;
 
 export function toBase64Url(bytes: Uint8Array): string {
   let binary = '';
-  for (let at = 0; at < bytes.length; at += PORTION) {
-    binary += String.fromCharCode(...bytes.subarray(at, at + PORTION));
+  for (let offset = 0; offset < bytes.length; offset += MAX_ARGUMENTS) {
+    binary += String.fromCharCode(...bytes.subarray(offset, offset + MAX_ARGUMENTS));
   }
   const base64 = btoa(binary);
   return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');

@@ -1,13 +1,13 @@
-import { scenarioCalled } from '../teaching/scenarios/library.js';
-import { firstText } from '../teaching/scenarios/steps.js';
-import { isChallenge } from '../teaching/scenarios/names.js';
-import { play } from '../teaching/scenarios/play.js';
-import type { Timed } from '../core/simulation/command.js';
+import { loadScenario } from '../teaching/scenarios/library.js';
+import { textInFirstLanguage } from '../teaching/scenarios/steps.js';
+import { isBuiltInChallenge } from '../teaching/scenarios/names.js';
+import { playScenario } from '../teaching/scenarios/play.js';
+import type { TimedCommand } from '../core/simulation/command.js';
 import { fromBase64Url, toBase64Url } from './deflate.js';
-import { fromLink } from './link.js';
+import { decodeRunLink } from './link.js';
 
 /** A submitted result: a line of text with the student, the lesson and the answers. */
-export interface Result {
+export interface LessonResult {
   /** The stable name of the lesson or challenge. Old lines contain the English title of the lesson instead. */
   readonly about: string;
   readonly who: string;
@@ -25,36 +25,36 @@ export interface Result {
   /** The version of a lesson or challenge that is not part of the page. */
   readonly version?: string;
   /** The texts of such a lesson's questions and chosen answers; null for unused ids. */
-  readonly told?: readonly (ToldAnswer | null)[];
+  readonly told?: readonly (QuestionAndAnswer | null)[];
   /** Its title, and the questions that the student answered in their own words. */
   readonly title?: string;
-  readonly wrote?: readonly ToldAnswer[];
+  readonly wrote?: readonly QuestionAndAnswer[];
   /** How often the student cleared their answers before this attempt; missing if never, and in older lines. */
   readonly restarts?: number;
 }
 
 /** A question and the chosen answer, in the student's language. The answer is empty if there was none. */
-export type ToldAnswer = readonly [ask: string, said: string];
+export type QuestionAndAnswer = readonly [ask: string, said: string];
 
-export const MARK = 'R1.';
+export const RESULT_LINE_PREFIX = 'R1.';
 
 /** Formats a result as a line with a prefix, the content, and a checksum against damage. */
-export function toLine(result: Result): string {
+export function formatResultLine(result: LessonResult): string {
   const { about, who, word, first, right, minutes, run, at, version, told, title, wrote } = result;
-  const known = [about, who, word, first, right, minutes, run];
-  const more = [at, version, told, title, wrote, result.restarts];
+  const required = [about, who, word, first, right, minutes, run];
+  const optional = [at, version, told, title, wrote, result.restarts];
   const packed = JSON.stringify([
-    ...known,
-    ...more.slice(0, more.findLastIndex((one) => one !== undefined) + 1),
+    ...required,
+    ...optional.slice(0, optional.findLastIndex((one) => one !== undefined) + 1),
   ]);
   const text = toBase64Url(new TextEncoder().encode(packed));
-  return `${MARK}${text}.${sumOf(text)}`;
+  return `${RESULT_LINE_PREFIX}${text}.${resultChecksum(text)}`;
 }
 
 /** Null if the line is not a result, or if it was changed. */
-export function fromLine(line: string): Result | null {
-  const [mark, text = '', sum] = line.trim().split('.');
-  if (`${mark}.` !== MARK || sum !== sumOf(text)) return null;
+export function parseResultLine(line: string): LessonResult | null {
+  const [prefix, text = '', checksum] = line.trim().split('.');
+  if (`${prefix}.` !== RESULT_LINE_PREFIX || checksum !== resultChecksum(text)) return null;
   try {
     const packed: unknown = JSON.parse(new TextDecoder().decode(fromBase64Url(text)));
     if (!Array.isArray(packed)) return null;
@@ -75,18 +75,18 @@ export function fromLine(line: string): Result | null {
     ] = packed as unknown[];
     const isResult =
       [about, who, word].every((one) => typeof one === 'string') &&
-      areNumbers(first) &&
-      areNumbers(right) &&
+      isNumberList(first) &&
+      isNumberList(right) &&
       typeof minutes === 'number' &&
       (run === null || typeof run === 'string');
     if (!isResult) return null;
     return {
-      ...({ about, who, word, first, right, minutes, run } as Result),
+      ...({ about, who, word, first, right, minutes, run } as LessonResult),
       ...(Number.isSafeInteger(at) && { at: at as number }),
       ...(typeof version === 'string' && { version }),
-      ...(areTold(told) && { told }),
+      ...(isAnswerList(told) && { told }),
       ...(typeof title === 'string' && { title }),
-      ...(areTold(wrote) && { wrote: wrote.filter((one) => one !== null) }),
+      ...(isAnswerList(wrote) && { wrote: wrote.filter((one) => one !== null) }),
       ...(Number.isSafeInteger(restarts) && Number(restarts) > 0 && { restarts: Number(restarts) }),
     };
   } catch {
@@ -95,15 +95,18 @@ export function fromLine(line: string): Result | null {
 }
 
 /** Number of correct answers, and number of questions. */
-export function scoreOf({ first, right }: Pick<Result, 'first' | 'right'>) {
+export function scoreLessonResult({ first, right }: Pick<LessonResult, 'first' | 'right'>) {
   const questions = right.filter((one) => one !== null).length;
-  return { right: first.filter((said, i) => said !== null && said === right[i]).length, questions };
+  return {
+    right: first.filter((chosen, i) => chosen !== null && chosen === right[i]).length,
+    questions,
+  };
 }
 
-const areNumbers = (list: unknown): boolean =>
+const isNumberList = (list: unknown): boolean =>
   Array.isArray(list) && list.every((one) => one === null || Number.isInteger(one));
 
-const areTold = (list: unknown): list is readonly (ToldAnswer | null)[] =>
+const isAnswerList = (list: unknown): list is readonly (QuestionAndAnswer | null)[] =>
   Array.isArray(list) &&
   list.every(
     (one: unknown) =>
@@ -112,14 +115,14 @@ const areTold = (list: unknown): list is readonly (ToldAnswer | null)[] =>
   );
 
 /** An FNV-1a checksum. It finds typing mistakes and missing parts, but does not prevent cheating. */
-export function sumOf(text: string): string {
+export function resultChecksum(text: string): string {
   let sum = 0x811c9dc5;
   for (const character of text) sum = Math.imul(sum ^ (character.codePointAt(0) ?? 0), 0x01000193);
   return (sum >>> 0).toString(36);
 }
 
 /** A submitted run that was replayed. */
-export interface Solution {
+export interface ReplayedSolution {
   /** The number of steps with which it solves its challenge; null if it does not. */
   readonly steps: number | null;
   /** Identifies the starting point and goals of a challenge from a file, which the run itself contains. */
@@ -135,42 +138,42 @@ export interface Solution {
  * Replays a submitted run. It only counts if it starts like its challenge and reaches the goal. Null if there is no such
  * challenge.
  */
-export async function solutionOf({
+export async function replaySolution({
   about,
   run,
-}: Pick<Result, 'about' | 'run'>): Promise<Solution | null> {
-  const read = run === null ? null : await fromLink(run);
-  if (read === null || !read.ok) return null;
-  const { subject, run: data, view } = read.value;
+}: Pick<LessonResult, 'about' | 'run'>): Promise<ReplayedSolution | null> {
+  const parsed = run === null ? null : await decodeRunLink(run);
+  if (parsed === null || !parsed.ok) return null;
+  const { subject, run: data, view } = parsed.value;
   const { name = null, title = null, challenge } = subject ?? {};
-  const known = isChallenge(name) ? scenarioCalled(name) : null;
-  if (known === null && challenge === undefined) return null;
-  if (about !== (known === null ? firstText(title ?? '') : name)) return null;
-  const goals = (known === null ? subject : known.subject)?.expect ?? [];
-  const begun = JSON.stringify(data.origin);
-  if (known !== null && JSON.stringify(known.run.origin) !== begun) return null;
-  const task = known === null ? sumOf(`${begun} ${JSON.stringify(goals)}`) : null;
+  const builtIn = isBuiltInChallenge(name) ? loadScenario(name) : null;
+  if (builtIn === null && challenge === undefined) return null;
+  if (about !== (builtIn === null ? textInFirstLanguage(title ?? '') : name)) return null;
+  const goals = (builtIn === null ? subject : builtIn.subject)?.expect ?? [];
+  const originJson = JSON.stringify(data.origin);
+  if (builtIn !== null && JSON.stringify(builtIn.run.origin) !== originJson) return null;
+  const task = builtIn === null ? resultChecksum(`${originJson} ${JSON.stringify(goals)}`) : null;
   try {
-    const { standings } = play(read.value, goals);
-    if (standings.some(({ is }) => is !== 'met')) return { steps: null, task };
+    const { statuses } = playScenario(parsed.value, goals);
+    if (statuses.some(({ is }) => is !== 'met')) return { steps: null, task };
   } catch (error) {
     if (error instanceof RangeError) return { steps: null, task };
     throw error;
   }
   let steps = 0;
-  const moves: Timed[] = [];
-  let until = Infinity;
+  const moves: TimedCommand[] = [];
+  let forkEvent = Infinity;
   for (let at: number | null = view.branch; at !== null; at = data.branches[at]?.parent ?? null) {
     const { actions = [], fork = 0 } = data.branches[at] ?? {};
     steps += actions.length;
-    moves.unshift(...actions.filter(({ after }) => after < until).map(({ timed }) => timed));
-    until = Math.min(until, fork);
+    moves.unshift(...actions.filter(({ after }) => after < forkEvent).map(({ timed }) => timed));
+    forkEvent = Math.min(forkEvent, fork);
   }
-  const opens = (known ?? challenge)?.from ?? 0;
-  const isTelling = moves.some(({ at }) => at > opens);
-  return { steps, task, ...(isTelling && { moves: JSON.stringify(moves) }) };
+  const opensAt = (builtIn ?? challenge)?.from ?? 0;
+  const isDistinctive = moves.some(({ at }) => at > opensAt);
+  return { steps, task, ...(isDistinctive && { moves: JSON.stringify(moves) }) };
 }
 
 /** The number of steps with which a submitted run solves its challenge, or null. */
-export const stepsOf = async (result: Result): Promise<number | null> =>
-  (await solutionOf(result))?.steps ?? null;
+export const countSolutionSteps = async (result: LessonResult): Promise<number | null> =>
+  (await replaySolution(result))?.steps ?? null;

@@ -1,7 +1,7 @@
-import { field, isObject } from '../core/history/schema.js';
-import { CAPABILITIES, type CapabilityName } from '../core/raft/capabilities.js';
-import { LEADER, type Command } from '../core/simulation/command.js';
-import type { Settings } from '../core/simulation/settings.js';
+import { ownField, isJsonObject } from '../core/history/schema.js';
+import { CAPABILITY_NAMES, type CapabilityName } from '../core/raft/capabilities.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../core/simulation/command.js';
+import type { SimulationSettings } from '../core/simulation/settings.js';
 
 /*
  * A short form of a document: lists with fixed positions, without default values at their ends, and with times and
@@ -10,38 +10,44 @@ import type { Settings } from '../core/simulation/settings.js';
  */
 
 /** Converts between the readable and the packed form of a value. Neither direction throws for any JSON. */
-interface Packing {
+interface Codec {
   readonly pack: (readable: unknown) => unknown;
   readonly unpack: (packed: unknown) => unknown;
 }
 
-const asIs: Packing = { pack: (value) => value, unpack: (value) => value };
+const asIs: Codec = { pack: (value) => value, unpack: (value) => value };
 
 /** Writes `S3` as 3. The leader is the default, so it is left out. */
-const node: Packing = {
+const nodeCodec: Codec = {
   pack: (id) =>
-    id === LEADER ? null : typeof id === 'string' && /^S[1-9]$/.test(id) ? Number(id[1]) : id,
+    id === CURRENT_LEADER
+      ? null
+      : typeof id === 'string' && /^S[1-9]$/.test(id)
+        ? Number(id[1])
+        : id,
   unpack: (packed) => (typeof packed === 'number' ? `S${packed}` : packed),
 };
 
 /** Writes an object as a list of its values, with null for missing ones. */
-function fields(packings: Readonly<Record<string, Packing>>): Packing {
-  const known = Object.entries(packings);
+function objectCodec(codecs: Readonly<Record<string, Codec>>): Codec {
+  const entries = Object.entries(codecs);
   return {
     pack: (readable) => {
-      if (!isObject(readable)) return readable;
-      const values = known.map(([key, { pack }]) => pack(field(readable, key)) ?? null);
+      if (!isJsonObject(readable)) return readable;
+      const values = entries.map(([key, { pack }]) => pack(ownField(readable, key)) ?? null);
       return values.slice(0, values.findLastIndex((value) => value !== null) + 1);
     },
     unpack: (packed) => {
       if (!Array.isArray(packed)) return packed;
-      const values = known.map(([key, { unpack }], i) => [key, unpack(packed[i] ?? null)] as const);
+      const values = entries.map(
+        ([key, { unpack }], i) => [key, unpack(packed[i] ?? null)] as const,
+      );
       return Object.fromEntries(values.filter(([, value]) => value !== null));
     },
   };
 }
 
-const SETTINGS: Readonly<Record<keyof Settings, Packing>> = {
+const SETTINGS_CODECS: Readonly<Record<keyof SimulationSettings, Codec>> = {
   heartbeatInterval: asIs,
   electionTimeout: asIs,
   latency: asIs,
@@ -50,72 +56,84 @@ const SETTINGS: Readonly<Record<keyof Settings, Packing>> = {
 };
 
 /** Writes true as 1, and leaves out anything else. */
-const yes: Packing = {
+const flagCodec: Codec = {
   pack: (value) => (value === true ? 1 : null),
   unpack: (packed) => packed === 1,
 };
 
-const nodes: Packing = each(node);
+const nodeListCodec: Codec = arrayCodec(nodeCodec);
 
 /** Writes a capability as its position in the list, which only grows. */
-const capability: Packing = {
+const capabilityCodec: Codec = {
   pack: (name) => {
-    const at = CAPABILITIES.indexOf(name as CapabilityName);
+    const at = CAPABILITY_NAMES.indexOf(name as CapabilityName);
     return at < 0 ? name : at;
   },
-  unpack: (packed) => (typeof packed === 'number' ? (CAPABILITIES[packed] ?? packed) : packed),
+  unpack: (packed) => (typeof packed === 'number' ? (CAPABILITY_NAMES[packed] ?? packed) : packed),
 };
 
-function each(item: Packing): Packing {
-  const all = (change: Packing['pack']) => (value: unknown) =>
+function arrayCodec(item: Codec): Codec {
+  const mapItems = (change: Codec['pack']) => (value: unknown) =>
     Array.isArray(value) ? value.map(change) : value;
-  return { pack: all(item.pack), unpack: all(item.unpack) };
+  return { pack: mapItems(item.pack), unpack: mapItems(item.unpack) };
 }
 
 /** A letter for each kind of command, and its fields; the rarely used ones come last. */
-const COMMANDS: Readonly<
-  Record<Command['do'], readonly [letter: string, fields: Readonly<Record<string, Packing>>]>
+const COMMAND_CODECS: Readonly<
+  Record<
+    SimulationCommand['do'],
+    readonly [letter: string, fields: Readonly<Record<string, Codec>>]
+  >
 > = {
-  request: ['r', { command: asIs, to: node, read: asIs, client: asIs, sequence: asIs }],
-  stream: ['R', { every: asIs, to: node }],
-  kill: ['k', { node, loses: asIs }],
-  restart: ['u', { node }],
-  wipe: ['w', { node }],
-  freeze: ['f', { node }],
-  thaw: ['F', { node }],
-  'time-out': ['t', { node }],
-  beat: ['T', { node }],
-  transfer: ['o', { to: node }],
-  compact: ['S', { node, index: asIs }],
-  reconfigure: ['v', { voters: nodes, learners: nodes, catchUp: asIs, to: asIs }],
-  clock: ['C', { node, rate: asIs }],
+  request: ['r', { command: asIs, to: nodeCodec, read: asIs, client: asIs, sequence: asIs }],
+  stream: ['R', { every: asIs, to: nodeCodec }],
+  kill: ['k', { node: nodeCodec, loses: asIs }],
+  restart: ['u', { node: nodeCodec }],
+  wipe: ['w', { node: nodeCodec }],
+  freeze: ['f', { node: nodeCodec }],
+  thaw: ['F', { node: nodeCodec }],
+  'time-out': ['t', { node: nodeCodec }],
+  beat: ['T', { node: nodeCodec }],
+  transfer: ['o', { to: nodeCodec }],
+  compact: ['S', { node: nodeCodec, index: asIs }],
+  reconfigure: ['v', { voters: nodeListCodec, learners: nodeListCodec, catchUp: asIs, to: asIs }],
+  clock: ['C', { node: nodeCodec, rate: asIs }],
   meet: ['m', {}],
   spread: ['M', {}],
-  configure: ['s', { settings: fields(SETTINGS) }],
-  cut: ['c', { from: node, to: node, both: yes }],
-  heal: ['h', { from: node, to: node, both: yes }],
-  partition: ['p', { groups: each(nodes) }],
+  configure: ['s', { settings: objectCodec(SETTINGS_CODECS) }],
+  cut: ['c', { from: nodeCodec, to: nodeCodec, both: flagCodec }],
+  heal: ['h', { from: nodeCodec, to: nodeCodec, both: flagCodec }],
+  partition: ['p', { groups: arrayCodec(nodeListCodec) }],
   'heal-all': ['H', {}],
-  link: ['q', { from: node, to: node, latency: asIs, loss: asIs }],
+  link: ['q', { from: nodeCodec, to: nodeCodec, latency: asIs, loss: asIs }],
   drop: ['d', { exchange: asIs }],
   delay: ['l', { exchange: asIs, by: asIs }],
   duplicate: ['b', { exchange: asIs }],
   deliver: ['n', { exchange: asIs }],
-  cluster: ['N', { nodes: asIs, preset: asIs, capabilities: each(capability), members: nodes }],
+  cluster: [
+    'N',
+    {
+      nodes: asIs,
+      preset: asIs,
+      capabilities: arrayCodec(capabilityCodec),
+      members: nodeListCodec,
+    },
+  ],
   weather: ['W', { strength: asIs }],
-  mistake: ['x', { mistake: asIs, node }],
+  mistake: ['x', { mistake: asIs, node: nodeCodec }],
   edit: ['e', { edits: asIs }],
 };
 
 /** Writes a command and its times as a list that starts with its letter. */
-function deed(stamps: readonly string[]): Packing {
-  const kinds = Object.entries(COMMANDS).map(([word, [letter, own]]) => {
-    const times = Object.fromEntries(stamps.map((stamp) => [stamp, asIs]));
-    return { word, letter, rest: fields({ ...times, ...own }) };
+function commandCodec(timeFields: readonly string[]): Codec {
+  const kinds = Object.entries(COMMAND_CODECS).map(([word, [letter, commandFields]]) => {
+    const times = Object.fromEntries(timeFields.map((timeField) => [timeField, asIs]));
+    return { word, letter, rest: objectCodec({ ...times, ...commandFields }) };
   });
   return {
     pack: (readable) => {
-      const kind = isObject(readable) && kinds.find(({ word }) => word === field(readable, 'do'));
+      const kind =
+        isJsonObject(readable) && kinds.find(({ word }) => word === ownField(readable, 'do'));
       return kind ? [kind.letter].concat(kind.rest.pack(readable) as string[]) : readable;
     },
     unpack: (packed) => {
@@ -127,28 +145,28 @@ function deed(stamps: readonly string[]): Packing {
 }
 
 /** Stores the fields in `deltaFields` as differences from the previous item. */
-function list(item: Packing, ...steps: readonly string[]): Packing {
+function deltaListCodec(item: Codec, ...deltaFields: readonly string[]): Codec {
   return {
     pack: (readable) => {
       if (!Array.isArray(readable)) return readable;
-      const before = new Map<string, number>();
-      return readable.map((one) =>
+      const previous = new Map<string, number>();
+      return readable.map((element) =>
         item.pack(
-          withNumbers(one, steps, (key, value) => {
-            const step = value - (before.get(key) ?? 0);
-            before.set(key, value);
-            return step;
+          mapNumberFields(element, deltaFields, (key, value) => {
+            const delta = value - (previous.get(key) ?? 0);
+            previous.set(key, value);
+            return delta;
           }),
         ),
       );
     },
     unpack: (packed) => {
       if (!Array.isArray(packed)) return packed;
-      const before = new Map<string, number>();
-      return packed.map((one) =>
-        withNumbers(item.unpack(one), steps, (key, step) => {
-          const value = step + (before.get(key) ?? 0);
-          before.set(key, value);
+      const previous = new Map<string, number>();
+      return packed.map((element) =>
+        mapNumberFields(item.unpack(element), deltaFields, (key, delta) => {
+          const value = delta + (previous.get(key) ?? 0);
+          previous.set(key, value);
           return value;
         }),
       );
@@ -156,45 +174,50 @@ function list(item: Packing, ...steps: readonly string[]): Packing {
   };
 }
 
-function withNumbers(
-  thing: unknown,
+function mapNumberFields(
+  object: unknown,
   keys: readonly string[],
   change: (key: string, value: number) => number,
 ): unknown {
-  if (!isObject(thing)) return thing;
+  if (!isJsonObject(object)) return object;
   const numbers = keys.flatMap((key) => {
-    const value = field(thing, key);
+    const value = ownField(object, key);
     return typeof value === 'number' ? [[key, change(key, value)] as const] : [];
   });
-  return { ...thing, ...Object.fromEntries(numbers) };
+  return { ...object, ...Object.fromEntries(numbers) };
 }
 
-const entry = fields({ term: asIs, command: asIs });
-const disk = fields({ currentTerm: asIs, votedFor: node, log: each(entry), committed: asIs });
+const entryCodec = objectCodec({ term: asIs, command: asIs });
+const diskCodec = objectCodec({
+  currentTerm: asIs,
+  votedFor: nodeCodec,
+  log: arrayCodec(entryCodec),
+  committed: asIs,
+});
 
 /** A whole document. The version comes first in every format. */
-export const packing = fields({
+export const linkPacking = objectCodec({
   raftarium: asIs,
   seed: asIs,
-  cluster: fields({
+  cluster: objectCodec({
     nodes: asIs,
     preset: asIs,
-    settings: fields(SETTINGS),
-    disks: each(disk),
-    capabilities: each(capability),
-    members: nodes,
+    settings: objectCodec(SETTINGS_CODECS),
+    disks: arrayCodec(diskCodec),
+    capabilities: arrayCodec(capabilityCodec),
+    members: nodeListCodec,
   }),
-  agenda: list(deed(['at']), 'at'),
-  branches: list(
-    fields({
+  agenda: deltaListCodec(commandCodec(['at']), 'at'),
+  branches: deltaListCodec(
+    objectCodec({
       events: asIs,
-      actions: list(deed(['after', 'at']), 'after', 'at'),
+      actions: deltaListCodec(commandCodec(['after', 'at']), 'after', 'at'),
       fork: asIs,
       parent: asIs,
       name: asIs,
     }),
   ),
-  view: fields({ events: asIs, time: asIs, branch: asIs, speed: asIs, selected: node }),
+  view: objectCodec({ events: asIs, time: asIs, branch: asIs, speed: asIs, selected: nodeCodec }),
   scenario: asIs,
   title: asIs,
   watch: asIs,

@@ -1,49 +1,58 @@
-import { field, isObject, type Problem, type Read } from '../core/history/schema.js';
-import { readScenario, toScenario, type ScenarioDocument } from '../teaching/scenarios/document.js';
-import { parseJson } from './json-errors.js';
+import {
+  ownField,
+  isJsonObject,
+  type ValidationProblem,
+  type ValidationResult,
+} from '../core/history/schema.js';
+import {
+  parseScenario,
+  scenarioToJson,
+  type ScenarioDocument,
+} from '../teaching/scenarios/document.js';
+import { parseJsonWithDiagnosis } from './json-errors.js';
 
-export const LARGEST_FILE = 5_000_000;
+export const MAX_RUN_FILE_BYTES = 5_000_000;
 
 /** Formats a run as JSON that people can read and edit. */
-export function toFile(document: ScenarioDocument): string {
-  return `${JSON.stringify(toScenario(document), null, 2)}\n`;
+export function formatRunFile(document: ScenarioDocument): string {
+  return `${JSON.stringify(scenarioToJson(document), null, 2)}\n`;
 }
 
 /** Reads a file's text; `size` is in bytes. Never throws. */
-export function fromFile(text: string, size: number): Read<ScenarioDocument> {
-  if (Math.max(size, text.length) > LARGEST_FILE) {
-    return { ok: false, problems: [{ kind: 'too-large', most: LARGEST_FILE }] };
+export function parseRunFile(text: string, size: number): ValidationResult<ScenarioDocument> {
+  if (Math.max(size, text.length) > MAX_RUN_FILE_BYTES) {
+    return { ok: false, problems: [{ kind: 'too-large', most: MAX_RUN_FILE_BYTES }] };
   }
-  const read = parseJson(text);
-  if (!read.ok) return read;
-  return isRun(read.value) && !hasVersion(read.value)
+  const parsed = parseJsonWithDiagnosis(text);
+  if (!parsed.ok) return parsed;
+  return hasRunFields(parsed.value) && !hasVersion(parsed.value)
     ? { ok: false, problems: [{ kind: 'no-version' }] }
-    : readScenario(read.value);
+    : parseScenario(parsed.value);
 }
 
 /** Fields of a run, by which one without a version can be recognized. */
-const OWN_FIELDS = ['raftarium', 'seed', 'agenda', 'branches', 'steps'];
+const RUN_FILE_FIELDS = ['raftarium', 'seed', 'agenda', 'branches', 'steps'];
 
-const isRun = (value: unknown): value is object =>
-  isObject(value) && OWN_FIELDS.some((key) => Object.hasOwn(value, key));
+const hasRunFields = (value: unknown): value is object =>
+  isJsonObject(value) && RUN_FILE_FIELDS.some((key) => Object.hasOwn(value, key));
 
 function hasVersion(value: object): boolean {
-  const version = field(value, 'raftarium');
+  const version = ownField(value, 'raftarium');
   return Number.isSafeInteger(version) && (version as number) >= 1;
 }
 
 /** The reasons why a saved run could not be opened again; none if it can. */
-export function outgrown(text: string): readonly Problem[] {
-  const read = fromFile(text, text.length);
-  return read.ok ? [] : [{ kind: 'outgrown' }, ...read.problems];
+export function findReopenProblems(text: string): readonly ValidationProblem[] {
+  const parsed = parseRunFile(text, text.length);
+  return parsed.ok ? [] : [{ kind: 'outgrown' }, ...parsed.problems];
 }
 
 /** True even for a damaged run file. False for JSON without a run's fields, and for several JSON values in a row. */
-export function isMeantAsRun(text: string): boolean {
+export function looksLikeRunFile(text: string): boolean {
   if (!/^\s*\{/.test(text)) return text.includes('"raftarium":');
-  if (text.length > LARGEST_FILE) return true;
-  const read = parseJson(text);
-  if (read.ok) return isRun(read.value);
+  if (text.length > MAX_RUN_FILE_BYTES) return true;
+  const parsed = parseJsonWithDiagnosis(text);
+  if (parsed.ok) return hasRunFields(parsed.value);
   const [first = '', second = ''] = text.split(/\s*[\r\n]+\s*/).filter((line) => line !== '');
-  return !(parseJson(first).ok && second.startsWith('{'));
+  return !(parseJsonWithDiagnosis(first).ok && second.startsWith('{'));
 }

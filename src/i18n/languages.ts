@@ -1,16 +1,16 @@
-import type { Messages } from './en/messages.js';
+import type { Words } from './en/messages.js';
 
 /** Each in its own language. */
-export const LANGUAGES = { en: 'English', zh: '中文' } as const;
+export const LANGUAGE_NAMES = { en: 'English', zh: '中文' } as const;
 
-export type Language = keyof typeof LANGUAGES;
+export type Language = keyof typeof LANGUAGE_NAMES;
 
-const loaders: Readonly<Record<Language, () => Promise<Messages>>> = {
+const loaders: Readonly<Record<Language, () => Promise<Words>>> = {
   en: async () => (await import('./en/messages.js')).en,
   zh: async () => (await import('./zh/messages.js')).zh,
 };
 
-const loaded = new Map<Language, Messages>();
+const loaded = new Map<Language, Words>();
 
 /** Loads the text of one language, once. */
 export async function loadLanguage(language: Language): Promise<void> {
@@ -18,8 +18,8 @@ export async function loadLanguage(language: Language): Promise<void> {
 }
 
 /** Throws unless `loadLanguage` has finished. */
-export function sentencesIn(language: Language): Messages {
-  const messages = loaded.get(language);
-  if (messages === undefined) throw new Error(`${LANGUAGES[language]} has not been loaded`);
-  return messages;
+export function loadedWords(language: Language): Words {
+  const words = loaded.get(language);
+  if (words === undefined) throw new Error(`${LANGUAGE_NAMES[language]} has not been loaded`);
+  return words;
 }

@@ -10,19 +10,19 @@ export function shortCommand(command: string): string {
 }
 
 /** The same inside a sentence. A command in plain words, such as etcd's “S2 leaves”, needs quotation marks. */
-export function commandInText(command: string): string {
+export function commandInSentence(command: string): string {
   const short = shortCommand(command);
   return short === command && /^[^=]+ /.test(command) ? `“${command}”` : short;
 }
 
 /** A compact range of ms for the top bar. Long times are in seconds with one decimal. */
-export function shortRange(min: number, max: number): string {
+export function formatDurationRange(min: number, max: number): string {
   const inSeconds = min >= 1000 && max >= 10_000;
   const [from, to] = [min, max].map((ms) => (inSeconds ? Math.round(ms / 100) / 10 : ms));
   return `${from === to ? from : `${from}–${to}`} ${inSeconds ? 's' : 'ms'}`;
 }
 
 /** `SET x = 5` becomes `x = 5`. */
-export function asValue(command: string): string {
+export function withoutSetKeyword(command: string): string {
   return command.replace(/^SET /, '');
 }

@@ -1,5 +1,5 @@
 /** Figures and sections of the extended Raft paper for each glossary entry. */
-export const SOURCES = {
+export const GLOSSARY_SOURCES = {
   // State, as Figure 2 lists it
   currentTerm: 'Figure 2, §5.1',
   votedFor: 'Figure 2, §5.2',
@@ -67,10 +67,10 @@ export const SOURCES = {
 } as const;
 
 /** A name on the page that has a tooltip. */
-export type FieldId = keyof typeof SOURCES;
+export type GlossaryId = keyof typeof GLOSSARY_SOURCES;
 
-export interface FieldWords {
+export interface GlossaryWords {
   /** Formats a list of figures and sections. */
   readonly source: (cited: string) => string;
-  readonly meanings: Readonly<Record<FieldId, string>>;
+  readonly meanings: Readonly<Record<GlossaryId, string>>;
 }

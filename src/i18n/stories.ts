@@ -1,8 +1,8 @@
 import type { CapabilityName } from '../core/raft/capabilities.js';
-import type { Half, HalfName } from '../teaching/scenarios/names.js';
+import type { WithOrWithout, ComparisonScenarioName } from '../teaching/scenarios/names.js';
 
 /** The name of a scenario, a sentence for the list, and what to watch for. */
-export interface Story {
+export interface ScenarioDescription {
   readonly title: string;
   readonly about: string;
   readonly watch: string;
@@ -11,37 +11,38 @@ export interface Story {
 }
 
 /** A half of a comparison: its short name, its result as a headline, and the reason. */
-interface Outcome {
+interface HalfOutcome {
   readonly name: string;
   readonly title: string;
   readonly why: string;
 }
 
 /** For each capability, the setup that both runs share, and the outcome of each. */
-export type DifferenceWords = Readonly<
+export type CapabilityComparisonWords = Readonly<
   Record<
     CapabilityName,
-    { readonly setup: string } & Pick<Story, 'products'> & Record<Half, Outcome>
+    { readonly setup: string } & Pick<ScenarioDescription, 'products'> &
+      Record<WithOrWithout, HalfOutcome>
   >
 >;
 
 /** The halves of all comparisons as scenarios. `space` separates two sentences. */
-export function storiesOf(
-  words: DifferenceWords,
+export function comparisonScenarioDescriptions(
+  words: CapabilityComparisonWords,
   space: string,
-): Readonly<Record<HalfName, Story>> {
-  const stories = Object.entries(words).flatMap(
-    ([name, { setup, products, without: harm, with: fix }]) => {
-      const story = ({ name: title, why }: Outcome, about: string): Story => ({
+): Readonly<Record<ComparisonScenarioName, ScenarioDescription>> {
+  const descriptions = Object.entries(words).flatMap(
+    ([name, { setup, products, without: withoutIt, with: withIt }]) => {
+      const describe = ({ name: title, why }: HalfOutcome, about: string): ScenarioDescription => ({
         title,
         about,
         watch: `${setup}${space}${why}`,
       });
       return [
-        [`without-${name}`, story(harm, setup)],
-        [`with-${name}`, { ...story(fix, fix.why), products }],
+        [`without-${name}`, describe(withoutIt, setup)],
+        [`with-${name}`, { ...describe(withIt, withIt.why), products }],
       ];
     },
   );
-  return Object.fromEntries(stories) as Record<HalfName, Story>;
+  return Object.fromEntries(descriptions) as Record<ComparisonScenarioName, ScenarioDescription>;
 }

@@ -1,8 +1,8 @@
-import type { Wording } from '../teaching/scenarios/steps.js';
+import type { LocalizedText } from '../teaching/scenarios/steps.js';
 import type { Language } from './languages.js';
 
 /** A file's text in this language, or else in the first language that it has. */
-export function wordingIn(wording: Wording, language: Language): string {
+export function localizeText(wording: LocalizedText, language: Language): string {
   if (typeof wording === 'string') return wording;
   return wording[language] ?? Object.values(wording)[0] ?? '';
 }

@@ -13,12 +13,16 @@ const node = createNode({ id: 'S1', peers: ['S2', 'S3'] }, time);
 const world = createWorld({ seed: 1 });
 const [send] = node.step({ kind: 'timeout' }, { ...time, now: 200 }).sends;
 
-const step = (...given: Parameters<typeof node.step>) => node.step(...given);
-const restart = (...given: Parameters<typeof node.restart>) => node.restart(...given);
-const advance = (...given: Parameters<typeof world.advance>) => world.advance(...given);
-const dispatch = (...given: Parameters<typeof world.dispatch>) => world.dispatch(...given);
+const step = (...args: Parameters<typeof node.step>) => node.step(...args);
+const restart = (...args: Parameters<typeof node.restart>) => node.restart(...args);
+const advance = (...args: Parameters<typeof world.advance>) => world.advance(...args);
+const dispatch = (...args: Parameters<typeof world.dispatch>) => world.dispatch(...args);
 
-const WRONG: readonly [call: (...given: never[]) => unknown, given: unknown[], named: string][] = [
+const INVALID_CALLS: readonly [
+  call: (...args: never[]) => unknown,
+  given: unknown[],
+  named: string,
+][] = [
   [createNode, [], 'options'],
   [createNode, [{ id: 'S1' }, time], 'options.peers'],
   [createNode, [{ id: 'S1', peers: 'S2' }, time], 'options.peers'],
@@ -54,14 +58,17 @@ const WRONG: readonly [call: (...given: never[]) => unknown, given: unknown[], n
 ];
 
 describe('The package’s modules', () => {
-  it.each(WRONG)('%o throws an error that names the invalid field of %j', (call, given, named) => {
-    let said = '';
-    try {
-      call(...(given as never[]));
-    } catch (error) {
-      said = (error as TypeError).message;
-    }
-    expect(said.slice(0, named.length)).toBe(named);
-    expect(said).toMatch(/needed here|empty|own peer|unknown name|takes the text/);
-  });
+  it.each(INVALID_CALLS)(
+    '%o throws an error that names the invalid field of %j',
+    (call, args, fieldPath) => {
+      let message = '';
+      try {
+        call(...(args as never[]));
+      } catch (error) {
+        message = (error as TypeError).message;
+      }
+      expect(message.slice(0, fieldPath.length)).toBe(fieldPath);
+      expect(message).toMatch(/needed here|empty|own peer|unknown name|takes the text/);
+    },
+  );
 });

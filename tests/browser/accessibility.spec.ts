@@ -1,18 +1,18 @@
 import type { Page } from '@playwright/test';
-import { situation, words } from '../support/words.js';
-import { passesAxe } from './support/axe.js';
+import { situationPattern, words } from '../support/words.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
-import type { Raftarium } from './support/raftarium.js';
+import type { RaftariumPage } from './support/raftarium.js';
 
 /**
  * A laptop and a phone, each in one language because the languages share all elements. axe checks each in both themes.
  */
-const LOOKS = [
+const VARIANTS = [
   { viewport: { width: 1366, height: 625 }, locale: 'en' },
   { viewport: { width: 390, height: 664 }, locale: 'zh-CN' },
 ] as const;
 
-for (const { viewport, locale } of LOOKS) {
+for (const { viewport, locale } of VARIANTS) {
   test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
     test.use({ viewport, locale, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -23,29 +23,29 @@ for (const { viewport, locale } of LOOKS) {
       // Keeps the run paused until the election.
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await app.open();
-      await stepsTo(app, 'candidate');
-      await passesAxe(page, 'mid-election');
-      await stepsTo(app, 'committed');
+      await stepUntilShown(app, 'candidate');
+      await expectNoAxeViolations(page, 'mid-election');
+      await stepUntilShown(app, 'committed');
       await page.keyboard.press('1');
       await page.keyboard.press('k');
-      await stepsTo(app, 'down');
+      await stepUntilShown(app, 'down');
       await page.keyboard.press('i');
-      await passesAxe(page, 'replicated, one node killed');
+      await expectNoAxeViolations(page, 'replicated, one node killed');
       for (const tab of await page.getByRole('tab').all()) {
         await tab.click();
-        await passesAxe(page, `the tab ${await tab.innerText()}`, '.panel, .log');
+        await expectNoAxeViolations(page, `the tab ${await tab.innerText()}`, '.panel, .log');
       }
       for (const sheet of ['run', 'scenarios', 'lessons', 'act', 'time', 'menu'] as const) {
-        if (sheet === 'run') await app.openRun();
+        if (sheet === 'run') await app.openSetup();
         else await page.locator(`.to-${sheet}:visible`).first().click();
         await page.locator('.sheet h2').waitFor();
         for (const more of await page.locator('.sheet summary').all()) await more.click();
-        await passesAxe(page, `the sheet ${sheet}`, '.sheet');
+        await expectNoAxeViolations(page, `the sheet ${sheet}`, '.sheet');
       }
       await page.locator('.sheet').getByRole('button').first().press('Escape');
       await page.keyboard.press('?');
       await page.getByRole('dialog').waitFor();
-      await passesAxe(page, 'help', 'dialog');
+      await expectNoAxeViolations(page, 'help', 'dialog');
     });
   });
 }
@@ -58,25 +58,25 @@ test('The document’s title and lang attribute follow the language, and languag
   const root = page.locator('html');
   await expect(page).toHaveTitle(words.page.title);
   await expect(root).toHaveAttribute('lang', 'en');
-  const light = await background(page);
+  const light = await backgroundColour(page);
 
-  await app.speak('中文');
+  await app.switchLanguage('中文');
   await expect(page).toHaveTitle('Raftarium：在浏览器里看 Raft 运行');
   await expect(root).toHaveAttribute('lang', 'zh-CN');
   await expect(app.headline).toHaveText('三个节点，还没有领导者');
   await page.locator('.to-menu:visible').click();
   await page.getByRole('button', { name: '深色' }).click();
-  expect(await background(page)).not.toBe(light);
+  expect(await backgroundColour(page)).not.toBe(light);
 
   await page.reload();
   await expect(app.headline).toHaveText('三个节点，还没有领导者');
   await expect(page).toHaveTitle('Raftarium：在浏览器里看 Raft 运行');
   await expect(root).toHaveAttribute('lang', 'zh-CN');
-  expect(await background(page)).not.toBe(light);
+  expect(await backgroundColour(page)).not.toBe(light);
 
-  await app.speak('English');
+  await app.switchLanguage('English');
   await page.reload();
-  await expect(app.headline).toHaveText(situation('three-nodes'));
+  await expect(app.headline).toHaveText(situationPattern('three-nodes'));
 });
 
 test.describe('In a dark, Chinese browser', () => {
@@ -90,11 +90,11 @@ test.describe('In a dark, Chinese browser', () => {
 });
 
 /** Steps to a situation that can be recognized in every language. */
-async function stepsTo(
-  app: Raftarium,
+async function stepUntilShown(
+  app: RaftariumPage,
   situation: 'candidate' | 'leader' | 'committed' | 'down',
 ): Promise<void> {
-  const seen = {
+  const target = {
     candidate: '.node.candidate',
     leader: '.node.leader',
     committed: '.log-row .cell.committed',
@@ -107,10 +107,10 @@ async function stepsTo(
         setTimeout(done);
       });
     }
-  }, seen);
-  await expect(app.page.locator(seen).first()).toBeAttached();
+  }, target);
+  await expect(app.page.locator(target).first()).toBeAttached();
 }
 
-function background(page: Page): Promise<string> {
+function backgroundColour(page: Page): Promise<string> {
   return page.evaluate(() => getComputedStyle(document.body).backgroundColor);
 }

@@ -1,30 +1,30 @@
 import type { Locator } from '@playwright/test';
 import { languages } from '../support/languages.js';
-import { ANY, like } from '../support/like.js';
-import { caption, words } from '../support/words.js';
-import { firstOrAll } from './support/looks.js';
-import { cell } from './support/names.js';
-import type { Raftarium } from './support/raftarium.js';
-import { passesAxe } from './support/axe.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, words } from '../support/words.js';
+import { firstUnlessSoak } from './support/looks.js';
+import { logCellName } from './support/names.js';
+import type { RaftariumPage } from './support/raftarium.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 /** A run without faults, just after its leader has committed the first entry. */
-async function openAtCommit(app: Raftarium): Promise<{ leader: string; followers: string[] }> {
-  await app.openQuietRun();
+async function openAtCommit(app: RaftariumPage): Promise<{ leader: string; followers: string[] }> {
+  await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
   await commitFirstEntry(app);
   return { leader, followers };
 }
 
 /** Steps from an election to the commit of a request. */
-async function commitFirstEntry(app: Raftarium): Promise<void> {
+async function commitFirstEntry(app: RaftariumPage): Promise<void> {
   await app.stepUntilQuiet();
   await app.sendCommand('SET x = 5');
-  await app.stepUntil('headline', caption('commits', { to: 1 }));
+  await app.stepUntil('headline', factPattern('commits', { to: 1 }));
 }
 
 /** Presses Escape, leaves the tab, and checks that no highlight remains. */
-async function closeCauses(app: Raftarium): Promise<void> {
+async function closeCauses(app: RaftariumPage): Promise<void> {
   await app.page.keyboard.press('Escape');
   await app.openTab('node');
   await expect(
@@ -33,14 +33,15 @@ async function closeCauses(app: Raftarium): Promise<void> {
 }
 
 /** The steps of an explanation, newest first. */
-function stepsIn(app: Raftarium): Locator {
+function causeSteps(app: RaftariumPage): Locator {
   return app.panel.getByRole('list', { name: words.causes.list }).getByRole('listitem');
 }
 
-const backIn = (app: Raftarium) => app.panel.getByRole('button', { name: words.causes.walk });
+const backButton = (app: RaftariumPage) =>
+  app.panel.getByRole('button', { name: words.causes.previous });
 
 /** The button that shows the cluster as one node knows it. */
-const lens = (app: Raftarium, id: string) =>
+const nodeViewButton = (app: RaftariumPage, id: string) =>
   app.panel.getByRole('button', { name: words.inspector.asKnown(id) });
 
 test.describe('Causes', () => {
@@ -49,27 +50,32 @@ test.describe('Causes', () => {
     page,
   }) => {
     const { leader } = await openAtCommit(app);
-    const at = await app.time();
+    const commitTime = await app.time();
     await page.getByRole('button', { name: words.page.headline.ask }).click();
-    await expect(stepsIn(app)).toHaveText([
-      caption('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
-      caption('stores'),
-      caption('stores-command', { node: leader, command: 'x=5', index: 1 }),
+    await expect(causeSteps(app)).toHaveText([
+      factPattern('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
+      factPattern('stores'),
+      factPattern('stores-command', { node: leader, command: 'x=5', index: 1 }),
     ]);
-    await expect(app.panel.getByText(like(words.causes.led(2, ANY)))).toBeVisible();
-    await expect(stepsIn(app).first().getByRole('button')).toHaveAttribute('aria-current', 'step');
-
-    await backIn(app).click();
-    await expect(app.headline).toHaveText(caption('stores'));
-    await backIn(app).click();
-    await expect(app.headline).toHaveText(
-      caption('stores-command', { node: leader, command: 'x=5', index: 1 }),
+    await expect(
+      app.panel.getByText(textPattern(words.causes.summary(2, ANY_VALUE))),
+    ).toBeVisible();
+    await expect(causeSteps(app).first().getByRole('button')).toHaveAttribute(
+      'aria-current',
+      'step',
     );
-    await expect(backIn(app)).toBeDisabled();
-    await stepsIn(app).first().getByRole('button').click();
-    await expect(app.headline).toContainText(caption('commits', { to: 1 }));
-    expect(await app.time()).toBe(at);
-    await passesAxe(page, 'panel', '.panel');
+
+    await backButton(app).click();
+    await expect(app.headline).toHaveText(factPattern('stores'));
+    await backButton(app).click();
+    await expect(app.headline).toHaveText(
+      factPattern('stores-command', { node: leader, command: 'x=5', index: 1 }),
+    );
+    await expect(backButton(app)).toBeDisabled();
+    await causeSteps(app).first().getByRole('button').click();
+    await expect(app.headline).toContainText(factPattern('commits', { to: 1 }));
+    expect(await app.time()).toBe(commitTime);
+    await expectNoAxeViolations(page, 'panel', '.panel');
     await closeCauses(app);
   });
 
@@ -82,18 +88,18 @@ test.describe('Causes', () => {
     await expect(page.locator('.lit-way')).toHaveCount(2);
     await expect(page.locator('.lit-node')).toHaveCount(2);
     await expect(page.locator('.lit-stage .message')).toHaveCount(2);
-    await expect(app.row(leader).locator('.lit-cells')).toHaveCount(1);
-    const copies = followers.map((id) => app.row(id).locator('.lit-cells').count());
+    await expect(app.logRow(leader).locator('.lit-cells')).toHaveCount(1);
+    const copies = followers.map((id) => app.logRow(id).locator('.lit-cells').count());
     expect((await Promise.all(copies)).toSorted((a, b) => a - b)).toEqual([0, 1]);
     await expect(page.locator('.lit-time')).toBeVisible();
     await expect(page.locator('.lit-dots circle')).toHaveCount(3);
-    await passesAxe(page, 'stage and log', 'main');
+    await expectNoAxeViolations(page, 'stage and log', 'main');
 
     await page.keyboard.press('v');
     const diagram = page.getByRole('region', { name: words.spaceTime.label });
     await expect(diagram.locator('.way.lit')).toHaveCount(2);
     await expect(diagram.locator('.lit-number')).toHaveText(['1', '2', '3']);
-    await passesAxe(page, 'stage and log', 'main');
+    await expectNoAxeViolations(page, 'stage and log', 'main');
 
     await page.keyboard.press('Escape');
     await expect(diagram.locator('.lit, .lit-number')).toHaveCount(0);
@@ -108,14 +114,14 @@ test.describe('Causes', () => {
     page,
   }) => {
     await openAtCommit(app);
-    const at = await app.time();
-    await app.drawn();
+    const commitTime = await app.time();
+    await app.waitForFrame();
     // Marks are below the lanes, at the earlier position of the playhead.
     const mark = (await page.locator('.playhead polygon').last().boundingBox())!;
     await app.advance(300);
     await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height - 7);
-    await expect(app.headline).toHaveText(caption('commits', { to: 1 }));
-    expect(await app.time()).toBe(at);
+    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
+    expect(await app.time()).toBe(commitTime);
     await expect(page.locator('.lit-way')).toHaveCount(2);
     await closeCauses(app);
   });
@@ -129,19 +135,19 @@ test.describe('Causes', () => {
   });
 
   test('are visited backwards with W and forwards with Shift+W', async ({ app, page }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     await app.stepUntilLeader();
     await page.keyboard.press('w');
     await expect(app.panel).toContainText(words.causes.place(4, 4));
     await page.keyboard.press('w');
-    await expect(app.headline).toHaveText(caption('votes-for'));
+    await expect(app.headline).toHaveText(factPattern('votes-for'));
     await page.keyboard.press('w');
-    await expect(app.headline).toHaveText(caption('starts-election', { term: 1 }));
+    await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
     await page.keyboard.press('w');
     await expect.poll(() => app.time()).toBe(0);
-    await expect(stepsIn(app).last()).toContainText(words.causes.start);
+    await expect(causeSteps(app).last()).toContainText(words.causes.start);
     await page.keyboard.press('Shift+W');
-    await expect(app.headline).toHaveText(caption('starts-election', { term: 1 }));
+    await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
     await closeCauses(app);
   });
 
@@ -149,23 +155,25 @@ test.describe('Causes', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     const { leader } = await app.stepUntilLeader();
     await commitFirstEntry(app);
     await app.stepUntilQuiet();
-    await app.select('S2');
+    await app.selectNode('S2');
     await app.openTab('events');
     await app.feed
-      .getByRole('button', { name: caption('votes-for') })
+      .getByRole('button', { name: factPattern('votes-for') })
       .last()
       .click();
     await expect(page.locator('.lit-number').first()).toBeVisible();
-    await expect(app.headline).toHaveText(caption('votes-for'));
+    await expect(app.headline).toHaveText(factPattern('votes-for'));
     await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
 
     await page.keyboard.press('End');
-    await app.entry(leader, cell(1, 'SET x = 5', 1, 'committed')).click();
-    await expect(stepsIn(app).first()).toContainText(caption('commits', { node: leader, to: 1 }));
+    await app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed')).click();
+    await expect(causeSteps(app).first()).toContainText(
+      factPattern('commits', { node: leader, to: 1 }),
+    );
 
     await page.keyboard.press('Escape');
     await page.keyboard.press('v');
@@ -173,7 +181,7 @@ test.describe('Causes', () => {
       .getByRole('button', { name: new RegExp(`S\\d ${words.spaceTime.events.commit(1)}`) })
       .locator('.target')
       .click();
-    await expect(app.headline).toHaveText(caption('commits', { to: 1 }));
+    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
     await expect(page.locator('.way.lit')).toHaveCount(2);
     await page.keyboard.press('v');
     await closeCauses(app);
@@ -194,10 +202,10 @@ test.describe('Causes', () => {
     await expect(app.entries(leader).first()).toBeFocused();
     expect(await app.time()).toBe(before);
     await page.keyboard.press('Enter');
-    await expect(stepsIn(app).first()).toContainText(caption('commits', { to: 1 }));
+    await expect(causeSteps(app).first()).toContainText(factPattern('commits', { to: 1 }));
   });
 
-  for (const { locale, viewport } of firstOrAll([
+  for (const { locale, viewport } of firstUnlessSoak([
     { locale: 'en-US', viewport: { width: 390, height: 844 } },
     { locale: 'zh-CN', viewport: { width: 1280, height: 720 } },
   ] as const)) {
@@ -211,14 +219,14 @@ test.describe('Causes', () => {
         await app.advance(470);
         await page.keyboard.press('w');
         await expect(page.locator('.lit-node').first()).toBeAttached();
-        await passesAxe(page, 'stage and log', 'main');
-        await passesAxe(page, 'panel', '.panel');
+        await expectNoAxeViolations(page, 'stage and log', 'main');
+        await expectNoAxeViolations(page, 'panel', '.panel');
         const { tabs } = locale === 'en-US' ? languages.en : languages.zh;
         await page.getByRole('tab', { name: tabs.node, exact: true }).click();
         await page.locator('.panel .look').click();
         await expect(page.locator('.known-others')).toBeVisible();
-        await passesAxe(page, 'stage and log', 'main');
-        await passesAxe(page, 'panel', '.panel');
+        await expectNoAxeViolations(page, 'stage and log', 'main');
+        await expectNoAxeViolations(page, 'panel', '.panel');
       });
     });
   }
@@ -228,50 +236,52 @@ test.describe('The cluster as one node knows it', () => {
   test('follows the selected node, and closes with Escape or the button', async ({ app, page }) => {
     const { leader, followers } = await openAtCommit(app);
     const [one = ''] = followers;
-    await app.select(leader);
-    await lens(app, leader).click();
-    await expect(app.headline).toHaveText(words.sight.title(leader));
+    await app.selectNode(leader);
+    await nodeViewButton(app, leader).click();
+    await expect(app.headline).toHaveText(words.nodeKnowledge.title(leader));
     await page.keyboard.press(one.slice(1));
-    await expect(app.headline).toHaveText(words.sight.title(one));
-    await expect(lens(app, one)).toHaveAttribute('aria-pressed', 'true');
-    await page.getByRole('button', { name: words.sight.showAll }).click();
-    await expect(app.headline).toContainText(caption('commits', { to: 1 }));
-    await lens(app, one).click();
-    await expect(app.headline).toHaveText(words.sight.title(one));
+    await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
+    await expect(nodeViewButton(app, one)).toHaveAttribute('aria-pressed', 'true');
+    await page.getByRole('button', { name: words.nodeKnowledge.showAll }).click();
+    await expect(app.headline).toContainText(factPattern('commits', { to: 1 }));
+    await nodeViewButton(app, one).click();
+    await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
     await page.keyboard.press('Escape');
-    await expect(app.headline).toContainText(caption('commits', { to: 1 }));
+    await expect(app.headline).toContainText(factPattern('commits', { to: 1 }));
   });
 
   test('shows only what the node has learned from messages', async ({ app, page }) => {
     const { leader, followers } = await openAtCommit(app);
     const [one = '', other = ''] = followers;
-    await app.select(one);
-    await lens(app, one).click();
-    await expect(app.headline).toHaveText(words.sight.title(one));
-    await expect(app.sentence).toContainText(words.sight.why);
+    await app.selectNode(one);
+    await nodeViewButton(app, one).click();
+    await expect(app.headline).toHaveText(words.nodeKnowledge.title(one));
+    await expect(app.headlineRegion).toContainText(words.nodeKnowledge.why);
     await expect(app.node(other)).toHaveAccessibleName(new RegExp(`^${other}, `));
     const known = app.panel.getByRole('listitem');
     await expect(known.filter({ hasText: leader })).toContainText(
       [
-        leader + words.sight.asWhat(words.page.roles.leader, 1),
-        words.sight.votedFor(leader),
-        words.sight.holds(1),
-        words.sight.committed(0),
-      ].reduce((before, part) => words.sight.list([before, part])),
+        leader + words.nodeKnowledge.asWhat(words.page.roles.leader, 1),
+        words.nodeKnowledge.votedFor(leader),
+        words.nodeKnowledge.holds(1),
+        words.nodeKnowledge.committed(0),
+      ].reduce((before, part) => words.nodeKnowledge.list([before, part])),
     );
-    await expect(known.filter({ hasText: other })).toHaveText(`${other}${words.sight.never}`);
+    await expect(known.filter({ hasText: other })).toHaveText(
+      `${other}${words.nodeKnowledge.never}`,
+    );
     // The other follower has the entry, which this one cannot know, nor what its leader has committed.
     await expect(app.entries(other)).toHaveCount(0);
-    await expect(app.row(other).locator('.pale')).toHaveCount(1);
-    await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+    await expect(app.logRow(other).locator('.pale')).toHaveCount(1);
+    await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
     await expect(page.locator('.countdown')).toHaveCount(1);
-    await passesAxe(page, 'stage and log', 'main');
-    await passesAxe(page, 'panel', '.panel');
+    await expectNoAxeViolations(page, 'stage and log', 'main');
+    await expectNoAxeViolations(page, 'panel', '.panel');
 
     await app.advance(100);
-    await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-    await lens(app, one).click();
-    await expect(app.headline).not.toHaveText(like(words.sight.title(ANY)));
+    await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+    await nodeViewButton(app, one).click();
+    await expect(app.headline).not.toHaveText(textPattern(words.nodeKnowledge.title(ANY_VALUE)));
     await expect(page.locator('.countdown')).toHaveCount(3);
   });
 
@@ -282,11 +292,11 @@ test.describe('The cluster as one node knows it', () => {
     const { leader, followers } = await openAtCommit(app);
     const [one = ''] = followers;
     await app.advance(100);
-    await app.select(one);
+    await app.selectNode(one);
     await page.keyboard.press('k');
-    await lens(app, one).click();
-    await expect(app.headline).toHaveText(words.sight.down(one));
-    await expect(app.panel.getByText(words.sight.never)).toHaveCount(2);
+    await nodeViewButton(app, one).click();
+    await expect(app.headline).toHaveText(words.nodeKnowledge.down(one));
+    await expect(app.panel.getByText(words.nodeKnowledge.never)).toHaveCount(2);
     await page.keyboard.press('u');
     await app.advance(160);
     await expect(app.panel.getByRole('listitem').filter({ hasText: leader })).toContainText(
@@ -295,20 +305,22 @@ test.describe('The cluster as one node knows it', () => {
   });
 
   test('works for nine nodes, and in the space-time diagram', async ({ app, page }) => {
-    await app.openQuietRun();
-    await app.choose(words.page.settings.nodes, '9');
+    await app.openEmptyRun();
+    await app.changeSetting(words.page.settings.nodes, '9');
     const { leader } = await app.stepUntilLeader();
     await app.advance(40);
-    await app.select(leader);
-    await lens(app, leader).click();
-    await expect(app.cluster.getByText(like(words.sight.ago(ANY)))).not.toHaveCount(0);
+    await app.selectNode(leader);
+    await nodeViewButton(app, leader).click();
+    await expect(
+      app.cluster.getByText(textPattern(words.nodeKnowledge.ago(ANY_VALUE))),
+    ).not.toHaveCount(0);
     await expect(app.nodes()).toHaveCount(9);
-    await passesAxe(page, 'stage and log', 'main');
+    await expectNoAxeViolations(page, 'stage and log', 'main');
     await page.keyboard.press('v');
     const diagram = page.getByRole('region', { name: words.spaceTime.label });
     await expect(diagram.locator('.lane.pale').first()).toBeAttached();
-    await expect(app.headline).toHaveText(words.sight.title(leader));
-    await passesAxe(page, 'stage and log', 'main');
+    await expect(app.headline).toHaveText(words.nodeKnowledge.title(leader));
+    await expectNoAxeViolations(page, 'stage and log', 'main');
   });
 });
 
@@ -323,7 +335,7 @@ test.describe('On a phone', () => {
       'aria-selected',
       'true',
     );
-    await expect(stepsIn(app)).not.toHaveCount(0);
+    await expect(causeSteps(app)).not.toHaveCount(0);
     // A tab chosen by the user stays open.
     await page.getByRole('tab', { name: words.page.tabs.log }).tap();
     await expect(app.log).toBeVisible();

@@ -1,4 +1,4 @@
-import { ANY, like } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
 import { words } from '../support/words.js';
 import { expect, test } from './support/test.js';
 
@@ -28,27 +28,27 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
     ({ pathname }) => pathname === '/own.json',
     (route) => route.fulfill({ json: LESSON }),
   );
-  const { handIn, check } = words.lesson;
+  const { submit, check } = words.lesson;
   const lines: string[] = [];
-  for (const [who, said] of [
+  for (const [student, choice] of [
     ['Ann', 'At most one'],
     ['Bob', 'Two'],
   ] as const) {
     await app.open(`/?lesson=${baseURL}/own.json`);
     const lesson = page.locator('.lesson-card');
-    await lesson.getByRole('button', { name: said }).click();
+    await lesson.getByRole('button', { name: choice }).click();
     await lesson.locator('.primary').press('Enter');
-    await lesson.locator('textarea').fill(`${who} counts votes`);
-    if (who === 'Ann') await page.reload();
+    await lesson.locator('textarea').fill(`${student} counts votes`);
+    if (student === 'Ann') await page.reload();
     await lesson.getByRole('button', { name: words.lesson.compare }).press('Enter');
     // A teacher's lesson opens the form for submitting by itself.
-    await lesson.getByLabel(handIn.who).fill(who);
-    lines.push(await lesson.getByLabel(handIn.line).inputValue());
+    await lesson.getByLabel(submit.who).fill(student);
+    lines.push(await lesson.getByLabel(submit.line).inputValue());
     await page.evaluate(() => localStorage.clear());
   }
   // Only the name matters in the line that will be damaged.
-  await page.getByLabel(handIn.who).fill('Cleo');
-  lines.push(await page.getByLabel(handIn.line).inputValue());
+  await page.getByLabel(submit.who).fill('Cleo');
+  lines.push(await page.getByLabel(submit.line).inputValue());
   // In a small window, a sheet takes the place of the step, not of the cluster.
   const size = page.viewportSize()!;
   await page.setViewportSize({ width: 800, height: 580 });
@@ -66,7 +66,7 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
   await expect(results.getByRole('row').filter({ hasText: 'Ann' }).first()).toContainText('1/1');
   await expect(results.getByRole('row').filter({ hasText: 'Bob' }).first()).toContainText('0/1');
   await expect(results.getByRole('columnheader', { name: check.columns[1]! })).toHaveCount(0);
-  await expect(results).toContainText(like(check.damaged(ANY, 'Cleo', ANY)));
+  await expect(results).toContainText(textPattern(check.damaged(ANY_VALUE, 'Cleo', ANY_VALUE)));
   await expect(results).toContainText('Bob counts votes');
   await expect(results.getByRole('columnheader').last()).toBeInViewport({ ratio: 1 });
 });
@@ -94,15 +94,15 @@ test('A challenge can be submitted while its run plays on, even without a clipbo
   await page.locator('.to-act:visible').first().click();
   await expect(app.sheet()).toBeVisible();
   await page.evaluate("raftarium.dispatch({ do: 'time-out', node: 'S1' }); raftarium.play()");
-  const { handIn } = words.lesson;
-  await page.getByLabel(handIn.who).fill('Ann');
+  const { submit } = words.lesson;
+  await page.getByLabel(submit.who).fill('Ann');
   await page.evaluate(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('not allowed'));
   });
-  await page.getByRole('button', { name: handIn.copy }).press('Enter');
+  await page.getByRole('button', { name: submit.copy }).press('Enter');
   await expect(page.getByRole('alert')).toHaveText(words.share.byHand);
-  await expect(page.getByLabel(handIn.line)).toBeFocused();
-  const line = await page.getByLabel(handIn.line).inputValue();
+  await expect(page.getByLabel(submit.line)).toBeFocused();
+  const line = await page.getByLabel(submit.line).inputValue();
   await page.evaluate('raftarium.pause()');
   await page.locator('.to-lessons').press('Enter');
   await page.getByText(words.lesson.check.title).press('Enter');

@@ -1,4 +1,4 @@
-import { passesAxe } from './support/axe.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can be shared without that run', async ({
@@ -28,7 +28,7 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   await expect(steps.first()).toHaveAttribute('aria-current', 'step');
   await expect(page.getByText('Entries committed')).toBeVisible();
   await expect(page.locator('.edited.decides')).toHaveCount(0);
-  await passesAxe(page, 'the answer', '.listing:has(.survival)');
+  await expectNoAxeViolations(page, 'the answer', '.listing:has(.survival)');
 
   // Another edit clears the answer and its run, and the first click after it counts.
   await steps.last().click();

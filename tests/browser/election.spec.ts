@@ -1,15 +1,15 @@
-import { ANY, like } from '../support/like.js';
-import { caption, situation, words } from '../support/words.js';
-import { named } from './support/names.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, situationPattern, words } from '../support/words.js';
+import { nodeName } from './support/names.js';
 import { expect, test } from './support/test.js';
 
 test('An election shows the candidate’s requests, each vote, and the new leader, one event at a time', async ({
   app,
 }) => {
   await app.openPaused();
-  await expect(app.headline).toHaveText(situation('three-nodes'));
+  await expect(app.headline).toHaveText(situationPattern('three-nodes'));
   for (const id of ['S1', 'S2', 'S3']) {
-    await expect(app.node(id)).toHaveAccessibleName(named(id, 'follower', 0));
+    await expect(app.node(id)).toHaveAccessibleName(nodeName(id, 'follower', 0));
   }
   await expect(app.inFlight()).toHaveCount(0);
   await app.openTab('votes');
@@ -17,19 +17,21 @@ test('An election shows the candidate’s requests, each vote, and the new leade
 
   // The first expired timer makes a candidate.
   await app.step();
-  await expect(app.headline).toHaveText(caption('starts-election', { term: 1 }));
+  await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
   const candidate = (await app.headline.innerText()).slice(0, 2);
   const voters = ['S1', 'S2', 'S3'].filter((id) => id !== candidate);
-  await expect(app.node(candidate)).toHaveAccessibleName(named(candidate, 'candidate', 1));
+  await expect(app.node(candidate)).toHaveAccessibleName(nodeName(candidate, 'candidate', 1));
 
   // Its two requests are in flight, as text and as shapes.
   await expect(app.inFlight()).toHaveCount(2);
   await expect(app.messages()).toHaveCount(2);
-  const { inWords, vote } = words.verbs;
+  const { inWords, vote } = words.messageDescriptions;
   for (const voter of voters) {
     await expect(
       app.inFlight().filter({
-        hasText: like(inWords(candidate, voter, vote.request, words.page.term(1), ANY)),
+        hasText: textPattern(
+          inWords(candidate, voter, vote.request, words.page.term(1), ANY_VALUE),
+        ),
       }),
     ).toHaveCount(1);
     await expect(
@@ -45,8 +47,8 @@ test('An election shows the candidate’s requests, each vote, and the new leade
   }
 
   // So far it has its own vote.
-  const hasOne = words.page.stage.ballots(1, 3) + words.page.stage.needs(2);
-  await expect(app.cluster.getByText(hasOne)).toBeVisible();
+  const oneVoteLabel = words.page.stage.ballots(1, 3) + words.page.stage.needs(2);
+  await expect(app.cluster.getByText(oneVoteLabel)).toBeVisible();
   const ballots = app.votes.getByRole('row', { name: /^.* 1 / });
   await expect(ballots).toContainText(words.log.votes.open);
   await expect(ballots).toContainText(words.log.votes.tally(new Map([[candidate, 1]])));
@@ -61,35 +63,39 @@ test('An election shows the candidate’s requests, each vote, and the new leade
 
   // The first request arrives. The vote is given, but not counted yet.
   await app.stepButton.click();
-  await expect(app.headline).toHaveText(caption('votes-for', { candidate, term: 1 }));
+  await expect(app.headline).toHaveText(factPattern('votes-for', { candidate, term: 1 }));
   const first = (await app.headline.innerText()).slice(0, 2);
   await expect(
     ballots.getByRole('img', {
       name: words.log.votes.cell(first, candidate, words.log.votes.states.granted),
     }),
   ).toBeVisible();
-  await expect(app.cluster.getByText(hasOne)).toBeVisible();
-  await expect(app.inFlight().filter({ hasText: words.verbs.vote.yes })).toHaveCount(1);
+  await expect(app.cluster.getByText(oneVoteLabel)).toBeVisible();
+  await expect(app.inFlight().filter({ hasText: words.messageDescriptions.vote.yes })).toHaveCount(
+    1,
+  );
 
   // The reply arrives, and two of three is a majority.
   await app.stepUntil(
     'headline',
-    caption('wins', { node: candidate, term: 1, votes: 2, clusterSize: 3 }),
+    factPattern('wins', { node: candidate, term: 1, votes: 2, clusterSize: 3 }),
   );
-  await expect(app.node(candidate)).toHaveAccessibleName(named(candidate, 'leader', 1));
+  await expect(app.node(candidate)).toHaveAccessibleName(nodeName(candidate, 'leader', 1));
   await expect(ballots).toContainText(new RegExp(`${candidate} won\\s*2 of 3`));
   await expect(
     ballots.getByRole('img', {
-      name: like(words.log.votes.cell(ANY, candidate, words.log.votes.states.counted)),
+      name: textPattern(words.log.votes.cell(ANY_VALUE, candidate, words.log.votes.states.counted)),
     }),
   ).toHaveCount(2);
   await expect(app.cluster.getByText(words.page.stage.needs(2))).toHaveCount(0);
 
   // It sends heartbeats to the others, which follow it.
-  await expect(app.inFlight().filter({ hasText: words.verbs.append.heartbeat })).toHaveCount(2);
+  await expect(
+    app.inFlight().filter({ hasText: words.messageDescriptions.append.heartbeat }),
+  ).toHaveCount(2);
   for (const voter of voters) {
-    await app.stepUntil('headline', caption('follows', { leader: candidate, term: 1 }));
-    await expect(app.node(voter)).toHaveAccessibleName(named(voter, 'follower', 1));
+    await app.stepUntil('headline', factPattern('follows', { leader: candidate, term: 1 }));
+    await expect(app.node(voter)).toHaveAccessibleName(nodeName(voter, 'follower', 1));
   }
 });
 
@@ -108,13 +114,13 @@ test('Stepping pauses a playing run', async ({ app, page }) => {
 });
 
 test('Each event happens at the time that its timer or message showed', async ({ app }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   expect(await app.time()).toBe(0);
   // The stage's text is fetched after the first paint.
   await expect(app.cluster).toContainText(words.page.stage.noMessages);
   const waiting = await app.cluster
     .getByRole('listitem')
-    .filter({ hasText: like(words.page.stage.electionLeft(ANY)) })
+    .filter({ hasText: textPattern(words.page.stage.electionLeft(ANY_VALUE)) })
     .allInnerTexts();
   const timers = waiting.map((text) => Number(/(\d+) ms/.exec(text)?.[1]));
   expect(timers).toHaveLength(3);

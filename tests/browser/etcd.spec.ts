@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { findEtcd } from '../../src/node/etcd/program.js';
-import { areFree } from '../../src/node/http/cluster.js';
+import { areEndpointsFree } from '../../src/node/http/cluster.js';
 import { buildCli } from '../support/real-processes.js';
 import { words } from '../support/words.js';
-import { passesAxe } from './support/axe.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 const etcd = await findEtcd(process.env['ETCD'] ?? null).catch(() => null);
@@ -16,7 +16,7 @@ test('A real etcd can be stopped and restarted from the page, and ends when the 
 }) => {
   test.skip(etcd === null, 'etcd is not installed');
   const { path, version } = etcd!;
-  const { bar, actions, etcd: about } = words.live;
+  const { bar, actions, etcd: about } = words.attached;
   const args = ['--nodes=1', `--page=${baseURL}`, ...(path === 'etcd' ? [] : [`--etcd=${path}`])];
   const program = spawn(process.execPath, [await buildCli(), 'etcd', ...args]);
   const printed = String(await once(program.stdout, 'data'));
@@ -36,16 +36,18 @@ test('A real etcd can be stopped and restarted from the page, and ends when the 
 
     await press(bar.etcd(version));
     await expect(page.getByLabel(about.write)).toHaveValue(`etcdctl put x 5 --endpoints=${client}`);
-    await passesAxe(page, 'about etcd');
+    await expectNoAxeViolations(page, 'about etcd');
     const [simulated] = await Promise.all([page.waitForEvent('popup'), press(about.again)]);
     await expect(simulated.getByText(about.againWatch(about.sameLeaders))).toBeVisible();
     await simulated.close();
     await expect(page.getByRole('button', { name: bar.etcd(version) })).toBeVisible();
-    await expect(page.getByRole('button', { name: words.operations.snapshot('S1') })).toBeHidden();
+    await expect(
+      page.getByRole('button', { name: words.capabilityLabels.snapshot('S1') }),
+    ).toBeHidden();
     await press(bar.detach);
-    expect(await areFree([{ id: 'S1', url: client }])).toBe(false);
+    expect(await areEndpointsFree([{ id: 'S1', url: client }])).toBe(false);
   } finally {
     program.kill('SIGKILL');
   }
-  await expect.poll(() => areFree([{ id: 'S1', url: client }])).toBe(true);
+  await expect.poll(() => areEndpointsFree([{ id: 'S1', url: client }])).toBe(true);
 });

@@ -1,20 +1,20 @@
 import type { Locator, Page } from '@playwright/test';
-import { ANY, like } from '../support/like.js';
-import { caption, words } from '../support/words.js';
-import { answer, cell, named } from './support/names.js';
-import type { Raftarium } from './support/raftarium.js';
-import { passesAxe } from './support/axe.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, words } from '../support/words.js';
+import { clientReplyText, logCellName, nodeName } from './support/names.js';
+import type { RaftariumPage } from './support/raftarium.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 // Wide enough for all buttons.
 test.use({ viewport: { width: 1440, height: 900 } });
 
-async function allActs(page: Page): Promise<Locator> {
+async function openActionsSheet(page: Page): Promise<Locator> {
   await page.locator('.to-act:visible').first().click();
   return page.locator('.sheet');
 }
 
-function link(app: Raftarium, a: string, b: string): Locator {
+function link(app: RaftariumPage, a: string, b: string): Locator {
   return app.cluster.getByRole('button', { name: new RegExp(`^Link ${a} – ${b}: `) });
 }
 
@@ -26,7 +26,7 @@ async function closeAll(page: Page): Promise<void> {
 }
 
 /** Uses the keyboard, because a link is a thin line that messages can cover. */
-async function pressLink(app: Raftarium, a: string, b: string): Promise<void> {
+async function selectLink(app: RaftariumPage, a: string, b: string): Promise<void> {
   await link(app, a, b).focus();
   await app.page.keyboard.press('Enter');
 }
@@ -35,17 +35,21 @@ test('A leader in the minority of a partition commits nothing, and steps down af
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
   await app.stepUntilQuiet();
-  await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.partition }).click();
-  const split = app.sentence.getByRole('button', { name: words.faults.tool.split });
+  await (
+    await openActionsSheet(page)
+  )
+    .getByRole('button', { name: words.faults.breakIt.partition })
+    .click();
+  const split = app.headlineRegion.getByRole('button', { name: words.faults.tool.split });
   await expect(split).toBeDisabled();
-  await expect(app.sentence).toContainText(words.faults.tool.oneGroup);
+  await expect(app.headlineRegion).toContainText(words.faults.tool.oneGroup);
   await app.node(leader).click();
-  await expect(app.sentence).toContainText(`${followers.join(', ')} | ${leader}`);
+  await expect(app.headlineRegion).toContainText(`${followers.join(', ')} | ${leader}`);
   await split.click();
-  await expect(app.headline).toHaveText(caption('you-split-network'));
+  await expect(app.headline).toHaveText(factPattern('you-split-network'));
   await expect(page.locator('.wall')).toHaveCount(1);
   for (const [a, b] of [
     ['S1', 'S2'],
@@ -60,16 +64,20 @@ test('A leader in the minority of a partition commits nothing, and steps down af
 
   await page.keyboard.press(leader.slice(1));
   await app.sendCommand('SET x = 5');
-  await app.command.blur();
-  await app.stepUntil('headline', caption('wins', { votes: 2, clusterSize: 3 }));
-  await expect(app.entry(leader, cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-  await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.healAll }).click();
-  await expect(app.headline).toHaveText(caption('you-healed-network'));
+  await app.commandField.blur();
+  await app.stepUntil('headline', factPattern('wins', { votes: 2, clusterSize: 3 }));
+  await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+  await (
+    await openActionsSheet(page)
+  )
+    .getByRole('button', { name: words.faults.breakIt.healAll })
+    .click();
+  await expect(app.headline).toHaveText(factPattern('you-healed-network'));
   await expect(page.locator('.wall')).toHaveCount(0);
   await app.stepUntil(
     'headline',
     new RegExp(
-      `${caption('learns-term', { node: leader }).source.slice(0, -2)}|${caption('follows', { node: leader }).source}`,
+      `${factPattern('learns-term', { node: leader }).source.slice(0, -2)}|${factPattern('follows', { node: leader }).source}`,
     ),
   );
   await closeAll(page);
@@ -79,16 +87,16 @@ test('A link is cut and healed both ways with X, one way in its panel, and with 
   app,
   page,
 }) => {
-  await app.openQuietRun();
-  await pressLink(app, 'S1', 'S2');
+  await app.openEmptyRun();
+  await selectLink(app, 'S1', 'S2');
   await expect(app.panel).toContainText(words.faults.link.open);
   await page.keyboard.press('x');
-  await expect(app.headline).toHaveText(caption('you-cut-link', { link: 'S1 ↔ S2' }));
+  await expect(app.headline).toHaveText(factPattern('you-cut-link', { link: 'S1 ↔ S2' }));
   await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
     words.faults.link.label('S1', 'S2', words.faults.link.states.cut),
   );
   await page.keyboard.press('x');
-  await expect(app.headline).toHaveText(caption('you-healed-link', { link: 'S1 ↔ S2' }));
+  await expect(app.headline).toHaveText(factPattern('you-healed-link', { link: 'S1 ↔ S2' }));
 
   const oneWay = app.panel.getByRole('region', { name: 'S2 → S1' });
   await oneWay.getByRole('button', { name: words.faults.link.cutOne }).click();
@@ -98,16 +106,22 @@ test('A link is cut and healed both ways with X, one way in its panel, and with 
   await oneWay.getByRole('button', { name: words.faults.link.own }).click();
   await oneWay.getByRole('spinbutton', { name: words.settings.latencyMin }).fill('90');
   await page.keyboard.press('Enter');
-  await expect(app.headline).toHaveText(caption('link-takes-and-loses', { from: 'S2', to: 'S1' }));
-  await oneWay.getByRole('button', { name: words.faults.link.usual }).click();
-  await expect(app.headline).toHaveText(caption('link-is-usual', { from: 'S2', to: 'S1' }));
-  await app.acts.getByRole('button', { name: words.page.acts.names.healLink }).click();
+  await expect(app.headline).toHaveText(
+    factPattern('link-takes-and-loses', { from: 'S2', to: 'S1' }),
+  );
+  await oneWay.getByRole('button', { name: words.faults.link.useDefaults }).click();
+  await expect(app.headline).toHaveText(factPattern('link-is-usual', { from: 'S2', to: 'S1' }));
+  await app.actions.getByRole('button', { name: words.page.actions.names.healLink }).click();
   await expect(link(app, 'S1', 'S2')).toHaveAccessibleName(
     words.faults.link.label('S1', 'S2', words.faults.link.states.open),
   );
 
   // Arrow keys move from link to link while a tool is active.
-  await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.cut }).click();
+  await (
+    await openActionsSheet(page)
+  )
+    .getByRole('button', { name: words.faults.breakIt.cut })
+    .click();
   await expect(app.headline).toHaveText(words.faults.tool.cut);
   await link(app, 'S1', 'S2').focus();
   await page.keyboard.press('ArrowDown');
@@ -121,92 +135,94 @@ test('A link is cut and healed both ways with X, one way in its panel, and with 
 });
 
 test('Messages to a frozen node wait, and arrive when it is thawed', async ({ app, page }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   const { leader, followers } = await app.stepUntilLeader();
   const [frozen = ''] = followers;
   await app.stepUntilQuiet();
-  await app.select(frozen);
+  await app.selectNode(frozen);
   await page.keyboard.press('f');
-  await expect(app.headline).toHaveText(caption('you-froze', { node: frozen }));
+  await expect(app.headline).toHaveText(factPattern('you-froze', { node: frozen }));
   await expect(app.node(frozen)).toHaveAccessibleName(
-    named(frozen, 'follower', 1, words.page.stage.frozen),
+    nodeName(frozen, 'follower', 1, words.page.stage.frozen),
   );
   await page.keyboard.press('Escape');
   await app.sendCommand('SET x = 5');
-  await app.command.blur();
-  await app.stepUntil('sentence', answer(1, '5'));
+  await app.commandField.blur();
+  await app.stepUntil('sentence', clientReplyText(1, '5'));
   await expect(app.entries(frozen)).toHaveCount(0);
   await app.openTab('events');
-  await expect(app.feed).toContainText(caption('is-held', { receiver: frozen }));
+  await expect(app.feed).toContainText(factPattern('is-held', { receiver: frozen }));
 
-  await app.select(frozen);
-  await app.acts.getByRole('button', { name: words.page.acts.names.thaw }).click();
-  await expect(app.headline).toHaveText(caption('you-thawed', { node: frozen }));
-  await app.stepUntil('headline', caption('stores', { node: frozen }));
+  await app.selectNode(frozen);
+  await app.actions.getByRole('button', { name: words.page.actions.names.thaw }).click();
+  await expect(app.headline).toHaveText(factPattern('you-thawed', { node: frozen }));
+  await app.stepUntil('headline', factPattern('stores', { node: frozen }));
   // The same with a key; the others notice that the leader is frozen.
-  await app.select(leader);
+  await app.selectNode(leader);
   await page.keyboard.press('f');
   await expect(app.node(leader)).toHaveAccessibleName(
-    named(leader, 'leader', 1, words.page.stage.frozen),
+    nodeName(leader, 'leader', 1, words.page.stage.frozen),
   );
   await page.keyboard.press('t');
-  await expect(app.headline).toHaveText(caption('node-paused', { node: leader }));
-  await app.stepUntil('headline', caption('wins'));
+  await expect(app.headline).toHaveText(factPattern('node-paused', { node: leader }));
+  await app.stepUntil('headline', factPattern('wins'));
 });
 
 test('The actions sheet slows a node’s clock, cuts the node off, and wipes its disk', async ({
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   expect(await app.time()).toBe(0);
   await app.stepUntilLeader();
-  await app.select('S1');
-  const more = await allActs(page);
-  await more.getByRole('combobox', { name: words.faults.node.clock }).selectOption('½×');
-  await expect(app.headline).toHaveText(caption('clock-runs-at', { node: 'S1', rate: 0.5 }));
+  await app.selectNode('S1');
+  const sheet = await openActionsSheet(page);
+  await sheet.getByRole('combobox', { name: words.faults.node.clock }).selectOption('½×');
+  await expect(app.headline).toHaveText(factPattern('clock-runs-at', { node: 'S1', rate: 0.5 }));
   await expect(app.cluster).toContainText(words.faults.node.clockAt(0.5));
-  await more.getByRole('button', { name: words.page.acts.names.cutOff, exact: true }).click();
-  await expect(app.headline).toHaveText(caption('you-split-network', { groups: 'S1 | S2, S3' }));
-  await more.getByRole('button', { name: words.faults.node.wipe }).click();
-  await expect(app.headline).toHaveText(caption('you-wiped', { node: 'S1' }));
-  await expect(app.node('S1')).toHaveAccessibleName(named('S1', 'down', 0));
+  await sheet.getByRole('button', { name: words.page.actions.names.cutOff, exact: true }).click();
+  await expect(app.headline).toHaveText(
+    factPattern('you-split-network', { groups: 'S1 | S2, S3' }),
+  );
+  await sheet.getByRole('button', { name: words.faults.node.wipe }).click();
+  await expect(app.headline).toHaveText(factPattern('you-wiped', { node: 'S1' }));
+  await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 0));
 });
 
 test('Delivering messages by hand elects a leader and commits an entry while time stands still', async ({
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   await page.keyboard.press('h');
   const hand = page.getByRole('region', { name: words.faults.hand.title });
   const { deliverThis, dropThis } = words.faults.hand;
-  const { append } = words.verbs;
-  const next = (name: string) => hand.getByRole('button', { name }).first().click();
+  const { append } = words.messageDescriptions;
+  const pressFirst = (name: string) => hand.getByRole('button', { name }).first().click();
   await expect(hand).toContainText(words.page.stage.noMessages);
-  await next(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.election));
-  await expect(app.headline).toHaveText(caption('starts-election', { node: 'S2', term: 1 }));
-  await next(dropThis('S2 → S1, '));
-  await next(deliverThis('S2 → S3, '));
+  await pressFirst(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.election));
+  await expect(app.headline).toHaveText(factPattern('starts-election', { node: 'S2', term: 1 }));
+  await pressFirst(dropThis('S2 → S1, '));
+  await pressFirst(deliverThis('S2 → S3, '));
   await expect(app.headline).toHaveText(
-    caption('votes-for', { node: 'S3', candidate: 'S2', term: 1 }),
+    factPattern('votes-for', { node: 'S3', candidate: 'S2', term: 1 }),
   );
   // The same on the stage.
   await page.locator('.message.reply .halo').click();
   await expect(app.headline).toHaveText(
-    caption('wins', { node: 'S2', term: 1, votes: 2, clusterSize: 3 }),
+    factPattern('wins', { node: 'S2', term: 1, votes: 2, clusterSize: 3 }),
   );
 
   await app.sendCommand('SET x = 5');
-  await next(deliverThis(`S2 → S3, ${append.heartbeat}`));
-  await next(deliverThis(`S3 → S2, ${append.yes}`));
-  await next(deliverThis(`S2 → S3, ${append.entries(1)}`));
-  await next(deliverThis(`S3 → S2, ${append.yes}`));
-  await expect(app.sentence).toContainText(answer(1, '5'));
-  await expect(app.entry('S2', cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+  await pressFirst(deliverThis(`S2 → S3, ${append.heartbeat}`));
+  await pressFirst(deliverThis(`S3 → S2, ${append.yes}`));
+  await pressFirst(deliverThis(`S2 → S3, ${append.entries(1)}`));
+  await pressFirst(deliverThis(`S3 → S2, ${append.yes}`));
+  await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
+  await expect(app.entry('S2', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
   // A click on a node makes its timer expire.
   await app.node('S2').click();
-  await expect(app.headline).toHaveText(caption('you-made-beat', { node: 'S2' }));
+  await expect(app.headline).toHaveText(factPattern('you-made-beat', { node: 'S2' }));
   expect(await app.time()).toBe(0);
 
   await app.playButton.click();
@@ -217,38 +233,54 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
 });
 
 test('A selected message can be dropped, or delivered at once', async ({ app, page }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   expect(await app.time()).toBe(0);
-  await app.stepUntil('headline', caption('starts-election'));
+  await app.stepUntil('headline', factPattern('starts-election'));
   await expect(app.inFlight()).toHaveCount(2);
   const time = await app.time();
   await app.messages().first().focus();
   await page.keyboard.press('Enter');
-  await app.acts.getByRole('button', { name: words.page.acts.names.drop }).click();
-  await expect(app.headline).toHaveText(caption('you-dropped'));
+  await app.actions.getByRole('button', { name: words.page.actions.names.drop }).click();
+  await expect(app.headline).toHaveText(factPattern('you-dropped'));
   await expect(
-    app.inFlight().filter({ hasText: like(words.verbs.inWordsLost(ANY, ANY, ANY)) }),
+    app
+      .inFlight()
+      .filter({
+        hasText: textPattern(
+          words.messageDescriptions.inWordsLost(ANY_VALUE, ANY_VALUE, ANY_VALUE),
+        ),
+      }),
   ).toHaveCount(1);
   // Immediately, not only when its arrival was due.
   await expect(page.locator('.message.gone')).toHaveCount(1);
   // A lost message can only be restored.
-  await expect(app.acts.getByRole('button', { name: words.page.acts.names.deliver })).toBeVisible();
-  await expect(app.acts.getByRole('button', { name: words.page.acts.names.drop })).toHaveCount(0);
+  await expect(
+    app.actions.getByRole('button', { name: words.page.actions.names.deliver }),
+  ).toBeVisible();
+  await expect(
+    app.actions.getByRole('button', { name: words.page.actions.names.drop }),
+  ).toHaveCount(0);
 
   await app.messages().and(page.locator(':not(.doomed)')).focus();
   await page.keyboard.press('Enter');
-  await expect(app.acts.getByRole('button', { name: words.page.acts.names.deliver })).toBeVisible();
+  await expect(
+    app.actions.getByRole('button', { name: words.page.actions.names.deliver }),
+  ).toBeVisible();
   await page.keyboard.press('n');
-  await expect(app.headline).toHaveText(caption('votes-for', { term: 1 }));
+  await expect(app.headline).toHaveText(factPattern('votes-for', { term: 1 }));
   await app.openTab('events');
-  await expect(app.feed).toContainText(caption('you-delivered'));
+  await expect(app.feed).toContainText(factPattern('you-delivered'));
   expect(await app.time()).toBe(time);
 });
 
 test('Aligning the election timers causes a split vote', async ({ app, page }) => {
-  await app.openQuietRun();
-  await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.meet }).click();
-  await expect(app.headline).toHaveText(caption('timers-meet'));
+  await app.openEmptyRun();
+  await (
+    await openActionsSheet(page)
+  )
+    .getByRole('button', { name: words.faults.breakIt.meet })
+    .click();
+  await expect(app.headline).toHaveText(factPattern('timers-meet'));
   await app.step();
   await app.step();
   await app.step();
@@ -257,17 +289,17 @@ test('Aligning the election timers causes a split vote', async ({ app, page }) =
 });
 
 test('A stream of requests fills the log until it is switched off', async ({ app, page }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   expect(await app.time()).toBe(0);
   await app.stepUntilLeader();
-  const rhythm = (await allActs(page)).getByRole('combobox', {
+  const interval = (await openActionsSheet(page)).getByRole('combobox', {
     name: words.faults.stream.rhythm,
   });
-  await rhythm.selectOption(words.faults.stream.every(100));
-  await expect(app.headline).toHaveText(caption('stream-to-leader', { every: 100 }));
+  await interval.selectOption(words.faults.stream.every(100));
+  await expect(app.headline).toHaveText(factPattern('stream-to-leader', { every: 100 }));
   await app.advance(1000);
-  await rhythm.selectOption('off');
-  await expect(app.headline).toHaveText(caption('no-stream'));
+  await interval.selectOption('off');
+  await expect(app.headline).toHaveText(factPattern('no-stream'));
   await closeAll(page);
   await expect(app.entries('S1').last()).toHaveAccessibleName(/ ([6-9]|\d\d):/);
 });
@@ -276,26 +308,26 @@ test('Random faults occur while they are switched on, and switching them off rep
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   expect(await app.time()).toBe(0);
-  const fields = await allActs(page);
+  const fields = await openActionsSheet(page);
   await fields.getByRole('button', { name: words.faults.breakIt.strengths.storm }).click();
-  await expect(app.headline).toHaveText(caption('rough'));
+  await expect(app.headline).toHaveText(factPattern('rough'));
   await app.advance(3000);
   await app.openTab('events');
   await expect(app.feed).toContainText(
     new RegExp(
       (['is-frozen', 'crashes', 'link-is-cut', 'clock-runs-at'] as const)
-        .map((key) => caption(key).source)
+        .map((key) => factPattern(key).source)
         .join('|'),
     ),
   );
   await (
-    await allActs(page)
+    await openActionsSheet(page)
   )
     .getByRole('button', { name: words.faults.breakIt.strengths.off, exact: true })
     .click();
-  await expect(app.headline).toHaveText(caption('fair'));
+  await expect(app.headline).toHaveText(factPattern('fair'));
   for (const node of await app.nodes().all()) {
     await expect(node).not.toHaveAccessibleName(
       new RegExp(`${words.page.roles.down}|${words.page.stage.frozen}`),
@@ -303,7 +335,9 @@ test('Random faults occur while they are switched on, and switching them off rep
   }
   await expect(
     app.cluster.getByRole('button', {
-      name: like(words.faults.link.label(ANY, ANY, words.faults.link.states.cut)),
+      name: textPattern(
+        words.faults.link.label(ANY_VALUE, ANY_VALUE, words.faults.link.states.cut),
+      ),
     }),
   ).toHaveCount(0);
 });
@@ -316,16 +350,16 @@ test.describe('In Chinese', () => {
     page,
   }) => {
     await app.open();
-    await (await allActs(page)).getByRole('button', { name: '网络分区' }).click();
+    await (await openActionsSheet(page)).getByRole('button', { name: '网络分区' }).click();
     await page.locator('[data-node="S1"]').click();
-    await passesAxe(page, 'a planned partition', 'main');
+    await expectNoAxeViolations(page, 'a planned partition', 'main');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^链路 S1 – S2/ }).focus();
     await page.keyboard.press('Enter');
-    await passesAxe(page, 'a link', '.panel');
+    await expectNoAxeViolations(page, 'a link', '.panel');
     await page.keyboard.press('h');
     await page.locator('[data-node="S1"]').click();
-    await passesAxe(page, 'by hand', 'main');
+    await expectNoAxeViolations(page, 'by hand', 'main');
   });
 });
 
@@ -342,12 +376,22 @@ test.describe('On a phone', () => {
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await app.open();
-    await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.partition }).tap();
+    await (
+      await openActionsSheet(page)
+    )
+      .getByRole('button', { name: words.faults.breakIt.partition })
+      .tap();
     await app.node('S2').tap();
-    await app.sentence.getByRole('button', { name: words.faults.tool.split }).tap();
-    await expect(app.headline).toHaveText(caption('you-split-network', { groups: 'S1, S3 | S2' }));
+    await app.headlineRegion.getByRole('button', { name: words.faults.tool.split }).tap();
+    await expect(app.headline).toHaveText(
+      factPattern('you-split-network', { groups: 'S1, S3 | S2' }),
+    );
 
-    await (await allActs(page)).getByRole('button', { name: words.faults.breakIt.choose }).tap();
+    await (
+      await openActionsSheet(page)
+    )
+      .getByRole('button', { name: words.faults.breakIt.choose })
+      .tap();
     const hand = page.getByRole('region', { name: words.faults.hand.title });
     await hand
       .getByRole('button', {
@@ -356,7 +400,7 @@ test.describe('On a phone', () => {
       .tap();
     await hand.getByRole('button', { name: words.faults.hand.deliverThis('S1 → S3') }).tap();
     await expect(app.headline).toHaveText(
-      caption('votes-for', { node: 'S3', candidate: 'S1', term: 1 }),
+      factPattern('votes-for', { node: 'S3', candidate: 'S1', term: 1 }),
     );
     await hand.getByRole('button', { name: words.faults.hand.leave }).tap();
     await expect(hand).toHaveCount(0);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from '@playwright/test';
-import { caption, words } from '../support/words.js';
+import { factPattern, words } from '../support/words.js';
 import { expect, test as base } from './support/test.js';
 
 /** The example page in docs/embed.md, whose frames come from `https://raftarium.example/`. */
@@ -29,7 +29,7 @@ const test = base.extend<{ serve: (html: string) => Promise<string> }>({
   },
 });
 
-const isOpen = (one: Page | Frame) => one.waitForFunction(() => 'raftarium' in window);
+const waitForRun = (one: Page | Frame) => one.waitForFunction(() => 'raftarium' in window);
 
 const timeIn = (frame: Frame): Promise<number> => frame.evaluate('raftarium.world().time');
 
@@ -38,33 +38,33 @@ test('The example in docs/embed.md controls a frame from another origin, and rec
   serve,
 }) => {
   await page.goto(await serve(EXAMPLE));
-  const heard = page.locator('#heard');
+  const lastReply = page.locator('#heard');
   const frame = page.frameLocator('#raft');
   // It is paused, and has a link to the full page.
-  await expect(heard).toHaveText(/^\d+ ms: /);
+  await expect(lastReply).toHaveText(/^\d+ ms: /);
   await expect(
-    frame.getByRole('button', { name: words.page.transport.play, exact: true }),
+    frame.getByRole('button', { name: words.page.playback.play, exact: true }),
   ).toBeVisible();
-  await expect(frame.getByRole('link', { name: words.page.top.whole })).toBeInViewport();
+  await expect(frame.getByRole('link', { name: words.page.top.wholePage })).toBeInViewport();
   for (const part of [words.page.stage.label, words.page.log.title, words.page.headline.label])
     await expect(frame.getByRole('region', { name: part })).toBeInViewport();
 
   await page.getByRole('button', { name: 'To 250 ms' }).click();
   await expect(frame.getByRole('timer')).toContainText('250 ms');
   await page.getByRole('button', { name: 'Crash S1' }).click();
-  await expect(heard).toHaveText(caption('you-crashed', { node: 'S1' }));
+  await expect(lastReply).toHaveText(factPattern('you-crashed', { node: 'S1' }));
   await page.getByRole('button', { name: 'Crash S1' }).click();
-  await expect(heard).toHaveText(caption('node-down', { node: 'S1' }));
+  await expect(lastReply).toHaveText(factPattern('node-down', { node: 'S1' }));
   await page.evaluate(`ask('dispatch', { do: 'kil', node: 'S1' })`);
-  await expect(heard).toContainText('kil');
+  await expect(lastReply).toContainText('kil');
   await page.evaluate(`ask('prefer', { theme: 'dark' })`);
-  await expect(heard).toHaveText(
+  await expect(lastReply).toHaveText(
     'Unknown call. Known calls: play, pause, advance, seek, dispatch.',
   );
 
   // After a click in the frame, the keys of a clicker still reach the slides around it.
   await page.evaluate(`addEventListener('keydown', ({ key }) => (document.title = key))`);
-  await frame.getByRole('button', { name: words.page.transport.step }).click();
+  await frame.getByRole('button', { name: words.page.playback.step }).click();
   await page.keyboard.press('PageDown');
   await expect(page).toHaveTitle('PageDown');
   // After typing, the first one returns the focus.
@@ -74,22 +74,22 @@ test('The example in docs/embed.md controls a frame from another origin, and rec
   await page.keyboard.press('PageDown');
   await expect(page).toHaveTitle('PageDown');
 
-  await page.getByRole('button', { name: words.page.transport.play, exact: true }).click();
+  await page.getByRole('button', { name: words.page.playback.play, exact: true }).click();
   await expect(
-    frame.getByRole('button', { name: words.page.transport.pause, exact: true }),
+    frame.getByRole('button', { name: words.page.playback.pause, exact: true }),
   ).toBeVisible();
   // The message that reveal.js sends when a slide is left.
   await page.evaluate(`raft.postMessage('slide:stop', '*')`);
   await expect(
-    frame.getByRole('button', { name: words.page.transport.play, exact: true }),
+    frame.getByRole('button', { name: words.page.playback.play, exact: true }),
   ).toBeVisible();
 
-  const [whole] = await Promise.all([
+  const [fullPage] = await Promise.all([
     page.context().waitForEvent('page'),
-    frame.getByRole('link', { name: words.page.top.whole }).click(),
+    frame.getByRole('link', { name: words.page.top.wholePage }).click(),
   ]);
-  await isOpen(whole);
-  expect(await whole.evaluate('raftarium.world().servers[0].status')).toBe('down');
+  await waitForRun(fullPage);
+  expect(await fullPage.evaluate('raftarium.world().servers[0].status')).toBe('down');
 });
 
 test('Three frames on one page run independently, each with the options in its address', async ({
@@ -107,17 +107,17 @@ test('Three frames on one page run independently, each with the options in its a
   );
   await page.goto(url);
   const frames = page.frames().slice(1);
-  await Promise.all(frames.map((frame) => isOpen(frame)));
-  const [plays, waits, log] = frames as [Frame, Frame, Frame];
-  await expect.poll(() => timeIn(plays)).toBeGreaterThan(100);
-  await plays.evaluate('raftarium.pause()');
-  expect(await timeIn(log)).toBe(0);
+  await Promise.all(frames.map((frame) => waitForRun(frame)));
+  const [playingFrame, pausedFrame, logFrame] = frames as [Frame, Frame, Frame];
+  await expect.poll(() => timeIn(playingFrame)).toBeGreaterThan(100);
+  await playingFrame.evaluate('raftarium.pause()');
+  expect(await timeIn(logFrame)).toBe(0);
 
-  await expect(waits.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(waits.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await expect(waits.locator('.stage .node')).toHaveCount(5);
-  await expect(log.locator('.stage')).toBeHidden();
-  await expect(log.getByRole('region', { name: words.page.log.title })).toBeInViewport();
+  await expect(pausedFrame.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  await expect(pausedFrame.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(pausedFrame.locator('.stage .node')).toHaveCount(5);
+  await expect(logFrame.locator('.stage')).toBeHidden();
+  await expect(logFrame.getByRole('region', { name: words.page.log.title })).toBeInViewport();
 });
 
 test('A frame on the same origin neither restores the last run nor writes to storage', async ({
@@ -131,17 +131,17 @@ test('A frame on the same origin neither restores the last run nor writes to sto
     route.fulfill({ contentType: 'text/html', body: '<iframe src="/" width="800" height="580">' }),
   );
   await page.goto('/course.html');
-  const kept = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
-  const before = await kept();
+  const readStorage = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  const before = await readStorage();
   expect(before).toContain('raftarium.run');
   const frame = page.frames()[1] as Frame;
-  await isOpen(frame);
+  await waitForRun(frame);
   expect(await timeIn(frame)).toBe(0);
   await frame.getByRole('button', { name: words.page.top.menu }).click();
   await frame.getByRole('button', { name: words.page.top.themes.dark }).click();
   await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.evaluate(() => document.querySelector('iframe')?.remove());
-  expect(await kept()).toBe(before);
+  expect(await readStorage()).toBe(before);
 });
 
 test('A page limited to some parts has no panel beside them, however wide it is', async ({

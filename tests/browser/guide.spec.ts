@@ -1,21 +1,21 @@
 import type { Page } from '@playwright/test';
-import { deedOfLesson, greeting, titleOfLesson, words } from '../support/words.js';
-import { passesAxe } from './support/axe.js';
-import { boxOf } from './support/boxes.js';
-import { firstOrAll } from './support/looks.js';
-import { turnTo } from './support/lessons.js';
+import { lessonActionLabel, greetingPattern, lessonTitle, words } from '../support/words.js';
+import { expectNoAxeViolations } from './support/axe.js';
+import { boundingBoxOf } from './support/boxes.js';
+import { firstUnlessSoak } from './support/looks.js';
+import { switchLesson } from './support/lessons.js';
 import { expect, test } from './support/test.js';
 
 /** The headline at time 0, without a greeting. */
-const START = 'Three nodes, no leader yet.';
+const START_HEADLINE = 'Three nodes, no leader yet.';
 
-const LOOKS = [
+const VARIANTS = [
   { viewport: { width: 390, height: 664 }, locale: 'zh-CN' },
   { viewport: { width: 1440, height: 900 }, locale: 'en' },
   { viewport: { width: 800, height: 580 }, locale: 'zh-CN' },
 ] as const;
 
-for (const { viewport, locale } of firstOrAll(LOOKS)) {
+for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
   test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
     test.use({ viewport, locale });
 
@@ -28,9 +28,9 @@ for (const { viewport, locale } of firstOrAll(LOOKS)) {
         await expect(lesson.locator('.seen')).toHaveCount(press === 'act' ? 1 : 0);
       }
       await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
-      await passesAxe(page, 'a question');
-      expect(await overflow(page)).toEqual([0, 0]);
-      await turnTo(page, 'five-logs');
+      await expectNoAxeViolations(page, 'a question');
+      expect(await pageOverflow(page)).toEqual([0, 0]);
+      await switchLesson(page, 'five-logs');
       await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
       await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
       await lesson.locator('.answers button').first().click();
@@ -39,9 +39,11 @@ for (const { viewport, locale } of firstOrAll(LOOKS)) {
       if (viewport.width < 400) await expect(page.locator('.stage')).toBeHidden();
       await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
       // Stage, step and logs each have their own place.
-      await turnTo(page, 'own-term');
+      await switchLesson(page, 'own-term');
       await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
-      expect((await boxOf(page.locator('.stage'))).width).toBeGreaterThan(viewport.width / 3);
+      expect((await boundingBoxOf(page.locator('.stage'))).width).toBeGreaterThan(
+        viewport.width / 3,
+      );
       await expect(page.locator('.log')).toBeVisible();
     });
 
@@ -90,10 +92,10 @@ test('Time runs during a detour from a lesson, and the lesson resumes where it w
   page,
 }) => {
   await app.open('/lesson/leader-dies/');
-  await page.getByRole('button', { name: words.page.acts.crashLeader('S1') }).click();
-  await expect(page.getByRole('button', { name: words.page.transport.pause })).toBeVisible();
+  await page.getByRole('button', { name: words.page.actions.crashLeader('S1') }).click();
+  await expect(page.getByRole('button', { name: words.page.playback.pause })).toBeVisible();
   await page.getByRole('button', { name: words.lesson.comeBack }).click();
-  await expect(page.getByRole('button', { name: words.page.transport.play })).toBeVisible();
+  await expect(page.getByRole('button', { name: words.page.playback.play })).toBeVisible();
   await expect(page.locator('.lesson-card .primary')).toHaveText('Ask S1 to write x = 2');
 });
 
@@ -112,7 +114,7 @@ test('A quiz ends with the wrong answers, the right ones, and a link to the less
   await expect(lesson).toContainText(words.lesson.score(14 - (await wrong.count()), 14, true));
   await expect(wrong.first().locator('.right')).toHaveCount(1);
   await wrong.first().getByRole('button').click();
-  await expect(lesson).toHaveAccessibleName(titleOfLesson('five-logs'));
+  await expect(lesson).toHaveAccessibleName(lessonTitle('five-logs'));
 });
 
 test.describe('A newcomer', () => {
@@ -122,11 +124,13 @@ test.describe('A newcomer', () => {
   }) => {
     await app.open('/');
     await expect(app.headline).toHaveText(words.page.greeting.title);
-    await expect(app.sentence).toContainText(greeting('leads-all-have', { leader: 'S3' }));
+    await expect(app.headlineRegion).toContainText(
+      greetingPattern('leads-all-have', { leader: 'S3' }),
+    );
     await expect(
       page.getByRole('banner').getByRole('button', { name: /^Scenarios/ }),
     ).toBeVisible();
-    await app.acts.getByRole('button', { name: words.page.acts.crashLeader('S3') }).click();
+    await app.actions.getByRole('button', { name: words.page.actions.crashLeader('S3') }).click();
     await expect(app.node('S3')).toHaveAccessibleName(/Down/);
     await expect(app.headline).not.toHaveText(words.page.greeting.title);
   });
@@ -139,13 +143,13 @@ test.describe('A newcomer', () => {
     await page.keyboard.press('?');
     const { help } = app;
     for (const kind of [
-      words.guide.legend.messages.vote,
-      words.guide.legend.messages.denied,
-      words.guide.legend.messages.heartbeat,
-      words.guide.legend.messages.entry,
-      words.guide.legend.messages.stored,
-      words.guide.legend.messages.lost,
-      words.guide.legend.messages.cut,
+      words.help.legend.messages.vote,
+      words.help.legend.messages.denied,
+      words.help.legend.messages.heartbeat,
+      words.help.legend.messages.entry,
+      words.help.legend.messages.stored,
+      words.help.legend.messages.lost,
+      words.help.legend.messages.cut,
     ]) {
       await expect(
         help.getByRole('listitem').filter({ hasText: new RegExp(`${kind}$`) }),
@@ -172,7 +176,7 @@ test.describe('A newcomer', () => {
 
   test('is not greeted if the address says how the run opens', async ({ app }) => {
     await app.openPaused();
-    await expect(app.headline).toHaveText(START);
+    await expect(app.headline).toHaveText(START_HEADLINE);
   });
 
   test('can press a control before the scripts have loaded', async ({ app, page }) => {
@@ -198,20 +202,20 @@ test.describe('A newcomer', () => {
     );
     await page.goto('/around.html');
     const frame = page.frameLocator('iframe');
-    await expect(frame.getByRole('heading', { level: 1 })).toHaveText(START);
+    await expect(frame.getByRole('heading', { level: 1 })).toHaveText(START_HEADLINE);
     await expect(frame.getByRole('button', { name: /^Scenarios/ })).toHaveCount(0);
-    await frame.getByRole('button', { name: words.page.transport.step }).waitFor();
-    await settled(page);
-    await expect(frame.getByRole('region', { name: words.guide.invitation.label })).toHaveCount(0);
+    await frame.getByRole('button', { name: words.page.playback.step }).waitFor();
+    await waitUntilIdle(page);
+    await expect(frame.getByRole('region', { name: words.help.invitation.label })).toHaveCount(0);
   });
 });
 
 test.describe('The invitation', () => {
   test('leads to the first lesson, which continues after a reload', async ({ app, page }) => {
     await app.openPaused();
-    await page.getByRole('button', { name: words.guide.invitation.take }).click();
-    const lesson = page.getByRole('region', { name: titleOfLesson('one-two') });
-    await lesson.getByRole('button', { name: deedOfLesson('one-two', 1) }).click();
+    await page.getByRole('button', { name: words.help.invitation.take }).click();
+    const lesson = page.getByRole('region', { name: lessonTitle('one-two') });
+    await lesson.getByRole('button', { name: lessonActionLabel('one-two', 1) }).click();
     await lesson.getByRole('button', { name: words.lesson.next }).click();
     await expect(lesson).toContainText(words.lesson.step(2, 13));
     await page.reload();
@@ -221,19 +225,19 @@ test.describe('The invitation', () => {
   test('appears on the first visit, and never again once declined', async ({ app, page }) => {
     await app.openPaused();
 
-    const invitation = page.getByRole('region', { name: words.guide.invitation.label });
+    const invitation = page.getByRole('region', { name: words.help.invitation.label });
     await expect(invitation).toBeVisible();
-    await invitation.getByRole('button', { name: words.guide.invitation.decline }).click();
+    await invitation.getByRole('button', { name: words.help.invitation.decline }).click();
     await expect(invitation).toHaveCount(0);
     await page.reload();
     await app.stepButton.waitFor();
-    await settled(page);
+    await waitUntilIdle(page);
     await expect(invitation).toHaveCount(0);
   });
 });
 
 /** Resolves when everything that waits for an idle page has loaded. */
-async function settled(page: Page): Promise<void> {
+async function waitUntilIdle(page: Page): Promise<void> {
   await page.waitForLoadState('networkidle');
   await page.evaluate(
     () =>
@@ -243,7 +247,7 @@ async function settled(page: Page): Promise<void> {
   );
 }
 
-function overflow(page: Page): Promise<readonly number[]> {
+function pageOverflow(page: Page): Promise<readonly number[]> {
   return page.evaluate(() => [
     document.documentElement.scrollWidth - innerWidth,
     document.documentElement.scrollHeight - innerHeight,

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { ANY, like } from '../support/like.js';
-import { caption, situation, words } from '../support/words.js';
-import { named } from './support/names.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, situationPattern, words } from '../support/words.js';
+import { nodeName } from './support/names.js';
 import { expect, test } from './support/test.js';
 
 test.describe('Keyboard', () => {
@@ -9,7 +9,7 @@ test.describe('Keyboard', () => {
     await app.openPaused();
     await page.keyboard.press('?');
     await expect(app.help).toBeVisible();
-    const { keyList } = words.guide.help;
+    const { keyList } = words.help.help;
     expect(keyList.length).toBeGreaterThan(25);
     const meanings = app.help.locator('.keys').getByRole('definition');
     await expect(meanings).toHaveText(keyList.map(([, meaning]) => meaning));
@@ -31,20 +31,20 @@ test.describe('Keyboard', () => {
     await page.keyboard.press(' ');
     await expect(app.playButton).toBeVisible();
     await page.keyboard.press('-');
-    await expect(app.speed).toContainText('1/100×');
+    await expect(app.speedButton).toContainText('1/100×');
     await page.keyboard.press('+');
-    await expect(app.speed).toContainText('1/50×');
+    await expect(app.speedButton).toContainText('1/50×');
     await page.keyboard.press('ArrowRight');
-    await expect(app.headline).toHaveText(caption('starts-election'));
-    await app.chooseSeed(4711);
+    await expect(app.headline).toHaveText(factPattern('starts-election'));
+    await app.setNextSeed(4711);
     await page.keyboard.press('Shift+N');
     expect(await app.seed()).toBe(4711);
-    await expect(app.headline).toHaveText(situation('three-nodes'));
+    await expect(app.headline).toHaveText(situationPattern('three-nodes'));
   });
 
   test('D drops, L delays and S duplicates the selected message', async ({ app, page }) => {
-    await app.openQuietRun(7);
-    await app.stepUntil('headline', caption('starts-election'));
+    await app.openEmptyRun(7);
+    await app.stepUntil('headline', factPattern('starts-election'));
     await expect(app.inFlight()).toHaveCount(2);
     await app.messages().first().focus();
     await page.keyboard.press('Enter');
@@ -52,14 +52,20 @@ test.describe('Keyboard', () => {
     await page.keyboard.press('Tab');
 
     await page.keyboard.press('s');
-    await expect(app.headline).toHaveText(caption('you-duplicated'));
+    await expect(app.headline).toHaveText(factPattern('you-duplicated'));
     await expect(app.inFlight()).toHaveCount(3);
     await page.keyboard.press('l');
-    await expect(app.headline).toHaveText(caption('you-delayed', { ms: 50 }));
+    await expect(app.headline).toHaveText(factPattern('you-delayed', { ms: 50 }));
     await page.keyboard.press('d');
-    await expect(app.headline).toHaveText(caption('you-dropped'));
+    await expect(app.headline).toHaveText(factPattern('you-dropped'));
     await expect(
-      app.inFlight().filter({ hasText: like(words.verbs.inWordsLost(ANY, ANY, ANY)) }),
+      app
+        .inFlight()
+        .filter({
+          hasText: textPattern(
+            words.messageDescriptions.inWordsLost(ANY_VALUE, ANY_VALUE, ANY_VALUE),
+          ),
+        }),
     ).toHaveCount(1);
     await page.keyboard.press('Escape');
     await expect(page.locator('.message.selected')).toHaveCount(0);
@@ -69,26 +75,26 @@ test.describe('Keyboard', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun(7);
+    await app.openEmptyRun(7);
     expect(await app.time()).toBe(0);
     // Without a leader, there is no receiver. The field shows the error.
     await page.keyboard.press('r');
-    await expect(page.getByRole('alert')).toHaveText(caption('wait-or-choose'));
+    await expect(page.getByRole('alert')).toHaveText(factPattern('wait-or-choose'));
     await expect(app.clients).toHaveCount(0);
 
     await page.keyboard.press('2');
     await expect(app.node('S2')).toHaveAttribute('aria-pressed', 'true');
     await page.keyboard.press('t');
-    await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'candidate', 1));
-    await app.stepUntil('headline', caption('wins', { node: 'S2', term: 1 }));
+    await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'candidate', 1));
+    await app.stepUntil('headline', factPattern('wins', { node: 'S2', term: 1 }));
     await page.keyboard.press('r');
     await expect(app.headline).toHaveText(
-      caption('stores-command', { node: 'S2', command: 'x=5', index: 1 }),
+      factPattern('stores-command', { node: 'S2', command: 'x=5', index: 1 }),
     );
     await page.keyboard.press('K');
-    await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'down', 1));
+    await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'down', 1));
     await page.keyboard.press('u');
-    await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'follower', 1));
+    await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'follower', 1));
     // Without a selection, nothing is killed. A missing node cannot be selected.
     await page.keyboard.press('Escape');
     await expect(page.locator('[data-node][aria-pressed="true"]')).toHaveCount(0);
@@ -120,7 +126,7 @@ test.describe('Keyboard', () => {
   }) => {
     await app.openPaused();
     // A newcomer's page has the most elements.
-    await expect(page.getByRole('region', { name: words.guide.invitation.label })).toBeVisible();
+    await expect(page.getByRole('region', { name: words.help.invitation.label })).toBeVisible();
     const stops: string[] = [];
     while (stops.at(-1) !== 'Play' && stops.length < 30) {
       await page.keyboard.press('Tab');
@@ -128,10 +134,10 @@ test.describe('Keyboard', () => {
     }
     expect(stops[0]).toBe(words.page.top.skip);
     expect(stops.length, stops.join(' | ')).toBeLessThanOrEqual(24);
-    await forgetFocus(page);
+    await clearFocus(page);
     await page.getByRole('button', { name: words.page.top.skip }).press('Enter');
     await expect(
-      page.getByRole('button', { name: words.page.transport.play, exact: true }),
+      page.getByRole('button', { name: words.page.playback.play, exact: true }),
     ).toBeFocused();
   });
 
@@ -141,12 +147,12 @@ test.describe('Keyboard', () => {
   }) => {
     await app.openPaused();
     await page.keyboard.press('Tab');
-    await app.stepUntil('headline', caption('starts-election'));
+    await app.stepUntil('headline', factPattern('starts-election'));
     // Start again from the first stop.
     await page.getByRole('button', { name: words.page.top.skip }).focus();
     const visited: string[] = [];
     for (let stop = 0; stop < 80; stop++) {
-      const focus = await focused(page);
+      const focus = await describeFocus(page);
       if (focus === null || visited.includes(focus.key)) break;
       visited.push(focus.key);
       expect(focus.seen, `the focus on ${focus.key}`).toBe(true);
@@ -154,16 +160,16 @@ test.describe('Keyboard', () => {
     }
     const order = visited.map((key) => key.replace(/^\d+\s+/, ''));
     for (const name of [
-      like(words.page.top.nodes(3)),
-      like(words.page.share.title),
-      like(words.page.top.details),
-      like(words.page.top.menu),
-      like(words.page.client.command),
+      textPattern(words.page.top.nodes(3)),
+      textPattern(words.page.share.title),
+      textPattern(words.page.top.details),
+      textPattern(words.page.top.menu),
+      textPattern(words.page.client.command),
       /^S1, /,
       /^S\d → S\d: POST \/request_vote/,
-      like(words.page.acts.more),
-      like(words.page.transport.play),
-      like(words.page.transport.step),
+      textPattern(words.page.actions.more),
+      textPattern(words.page.playback.play),
+      textPattern(words.page.playback.step),
     ]) {
       expect(
         order.some((visit) => name.test(visit)),
@@ -174,7 +180,7 @@ test.describe('Keyboard', () => {
 
   test('Enter and the space bar press a focused node or message', async ({ app, page }) => {
     await app.openPaused();
-    await app.stepUntil('headline', caption('starts-election'));
+    await app.stepUntil('headline', factPattern('starts-election'));
     await page.keyboard.press('Tab');
     await app.node('S2').focus();
     await page.keyboard.press('Enter');
@@ -192,45 +198,45 @@ test.describe('Keyboard', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun(7);
+    await app.openEmptyRun(7);
     await page.keyboard.press('?');
-    await app.help.getByRole('checkbox', { name: words.guide.help.keysNote }).uncheck();
+    await app.help.getByRole('checkbox', { name: words.help.help.keysNote }).uncheck();
     await page.keyboard.press('Escape');
-    await forgetFocus(page);
+    await clearFocus(page);
     for (const letter of 'rkutdlbinecaqv') await page.keyboard.press(letter);
     expect(await app.seed()).toBe(7);
     expect(await app.time()).toBe(0);
     for (const character of '3.+[') await page.keyboard.press(character);
     await expect(app.node('S3')).toHaveAttribute('aria-pressed', 'false');
     await page.keyboard.press('ArrowRight');
-    await expect(app.headline).toHaveText(caption('starts-election'));
+    await expect(app.headline).toHaveText(factPattern('starts-election'));
 
     // The setting is remembered, and can be switched on again.
     await page.reload();
     await app.stepButton.waitFor();
     await page.locator('.to-menu:visible').click();
     await app.sheet().getByRole('button', { name: words.page.top.help }).click();
-    const letters = app.help.getByRole('checkbox', { name: words.guide.help.keysNote });
+    const letters = app.help.getByRole('checkbox', { name: words.help.help.keysNote });
     await expect(letters).not.toBeChecked();
     await letters.check();
     await page.keyboard.press('Escape');
     await page.keyboard.press('3');
     await page.keyboard.press('k');
-    await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
+    await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
   });
 
   test('Typing a command never triggers a shortcut', async ({ app, page }) => {
-    await app.openQuietRun(7);
+    await app.openEmptyRun(7);
     await app.stepUntilLeader();
     const before = await app.headline.innerText();
     const time = await app.time();
-    await app.command.fill('');
-    await app.command.pressSequentially('knt rub 123 +-=? dli');
+    await app.commandField.fill('');
+    await app.commandField.pressSequentially('knt rub 123 +-=? dli');
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('ArrowRight');
-    await expect(app.command).toHaveValue('knt rub 123 +-=? dli');
+    await expect(app.commandField).toHaveValue('knt rub 123 +-=? dli');
     await expect(app.headline).toHaveText(before);
-    await expect(app.speed).toContainText('1/50×');
+    await expect(app.speedButton).toContainText('1/50×');
     expect(await app.seed()).toBe(7);
     await expect(app.help).toHaveCount(0);
     await expect(app.playButton).toBeVisible();
@@ -241,13 +247,13 @@ test.describe('Keyboard', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun(7);
+    await app.openEmptyRun(7);
     await app.stepUntilLeader();
     await page.keyboard.press('Tab');
     await page.keyboard.press('1');
-    await app.acts.getByRole('button', { name: words.page.acts.names.crash }).focus();
+    await app.actions.getByRole('button', { name: words.page.actions.names.crash }).focus();
     await page.keyboard.press('Enter');
-    await expect(app.acts.locator(':focus')).toHaveCount(1);
+    await expect(app.actions.locator(':focus')).toHaveCount(1);
 
     await app.playButton.focus();
     await app.playButton.blur();
@@ -270,14 +276,14 @@ test.describe('Keyboard', () => {
     await page.keyboard.press('Escape');
     await expect(app.help).toHaveCount(0);
     expect(await app.seed()).toBe(1);
-    await expect(app.headline).toHaveText(situation('three-nodes'));
+    await expect(app.headline).toHaveText(situationPattern('three-nodes'));
     // If nothing had the focus before, nothing has it afterwards.
-    await forgetFocus(page);
+    await clearFocus(page);
     await page.keyboard.press('?');
     await expect(app.help).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(app.help).toHaveCount(0);
-    await app.drawn();
+    await app.waitForFrame();
     await expect(page.getByRole('button', { name: words.page.top.skip })).not.toBeFocused();
   });
 
@@ -300,7 +306,7 @@ test.describe('Keyboard', () => {
 
   test('Entering a number in the settings keeps the focus in the fields', async ({ app, page }) => {
     await app.openPaused();
-    await (await app.openRun()).getByText(words.page.settings.network, { exact: true }).click();
+    await (await app.openSetup()).getByText(words.page.settings.network, { exact: true }).click();
     const from = page.getByRole('spinbutton', { name: words.settings.latencyMin });
     await from.fill('12');
     await from.press('Enter');
@@ -313,14 +319,14 @@ test.describe('Keyboard', () => {
   });
 });
 
-async function forgetFocus(page: Page): Promise<void> {
+async function clearFocus(page: Page): Promise<void> {
   await page.evaluate(() => {
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
   });
 }
 
 /** The focused element's name, and whether its focus is visible as an outline or in the drawing. */
-function focused(page: Page): Promise<{ key: string; seen: boolean } | null> {
+function describeFocus(page: Page): Promise<{ key: string; seen: boolean } | null> {
   return page.evaluate(() => {
     const element = document.activeElement;
     if (!(element instanceof HTMLElement || element instanceof SVGElement)) return null;
@@ -328,23 +334,23 @@ function focused(page: Page): Promise<{ key: string; seen: boolean } | null> {
     const field = element instanceof HTMLInputElement || element instanceof HTMLSelectElement;
     const words = field ? element.labels?.[0]?.textContent : element.textContent;
     const name = element.getAttribute('aria-label') ?? words ?? '';
-    const place = [...document.querySelectorAll('*')].indexOf(element);
+    const index = [...document.querySelectorAll('*')].indexOf(element);
     const parts = [
       element,
       element.closest('label'),
       ...element.querySelectorAll('circle, path, polygon, rect'),
     ];
-    const lines = () =>
+    const outlines = () =>
       parts.map((part) => {
         if (part === null) return '';
         const { outlineStyle, outlineWidth, stroke, strokeWidth } = getComputedStyle(part);
         const outline = outlineStyle === 'none' ? '' : outlineWidth;
         return `${outline} ${stroke === 'none' ? '' : stroke + strokeWidth}`;
       });
-    const lit = lines();
+    const withFocus = outlines();
     element.blur();
-    const unlit = lines();
+    const withoutFocus = outlines();
     element.focus();
-    return { key: `${place} ${name}`, seen: lit.some((line, i) => line !== unlit[i]) };
+    return { key: `${index} ${name}`, seen: withFocus.some((line, i) => line !== withoutFocus[i]) };
   });
 }

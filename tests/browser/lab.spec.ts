@@ -1,37 +1,37 @@
 import type { Locator, Page } from '@playwright/test';
-import { mistakes, type MistakeName } from '../../src/core/edits/bugs.js';
-import { asHeading } from '../../src/app/ui/terms.js';
+import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';
+import { capitalizeName } from '../../src/app/ui/terms.js';
 import { languages } from '../support/languages.js';
-import { ANY, like } from '../support/like.js';
-import { caption, words } from '../support/words.js';
-import { firstOrAll } from './support/looks.js';
-import { cell, named } from './support/names.js';
-import type { Raftarium } from './support/raftarium.js';
-import { passesAxe } from './support/axe.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, words } from '../support/words.js';
+import { firstUnlessSoak } from './support/looks.js';
+import { logCellName, nodeName } from './support/names.js';
+import type { RaftariumPage } from './support/raftarium.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 const lab = (page: Page) => page.getByRole('dialog', { name: words.page.top.lab });
-const card = (page: Page, mistake: string) => lab(page).getByRole('region', { name: mistake });
-const proof = (page: Page) => page.getByRole('region', { name: words.proof.title });
+const card = (page: Page, bug: string) => lab(page).getByRole('region', { name: bug });
+const proof = (page: Page) => page.getByRole('region', { name: words.violationProof.title });
 /** The name of a bug in the list. */
-const nameOf = (mistake: MistakeName) => asHeading(words.page.mistakes[mistake]);
+const bugTitle = (bug: BugName) => capitalizeName(words.page.bugNames[bug]);
 /** The name of the active bug, in red. */
-const mark = (page: Page) => page.locator('.mistake-mark');
+const bugBadge = (page: Page) => page.locator('.mistake-mark');
 
-async function choose(page: Page, mistake: string): Promise<Locator> {
+async function chooseBug(page: Page, bug: string): Promise<Locator> {
   await page.keyboard.press('m');
-  await lab(page).getByRole('button', { name: mistake, exact: true }).click();
-  return card(page, mistake);
+  await lab(page).getByRole('button', { name: bug, exact: true }).click();
+  return card(page, bug);
 }
 
 /** Opens the run of a bug and plays it until a property breaks. */
-async function show(app: Raftarium, mistake: string): Promise<void> {
+async function playUntilViolation(app: RaftariumPage, bug: string): Promise<void> {
   const { page } = app;
-  const chosen = await choose(page, mistake);
-  await chosen.getByRole('button', { name: words.lab.showIt }).click();
+  const bugCard = await chooseBug(page, bug);
+  await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
   await expect(lab(page)).toHaveCount(0);
   for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
-  await expect(app.sentence).toContainText(words.page.safety.violatedAt(''));
+  await expect(app.headlineRegion).toContainText(words.page.safety.violatedAt(''));
 }
 
 test('The lab opens with M or from the menu, lists every bug under its heading, and closes with Escape', async ({
@@ -40,15 +40,15 @@ test('The lab opens with M or from the menu, lists every bug under its heading, 
 }) => {
   await app.openPaused();
   await page.keyboard.press('m');
-  const list = lab(page).getByRole('navigation', { name: words.lab.list });
-  await expect(list.getByRole('button')).toHaveCount(Object.keys(mistakes).length);
-  const first = list.getByRole('region', { name: words.lab.groups.first });
+  const list = lab(page).getByRole('navigation', { name: words.bugLab.list });
+  await expect(list.getByRole('button')).toHaveCount(Object.keys(BUG_EDITS).length);
+  const first = list.getByRole('region', { name: words.bugLab.groups.first });
   await expect(first.getByRole('button')).toHaveText([
-    nameOf('one-timer'),
-    nameOf('log-from-zero'),
-    nameOf('reply-term-ignored'),
-    nameOf('reply-success-ignored'),
-    nameOf('no-bounds-check'),
+    bugTitle('one-timer'),
+    bugTitle('log-from-zero'),
+    bugTitle('reply-term-ignored'),
+    bugTitle('reply-success-ignored'),
+    bugTitle('no-bounds-check'),
   ]);
   await page.keyboard.press('Escape');
   await expect(lab(page)).toHaveCount(0);
@@ -63,11 +63,11 @@ test('The card of a liveness bug shows measurements with and without the bug', a
 }) => {
   await app.openPaused();
   await page.keyboard.press('m');
-  const name = nameOf('heartbeats-do-not-count');
+  const name = bugTitle('heartbeats-do-not-count');
   await lab(page).getByRole('button', { name, exact: true }).click();
-  const chosen = card(page, name);
-  await expect(chosen).toContainText(words.lab.figures.title);
-  const row = chosen.getByRole('row', { name: words.lab.figures.names.elections });
+  const bugCard = card(page, name);
+  await expect(bugCard).toContainText(words.bugLab.metrics.title);
+  const row = bugCard.getByRole('row', { name: words.bugLab.metrics.names.elections });
   const [wrong, right] = await row.getByRole('cell').allInnerTexts();
   expect(Number(wrong)).toBeGreaterThan(40);
   expect(right).toBe('0');
@@ -79,28 +79,34 @@ test('A bug can be put into one node of the user’s run, is shown in red at the
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   const { leader } = await app.stepUntilLeader();
-  const chosen = await choose(page, nameOf('log-from-zero'));
-  await chosen.getByRole('combobox', { name: words.lab.where }).selectOption(leader);
-  await chosen.getByRole('button', { name: words.lab.putOn }).click();
-  await expect(mark(page)).toHaveText(like(nameOf('log-from-zero')));
-  await expect(mark(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
+  const bugCard = await chooseBug(page, bugTitle('log-from-zero'));
+  await bugCard.getByRole('combobox', { name: words.bugLab.where }).selectOption(leader);
+  await bugCard.getByRole('button', { name: words.bugLab.addToRun }).click();
+  await expect(bugBadge(page)).toHaveText(textPattern(bugTitle('log-from-zero')));
+  await expect(bugBadge(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
   await app.openTab('events');
-  await expect(app.feed).toContainText(caption('mistake-in', { node: leader }));
+  await expect(app.feed).toContainText(factPattern('mistake-in', { node: leader }));
 
   // Confirmations are one too low, so the entry is stored everywhere but never committed.
   await app.sendCommand('SET x = 5');
   await app.advance(400);
-  await expect(app.entries('S1')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
-  await expect(app.entries('S2')).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'stored')));
+  await expect(app.entries('S1')).toHaveAccessibleName(
+    textPattern(logCellName(ANY_VALUE, ANY_VALUE, ANY_VALUE, 'stored')),
+  );
+  await expect(app.entries('S2')).toHaveAccessibleName(
+    textPattern(logCellName(ANY_VALUE, ANY_VALUE, ANY_VALUE, 'stored')),
+  );
 
   await page.keyboard.press('m');
-  await expect(lab(page)).toContainText(words.lab.on(leader));
-  await lab(page).getByRole('button', { name: words.lab.takeOut }).click();
-  await expect(mark(page)).toHaveCount(0);
+  await expect(lab(page)).toContainText(words.bugLab.on(leader));
+  await lab(page).getByRole('button', { name: words.bugLab.removeFromRun }).click();
+  await expect(bugBadge(page)).toHaveCount(0);
   await app.advance(400);
-  await expect(app.entries(leader)).toHaveAccessibleName(like(cell(ANY, ANY, ANY, 'committed')));
+  await expect(app.entries(leader)).toHaveAccessibleName(
+    textPattern(logCellName(ANY_VALUE, ANY_VALUE, ANY_VALUE, 'committed')),
+  );
 });
 
 test('A node whose code throws goes down with its error, and the others keep running', async ({
@@ -108,18 +114,18 @@ test('A node whose code throws goes down with its error, and the others keep run
   page,
 }) => {
   await app.openPaused();
-  const chosen = await choose(page, nameOf('no-bounds-check'));
-  await chosen.getByRole('button', { name: words.lab.showIt }).click();
+  const bugCard = await chooseBug(page, bugTitle('no-bounds-check'));
+  await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
   await app.pauseButton.click();
   await page.evaluate('raftarium.seek(0)');
   await app.advance(400);
-  await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
+  await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
   await app.openTab('events');
-  await expect(app.feed).toContainText(caption('panicked', { node: 'S3' }));
-  await app.select('S3');
+  await expect(app.feed).toContainText(factPattern('panicked', { node: 'S3' }));
+  await app.selectNode('S3');
   await expect(app.panel).toContainText(words.inspector.panic);
   await expect(app.panel).toContainText('no position 1 in a sequence of 0');
-  await expect(app.node('S1')).toHaveAccessibleName(like(named('S1', 'leader')));
+  await expect(app.node('S1')).toHaveAccessibleName(textPattern(nodeName('S1', 'leader')));
 });
 
 test('A violation shows its proof, and does not recur when the run is repeated without the bug', async ({
@@ -129,40 +135,42 @@ test('A violation shows its proof, and does not recur when the run is repeated w
   await app.openPaused();
 
   await test.step('A violation stops the run and shows its proof: evidence, the two majorities, and the lines', async () => {
-    const chosen = await choose(page, nameOf('vote-forgotten'));
-    await expect(chosen).toContainText(
-      `${words.lab.breaks} ${words.page.safety.properties['election-safety']}`,
+    const bugCard = await chooseBug(page, bugTitle('vote-forgotten'));
+    await expect(bugCard).toContainText(
+      `${words.bugLab.breaks} ${words.page.safety.properties['election-safety']}`,
     );
     // Each line also has a visible label.
     for (const [which, code] of [
       ['wrong', 'null'],
       ['right', 'votedFor'],
     ] as const) {
-      const line = chosen.getByRole('listitem').filter({ hasText: new RegExp(`^${which}`) });
+      const line = bugCard.getByRole('listitem').filter({ hasText: new RegExp(`^${which}`) });
       await expect(line).toContainText(code);
       const label = await line.getByText(which).boundingBox();
       expect(label?.width).toBeGreaterThan(20);
     }
-    await chosen.getByRole('button', { name: words.lab.showIt }).click();
+    await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
 
     // It starts and stops by itself, at a higher speed than for viewers.
     for (let i = 0; i < 4; i++) await page.keyboard.press('+');
-    await expect(app.headline).toHaveText(caption('two-leaders', { a: 'S1', b: 'S2', term: 1 }));
-    await expect(app.sentence).toContainText(
+    await expect(app.headline).toHaveText(
+      factPattern('two-leaders', { a: 'S1', b: 'S2', term: 1 }),
+    );
+    await expect(app.headlineRegion).toContainText(
       words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
     );
-    await expect(app.sentence).toContainText('§5.2, Figure 3');
+    await expect(app.headlineRegion).toContainText('§5.2, Figure 3');
     await expect(app.playButton).toBeVisible();
     // Nothing covers the flag on the timeline that marks the stop.
     await expect(page.locator('.playhead .veil')).toHaveAttribute('points', '');
     expect(await app.time()).toBe(90);
-    await expect(mark(page)).toHaveText(nameOf('vote-forgotten'));
-    await app.sentence.getByRole('button', { name: words.page.headline.ask }).click();
+    await expect(bugBadge(page)).toHaveText(bugTitle('vote-forgotten'));
+    await app.headlineRegion.getByRole('button', { name: words.page.headline.ask }).click();
 
     const lines = proof(page)
       .getByRole('listitem')
       .filter({ has: page.getByRole('button') });
-    const wrong = words.proof.wrongStep;
+    const wrong = words.violationProof.wrongStep;
     await expect(lines).toHaveText([
       /^0\D/,
       /^30\D*S3.*S1/,
@@ -175,10 +183,12 @@ test('A violation shows its proof, and does not recur when the run is repeated w
       ),
     ]);
     await expect(proof(page)).toContainText(
-      words.proof.why('election-safety', { kind: 'voted-twice', nodes: ['S3'] }, 3).text,
+      words.violationProof.why('election-safety', { kind: 'voted-twice', nodes: ['S3'] }, 3).text,
     );
     const majorities = app.cluster.getByRole('img', {
-      name: new RegExp(`${words.proof.majority('S1')}.*${words.proof.inBoth(['S3'])}`),
+      name: new RegExp(
+        `${words.violationProof.majority('S1')}.*${words.violationProof.inBoth(['S3'])}`,
+      ),
     });
     await expect(majorities).toHaveCount(1);
     await expect(app.votes).toContainText(words.log.votes.rivals);
@@ -186,34 +196,34 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     // Each line is a link to its moment, and the proof stays until the user returns.
     await lines.filter({ hasText: /^45\D/ }).getByRole('button').click();
     expect(await app.time()).toBe(45);
-    await expect(app.node('S3')).toHaveAccessibleName(like(named('S3', 'down')));
+    await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
     await expect(majorities).toHaveCount(0);
     await expect(app.log).toContainText(words.page.safety.hold(5));
     await proof(page)
-      .getByRole('button', { name: words.proof.goTo('90') })
+      .getByRole('button', { name: words.violationProof.goTo('90') })
       .click();
     await expect(majorities).toHaveCount(1);
   });
 
   await test.step('The bug is fixed: the same commands run beside the broken run, and nothing breaks', async () => {
-    await expect(app.sentence).toContainText(words.page.safety.violatedAt(''));
-    await app.sentence.getByRole('button', { name: words.proof.mend }).click();
+    await expect(app.headlineRegion).toContainText(words.page.safety.violatedAt(''));
+    await app.headlineRegion.getByRole('button', { name: words.violationProof.rerunFixed }).click();
 
-    await expect(app.sentence).not.toContainText(words.page.safety.violatedAt(''));
+    await expect(app.headlineRegion).not.toContainText(words.page.safety.violatedAt(''));
     await app.openTab('causes');
-    const verdict = page.getByRole('status').filter({ hasText: words.proof.mended.title });
-    await expect(verdict).toContainText(words.proof.mended.holds('90'));
-    await expect(verdict).toContainText(words.proof.mended.instead('80'));
+    const verdict = page.getByRole('status').filter({ hasText: words.violationProof.rerun.title });
+    await expect(verdict).toContainText(words.violationProof.rerun.holds('90'));
+    await expect(verdict).toContainText(words.violationProof.rerun.instead('80'));
     expect(await app.time()).toBe(90);
     await expect(app.log).toContainText(words.page.safety.hold(5));
-    await expect(mark(page)).toHaveCount(0);
-    await expect(app.node('S2')).toHaveAccessibleName(named('S2', 'candidate', 1));
+    await expect(bugBadge(page)).toHaveCount(0);
+    await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'candidate', 1));
 
-    await verdict.getByRole('button', { name: words.proof.mended.compare }).click();
+    await verdict.getByRole('button', { name: words.violationProof.rerun.compare }).click();
     const compared = page.getByRole('dialog', { name: words.branches.compare.title });
     await expect(compared.getByRole('columnheader')).toHaveText([
       words.branches.compare.at('90'),
-      words.proof.mended.branch(words.page.mistakes['vote-forgotten']),
+      words.violationProof.rerun.branch(words.page.bugNames['vote-forgotten']),
       words.page.branches.first,
     ]);
     await expect(
@@ -221,8 +231,8 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     ).toContainText(words.branches.compare.roleIn(words.page.roles.leader, 1));
     await page.keyboard.press('Escape');
 
-    await verdict.getByRole('button', { name: words.proof.mended.back }).click();
-    await expect(app.sentence).toContainText(
+    await verdict.getByRole('button', { name: words.violationProof.rerun.back }).click();
+    await expect(app.headlineRegion).toContainText(
       words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
     );
   });
@@ -233,16 +243,16 @@ test('The bug of Figure 8 violates Leader Completeness, and the log marks the co
   page,
 }) => {
   await app.openPaused();
-  await show(app, nameOf('commits-old-terms'));
-  await expect(app.sentence).toContainText(
+  await playUntilViolation(app, bugTitle('commits-old-terms'));
+  await expect(app.headlineRegion).toContainText(
     words.page.safety.violatedAt(words.page.safety.properties['leader-completeness']),
   );
-  await expect(app.row('S2')).toContainText('t1 ≠ t2');
-  await expect(app.row('S3')).not.toContainText('≠');
+  await expect(app.logRow('S2')).toContainText('t1 ≠ t2');
+  await expect(app.logRow('S3')).not.toContainText('≠');
   await app.openTab('causes');
   await expect(proof(page)).toContainText(/S1.*x=1 t1.*2.*3/);
   await expect(proof(page)).toContainText(
-    words.proof.why('leader-completeness', { kind: 'old-term', node: 'S1' }, 3).text,
+    words.violationProof.why('leader-completeness', { kind: 'old-term', node: 'S1' }, 3).text,
   );
 });
 
@@ -250,7 +260,7 @@ test('A violation by memory-only nodes does not recur when the run is repeated w
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   await page.evaluate(`
     raftarium.dispatch({ do: 'cluster', nodes: 3, preset: 'memory-only' });
     raftarium.dispatch({ do: 'configure', settings: { latency: [10, 10] } });
@@ -267,31 +277,31 @@ test('A violation by memory-only nodes does not recur when the run is repeated w
     }
     raftarium.advance(40);
   `);
-  await expect(app.sentence).toContainText(
+  await expect(app.headlineRegion).toContainText(
     words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
   );
-  await app.sentence.getByRole('button', { name: words.proof.mend }).click();
-  await expect(app.sentence).not.toContainText(words.page.safety.violatedAt(''));
+  await app.headlineRegion.getByRole('button', { name: words.violationProof.rerunFixed }).click();
+  await expect(app.headlineRegion).not.toContainText(words.page.safety.violatedAt(''));
   await app.openTab('causes');
-  const verdict = page.getByRole('status').filter({ hasText: words.proof.mended.title });
+  const verdict = page.getByRole('status').filter({ hasText: words.violationProof.rerun.title });
   await expect(verdict).toContainText(
-    caption('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
+    factPattern('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
   );
   expect(await page.evaluate('raftarium.world().preset')).toBe('figure-2');
-  await verdict.getByRole('button', { name: words.proof.mended.back }).click();
-  await expect(app.sentence).toContainText(
+  await verdict.getByRole('button', { name: words.violationProof.rerun.back }).click();
+  await expect(app.headlineRegion).toContainText(
     words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
   );
 });
 
-const LOOKS = [
+const VARIANTS = [
   { viewport: { width: 1280, height: 720 }, locale: 'zh-CN' },
   { viewport: { width: 390, height: 844 }, locale: 'en' },
 ] as const;
 
-for (const { viewport, locale } of firstOrAll(LOOKS)) {
+for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
   test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
-    const phone = viewport.width < 768;
+    const isPhone = viewport.width < 768;
     test.use({ viewport, locale, contextOptions: { reducedMotion: 'reduce' } });
 
     test('the lab, the proof and the rerun pass axe, and fit the window', async ({ app, page }) => {
@@ -299,22 +309,22 @@ for (const { viewport, locale } of firstOrAll(LOOKS)) {
       await page.evaluate('raftarium.pause()');
       await page.keyboard.press('m');
       const dialog = page.getByRole('dialog');
-      if (phone) await dialog.getByRole('combobox').first().selectOption('vote-forgotten');
+      if (isPhone) await dialog.getByRole('combobox').first().selectOption('vote-forgotten');
       else
         await dialog
           .getByRole('button', {
-            name: asHeading(
-              (locale === 'en' ? languages.en : languages.zh).mistakes['vote-forgotten'],
+            name: capitalizeName(
+              (locale === 'en' ? languages.en : languages.zh).bugNames['vote-forgotten'],
             ),
           })
           .click();
-      await passesAxe(page, 'the lab', 'dialog');
+      await expectNoAxeViolations(page, 'the lab', 'dialog');
       await dialog.locator('.choices .primary').click();
       await app.advance(200);
       await page.locator('.by-broken').waitFor();
       await page.keyboard.press('w');
       await page.locator('.verdict').waitFor();
-      await passesAxe(page, 'the proof');
+      await expectNoAxeViolations(page, 'the proof');
       const box = await page.evaluate(() => [
         document.documentElement.scrollWidth - innerWidth,
         document.documentElement.scrollHeight - innerHeight,
@@ -322,7 +332,7 @@ for (const { viewport, locale } of firstOrAll(LOOKS)) {
       expect(box).toEqual([0, 0]);
       await page.locator('.sentence .primary').first().click();
       await expect(page.locator('.by-broken')).toHaveCount(0);
-      await passesAxe(page, 'the rerun');
+      await expectNoAxeViolations(page, 'the rerun');
     });
   });
 }

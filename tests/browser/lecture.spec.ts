@@ -1,24 +1,24 @@
-import { enUncommitted } from '../../src/i18n/en/uncommitted.js';
-import { inWords, say } from '../../src/i18n/texts.js';
-import { caption, words } from '../support/words.js';
-import { countMeasuring } from './support/measuring.js';
-import { cell } from './support/names.js';
+import { enUncommittedEntry } from '../../src/i18n/en/uncommitted.js';
+import { formatPhrase, phrase } from '../../src/i18n/texts.js';
+import { factPattern, words } from '../support/words.js';
+import { countTextSizeReads } from './support/measuring.js';
+import { logCellName } from './support/names.js';
 import { expect, test } from './support/test.js';
 
 test('A clicker’s keys step forward, step back and blank the screen, whichever control was clicked last', async ({
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   await app.stepUntilLeader();
-  const moves = async (key: string) => {
+  const directionOfKey = async (key: string) => {
     const before = await app.time();
     await page.keyboard.press(key);
     return Math.sign((await app.time()) - before);
   };
   const places = {
     timeline: () => page.locator('.scrubber').click({ position: { x: 200, y: 10 } }),
-    'text field': () => app.command.click(),
+    'text field': () => app.commandField.click(),
     list: async () => {
       await page.getByRole('button', { name: words.page.top.nodes(3) }).click();
       await page.locator('.sheet select').first().click();
@@ -27,19 +27,19 @@ test('A clicker’s keys step forward, step back and blank the screen, whichever
   };
   for (const [place, click] of Object.entries(places)) {
     await click();
-    expect(await moves('PageUp'), `back from the ${place}`).toBe(-1);
+    expect(await directionOfKey('PageUp'), `back from the ${place}`).toBe(-1);
     await page.keyboard.press('Escape');
     await click();
-    expect(await moves('PageDown'), `forward from the ${place}`).toBe(1);
+    expect(await directionOfKey('PageDown'), `forward from the ${place}`).toBe(1);
     await page.keyboard.press('Escape');
   }
-  await app.command.click();
+  await app.commandField.click();
   await page.keyboard.press('Escape');
   for (const key of ['b', '.']) {
     await page.keyboard.press(key);
-    const black = page.getByRole('dialog', { name: words.presenting.black });
+    const black = page.getByRole('dialog', { name: words.presenter.black });
     await expect(black).toBeVisible();
-    expect(await moves('PageDown')).toBe(0);
+    expect(await directionOfKey('PageDown')).toBe(0);
     await expect(black).toHaveCount(0);
   }
 });
@@ -50,38 +50,42 @@ test('The presenter’s window has the controls, and the projector shows only th
 }) => {
   await app.open('/scenario/replication/?present=yes&play=no');
   await page.getByRole('button', { name: words.page.top.menu }).last().click();
-  const [desk] = await Promise.all([
+  const [presenterWindow] = await Promise.all([
     page.context().waitForEvent('page'),
-    page.getByRole('button', { name: words.page.top.desk }).click(),
+    page.getByRole('button', { name: words.page.top.presenterWindow }).click(),
   ]);
-  const forward = { name: words.page.transport.step };
-  await desk.getByRole('button', forward).click();
-  await expect(desk.getByRole('heading', { level: 1 })).toHaveText(await app.headline.innerText());
+  const forward = { name: words.page.playback.step };
+  await presenterWindow.getByRole('button', forward).click();
+  await expect(presenterWindow.getByRole('heading', { level: 1 })).toHaveText(
+    await app.headline.innerText(),
+  );
   await expect(page.getByRole('button', forward)).toHaveCount(0);
   const before = await app.headline.innerText();
-  await desk.keyboard.press('PageDown');
+  await presenterWindow.keyboard.press('PageDown');
   await expect(app.headline).not.toHaveText(before);
 
   // The text size in this window follows the window's own size.
-  const measured = await countMeasuring(page);
-  await desk.setViewportSize({ width: 1700, height: 900 });
-  await expect.poll(measured).toBeGreaterThan(0);
+  const countReads = await countTextSizeReads(page);
+  await presenterWindow.setViewportSize({ width: 1700, height: 900 });
+  await expect.poll(countReads).toBeGreaterThan(0);
 
   // A command starts a detour, and the field gives up the focus so that the clicker works.
-  const left = await app.headline.innerText();
-  await desk.getByRole('textbox', { name: words.page.client.command }).fill('SET z = 1');
-  await desk.keyboard.press('Enter');
-  await desk.keyboard.press('b');
-  await desk.getByText(words.presenting.black).click();
+  const headlineBeforeDetour = await app.headline.innerText();
+  await presenterWindow.getByRole('textbox', { name: words.page.client.command }).fill('SET z = 1');
+  await presenterWindow.keyboard.press('Enter');
+  await presenterWindow.keyboard.press('b');
+  await presenterWindow.getByText(words.presenter.black).click();
   // The presenter's window and its button to end the detour survive a reload.
   await page.reload();
-  await desk.getByRole('button', { name: words.presenting.wayHome.toRun }).click();
-  await expect(app.headline).toHaveText(left);
-  await desk.getByRole('button', { name: words.page.sheets.run }).click();
-  await desk.getByRole('combobox', { name: words.page.settings.nodes }).selectOption('4');
+  await presenterWindow.getByRole('button', { name: words.presenter.detour.toRun }).click();
+  await expect(app.headline).toHaveText(headlineBeforeDetour);
+  await presenterWindow.getByRole('button', { name: words.page.sheets.run }).click();
+  await presenterWindow
+    .getByRole('combobox', { name: words.page.settings.nodes })
+    .selectOption('4');
   await expect(app.nodes()).toHaveCount(4);
   await expect(app.sheet()).toHaveCount(0);
-  await desk.close();
+  await presenterWindow.close();
   await expect(page.getByRole('button', forward)).toBeVisible();
 });
 
@@ -93,9 +97,9 @@ test('In class, a detour from a lesson stays paused, shows its headline, and sur
   const card = page.locator('.lesson-card');
   const question = await card.locator('.ask').innerText();
   await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S2' })");
-  await expect(card).toContainText(caption('you-crashed'));
+  await expect(card).toContainText(factPattern('you-crashed'));
   await page.reload();
-  await expect(card).toContainText(caption('you-crashed'));
+  await expect(card).toContainText(factPattern('you-crashed'));
   await expect(app.playButton).toBeVisible();
   await card.getByRole('button', { name: words.lesson.comeBack }).click();
   await expect(card.locator('.ask')).toHaveText(question);
@@ -105,23 +109,24 @@ test('In class, a detour from a lesson stays paused, shows its headline, and sur
 });
 
 /** The headline about an entry of x = 1. */
-const said = (text: string) => inWords(enUncommitted, say(text, { command: 'x=1' }));
+const uncommittedHeadline = (text: string) =>
+  formatPhrase(enUncommittedEntry, phrase(text, { command: 'x=1' }));
 
 test('Clicking an uncommitted entry says why it is not committed yet', async ({ app }) => {
   await app.open('/scenario/unanswered/?present=yes&play=no');
-  const entry = app.entry('S2', cell(1, 'SET x = 1', 1, 'stored'));
+  const entry = app.entry('S2', logCellName(1, 'SET x = 1', 1, 'stored'));
   for (const [time, text] of [
     [450, 'uncommitted'],
     [900, 'withheld'],
   ] as const) {
     await app.seek(time);
     await entry.click();
-    await expect(app.headline).toHaveText(said(text));
+    await expect(app.headline).toHaveText(uncommittedHeadline(text));
     // The logs stay in view.
     await expect(entry).toBeInViewport();
   }
   await app.page.keyboard.press('PageDown');
-  await expect(app.headline).not.toHaveText(said('withheld'));
+  await expect(app.headline).not.toHaveText(uncommittedHeadline('withheld'));
   // Its causes cover the logs until Escape.
   await app.page.keyboard.press('w');
   await expect(entry).toBeHidden();

@@ -9,19 +9,19 @@ test.describe('The tooltip of a Raft term', () => {
   }) => {
     await app.openPaused();
     await app.openTab('node');
-    const name = field(app.panel, 'votedFor');
+    const name = termButton(app.panel, 'votedFor');
     await name.hover();
-    const meaning = page.getByRole('tooltip');
-    await expect(meaning).toHaveText(/Figure 2, §5\.2$/);
-    await expect(meaning).toBeInViewport({ ratio: 1 });
-    await meaning.hover();
-    await expect(meaning).toBeVisible();
+    const tooltip = page.getByRole('tooltip');
+    await expect(tooltip).toHaveText(/Figure 2, §5\.2$/);
+    await expect(tooltip).toBeInViewport({ ratio: 1 });
+    await tooltip.hover();
+    await expect(tooltip).toBeVisible();
     await app.headline.hover();
-    await expect(meaning).toHaveCount(0);
+    await expect(tooltip).toHaveCount(0);
     await name.hover();
-    await expect(meaning).toBeVisible();
+    await expect(tooltip).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(meaning).toHaveCount(0);
+    await expect(tooltip).toHaveCount(0);
   });
 
   test('exists for every field of a message’s JSON', async ({ app, page }) => {
@@ -33,7 +33,7 @@ test.describe('The tooltip of a Raft term', () => {
       // An explanation stays while the pointer is on it, and can cover the next name.
       await app.headline.hover();
       await expect(page.getByRole('tooltip')).toHaveCount(0);
-      await field(app.panel, `"${name}"`).hover();
+      await termButton(app.panel, `"${name}"`).hover();
       await expect(page.getByRole('tooltip')).toHaveText(/Figure 2, §5/);
     }
     await page.keyboard.press('Escape');
@@ -45,34 +45,34 @@ test.describe('The tooltip of a Raft term', () => {
     await app.openPaused();
     await app.advance(900);
     await app.openTab('node');
-    for (const [place, name] of [
+    for (const [region, name] of [
       [app.log, new RegExp(`^${words.page.log.committed}`)],
       [app.panel, 'currentTerm'],
     ] as const) {
-      await field(place, name).hover();
-      const meaning = page.getByRole('tooltip');
-      await expect(meaning).toBeInViewport({ ratio: 1 });
+      await termButton(region, name).hover();
+      const tooltip = page.getByRole('tooltip');
+      await expect(tooltip).toBeInViewport({ ratio: 1 });
       await app.headline.hover();
-      await expect(meaning).toHaveCount(0);
+      await expect(tooltip).toHaveCount(0);
     }
   });
 
   test('is the accessible description of the focused control', async ({ app, page }) => {
     await app.openPaused();
     await app.openTab('node');
-    for (const [place, name, says] of [
+    for (const [region, name, description] of [
       [app.panel, 'currentTerm', /Figure 2, §5\.1$/],
       [app.panel, 'nextIndex[]', /Figure 2, §5\.3$/],
       [app.panel, words.inspector.election, /§5\.2$/],
       [app.panel, words.inspector.heartbeat, /§5\.2$/],
       [app.panel, words.inspector.machine, /§2$/],
     ] as const) {
-      const control = field(place, name);
+      const control = termButton(region, name);
       await app.stepButton.focus();
       await focusByKey(control);
-      await expect(control).toHaveAccessibleDescription(says);
+      await expect(control).toHaveAccessibleDescription(description);
     }
-    await app.openRun();
+    await app.openSetup();
     await focusByKey(app.sheet().getByRole('button', { pressed: true }));
     await expect(page.getByRole('tooltip')).toContainText('currentTerm');
     await page.keyboard.press('Escape');
@@ -82,7 +82,7 @@ test.describe('The tooltip of a Raft term', () => {
   test('appears above the help dialog', async ({ app, page }) => {
     await app.openPaused();
     await page.keyboard.press('?');
-    await field(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
+    await termButton(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
     await expect(page.getByRole('tooltip')).toBeVisible();
     await expect(app.help.getByRole('tooltip')).toHaveCount(1);
     await page.keyboard.press('Escape');
@@ -92,7 +92,7 @@ test.describe('The tooltip of a Raft term', () => {
   test('is in Chinese on a Chinese page', async ({ app, page }) => {
     await app.openPaused();
     await app.openTab('node');
-    await app.speak('中文');
+    await app.switchLanguage('中文');
     await page.getByRole('button', { name: 'votedFor' }).hover();
     await expect(page.getByRole('tooltip')).toHaveText(/图 2，§5\.2$/);
   });
@@ -103,9 +103,9 @@ test.describe('The tooltip of a Raft term', () => {
     test('appears on a tap, until something else is tapped', async ({ app, page }) => {
       await app.openPaused();
       await page.getByRole('tab', { name: words.page.tabs.node }).tap();
-      await field(app.panel, 'currentTerm').tap();
+      await termButton(app.panel, 'currentTerm').tap();
       await expect(page.getByRole('tooltip')).toContainText('§5.1');
-      await field(app.panel, 'votedFor').tap();
+      await termButton(app.panel, 'votedFor').tap();
       await expect(page.getByRole('tooltip')).toContainText('§5.2');
       await app.headline.tap();
       await expect(page.getByRole('tooltip')).toHaveCount(0);
@@ -113,8 +113,8 @@ test.describe('The tooltip of a Raft term', () => {
   });
 });
 
-function field(place: Locator | Page, name: string | RegExp): Locator {
-  return place.getByRole('button', { name, exact: true });
+function termButton(region: Locator | Page, name: string | RegExp): Locator {
+  return region.getByRole('button', { name, exact: true });
 }
 
 /** Like the Tab key, because a focus set by a script is not visible. */

@@ -1,42 +1,42 @@
-import type { Command } from '../../src/core/simulation/command.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { words } from '../support/words.js';
-import { passesAxe } from './support/axe.js';
-import type { Raftarium } from './support/raftarium.js';
+import { expectNoAxeViolations } from './support/axe.js';
+import type { RaftariumPage } from './support/raftarium.js';
 import { expect, test } from './support/test.js';
 
-const { acts, bet, plan, tally } = words.members;
+const { actions, bet, plan, tally } = words.members;
 
-const dispatch = ({ page }: Raftarium, command: Command) =>
+const dispatch = ({ page }: RaftariumPage, command: SimulationCommand) =>
   page.evaluate(`void raftarium.dispatch(${JSON.stringify(command)})`);
 
 /** By keyboard, because the page ignores a click right after its button has changed. */
-const press = ({ page }: Raftarium, name: string) =>
+const press = ({ page }: RaftariumPage, name: string) =>
   page.getByRole('button', { name, exact: true }).first().press('Enter');
 
 test('A dead server is replaced by two single-server changes, and can then be shut down', async ({
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   const [members, capabilities] = [['S1', 'S2', 'S3'], ['single-server']] as const;
   await dispatch(app, { do: 'cluster', nodes: 4, preset: 'figure-2', members, capabilities });
   await dispatch(app, { do: 'time-out', node: 'S1' });
   await app.advance(120);
   await dispatch(app, { do: 'freeze', node: 'S3' });
-  await press(app, acts.change);
+  await press(app, actions.change);
   await expect(app.headline).toHaveText(plan.headline([], []));
   await app.node('S2').press('Enter');
   await expect(app.panel).toContainText(plan.silent('S1', ['S3']));
   for (const key of '234') await page.keyboard.press(key);
   await expect(app.headline).toHaveText(plan.headline(['S3'], ['S4']));
   await expect(app.panel).toContainText(plan.vital(['S2']));
-  await passesAxe(page, 'a planned change', '.stage, .panel');
+  await expectNoAxeViolations(page, 'a planned change', '.stage, .panel');
   for (const name of [plan.first, plan.next]) {
     await press(app, name);
     await app.advance(80);
   }
   await expect(app.panel).toContainText(plan.done);
-  await press(app, acts.shutDown('S3'));
+  await press(app, actions.shutDown('S3'));
   await expect(app.node('S3')).toHaveAccessibleName(
     new RegExp(`${words.page.roles.down}.*${words.members.parts.removed}`),
   );
@@ -47,13 +47,13 @@ test('A dead server is replaced by two single-server changes, and can then be sh
 test('A cluster without a spare node can add one to replace a dead server, and offers a quiz on the change', async ({
   app,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   const capabilities = ['learners', 'joint-consensus'] as const;
   await dispatch(app, { do: 'cluster', nodes: 3, preset: 'figure-2', capabilities });
   await dispatch(app, { do: 'time-out', node: 'S1' });
   await app.advance(120);
   await dispatch(app, { do: 'kill', node: 'S3' });
-  await press(app, acts.change);
+  await press(app, actions.change);
   await app.node('S3').press('Enter');
   await press(app, plan.spare);
   await expect(app.headline).toHaveText(plan.headline(['S3'], ['S4']));
@@ -69,7 +69,7 @@ test('The quorum quiz fills the tallies, and a clicker leads to its answer and b
   await app.open('/?play=no#scenario=two-majorities');
   await app.seek(105);
   await expect(app.cluster).toContainText(tally.copies(2));
-  await press(app, acts.bet);
+  await press(app, actions.bet);
   await expect(app.headline).toHaveText(bet.ask(2));
   for (const id of ['S2', 'S3']) await app.node(id).press('Enter');
   const old = ['S1', 'S2', 'S3'];
@@ -88,9 +88,9 @@ test('A challenge that violates several properties explains the one in the headl
 }) => {
   await app.openPaused();
   const { properties, violatedAt } = words.page.safety;
-  const { challenges, tasks } = words.scenarios;
-  const { title, goal } = tasks['change-the-members'];
-  const list = await app.openList();
+  const { challenges, challengeDescriptions } = words.scenarios;
+  const { title, goal } = challengeDescriptions['change-the-members'];
+  const list = await app.openScenarioList();
   await list.getByRole('button', { name: challenges.title }).click();
   await page.getByRole('button', { name: challenges.take(title) }).click();
   await expect(app.panel).toContainText(goal);
@@ -113,25 +113,25 @@ test('Buttons retry a request, choose a local read, take a snapshot, and transfe
   app,
   page,
 }) => {
-  const { operations, clients } = words;
-  await app.openQuietRun();
+  const { capabilityLabels, clients } = words;
+  await app.openEmptyRun();
   const capabilities = ['sessions', 'read-index', 'snapshots', 'transfer'] as const;
   await dispatch(app, { do: 'cluster', nodes: 3, preset: 'figure-2', capabilities });
   await dispatch(app, { do: 'time-out', node: 'S1' });
   await app.advance(120);
-  await app.command.press('Enter');
-  await press(app, operations.retry('C1', 1));
+  await app.commandField.press('Enter');
+  await press(app, capabilityLabels.retry('C1', 1));
   await app.advance(120);
-  await app.command.fill('GET x');
-  await page.getByRole('combobox', { name: operations.read }).selectOption('local');
-  await app.command.press('Enter');
+  await app.commandField.fill('GET x');
+  await page.getByRole('combobox', { name: capabilityLabels.read }).selectOption('local');
+  await app.commandField.press('Enter');
   await expect(app.clients.last()).toContainText(
     `GET x: ${clients.doneWith(clients.value('x', '1'))}`,
   );
   await app.node('S1').press('Enter');
-  await press(app, operations.snapshot('S1'));
-  await expect(app.field('lastIncludedIndex')).toHaveText('lastIncludedIndex3');
-  await press(app, operations.handOver('S2'));
+  await press(app, capabilityLabels.snapshot('S1'));
+  await expect(app.nodeField('lastIncludedIndex')).toHaveText('lastIncludedIndex3');
+  await press(app, capabilityLabels.handOver('S2'));
   await app.advance(100);
   await expect(app.node('S2')).toHaveAccessibleName(new RegExp(words.page.roles.leader));
 });

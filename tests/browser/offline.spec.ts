@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import { words } from '../support/words.js';
-import { Releases } from './support/releases.js';
+import { ReleaseServer } from './support/releases.js';
 import { expect, test } from './support/test.js';
 
 test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } });
@@ -19,14 +19,14 @@ test('After one visit, scenario addresses, the lab and the other language work o
   await page.keyboard.press('m');
   await expect(page.getByRole('dialog', { name: words.page.top.lab })).toBeVisible();
   await page.keyboard.press('Escape');
-  await app.speak('中文');
+  await app.switchLanguage('中文');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await page.context().setOffline(false);
 });
 
 test('The single-file build works from a file: address', async ({ app, page }) => {
   await page.goto(pathToFileURL('dist/raftarium.html').href);
-  await app.openScenario(words.scenarios.stories['figure-7'].title);
+  await app.openScenario(words.scenarios.descriptions['figure-7'].title);
   await expect(app.nodes()).toHaveCount(7);
   await page.reload();
   await expect(app.nodes()).toHaveCount(7);
@@ -36,23 +36,23 @@ test('After a new release, the new page opens offline although the browser has c
   page,
   context,
 }) => {
-  const site = await Releases.open();
+  const site = await ReleaseServer.open();
   const { address } = site;
-  const isKept = (name: string) =>
+  const waitUntilCached = (name: string) =>
     page.waitForFunction(async (one) => {
       const registration = await navigator.serviceWorker.ready;
       await registration.update();
       const names = await caches.keys();
       const page = await (
-        await caches.open(names.find((kept) => kept.endsWith(` ${one}`)) ?? '')
+        await caches.open(names.find((cacheName) => cacheName.endsWith(` ${one}`)) ?? '')
       ).match('./');
       return registration.installing === null && page !== undefined;
     }, name);
   const nodes = (one: typeof page) => one.locator('[data-node]').first();
   await page.goto(address);
-  await isKept('first');
+  await waitUntilCached('first');
   site.release('second');
-  await isKept('second');
+  await waitUntilCached('second');
   // The old worker ends with its last tab.
   await page.goto('about:blank');
   await site.close();

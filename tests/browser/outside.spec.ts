@@ -1,5 +1,5 @@
-import { ANY, like } from '../support/like.js';
-import { titleOfLesson, words } from '../support/words.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { lessonTitle, words } from '../support/words.js';
 import { expect, test as base } from './support/test.js';
 
 /** These tests cause failed requests, which the browser logs. Only uncaught errors fail them. */
@@ -13,17 +13,19 @@ const test = base.extend<{ quietConsole: void }>({
 });
 
 /** A short link to 1,000,000 events of nine nodes with thousands of messages in flight, which take minutes to play. */
-const ENDLESS = 'HcexCcAwAAPBXVw_QSK48BpphTYw6bJ_wNddjMni_fYmFvEUt1RiXHTNlmQ8gynhM-sgbfsD';
+const VERY_LONG_RUN = 'HcexCcAwAAPBXVw_QSK48BpphTYw6bJ_wNddjMni_fYmFvEUt1RiXHTNlmQ8gynhM-sgbfsD';
 
 test('The page stays responsive while a very long run opens, and Stop keeps the previous run', async ({
   app,
   page,
 }) => {
-  await page.goto(`/#run=${ENDLESS}`);
-  const opening = page.getByRole('progressbar', { name: like(words.problems.opening(ANY)) });
-  await expect(opening).toBeVisible();
-  await page.getByRole('button', { name: words.problems.stop, exact: true }).click();
-  await expect(opening).toHaveCount(0);
+  await page.goto(`/#run=${VERY_LONG_RUN}`);
+  const progressBar = page.getByRole('progressbar', {
+    name: textPattern(words.fileProblems.opening(ANY_VALUE)),
+  });
+  await expect(progressBar).toBeVisible();
+  await page.getByRole('button', { name: words.fileProblems.stop, exact: true }).click();
+  await expect(progressBar).toHaveCount(0);
   await expect(app.nodes()).toHaveCount(3);
   await expect(app.pauseButton).toBeVisible();
 });
@@ -32,7 +34,7 @@ test('A part that fails to load shows an error, and the run survives the retry',
   app,
   page,
 }) => {
-  await app.openQuietRun(7);
+  await app.openEmptyRun(7);
   await app.advance(300);
   await page.route('**/*', (route) => route.abort());
   await page.keyboard.press('m');
@@ -56,21 +58,21 @@ test('A part that fails to load shows an error, and the run survives the retry',
 });
 
 test('A link to remote nodes connects only after the user agrees', async ({ page }) => {
-  const asked: string[] = [];
+  const requestedUrls: string[] = [];
   await page.route('http://node.example:7001/**', (route) => {
-    asked.push(route.request().url());
+    requestedUrls.push(route.request().url());
     return route.abort();
   });
   await page.goto('/?play=no#attach=http://node.example:7001');
-  const dialog = page.getByRole('dialog', { name: words.live.dialog.title });
-  await expect(dialog.getByRole('status')).toContainText(words.live.dialog.asks);
-  expect(asked).toEqual([]);
-  await dialog.getByRole('button', { name: words.live.dialog.attach, exact: true }).click();
+  const dialog = page.getByRole('dialog', { name: words.attached.dialog.title });
+  await expect(dialog.getByRole('status')).toContainText(words.attached.dialog.asks);
+  expect(requestedUrls).toEqual([]);
+  await dialog.getByRole('button', { name: words.attached.dialog.attach, exact: true }).click();
   await expect(dialog.getByRole('status')).toContainText(
-    like(words.live.problems['nobody-answers'](ANY)),
+    textPattern(words.attached.problems['nobody-answers'](ANY_VALUE)),
   );
   // A node that does not answer is asked once more.
-  expect([...new Set(asked)]).toEqual(['http://node.example:7001/state?limit=0']);
+  expect([...new Set(requestedUrls)]).toEqual(['http://node.example:7001/state?limit=0']);
 });
 
 test('The page’s security policy blocks an inline script that is added later', async ({
@@ -95,7 +97,7 @@ test('The address bar names the open scenario, and a reload keeps the position',
   await page.goto('/scenario/figure-8/');
   await expect(page).toHaveTitle('Figure 8 · Raftarium');
   await expect(app.nodes()).toHaveCount(5);
-  await app.openScenario(words.scenarios.stories['split-vote'].title);
+  await app.openScenario(words.scenarios.descriptions['split-vote'].title);
   await expect(page).toHaveURL('/scenario/split-vote/');
   await app.advance(20);
   const time = await app.time();
@@ -106,10 +108,10 @@ test('The address bar names the open scenario, and a reload keeps the position',
   await page.keyboard.press('Shift+N');
   await expect(page).toHaveURL('/');
 
-  await app.openScenario(words.scenarios.recorded.stories['real-etcd'].title);
+  await app.openScenario(words.scenarios.recorded.descriptions['real-etcd'].title);
   await expect(page).toHaveURL('/scenario/real-etcd/');
   await page.reload();
-  await expect(app.panel).toContainText(words.recorded.watch['real-etcd']);
+  await expect(app.panel).toContainText(words.traceReport.watch['real-etcd']);
 });
 
 test('A misspelled scenario address opens the list, and suggests the nearest name', async ({
@@ -121,7 +123,9 @@ test('A misspelled scenario address opens the list, and suggests the nearest nam
   await expect(
     app
       .sheet()
-      .getByRole('button', { name: new RegExp(`^${words.scenarios.stories['figure-8'].title}`) })
+      .getByRole('button', {
+        name: new RegExp(`^${words.scenarios.descriptions['figure-8'].title}`),
+      })
       .first(),
   ).toBeVisible();
 });
@@ -130,7 +134,7 @@ test('A misspelled lesson address suggests the nearest name, and keeps the previ
   page,
 }) => {
   await page.goto('/lesson/majority/');
-  const lesson = page.getByRole('region', { name: titleOfLesson('majority') });
+  const lesson = page.getByRole('region', { name: lessonTitle('majority') });
   await expect(lesson).toBeVisible();
   // Only then does the page save its state when it is left.
   await page.waitForFunction(() => 'raftarium' in window);

@@ -1,21 +1,21 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { readScenario } from '../../src/teaching/scenarios/document.js';
+import { parseScenario } from '../../src/teaching/scenarios/document.js';
 import {
-  challenges,
-  scenarioNames,
+  FEWEST_STEPS_BY_CHALLENGE,
+  SCENARIO_NAMES,
   type ScenarioName,
 } from '../../src/teaching/scenarios/names.js';
-import { play } from '../../src/teaching/scenarios/play.js';
+import { playScenario } from '../../src/teaching/scenarios/play.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { IS_SOAK } from './support/looks.js';
-import { overlaps } from './support/overlap.js';
+import { findStageOverlaps } from './support/overlap.js';
 import { expect, test } from './support/test.js';
-import { WINDOWS } from './support/windows.js';
-import { spoiltWriting } from './support/writing.js';
+import { WINDOW_SIZES } from './support/windows.js';
+import { findUnreadableText } from './support/writing.js';
 
 /** Times with much text in little space. They are checked in every window size. */
-const WORDY: Readonly<Partial<Record<ScenarioName, readonly number[]>>> = {
+const TEXT_HEAVY_TIMES: Readonly<Partial<Record<ScenarioName, readonly number[]>>> = {
   'first-election': [0],
   'minority-leader': [750],
   'figure-8-mistake': [500, 645, 3000],
@@ -25,15 +25,15 @@ const WORDY: Readonly<Partial<Record<ScenarioName, readonly number[]>>> = {
 const PARTS = [0, 1];
 
 /** Each window size is checked in one language, and each scenario in one size. A soak checks all combinations. */
-const APART = IS_SOAK ? 1 : WINDOWS.length;
+const SCENARIO_STRIDE = IS_SOAK ? 1 : WINDOW_SIZES.length;
 
-for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
+for (const [localeIndex, locale] of ['zh-CN', 'en'].entries()) {
   test.describe(`In ${locale}`, () => {
     test.use({ locale, contextOptions: { reducedMotion: 'reduce' } });
 
     for (const part of PARTS) {
-      const own = WINDOWS.filter((_, i) => IS_SOAK || i % 2 === turn);
-      const windows = own.filter((_, i) => i % PARTS.length === part);
+      const localeWindows = WINDOW_SIZES.filter((_, i) => IS_SOAK || i % 2 === localeIndex);
+      const windows = localeWindows.filter((_, i) => i % PARTS.length === part);
       const widths = windows.map(([width]) => width).join(', ');
 
       test(`nothing on the stage overlaps, and no text is cut off, at widths of ${widths} px`, async ({
@@ -46,7 +46,7 @@ for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
         for (const size of windows) {
           const [width, height] = size;
           await page.setViewportSize({ width, height });
-          for (const { name, wordy, times } of shownIn(WINDOWS.indexOf(size))) {
+          for (const { name, wordy, times } of casesForWindow(WINDOW_SIZES.indexOf(size))) {
             await page.evaluate(`location.hash = '#scenario=${name}'`);
             await page.waitForURL(`**/scenario/${name}/**`);
             // The stage for a cluster with capabilities may still be loading.
@@ -55,9 +55,9 @@ for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
             );
             for (const time of times) {
               await app.seek(time);
-              await app.drawn();
-              for (const what of await spoilt(page, wordy.includes(time)))
-                found.push(`#scenario=${name} at ${time} ms, ${width} × ${height}: ${what}`);
+              await app.waitForFrame();
+              for (const problem of await findLayoutProblems(page, wordy.includes(time)))
+                found.push(`#scenario=${name} at ${time} ms, ${width} × ${height}: ${problem}`);
             }
           }
         }
@@ -68,51 +68,57 @@ for (const [turn, locale] of ['zh-CN', 'en'].entries()) {
 }
 
 /** The scenarios and times to check in the window size with this index. */
-function shownIn(turn: number) {
-  return scenarioNames.flatMap((name, i) => {
-    const wordy = WORDY[name] ?? [];
-    const times = new Set([...wordy, ...((i + turn) % APART === 0 ? busiest(name) : [])]);
+function casesForWindow(windowIndex: number) {
+  return SCENARIO_NAMES.flatMap((name, i) => {
+    const wordy = TEXT_HEAVY_TIMES[name] ?? [];
+    const times = new Set([
+      ...wordy,
+      ...((i + windowIndex) % SCENARIO_STRIDE === 0 ? busiestTimes(name) : []),
+    ]);
     return times.size === 0 ? [] : [{ name, wordy, times }];
   });
 }
 
-async function spoilt(page: Page, isWordy: boolean): Promise<readonly string[]> {
-  return [...(await overlaps(page)), ...(isWordy ? await spoiltWriting(page) : [])];
+async function findLayoutProblems(page: Page, checksText: boolean): Promise<readonly string[]> {
+  return [
+    ...(await findStageOverlaps(page)),
+    ...(checksText ? await findUnreadableText(page) : []),
+  ];
 }
 
 /** The times at which most messages are in flight, and most nodes are candidates. */
-function busiest(name: ScenarioName): readonly number[] {
-  const times = known.get(name) ?? findBusiest(name);
-  known.set(name, times);
+function busiestTimes(name: ScenarioName): readonly number[] {
+  const times = busiestTimesCache.get(name) ?? findBusiestTimes(name);
+  busiestTimesCache.set(name, times);
   return times;
 }
 
-const known = new Map<ScenarioName, readonly number[]>();
+const busiestTimesCache = new Map<ScenarioName, readonly number[]>();
 
-function findBusiest(name: ScenarioName): readonly number[] {
-  const folder = name in challenges ? 'challenges' : 'library';
-  const scenario = readScenario(
+function findBusiestTimes(name: ScenarioName): readonly number[] {
+  const folder = name in FEWEST_STEPS_BY_CHALLENGE ? 'challenges' : 'library';
+  const scenario = parseScenario(
     JSON.parse(readFileSync(`src/teaching/scenarios/${folder}/${name}.json`, 'utf8')),
   );
   if (!scenario.ok) throw new Error(`${name} cannot be read`);
   const worlds: World[] = [];
   let last: World | null = null;
-  const look = ({ world }: { readonly world: World }) => {
-    const missing = Math.ceil(Math.min(world.time, END) / STRIDE) - worlds.length;
+  const sampleWorld = ({ world }: { readonly world: World }) => {
+    const missing = Math.ceil(Math.min(world.time, END_MS) / SAMPLE_INTERVAL_MS) - worlds.length;
     for (let i = 0; i < missing; i++) worlds.push(last ?? world);
     last = world;
   };
-  play(scenario.value, [], look, END);
-  const most = (count: (world: World) => number) => {
+  playScenario(scenario.value, [], sampleWorld, END_MS);
+  const timeOfMax = (count: (world: World) => number) => {
     const counts = worlds.map(count);
-    return STRIDE * counts.indexOf(Math.max(...counts));
+    return SAMPLE_INTERVAL_MS * counts.indexOf(Math.max(...counts));
   };
   return [
-    most(({ exchanges }) => exchanges.length),
-    most(({ servers }) => servers.filter(({ node }) => node.candidacy !== null).length),
+    timeOfMax(({ exchanges }) => exchanges.length),
+    timeOfMax(({ servers }) => servers.filter(({ node }) => node.candidacy !== null).length),
   ];
 }
 
 /** In ms: the end of the part that is checked, and the interval between checks. */
-const END = 3000;
-const STRIDE = 30;
+const END_MS = 3000;
+const SAMPLE_INTERVAL_MS = 30;

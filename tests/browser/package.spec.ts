@@ -6,14 +6,14 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { ownPlaces } from '../support/real-processes.js';
+import { reserveEndpoints } from '../support/real-processes.js';
 import { expect, test } from './support/test.js';
 
 /** An empty folder for installing the packed project as a user would. */
 const folder = mkdtempSync(join(tmpdir(), 'raftarium-'));
 const bin = join(folder, 'node_modules/.bin/raftarium');
 const running: ChildProcess[] = [];
-let packed = '';
+let tarball = '';
 
 /** Numbers are printed without colours. */
 const env = { ...process.env, FORCE_COLOR: '0' };
@@ -27,9 +27,9 @@ test.beforeAll(() => {
   const [{ filename }] = JSON.parse(
     execFileSync('npm', ['pack', '--json', '--pack-destination', folder], { encoding: 'utf8' }),
   ) as [{ filename: string }];
-  packed = join(folder, filename);
+  tarball = join(folder, filename);
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-  run('npm', 'install', '--offline', packed);
+  run('npm', 'install', '--offline', tarball);
 });
 
 test.afterEach(() => {
@@ -39,7 +39,7 @@ test.afterEach(() => {
 test.afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Starts the package's program and resolves with the first match in its output. */
-async function started(pattern: RegExp, ...args: readonly string[]): Promise<string> {
+async function startAndWaitFor(pattern: RegExp, ...args: readonly string[]): Promise<string> {
   const child = spawn(bin, args, { cwd: folder, stdio: ['pipe', 'pipe', 'inherit'] });
   running.push(child);
   for await (const line of createInterface({ input: child.stdout })) {
@@ -50,7 +50,7 @@ async function started(pattern: RegExp, ...args: readonly string[]): Promise<str
 }
 
 test('The package is small and brings nothing else', () => {
-  expect(statSync(packed).size).toBeLessThan(2_000_000);
+  expect(statSync(tarball).size).toBeLessThan(2_000_000);
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(
     ['raftarium'],
   );
@@ -89,8 +89,9 @@ world.leeder;
 test('The package has a subcommand for every program among the npm scripts', () => {
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: object };
   // These work on the project itself.
-  const own = /^(?:start|build|postbuild|preview|prepare|typecheck|lint|test.*|soak|bench)$/;
-  const programs = Object.keys(scripts).filter((name) => !own.test(name));
+  const developmentScripts =
+    /^(?:start|build|postbuild|preview|prepare|typecheck|lint|test.*|soak|bench)$/;
+  const programs = Object.keys(scripts).filter((name) => !developmentScripts.test(name));
   expect(programs).toContain('judge');
   for (const program of programs) {
     const name = program.replace(/:.*/, '');
@@ -99,9 +100,9 @@ test('The package has a subcommand for every program among the npm scripts', () 
 });
 
 test('The command serves the page, with an address for each scenario', async ({ page }) => {
-  const [place] = await ownPlaces(1);
+  const [place] = await reserveEndpoints(1);
   const { port } = new URL(place?.url ?? '');
-  const address = await started(/http:\S+/, '--no-open', '--port', port);
+  const address = await startAndWaitFor(/http:\S+/, '--no-open', '--port', port);
   expect((await page.goto(address))?.status()).toBe(200);
   await expect(page.locator('[data-node]').first()).toBeVisible();
   await page.goto(`${address}scenario/figure-8/`);
@@ -110,8 +111,8 @@ test('The command serves the page, with an address for each scenario', async ({ 
 });
 
 test('The cluster command prints a link that opens the attached page', async ({ page }) => {
-  const [place] = await ownPlaces(3);
-  const link = await started(
+  const [place] = await reserveEndpoints(3);
+  const link = await startAndWaitFor(
     /http:\S+#attach=\S+/,
     'cluster',
     '--port',
@@ -127,8 +128,8 @@ test('A script tag defines <raftarium-run> on a page of another origin', async (
 }) => {
   const html = `<!doctype html><script src="${baseURL}/element.js"></script>
     <raftarium-run scenario="figure-8" parts="stage,log" lang="en"></raftarium-run>`;
-  const server = createServer((_, answer) =>
-    answer.setHeader('content-type', 'text/html').end(html),
+  const server = createServer((_, response) =>
+    response.setHeader('content-type', 'text/html').end(html),
   );
   await once(server.listen(0, 'localhost'), 'listening');
   await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/`);

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { topics } from '../../src/teaching/scenarios/names.js';
-import { ANY, like } from '../support/like.js';
-import { caption, situation, words } from '../support/words.js';
-import { named } from './support/names.js';
-import { boxOf } from './support/boxes.js';
+import { SCENARIOS_BY_TOPIC } from '../../src/teaching/scenarios/names.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, situationPattern, words } from '../support/words.js';
+import { nodeName } from './support/names.js';
+import { boundingBoxOf } from './support/boxes.js';
 import { expect, test } from './support/test.js';
-import { WINDOWS } from './support/windows.js';
+import { WINDOW_SIZES } from './support/windows.js';
 
 for (const locale of ['en', 'zh-CN']) {
   test.describe(`In ${locale}`, () => {
@@ -18,11 +18,13 @@ for (const locale of ['en', 'zh-CN']) {
       await app.open();
       await app.advance(652);
       await page.keyboard.press('1');
-      for (const [width, height] of WINDOWS) {
+      for (const [width, height] of WINDOW_SIZES) {
         await page.setViewportSize({ width, height });
-        await app.drawn();
-        expect.soft(await misplaced(page), `${width} × ${height}`).toEqual([]);
-        expect.soft(await smallestText(page), `${width} × ${height}`).toBeGreaterThanOrEqual(12);
+        await app.waitForFrame();
+        expect.soft(await findMisplacedRegions(page), `${width} × ${height}`).toEqual([]);
+        expect
+          .soft(await smallestFontSize(page), `${width} × ${height}`)
+          .toBeGreaterThanOrEqual(12);
       }
     });
   });
@@ -38,7 +40,7 @@ test('Every sheet fits beside the stage and the log', async ({ app, page }) => {
   await expect(app.node('S1')).toBeVisible();
   expect(await sheet.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   for (const name of [
-    `Scenarios ${Object.values(topics).flat().length}`,
+    `Scenarios ${Object.values(SCENARIOS_BY_TOPIC).flat().length}`,
     'Share',
     'More',
     'Lessons',
@@ -65,21 +67,21 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   await page.keyboard.press('p');
   await expect(page.getByRole('banner')).toBeHidden();
   await expect(app.log).toBeInViewport();
-  expect(Math.round(await smallestText(page))).toBeGreaterThanOrEqual(19);
-  expect(await misplaced(page)).toEqual([]);
+  expect(Math.round(await smallestFontSize(page))).toBeGreaterThanOrEqual(19);
+  expect(await findMisplacedRegions(page)).toEqual([]);
   await page.keyboard.press('w');
-  await expect(app.panel.getByRole('button', { name: words.causes.walk })).toBeVisible();
-  expect(Math.round(await smallestText(page, '.panel'))).toBeGreaterThanOrEqual(19);
+  await expect(app.panel.getByRole('button', { name: words.causes.previous })).toBeVisible();
+  expect(Math.round(await smallestFontSize(page, '.panel'))).toBeGreaterThanOrEqual(19);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: words.page.transport.act, exact: true }).click();
+  await page.getByRole('button', { name: words.page.playback.act, exact: true }).click();
   await app
     .sheet()
-    .getByRole('button', { name: like(words.page.acts.crashLeader(ANY)) })
+    .getByRole('button', { name: textPattern(words.page.actions.crashLeader(ANY_VALUE)) })
     .click();
-  await expect(app.headline).toHaveText(caption('you-crashed'));
+  await expect(app.headline).toHaveText(factPattern('you-crashed'));
   // The first closes the sheet, the second ends the detour, and the third must not leave presenter mode.
   for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: words.presenting.wayOut }).click();
+  await page.getByRole('button', { name: words.presenter.stopPresenting }).click();
   await expect(
     page
       .getByRole('banner')
@@ -98,26 +100,26 @@ test.describe('On a touch screen', () => {
     await app.openPaused();
     await app.advance(652);
     // Large controls leave room for a line of text with the terms.
-    expect((await boxOf(page.locator('.timeline'))).height).toBeGreaterThan(18);
-    expect.soft(await smallTargets(page), 'the log').toEqual([]);
+    expect((await boundingBoxOf(page.locator('.timeline'))).height).toBeGreaterThan(18);
+    expect.soft(await findShortControls(page), 'the log').toEqual([]);
     for (const tab of await page.getByRole('tab').all()) {
       await tab.tap();
-      expect.soft(await smallTargets(page), await tab.innerText()).toEqual([]);
+      expect.soft(await findShortControls(page), await tab.innerText()).toEqual([]);
     }
     await page.getByRole('tab', { name: words.page.tabs.log }).tap();
     for (const sheet of ['.to-scenarios', '.to-act', '.to-time', '.to-menu']) {
       await page.locator(`${sheet}:visible`).first().tap();
       await app.sheet().waitFor();
-      expect.soft(await smallTargets(page), sheet).toEqual([]);
+      expect.soft(await findShortControls(page), sheet).toEqual([]);
     }
     await page.locator('.to-act:visible').first().tap();
     await app.sheet().getByRole('textbox').fill('SET x = 5');
     await app.sheet().getByRole('button', { name: words.page.client.send }).tap();
-    await expect(app.headline).toHaveText(caption('stores-command', { command: 'x=5' }));
+    await expect(app.headline).toHaveText(factPattern('stores-command', { command: 'x=5' }));
     await app.sheet().getByRole('button', { name: words.page.sheets.close }).tap();
     await app.node('S1').locator('.disc').tap();
-    await app.panel.getByRole('button', { name: words.page.acts.names.crash }).tap();
-    await expect(app.node('S1')).toHaveAccessibleName(named('S1', 'down', 1));
+    await app.panel.getByRole('button', { name: words.page.actions.names.crash }).tap();
+    await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 1));
   });
 });
 
@@ -126,32 +128,34 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
   page,
 }) => {
   await app.openPaused();
-  await app.openScenario(words.scenarios.stories['split-vote'].title);
+  await app.openScenario(words.scenarios.descriptions['split-vote'].title);
   await page.evaluate('raftarium.pause()');
   await app.seek(0);
-  const told = page.getByRole('status').first();
-  const heard = new Set<string>();
+  const liveRegion = page.getByRole('status').first();
+  const announcements = new Set<string>();
   for (let step = 0; step < 16; step++) {
     await app.step();
-    await expect(told).toContainText(await app.headline.innerText());
-    const sentence = await told.innerText();
+    await expect(liveRegion).toContainText(await app.headline.innerText());
+    const sentence = await liveRegion.innerText();
     // The first step can come soon enough to be announced together with the scenario's name.
     expect(sentence).toMatch(step === 0 ? /\d+ ms: / : /^\d+ ms: /);
-    heard.add(sentence);
+    announcements.add(sentence);
   }
-  expect([...heard].join(' ')).toMatch(situation('split', { term: 1, needed: 3, nodes: 4 }));
-  const last = await told.innerText();
+  expect([...announcements].join(' ')).toMatch(
+    situationPattern('split', { term: 1, needed: 3, nodes: 4 }),
+  );
+  const last = await liveRegion.innerText();
   for (let back = 0; back < 3; back++) await page.keyboard.press('ArrowLeft');
-  await expect(told).not.toHaveText(last);
+  await expect(liveRegion).not.toHaveText(last);
   // The last step must have been announced, or it would share an announcement with the next key.
-  await app.drawn();
-  await expect(told).toContainText(await app.headline.innerText());
+  await app.waitForFrame();
+  await expect(liveRegion).toContainText(await app.headline.innerText());
   await page.keyboard.press('2');
-  await expect(told).toHaveText(/^S2, /);
+  await expect(liveRegion).toHaveText(/^S2, /);
 });
 
 /** Regions that overlap or leave the window, and controls that leave their region. */
-function misplaced(page: Page): Promise<readonly string[]> {
+function findMisplacedRegions(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const names = '.bar .sentence .stage .acts .tabs .log .panel .transport'.split(' ');
     const regions = names.flatMap((name) => {
@@ -161,23 +165,23 @@ function misplaced(page: Page): Promise<readonly string[]> {
         : [];
     });
     const found: string[] = [];
-    const foot = document.querySelector('.transport')!.getBoundingClientRect();
+    const playbackBar = document.querySelector('.transport')!.getBoundingClientRect();
     if (document.documentElement.scrollWidth > innerWidth) found.push('wider than the window');
-    if (foot.bottom > innerHeight + 0.5) found.push('the foot is out of the window');
+    if (playbackBar.bottom > innerHeight + 0.5) found.push('the foot is out of the window');
     for (const [i, a] of regions.entries()) {
       for (const b of regions.slice(i + 1)) {
         // Scrolled content passes behind the controls at the bottom.
         if (b.name === '.transport') continue;
-        const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
-        const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
-        if (across > 1 && down > 1) found.push(`${a.name} on ${b.name}`);
+        const overlapX = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+        const overlapY = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
+        if (overlapX > 1 && overlapY > 1) found.push(`${a.name} on ${b.name}`);
       }
       if (!['.bar', '.acts', '.transport'].includes(a.name)) continue;
       for (const control of a.one.querySelectorAll('button:not(.skip), input')) {
         const { left, right, top, bottom } = control.getBoundingClientRect();
         const out = left < a.box.left - 1 || right > a.box.right + 1;
-        const isSeen = control.checkVisibility({ visibilityProperty: true });
-        if (isSeen && (out || top < a.box.top - 1 || bottom > a.box.bottom + 1))
+        const isVisible = control.checkVisibility({ visibilityProperty: true });
+        if (isVisible && (out || top < a.box.top - 1 || bottom > a.box.bottom + 1))
           found.push(`${control.ariaLabel ?? control.textContent} out of ${a.name}`);
       }
     }
@@ -186,23 +190,27 @@ function misplaced(page: Page): Promise<readonly string[]> {
 }
 
 /** The smallest visible text on the page or in a part of it, in px. */
-function smallestText(page: Page, part = 'body'): Promise<number> {
+function smallestFontSize(page: Page, part = 'body'): Promise<number> {
   return page.evaluate((within) => {
     const texts = document.createTreeWalker(document.querySelector(within)!, NodeFilter.SHOW_TEXT);
-    let least = Infinity;
+    let smallest = Infinity;
     for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
-      const of = text.parentElement;
-      if (of === null || text.textContent?.trim() === '' || of.closest('.in-words, script, style'))
+      const parent = text.parentElement;
+      if (
+        parent === null ||
+        text.textContent?.trim() === '' ||
+        parent.closest('.in-words, script, style')
+      )
         continue;
-      if (of.checkVisibility({ visibilityProperty: true }))
-        least = Math.min(least, parseFloat(getComputedStyle(of).fontSize));
+      if (parent.checkVisibility({ visibilityProperty: true }))
+        smallest = Math.min(smallest, parseFloat(getComputedStyle(parent).fontSize));
     }
-    return Math.round(least * 100) / 100;
+    return Math.round(smallest * 100) / 100;
   }, part);
 }
 
 /** Visible controls that are too small for a fingertip: less than 44 px high. */
-function smallTargets(page: Page): Promise<readonly string[]> {
+function findShortControls(page: Page): Promise<readonly string[]> {
   return page.evaluate(() =>
     [...document.querySelectorAll('button, select, summary, input, [role="tab"]')].flatMap(
       (control) => {

@@ -1,5 +1,5 @@
 import { words } from '../support/words.js';
-import { turnTo } from './support/lessons.js';
+import { switchLesson } from './support/lessons.js';
 import { expect, test } from './support/test.js';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
@@ -31,7 +31,7 @@ test('A tap on Pause does not resume a run that has just paused by itself', asyn
 });
 
 test('Dragging the timeline continues when the thumb drifts upwards', async ({ app, page }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   await app.advance(600);
   await page.evaluate('raftarium.pause()');
   const timeline = page.locator('.scrubber');
@@ -63,13 +63,13 @@ test('Back closes the open sheet, then returns to the run before the scenario', 
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   await app.stepUntilLeader();
   const time = await app.time();
-  await app.openScenario(words.scenarios.stories['split-vote'].title);
+  await app.openScenario(words.scenarios.descriptions['split-vote'].title);
   await expect(page).toHaveURL(/\/scenario\/split-vote\//);
   await page.locator('.to-act:visible').tap();
-  await expect(app.sheet().getByText(words.goTo.below)).toBeVisible();
+  await expect(app.sheet().getByText(words.playback.below)).toBeVisible();
   await page.evaluate(() => history.back());
   await expect(app.sheet()).toBeHidden();
   await expect(page).toHaveURL(/\/scenario\/split-vote\//);
@@ -92,7 +92,7 @@ test('A lesson keeps the cluster, the log and its text in view, up to the last s
     if ((await card.locator('.seen').count()) === 0) continue;
     for (const part of [
       app.cluster,
-      app.row('S3'),
+      app.logRow('S3'),
       card.locator('.seen'),
       card.locator('.primary'),
     ])
@@ -101,7 +101,7 @@ test('A lesson keeps the cluster, the log and its text in view, up to the last s
   await card.getByRole('button', { name: words.lesson.compare }).tap();
   for (const part of [
     sentence,
-    card.getByText(words.lesson.handIn.title),
+    card.getByText(words.lesson.submit.title),
     card.getByText(words.lesson.startOver, { exact: true }),
     card.locator('.primary'),
   ])
@@ -130,14 +130,14 @@ test('Lesson steps about logs, snapshots and members show their subject and a bu
     localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
   });
   await app.open('/lesson/five-logs/');
-  await expect(app.row('S5').getByText(words.page.log.next)).toBeInViewport({ ratio: 1 });
+  await expect(app.logRow('S5').getByText(words.page.log.next)).toBeInViewport({ ratio: 1 });
   // Play is the largest button, and must not give the answer away.
   await app.playButton.tap();
   await expect(page.locator('.answers button').first()).toBeVisible();
   // Even the smallest snapshot is drawn as a book, with a spine and pages.
-  await turnTo(page, 'log-grows');
+  await switchLesson(page, 'log-grows');
   await expect(page.locator('.message.request .filled + .outlined')).toHaveCount(1);
-  await turnTo(page, 'fourth-server');
+  await switchLesson(page, 'fourth-server');
   await page.getByRole('button', { name: words.members.bet.check }).tap();
   await expect(page.getByRole('button', { name: words.lesson.next })).toBeInViewport({ ratio: 1 });
 });

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { ANY, like } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
 import { words } from '../support/words.js';
-import { countMeasuring } from './support/measuring.js';
-import { named } from './support/names.js';
+import { countTextSizeReads } from './support/measuring.js';
+import { nodeName } from './support/names.js';
 import { expect, test } from './support/test.js';
 
 declare global {
@@ -50,7 +50,7 @@ test.describe('Playback', () => {
 
     await page.clock.runFor(3000);
     await expect(
-      app.cluster.getByRole('button', { name: like(named(ANY, 'leader')) }),
+      app.cluster.getByRole('button', { name: textPattern(nodeName(ANY_VALUE, 'leader')) }),
     ).toBeVisible();
     const flights = await page.evaluate(() =>
       [...window.flights.values()].flatMap(({ begin, end }) => (end === null ? [] : end - begin)),
@@ -72,15 +72,15 @@ test.describe('Playback', () => {
     await page.keyboard.press(' ');
     await expect(app.playButton).toBeVisible();
     const paused = await app.time();
-    await app.drawn();
+    await app.waitForFrame();
     expect(await app.time()).toBe(paused);
   });
 
   test('Steps do not measure the text size, which would force a layout', async ({ app, page }) => {
     await app.openPaused();
-    const measured = await countMeasuring(page);
+    const countReads = await countTextSizeReads(page);
     await app.stepUntilLeader();
-    expect(await measured()).toBeLessThan(3);
+    expect(await countReads()).toBeLessThan(3);
   });
 
   test('The keys + and - and the slider change the speed within its limits', async ({
@@ -88,25 +88,25 @@ test.describe('Playback', () => {
     page,
   }) => {
     await app.openPaused();
-    await expect(app.speed).toContainText('1/50×');
+    await expect(app.speedButton).toContainText('1/50×');
     await page.keyboard.press('+');
-    await expect(app.speed).toContainText('1/20×');
+    await expect(app.speedButton).toContainText('1/20×');
     await page.keyboard.press('-');
     await page.keyboard.press('-');
-    await expect(app.speed).toContainText('1/100×');
+    await expect(app.speedButton).toContainText('1/100×');
     await pressRepeatedly(page, '-', 20);
-    await expect(app.speed).toContainText('1/1000×');
+    await expect(app.speedButton).toContainText('1/1000×');
     await pressRepeatedly(page, '+', 20);
-    await expect(app.speed).toContainText(/(?<!\/)20×/);
-    await app.speed.click();
+    await expect(app.speedButton).toContainText(/(?<!\/)20×/);
+    await app.speedButton.click();
     const sheet = app.sheet();
     // After a pointer click, the keys of a clicker step the run.
     await page.keyboard.press('Tab');
-    const slider = sheet.getByRole('slider', { name: words.page.transport.speed });
+    const slider = sheet.getByRole('slider', { name: words.page.playback.speed });
     await slider.press('Home');
-    await expect(app.speed).toContainText('1/1000×');
+    await expect(app.speedButton).toContainText('1/1000×');
     await slider.press('ArrowRight');
-    await expect(app.speed).toContainText('1/500×');
+    await expect(app.speedButton).toContainText('1/500×');
     expect(await app.time()).toBe(0);
 
     // At 20×, the time visibly runs.
@@ -114,26 +114,26 @@ test.describe('Playback', () => {
     await app.playButton.click();
     await expect.poll(() => app.time()).toBeGreaterThan(5000);
     await app.step();
-    await app.speed.click();
+    await app.speedButton.click();
     await expect(app.log).toContainText(words.page.safety.hold(5));
   });
 
   test('A paused run requests no animation frames', async ({ app, page }) => {
     await countFrames(page);
     await app.open('/');
-    await expect.poll(() => asked(page)).toBeGreaterThan(10);
+    await expect.poll(() => framesRequested(page)).toBeGreaterThan(10);
     await page.keyboard.press('ArrowRight');
     await expect(app.playButton).toBeVisible();
-    await framesGoBy(page, 5);
-    const before = await asked(page);
-    await framesGoBy(page, 30);
-    expect(await asked(page)).toBe(before);
+    await waitForFrames(page, 5);
+    const before = await framesRequested(page);
+    await waitForFrames(page, 30);
+    expect(await framesRequested(page)).toBe(before);
 
     // One step needs one frame, not a loop.
     await page.keyboard.press('ArrowRight');
-    await framesGoBy(page, 30);
-    expect((await asked(page)) - before).toBeGreaterThan(0);
-    expect((await asked(page)) - before).toBeLessThan(4);
+    await waitForFrames(page, 30);
+    expect((await framesRequested(page)) - before).toBeGreaterThan(0);
+    expect((await framesRequested(page)) - before).toBeLessThan(4);
   });
 
   test('A hidden tab pauses, requests no frames, and says so when it is shown again', async ({
@@ -145,26 +145,26 @@ test.describe('Playback', () => {
     // A paused run is not affected.
     await setHidden(page, true);
     await setHidden(page, false);
-    await expect(page.getByText(words.page.transport.hidden)).toHaveCount(0);
+    await expect(page.getByText(words.page.playback.hidden)).toHaveCount(0);
 
     await page.evaluate(() => {
       window.framesAsked = 0;
     });
     await app.playButton.click();
-    await expect.poll(() => asked(page)).toBeGreaterThan(10);
+    await expect.poll(() => framesRequested(page)).toBeGreaterThan(10);
     await setHidden(page, true);
-    await framesGoBy(page, 5);
-    const before = await asked(page);
-    await framesGoBy(page, 30);
-    expect(await asked(page)).toBe(before);
+    await waitForFrames(page, 5);
+    const before = await framesRequested(page);
+    await waitForFrames(page, 30);
+    expect(await framesRequested(page)).toBe(before);
 
     await setHidden(page, false);
-    await expect(app.sentence).toContainText(words.page.transport.hidden);
+    await expect(app.headlineRegion).toContainText(words.page.playback.hidden);
     const paused = await app.time();
-    await framesGoBy(page, 10);
+    await waitForFrames(page, 10);
     expect(await app.time()).toBe(paused);
     await app.playButton.click();
-    await expect(app.sentence).not.toContainText(words.page.transport.hidden);
+    await expect(app.headlineRegion).not.toContainText(words.page.playback.hidden);
     await expect.poll(() => app.time()).toBeGreaterThan(paused);
   });
 
@@ -173,7 +173,7 @@ test.describe('Playback', () => {
     await app.open('/');
     await expect(app.playButton).toBeVisible();
     const begin = await app.time();
-    await framesGoBy(page, 20, false);
+    await waitForFrames(page, 20, false);
     expect(await app.time()).toBe(begin);
 
     // It can still be played.
@@ -204,12 +204,12 @@ async function countFrames(page: Page): Promise<void> {
   });
 }
 
-function asked(page: Page): Promise<number> {
+function framesRequested(page: Page): Promise<number> {
   return page.evaluate(() => window.framesAsked);
 }
 
 /** Waits for a number of the browser's frames, optionally without counting them. */
-async function framesGoBy(page: Page, frames: number, counted = true): Promise<void> {
+async function waitForFrames(page: Page, frames: number, counted = true): Promise<void> {
   await page.evaluate(
     async ([count, own]) => {
       const frame = own ? window.ownFrame : window.requestAnimationFrame.bind(window);

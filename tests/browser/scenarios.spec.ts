@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
-import { cell } from './support/names.js';
-import { passesAxe } from './support/axe.js';
+import { logCellName } from './support/names.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 /** The description of the run. */
@@ -15,21 +15,23 @@ test.describe('In a large window', () => {
     page,
   }) => {
     await app.openPaused();
-    await app.openScenario(words.scenarios.stories.replication.title);
-    await expect(page.getByRole('banner')).toContainText(words.scenarios.stories.replication.title);
-    const about = card(page, words.scenarios.stories.replication.title);
+    await app.openScenario(words.scenarios.descriptions.replication.title);
+    await expect(page.getByRole('banner')).toContainText(
+      words.scenarios.descriptions.replication.title,
+    );
+    const scenarioCard = card(page, words.scenarios.descriptions.replication.title);
     expect(await app.time()).toBe(285);
     await expect(
-      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
+      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
     ).toHaveCount(5);
     await app.advance(55);
-    await expect(app.entry('S1', cell(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+    await expect(app.entry('S1', logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
     await expect(
-      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
+      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
     ).toHaveCount(4);
     await app.advance(100);
     await expect(
-      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
+      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
     ).toHaveCount(5);
 
     // On another branch, the card says that the scenario no longer applies.
@@ -38,14 +40,14 @@ test.describe('In a large window', () => {
     await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S3' })`);
     await app.advance(350);
     await expect(
-      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.missed }),
+      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.missed }),
     ).not.toHaveCount(0);
-    await expect(about).toContainText(words.scenarios.card.ended('10'));
+    await expect(scenarioCard).toContainText(words.scenarios.card.ended('10'));
 
-    await about.getByRole('button', { name: words.scenarios.card.again }).click();
-    await expect(about).not.toContainText(words.scenarios.card.ended('10'));
+    await scenarioCard.getByRole('button', { name: words.scenarios.card.again }).click();
+    await expect(scenarioCard).not.toContainText(words.scenarios.card.ended('10'));
     await expect(
-      about.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
+      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
     ).toHaveCount(5);
   });
 
@@ -62,7 +64,7 @@ test.describe('In a large window', () => {
       from: 200,
       expect: [{ by: 250, leader: 'S3', term: 1 }],
     };
-    const choose = async (scenario: unknown) => {
+    const openFile = async (scenario: unknown) => {
       await page.getByRole('button', { name: words.page.share.title }).click();
       await page.locator('input[type="file"]').setInputFiles({
         name: 'mine.json',
@@ -70,12 +72,12 @@ test.describe('In a large window', () => {
         buffer: Buffer.from(JSON.stringify(scenario)),
       });
     };
-    await choose(mine);
-    const about = card(page, 'Mine');
-    await expect(about).toContainText('Look at S3.');
+    await openFile(mine);
+    const scenarioCard = card(page, 'Mine');
+    await expect(scenarioCard).toContainText('Look at S3.');
     expect(await app.time()).toBe(200);
 
-    await choose({
+    await openFile({
       ...mine,
       title: 'Wrong',
       expect: [
@@ -87,7 +89,7 @@ test.describe('In a large window', () => {
     await expect(problem).toContainText('expect[0]');
     await expect(problem).toContainText('expect[1]');
     // Existing text stays.
-    await expect(about).toContainText('Look at S3.');
+    await expect(scenarioCard).toContainText('Look at S3.');
     expect(await app.time()).toBe(200);
   });
 
@@ -96,40 +98,42 @@ test.describe('In a large window', () => {
     page,
   }) => {
     await app.openPaused();
-    const list = await app.openList();
+    const list = await app.openScenarioList();
     await list.getByRole('button', { name: words.scenarios.challenges.title }).click();
     const challenges = page.getByRole('dialog', { name: words.scenarios.challenges.title });
-    const { title, hint } = words.scenarios.tasks['two-leaders'];
+    const { title, hint } = words.scenarios.challengeDescriptions['two-leaders'];
     const { best, done, fewest, known, soFar, steps } = words.scenarios.card;
-    const takeOn = challenges.getByRole('button', { name: words.scenarios.challenges.take(title) });
-    await takeOn.click();
+    const startButton = challenges.getByRole('button', {
+      name: words.scenarios.challenges.take(title),
+    });
+    await startButton.click();
     await expect(challenges).toHaveCount(0);
-    const about = card(page, title);
-    await expect(about).toContainText(soFar(steps(0)));
-    await about.getByText(words.scenarios.card.hint).click();
-    await expect(about).toContainText(hint);
+    const scenarioCard = card(page, title);
+    await expect(scenarioCard).toContainText(soFar(steps(0)));
+    await scenarioCard.getByText(words.scenarios.card.hint).click();
+    await expect(scenarioCard).toContainText(hint);
 
     // A useless step counts too.
     await app.sendCommand('SET x = 5');
-    await expect(about).toContainText(soFar(steps(1)));
-    await app.select('S3');
-    await app.acts.getByRole('button', { name: words.page.acts.names.cutOff }).click();
+    await expect(scenarioCard).toContainText(soFar(steps(1)));
+    await app.selectNode('S3');
+    await app.actions.getByRole('button', { name: words.page.actions.names.cutOff }).click();
     await app.openTab('challenge');
-    await expect(about).toContainText(soFar(steps(2)));
+    await expect(scenarioCard).toContainText(soFar(steps(2)));
     await app.advance(600);
-    await expect(about.locator('.done')).toHaveText(`${done(steps(2))} ${known(steps(1))}`);
+    await expect(scenarioCard.locator('.done')).toHaveText(`${done(steps(2))} ${known(steps(1))}`);
 
-    await about.getByRole('button', { name: words.scenarios.card.again }).click();
-    await expect(about).toContainText(`${soFar(steps(0))} ${best(steps(2))}`);
+    await scenarioCard.getByRole('button', { name: words.scenarios.card.again }).click();
+    await expect(scenarioCard).toContainText(`${soFar(steps(0))} ${best(steps(2))}`);
     await page.evaluate(`raftarium.dispatch({ do: 'partition', groups: [['S3']] })`);
     await app.advance(600);
-    await expect(about.locator('.done')).toHaveText(`${done(steps(1))} ${fewest}`);
+    await expect(scenarioCard.locator('.done')).toHaveText(`${done(steps(1))} ${fewest}`);
     // At an earlier moment, it is not solved yet.
     await page.keyboard.press('Home');
-    await expect(about).toContainText(best(steps(1)));
+    await expect(scenarioCard).toContainText(best(steps(1)));
 
-    await about.getByRole('button', { name: words.scenarios.card.others }).click();
-    await expect(takeOn).toContainText(best(steps(1)).slice(0, -1));
+    await scenarioCard.getByRole('button', { name: words.scenarios.card.others }).click();
+    await expect(startButton).toContainText(best(steps(1)).slice(0, -1));
   });
 
   test('The moves that elect two leaders can be replayed with joint consensus, which names the missing majority', async ({
@@ -138,7 +142,9 @@ test.describe('In a large window', () => {
   }) => {
     const { joint } = words.scenarios;
     await app.open('/scenario/change-the-members/');
-    await expect(page.getByText(words.scenarios.tasks['change-the-members'].goal)).toBeVisible();
+    await expect(
+      page.getByText(words.scenarios.challengeDescriptions['change-the-members'].goal),
+    ).toBeVisible();
     await page.evaluate(`
     raftarium.dispatch({ do: 'partition', groups: [['S2', 'S3']] });
     raftarium.dispatch({ do: 'reconfigure', voters: ['S1', 'S4', 'S5'], learners: [] });
@@ -156,14 +162,17 @@ test.describe('In a large window', () => {
 
   test('The scenarios without and with a capability link to each other', async ({ app, page }) => {
     await app.openPaused();
-    const { stories, card: said } = words.scenarios;
-    const [harm, fix] = [stories['without-learners'], stories['with-learners']];
-    await app.openScenario(harm.title);
+    const { descriptions, card: said } = words.scenarios;
+    const [withoutCapability, withCapability] = [
+      descriptions['without-learners'],
+      descriptions['with-learners'],
+    ];
+    await app.openScenario(withoutCapability.title);
     await page.evaluate('raftarium.pause()');
-    await page.getByRole('button', { name: said.compare(fix.title) }).click();
-    await expect(card(page, fix.title)).toContainText(fix.products!);
-    await page.getByRole('button', { name: said.compare(harm.title) }).click();
-    await expect(card(page, harm.title)).toContainText(harm.watch);
+    await page.getByRole('button', { name: said.compare(withCapability.title) }).click();
+    await expect(card(page, withCapability.title)).toContainText(withCapability.products!);
+    await page.getByRole('button', { name: said.compare(withoutCapability.title) }).click();
+    await expect(card(page, withoutCapability.title)).toContainText(withoutCapability.watch);
   });
 
   test.describe('In Chinese', () => {
@@ -176,18 +185,18 @@ test.describe('In a large window', () => {
       await picker.click();
       const scenarios = list.getByRole('listitem').getByRole('button');
       await scenarios.first().waitFor();
-      await passesAxe(page, 'list', '.sheet');
+      await expectNoAxeViolations(page, 'list', '.sheet');
       await scenarios.first().click();
       await page.locator('.subject').waitFor();
-      await passesAxe(page, 'card', '.subject');
+      await expectNoAxeViolations(page, 'card', '.subject');
       await picker.click();
       await list.getByRole('button').first().click();
       const challenges = page.getByRole('dialog');
       await challenges.getByRole('button').nth(1).waitFor();
-      await passesAxe(page, 'challenges', 'dialog');
+      await expectNoAxeViolations(page, 'challenges', 'dialog');
       await challenges.getByRole('button').nth(1).click();
       await page.locator('.subject .subject-actions').last().waitFor();
-      await passesAxe(page, 'challenge', '.subject');
+      await expectNoAxeViolations(page, 'challenge', '.subject');
     });
   });
 });
@@ -202,13 +211,13 @@ test('A user who leaves their run for a scenario can return to it as they left i
   await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' })`);
   const seed = await page.evaluate('raftarium.world().seed');
   await app.advance(200);
-  const list = await app.openList();
+  const list = await app.openScenarioList();
   await list
     .getByRole('button', {
-      name: new RegExp(`^${words.scenarios.stories['slow-network'].title}`),
+      name: new RegExp(`^${words.scenarios.descriptions['slow-network'].title}`),
     })
     .click();
-  await app.openRun();
+  await app.openSetup();
   await expect(back).toBeVisible();
   await back.click();
   expect(await app.time()).toBe(200);
@@ -222,12 +231,12 @@ test('A scenario’s expectations show their times in ms, and are fully visible'
   page,
 }) => {
   await app.openPaused();
-  const list = await app.openList();
+  const list = await app.openScenarioList();
   // The longest description.
   await list
-    .getByRole('button', { name: new RegExp(`^${words.scenarios.stories['figure-7'].title}`) })
+    .getByRole('button', { name: new RegExp(`^${words.scenarios.descriptions['figure-7'].title}`) })
     .click();
-  const expected = card(page, words.scenarios.stories['figure-7'].title).getByRole('list', {
+  const expected = card(page, words.scenarios.descriptions['figure-7'].title).getByRole('list', {
     name: `${words.scenarios.card.expected} ${words.scenarios.card.since}`,
   });
   const lines = expected.getByRole('listitem');
@@ -243,7 +252,7 @@ test('A scenario’s expectations show their times in ms, and are fully visible'
 test('A challenge shows its goal, even where that hides the log', async ({ app, page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await app.open('/scenario/two-leaders/');
-  const goal = page.getByText(words.scenarios.tasks['two-leaders'].goal);
+  const goal = page.getByText(words.scenarios.challengeDescriptions['two-leaders'].goal);
   await expect(goal).toBeInViewport({ ratio: 1 });
   const own = { raftarium: 2, title: 'Own', challenge: { goal: 'Get two leaders.' } };
   const expected = [{ next: true, role: 'leader', on: 2 }];

@@ -1,8 +1,8 @@
 import { enLog } from '../../src/i18n/en/log.js';
-import { ANY, like } from '../support/like.js';
-import { caption, words } from '../support/words.js';
-import { answer, cell, named } from './support/names.js';
-import { chooseMinimal } from './support/setup.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, words } from '../support/words.js';
+import { clientReplyText, logCellName, nodeName } from './support/names.js';
+import { chooseMemoryOnly } from './support/setup.js';
 import { expect, test } from './support/test.js';
 
 test('Memory only is labelled unsafe, and a new run keeps it and the node count but has another seed', async ({
@@ -10,15 +10,15 @@ test('Memory only is labelled unsafe, and a new run keeps it and the node count 
   page,
 }) => {
   await app.openPaused();
-  const unsafe = app.sentence.getByText(words.page.preset.unsafe);
+  const unsafe = app.headlineRegion.getByText(words.page.preset.unsafe);
   expect(await app.seed()).toBe(1);
-  await app.choose(words.page.settings.nodes, '5');
+  await app.changeSetting(words.page.settings.nodes, '5');
   await expect(unsafe).toHaveCount(0);
-  await chooseMinimal(app);
+  await chooseMemoryOnly(app);
   await expect(unsafe).toBeVisible();
   expect(await app.seed()).toBe(1);
   await app.step();
-  await (await app.openRun()).getByRole('button', { name: words.page.top.newRun }).click();
+  await (await app.openSetup()).getByRole('button', { name: words.page.top.newRun }).click();
   expect(await app.seed()).not.toBe(1);
   await expect(app.nodes()).toHaveCount(5);
   expect(await page.evaluate('raftarium.world().preset')).toBe('memory-only');
@@ -29,25 +29,25 @@ test('Memory only is labelled unsafe, and a new run keeps it and the node count 
 
 test('A memory-only node loses its log when it is killed', async ({ app, page }) => {
   await app.openPaused();
-  await chooseMinimal(app);
-  await app.newRun(1);
+  await chooseMemoryOnly(app);
+  await app.startNewRun(1);
   await app.openTab('node');
   await expect(app.panel).toContainText(words.inspector.persistentMemory);
 
   const { followers } = await app.stepUntilLeader();
   await app.sendCommand('SET x = 5');
-  await app.command.blur();
+  await app.commandField.blur();
   await app.stepUntil('sentence', /200/);
   await app.stepUntilQuiet();
   const [follower = ''] = followers;
   await expect(app.entries(follower)).toHaveCount(1);
-  await app.select(follower);
+  await app.selectNode(follower);
   await page.keyboard.press('k');
   await expect(app.entries(follower)).toHaveCount(0);
-  await expect(app.node(follower)).toHaveAccessibleName(named(follower, 'down', 0));
+  await expect(app.node(follower)).toHaveAccessibleName(nodeName(follower, 'down', 0));
   await page.keyboard.press('u');
-  await expect(app.node(follower)).toHaveAccessibleName(named(follower, 'follower', 0));
-  await expect(app.row(follower)).toHaveAccessibleName(
+  await expect(app.node(follower)).toHaveAccessibleName(nodeName(follower, 'follower', 0));
+  await expect(app.logRow(follower)).toHaveAccessibleName(
     words.page.log.row(follower, words.page.roles.follower, 0, 0),
   );
 });
@@ -56,48 +56,50 @@ test('Changing the number of nodes starts another cluster, and the old one stays
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   await app.stepUntilLeader();
   const time = await app.time();
-  await app.choose(words.page.settings.nodes, '5');
+  await app.changeSetting(words.page.settings.nodes, '5');
   await expect(app.nodes()).toHaveCount(5);
   expect(await app.time()).toBe(time);
-  await page.getByRole('button', { name: words.page.transport.back }).click();
+  await page.getByRole('button', { name: words.page.playback.back }).click();
   await expect(app.nodes()).toHaveCount(3);
-  await expect(app.headline).toContainText(caption('wins', { term: 1 }));
-  await page.getByRole('button', { name: words.page.transport.step }).click();
+  await expect(app.headline).toContainText(factPattern('wins', { term: 1 }));
+  await page.getByRole('button', { name: words.page.playback.step }).click();
   await expect(app.nodes()).toHaveCount(5);
 });
 
 test('A single node elects itself at once and commits alone', async ({ app }) => {
-  await app.openQuietRun(7);
-  await app.choose(words.page.settings.nodes, '1');
+  await app.openEmptyRun(7);
+  await app.changeSetting(words.page.settings.nodes, '1');
   await expect(app.nodes()).toHaveCount(1);
-  await expect(app.headline).toHaveText(caption('another-cluster', { nodes: 1 }));
-  await app.stepUntil('headline', caption('wins', { node: 'S1', votes: 1, clusterSize: 1 }));
+  await expect(app.headline).toHaveText(factPattern('another-cluster', { nodes: 1 }));
+  await app.stepUntil('headline', factPattern('wins', { node: 'S1', votes: 1, clusterSize: 1 }));
   await app.sendCommand('SET x = 5');
-  await expect(app.sentence).toContainText(answer(1, '5'));
-  await expect(app.entry('S1', cell(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+  await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
+  await expect(app.entry('S1', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
   await expect(app.inFlight()).toHaveCount(0);
 });
 
 test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', async ({ app }) => {
-  await app.openQuietRun(7);
+  await app.openEmptyRun(7);
   const [nodes, needed] = [9, 5];
   expect(await app.time()).toBe(0);
-  await app.choose(words.page.settings.nodes, `${nodes}`);
+  await app.changeSetting(words.page.settings.nodes, `${nodes}`);
   await expect(app.nodes()).toHaveCount(nodes);
-  await expect(app.headline).toHaveText(caption('another-cluster', { nodes }));
+  await expect(app.headline).toHaveText(factPattern('another-cluster', { nodes }));
   await expect(app.log.getByRole('listitem', { name: /^S\d, / })).toHaveCount(nodes);
 
   const { leader, term } = await app.stepUntilLeader();
-  await expect(app.headline).toContainText(caption('wins', { votes: needed, clusterSize: nodes }));
+  await expect(app.headline).toContainText(
+    factPattern('wins', { votes: needed, clusterSize: nodes }),
+  );
   await app.openTab('votes');
   const ballots = app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) });
   await expect(ballots).toContainText(enLog.votes.won(leader));
   await expect(
     ballots.getByRole('img', {
-      name: like(enLog.votes.cell(ANY, leader, enLog.votes.states.counted)),
+      name: textPattern(enLog.votes.cell(ANY_VALUE, leader, enLog.votes.states.counted)),
     }),
   ).toHaveCount(needed);
 
@@ -107,17 +109,17 @@ test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', as
   await app.sendCommand('SET x = 5');
   await app.stepUntil(
     'headline',
-    caption('commits', { to: 1, copies: needed, clusterSize: nodes }),
+    factPattern('commits', { to: 1, copies: needed, clusterSize: nodes }),
   );
-  await expect(app.sentence).toContainText(answer(1, '5'));
+  await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
 });
 
 test('Changed latency and loss appear in the setting’s summary, and apply to the next messages', async ({
   app,
   page,
 }) => {
-  await app.openQuietRun();
-  const fields = (await app.openRun())
+  await app.openEmptyRun();
+  const fields = (await app.openSetup())
     .getByRole('group')
     .filter({ hasText: words.page.settings.network });
   const network = fields.locator('summary');
@@ -133,13 +135,13 @@ test('Changed latency and loss appear in the setting’s summary, and apply to t
     `${words.page.settings.network} 90 ms${words.page.settings.someLoss(20)}`,
   );
 
-  await app.stepUntil('headline', caption('starts-election'));
+  await app.stepUntil('headline', factPattern('starts-election'));
   await expect(app.inFlight()).toHaveCount(2);
-  const { inWords, inWordsLost } = words.verbs;
+  const { inWords, inWordsLost } = words.messageDescriptions;
   for (const sentence of await app.inFlight().allInnerTexts()) {
     expect(sentence).toMatch(
       new RegExp(
-        `${like(inWords(ANY, ANY, ANY, ANY, 90)).source}|${like(inWordsLost(ANY, ANY, ANY)).source}`,
+        `${textPattern(inWords(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE, 90)).source}|${textPattern(inWordsLost(ANY_VALUE, ANY_VALUE, ANY_VALUE)).source}`,
       ),
     );
   }

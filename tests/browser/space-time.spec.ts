@@ -1,14 +1,14 @@
 import type { Locator } from '@playwright/test';
-import { like } from '../support/like.js';
-import { caption, words } from '../support/words.js';
-import { firstOrAll } from './support/looks.js';
-import type { Raftarium } from './support/raftarium.js';
-import { passesAxe } from './support/axe.js';
+import { textPattern } from '../support/like.js';
+import { factPattern, words } from '../support/words.js';
+import { firstUnlessSoak } from './support/looks.js';
+import type { RaftariumPage } from './support/raftarium.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 /** Opens space-time at the commit of a run with an election and a request. */
-async function openDiagram(app: Raftarium): Promise<Locator> {
-  await app.openQuietRun();
+async function openDiagram(app: RaftariumPage): Promise<Locator> {
+  await app.openEmptyRun();
   await app.stepUntilLeader();
   await app.stepUntilQuiet();
   await app.sendCommand('SET x = 5');
@@ -16,7 +16,7 @@ async function openDiagram(app: Raftarium): Promise<Locator> {
   await app.page.keyboard.press('v');
   const diagram = app.page.getByRole('region', { name: words.spaceTime.label });
   await expect(
-    diagram.getByRole('button', { name: like(words.spaceTime.events.leader(1)) }),
+    diagram.getByRole('button', { name: textPattern(words.spaceTime.events.leader(1)) }),
   ).toBeVisible();
   return diagram;
 }
@@ -49,7 +49,7 @@ test.describe('The space-time diagram', () => {
     const diagram = await openDiagram(app);
     const box = await diagram.boundingBox();
     if (box === null) throw new Error('no diagram');
-    const numbers = () => diagram.locator('.axis text').allTextContents();
+    const axisLabels = () => diagram.locator('.axis text').allTextContents();
     const middle = { x: box.x + box.width / 2, y: box.y + box.height - 60 };
     const time = await app.time();
     await page.mouse.move(middle.x, middle.y);
@@ -61,17 +61,17 @@ test.describe('The space-time diagram', () => {
     await expect(follow).toHaveCount(0);
     await page.mouse.wheel(0, -100);
     await expect(follow).toBeVisible();
-    const [zoomed, there] = [await numbers(), await app.time()];
+    const [zoomed, there] = [await axisLabels(), await app.time()];
     await page.mouse.down();
     await page.mouse.move(middle.x - 300, middle.y, { steps: 4 });
     await page.mouse.up();
-    await expect.poll(numbers).not.toEqual(zoomed);
+    await expect.poll(axisLabels).not.toEqual(zoomed);
     expect(await app.time()).toBe(there);
     for (let i = 0; i < 30; i++) await page.mouse.wheel(0, 100);
     await follow.click();
     await expect(follow).toHaveCount(0);
     await expect(
-      diagram.getByRole('button', { name: like(words.spaceTime.events.leader(1)) }),
+      diagram.getByRole('button', { name: textPattern(words.spaceTime.events.leader(1)) }),
     ).toBeVisible();
   });
 
@@ -80,16 +80,18 @@ test.describe('The space-time diagram', () => {
     page,
   }) => {
     const diagram = await openDiagram(app);
-    await app.drawn();
-    const asked = messages(diagram).filter({ hasText: '?' }).first();
-    await asked.focus();
+    await app.waitForFrame();
+    const voteRequest = messages(diagram).filter({ hasText: '?' }).first();
+    await voteRequest.focus();
     await page.keyboard.press('Enter');
     await expect(app.panel).toContainText('/request_vote');
-    await expect(asked).toHaveClass(/selected/);
-    const won = diagram.getByRole('button', { name: like(words.spaceTime.events.leader(1)) });
+    await expect(voteRequest).toHaveClass(/selected/);
+    const won = diagram.getByRole('button', {
+      name: textPattern(words.spaceTime.events.leader(1)),
+    });
     const at = Number(/^([\d,]+) ms/.exec((await won.getAttribute('aria-label')) ?? '')?.[1]);
     await won.locator('.target').click();
-    await expect(app.headline).toHaveText(caption('wins', { term: 1 }));
+    await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
     expect(await app.time()).toBe(at);
     await diagram.getByRole('button', { name: /^S2, / }).click();
     await expect(app.panel.getByRole('heading', { level: 2 })).toContainText('S2');
@@ -101,17 +103,17 @@ test.describe('The space-time diagram', () => {
     await page.keyboard.press('+');
     await page.keyboard.press('+');
     const before = await app.time();
-    const numbers = diagram.locator('.axis text');
-    const first = (await numbers.first().textContent()) ?? '';
+    const axisLabels = diagram.locator('.axis text');
+    const first = (await axisLabels.first().textContent()) ?? '';
     await page.keyboard.press('Space');
     await expect.poll(() => app.time()).toBeGreaterThan(before + 60);
     await page.keyboard.press('Space');
-    await expect(numbers.first()).not.toHaveText(first);
+    await expect(axisLabels.first()).not.toHaveText(first);
     await app.seek(40);
-    await expect(numbers.first()).toHaveText('20');
+    await expect(axisLabels.first()).toHaveText('20');
   });
 
-  for (const { locale, viewport } of firstOrAll([
+  for (const { locale, viewport } of firstUnlessSoak([
     { locale: 'en-US', viewport: { width: 1440, height: 900 } },
     { locale: 'zh-CN', viewport: { width: 390, height: 844 } },
   ] as const)) {
@@ -125,11 +127,11 @@ test.describe('The space-time diagram', () => {
         await app.advance(470);
         await page.keyboard.press('v');
         await expect(page.locator('.lane-event').first()).toBeVisible();
-        await passesAxe(page, 'election', '.space-time');
+        await expectNoAxeViolations(page, 'election', '.space-time');
         await page.keyboard.press('1');
         await page.keyboard.press('k');
         await app.advance(300);
-        await passesAxe(page, 'a node down', '.space-time');
+        await expectNoAxeViolations(page, 'a node down', '.space-time');
       });
     });
   }

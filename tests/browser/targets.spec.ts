@@ -1,5 +1,5 @@
 import { words } from '../support/words.js';
-import { smallTargets } from './support/targets.js';
+import { findSmallTargets } from './support/targets.js';
 import { expect, test } from './support/test.js';
 
 const SHEETS = ['run', 'scenarios', 'lessons', 'act', 'time', 'menu'] as const;
@@ -16,36 +16,37 @@ for (const device of [
       page,
     }) => {
       const found: string[] = [];
-      const look = async (where: string, within?: string) => {
-        for (const target of await smallTargets(page, within)) found.push(`${where}: ${target}`);
+      const collectSmallTargets = async (where: string, within?: string) => {
+        for (const target of await findSmallTargets(page, within))
+          found.push(`${where}: ${target}`);
       };
       await app.openPaused();
-      await look('the start');
+      await collectSmallTargets('the start');
       await app.advance(400);
-      await app.drawn();
-      await look('a run');
+      await app.waitForFrame();
+      await collectSmallTargets('a run');
       await page.keyboard.press('i');
       for (const tab of await page.getByRole('tab').all()) {
         await tab.click();
-        await look(`the tab ${await tab.innerText()}`, '.panel');
+        await collectSmallTargets(`the tab ${await tab.innerText()}`, '.panel');
       }
       for (const sheet of SHEETS) {
-        if (sheet === 'run') await app.openRun();
+        if (sheet === 'run') await app.openSetup();
         else await page.locator(`.to-${sheet}:visible`).first().click();
         await app.sheet().locator('h2').first().waitFor();
         for (const more of await app.sheet().locator('summary').all()) await more.click();
-        await look(`the sheet ${sheet}`, '.sheet');
+        await collectSmallTargets(`the sheet ${sheet}`, '.sheet');
       }
       await page.keyboard.press('Escape');
       await page.keyboard.press('?');
       await app.help.waitFor();
-      await look('help', 'dialog');
+      await collectSmallTargets('help', 'dialog');
       await page.keyboard.press('Escape');
       await page.keyboard.press('p');
-      await look('presenter mode');
+      await collectSmallTargets('presenter mode');
       await page.keyboard.press('v');
       await page.locator('.space-time').waitFor();
-      await look('space-time');
+      await collectSmallTargets('space-time');
       expect(found).toEqual([]);
     });
 
@@ -56,10 +57,10 @@ for (const device of [
       await app.open('/lesson/leader/');
       const card = page.locator('.lesson-card');
       await card.locator('.answers').waitFor();
-      const found = [...(await smallTargets(page))];
+      const found = [...(await findSmallTargets(page))];
       await page.keyboard.press('1');
       await card.locator('.told').waitFor();
-      found.push(...(await smallTargets(page)));
+      found.push(...(await findSmallTargets(page)));
       expect(found).toEqual([]);
     });
   });
@@ -69,7 +70,7 @@ test.describe('On a touch screen', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
   test('tapping two nodes with the cut tool cuts the link between them', async ({ app, page }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     await page.locator('.to-act:visible').tap();
     await app.sheet().getByRole('button', { name: words.faults.breakIt.cut }).tap();
     await app.node('S1').tap();

@@ -1,19 +1,19 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { ANY, like } from '../support/like.js';
-import { caption, words } from '../support/words.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, words } from '../support/words.js';
 import { expect, test } from './support/test.js';
 
 test.describe('Time travel', () => {
   test('Stepping back and forward returns to the same headline and time', async ({ app, page }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     await app.stepUntilLeader();
     const sentence = await app.headline.innerText();
     const time = await app.time();
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('ArrowLeft');
     await expect(app.headline).not.toHaveText(sentence);
-    await page.getByRole('button', { name: words.page.transport.back }).click();
+    await page.getByRole('button', { name: words.page.playback.back }).click();
     for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
     await expect(app.headline).toHaveText(sentence);
     expect(await app.time()).toBe(time);
@@ -21,7 +21,7 @@ test.describe('Time travel', () => {
     expect(await app.time()).toBe(time - 10);
     await page.keyboard.press('Home');
     expect(await app.time()).toBe(0);
-    await expect(page.getByRole('button', { name: words.page.transport.back })).toBeDisabled();
+    await expect(page.getByRole('button', { name: words.page.playback.back })).toBeDisabled();
     await page.keyboard.press('End');
     await expect(app.headline).toHaveText(sentence);
   });
@@ -30,57 +30,59 @@ test.describe('Time travel', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     await app.stepUntilLeader();
     await app.stepUntilQuiet();
     await app.sendCommand('SET x = 5');
     await app.stepUntil('sentence', /200/);
     await page.keyboard.press('Shift+E');
-    await expect(app.headline).toHaveText(caption('starts-election', { term: 1 }));
+    await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
     await page.keyboard.press('c');
-    await expect(app.headline).toHaveText(caption('commits', { to: 1 }));
+    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
     await page.keyboard.press('Shift+A');
     await app.openTab('events');
     await expect(app.feed.getByRole('button').first()).toContainText(
-      caption('stores-command', { command: 'x=5', index: 1 }),
+      factPattern('stores-command', { command: 'x=5', index: 1 }),
     );
-    await app.speed.click();
-    await page.getByRole('button', { name: words.goTo.commit.next }).click();
-    await expect(app.headline).toHaveText(caption('commits', { to: 1 }));
-    await expect(page.getByRole('button', { name: words.goTo.election.next })).toBeDisabled();
+    await app.speedButton.click();
+    await page.getByRole('button', { name: words.playback.commit.next }).click();
+    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
+    await expect(page.getByRole('button', { name: words.playback.election.next })).toBeDisabled();
     await page.keyboard.press('Escape');
     await expect(app.sheet()).toBeHidden();
   });
 
   test('Clicking a line of the feed seeks to its event', async ({ app }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     await app.stepUntilLeader();
     await app.openTab('events');
     await app.advance(500);
-    const line = app.feed.getByRole('button', { name: caption('wins', { term: 1 }) });
+    const line = app.feed.getByRole('button', { name: factPattern('wins', { term: 1 }) });
     await line.click();
-    await expect(app.headline).toHaveText(caption('wins', { term: 1 }));
-    await expect(app.feed.getByRole('button').first()).toContainText(caption('wins', { term: 1 }));
+    await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
+    await expect(app.feed.getByRole('button').first()).toContainText(
+      factPattern('wins', { term: 1 }),
+    );
   });
 
   test('The timeline works as a slider that can be dragged, zoomed, and read by a screen reader', async ({
     app,
     page,
   }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     await app.advance(900);
-    const slider = page.getByRole('slider', { name: words.page.transport.timeline });
+    const slider = page.getByRole('slider', { name: words.page.playback.timeline });
     const box = await slider.boundingBox();
     if (box === null) throw new Error('no timeline');
-    const at = (ms: number) => box.x + 9 + ((box.width - 23) * ms) / 1000;
-    await page.mouse.move(at(700), box.y + 10);
+    const xOfTime = (ms: number) => box.x + 9 + ((box.width - 23) * ms) / 1000;
+    await page.mouse.move(xOfTime(700), box.y + 10);
     await page.mouse.down();
-    await page.mouse.move(at(300), box.y + 10, { steps: 8 });
+    await page.mouse.move(xOfTime(300), box.y + 10, { steps: 8 });
     await page.mouse.up();
     expect(Math.abs((await app.time()) - 300)).toBeLessThan(30);
     await expect(slider).toHaveAttribute(
       'aria-valuetext',
-      like(words.page.transport.timelineLabel(ANY, 1, ANY)),
+      textPattern(words.page.playback.timelineLabel(ANY_VALUE, 1, ANY_VALUE)),
     );
     for (let turn = 0; turn < 6; turn++) await page.mouse.wheel(0, -100);
     // A zoomed timeline follows the playhead, not the mouse.
@@ -88,7 +90,7 @@ test.describe('Time travel', () => {
     await page.mouse.move(box.x + 60, box.y + 10);
     for (const ms of [40, 640, 300]) {
       await app.seek(ms);
-      await app.drawn();
+      await app.waitForFrame();
       await expect(playhead).toHaveAttribute('points', /\d/);
     }
     // It also follows if its layout changes before the next frame.
@@ -99,21 +101,21 @@ test.describe('Time travel', () => {
       await page.evaluate(
         `raftarium.seek(${ms}); document.documentElement.style.setProperty('--text', ${factor})`,
       );
-      await app.drawn();
+      await app.waitForFrame();
       await expect(playhead).toHaveAttribute('points', /\d/);
     }
-    const whole = page.getByRole('button', { name: words.goTo.whole });
-    await app.speed.click();
-    await whole.click();
-    await expect(whole).toHaveCount(0);
+    const showAllButton = page.getByRole('button', { name: words.playback.whole });
+    await app.speedButton.click();
+    await showAllButton.click();
+    await expect(showAllButton).toHaveCount(0);
     await slider.focus();
     await page.keyboard.press('Shift+ArrowRight');
     expect(Math.abs((await app.time()) - 310)).toBeLessThan(15);
 
     // Pulling it up opens the large view.
-    await page.mouse.move(at(300), box.y + 10);
+    await page.mouse.move(xOfTime(300), box.y + 10);
     await page.mouse.down();
-    await page.mouse.move(at(300), box.y - 100, { steps: 4 });
+    await page.mouse.move(xOfTime(300), box.y - 100, { steps: 4 });
     await page.mouse.up();
     await expect(page.getByRole('region', { name: words.spaceTime.label })).toBeVisible();
     await page.getByRole('button', { name: words.spaceTime.close }).click();
@@ -126,14 +128,14 @@ test.describe('Time travel', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     const { leader } = await app.stepUntilLeader();
     await app.advance(600);
     await app.seek(300);
-    await app.select(leader);
+    await app.selectNode(leader);
     await page.keyboard.press('k');
     await app.advance(500);
-    await app.speed.click();
+    await app.speedButton.click();
     const names = page.getByRole('textbox', { name: words.branches.name });
     await expect(names).toHaveCount(2);
     await names.nth(1).fill('The leader dies');
@@ -143,7 +145,9 @@ test.describe('Time travel', () => {
       .getByRole('button', { name: words.branches.compareWith(words.page.branches.first) })
       .click();
     const dialog = page.getByRole('dialog', { name: words.branches.compare.title });
-    await expect(dialog).toContainText(like(words.branches.compare.parting('300', ANY)));
+    await expect(dialog).toContainText(
+      textPattern(words.branches.compare.parting('300', ANY_VALUE)),
+    );
     await expect(dialog.getByRole('row', { name: new RegExp(`^${leader} role Down`) })).toHaveClass(
       'different',
     );
@@ -152,7 +156,7 @@ test.describe('Time travel', () => {
     await page
       .getByRole('button', { name: words.branches.goTo(words.page.branches.first) })
       .click();
-    await expect(app.node(leader)).toHaveAccessibleName(like(words.page.roles.leader));
+    await expect(app.node(leader)).toHaveAccessibleName(textPattern(words.page.roles.leader));
     await page.getByRole('button', { name: words.branches.remove('The leader dies') }).click();
     await expect(names).toHaveCount(1);
     await page.getByRole('button', { name: words.branches.restore }).click();
@@ -168,8 +172,8 @@ test.describe('Sharing and saving', () => {
     page,
     context,
   }) => {
-    await app.openQuietRun();
-    const elsewhere = await context.newPage();
+    await app.openEmptyRun();
+    const otherTab = await context.newPage();
     await app.stepUntilLeader();
     await app.stepUntilQuiet();
     await app.sendCommand('SET x = 5');
@@ -181,24 +185,26 @@ test.describe('Sharing and saving', () => {
     const link = await field.inputValue();
     expect(link.length).toBeLessThan(300);
 
-    await elsewhere.goto(link);
-    await expect(elsewhere.getByRole('heading', { level: 1 })).toHaveText(sentence);
-    await expect(elsewhere.getByRole('timer')).toContainText(`${time}`);
+    await otherTab.goto(link);
+    await expect(otherTab.getByRole('heading', { level: 1 })).toHaveText(sentence);
+    await expect(otherTab.getByRole('timer')).toContainText(`${time}`);
     await expect(
-      elsewhere.getByRole('button', { name: words.page.transport.play, exact: true }),
+      otherTab.getByRole('button', { name: words.page.playback.play, exact: true }),
     ).toBeVisible();
-    expect(elsewhere.url()).not.toContain('#');
+    expect(otherTab.url()).not.toContain('#');
 
     // The sender's note is shown as plain text until the run continues.
-    const note = page.getByRole('textbox', { name: words.share.say });
+    const note = page.getByRole('textbox', { name: words.share.yourNote });
     await note.fill('Here it is <b>committed</b>.');
     await expect(field).not.toHaveValue(link);
-    await elsewhere.goto(await field.inputValue());
-    const sentenceThere = elsewhere.getByRole('region', { name: words.page.headline.label });
-    await expect(sentenceThere).toContainText(`${words.share.theirs} Here it is <b>committed</b>.`);
-    await elsewhere.keyboard.press('ArrowRight');
-    await expect(elsewhere.getByRole('heading', { level: 1 })).toBeVisible();
-    await elsewhere.keyboard.press('ArrowLeft');
+    await otherTab.goto(await field.inputValue());
+    const sentenceThere = otherTab.getByRole('region', { name: words.page.headline.label });
+    await expect(sentenceThere).toContainText(
+      `${words.share.sendersNote} Here it is <b>committed</b>.`,
+    );
+    await otherTab.keyboard.press('ArrowRight');
+    await expect(otherTab.getByRole('heading', { level: 1 })).toBeVisible();
+    await otherTab.keyboard.press('ArrowLeft');
     await expect(sentenceThere).toContainText('committed</b>');
     await page.getByRole('button', { name: words.page.share.title }).click();
     await expect(app.sheet()).toBeHidden();
@@ -210,8 +216,8 @@ test.describe('Sharing and saving', () => {
     context,
   }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await app.openQuietRun(2);
-    const elsewhere = await context.newPage();
+    await app.openEmptyRun(2);
+    const otherTab = await context.newPage();
     await page.getByRole('button', { name: words.page.share.title }).click();
     const link = page.getByRole('textbox', { name: words.share.link });
     const early = await link.inputValue();
@@ -224,11 +230,11 @@ test.describe('Sharing and saving', () => {
     await page.getByRole('button', { name: words.share.copy }).click();
     await expect(page.getByRole('status').filter({ hasText: words.share.copied })).toBeVisible();
     await page.evaluate('raftarium.pause()');
-    await elsewhere.goto(await page.evaluate(() => navigator.clipboard.readText()));
-    await elsewhere.waitForFunction(() => 'raftarium' in window);
-    await expect.poll(() => elsewhere.evaluate('raftarium.world().seed')).toBe(2);
-    expect(await timeOn(elsewhere)).toBeGreaterThanOrEqual(before);
-    await elsewhere.close();
+    await otherTab.goto(await page.evaluate(() => navigator.clipboard.readText()));
+    await otherTab.waitForFunction(() => 'raftarium' in window);
+    await expect.poll(() => otherTab.evaluate('raftarium.world().seed')).toBe(2);
+    expect(await timeOn(otherTab)).toBeGreaterThanOrEqual(before);
+    await otherTab.close();
     await page.keyboard.press('Escape');
     await expect(app.sheet()).toBeHidden();
   });
@@ -237,7 +243,7 @@ test.describe('Sharing and saving', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun(7);
+    await app.openEmptyRun(7);
     await app.stepUntilLeader();
     const sentence = await app.headline.innerText();
     await page.getByRole('button', { name: words.page.share.title }).click();
@@ -248,7 +254,7 @@ test.describe('Sharing and saving', () => {
     const buffer = await readFile(await file.path());
     await page.keyboard.press('Escape');
 
-    await app.newRun(8);
+    await app.startNewRun(8);
     await page.getByRole('button', { name: words.page.share.title }).click();
     const open = page.getByLabel(words.share.open);
     await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
@@ -261,20 +267,20 @@ test.describe('Sharing and saving', () => {
     await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer: broken });
     await expect(page.getByRole('alert')).toContainText('seed');
     await expect(open).toBeHidden();
-    await page.getByRole('button', { name: words.problems.dismiss }).click();
+    await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
     await expect(app.headline).toHaveText(sentence);
   });
 
   test('A broken link says what is wrong, and the page keeps running', async ({ app, page }) => {
     await page.goto('/#run=nonsense');
-    await expect(page.getByRole('alert')).toContainText(words.problems.title);
+    await expect(page.getByRole('alert')).toContainText(words.fileProblems.title);
     await expect(app.pauseButton).toBeVisible();
-    await page.getByRole('button', { name: words.problems.dismiss }).click();
+    await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
   });
 
   test('The last run survives a reload of the tab', async ({ app, page }) => {
-    await app.openQuietRun(7);
+    await app.openEmptyRun(7);
     await app.stepUntilLeader();
     const sentence = await app.headline.innerText();
     const time = await app.time();

@@ -1,9 +1,9 @@
 import type { Locator } from '@playwright/test';
-import { enDifferences } from '../../src/i18n/en/differences.js';
-import { enFold as fold } from '../../src/i18n/en/fold.js';
+import { enCapabilityComparisons } from '../../src/i18n/en/differences.js';
+import { enStateMachine as fold } from '../../src/i18n/en/fold.js';
 import { enLog as log } from '../../src/i18n/en/log.js';
-import { enWhichRaft as which } from '../../src/i18n/en/which-raft.js';
-import { passesAxe } from './support/axe.js';
+import { enCapabilities as which } from '../../src/i18n/en/which-raft.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
 
 test('Keys control an open comparison, and the user’s run stays unchanged', async ({
@@ -11,7 +11,7 @@ test('Keys control an open comparison, and the user’s run stays unchanged', as
   page,
 }) => {
   await app.openPaused();
-  const sheet = await app.openRun();
+  const sheet = await app.openSetup();
   await sheet.getByRole('switch', { name: which.names['lease-reads'] }).click();
   await expect(sheet.getByRole('switch', { checked: true })).toHaveCount(4);
   const events = await page.evaluate('raftarium.world().events');
@@ -20,11 +20,11 @@ test('Keys control an open comparison, and the user’s run stays unchanged', as
   await show.press('Enter');
   await expect(app.headline).toHaveText(which.headline('pre-vote'));
   await page.keyboard.press('End');
-  const [harm, fix] = [page.locator('.half').first(), page.locator('.half').last()];
-  await expect(harm).toContainText(enDifferences['pre-vote'].without.title);
-  await expect(harm.locator('.node.leader')).toContainText('S2');
-  await expect(fix.locator('.node.leader')).toContainText('S3');
-  await passesAxe(page, 'a comparison', '.difference, .of-difference');
+  const [withoutHalf, withHalf] = [page.locator('.half').first(), page.locator('.half').last()];
+  await expect(withoutHalf).toContainText(enCapabilityComparisons['pre-vote'].without.title);
+  await expect(withoutHalf.locator('.node.leader')).toContainText('S2');
+  await expect(withHalf.locator('.node.leader')).toContainText('S3');
+  await expectNoAxeViolations(page, 'a comparison', '.difference, .of-difference');
   await page.keyboard.press('Home');
   const start = await app.time();
   await page.keyboard.press('PageDown');
@@ -33,7 +33,7 @@ test('Keys control an open comparison, and the user’s run stays unchanged', as
   await page.keyboard.press('b');
   await expect(page.locator('dialog.black')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(harm).toBeVisible();
+  await expect(withoutHalf).toBeVisible();
 
   await page.keyboard.press('Escape');
   await expect(app.cluster).toBeVisible();
@@ -41,7 +41,7 @@ test('Keys control an open comparison, and the user’s run stays unchanged', as
   expect(await page.evaluate('raftarium.world().events')).toBe(events);
 });
 
-const middleOf = (element: Locator) =>
+const centreOf = (element: Locator) =>
   element.evaluate((one) => {
     const { x, y, width, height } = one.getBoundingClientRect();
     return [x + width / 2, y + height / 2] as const;
@@ -51,7 +51,7 @@ test('A snapshot opens as a table, whose boundary stops at lastApplied and shows
   app,
   page,
 }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   await page.evaluate(`(async () => {
     const { dispatch, advance } = raftarium;
     dispatch({ do: 'cluster', nodes: 3, preset: 'figure-2', capabilities: ['snapshots'] });
@@ -74,7 +74,7 @@ test('A snapshot opens as a table, whose boundary stops at lastApplied and shows
   await expect(view.locator('.pointed')).toHaveText(['2']);
 
   const edge = view.getByRole('slider', { name: fold.edge('S1') });
-  const [x, y] = await middleOf(edge);
+  const [x, y] = await centreOf(edge);
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x + 700, y);
@@ -90,11 +90,11 @@ test('A snapshot opens as a table, whose boundary stops at lastApplied and shows
   expect(await page.evaluate(start)).toBe(1);
   await view.getByRole('button', { name: fold.take(3) }).click();
   expect(await page.evaluate(start)).toBe(3);
-  await passesAxe(page, 'the log beside the table', '.folding');
+  await expectNoAxeViolations(page, 'the log beside the table', '.folding');
 });
 
 test('Beside an entry, each set of voters has its own tally', async ({ app, page }) => {
-  await app.openQuietRun();
+  await app.openEmptyRun();
   const [old, next] = [
     ['S1', 'S2', 'S3'],
     ['S1', 'S4', 'S5'],
@@ -109,7 +109,7 @@ test('Beside an entry, each set of voters has its own tally', async ({ app, page
     await advance(100);
   })()`);
   for (const name of [log.tally(2, old, 3, 2), log.tally(2, next, 1, 2)]) {
-    await expect(app.row('S1').getByRole('img', { name })).toBeInViewport({ ratio: 1 });
+    await expect(app.logRow('S1').getByRole('img', { name })).toBeInViewport({ ratio: 1 });
   }
   await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: 'S2' }); raftarium.advance(60)`);
   await app.openTab('votes');

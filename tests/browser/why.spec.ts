@@ -1,27 +1,27 @@
-import { zhCode } from '../../src/i18n/zh/code.js';
-import { ANY, like } from '../support/like.js';
-import { caption, words } from '../support/words.js';
-import { passesAxe } from './support/axe.js';
+import { zhPseudocode } from '../../src/i18n/zh/code.js';
+import { ANY_VALUE, textPattern } from '../support/like.js';
+import { factPattern, words } from '../support/words.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/test.js';
-import type { Raftarium } from './support/raftarium.js';
+import type { RaftariumPage } from './support/raftarium.js';
 
 /** Selects the first message in flight with this label. */
-async function lookAt(app: Raftarium, reads: RegExp): Promise<void> {
-  await app.page.getByRole('button', { name: reads }).first().dispatchEvent('click');
+async function selectMessage(app: RaftariumPage, label: RegExp): Promise<void> {
+  await app.page.getByRole('button', { name: label }).first().dispatchEvent('click');
   await expect(app.panel).toContainText('POST /');
 }
 
 /** The end of an empty log. */
-const NOTHING = { index: 0, term: 0 };
+const EMPTY_LOG_END = { index: 0, term: 0 };
 
 test.describe('The message inspector', () => {
   test('copies a request as a curl command', async ({ app, page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await app.openQuietRun();
-    await app.stepUntil('headline', caption('starts-election', { term: 1 }));
-    await lookAt(app, /POST \/request_vote/);
-    await page.getByRole('button', { name: words.why.curl }).click();
-    await expect(app.panel.getByRole('status')).toHaveText(words.why.copied);
+    await app.openEmptyRun();
+    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
+    await selectMessage(app, /POST \/request_vote/);
+    await page.getByRole('button', { name: words.messageDetails.curl }).click();
+    await expect(app.panel.getByRole('status')).toHaveText(words.messageDetails.copied);
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     expect(copied).toMatch(
       /^curl -X POST http:\/\/S\d\/request_vote -H 'content-type: application\/json' -d '\{"term":1,.*\}'$/,
@@ -32,85 +32,92 @@ test.describe('The message inspector', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun();
-    await app.stepUntil('headline', caption('starts-election', { term: 1 }));
-    await lookAt(app, /POST \/request_vote/);
+    await app.openEmptyRun();
+    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
+    await selectMessage(app, /POST \/request_vote/);
     const [, from = '', to = ''] = /(S\d) → (S\d)/.exec(await app.panel.innerText()) ?? [];
-    await expect(app.panel).toContainText(words.why.underWay(to));
-    await expect(app.panel).not.toContainText(words.why.receiver('RequestVote'));
+    await expect(app.panel).toContainText(words.messageDetails.underWay(to));
+    await expect(app.panel).not.toContainText(words.messageDetails.receiver('RequestVote'));
 
-    await app.stepUntil('headline', caption('votes-for', { node: to, candidate: from, term: 1 }));
+    await app.stepUntil(
+      'headline',
+      factPattern('votes-for', { node: to, candidate: from, term: 1 }),
+    );
     await expect(app.panel).toContainText(
-      caption('votes-for', { node: to, candidate: from, term: 1 }),
+      factPattern('votes-for', { node: to, candidate: from, term: 1 }),
     );
     const checks = app.panel.getByRole('list').getByRole('listitem');
     await expect(checks).toHaveText([
       '1term ≥ currentTerm: 1 ≥ 0',
-      `2${words.why.check({ rule: 'request-vote-2', asks: 'vote', candidate: from, votedFor: null, holds: true })}`,
-      like(
-        words.why.check({
+      `2${words.messageDetails.check({ rule: 'request-vote-2', asks: 'vote', candidate: from, votedFor: null, holds: true })}`,
+      textPattern(
+        words.messageDetails.check({
           rule: 'request-vote-2',
           asks: 'log',
-          last: NOTHING,
+          last: EMPTY_LOG_END,
           own: null,
           holds: true,
         }),
       ),
     ]);
-    await expect(checks.getByRole('img', { name: words.why.holds })).toHaveCount(3);
+    await expect(checks.getByRole('img', { name: words.messageDetails.holds })).toHaveCount(3);
     await expect(app.panel).toContainText(
-      `${words.why.next} ${words.why.expected({ says: 'vote', term: 1 }, from, to)}`,
+      `${words.messageDetails.next} ${words.messageDetails.expected({ says: 'vote', term: 1 }, from, to)}`,
     );
-    await passesAxe(page, 'panel', '.panel');
+    await expectNoAxeViolations(page, 'panel', '.panel');
 
     await app.advance(40);
-    await expect(app.panel).toContainText(words.why.after);
+    await expect(app.panel).toContainText(words.messageDetails.after);
     await app.seek(1);
-    await expect(app.panel).toContainText(words.why.notSent);
+    await expect(app.panel).toContainText(words.messageDetails.notSent);
     await expect(app.panel).not.toContainText('200 OK');
   });
 
   test('distinguishes a request that arrived from its lost reply', async ({ app }) => {
-    await app.openQuietRun();
-    await app.stepUntil('headline', caption('starts-election', { term: 1 }));
-    await lookAt(app, /POST \/request_vote/);
-    await app.stepUntil('headline', caption('votes-for'));
+    await app.openEmptyRun();
+    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
+    await selectMessage(app, /POST \/request_vote/);
+    await app.stepUntil('headline', factPattern('votes-for'));
     await app.advance(6);
-    await app.acts.getByRole('button', { name: words.page.acts.names.drop }).click();
-    await expect(app.panel).toContainText(like(words.why.expected({ says: 'nothing' }, ANY, ANY)));
+    await app.actions.getByRole('button', { name: words.page.actions.names.drop }).click();
+    await expect(app.panel).toContainText(
+      textPattern(words.messageDetails.expected({ says: 'nothing' }, ANY_VALUE, ANY_VALUE)),
+    );
     await app.advance(40);
-    await expect(app.panel).toContainText(like(words.why.sent(ANY, ANY, true)));
-    await expect(app.panel).toContainText(like(words.why.sentLost(ANY)));
-    await expect(app.panel).toContainText(caption('message-lost'));
+    await expect(app.panel).toContainText(
+      textPattern(words.messageDetails.sent(ANY_VALUE, ANY_VALUE, true)),
+    );
+    await expect(app.panel).toContainText(textPattern(words.messageDetails.sentLost(ANY_VALUE)));
+    await expect(app.panel).toContainText(factPattern('message-lost'));
   });
 
   test('shows what changed since the previous message, and why a vote is rejected', async ({
     app,
     page,
   }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     const { leader, followers } = await app.stepUntilLeader();
     await app.advance(100);
     const [follower] = followers;
     await page.evaluate(`raftarium.dispatch({ do: 'kill', node: '${follower}' })`);
     await app.sendCommand('SET x = 5');
-    await lookAt(app, new RegExp(`${leader} → ${follower}: POST /append_entries, x=5`));
-    await expect(app.panel).toContainText(words.why.differs(['entries [0] → [1]']));
+    await selectMessage(app, new RegExp(`${leader} → ${follower}: POST /append_entries, x=5`));
+    await expect(app.panel).toContainText(words.messageDetails.differs(['entries [0] → [1]']));
 
     await app.advance(60);
     await page.evaluate(`raftarium.dispatch({ do: 'restart', node: '${follower}' })`);
     await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: '${follower}' })`);
-    await lookAt(app, new RegExp(`${follower} → ${leader}: POST /request_vote`));
+    await selectMessage(app, new RegExp(`${follower} → ${leader}: POST /request_vote`));
     await app.advance(40);
     await expect(app.panel).toContainText(
-      caption('log-behind', { node: leader, candidate: follower }),
+      factPattern('log-behind', { node: leader, candidate: follower }),
     );
     const last = app.panel.getByRole('list').getByRole('listitem').last();
     await expect(last).toHaveText(
-      `2${words.why.check({ rule: 'request-vote-2', asks: 'log', last: NOTHING, own: { index: 1, term: 1 }, holds: false })}`,
+      `2${words.messageDetails.check({ rule: 'request-vote-2', asks: 'log', last: EMPTY_LOG_END, own: { index: 1, term: 1 }, holds: false })}`,
     );
-    await expect(last.getByRole('img', { name: words.why.fails })).toBeVisible();
-    await passesAxe(page, 'panel', '.panel');
+    await expect(last.getByRole('img', { name: words.messageDetails.fails })).toBeVisible();
+    await expectNoAxeViolations(page, 'panel', '.panel');
   });
 });
 
@@ -119,7 +126,7 @@ test.describe('The code panel', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     const state = page.getByRole('tab', { name: words.page.tabs.node });
     const code = page.getByRole('tab', { name: words.page.tabs.code });
     await app.openTab('node');
@@ -144,30 +151,30 @@ test.describe('The code panel', () => {
     app,
     page,
   }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     await app.openTab('code');
-    await expect(app.panel.locator('.code-now')).toHaveText(words.code.nothing);
-    await app.stepUntil('headline', caption('starts-election', { term: 1 }));
+    await expect(app.panel.locator('.code-now')).toHaveText(words.pseudocode.nothing);
+    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
     const ran = app.panel.locator('mark');
     await expect(ran.first()).toHaveText(
-      new RegExp(`^${words.code.ran}: convert to candidate\\d+ ms$`),
+      new RegExp(`^${words.pseudocode.ran}: convert to candidate\\d+ ms$`),
     );
     await expect(app.panel.locator('.code-now')).toHaveText(
-      like(words.code.at(ANY, [words.code.procedures.election.name])),
+      textPattern(words.pseudocode.at(ANY_VALUE, [words.pseudocode.procedures.election.name])),
     );
 
     const { leader } = await app.stepUntilLeader();
     await expect(app.panel.locator('.code-now')).toHaveText(
-      words.code.at(leader, [
-        words.code.procedures['vote-reply'].name,
-        words.code.procedures.leader.name,
+      words.pseudocode.at(leader, [
+        words.pseudocode.procedures['vote-reply'].name,
+        words.pseudocode.procedures.leader.name,
       ]),
     );
     await expect(ran.filter({ hasText: 'if votes ≥ majority: become leader' })).toContainText(
       '2 ≥ 2',
     );
     await expect(ran.first()).toBeInViewport();
-    await passesAxe(page, 'panel', '.panel');
+    await expectNoAxeViolations(page, 'panel', '.panel');
   });
 
   test.describe('In Chinese', () => {
@@ -181,16 +188,16 @@ test.describe('The code panel', () => {
       await page.getByRole('tab', { name: '代码' }).click();
       await page.waitForFunction(() => 'raftarium' in window);
       await page.evaluate('raftarium.advance(400)');
-      await expect(page.getByText(zhCode.procedures.election.why)).toBeAttached();
+      await expect(page.getByText(zhPseudocode.procedures.election.why)).toBeAttached();
       await expect(page.getByText('on election timeout:')).toBeAttached();
-      await passesAxe(page, 'panel', '.panel');
+      await expectNoAxeViolations(page, 'panel', '.panel');
     });
   });
 });
 
 test.describe('The feed', () => {
   test('shows older lines when its button is pressed', async ({ app, page }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     const lines = app.feed.getByRole('listitem');
     await app.stepUntilLeader();
     await page.evaluate(`(async () => {
@@ -203,14 +210,14 @@ test.describe('The feed', () => {
     await expect(lines).toHaveCount(60);
     await app.feed.getByRole('button', { name: words.feed.older }).click();
     await expect(lines).toHaveCount(120);
-    await passesAxe(page, 'feed', '.feed');
+    await expectNoAxeViolations(page, 'feed', '.feed');
   });
 
   test('filters by node and topic, and keeps the filter in the phone layout', async ({
     app,
     page,
   }) => {
-    await app.openQuietRun();
+    await app.openEmptyRun();
     const lines = app.feed.getByRole('listitem');
     const { leader } = await app.stepUntilLeader();
     await app.sendCommand('SET x = 5');
@@ -221,23 +228,23 @@ test.describe('The feed', () => {
     const node = page.getByRole('combobox', { name: words.feed.node });
 
     await topic.selectOption(words.feed.topics.elections);
-    await expect(lines.first()).toContainText(caption('follows'));
-    await expect(lines.filter({ hasText: caption('stores-command') })).toHaveCount(0);
+    await expect(lines.first()).toContainText(factPattern('follows'));
+    await expect(lines.filter({ hasText: factPattern('stores-command') })).toHaveCount(0);
     await topic.selectOption(words.feed.topics.faults);
     await expect(lines).toHaveCount(1);
-    await expect(lines).toContainText(caption('you-cut-link', { link: 'S1 → S2' }));
+    await expect(lines).toContainText(factPattern('you-cut-link', { link: 'S1 → S2' }));
     await node.selectOption('S3');
     await expect(lines).toHaveCount(0);
-    await expect(app.feed).toContainText(like(words.feed.none(ANY)));
-    await passesAxe(page, 'feed', '.feed');
+    await expect(app.feed).toContainText(textPattern(words.feed.none(ANY_VALUE)));
+    await expectNoAxeViolations(page, 'feed', '.feed');
 
     await node.selectOption(leader);
     await topic.selectOption(words.page.tabs.log);
-    await expect(lines.first()).toContainText(caption('commits', { node: leader, to: 1 }));
+    await expect(lines.first()).toContainText(factPattern('commits', { node: leader, to: 1 }));
     await page.setViewportSize({ width: 390, height: 844 });
     await page.getByRole('tab', { name: words.page.tabs.events }).click();
     await expect(topic).toHaveValue('log');
-    await expect(lines.first()).toContainText(caption('commits', { node: leader, to: 1 }));
-    await passesAxe(page, 'feed', '.feed');
+    await expect(lines.first()).toContainText(factPattern('commits', { node: leader, to: 1 }));
+    await expectNoAxeViolations(page, 'feed', '.feed');
   });
 });

@@ -1,8 +1,8 @@
 import { expect, test } from './support/test.js';
-import { spoiltWriting } from './support/writing.js';
+import { findUnreadableText } from './support/writing.js';
 
 /** A time with seven digits, in ms. */
-const LATE = 1_100_000;
+const SEVEN_DIGIT_TIME_MS = 1_100_000;
 
 for (const [where, address, width, height] of [
   ['On a projector', '/?present=yes', 1280, 720],
@@ -13,15 +13,15 @@ for (const [where, address, width, height] of [
 
     test('no text is cut off or overlaps, in a long run or in a dialog', async ({ app, page }) => {
       await app.open(address);
-      await app.seek(LATE);
-      await app.drawn();
-      expect(await app.time()).toBe(LATE);
-      expect.soft(await spoiltWriting(page), 'the page').toEqual([]);
+      await app.seek(SEVEN_DIGIT_TIME_MS);
+      await app.waitForFrame();
+      expect(await app.time()).toBe(SEVEN_DIGIT_TIME_MS);
+      expect.soft(await findUnreadableText(page), 'the page').toEqual([]);
       for (const key of ['?', 'm']) {
         await page.keyboard.press(key);
         const dialog = page.locator('dialog[open]');
         await expect(dialog.locator('svg').first()).toBeVisible();
-        expect.soft(await spoiltWriting(page, 'dialog[open]'), `after ${key}`).toEqual([]);
+        expect.soft(await findUnreadableText(page, 'dialog[open]'), `after ${key}`).toEqual([]);
         await page.keyboard.press('Escape');
         await expect(dialog).toBeHidden();
       }
@@ -75,6 +75,6 @@ test('All of the help can be read on a projector', async ({ app, page }) => {
   for (const section of await legend.locator('section').all()) {
     // Text that is scrolled out of view is not checked.
     await section.evaluate((one) => one.scrollIntoView({ block: 'center' }));
-    expect.soft(await spoiltWriting(page, 'dialog[open] .legend')).toEqual([]);
+    expect.soft(await findUnreadableText(page, 'dialog[open] .legend')).toEqual([]);
   }
 });

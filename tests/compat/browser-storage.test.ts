@@ -1,17 +1,20 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { keepPresenting } from '../../src/app/features/presenter/kept.js';
-import { awaitPage } from '../../src/app/features/presenter/desk-window.js';
-import { keepDraft } from '../../src/app/features/presenter/draft.js';
-import { rememberSteps } from '../../src/app/features/scenarios/best.js';
-import { answer, takeStep } from '../../src/app/features/lesson/lesson-runner.js';
-import { forget, rememberText } from '../../src/app/features/lesson/progress.js';
-import { keepRun } from '../../src/app/features/share/restore.js';
+import { savePresenterMode } from '../../src/app/features/presenter/kept.js';
+import { keepPresenterWindowForReload } from '../../src/app/features/presenter/desk-window.js';
+import { saveDraftPlaylist } from '../../src/app/features/presenter/draft.js';
+import { saveChallengeScore } from '../../src/app/features/scenarios/best.js';
+import {
+  answerLessonQuestion,
+  openLessonStep,
+} from '../../src/app/features/lesson/lesson-runner.js';
+import { resetLessonProgress, saveFreeTextAnswer } from '../../src/app/features/lesson/progress.js';
+import { syncRunWithBrowser } from '../../src/app/features/share/restore.js';
 import { readPreferences, writePreferences } from '../../src/app/store/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { openTraces } from '../../src/app/store/traces.js';
-import { readScenario, type Subject } from '../../src/teaching/scenarios/document.js';
-import { preferences } from '../support/preferences.js';
-import { traceOf, worldsOf } from '../support/traces.js';
+import { openTraceFiles } from '../../src/app/store/traces.js';
+import { parseScenario, type RunSubject } from '../../src/teaching/scenarios/document.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { formatOwnTrace, simulateWorlds } from '../support/traces.js';
 import { FieldNames } from './field-names.js';
 
 /* A release finds in the browser what earlier ones stored there, so keys and fields keep their names. */
@@ -67,20 +70,20 @@ afterEach(() => {
 });
 
 /** A lesson with one question. Progress is also cached in memory, so each test uses its own name. */
-function lessonNamed(name: string): Subject {
+function lessonNamed(name: string): RunSubject {
   const answers = [
     { say: 'Yes', right: true, reply: 'Yes.' },
     { say: 'No', reply: 'No.' },
   ];
   const steps = [{ ask: 'Is it?', answers, until: { at: 400 } }, { say: 'The end.' }];
-  const read = readScenario({ raftarium: 2, seed: 1, lesson: name, title: name, steps });
+  const read = parseScenario({ raftarium: 2, seed: 1, lesson: name, title: name, steps });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.value.subject!;
 }
 
 function openPage(): Raftarium {
-  const raftarium = createRaftarium({ seed: 1 }, preferences);
-  keepRun(raftarium);
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  syncRunWithBrowser(raftarium);
   return raftarium;
 }
 
@@ -105,23 +108,23 @@ describe('localStorage', () => {
   });
 
   it('holds the best result of each challenge in its released form', () => {
-    rememberSteps('two-leaders', 3);
+    saveChallengeScore('two-leaders', 3);
     expect([...local]).toEqual([['raftarium.challenges', '{"two-leaders":3}']]);
   });
 
   it('holds the lecturer’s class in its released form', () => {
-    keepDraft(['figure-8']);
+    saveDraftPlaylist(['figure-8']);
     expect([...local]).toEqual([['raftarium.class', '["figure-8"]']]);
   });
 
   it('holds the progress in a lesson with the released fields', () => {
-    const raftarium = createRaftarium({ seed: 1 }, preferences);
+    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
     const subject = lessonNamed('stored-progress');
-    rememberText(subject, 0, 'First try.');
-    forget(subject);
-    takeStep(raftarium, subject, 0);
-    answer(raftarium, 1);
-    rememberText(subject, 1, 'Because.');
+    saveFreeTextAnswer(subject, 0, 'First try.');
+    resetLessonProgress(subject);
+    openLessonStep(raftarium, subject, 0);
+    answerLessonQuestion(raftarium, 1);
+    saveFreeTextAnswer(subject, 1, 'Because.');
     const stored = local.parse('raftarium.lessons') as Record<string, unknown>;
     expect(String(new FieldNames().add('progress', stored['stored-progress']))).toBe(
       'progress.answers: 0\nprogress.wrote: 1\nprogress: answers began done reached restarts step wrote\n',
@@ -131,21 +134,21 @@ describe('localStorage', () => {
 
 describe('sessionStorage', () => {
   it('marks presenter mode in its released form', () => {
-    keepPresenting(true);
+    savePresenterMode(true);
     expect([...session]).toEqual([['raftarium.presenting', 'yes']]);
   });
 
   it('marks the presenter’s window in its released form', () => {
     const page = { body: { replaceChildren: () => {} }, createElement: () => ({}) };
-    awaitPage({ document: page } as unknown as Window, '');
+    keepPresenterWindowForReload({ document: page } as unknown as Window, '');
     expect([...session]).toEqual([['raftarium-desk', 'open']]);
   });
 
   it('holds a simulated run, the run before it and a detour in their released form', () => {
     const raftarium = openPage();
     raftarium.dispatch({ do: 'kill', node: 'S2' });
-    takeStep(raftarium, lessonNamed('stored-detour'), 0);
-    answer(raftarium, 1);
+    openLessonStep(raftarium, lessonNamed('stored-detour'), 0);
+    answerLessonQuestion(raftarium, 1);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
     const saved = leavePage();
     const runFile: unknown = expect.stringContaining('"raftarium":');
@@ -157,8 +160,8 @@ describe('sessionStorage', () => {
 
   it('holds a recorded run and its branches with the released fields', async () => {
     const raftarium = openPage();
-    const text = traceOf(worldsOf({ seed: 1 }, 500));
-    expect(await openTraces(raftarium, [{ name: 'run.jsonl', text }])).toEqual([]);
+    const text = formatOwnTrace(simulateWorlds({ seed: 1 }, 500));
+    expect(await openTraceFiles(raftarium, [{ name: 'run.jsonl', text }])).toEqual([]);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
     await expect(String(new FieldNames().add('files', leavePage()[1]))).toMatchFileSnapshot(
       'snapshots/stored-files.txt',

@@ -1,14 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { judged } from '../../src/node/cli/judge.js';
+import { runJudgeCommand } from '../../src/node/cli/judge.js';
 import type { CliOutput } from '../../src/node/cli/output.js';
-import { scenario } from '../../src/node/cli/scenario.js';
-import { survives } from '../../src/node/cli/survives.js';
-import { lessonNames } from '../../src/teaching/scenarios/lessons.js';
-import { scenarioNames } from '../../src/teaching/scenarios/names.js';
-import { identity, put, state, writeWal } from '../node/etcd/written-wal.js';
-import { newFolder } from '../node/http/nodes.js';
+import { runScenarioCommand } from '../../src/node/cli/scenario.js';
+import { runSurvivesCommand } from '../../src/node/cli/survives.js';
+import { LESSON_NAMES } from '../../src/teaching/scenarios/lessons.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/names.js';
+import { identityRecord, putRecord, stateRecord, writeWal } from '../node/etcd/written-wal.js';
+import { createTempFolder } from '../node/http/nodes.js';
 import { listFieldPaths } from './field-paths.js';
 
 /* Other programs read this JSON. A field may be added to a snapshot, but never renamed or removed. */
@@ -25,21 +25,21 @@ async function collectJson(command: Command, runs: readonly string[][]): Promise
 
 describe('raftarium scenario', () => {
   it('prints events, facts, expectations and lesson steps with the released fields', async () => {
-    const runs = [...scenarioNames, ...lessonNames].map((name) => [name]);
-    const lines = await collectJson(scenario, runs);
+    const runs = [...SCENARIO_NAMES, ...LESSON_NAMES].map((name) => [name]);
+    const lines = await collectJson(runScenarioCommand, runs);
     await expect(listFieldPaths(lines)).toMatchFileSnapshot('fields/scenario.txt');
   });
 
   it('prints a trace with the released fields when given --trace', async () => {
-    const runs = scenarioNames.map((name) => [name, '--trace']);
-    const lines = await collectJson(scenario, runs);
+    const runs = SCENARIO_NAMES.map((name) => [name, '--trace']);
+    const lines = await collectJson(runScenarioCommand, runs);
     await expect(listFieldPaths(lines)).toMatchFileSnapshot('fields/scenario-trace.txt');
   });
 });
 
 describe('raftarium judge --json', () => {
   it('reports wrong steps in traces with the released fields', async () => {
-    const folder = newFolder();
+    const folder = createTempFolder();
     const [first, second] = [join(folder, 'a.ndjson'), join(folder, 'b.ndjson')];
     const req = { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0 };
     const initial = { role: 'follower', currentTerm: 2, votedFor: null, log: [] };
@@ -49,29 +49,31 @@ describe('raftarium judge --json', () => {
     const wrongStep = { t: 1, node: 'S1', ev: 'request', peer: 'S2', req, res, state: initial };
     writeFileSync(first, `${start('S1')}${JSON.stringify(wrongStep)}\n`);
     writeFileSync(second, `${start('S2')}\n`);
-    const reports = await collectJson(judged, [[first, second, '--json']]);
+    const reports = await collectJson(runJudgeCommand, [[first, second, '--json']]);
     await expect(listFieldPaths(reports)).toMatchFileSnapshot('fields/judge-traces.txt');
   });
 
   it('compares data directories of etcd with the released fields', async () => {
-    const folder = newFolder();
-    writeWal(join(folder, 'a'), [identity(1), put(1, 1, 'a'), state(1, 1)]);
-    writeWal(join(folder, 'b'), [identity(2), put(1, 2, 'b'), state(2, 1)]);
-    const reports = await collectJson(judged, [[folder, '--json']]);
+    const folder = createTempFolder();
+    writeWal(join(folder, 'a'), [identityRecord(1), putRecord(1, 1, 'a'), stateRecord(1, 1)]);
+    writeWal(join(folder, 'b'), [identityRecord(2), putRecord(1, 2, 'b'), stateRecord(2, 1)]);
+    const reports = await collectJson(runJudgeCommand, [[folder, '--json']]);
     await expect(listFieldPaths(reports)).toMatchFileSnapshot('fields/judge-etcd.txt');
   });
 });
 
 describe('raftarium survives --json', () => {
   it('reports a counterexample with the released fields', async () => {
-    const reports = await collectJson(survives, [['majority=floor(n / 2)', '--json']]);
+    const reports = await collectJson(runSurvivesCommand, [['majority=floor(n / 2)', '--json']]);
     // The actions depend on the search. They have the format of run files, which has its own tests.
     const fields = listFieldPaths(reports, ['actions', 'agenda', 'preset']);
     await expect(fields).toMatchFileSnapshot('fields/survives-broken.txt');
   });
 
   it('reports a safe edit with the released fields', async () => {
-    const reports = await collectJson(survives, [['up-to-date=false', '--json', '--nodes=2']]);
+    const reports = await collectJson(runSurvivesCommand, [
+      ['up-to-date=false', '--json', '--nodes=2'],
+    ]);
     await expect(listFieldPaths(reports)).toMatchFileSnapshot('fields/survives-safe.txt');
   });
 });

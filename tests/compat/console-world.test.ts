@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { consoleApi, type ConsoleApi } from '../../src/app/store/console.js';
+import { createConsoleApi, type ConsoleApi } from '../../src/app/store/console.js';
 import { createRaftarium } from '../../src/app/store/store.js';
-import { CAPABILITIES } from '../../src/core/raft/capabilities.js';
-import type { Command } from '../../src/core/simulation/command.js';
+import { CAPABILITY_NAMES } from '../../src/core/raft/capabilities.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Origin } from '../../src/core/simulation/world.js';
-import { scenarioCalled } from '../../src/teaching/scenarios/library.js';
-import { preferences } from '../support/preferences.js';
+import { loadScenario } from '../../src/teaching/scenarios/library.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
 import { FieldNames } from './field-names.js';
 
 const openConsole = (origin: Origin): ConsoleApi =>
-  consoleApi(createRaftarium(origin, preferences));
+  createConsoleApi(createRaftarium(origin, returningVisitorPreferences));
 
 /** Commands that fill the parts of a world that are empty in a healthy cluster. */
-const FAULTS: readonly Command[] = [
+const FAULTS: readonly SimulationCommand[] = [
   { do: 'mistake', mistake: 'match-not-reset', node: 'S1' },
   { do: 'edit', edits: { vote: 'true' } },
   { do: 'time-out', node: 'S1' },
@@ -45,8 +45,8 @@ describe('window.raftarium', () => {
         await api.advance(5);
       }
     };
-    for (const capability of CAPABILITIES) {
-      await sample(openConsole(scenarioCalled(`with-${capability}`).run.origin), 700);
+    for (const capability of CAPABILITY_NAMES) {
+      await sample(openConsole(loadScenario(`with-${capability}`).run.origin), 700);
     }
     const api = openConsole({ seed: 1 });
     for (const command of FAULTS) {

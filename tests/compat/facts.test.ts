@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { MistakeName } from '../../src/core/edits/bugs.js';
-import { advance } from '../../src/core/simulation/advance.js';
+import type { BugName } from '../../src/core/edits/bugs.js';
+import { advanceWorld } from '../../src/core/simulation/advance.js';
 import { createWorld, nextEventAt } from '../../src/core/simulation/world.js';
-import { originOf } from '../../src/teaching/bug-lab/repro-builders.js';
-import { runs } from '../../src/teaching/bug-lab/repros.js';
-import { scenarioCalled } from '../../src/teaching/scenarios/library.js';
-import { scenarioNames } from '../../src/teaching/scenarios/names.js';
+import { originOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
+import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
+import { loadScenario } from '../../src/teaching/scenarios/library.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/names.js';
 import { FieldNames } from './field-names.js';
 
 const DURATION_MS = 2000;
@@ -13,14 +13,14 @@ const DURATION_MS = 2000;
 /* Facts are printed by `raftarium scenario`, and sent by `GET /events`. */
 it('the facts of all scenarios and bugs have the released kinds and fields', async () => {
   const origins = [
-    ...scenarioNames.map((name) => scenarioCalled(name).run.origin),
-    ...Object.entries(runs).map(([name, run]) => originOf(name as MistakeName, run)),
+    ...SCENARIO_NAMES.map((name) => loadScenario(name).run.origin),
+    ...Object.entries(BUG_REPROS).map(([name, run]) => originOfRepro(name as BugName, run)),
   ];
   const fields = new FieldNames();
   for (const origin of origins) {
     let world = createWorld(origin);
     while (nextEventAt(world) <= DURATION_MS) {
-      world = advance(world);
+      world = advanceWorld(world);
       for (const fact of world.event.facts) fields.add(fact.kind, fact);
     }
   }

@@ -1,11 +1,17 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { CAPABILITIES } from '../../src/core/raft/capabilities.js';
-import { Cluster, until, type Place } from '../../src/node/http/cluster.js';
-import { newFolder } from '../node/http/nodes.js';
-import { readEvents, type Reader } from '../support/events.js';
-import { buildCli, clientOf, elect, ownPlaces, type Client } from '../support/real-processes.js';
+import { CAPABILITY_NAMES } from '../../src/core/raft/capabilities.js';
+import { LocalCluster, pollUntil, type NodeEndpoint } from '../../src/node/http/cluster.js';
+import { createTempFolder } from '../node/http/nodes.js';
+import { readEvents, type EventStreamReader } from '../support/events.js';
+import {
+  buildCli,
+  createNodeClient,
+  electLeader,
+  reserveEndpoints,
+  type NodeClient,
+} from '../support/real-processes.js';
 import { listFieldPaths } from './field-paths.js';
 
 /* Other programs and later releases read this JSON. A field may be added to a snapshot, but never renamed or removed. */
@@ -15,40 +21,40 @@ const TIMING = ['--heartbeat=50', '--election=60000-60000'];
 
 /** Real processes, with all events that they report. */
 class ObservedNodes {
-  readonly folder = newFolder();
-  readonly #readers: Reader[] = [];
-  readonly #cluster: Cluster;
+  readonly folder = createTempFolder();
+  readonly #readers: EventStreamReader[] = [];
+  readonly #cluster: LocalCluster;
 
-  constructor(cliFile: string, places: readonly Place[], options: readonly string[]) {
-    this.#cluster = new Cluster(
+  constructor(cliFile: string, endpoints: readonly NodeEndpoint[], options: readonly string[]) {
+    this.#cluster = new LocalCluster(
       cliFile,
-      places,
+      endpoints,
       [...TIMING, '--allow-faults', ...options],
       this.folder,
     );
-    onTestFinished(() => this.#cluster.endAll());
+    onTestFinished(() => this.#cluster.stopAll());
   }
 
-  async start(id: string): Promise<Client> {
-    if (!(await this.#cluster.start(id))) throw new Error(`${id} did not start`);
+  async start(id: string): Promise<NodeClient> {
+    if (!(await this.#cluster.startNode(id))) throw new Error(`${id} did not start`);
     const url = this.#cluster.urlOf(id);
     this.#readers.push(await readEvents(url, '?after=0'));
-    return clientOf(url);
+    return createNodeClient(url);
   }
 
   /** Lists the fields of `GET /state`, of `GET /events` and of the data folders. */
   async listFields(): Promise<string> {
-    await until('a heartbeat and a failed call', () => {
+    await pollUntil('a heartbeat and a failed call', () => {
       const kinds = this.#readers.flatMap(({ events }) => events.map(({ input }) => input.kind));
       return (kinds.includes('deadline') && kinds.includes('failure')) || null;
     });
-    const states = await this.#cluster.states();
+    const states = await this.#cluster.fetchStates();
     // A reader without a position gets the whole state first.
     const lateReaders = await Promise.all(
       states.map(({ id }) => readEvents(this.#cluster.urlOf(id))),
     );
     const readers = [...this.#readers, ...lateReaders];
-    await until('the events up to these states', () => {
+    await pollUntil('the events up to these states', () => {
       const latest = readers.map(({ events }) => events.at(-1));
       const isCaughtUp = latest.every((event) =>
         states.some(({ id, seq }) => event?.node === id && event.seq >= seq),
@@ -71,21 +77,21 @@ function readRecords(dataFolder: string): unknown[] {
   return lines.map((line): unknown => JSON.parse(line.replace(/^[\da-f]{8} /, '')));
 }
 
-async function postOk(node: Client, path: string, body: object): Promise<unknown> {
+async function postOk(node: NodeClient, path: string, body: object): Promise<unknown> {
   const response = await node.post(path, body);
   expect(response).toMatchObject({ status: 200 });
   return response.body;
 }
 
-const waitForLeader = (node: Client, id: string) =>
-  until(`the leader ${id}`, async () => (await node.state()).leaderId === id || null);
+const waitForLeader = (node: NodeClient, id: string) =>
+  pollUntil(`the leader ${id}`, async () => (await node.state()).leaderId === id || null);
 
 describe('GET /state, GET /events and the data folder', () => {
   it('have the released fields when nodes run plain Raft', async () => {
-    const nodes = new ObservedNodes(await buildCli(), await ownPlaces(3), []);
+    const nodes = new ObservedNodes(await buildCli(), await reserveEndpoints(3), []);
     // Calls to S3 fail, because it never starts.
     const [s1, s2] = await Promise.all([nodes.start('S1'), nodes.start('S2')]);
-    await elect(s1);
+    await electLeader(s1);
     await waitForLeader(s2, 'S1');
     await postOk(s2, '/request', { command: 'SET x = 1' });
     await postOk(s1, '/fault/cut', { peer: 'S3' });
@@ -93,9 +99,12 @@ describe('GET /state, GET /events and the data folder', () => {
   });
 
   it('have the released fields when nodes use all capabilities', async () => {
-    const places = (await ownPlaces(4)).map((place) => ({ ...place, joins: place.id === 'S4' }));
-    const capabilities = CAPABILITIES.filter((name) => name !== 'single-server');
-    const nodes = new ObservedNodes(await buildCli(), places, [
+    const endpoints = (await reserveEndpoints(4)).map((endpoint) => ({
+      ...endpoint,
+      joins: endpoint.id === 'S4',
+    }));
+    const capabilities = CAPABILITY_NAMES.filter((name) => name !== 'single-server');
+    const nodes = new ObservedNodes(await buildCli(), endpoints, [
       `--capabilities=${capabilities.join()}`,
     ]);
     const [s1, s2, s4] = await Promise.all([
@@ -103,7 +112,7 @@ describe('GET /state, GET /events and the data folder', () => {
       nodes.start('S2'),
       nodes.start('S4'),
     ]);
-    await elect(s1);
+    await electLeader(s1);
     await waitForLeader(s2, 'S1');
     await postOk(s2, '/request', { command: 'ADD n 1', client: 'C1', sequence: 1 });
     await postOk(s1, '/request', { command: 'GET n', read: 'index' });
@@ -119,9 +128,9 @@ describe('GET /state, GET /events and the data folder', () => {
 });
 
 /** Starts a single node on a copy of a data folder that release 0.1.0 wrote. */
-async function startOnReleasedFolder(): Promise<Client> {
+async function startOnReleasedFolder(): Promise<NodeClient> {
   const options = ['--capabilities=snapshots,sessions', '--snapshot-after=20', '--election=10-10'];
-  const nodes = new ObservedNodes(await buildCli(), await ownPlaces(1), options);
+  const nodes = new ObservedNodes(await buildCli(), await reserveEndpoints(1), options);
   cpSync('tests/compat/data-folder', join(nodes.folder, 'S1'), { recursive: true });
   const node = await nodes.start('S1');
   await waitForLeader(node, 'S1');

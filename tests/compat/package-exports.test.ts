@@ -5,7 +5,7 @@ import { RaftariumRun } from '../../src/api/element/element.js';
 import { judge } from '../../src/api/judge.js';
 import { createNode } from '../../src/api/raft.js';
 import { createWorld } from '../../src/api/simulation.js';
-import { traceOf, worldsOf } from '../support/traces.js';
+import { formatOwnTrace, simulateWorlds } from '../support/traces.js';
 import { FieldNames } from './field-names.js';
 
 /** Reads the source, because types do not exist at run time. */
@@ -84,7 +84,9 @@ describe('The npm package', () => {
 
   it('returns the judge’s report with the released fields', () => {
     const command = { do: 'mistake', mistake: 'candidate-keeps-term', node: null } as const;
-    const report = judge(traceOf(worldsOf({ seed: 1, agenda: [{ at: 0, command }] }, 500)));
+    const report = judge(
+      formatOwnTrace(simulateWorlds({ seed: 1, agenda: [{ at: 0, command }] }, 500)),
+    );
     expect(String(new FieldNames().add('report', report))).toBe(
       'report.wrong[]: file line node rule sentence weight\nreport: steps unread wrong\n',
     );

@@ -3,30 +3,41 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { toDocument, type RunDocument } from '../../src/core/history/run-file.js';
-import { usual } from '../../src/core/history/run-schema.js';
-import type { JsonMistake } from '../../src/core/history/schema.js';
+import { toRunFileJson, type RunDocument } from '../../src/core/history/run-file.js';
+import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
+import type { JsonSyntaxErrorKind } from '../../src/core/history/schema.js';
 import { Run } from '../../src/core/history/run.js';
-import type { Command } from '../../src/core/simulation/command.js';
-import { fromFile, LARGEST_FILE, toFile } from '../../src/formats/run-file.js';
-import { fromLink, LONGEST_LINK, MOST_UNPACKED, toLink } from '../../src/formats/link.js';
-import { examples } from '../support/commands.js';
-import { documents, ending, fewDocuments, someDocument } from '../support/documents.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import { parseRunFile, MAX_RUN_FILE_BYTES, formatRunFile } from '../../src/formats/run-file.js';
+import {
+  decodeRunLink,
+  MAX_LINK_LENGTH,
+  MAX_UNPACKED_LINK_BYTES,
+  encodeRunLink,
+} from '../../src/formats/link.js';
+import { COMMAND_EXAMPLES } from '../support/commands.js';
+import {
+  arbitraryDocument,
+  readOutcome,
+  sampleDocuments,
+  arbitrarySampleDocument,
+} from '../support/documents.js';
 
 /** The link to a run; throws if the run is too long. */
 async function linkTo(document: RunDocument): Promise<string> {
-  const link = await toLink(document);
+  const link = await encodeRunLink(document);
   if (link === null) throw new Error('too long for a link');
   return link;
 }
 
 /** A link that unpacks to this text or these bytes. */
-const linkOf = (unpacked: string | Uint8Array) => deflateRawSync(unpacked).toString('base64url');
-const packedIn = (link: string) => inflateRawSync(Buffer.from(link, 'base64url'));
+const linkWithContent = (unpacked: string | Uint8Array) =>
+  deflateRawSync(unpacked).toString('base64url');
+const inflateLink = (link: string) => inflateRawSync(Buffer.from(link, 'base64url'));
 
-const ENDINGS = ['run', 'problem'];
+const ALLOWED_RESULTS = ['run', 'problem'];
 
-const DEEDS: readonly Command[] = [
+const COMMANDS: readonly SimulationCommand[] = [
   { do: 'request', to: 'leader', command: 'SET x = 5' },
   { do: 'kill', node: 'S1' },
   { do: 'request', to: 'leader', command: 'SET y = 12' },
@@ -42,58 +53,58 @@ const DEEDS: readonly Command[] = [
 ];
 
 /** A run with this number of different commands at different intervals. */
-function runOf(commands: number): RunDocument {
+function runWithCommands(commands: number): RunDocument {
   const run = new Run({ seed: 123_456 });
   let moment = run.at(0, 0);
   for (let i = 0; i < commands; i++) {
     for (let events = 8 + ((i * 37) % 50); events > 0; events--) moment = run.next(0, moment);
-    const command = DEEDS[i % DEEDS.length]!;
-    moment = run.act(0, moment, { at: moment.world.time + (i % 3), command }).tip;
+    const command = COMMANDS[i % COMMANDS.length]!;
+    moment = run.addAction(0, moment, { at: moment.world.time + (i % 3), command }).tip;
   }
   const { time, events } = moment.world;
   const view = { branch: 0, events, time: time + 0.372, speed: 1 / 50, selected: 'S1' };
-  return { run: run.data(), view };
+  return { run: run.toData(), view };
 }
 
 /** Random letters, always the same ones. */
-const noise = (which: number, length: number) =>
+const randomLetters = (which: number, length: number) =>
   createHash('shake256', { outputLength: length })
     .update(`${which}`)
     .digest('base64url')
     .slice(0, length);
 
 /** A run with forty branches, whose names have this length and don't compress. */
-const named = (characters: number): RunDocument => {
-  const [branch] = new Run({ seed: 1 }).data().branches;
-  const names = Array.from({ length: 40 }, (_, i) => noise(i, characters));
+const runWithBranchNames = (characters: number): RunDocument => {
+  const [branch] = new Run({ seed: 1 }).toData().branches;
+  const names = Array.from({ length: 40 }, (_, i) => randomLetters(i, characters));
   const branches = names.map((name, i) => ({ ...branch!, name, parent: i === 0 ? null : 0 }));
-  return { run: { origin: { seed: 1 }, branches }, view: usual.view };
+  return { run: { origin: { seed: 1 }, branches }, view: RUN_FILE_DEFAULTS.view };
 };
 
 describe('The generated test runs', () => {
   it('include several branches and every kind of command', () => {
-    const runs = fewDocuments.map(({ run }) => run);
+    const runs = sampleDocuments.map(({ run }) => run);
     expect(runs.filter(({ branches }) => branches.length > 2).length).toBeGreaterThan(5);
-    const deeds = runs.flatMap(({ branches, origin: { agenda = [] } }) => [
+    const commandKinds = runs.flatMap(({ branches, origin: { agenda = [] } }) => [
       ...agenda.map(({ command }) => command.do),
       ...branches.flatMap(({ actions }) => actions.map(({ timed }) => timed.command.do)),
     ]);
-    expect([...new Set(deeds)].toSorted()).toEqual(Object.keys(examples).toSorted());
+    expect([...new Set(commandKinds)].toSorted()).toEqual(Object.keys(COMMAND_EXAMPLES).toSorted());
   });
 });
 
 describe('A link', () => {
   it('restores the run and the view', async () => {
     await fc.assert(
-      fc.asyncProperty(documents, async (document) => {
-        expect(await fromLink(await linkTo(document))).toEqual({ ok: true, value: document });
+      fc.asyncProperty(arbitraryDocument, async (document) => {
+        expect(await decodeRunLink(await linkTo(document))).toEqual({ ok: true, value: document });
       }),
     );
   });
 
   it('contains only letters, digits, - and _', async () => {
     await fc.assert(
-      fc.asyncProperty(documents, async (document) => {
+      fc.asyncProperty(arbitraryDocument, async (document) => {
         expect(await linkTo(document)).toMatch(/^[\w-]+$/);
       }),
       { numRuns: 20 },
@@ -103,38 +114,41 @@ describe('A link', () => {
   it('stays under 300, 500 and 2,000 characters for 10, 20 and 100 commands', async ({
     annotate,
   }) => {
-    for (const [commands, most] of [
+    for (const [commands, maxLength] of [
       [10, 300],
       [20, 500],
       [100, 2000],
     ] as const) {
-      const { length } = await linkTo(runOf(commands));
+      const { length } = await linkTo(runWithCommands(commands));
       await annotate(`${commands} commands: ${length} characters`);
-      expect(length, `characters for ${commands} commands`).toBeLessThan(most);
+      expect(length, `characters for ${commands} commands`).toBeLessThan(maxLength);
     }
   });
 
   it('is made up to the maximum length, and is null beyond it', async () => {
     const lengths = await Promise.all(
-      Array.from({ length: 100 }, async (_, i) => (await toLink(named(100 + i)))?.length ?? null),
+      Array.from(
+        { length: 100 },
+        async (_, i) => (await encodeRunLink(runWithBranchNames(100 + i)))?.length ?? null,
+      ),
     );
-    const beyond = lengths.indexOf(null);
-    expect(beyond).toBeGreaterThan(0);
-    expect(lengths[beyond - 1]).toBeGreaterThan(LONGEST_LINK - 100);
-    expect(lengths[beyond - 1]).toBeLessThanOrEqual(LONGEST_LINK);
-    expect(lengths.slice(beyond)).toEqual(lengths.slice(beyond).fill(null));
+    const firstTooLong = lengths.indexOf(null);
+    expect(firstTooLong).toBeGreaterThan(0);
+    expect(lengths[firstTooLong - 1]).toBeGreaterThan(MAX_LINK_LENGTH - 100);
+    expect(lengths[firstTooLong - 1]).toBeLessThanOrEqual(MAX_LINK_LENGTH);
+    expect(lengths.slice(firstTooLong)).toEqual(lengths.slice(firstTooLong).fill(null));
   });
 
   it('is null for a very long run, which still fits in a file', async () => {
-    const long = runOf(2000);
-    expect(await toLink(long)).toBeNull();
-    expect(fromFile(toFile(long), 0)).toEqual({ ok: true, value: long });
+    const long = runWithCommands(2000);
+    expect(await encodeRunLink(long)).toBeNull();
+    expect(parseRunFile(formatRunFile(long), 0)).toEqual({ ok: true, value: long });
   });
 });
 
 /** The problem of a text; null if there is none. */
-const problemIn = async (text: string) => {
-  const result = await fromLink(text);
+const firstProblemOf = async (text: string) => {
+  const result = await decodeRunLink(text);
   return result.ok ? null : (result.problems[0] ?? null);
 };
 
@@ -143,9 +157,9 @@ describe('A link of version 1', () => {
     const page = readFileSync('docs/run-file.md', 'utf8');
     const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
     const link = /#run=([\w-]+)/.exec(page)?.[1] ?? '';
-    const result = await fromLink(link);
+    const result = await decodeRunLink(link);
     expect(result.ok).toBe(true);
-    expect(result).toEqual(fromFile(example, example.length));
+    expect(result).toEqual(parseRunFile(example, example.length));
   });
 
   it('decodes command letters, and times that are stored as differences', async () => {
@@ -162,7 +176,7 @@ describe('A link of version 1', () => {
       ['l', 5, 7, 50],
       ['b', -20, 7],
     ];
-    const result = await fromLink(linkOf(JSON.stringify([1, 1, null, agenda])));
+    const result = await decodeRunLink(linkWithContent(JSON.stringify([1, 1, null, agenda])));
     expect(result.ok && result.value.run.origin.agenda).toEqual([
       { at: 5, command: { do: 'request', to: 'leader', command: 'GET x' } },
       { at: 10, command: { do: 'request', to: 'S2', command: 'GET x' } },
@@ -181,17 +195,20 @@ describe('A link of version 1', () => {
 
 describe('An invalid link', () => {
   it('is rejected without decoding when it is too long', async () => {
-    const problem = { kind: 'too-large', most: LONGEST_LINK };
-    expect(await problemIn('A'.repeat(LONGEST_LINK + 1))).toEqual(problem);
-    expect(await problemIn('A'.repeat(LONGEST_LINK))).toEqual({ kind: 'damaged' });
+    const problem = { kind: 'too-large', most: MAX_LINK_LENGTH };
+    expect(await firstProblemOf('A'.repeat(MAX_LINK_LENGTH + 1))).toEqual(problem);
+    expect(await firstProblemOf('A'.repeat(MAX_LINK_LENGTH))).toEqual({ kind: 'damaged' });
   });
 
   it('is rejected when it unpacks to more than a megabyte', async () => {
-    const bomb = linkOf(new Uint8Array(5 * MOST_UNPACKED));
-    expect(bomb.length).toBeLessThan(LONGEST_LINK);
-    expect(await problemIn(bomb)).toEqual({ kind: 'too-large', most: MOST_UNPACKED });
-    const spaces = linkOf(`[1,1]${' '.repeat(MOST_UNPACKED - 5)}`);
-    expect(await problemIn(spaces)).toBeNull();
+    const bomb = linkWithContent(new Uint8Array(5 * MAX_UNPACKED_LINK_BYTES));
+    expect(bomb.length).toBeLessThan(MAX_LINK_LENGTH);
+    expect(await firstProblemOf(bomb)).toEqual({
+      kind: 'too-large',
+      most: MAX_UNPACKED_LINK_BYTES,
+    });
+    const spaces = linkWithContent(`[1,1]${' '.repeat(MAX_UNPACKED_LINK_BYTES - 5)}`);
+    expect(await firstProblemOf(spaces)).toBeNull();
   });
 
   it.each([
@@ -200,23 +217,23 @@ describe('An invalid link', () => {
     ['is base64 of the other alphabet', 'q1b+/A=='],
     ['has a length that base64 never has', 'AAAAA'],
     ['is not deflated', Buffer.from('{"raftarium":1,"seed":1}').toString('base64url')],
-    ['is not UTF-8', linkOf(Uint8Array.of(0x22, 0xff, 0x22))],
-    ['is not JSON', linkOf('[1,1')],
+    ['is not UTF-8', linkWithContent(Uint8Array.of(0x22, 0xff, 0x22))],
+    ['is not JSON', linkWithContent('[1,1')],
   ])('is reported as damaged when it %s', async (_, text) => {
-    expect(await problemIn(text)).toEqual({ kind: 'damaged' });
+    expect(await firstProblemOf(text)).toEqual({ kind: 'damaged' });
   });
 
   it('is reported as damaged when it is cut off at any position', async () => {
-    const link = await linkTo(runOf(5));
+    const link = await linkTo(runWithCommands(5));
     for (let length = 0; length < link.length - 1; length++) {
-      expect(await problemIn(link.slice(0, length))).toEqual({ kind: 'damaged' });
+      expect(await firstProblemOf(link.slice(0, length))).toEqual({ kind: 'damaged' });
     }
   });
 
   it.each([{ seed: 1 }, { raftarium: 0, seed: 1 }, { raftarium: '1', seed: 1 }, { steps: [] }])(
     'is reported as lacking a version when it is the file %j',
     (value) => {
-      expect(fromFile(JSON.stringify(value), 0)).toEqual({
+      expect(parseRunFile(JSON.stringify(value), 0)).toEqual({
         ok: false,
         problems: [{ kind: 'no-version' }],
       });
@@ -226,23 +243,30 @@ describe('An invalid link', () => {
   it.each(['1', '"raftarium"', 'null', '{}', '[]', '[null,1]', '["1",1]', '[0,1]'])(
     'is reported as not a run when it contains %s',
     async (json) => {
-      expect(await problemIn(linkOf(json))).toEqual({ kind: 'not-a-run' });
+      expect(await firstProblemOf(linkWithContent(json))).toEqual({ kind: 'not-a-run' });
     },
   );
 
   it('is reported as newer when it has a later version', async () => {
-    expect(await problemIn(linkOf('[3,"other"]'))).toEqual({ kind: 'newer', version: 3 });
+    expect(await firstProblemOf(linkWithContent('[3,"other"]'))).toEqual({
+      kind: 'newer',
+      version: 3,
+    });
   });
 
   it('is reported with the path of the wrong field, like a file', async () => {
     const branches = [[9, [['k', 4, 10, 7]]]];
-    expect(await problemIn(linkOf(JSON.stringify([1, 1, null, null, branches])))).toEqual({
+    expect(
+      await firstProblemOf(linkWithContent(JSON.stringify([1, 1, null, null, branches]))),
+    ).toEqual({
       kind: 'wrong',
       path: 'branches[0].actions[0].node',
       expected: 'node',
     });
     const unknown = [[9, [['?', 4, 10, 7]]]];
-    expect(await problemIn(linkOf(JSON.stringify([1, 1, null, null, unknown])))).toEqual({
+    expect(
+      await firstProblemOf(linkWithContent(JSON.stringify([1, 1, null, null, unknown]))),
+    ).toEqual({
       kind: 'wrong',
       path: 'branches[0].actions[0]',
       expected: 'object',
@@ -253,27 +277,36 @@ describe('An invalid link', () => {
 describe('A damaged link', () => {
   it('yields a run or a problem when any bit is flipped', async () => {
     await fc.assert(
-      fc.asyncProperty(someDocument, fc.nat(), fc.nat(7), async (document, where, bit) => {
-        const bytes = Buffer.from(await linkTo(document), 'base64url');
-        bytes[where % bytes.length]! ^= 1 << bit;
-        expect(ENDINGS).toContain(ending(await fromLink(bytes.toString('base64url'))));
-      }),
+      fc.asyncProperty(
+        arbitrarySampleDocument,
+        fc.nat(),
+        fc.nat(7),
+        async (document, where, bit) => {
+          const bytes = Buffer.from(await linkTo(document), 'base64url');
+          bytes[where % bytes.length]! ^= 1 << bit;
+          expect(ALLOWED_RESULTS).toContain(
+            readOutcome(await decodeRunLink(bytes.toString('base64url'))),
+          );
+        },
+      ),
       { numRuns: 100 },
     );
   });
 
   it('yields a run or a problem when a character of its JSON is changed', async () => {
     const changed = fc.tuple(
-      documents,
+      arbitraryDocument,
       fc.nat(),
       fc.constantFrom('[', ']', ',', '-', '0', '9', '"', 'k', 'z'),
     );
     await fc.assert(
       fc.asyncProperty(changed, async ([document, where, by]) => {
-        const packed = packedIn(await linkTo(document)).toString();
+        const packed = inflateLink(await linkTo(document)).toString();
         const at = where % packed.length;
-        expect(ENDINGS).toContain(
-          ending(await fromLink(linkOf(packed.slice(0, at) + by + packed.slice(at + 1)))),
+        expect(ALLOWED_RESULTS).toContain(
+          readOutcome(
+            await decodeRunLink(linkWithContent(packed.slice(0, at) + by + packed.slice(at + 1))),
+          ),
         );
       }),
       { numRuns: 100 },
@@ -283,7 +316,9 @@ describe('A damaged link', () => {
   it('yields a run or a problem for any packed JSON', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.jsonValue(), { maxLength: 6 }), async (rest) => {
-        expect(ENDINGS).toContain(ending(await fromLink(linkOf(JSON.stringify([1, 1, ...rest])))));
+        expect(ALLOWED_RESULTS).toContain(
+          readOutcome(await decodeRunLink(linkWithContent(JSON.stringify([1, 1, ...rest])))),
+        );
       }),
     );
   });
@@ -293,7 +328,7 @@ describe('A damaged link', () => {
       fc.asyncProperty(
         fc.oneof(fc.string({ unit: 'binary' }), fc.base64String(), fc.stringMatching(/^[\w-]*$/)),
         async (text) => {
-          expect(ENDINGS).toContain(ending(await fromLink(text)));
+          expect(ALLOWED_RESULTS).toContain(readOutcome(await decodeRunLink(text)));
         },
       ),
       { numRuns: 100 },
@@ -304,29 +339,32 @@ describe('A damaged link', () => {
 describe('A file', () => {
   it('restores the run and the view', () => {
     fc.assert(
-      fc.property(documents, (document) => {
-        const text = toFile(document);
-        expect(fromFile(text, Buffer.byteLength(text))).toEqual({ ok: true, value: document });
+      fc.property(arbitraryDocument, (document) => {
+        const text = formatRunFile(document);
+        expect(parseRunFile(text, Buffer.byteLength(text))).toEqual({ ok: true, value: document });
       }),
     );
   });
 
   it('is indented JSON that ends with a newline', () => {
-    const document = runOf(2);
-    const text = toFile(document);
-    expect(JSON.parse(text)).toEqual(toDocument(document.run, document.view));
+    const document = runWithCommands(2);
+    const text = formatRunFile(document);
+    expect(JSON.parse(text)).toEqual(toRunFileJson(document.run, document.view));
     expect(text).toMatch(/^\{\n {2}"raftarium": 1,\n {2}"seed": 123456,\n[\s\S]*\}\n$/);
   });
 
   it('is rejected without parsing when it is too large', () => {
     const text = '{"raftarium":1,"seed":1}';
-    const problem = { kind: 'too-large', most: LARGEST_FILE };
-    expect(fromFile(text, LARGEST_FILE).ok).toBe(true);
-    expect(fromFile(text, LARGEST_FILE + 1)).toEqual({ ok: false, problems: [problem] });
-    expect(fromFile(text.padEnd(LARGEST_FILE + 1), 0)).toEqual({ ok: false, problems: [problem] });
+    const problem = { kind: 'too-large', most: MAX_RUN_FILE_BYTES };
+    expect(parseRunFile(text, MAX_RUN_FILE_BYTES).ok).toBe(true);
+    expect(parseRunFile(text, MAX_RUN_FILE_BYTES + 1)).toEqual({ ok: false, problems: [problem] });
+    expect(parseRunFile(text.padEnd(MAX_RUN_FILE_BYTES + 1), 0)).toEqual({
+      ok: false,
+      problems: [problem],
+    });
   });
 
-  it.each<[string, number, number, JsonMistake?]>([
+  it.each<[string, number, number, JsonSyntaxErrorKind?]>([
     ['PNG\u0000', 1, 1],
     ['', 1, 1, 'unfinished'],
     ['{\n  "seed": 1,\n}', 2, 12, 'extra-comma'],
@@ -353,29 +391,34 @@ describe('A file', () => {
     ['{}\n{}', 2, 1],
     ['[1] // one', 1, 5, 'comment'],
   ])('reports the line and column of the JSON error in %j', (text, line, column, mistake) => {
-    expect(fromFile(text, text.length)).toEqual({
+    expect(parseRunFile(text, text.length)).toEqual({
       ok: false,
       problems: [{ kind: 'no-json', line, column, ...(mistake && { mistake }) }],
     });
   });
 
   it('is reported as invalid JSON when it is cut off at any position', () => {
-    const text = toFile(runOf(3));
+    const text = formatRunFile(runWithCommands(3));
     for (let length = 0; length < text.length - 2; length++) {
       const cut = text.slice(0, length);
-      const read = fromFile(cut, length);
+      const read = parseRunFile(cut, length);
       expect(read).toMatchObject({ ok: false, problems: [{ kind: 'no-json' }] });
     }
   });
 
   it('yields a run or a problem when any character is changed', () => {
     fc.assert(
-      fc.property(someDocument, fc.nat(), fc.string({ maxLength: 2 }), (document, where, by) => {
-        const text = toFile(document);
-        const at = where % text.length;
-        const other = text.slice(0, at) + by + text.slice(at + 1);
-        expect(ENDINGS).toContain(ending(fromFile(other, other.length)));
-      }),
+      fc.property(
+        arbitrarySampleDocument,
+        fc.nat(),
+        fc.string({ maxLength: 2 }),
+        (document, where, by) => {
+          const text = formatRunFile(document);
+          const at = where % text.length;
+          const other = text.slice(0, at) + by + text.slice(at + 1);
+          expect(ALLOWED_RESULTS).toContain(readOutcome(parseRunFile(other, other.length)));
+        },
+      ),
       { numRuns: 100 },
     );
   });

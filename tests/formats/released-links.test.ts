@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { usual } from '../../src/core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
 import type { Server } from '../../src/core/server/server.js';
-import { fromLink, toLink } from '../../src/formats/link.js';
-import { openDocument } from '../../src/app/store/run-document.js';
+import { decodeRunLink, encodeRunLink } from '../../src/formats/link.js';
+import { openRunDocument } from '../../src/app/store/run-document.js';
 import { createRaftarium } from '../../src/app/store/store.js';
-import { preferences } from '../support/preferences.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
 import released from './released-links.json';
 
 /** Links that people have, each with the state that its release showed. They open the same in every later release. */
 const links = Object.entries(released);
 
-const standing = ({ id, status, node }: Server) => ({
+const summarizeServer = ({ id, status, node }: Server) => ({
   id,
   up: status,
   role: node.leadership !== null ? 'leader' : node.candidacy !== null ? 'candidate' : 'follower',
@@ -20,42 +20,42 @@ const standing = ({ id, status, node }: Server) => ({
 });
 
 it.each(links)('the released link "%s" opens the state that it showed', async (_, link) => {
-  const read = await fromLink(link.link.replace('#run=', ''));
+  const read = await decodeRunLink(link.link.replace('#run=', ''));
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const raftarium = createRaftarium({ seed: 1 }, preferences);
-  expect(openDocument(raftarium, read.value)).toEqual([]);
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  expect(openRunDocument(raftarium, read.value)).toEqual([]);
   const { time, events, servers } = raftarium.playhead().moment.world;
-  expect({ time, events, servers: servers.map(standing) }).toEqual(link.must);
-  expect(raftarium.store.getState().notes).toBeNull();
+  expect({ time, events, servers: servers.map(summarizeServer) }).toEqual(link.must);
+  expect(raftarium.store.getState().loadNotes).toBeNull();
 });
 
 it('a link with a 40-character command opens, although the log’s form of it is longer', async () => {
   const command = `SET key=${'v'.repeat(32)}`;
   const timed = { at: 500, command: { do: 'request', to: 'leader', command } } as const;
-  const link = await toLink({
-    run: { origin: { seed: 1, agenda: [timed] }, branches: [usual.branch] },
-    view: usual.view,
+  const link = await encodeRunLink({
+    run: { origin: { seed: 1, agenda: [timed] }, branches: [RUN_FILE_DEFAULTS.branch] },
+    view: RUN_FILE_DEFAULTS.view,
   });
-  const read = await fromLink(link ?? '');
+  const read = await decodeRunLink(link ?? '');
   expect(read.ok && read.value.run.origin.agenda).toEqual([timed]);
 });
 
 it('a link from a release that sent more messages keeps the times of its actions', async () => {
   const text =
     'izbUMTbUySvNyYEQ0dEWpkBCqUhJx9BSx9TAQEcp2DVEIVHBVsFQKVYHIqFjDBFNAooaYYgmA0WNwaLZSjrGJjrGQEOMYoFAB2S2oYmBGZJ9hrGxAA';
-  const read = await fromLink(text);
+  const read = await decodeRunLink(text);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const raftarium = createRaftarium({ seed: 1 }, preferences);
-  expect(openDocument(raftarium, read.value)).toEqual([]);
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  expect(openRunDocument(raftarium, read.value)).toEqual([]);
   const log = ['1:SET a = 1', '1:SET b = 2', '1:SET c = 3'];
   expect(raftarium.branch().actions.map(({ timed }) => timed.at)).toEqual([500, 503, 506, 806]);
   expect(raftarium.playhead().moment.world.time).toBe(1357);
-  expect(raftarium.playhead().moment.world.servers.map(standing)).toEqual([
+  expect(raftarium.playhead().moment.world.servers.map(summarizeServer)).toEqual([
     { id: 'S1', up: 'up', role: 'leader', term: 2, commit: 3, log },
     { id: 'S2', up: 'down', role: 'follower', term: 1, commit: 0, log },
     { id: 'S3', up: 'up', role: 'follower', term: 2, commit: 3, log },
   ]);
   // The run has fewer events than when it was saved, and the page says so.
-  const { notes } = raftarium.store.getState();
-  expect(notes).toEqual({ ignored: [], difference: { time: 806, events: 45, saved: 55 } });
+  const { loadNotes } = raftarium.store.getState();
+  expect(loadNotes).toEqual({ ignored: [], difference: { time: 806, events: 45, saved: 55 } });
 });

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { readScenario, toScenario } from '../../src/teaching/scenarios/document.js';
-import { scenarioCalled } from '../../src/teaching/scenarios/library.js';
-import { toLink } from '../../src/formats/link.js';
+import { parseScenario, scenarioToJson } from '../../src/teaching/scenarios/document.js';
+import { loadScenario } from '../../src/teaching/scenarios/library.js';
+import { encodeRunLink } from '../../src/formats/link.js';
 import {
-  fromLine,
-  solutionOf,
-  stepsOf,
-  toLine,
-  type Result,
+  parseResultLine,
+  replaySolution,
+  countSolutionSteps,
+  formatResultLine,
+  type LessonResult,
 } from '../../src/formats/lesson-result.js';
-import { submittedIn } from '../../src/formats/parse-results.js';
-import { documentOf, openDocument } from '../../src/app/store/run-document.js';
+import { findResultLines } from '../../src/formats/parse-results.js';
+import { toRunDocument, openRunDocument } from '../../src/app/store/run-document.js';
 import { createRaftarium } from '../../src/app/store/store.js';
-import { preferences } from '../support/preferences.js';
-import { solutions } from '../support/solutions.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { CHALLENGE_SOLUTIONS } from '../support/solutions.js';
 
-const result: Result = {
+const result: LessonResult = {
   about: 'More than half',
   who: '王小明',
   word: 'cs101',
@@ -28,38 +28,41 @@ const result: Result = {
 const NAME = 'two-leaders';
 
 /** The result of someone who solved the challenge or left out the last step, optionally with another seed. */
-async function handedIn({ isDone = true, seed = null as number | null }): Promise<Result> {
-  const raftarium = createRaftarium({ seed: 1 }, preferences);
-  const { subject: _, ...task } = scenarioCalled(NAME);
+async function submitChallenge({
+  isDone = true,
+  seed = null as number | null,
+}): Promise<LessonResult> {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  const { subject: _, ...task } = loadScenario(NAME);
   const origin = { ...task.run.origin, ...(seed !== null && { seed }) };
   const subject = { name: NAME, title: null, watch: null, expect: [] } as const;
-  openDocument(raftarium, { ...task, run: { ...task.run, origin }, subject });
-  const { steps, by } = solutions[NAME];
+  openRunDocument(raftarium, { ...task, run: { ...task.run, origin }, subject });
+  const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
   for (const [at, command] of isDone ? steps : steps.slice(0, -1)) {
-    raftarium.moveBy(Math.max(0, at - raftarium.playhead().time));
+    raftarium.seekBy(Math.max(0, at - raftarium.playhead().time));
     raftarium.dispatch(command);
   }
-  raftarium.moveBy(by - raftarium.playhead().time);
-  return { ...result, about: NAME, run: await toLink(documentOf(raftarium)) };
+  raftarium.seekBy(by - raftarium.playhead().time);
+  return { ...result, about: NAME, run: await encodeRunLink(toRunDocument(raftarium)) };
 }
 
 describe('A result', () => {
   it('is restored from its line, and rejected when the line is changed or cut off', () => {
-    const line = toLine(result);
+    const line = formatResultLine(result);
     expect(line).toMatch(/^[\w.-]{60,200}$/);
-    expect(fromLine(` ${line}\n`)).toEqual(result);
+    expect(parseResultLine(` ${line}\n`)).toEqual(result);
     for (let i = 0; i < line.length; i++) {
       const other = line[i] === 'A' ? 'B' : 'A';
-      expect(fromLine(line.slice(0, i) + other + line.slice(i + 1))).toBeNull();
-      expect(fromLine(line.slice(0, i))).toBeNull();
+      expect(parseResultLine(line.slice(0, i) + other + line.slice(i + 1))).toBeNull();
+      expect(parseResultLine(line.slice(0, i))).toBeNull();
     }
   });
 
   it('is found once in an e-mail that wraps, quotes or repeats it', () => {
-    const [one, two] = [toLine(result), toLine({ ...result, who: 'Bo' })];
+    const [one, two] = [formatResultLine(result), formatResultLine({ ...result, who: 'Bo' })];
     const wrapped = one.replaceAll(/(.{40})/g, '$1\n> ');
     const mail = `Dear Ms Lang,\n\nhere it is: ${wrapped}\nRegards, Ada\n\n${two} ${two}`;
-    expect(submittedIn(mail).map(({ line }) => line)).toEqual([one, two]);
+    expect(findResultLines(mail).map(({ line }) => line)).toEqual([one, two]);
   });
 
   it('keeps its optional time, version and answer texts', () => {
@@ -69,20 +72,20 @@ describe('A result', () => {
       version: '2',
       told: [['Who?', 'S1'], null],
     } as const;
-    expect(fromLine(toLine(own))).toEqual(own);
-    expect(fromLine(toLine({ ...result, at: 5 }))).toEqual({ ...result, at: 5 });
+    expect(parseResultLine(formatResultLine(own))).toEqual(own);
+    expect(parseResultLine(formatResultLine({ ...result, at: 5 }))).toEqual({ ...result, at: 5 });
   });
 
   it('is found despite soft line breaks, and when two lines run together', () => {
-    const [one, two] = [toLine(result), toLine({ ...result, who: 'Bo' })];
+    const [one, two] = [formatResultLine(result), formatResultLine({ ...result, who: 'Bo' })];
     const text = `${one.replaceAll(/(.{70})/g, '$1=\r\n')}\n${one.slice(0, 50)}${two}`;
-    const whole = submittedIn(text).filter((found) => found.result !== null);
-    expect(whole.map(({ line }) => line)).toEqual([one, two]);
+    const intact = findResultLines(text).filter((found) => found.result !== null);
+    expect(intact.map(({ line }) => line)).toEqual([one, two]);
   });
 
   it('is reported with its line number and student when it is damaged', () => {
     const names = ['Ann Lee', '王小明', 'Zoë'];
-    const lines = names.map((who) => toLine({ ...result, who, at: 1_800_000_000 }));
+    const lines = names.map((who) => formatResultLine({ ...result, who, at: 1_800_000_000 }));
     const damage: readonly ((line: string) => string)[] = [
       (line) => line.slice(6),
       (line) => line.slice(7),
@@ -92,7 +95,7 @@ describe('A result', () => {
     for (const [i, who] of names.entries()) {
       for (const change of damage) {
         const text = lines.map((line, j) => (i === j ? change(line) : line)).join('\n');
-        const found = submittedIn(text);
+        const found = findResultLines(text);
         expect(found).toHaveLength(3);
         expect(found[i]).toMatchObject({ at: i + 1, result: null, who });
         expect(found.filter((one) => one.result !== null)).toHaveLength(2);
@@ -100,31 +103,35 @@ describe('A result', () => {
     }
     for (const [first, second] of damage.flatMap((a) => damage.map((b) => [a, b] as const))) {
       const neighbours = [first(lines[0]!), second(lines[1]!), first(lines[2]!)];
-      expect(submittedIn(neighbours.join('\n')).map(({ who }) => who)).toEqual(names);
+      expect(findResultLines(neighbours.join('\n')).map(({ who }) => who)).toEqual(names);
     }
     const wrapped = lines.map((line) => line.slice(6).replaceAll(/.{50}/g, '$&\n> '));
-    expect(submittedIn(wrapped.join('\n\n')).map(({ at }) => at)).toHaveLength(3);
+    expect(findResultLines(wrapped.join('\n\n')).map(({ at }) => at)).toHaveLength(3);
   });
 
   it('is not found in a web address or another long word', () => {
     const address =
       'https://moodle.example/mod/assign/view.php?id=4711&sesskey=a8Fk2LmQ0zX7tYb3RvN1';
-    expect(submittedIn(`Dear all,\n${address}\n${'long'.repeat(12)}`)).toEqual([]);
+    expect(findResultLines(`Dear all,\n${address}\n${'long'.repeat(12)}`)).toEqual([]);
   });
 
   it('of a challenge counts only if replaying its run reaches the goal', async () => {
-    expect(await stepsOf(await handedIn({}))).toBe(solutions[NAME].steps.length);
+    expect(await countSolutionSteps(await submitChallenge({}))).toBe(
+      CHALLENGE_SOLUTIONS[NAME].steps.length,
+    );
     // The run's own expectations and the author of the line don't matter.
-    expect(await stepsOf(await handedIn({ isDone: false }))).toBeNull();
-    expect(await stepsOf(await handedIn({ seed: 2 }))).toBeNull();
-    expect(await stepsOf({ ...(await handedIn({})), about: 'term-ten' })).toBeNull();
-    expect(await stepsOf(result)).toBeNull();
+    expect(await countSolutionSteps(await submitChallenge({ isDone: false }))).toBeNull();
+    expect(await countSolutionSteps(await submitChallenge({ seed: 2 }))).toBeNull();
+    expect(
+      await countSolutionSteps({ ...(await submitChallenge({})), about: 'term-ten' }),
+    ).toBeNull();
+    expect(await countSolutionSteps(result)).toBeNull();
   });
 
   it('of a challenge from a file counts only if its run reaches the goal', async () => {
-    const task = scenarioCalled(NAME);
-    const read = readScenario({
-      ...(toScenario({
+    const task = loadScenario(NAME);
+    const read = parseScenario({
+      ...(scenarioToJson({
         ...task,
         subject: { ...task.subject!, name: null, title: 'Two at once' },
       }) as object),
@@ -133,31 +140,31 @@ describe('A result', () => {
       from: task.from,
     });
     if (!read.ok) throw new Error(JSON.stringify(read.problems));
-    expect(readScenario(toScenario(read.value))).toEqual(read);
-    const raftarium = createRaftarium({ seed: 1 }, preferences);
-    expect(openDocument(raftarium, read.value)).toEqual([]);
-    const handIn = async () => ({
+    expect(parseScenario(scenarioToJson(read.value))).toEqual(read);
+    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    expect(openRunDocument(raftarium, read.value)).toEqual([]);
+    const submit = async () => ({
       ...result,
       about: 'Two at once',
-      run: await toLink(documentOf(raftarium)),
+      run: await encodeRunLink(toRunDocument(raftarium)),
     });
-    expect(await solutionOf(await handIn())).toMatchObject({ steps: null });
-    const { steps, by } = solutions[NAME];
+    expect(await replaySolution(await submit())).toMatchObject({ steps: null });
+    const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
     for (const [at, command] of steps) {
-      raftarium.moveBy(Math.max(0, at - raftarium.playhead().time));
+      raftarium.seekBy(Math.max(0, at - raftarium.playhead().time));
       raftarium.dispatch(command);
     }
-    raftarium.moveBy(by - raftarium.playhead().time);
-    const solved = await handIn();
-    expect(await solutionOf(solved)).toMatchObject({ steps: steps.length });
-    expect(await solutionOf({ ...solved, about: 'Another one' })).toBeNull();
+    raftarium.seekBy(by - raftarium.playhead().time);
+    const solved = await submit();
+    expect(await replaySolution(solved)).toMatchObject({ steps: steps.length });
+    expect(await replaySolution({ ...solved, about: 'Another one' })).toBeNull();
   });
 });
 
 it('A challenge from a file needs a title and a goal', () => {
   const file = { raftarium: 2, seed: 1, title: 'Own', challenge: { goal: 'Do it.' } };
-  expect(readScenario(file)).toMatchObject({ problems: [{ path: 'expect', expected: 'goal' }] });
+  expect(parseScenario(file)).toMatchObject({ problems: [{ path: 'expect', expected: 'goal' }] });
   const expectations = [{ next: true, leader: 'any', term: 3 }];
   const { title: _, ...untitled } = { ...file, expect: expectations };
-  expect(readScenario(untitled)).toMatchObject({ problems: [{ path: 'title' }] });
+  expect(parseScenario(untitled)).toMatchObject({ problems: [{ path: 'title' }] });
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
 /** Unnatural expressions, each with the one to use instead. */
-const STIFF: Readonly<Record<string, string>> = {
+const DISCOURAGED: Readonly<Record<string, string>> = {
   拉票: '请求投票',
   末条: '最后一条',
   领导任期: '是任期 … 的领导者',
@@ -11,10 +11,13 @@ const STIFF: Readonly<Record<string, string>> = {
   要闻: '事件',
 };
 
-it.each(Object.entries(STIFF))('The Chinese text avoids %s in favour of %s', (stiff) => {
-  const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.(ts|tsx|json)$/.test(file))
-    .map((file) => join('src', file));
-  expect(files.filter((file) => readFileSync(file, 'utf8').includes('请求投票'))).not.toEqual([]);
-  expect(files.filter((file) => readFileSync(file, 'utf8').includes(stiff))).toEqual([]);
-});
+it.each(Object.entries(DISCOURAGED))(
+  'The Chinese text avoids %s in favour of %s',
+  (discouraged) => {
+    const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\.(ts|tsx|json)$/.test(file))
+      .map((file) => join('src', file));
+    expect(files.filter((file) => readFileSync(file, 'utf8').includes('请求投票'))).not.toEqual([]);
+    expect(files.filter((file) => readFileSync(file, 'utf8').includes(discouraged))).toEqual([]);
+  },
+);

@@ -1,18 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { tell } from '../../src/i18n/facts.js';
+import { formatFact } from '../../src/i18n/facts.js';
 import type { Language } from '../../src/i18n/languages.js';
-import type { Fact, Refusal } from '../../src/core/simulation/facts.js';
-import { defaultSettings } from '../../src/core/simulation/settings.js';
+import type { Fact, CommandRefusalReason } from '../../src/core/simulation/facts.js';
+import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';
 import { languages } from '../support/languages.js';
 
 type Kind = Fact['kind'];
-type Of<K extends Kind> =
+type FieldsOf<K extends Kind> =
   Extract<Fact, { kind: K }> extends infer F ? (F extends Fact ? Omit<F, 'kind'> : never) : never;
 
 const you = { by: 'you' } as const;
-const weather = { by: 'weather' } as const;
-const ref = { exchange: 1, from: 'S1', to: 'S2', path: '/request_vote', leg: 'request' } as const;
-const back = { ...ref, leg: 'reply' } as const;
+const byRandomFaults = { by: 'weather' } as const;
+const request = {
+  exchange: 1,
+  from: 'S1',
+  to: 'S2',
+  path: '/request_vote',
+  leg: 'request',
+} as const;
+const reply = { ...request, leg: 'reply' } as const;
 const call = { call: 1, node: 'S2', command: 'SET x = 5' };
 const vote = { node: 'S2', candidate: 'S1', term: 3 };
 const append = { node: 'S2', leader: 'S1', term: 3, prevLogIndex: 4 };
@@ -22,7 +28,7 @@ const offered = { ...snapshot, leader: 'S1', term: 3 };
 const numbered = { rule: 'sessions', node: 'S2', client: 'C1', sequence: 7, index: 4 } as const;
 const learning = { rule: 'learners', node: 'S1', learners: ['S4'] } as const;
 
-const REFUSALS: Readonly<Record<Refusal, true>> = {
+const REFUSALS: Readonly<Record<CommandRefusalReason, true>> = {
   'no-such-node': true,
   'no-such-link': true,
   'node-down': true,
@@ -47,7 +53,7 @@ const REFUSALS: Readonly<Record<Refusal, true>> = {
 };
 
 /** Every kind of fact with every variant of its text. A missing kind fails the type check. */
-const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
+const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
   'election-started': [
     { rule: 'followers-2', node: 'S1', term: 3, before: 2, waited: 180, asked: 2 },
     { rule: 'followers-2', node: 'S1', term: 1, before: 0, waited: 180, asked: 0 },
@@ -62,7 +68,7 @@ const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
       { votedFor: 'S3', restartsTimer: true, despite: 'already-voted' },
       { votedFor: null, restartsTimer: true, despite: 'log-behind' },
     ] as const
-  ).map((how) => ({ rule: 'request-vote-2', ...vote, ...how })),
+  ).map((variant) => ({ rule: 'request-vote-2', ...vote, ...variant })),
   'vote-refused': [
     { rule: 'check-quorum', reason: 'has-leader', ...vote, leader: 'S3', ago: 40 },
     { rule: 'check-quorum', reason: 'has-leader', ...vote, leader: 'S2', ago: 0 },
@@ -105,24 +111,24 @@ const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
       { granted: true, again: true, despite: 'twice' },
       { granted: true, again: false, despite: { requestTerm: 2 } },
     ] as const
-  ).map((how) => ({
+  ).map((variant) => ({
     rule: 'candidates-2',
     node: 'S1',
     voter: 'S2',
     term: 3,
     votes: 2,
     needed: 3,
-    ...how,
+    ...variant,
   })),
   'became-leader': (
     [{ votes: 3 }, { votes: 2, despite: 'too-few' }, { votes: 3, despite: 'late-vote' }] as const
-  ).map((how) => ({
+  ).map((variant) => ({
     rule: 'candidates-2',
     node: 'S1',
     term: 3,
     clusterSize: 5,
     remembers: false,
-    ...how,
+    ...variant,
   })),
   'term-adopted': (['follower', 'candidate', 'leader'] as const).map((role) => ({
     rule: 'all-servers-2',
@@ -194,7 +200,7 @@ const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
       { matchIndex: 6, despite: 'older-term' },
       { matchIndex: 6, despite: { vouched: 5 } },
     ] as const
-  ).map((how) => ({ rule: 'leaders-3', node: 'S1', follower: 'S2', before: 4, ...how })),
+  ).map((variant) => ({ rule: 'leaders-3', node: 'S1', follower: 'S2', before: 4, ...variant })),
   'commit-withheld': [
     {
       rule: 'leaders-4',
@@ -217,7 +223,7 @@ const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
       { to: 5, copies: 2, despite: 'too-few' },
       { to: 5, copies: 3, despite: 'earlier-term' },
     ] as const
-  ).map((how) => ({ rule: 'leaders-4', node: 'S1', from: 4, clusterSize: 5, ...how })),
+  ).map((variant) => ({ rule: 'leaders-4', node: 'S1', from: 4, clusterSize: 5, ...variant })),
   'commit-learned': [5, 7].map((to) => ({
     rule: 'append-entries-5',
     node: 'S2',
@@ -243,24 +249,30 @@ const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
   })),
   killed: [
     { ...you, node: 'S1', loses: [], term: 2, entries: 3 },
-    { ...weather, node: 'S1', loses: ['currentTerm', 'votedFor', 'log'], term: 0, entries: 0 },
-    { ...weather, node: 'S1', loses: ['log'], term: 2, entries: 0 },
-    { ...weather, node: 'S1', loses: [{ newest: 1 }], term: 2, entries: 3 },
-    { ...weather, node: 'S1', loses: ['votedFor', { newest: 2 }], term: 2, entries: 3 },
-    { ...weather, node: 'S1', loses: [{ newest: 2 }], term: 2, entries: 3 },
+    {
+      ...byRandomFaults,
+      node: 'S1',
+      loses: ['currentTerm', 'votedFor', 'log'],
+      term: 0,
+      entries: 0,
+    },
+    { ...byRandomFaults, node: 'S1', loses: ['log'], term: 2, entries: 0 },
+    { ...byRandomFaults, node: 'S1', loses: [{ newest: 1 }], term: 2, entries: 3 },
+    { ...byRandomFaults, node: 'S1', loses: ['votedFor', { newest: 2 }], term: 2, entries: 3 },
+    { ...byRandomFaults, node: 'S1', loses: [{ newest: 2 }], term: 2, entries: 3 },
   ],
   restarted: [
     { ...you, node: 'S1', entries: 0 },
-    { ...weather, node: 'S1', entries: 3 },
+    { ...byRandomFaults, node: 'S1', entries: 3 },
   ],
-  wiped: [you, weather].map((by) => ({ ...by, node: 'S1' })),
-  frozen: [you, weather].map((by) => ({ ...by, node: 'S1' })),
+  wiped: [you, byRandomFaults].map((by) => ({ ...by, node: 'S1' })),
+  frozen: [you, byRandomFaults].map((by) => ({ ...by, node: 'S1' })),
   thawed: [
     { ...you, node: 'S1', waiting: 0 },
-    { ...weather, node: 'S1', waiting: 2 },
+    { ...byRandomFaults, node: 'S1', waiting: 2 },
   ],
-  'timed-out-by-hand': [you, weather].map((by) => ({ ...by, node: 'S1' })),
-  'beat-by-hand': [you, weather].map((by) => ({ ...by, node: 'S1' })),
+  'timed-out-by-hand': [you, byRandomFaults].map((by) => ({ ...by, node: 'S1' })),
+  'beat-by-hand': [you, byRandomFaults].map((by) => ({ ...by, node: 'S1' })),
   'clock-set': [1, 2].map((rate) => ({ ...you, node: 'S1', rate })),
   'timers-met': [{ ...you, at: 400, nodes: ['S1', 'S2'] }],
   'timers-spread': [{ ...you, nodes: ['S1', 'S2'] }],
@@ -273,36 +285,36 @@ const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
     { ...you, nodes: 1, preset: 'memory-only' },
     { ...you, nodes: 5, preset: 'figure-2' },
   ],
-  'settings-changed': [you, weather].map((by) => ({ ...by, settings: defaultSettings })),
+  'settings-changed': [you, byRandomFaults].map((by) => ({ ...by, settings: DEFAULT_SETTINGS })),
   'link-cut': [
     { ...you, from: 'S1', to: 'S2', both: true },
-    { ...weather, from: 'S1', to: 'S2', both: false },
+    { ...byRandomFaults, from: 'S1', to: 'S2', both: false },
   ],
   'link-healed': [
     { ...you, from: 'S1', to: 'S2', both: true },
-    { ...weather, from: 'S1', to: 'S2', both: false },
+    { ...byRandomFaults, from: 'S1', to: 'S2', both: false },
   ],
-  partitioned: [you, weather].map((by) => ({ ...by, groups: [['S1'], ['S2', 'S3']] })),
-  'network-healed': [you, weather],
+  partitioned: [you, byRandomFaults].map((by) => ({ ...by, groups: [['S1'], ['S2', 'S3']] })),
+  'network-healed': [you, byRandomFaults],
   'link-set': [
     { ...you, from: 'S1', to: 'S2', latency: null, loss: null },
     { ...you, from: 'S1', to: 'S2', latency: [10, 20], loss: 0.5 },
   ],
   'message-dropped': [
-    { ...you, ...ref },
-    { ...weather, ...back },
+    { ...you, ...request },
+    { ...byRandomFaults, ...reply },
   ],
   'message-delivered': [
-    { ...you, ...ref },
-    { ...weather, ...back },
+    { ...you, ...request },
+    { ...byRandomFaults, ...reply },
   ],
   'message-delayed': [
-    { ...you, ...ref, ms: 50 },
-    { ...weather, ...back, ms: 50 },
+    { ...you, ...request, ms: 50 },
+    { ...byRandomFaults, ...reply, ms: 50 },
   ],
   'message-duplicated': [
-    { ...you, ...ref },
-    { ...weather, ...back },
+    { ...you, ...request },
+    { ...byRandomFaults, ...reply },
   ],
   'weather-set': [0, 0.5].map((strength) => ({ ...you, strength })),
   'lines-edited': [{}, { vote: 'true' }, { vote: 'true', majority: 'n' }].map((edits) => ({
@@ -314,16 +326,16 @@ const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
     { ...you, mistake: 'one-timer', node: 'S2' },
   ],
   panicked: [{ node: 'S2', message: 'no position 4 in a sequence of 3' }],
-  'message-held': [ref, back],
+  'message-held': [request, reply],
   'message-lost': [
-    { ...ref, loss: 'chance' },
-    { ...back, loss: 'cut' },
-    { ...ref, loss: 'dropped' },
+    { ...request, loss: 'chance' },
+    { ...reply, loss: 'cut' },
+    { ...request, loss: 'dropped' },
   ],
-  'call-refused': [ref],
+  'call-refused': [request],
   'call-failed': [
-    { ...ref, failure: 'timed-out' },
-    { ...ref, failure: 'connection-reset' },
+    { ...request, failure: 'timed-out' },
+    { ...request, failure: 'connection-reset' },
   ],
   'client-asked': [call],
   'client-forwarded': [{ ...call, leader: 'S1' }],
@@ -419,28 +431,28 @@ const FACTS: { readonly [K in Kind]: readonly Of<K>[] } = {
   'catch-up-started': [learning],
   'caught-up': [{ ...learning, rounds: 1 }],
   'catch-up-failed': [{ ...learning, rounds: 10, reason: 'too-slow' }],
-  'node-seen': (['first', 'again', 'restarted'] as const).map((how) => ({
+  'node-seen': (['first', 'again', 'restarted'] as const).map((variant) => ({
     node: 'S2',
     term: 3,
     leads: false,
-    entries: how === 'again' ? 2 : 0,
-    how,
+    entries: variant === 'again' ? 2 : 0,
+    how: variant,
   })),
   'node-out-of-reach': [{ node: 'S2' }],
   'fault-used': [null, 'S3'].map((peer) => ({ node: 'S2', fault: 'cut', peer })),
-  'command-refused': (Object.keys(REFUSALS) as Refusal[]).map((reason) => ({
+  'command-refused': (Object.keys(REFUSALS) as CommandRefusalReason[]).map((reason) => ({
     reason,
     node: 'S2',
   })),
 };
 
-const facts = Object.entries(FACTS).flatMap(([kind, all]) =>
-  all.map((fact) => ({ kind, ...fact }) as Fact),
+const facts = Object.entries(FACTS).flatMap(([kind, examples]) =>
+  examples.map((fact) => ({ kind, ...fact }) as Fact),
 );
 
-function sentences(language: Language): readonly string[] {
+function headlinesIn(language: Language): readonly string[] {
   return facts.map((fact) => {
-    const { title, why } = tell(languages[language].facts, fact);
+    const { title, why } = formatFact(languages[language].facts, fact);
     return `${fact.kind}: ${title}${why === undefined ? '' : ` — ${why}`}`;
   });
 }
@@ -448,7 +460,7 @@ function sentences(language: Language): readonly string[] {
 describe('The headline of every kind of fact', () => {
   it('ends its title and its reason with a full stop in English', () => {
     for (const fact of facts) {
-      const { title, why = '.' } = tell(languages.en.facts, fact);
+      const { title, why = '.' } = formatFact(languages.en.facts, fact);
       expect(title).toMatch(/^\S.*[^.]\.$/);
       expect(why).toMatch(/[^\s]?\.$/);
     }
@@ -456,28 +468,30 @@ describe('The headline of every kind of fact', () => {
 
   it('ends its reason but not its title with a full stop in Chinese', () => {
     for (const fact of facts) {
-      const { title, why = '。' } = tell(languages.zh.facts, fact);
+      const { title, why = '。' } = formatFact(languages.zh.facts, fact);
       expect(title).toMatch(/^\S.*[^。\s]$/);
       expect(why).toMatch(/。$/);
     }
   });
 
   it('contains no raw value such as undefined or NaN', () => {
-    const both = [...sentences('en'), ...sentences('zh')];
-    expect(both.filter((told) => /undefined|NaN|null|\[object|true|false/.test(told))).toEqual([]);
+    const headlines = [...headlinesIn('en'), ...headlinesIn('zh')];
+    expect(headlines.filter((text) => /undefined|NaN|null|\[object|true|false/.test(text))).toEqual(
+      [],
+    );
   });
 
   it('names every node that the fact involves', () => {
     const names = ['node', 'candidate', 'follower', 'voter', 'votedFor'] as const;
-    const silent = facts.filter((fact) => {
+    const unnamed = facts.filter((fact) => {
       // Rejected commands and clients' replies may name no node.
       if (fact.kind === 'command-refused' || fact.kind === 'client-answered') return false;
       return Object.values(languages).some((words) => {
-        const { title, why = '' } = tell(words.facts, fact);
+        const { title, why = '' } = formatFact(words.facts, fact);
         const ids = names.map((name) => (fact as Record<string, unknown>)[name]);
         return ids.some((id) => typeof id === 'string' && !`${title} ${why}`.includes(id));
       });
     });
-    expect(silent).toEqual([]);
+    expect(unnamed).toEqual([]);
   });
 });

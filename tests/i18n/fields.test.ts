@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { fieldWords, sourceOf } from '../../src/i18n/catalogs/fields.js';
-import { LANGUAGES, type Language } from '../../src/i18n/languages.js';
-import { SOURCES, type FieldId } from '../../src/i18n/sources.js';
-import { PROPERTIES } from '../../src/core/safety/safety.js';
-import { presets } from '../../src/core/simulation/settings.js';
-import { Run } from '../support/run.js';
+import { glossaryWords, formatGlossarySource } from '../../src/i18n/catalogs/fields.js';
+import { LANGUAGE_NAMES, type Language } from '../../src/i18n/languages.js';
+import { GLOSSARY_SOURCES, type GlossaryId } from '../../src/i18n/sources.js';
+import { FIGURE_3_PROPERTIES } from '../../src/core/safety/safety.js';
+import { RULE_PRESETS } from '../../src/core/simulation/settings.js';
+import { TestRun } from '../support/run.js';
 
-const FIELDS = Object.keys(SOURCES) as FieldId[];
+const GLOSSARY_IDS = Object.keys(GLOSSARY_SOURCES) as GlossaryId[];
 
 /** All field names in the requests and replies of a run with rejections and forwarded commands. */
-function namesOnTheWire(): ReadonlySet<string> {
+function rpcFieldNames(): ReadonlySet<string> {
   const names = new Set<string>();
-  const run = new Run({ seed: 3, nodes: 5 });
-  const look = () => {
+  const run = new TestRun({ seed: 3, nodes: 5 });
+  const collectNames = () => {
     for (const { request, reply } of run.world.exchanges) {
       for (const name of Object.keys({ ...request, ...reply?.body })) names.add(name);
     }
   };
   const pass = (ms: number) => {
-    for (const end = run.world.time + ms; run.world.time < end; look()) run.next();
+    for (const end = run.world.time + ms; run.world.time < end; collectNames()) run.next();
   };
   run.untilLeader();
   pass(300);
@@ -33,43 +33,47 @@ function namesOnTheWire(): ReadonlySet<string> {
 
 describe('The glossary', () => {
   it('covers every field of the requests and replies', () => {
-    const names = namesOnTheWire();
+    const names = rpcFieldNames();
     expect(names.size).toBeGreaterThanOrEqual(13);
-    expect([...names].filter((name) => !(name in SOURCES))).toEqual([]);
+    expect([...names].filter((name) => !(name in GLOSSARY_SOURCES))).toEqual([]);
   });
 
   it('covers every field of Figure 2’s state', () => {
-    const { node } = new Run({ seed: 1 }).server('S1');
+    const { node } = new TestRun({ seed: 1 }).server('S1');
     const state = ['currentTerm', 'votedFor', 'log', 'commitIndex', 'lastApplied'];
     expect(Object.keys(node)).toEqual(expect.arrayContaining(state));
-    expect(FIELDS).toEqual(expect.arrayContaining([...state, 'nextIndex', 'matchIndex']));
+    expect(GLOSSARY_IDS).toEqual(expect.arrayContaining([...state, 'nextIndex', 'matchIndex']));
   });
 
   it('covers every safety property and every preset', () => {
-    expect(FIELDS).toEqual(expect.arrayContaining([...PROPERTIES, ...Object.keys(presets)]));
+    expect(GLOSSARY_IDS).toEqual(
+      expect.arrayContaining([...FIGURE_3_PROPERTIES, ...Object.keys(RULE_PRESETS)]),
+    );
   });
 
-  it.each(Object.keys(LANGUAGES) as Language[])(
+  it.each(Object.keys(LANGUAGE_NAMES) as Language[])(
     'gives each entry a short sentence and a citation in %s',
     (language) => {
-      const words = fieldWords[language];
-      const width = language === 'zh' ? 80 : 160;
+      const words = glossaryWords[language];
+      const maxLength = language === 'zh' ? 80 : 160;
       const source = language === 'zh' ? /^(图 \d|§\d)/ : /^(Figure \d|§\d)/;
-      const amiss = FIELDS.filter((field) => {
+      const invalid = GLOSSARY_IDS.filter((field) => {
         const meaning = words.meanings[field];
-        const whole = field === 'marks' ? /▼.*△/ : /^\S.{4,}[.。]$/;
+        const sentencePattern = field === 'marks' ? /▼.*△/ : /^\S.{4,}[.。]$/;
         return (
-          !whole.test(meaning) || meaning.length > width || !source.test(sourceOf(field, words))
+          !sentencePattern.test(meaning) ||
+          meaning.length > maxLength ||
+          !source.test(formatGlossarySource(field, words))
         );
       });
-      expect(amiss).toEqual([]);
+      expect(invalid).toEqual([]);
     },
   );
 
   it('uses no English in Chinese except Raft’s own names', () => {
-    const names = new RegExp(`${FIELDS.join('|')}|AppendEntries|Raft`, 'g');
-    for (const field of FIELDS) {
-      expect(fieldWords.zh.meanings[field].replace(names, '')).not.toMatch(/[a-z]/i);
+    const names = new RegExp(`${GLOSSARY_IDS.join('|')}|AppendEntries|Raft`, 'g');
+    for (const field of GLOSSARY_IDS) {
+      expect(glossaryWords.zh.meanings[field].replace(names, '')).not.toMatch(/[a-z]/i);
     }
   });
 });

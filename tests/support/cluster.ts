@@ -1,14 +1,19 @@
 import type { RaftFact } from '../../src/core/raft/facts.js';
-import type { Input, RaftReply, RaftRequest } from '../../src/core/raft/messages.js';
+import type { RaftInput, RaftReply, RaftRequest } from '../../src/core/raft/messages.js';
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
-import { figure2, type Rules } from '../../src/core/raft/rules.js';
-import { nothingSeen, observe, type Safety } from '../../src/core/safety/safety.js';
-import { serve } from '../../src/core/server/serve.js';
-import { crash, newServer, start, type Server } from '../../src/core/server/server.js';
+import { FIGURE_2_RULES, type Rules } from '../../src/core/raft/rules.js';
+import { EMPTY_SAFETY_STATE, checkSafety, type SafetyState } from '../../src/core/safety/safety.js';
+import { stepServer } from '../../src/core/server/serve.js';
+import {
+  crashServer,
+  createServer,
+  startServer,
+  type Server,
+} from '../../src/core/server/server.js';
 import { createWorld, type World } from '../../src/core/simulation/world.js';
 
 /** A message in flight: a request, or the reply to it. */
-export interface Message {
+export interface InFlightMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly request: RaftRequest;
@@ -18,9 +23,9 @@ export interface Message {
 }
 
 /** A world with these running nodes and nothing around them. */
-export function worldOf(...nodes: readonly RaftNode[]): World {
+export function worldWithNodes(...nodes: readonly RaftNode[]): World {
   const servers = nodes.map((node): Server => ({
-    ...newServer(node.id, node.peers),
+    ...createServer(node.id, node.peers),
     status: 'up',
     node,
   }));
@@ -31,15 +36,15 @@ export function worldOf(...nodes: readonly RaftNode[]): World {
  * A cluster controlled by a script. Nothing happens by itself, and messages arrive in any order, late or repeatedly.
  * Unlike a World, it accepts any rules, including wrong ones.
  */
-export class Cluster {
+export class ManualCluster {
   readonly facts: RaftFact[] = [];
-  messages: readonly Message[] = [];
-  safety: Safety = nothingSeen;
+  messages: readonly InFlightMessage[] = [];
+  safety: SafetyState = EMPTY_SAFETY_STATE;
   #world: World;
   readonly #rules: Rules;
 
-  constructor(nodes: readonly RaftNode[], rules: Rules = figure2) {
-    this.#world = worldOf(...nodes);
+  constructor(nodes: readonly RaftNode[], rules: Rules = FIGURE_2_RULES) {
+    this.#world = worldWithNodes(...nodes);
     this.#rules = rules;
   }
 
@@ -48,43 +53,44 @@ export class Cluster {
   }
 
   /** The properties broken so far, each once. */
-  get broken(): readonly string[] {
+  get brokenProperties(): readonly string[] {
     return [...new Set(this.safety.violations.map(({ property }) => property))];
   }
 
   /** Makes a node's election timer expire. */
   timeOut(id: NodeId): void {
     const deadline = this.node(id).electionTimer?.deadline ?? 0;
-    this.#take(id, { kind: 'deadline' }, Math.max(deadline, this.#world.time));
+    this.#step(id, { kind: 'deadline' }, Math.max(deadline, this.#world.time));
   }
 
   /** Makes a leader's heartbeat timer expire. */
   heartbeat(id: NodeId): void {
     const deadline = this.node(id).leadership?.heartbeatTimer.deadline ?? 0;
-    this.#take(id, { kind: 'deadline' }, Math.max(deadline, this.#world.time));
+    this.#step(id, { kind: 'deadline' }, Math.max(deadline, this.#world.time));
   }
 
   command(id: NodeId, command = 'SET x = 1'): void {
-    this.#take(id, { kind: 'command', call: 0, command, forwarded: false });
+    this.#step(id, { kind: 'command', call: 0, command, forwarded: false });
   }
 
   /** Delivers a message, which may have been delivered before. Resulting messages are then in flight. */
-  deliver(message: Message): void {
+  deliver(message: InFlightMessage): void {
     const { from, to, request, sentAt, reply } = message;
     this.messages = this.messages.filter((other) => other !== message);
     if (this.#server(to).status === 'down') return;
     if (reply !== null) {
-      const answered = { ...request, request: request.body, sentAt, body: reply };
-      this.#take(to, { kind: 'reply', from, ...answered } as Input & { kind: 'reply' });
+      const call = { ...request, request: request.body, sentAt, body: reply };
+      this.#step(to, { kind: 'reply', from, ...call } as RaftInput & { kind: 'reply' });
       return;
     }
-    const answer = this.#take(to, { kind: 'request', ...request });
-    if (answer !== null) this.#post({ from: to, to: from, request, sentAt, reply: answer });
+    const response = this.#step(to, { kind: 'request', ...request });
+    if (response !== null) this.#send({ from: to, to: from, request, sentAt, reply: response });
   }
 
   /** Delivers all messages between these nodes, oldest first, until there are none. Others are lost. */
-  settle(...ids: readonly NodeId[]): void {
-    const among = (message: Message) => ids.includes(message.from) && ids.includes(message.to);
+  deliverAllAmong(...ids: readonly NodeId[]): void {
+    const among = (message: InFlightMessage) =>
+      ids.includes(message.from) && ids.includes(message.to);
     for (let delivered = 0; ; delivered++) {
       const message = this.messages.find(among);
       if (message === undefined) break;
@@ -95,43 +101,43 @@ export class Cluster {
   }
 
   /** Messages in flight between two nodes, oldest first. */
-  between(from: NodeId, to: NodeId): readonly Message[] {
+  messagesBetween(from: NodeId, to: NodeId): readonly InFlightMessage[] {
     return this.messages.filter((message) => message.from === from && message.to === to);
   }
 
   crash(id: NodeId): void {
-    this.#change(crash(this.#server(id), this.#rules));
+    this.#replaceServer(crashServer(this.#server(id), this.#rules));
     this.messages = this.messages.filter(({ to, from }) => to !== id && from !== id);
   }
 
   restart(id: NodeId): void {
-    this.#change(start(this.#server(id), this.#at(this.#world.time + 1), this.#rules));
+    this.#replaceServer(startServer(this.#server(id), this.#at(this.#world.time + 1), this.#rules));
   }
 
-  #take(id: NodeId, input: Parameters<typeof serve>[1], now = this.#world.time + 1) {
-    const { server, sends, reply, facts } = serve(
+  #step(id: NodeId, input: Parameters<typeof stepServer>[1], now = this.#world.time + 1) {
+    const { server, sends, reply, facts } = stepServer(
       this.#server(id),
       input,
       this.#at(now),
       this.#rules,
     );
-    this.#change(server, now);
+    this.#replaceServer(server, now);
     this.facts.push(...facts);
     for (const { to, ...request } of sends) {
-      this.#post({ from: id, to, request, sentAt: now, reply: null });
+      this.#send({ from: id, to, request, sentAt: now, reply: null });
     }
     return reply;
   }
 
-  #post(message: Message): void {
+  #send(message: InFlightMessage): void {
     this.messages = [...this.messages, message];
   }
 
-  #change(server: Server, now = this.#world.time + 1): void {
+  #replaceServer(server: Server, now = this.#world.time + 1): void {
     const before = this.#world;
     const servers = before.servers.map((other) => (other.id === server.id ? server : other));
     this.#world = { ...before, servers, time: now, events: before.events + 1 };
-    this.safety = observe(this.safety, before, this.#world);
+    this.safety = checkSafety(this.safety, before, this.#world);
   }
 
   #server(id: NodeId): Server {
@@ -146,14 +152,14 @@ export class Cluster {
 }
 
 /** Running followers S1, S2, …, each changed by its own function. */
-export function followers(
+export function createFollowers(
   count: number,
   changes: (id: NodeId) => Partial<RaftNode> = () => ({}),
 ): readonly RaftNode[] {
   const ids = Array.from({ length: count }, (_, i) => `S${i + 1}`);
   return ids.map((id) => {
     const peers = ids.filter((other) => other !== id);
-    const { node } = newServer(id, peers);
+    const { node } = createServer(id, peers);
     return { ...node, electionTimer: { deadline: 200, duration: 200 }, ...changes(id) };
   });
 }

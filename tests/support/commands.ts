@@ -1,7 +1,9 @@
-import type { Command } from '../../src/core/simulation/command.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
 
 /** One example of each command. The type check asks for one when a command is added. */
-export const examples: { readonly [Do in Command['do']]: Extract<Command, { do: Do }> } = {
+export const COMMAND_EXAMPLES: {
+  readonly [Do in SimulationCommand['do']]: Extract<SimulationCommand, { do: Do }>;
+} = {
   request: { do: 'request', to: 'leader', command: 'GET x' },
   stream: { do: 'stream', to: 'leader', every: null },
   kill: { do: 'kill', node: 'S1' },

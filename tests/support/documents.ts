@@ -1,19 +1,23 @@
 import * as fc from 'fast-check';
 import type { RunDocument } from '../../src/core/history/run-file.js';
 import type { Moment } from '../../src/core/history/moment.js';
-import type { Problem, Read } from '../../src/core/history/schema.js';
+import type { ValidationProblem, ValidationResult } from '../../src/core/history/schema.js';
 import { Run } from '../../src/core/history/run.js';
-import { problemSentence, problemWords } from '../../src/i18n/catalogs/problems.js';
-import { parseCommand } from '../../src/core/kv/command.js';
-import { AS_ETCD } from '../../src/core/raft/capabilities.js';
-import { LEADER, type Command, type Timed } from '../../src/core/simulation/command.js';
-import type { Settings } from '../../src/core/simulation/settings.js';
+import { formatFileProblem, fileProblemWords } from '../../src/i18n/catalogs/problems.js';
+import { parseKvCommand } from '../../src/core/kv/command.js';
+import { ETCD_CAPABILITIES } from '../../src/core/raft/capabilities.js';
+import {
+  CURRENT_LEADER,
+  type SimulationCommand,
+  type TimedCommand,
+} from '../../src/core/simulation/command.js';
+import type { SimulationSettings } from '../../src/core/simulation/settings.js';
 import type { Origin } from '../../src/core/simulation/world.js';
 
-const is = fc.constant;
+const constant = fc.constant;
 
 /** Settings that all differ from the defaults. */
-const settings: fc.Arbitrary<Partial<Settings>> = fc.record(
+const settings: fc.Arbitrary<Partial<SimulationSettings>> = fc.record(
   {
     heartbeatInterval: fc.constantFrom(10, 50, 10_000),
     electionTimeout: fc.constantFrom([10, 60_000] as const, [200, 200] as const),
@@ -24,20 +28,20 @@ const settings: fc.Arbitrary<Partial<Settings>> = fc.record(
   { requiredKeys: [] },
 );
 
-function commandIn(nodes: number): fc.Arbitrary<Command> {
+function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
   const node = fc.integer({ min: 1, max: nodes }).map((n) => `S${n}`);
   const exchange = fc.nat(60);
   const link = { from: node, to: node };
   return fc.oneof(
     fc.record({
-      do: is('request' as const),
-      to: fc.oneof(is(LEADER), node),
+      do: constant('request' as const),
+      to: fc.oneof(constant(CURRENT_LEADER), node),
       command: fc.oneof(
         fc.constantFrom('SET x = 5', 'GET x', 'DEL x', ' set y 7 '),
         fc
           .string({ unit: 'binary', maxLength: 20 })
           .map((key) => `GET ${key}`)
-          .filter((command) => parseCommand(command).ok),
+          .filter((command) => parseKvCommand(command).ok),
       ),
     }),
     {
@@ -47,16 +51,16 @@ function commandIn(nodes: number): fc.Arbitrary<Command> {
         node,
       }),
     },
-    fc.record({ do: is('kill' as const), node, loses: fc.nat(3) }),
-    fc.record({ do: is('configure' as const), settings }),
-    fc.record({ do: fc.constantFrom('cut', 'heal'), ...link }) as fc.Arbitrary<Command>,
+    fc.record({ do: constant('kill' as const), node, loses: fc.nat(3) }),
+    fc.record({ do: constant('configure' as const), settings }),
+    fc.record({ do: fc.constantFrom('cut', 'heal'), ...link }) as fc.Arbitrary<SimulationCommand>,
     fc.record({
       do: fc.constantFrom('cut', 'heal'),
       ...link,
-      both: is(true),
-    }) as fc.Arbitrary<Command>,
+      both: constant(true),
+    }) as fc.Arbitrary<SimulationCommand>,
     fc.record({
-      do: is('partition' as const),
+      do: constant('partition' as const),
       groups: fc.array(fc.array(node, { maxLength: nodes }), { maxLength: nodes }),
     }),
     {
@@ -66,56 +70,59 @@ function commandIn(nodes: number): fc.Arbitrary<Command> {
       }),
     },
     fc.record({
-      do: is('link' as const),
+      do: constant('link' as const),
       ...link,
       latency: fc.constantFrom(null, [1, 500] as const),
       loss: fc.constantFrom(null, 0, 0.5),
     }),
-    fc.record({ do: is('clock' as const), node, rate: fc.constantFrom(0.1, 1, 2.5) }),
-    fc.record({ do: is('compact' as const), node, index: is(2) }, { requiredKeys: ['do', 'node'] }),
+    fc.record({ do: constant('clock' as const), node, rate: fc.constantFrom(0.1, 1, 2.5) }),
+    fc.record(
+      { do: constant('compact' as const), node, index: constant(2) },
+      { requiredKeys: ['do', 'node'] },
+    ),
     fc.record(
       {
-        do: is('reconfigure' as const),
+        do: constant('reconfigure' as const),
         voters: fc.array(node, { maxLength: nodes }),
         learners: fc.array(node, { maxLength: 1 }),
         catchUp: fc.boolean(),
-        to: fc.oneof(is(LEADER), node),
+        to: fc.oneof(constant(CURRENT_LEADER), node),
       },
       { requiredKeys: ['do', 'voters'] },
     ),
     fc.record({
-      do: is('request' as const),
+      do: constant('request' as const),
       to: node,
-      command: is('ADD x 1'),
+      command: constant('ADD x 1'),
       client: fc.constantFrom('C1', 'S2', '客户'),
       sequence: fc.nat(3),
     }),
-    fc.record({ do: is('transfer' as const), to: node }),
+    fc.record({ do: constant('transfer' as const), to: node }),
     fc.record({
-      do: is('request' as const),
+      do: constant('request' as const),
       to: node,
-      command: is('GET x'),
+      command: constant('GET x'),
       read: fc.constantFrom('log', 'index', 'lease', 'local'),
     }),
     fc.record({
-      do: is('stream' as const),
-      to: fc.oneof(is(LEADER), node),
+      do: constant('stream' as const),
+      to: fc.oneof(constant(CURRENT_LEADER), node),
       every: fc.constantFrom(null, 40),
     }),
     fc.record({
-      do: is('cluster' as const),
+      do: constant('cluster' as const),
       nodes: fc.integer({ min: 1, max: nodes }),
       preset: fc.constantFrom('figure-2' as const, 'memory-only' as const),
     }),
-    fc.record({ do: is('weather' as const), strength: fc.constantFrom(0, 0.1, 1) }),
+    fc.record({ do: constant('weather' as const), strength: fc.constantFrom(0, 0.1, 1) }),
     fc.record({
-      do: is('edit' as const),
+      do: constant('edit' as const),
       edits: fc.constantFrom({}, { vote: 'true' }, { majority: 'n', success: 'true' }),
     }),
     fc.record({
-      do: is('mistake' as const),
+      do: constant('mistake' as const),
       mistake: fc.constantFrom(null, 'no-bounds-check' as const, 'votes-for-anyone' as const),
-      node: fc.oneof(is(null), node),
+      node: fc.oneof(constant(null), node),
     }),
     {
       weight: 3,
@@ -124,42 +131,49 @@ function commandIn(nodes: number): fc.Arbitrary<Command> {
         exchange,
       }),
     },
-    fc.record({ do: is('delay' as const), exchange, by: fc.nat(200) }),
+    fc.record({ do: constant('delay' as const), exchange, by: fc.nat(200) }),
   );
 }
 
 /** A user's next action: watching, moving, giving a command, or naming the branch. */
-const move = (nodes: number) =>
+const arbitraryMove = (nodes: number) =>
   fc.oneof(
-    fc.record({ do: is('watch' as const), events: fc.integer({ min: 1, max: 15 }) }),
+    fc.record({ do: constant('watch' as const), events: fc.integer({ min: 1, max: 15 }) }),
     {
       weight: 2,
-      arbitrary: fc.record({ do: is('seek' as const), branch: fc.nat(9), event: fc.nat(999) }),
+      arbitrary: fc.record({
+        do: constant('seek' as const),
+        branch: fc.nat(9),
+        event: fc.nat(999),
+      }),
     },
-    { weight: 3, arbitrary: fc.record({ do: is('act' as const), command: commandIn(nodes) }) },
+    {
+      weight: 3,
+      arbitrary: fc.record({ do: constant('act' as const), command: arbitraryCommand(nodes) }),
+    },
     fc.record({
-      do: is('rename' as const),
-      name: fc.oneof(is(null), fc.string({ unit: 'grapheme', maxLength: 20 })),
+      do: constant('rename' as const),
+      name: fc.oneof(constant(null), fc.string({ unit: 'grapheme', maxLength: 20 })),
     }),
   );
 
-type Move = ReturnType<typeof move> extends fc.Arbitrary<infer M> ? M : never;
+type Move = ReturnType<typeof arbitraryMove> extends fc.Arbitrary<infer M> ? M : never;
 
 /** A starting point without any default values. */
-const begun = (nodes: number): fc.Arbitrary<Origin> =>
+const arbitraryOrigin = (nodes: number): fc.Arbitrary<Origin> =>
   fc.record(
     {
       seed: fc.oneof(fc.nat(), fc.maxSafeInteger()),
-      ...(nodes === 3 ? {} : { nodes: is(nodes) }),
-      preset: is('memory-only' as const),
-      capabilities: is(AS_ETCD),
-      members: is(['S1']),
+      ...(nodes === 3 ? {} : { nodes: constant(nodes) }),
+      preset: constant('memory-only' as const),
+      capabilities: constant(ETCD_CAPABILITIES),
+      members: constant(['S1']),
       disks: fc.array(
         fc.record({
           currentTerm: fc.nat(9),
           votedFor: fc.constantFrom(null, 'S1'),
           log: fc.array(
-            fc.record({ term: fc.integer({ min: 1, max: 9 }), command: is('SET x = 1') }),
+            fc.record({ term: fc.integer({ min: 1, max: 9 }), command: constant('SET x = 1') }),
             { maxLength: 4 },
           ),
         }),
@@ -167,14 +181,17 @@ const begun = (nodes: number): fc.Arbitrary<Origin> =>
       ),
       settings: settings.filter((some) => Object.keys(some).length > 0),
       agenda: fc.array(
-        fc.record({ at: fc.nat(2000), command: commandIn(nodes) }) as fc.Arbitrary<Timed>,
+        fc.record({
+          at: fc.nat(2000),
+          command: arbitraryCommand(nodes),
+        }) as fc.Arbitrary<TimedCommand>,
         { minLength: 1, maxLength: 4 },
       ),
     },
     { requiredKeys: nodes === 3 ? ['seed'] : ['seed', 'nodes'] },
   );
 
-function played(origin: Origin, moves: readonly Move[], fraction: number): RunDocument {
+function playMoves(origin: Origin, moves: readonly Move[], fraction: number): RunDocument {
   const run = new Run(origin);
   let id = 0;
   let moment: Moment = run.at(0, 0);
@@ -184,11 +201,14 @@ function played(origin: Origin, moves: readonly Move[], fraction: number): RunDo
       ({ id } = run.branches[move.branch % run.branches.length]!);
       moment = run.at(id, move.event % (run.branch(id).tip.world.events + 1));
     } else if (move.do === 'act') {
-      ({ id, tip: moment } = run.act(id, moment, { at: moment.world.time, command: move.command }));
+      ({ id, tip: moment } = run.addAction(id, moment, {
+        at: moment.world.time,
+        command: move.command,
+      }));
     } else run.rename(id, move.name);
   }
   return {
-    run: run.data(),
+    run: run.toData(),
     view: {
       branch: run.branches.findIndex((branch) => branch.id === id),
       events: moment.world.events,
@@ -200,31 +220,33 @@ function played(origin: Origin, moves: readonly Move[], fraction: number): RunDo
 }
 
 /** Runs with several branches and every kind of command, with their views. */
-export const documents: fc.Arbitrary<RunDocument> = fc.integer({ min: 1, max: 9 }).chain((nodes) =>
-  fc
-    .tuple(
-      begun(nodes),
-      fc.array(move(nodes), { maxLength: 24, size: 'max' }),
-      fc.integer({ min: 0, max: 999 }).map((n) => n / 1000),
-    )
-    .map(([origin, moves, fraction]) => played(origin, moves, fraction)),
-);
+export const arbitraryDocument: fc.Arbitrary<RunDocument> = fc
+  .integer({ min: 1, max: 9 })
+  .chain((nodes) =>
+    fc
+      .tuple(
+        arbitraryOrigin(nodes),
+        fc.array(arbitraryMove(nodes), { maxLength: 24, size: 'max' }),
+        fc.integer({ min: 0, max: 999 }).map((n) => n / 1000),
+      )
+      .map(([origin, moves, fraction]) => playMoves(origin, moves, fraction)),
+  );
 
 /** A fixed sample, and one of its members: for tests that try many changes to a document. */
-export const fewDocuments = fc.sample(documents, { seed: 1, numRuns: 40 });
-export const someDocument = fc.constantFrom(...fewDocuments);
+export const sampleDocuments = fc.sample(arbitraryDocument, { seed: 1, numRuns: 40 });
+export const arbitrarySampleDocument = fc.constantFrom(...sampleDocuments);
 
 /** Throws if a problem has no well-formed sentence. */
-export function ending(result: Read<unknown>): 'run' | 'problem' {
+export function readOutcome(result: ValidationResult<unknown>): 'run' | 'problem' {
   if (result.ok) return 'run';
-  result.problems.forEach(said);
+  result.problems.forEach(problemInAllLanguages);
   return 'problem';
 }
 
 /** The text of a problem in both languages. Throws if a word is missing. */
-export function said(problem: Problem): readonly string[] {
-  return Object.values(problemWords).map((words) => {
-    const sentence = problemSentence(problem, words);
+export function problemInAllLanguages(problem: ValidationProblem): readonly string[] {
+  return Object.values(fileProblemWords).map((words) => {
+    const sentence = formatFileProblem(problem, words);
     if (!/^\S.*[.。?？]$/.test(sentence) || /undefined|NaN|null[^,，]/.test(sentence)) {
       throw new Error(`malformed sentence: ${sentence}`);
     }

@@ -1,9 +1,9 @@
 import { get, type IncomingMessage } from 'node:http';
-import type { Observation } from '../../src/core/server/event-stream.js';
+import type { StreamEvent } from '../../src/core/server/event-stream.js';
 
-export interface Reader {
+export interface EventStreamReader {
   /** Events received so far. */
-  readonly events: readonly Observation[];
+  readonly events: readonly StreamEvent[];
   /** The ids of the events. */
   readonly ids: readonly string[];
   readonly type: string | undefined;
@@ -15,23 +15,23 @@ export async function readEvents(
   url: string,
   query = '',
   headers: Record<string, string> = {},
-): Promise<Reader> {
-  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+): Promise<EventStreamReader> {
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
     get(`${url}/events${query}`, { headers }, resolve).on('error', reject);
   });
-  const events: Observation[] = [];
+  const events: StreamEvent[] = [];
   const ids: string[] = [];
   let text = '';
-  answer.setEncoding('utf8');
-  answer.on('data', (chunk: string) => {
+  response.setEncoding('utf8');
+  response.on('data', (chunk: string) => {
     const parts = (text + chunk).split('\n\n');
     text = parts.pop() ?? '';
     for (const part of parts) {
       const { id = '', data = '' } = /^id: (?<id>.*)\ndata: (?<data>.*)$/.exec(part)?.groups ?? {};
       ids.push(id);
-      events.push(JSON.parse(data) as Observation);
+      events.push(JSON.parse(data) as StreamEvent);
     }
   });
-  answer.on('error', () => undefined);
-  return { events, ids, type: answer.headers['content-type'], end: () => answer.destroy() };
+  response.on('error', () => undefined);
+  return { events, ids, type: response.headers['content-type'], end: () => response.destroy() };
 }

@@ -1,45 +1,49 @@
 import * as fc from 'fast-check';
 import {
-  areCompatible,
-  CAPABILITIES,
-  complete,
+  areCapabilitiesCompatible,
+  CAPABILITY_NAMES,
+  withRequiredCapabilities,
   type CapabilityName,
 } from '../../src/core/raft/capabilities.js';
-import { newVoters } from '../../src/core/raft/configuration.js';
+import { newestVoterSet } from '../../src/core/raft/configuration.js';
 import { configurationOf } from '../../src/core/raft/node.js';
-import { LEADER, type Command } from '../../src/core/simulation/command.js';
-import { leadersOf, type Origin, type World } from '../../src/core/simulation/world.js';
-import { script, strike, type Script } from './faults.js';
-import { Run } from './run.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../../src/core/simulation/command.js';
+import { findAllLeaders, type Origin, type World } from '../../src/core/simulation/world.js';
+import { arbitraryFaultScript, injectFault, type FaultScript } from './faults.js';
+import { TestRun } from './run.js';
 
 const USES = ['read', 'add', 'retry', 'transfer', 'compact', 'reconfigure'] as const;
 
 /** A use of a capability, with a number that picks its nodes and values. */
-type Use = readonly [what: (typeof USES)[number], pick: number];
+type CapabilityUse = readonly [what: (typeof USES)[number], pick: number];
 
 /** Faults in a cluster with capabilities. Before each fault, one of them is used. */
-export interface ScriptBeyond extends Script {
+export interface CapabilityFaultScript extends FaultScript {
   readonly capabilities: readonly CapabilityName[];
-  readonly uses: readonly Use[];
+  readonly uses: readonly CapabilityUse[];
 }
 
-export const anyCapabilities: fc.Arbitrary<readonly CapabilityName[]> = fc
-  .subarray([...CAPABILITIES], { minLength: 1 })
-  .filter(areCompatible);
+export const arbitraryCapabilities: fc.Arbitrary<readonly CapabilityName[]> = fc
+  .subarray([...CAPABILITY_NAMES], { minLength: 1 })
+  .filter(areCapabilitiesCompatible);
 
-export function scriptWith(
+export function arbitraryScriptWith(
   names: fc.Arbitrary<readonly CapabilityName[]>,
-): fc.Arbitrary<ScriptBeyond> {
+): fc.Arbitrary<CapabilityFaultScript> {
   const use = fc.tuple(fc.constantFrom(...USES), fc.noBias(fc.nat(9999)));
   return fc
-    .tuple(script, names.map(complete), fc.array(use, { minLength: 60, maxLength: 60 }))
+    .tuple(
+      arbitraryFaultScript,
+      names.map(withRequiredCapabilities),
+      fc.array(use, { minLength: 60, maxLength: 60 }),
+    )
     .map(([faults, capabilities, uses]) => ({ ...faults, capabilities, uses }));
 }
 
 const changesVoters = (names: readonly CapabilityName[]) =>
   names.includes('joint-consensus') || names.includes('single-server');
 
-export function originOf({ seed, nodes, capabilities }: ScriptBeyond): Origin {
+export function scriptOrigin({ seed, nodes, capabilities }: CapabilityFaultScript): Origin {
   const hasRoom = changesVoters(capabilities) || capabilities.includes('learners');
   return {
     seed,
@@ -50,32 +54,37 @@ export function originOf({ seed, nodes, capabilities }: ScriptBeyond): Origin {
   };
 }
 
-export function playBeyond(one: ScriptBeyond, run = new Run(originOf(one))): Run {
-  const trustsClocks = one.capabilities.includes('lease-reads');
-  one.blows.forEach(([after, blow], i) => {
-    const use = one.uses[i];
+export function playCapabilityScript(
+  plan: CapabilityFaultScript,
+  run = new TestRun(scriptOrigin(plan)),
+): TestRun {
+  const trustsClocks = plan.capabilities.includes('lease-reads');
+  plan.blows.forEach(([after, fault], i) => {
+    const use = plan.uses[i];
     run.pass(after);
     if (use !== undefined) run.do(commandFor(run, use));
     run.pass((use?.[1] ?? 0) % 60);
     // Leases are only safe if timers keep time.
-    if (!trustsClocks || !['clock', 'time-out', 'meet'].includes(blow.do)) strike(run, blow, i);
+    if (!trustsClocks || !['clock', 'time-out', 'meet'].includes(fault.do))
+      injectFault(run, fault, i);
   });
   return run.pass(500);
 }
 
-function commandFor(run: Run, [what, pick]: Use): Command {
+function commandFor(run: TestRun, [kind, pick]: CapabilityUse): SimulationCommand {
   const { world } = run;
   const { id, node } = world.servers[pick % world.servers.length]!;
   // Old leaders are asked too.
-  const leaders = leadersOf(world);
+  const leaders = findAllLeaders(world);
   const to = leaders[pick % leaders.length]?.id ?? id;
   const client = `C${1 + (pick % 2)}`;
-  const last = run.told('client-asked').findLast((asked) => asked.client === client)?.sequence ?? 0;
-  switch (what) {
+  const last =
+    run.factsOfKind('client-asked').findLast((call) => call.client === client)?.sequence ?? 0;
+  switch (kind) {
     case 'read':
       return { do: 'request', to, command: 'GET x' };
     case 'add':
-      return { do: 'request', to: LEADER, command: 'ADD n 1', client, sequence: last + 1 };
+      return { do: 'request', to: CURRENT_LEADER, command: 'ADD n 1', client, sequence: last + 1 };
     case 'retry':
       return { do: 'request', to: id, command: 'ADD n 1', client, sequence: last };
     case 'transfer':
@@ -86,7 +95,7 @@ function commandFor(run: Run, [what, pick]: Use): Command {
       return {
         do: 'reconfigure',
         to,
-        ...membersFor(world, newVoters(configurationOf(run.node(to))), pick),
+        ...membersFor(world, newestVoterSet(configurationOf(run.node(to))), pick),
       };
   }
 }

@@ -1,10 +1,10 @@
 import type { AppendEntries } from '../../src/core/raft/messages.js';
 import {
-  UNTOLD,
+  UNKNOWN_RECORDED_STATE,
   type RecordedReply,
   type RecordedRequest,
-  type State,
-  type Step,
+  type RecordedState,
+  type TraceStep,
 } from '../../src/external/traces/trace.js';
 
 /* Writes the steps of a simulated run as other programs would record them. */
@@ -13,18 +13,18 @@ import {
 const numberOf = (node: string | null | undefined) => (node ?? '0').replace('S', '');
 
 /** A step with its server's previous state. */
-type Lived = Step & { readonly before: State };
+type StepWithPrevious = TraceStep & { readonly before: RecordedState };
 
-function lived(steps: readonly Step[]): readonly Lived[] {
-  const states = new Map<string, State>();
+function withPreviousStates(steps: readonly TraceStep[]): readonly StepWithPrevious[] {
+  const states = new Map<string, RecordedState>();
   return steps.map((step) => {
-    const before = states.get(step.node) ?? UNTOLD;
+    const before = states.get(step.node) ?? UNKNOWN_RECORDED_STATE;
     states.set(step.node, step.state);
     return { ...step, before };
   });
 }
 
-const capital = (word = '') => word.charAt(0).toUpperCase() + word.slice(1);
+const capitalize = (word = '') => word.charAt(0).toUpperCase() + word.slice(1);
 
 const isYes = (reply: RecordedReply) =>
   'success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted;
@@ -34,20 +34,20 @@ const indexIn = ({ body }: RecordedRequest, yes: boolean) =>
   'entries' in body ? body.prevLogIndex + (yes ? body.entries.length : 0) : 0;
 
 /** etcd-raft's trace, with the state before received messages and after everything else. */
-export function inEtcd(steps: readonly Step[]): string {
-  return lived(steps).flatMap(etcdEvents).join('\n');
+export function formatEtcdTrace(steps: readonly TraceStep[]): string {
+  return withPreviousStates(steps).flatMap(etcdEvents).join('\n');
 }
 
-function etcdEvents(step: Lived): readonly string[] {
+function etcdEvents(step: StepWithPrevious): readonly string[] {
   const { at, event, node, peer, request, reply, state, before } = step;
-  const line = (name: string, is: State, msg?: object) => {
-    const { role, currentTerm: term, votedFor, commitIndex: commit, log } = is;
-    const told = { term, vote: numberOf(votedFor), commit };
-    const said = { name, nid: numberOf(node), state: told, role: `State${capital(role)}` };
+  const line = (name: string, snapshot: RecordedState, msg?: object) => {
+    const { role, currentTerm: term, votedFor, commitIndex: commit, log } = snapshot;
+    const fields = { term, vote: numberOf(votedFor), commit };
+    const header = { name, nid: numberOf(node), state: fields, role: `State${capitalize(role)}` };
     return JSON.stringify({
       tag: 'trace',
       ts: at / 1000,
-      event: { ...said, log: log?.length, msg },
+      event: { ...header, log: log?.length, msg },
     });
   };
   const kind = request?.path === '/request_vote' ? 'RequestVote' : 'AppendEntries';
@@ -106,22 +106,22 @@ function etcdReply(
 }
 
 /** CCF's trace: a function name, the state, and the message, which is called a packet. */
-export function inCcf(steps: readonly Step[]): string {
-  return lived(steps).flatMap(ccfEvents).join('\n');
+export function formatCcfTrace(steps: readonly TraceStep[]): string {
+  return withPreviousStates(steps).flatMap(ccfEvents).join('\n');
 }
 
-function ccfEvents(step: Lived): readonly string[] {
+function ccfEvents(step: StepWithPrevious): readonly string[] {
   const { at, event, node, peer, request, reply, state, before } = step;
-  const line = (name: string, is: State, packet?: object) => {
-    const told = {
+  const line = (name: string, snapshot: RecordedState, packet?: object) => {
+    const fields = {
       node_id: numberOf(node),
-      leadership_state: capital(is.role),
-      current_view: is.currentTerm,
-      last_idx: is.log?.length,
-      commit_idx: is.commitIndex,
+      leadership_state: capitalize(snapshot.role),
+      current_view: snapshot.currentTerm,
+      last_idx: snapshot.log?.length,
+      commit_idx: snapshot.commitIndex,
     };
     const end = { [name.startsWith('recv') ? 'from_node_id' : 'to_node_id']: numberOf(peer) };
-    const msg = { function: name, state: told, packet, ...(peer !== null && end) };
+    const msg = { function: name, state: fields, packet, ...(peer !== null && end) };
     return JSON.stringify({ h_ts: at, tag: 'raft_trace', msg });
   };
   const kind = request?.path === '/request_vote' ? 'request_vote' : 'append_entries';
@@ -180,11 +180,14 @@ function ccfReply(request: RecordedRequest | null, reply: RecordedReply | null) 
 }
 
 /** hashicorp/raft's log messages about elections. */
-function hashicorpLines(steps: readonly Step[]) {
-  return lived(steps).flatMap(({ at, event, node, peer, reply, state, before }) => {
+function hashicorpLines(steps: readonly TraceStep[]) {
+  return withPreviousStates(steps).flatMap(({ at, event, node, peer, reply, state, before }) => {
     const name = `node-${numberOf(node)}`;
     const time = `2026-01-01T00:00:${(at / 1000).toFixed(3).padStart(6, '0')}`;
-    const say = (text: string, values: Readonly<Record<string, string | number | undefined>>) => ({
+    const logLine = (
+      text: string,
+      values: Readonly<Record<string, string | number | undefined>>,
+    ) => ({
       time,
       name,
       text,
@@ -194,21 +197,21 @@ function hashicorpLines(steps: readonly Step[]) {
     const isVote =
       event === 'reply' && reply !== null && 'voteGranted' in reply && reply.voteGranted;
     return [
-      ...(event === 'start' ? [say('initial configuration', { index: 1 })] : []),
+      ...(event === 'start' ? [logLine('initial configuration', { index: 1 })] : []),
       ...(event === 'timeout'
-        ? [say('entering candidate state', { node: `Node at ${name} [Candidate]`, term })]
+        ? [logLine('entering candidate state', { node: `Node at ${name} [Candidate]`, term })]
         : []),
       ...(isVote
-        ? [say('vote granted', { from: `node-${numberOf(peer)}`, term: reply.term, tally: 2 })]
+        ? [logLine('vote granted', { from: `node-${numberOf(peer)}`, term: reply.term, tally: 2 })]
         : []),
       ...(state.role !== before.role && state.role !== 'candidate'
-        ? [say(`entering ${state.role} state`, { leader: '' })]
+        ? [logLine(`entering ${state.role} state`, { leader: '' })]
         : []),
     ];
   });
 }
 
-export const inHashicorpText = (steps: readonly Step[]): string =>
+export const formatHashicorpText = (steps: readonly TraceStep[]): string =>
   hashicorpLines(steps)
     .map(({ time, name, text, values }) => {
       const pairs = Object.entries(values).map(
@@ -218,7 +221,7 @@ export const inHashicorpText = (steps: readonly Step[]): string =>
     })
     .join('\n');
 
-export const inHashicorpJson = (steps: readonly Step[]): string =>
+export const formatHashicorpJson = (steps: readonly TraceStep[]): string =>
   hashicorpLines(steps)
     .map(({ time, name, text, values }) =>
       JSON.stringify({
@@ -232,21 +235,23 @@ export const inHashicorpJson = (steps: readonly Step[]): string =>
     .join('\n');
 
 /** A text log as written by a student. */
-export function inCourseLog(
-  steps: readonly Step[],
-  leads = 'Achieved majority, converting to leader',
+export function formatStudentLog(
+  steps: readonly TraceStep[],
+  leaderMessage = 'Achieved majority, converting to leader',
 ): string {
-  return lived(steps)
+  return withPreviousStates(steps)
     .flatMap(({ at, event, node, state, before }) => {
-      const said = [
+      const messages = [
         ...(event === 'timeout' ? ['TIMR %S Election timeout, candidate'] : []),
-        ...(state.role === 'leader' && before.role !== 'leader' ? [`LEAD %S ${leads}`] : []),
+        ...(state.role === 'leader' && before.role !== 'leader'
+          ? [`LEAD %S ${leaderMessage}`]
+          : []),
         ...(state.role === 'follower' && before.role !== 'follower'
           ? ['INFO %S Converting to follower']
           : []),
       ];
       const time = String(Math.round(at * 10)).padStart(6, '0');
-      return said.map((text) => `${time} ${text.replace('%S', node)} at T${state.currentTerm}`);
+      return messages.map((text) => `${time} ${text.replace('%S', node)} at T${state.currentTerm}`);
     })
     .join('\n');
 }

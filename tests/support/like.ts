@@ -1,6 +1,6 @@
 /** Placeholder in a text for any value. */
-export const ANY = '\u0000' as never;
+export const ANY_VALUE = '\u0000' as never;
 
 /** A text as a pattern: `textPattern(words.page.actions.crashLeader(ANY_VALUE))` matches "Crash S1, the leader". */
-export const like = (text: string): RegExp =>
-  new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`).replaceAll(ANY, '.+?'));
+export const textPattern = (text: string): RegExp =>
+  new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`).replaceAll(ANY_VALUE, '.+?'));

@@ -1,36 +1,41 @@
-import { act, begin, next, type Moment } from '../../src/core/history/moment.js';
-import type { Mark, Timeline } from '../../src/core/history/timeline.js';
-import { MARKS, type MarkKind } from '../../src/core/history/fact-traits.js';
-import type { Command } from '../../src/core/simulation/command.js';
-import { leaderOf, nextEventAt } from '../../src/core/simulation/world.js';
+import {
+  momentAfterCommand,
+  createFirstMoment,
+  nextMoment,
+  type Moment,
+} from '../../src/core/history/moment.js';
+import type { TimelineMark, RunTimeline } from '../../src/core/history/timeline.js';
+import { TIMELINE_MARK_KINDS, type TimelineMarkKind } from '../../src/core/history/fact-traits.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import { findLeader, nextEventAt } from '../../src/core/simulation/world.js';
 
 /** Plays events until a condition holds; throws if it never does. */
-export function until(moment: Moment, holds: (moment: Moment) => boolean): Moment {
+export function playUntil(moment: Moment, condition: (moment: Moment) => boolean): Moment {
   let at = moment;
   for (let events = 0; events < 2000; events++) {
-    if (holds(at)) return at;
-    at = next(at);
+    if (condition(at)) return at;
+    at = nextMoment(at);
   }
   throw new Error('not within 2000 events');
 }
 
 /** The moment after the first election of this run. */
-export function led(): Moment {
-  return until(begin({ seed: 1 }), ({ world }) => leaderOf(world) !== null);
+export function firstLeaderMoment(): Moment {
+  return playUntil(createFirstMoment({ seed: 1 }), ({ world }) => findLeader(world) !== null);
 }
 
 /** Plays all events of the next `ms` milliseconds. */
-export function pass(moment: Moment, ms: number): Moment {
+export function playFor(moment: Moment, ms: number): Moment {
   const time = moment.world.time + ms;
-  return until(moment, ({ world }) => nextEventAt(world) > time);
+  return playUntil(moment, ({ world }) => nextEventAt(world) > time);
 }
 
 /** Carries out a user's command now. */
-export function command(moment: Moment, command: Command): Moment {
-  return act(moment, { at: moment.world.time, command });
+export function applyUserCommand(moment: Moment, command: SimulationCommand): Moment {
+  return momentAfterCommand(moment, { at: moment.world.time, command });
 }
 
 /** The marks of one kind on a timeline. */
-export function marksOf({ marks }: Timeline, kind: MarkKind): readonly Mark[] {
-  return [...(marks[MARKS.indexOf(kind)] ?? [])];
+export function marksOf({ marks }: RunTimeline, kind: TimelineMarkKind): readonly TimelineMark[] {
+  return [...(marks[TIMELINE_MARK_KINDS.indexOf(kind)] ?? [])];
 }

@@ -2,19 +2,19 @@ import type { RaftFact } from '../../src/core/raft/facts.js';
 import type {
   AppendEntries,
   AppendEntriesReply,
-  At,
-  Input,
+  StepTime,
+  RaftInput,
   RequestVote,
   RequestVoteReply,
 } from '../../src/core/raft/messages.js';
-import { emptyNode, type Entry, type RaftNode } from '../../src/core/raft/node.js';
-import { figure2, type Rules } from '../../src/core/raft/rules.js';
+import { createEmptyNode, type Entry, type RaftNode } from '../../src/core/raft/node.js';
+import { FIGURE_2_RULES, type Rules } from '../../src/core/raft/rules.js';
 import { Log } from '../../src/core/raft/log.js';
 import { step } from '../../src/core/raft/step.js';
-import type { Step } from '../../src/core/raft/step-context.js';
+import type { StepResult } from '../../src/core/raft/step-context.js';
 
 /** Default time of the steps in these tests. */
-export const AT: At = { now: 1000, electionTimeout: 200, heartbeatInterval: 50 };
+export const AT: StepTime = { now: 1000, electionTimeout: 200, heartbeatInterval: 50 };
 
 /** The election timer that every node has had since before the step. */
 export const OLD_TIMER = { deadline: 1100, duration: 150 };
@@ -43,7 +43,7 @@ export function termsOf(log: Log): readonly number[] {
 
 /** S1 as a follower in a cluster of three, with changes for a test. */
 export function nodeWith(changes: Partial<RaftNode> = {}): RaftNode {
-  return { ...emptyNode('S1', ['S2', 'S3']), electionTimer: OLD_TIMER, ...changes };
+  return { ...createEmptyNode('S1', ['S2', 'S3']), electionTimer: OLD_TIMER, ...changes };
 }
 
 /** S1 as a candidate with only its own vote. */
@@ -86,17 +86,20 @@ export function leaderWith(
 }
 
 /** By default at `AT` and with correct rules. */
-export function take(
+export function stepNode(
   node: RaftNode,
-  input: Input,
-  { at = AT, rules = figure2 }: { readonly at?: At; readonly rules?: Rules } = {},
-): Step {
+  input: RaftInput,
+  { at = AT, rules = FIGURE_2_RULES }: { readonly at?: StepTime; readonly rules?: Rules } = {},
+): StepResult {
   return step(node, input, at, rules);
 }
 
 /** The fact of this kind; undefined if the step reported none. */
-export function factOf<K extends RaftFact['kind']>(taken: Step, kind: K): FactOf<K> | undefined {
-  return taken.facts.find((fact): fact is FactOf<K> => fact.kind === kind);
+export function findFact<K extends RaftFact['kind']>(
+  result: StepResult,
+  kind: K,
+): FactOf<K> | undefined {
+  return result.facts.find((fact): fact is FactOf<K> => fact.kind === kind);
 }
 
 type FactOf<K extends RaftFact['kind']> = RaftFact & { readonly kind: K };
@@ -114,11 +117,13 @@ export function appendRequest(changes: Partial<AppendEntries> = {}): AppendEntri
   return { term: 1, leaderId: 'S2', ...heartbeat, ...changes };
 }
 
-export function requestVote(changes: Partial<RequestVote> = {}): Input & { kind: 'request' } {
+export function requestVote(changes: Partial<RequestVote> = {}): RaftInput & { kind: 'request' } {
   return { kind: 'request', path: '/request_vote', body: voteRequest(changes) };
 }
 
-export function appendEntries(changes: Partial<AppendEntries> = {}): Input & { kind: 'request' } {
+export function appendEntries(
+  changes: Partial<AppendEntries> = {},
+): RaftInput & { kind: 'request' } {
   return { kind: 'request', path: '/append_entries', body: appendRequest(changes) };
 }
 
@@ -126,9 +131,9 @@ export function appendEntries(changes: Partial<AppendEntries> = {}): Input & { k
 export function voteReply(
   from: string,
   body: RequestVoteReply,
-  asked: Partial<RequestVote> = {},
-): Input & { kind: 'reply' } {
-  const request = voteRequest({ candidateId: 'S1', term: body.term, ...asked });
+  requestChanges: Partial<RequestVote> = {},
+): RaftInput & { kind: 'reply' } {
+  const request = voteRequest({ candidateId: 'S1', term: body.term, ...requestChanges });
   return { kind: 'reply', from, path: '/request_vote', request, sentAt: AT.now, body };
 }
 
@@ -136,17 +141,17 @@ export function voteReply(
 export function appendReply(
   from: string,
   body: Pick<AppendEntriesReply, 'term' | 'success'>,
-  asked: Partial<AppendEntries> = {},
+  requestChanges: Partial<AppendEntries> = {},
   sentAt = AT.now,
-): Input & { kind: 'reply' } {
-  const request = appendRequest({ leaderId: 'S1', term: body.term, ...asked });
+): RaftInput & { kind: 'reply' } {
+  const request = appendRequest({ leaderId: 'S1', term: body.term, ...requestChanges });
   const matchIndex = body.success ? request.prevLogIndex + request.entries.length : 0;
-  const told = { ...body, matchIndex };
-  return { kind: 'reply', from, path: '/append_entries', request, sentAt, body: told };
+  const reply = { ...body, matchIndex };
+  return { kind: 'reply', from, path: '/append_entries', request, sentAt, body: reply };
 }
 
-export const DEADLINE: Input = { kind: 'deadline' };
+export const DEADLINE: RaftInput = { kind: 'deadline' };
 
-export function commandInput(command = 'SET x = 1'): Input {
+export function commandInput(command = 'SET x = 1'): RaftInput {
   return { kind: 'command', command };
 }

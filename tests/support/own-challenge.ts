@@ -1,8 +1,8 @@
-import { readScenario, type ScenarioDocument } from '../../src/teaching/scenarios/document.js';
+import { parseScenario, type ScenarioDocument } from '../../src/teaching/scenarios/document.js';
 
 /** A challenge from a file. Letting S2's election timer expire solves it. */
-export function ownChallenge(): ScenarioDocument {
-  const read = readScenario({
+export function customChallenge(): ScenarioDocument {
+  const read = parseScenario({
     raftarium: 2,
     title: 'A new leader',
     seed: 1,

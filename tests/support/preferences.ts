@@ -1,7 +1,7 @@
 import type { Preferences } from '../../src/app/store/preferences.js';
 
 /** The settings of a returning visitor. */
-export const preferences: Preferences = {
+export const returningVisitorPreferences: Preferences = {
   theme: 'light',
   language: 'en',
   text: 1,

@@ -1,46 +1,54 @@
-import type { Heard } from '../../src/external/live/queue.js';
+import type { LiveEvent } from '../../src/external/live/queue.js';
 import type { RaftFact } from '../../src/core/raft/facts.js';
 import type { NodeId } from '../../src/core/raft/node.js';
-import type { Answered, Observation, Observed, Sent } from '../../src/core/server/event-stream.js';
+import type {
+  StreamEventReply,
+  StreamEvent,
+  StreamEventInput,
+  StreamEventRequest,
+} from '../../src/core/server/event-stream.js';
 import type { Server } from '../../src/core/server/server.js';
-import { advance } from '../../src/core/simulation/advance.js';
-import { apply } from '../../src/core/simulation/apply.js';
-import type { Command } from '../../src/core/simulation/command.js';
-import { CLIENT, type Exchange } from '../../src/core/simulation/exchange.js';
+import { advanceWorld } from '../../src/core/simulation/advance.js';
+import { applyUserCommand } from '../../src/core/simulation/apply.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
+import { CLIENT_ID, type Exchange } from '../../src/core/simulation/exchange.js';
 import {
   createWorld,
   nextEventAt,
-  serverOf,
+  findServer,
   type Origin,
   type World,
 } from '../../src/core/simulation/world.js';
 
 /** An event with the time at which the page receives it, in ms since the start of the run. */
-export interface Arrival {
-  readonly heard: Heard;
+export interface EventArrival {
+  readonly heard: LiveEvent;
   readonly now: number;
   /** The world after that event. */
   readonly world: World;
 }
 
 /** The delivery of events to the page: the offset of each process's clock, and the delay, in ms. */
-export interface Telling {
-  readonly ahead?: Readonly<Record<NodeId, number>>;
-  readonly takes?: (node: NodeId, event: number) => number;
+export interface DeliveryOptions {
+  readonly clockOffsets?: Readonly<Record<NodeId, number>>;
+  readonly delayOf?: (node: NodeId, event: number) => number;
 }
 
 /** A simulated cluster that reports its events like processes with `GET /events`. */
-export class Processes {
-  readonly arrivals: Arrival[] = [];
+export class SimulatedProcesses {
+  readonly arrivals: EventArrival[] = [];
   readonly #boots = new Map<NodeId, number>();
   readonly #seqs = new Map<NodeId, number>();
-  readonly #ahead: Readonly<Record<NodeId, number>>;
-  readonly #takes: (node: NodeId, event: number) => number;
+  readonly #clockOffsets: Readonly<Record<NodeId, number>>;
+  readonly #delayOf: (node: NodeId, event: number) => number;
   #world: World;
 
-  constructor(origin: Origin, { ahead = {}, takes = () => 2 }: Telling = {}) {
-    this.#ahead = ahead;
-    this.#takes = takes;
+  constructor(
+    origin: Origin,
+    { clockOffsets: clockOffset = {}, delayOf = () => 2 }: DeliveryOptions = {},
+  ) {
+    this.#clockOffsets = clockOffset;
+    this.#delayOf = delayOf;
     this.#world = createWorld(origin);
     for (const server of this.#world.servers) this.#start(server);
   }
@@ -49,61 +57,61 @@ export class Processes {
     return this.#world;
   }
 
-  pass(ms: number): this {
+  advanceBy(ms: number): this {
     const until = this.#world.time + ms;
-    while (nextEventAt(this.#world) <= until) this.#become(advance(this.#world));
+    while (nextEventAt(this.#world) <= until) this.#moveTo(advanceWorld(this.#world));
     return this;
   }
 
-  until(holds: (world: World) => boolean): this {
-    for (let events = 0; !holds(this.#world); events++) {
+  advanceUntil(condition: (world: World) => boolean): this {
+    for (let events = 0; !condition(this.#world); events++) {
       if (events > 5000) throw new Error('not within 5000 events');
-      this.#become(advance(this.#world));
+      this.#moveTo(advanceWorld(this.#world));
     }
     return this;
   }
 
-  do(command: Command): this {
-    this.#become(apply(this.#world, { at: this.#world.time, command }));
+  apply(command: SimulationCommand): this {
+    this.#moveTo(applyUserCommand(this.#world, { at: this.#world.time, command }));
     return this;
   }
 
-  #become(after: World): void {
+  #moveTo(after: World): void {
     const before = this.#world;
     this.#world = after;
     const { event } = after;
     const killed = event.facts.find((fact) => fact.kind === 'killed' || fact.kind === 'panicked');
     if (killed !== undefined && 'node' in killed && typeof killed.node === 'string') {
-      this.#hear({ kind: 'gone', node: killed.node, at: this.#now() }, killed.node);
+      this.#deliver({ kind: 'gone', node: killed.node, at: this.#now() }, killed.node);
       return;
     }
     const restarted = event.facts.find((fact) => fact.kind === 'restarted');
     if (restarted !== undefined) {
-      this.#start(serverOf(after, restarted.node) as Server);
+      this.#start(findServer(after, restarted.node) as Server);
       return;
     }
-    const told = inputOf(after);
-    if (told !== null) this.#tell(told.node, told.input, before);
+    const observed = inputOf(after);
+    if (observed !== null) this.#reportStep(observed.node, observed.input, before);
   }
 
   #start(server: Server): void {
     this.#boots.set(server.id, (this.#boots.get(server.id) ?? 0) + 1);
     this.#seqs.set(server.id, 0);
-    this.#tell(server.id, { kind: 'start' }, this.#world);
+    this.#reportStep(server.id, { kind: 'start' }, this.#world);
   }
 
-  #tell(node: NodeId, input: Observed, before: World): void {
+  #reportStep(node: NodeId, input: StreamEventInput, before: World): void {
     const { event, exchanges, servers } = this.#world;
     const server = servers.find(({ id }) => id === node) as Server;
-    const was = before.servers.find(({ id }) => id === node) as Server;
+    const previous = before.servers.find(({ id }) => id === node) as Server;
     const sends = exchanges
       .filter(({ id, from }) => from === node && id >= before.nextExchangeId)
       .map((exchange) => ({
-        exchange: nameOf(exchange),
+        exchange: exchangeIdOf(exchange),
         to: exchange.to,
         path: exchange.path,
         body: exchange.request,
-      })) as readonly Sent[];
+      })) as readonly StreamEventRequest[];
     const facts = event.facts.filter((fact) => 'rule' in fact) as readonly RaftFact[];
     const step = {
       node,
@@ -113,20 +121,28 @@ export class Processes {
       facts: input.kind === 'start' ? [] : facts,
       seq: (this.#seqs.get(node) ?? 0) + 1,
       boot: `${node}-${this.#boots.get(node)}`,
-      at: this.#now() + (this.#ahead[node] ?? 0),
-      state: this.#state(server, input.kind === 'start' ? null : was, this.#ahead[node] ?? 0),
-    } satisfies Observation;
+      at: this.#now() + (this.#clockOffsets[node] ?? 0),
+      state: this.#state(
+        server,
+        input.kind === 'start' ? null : previous,
+        this.#clockOffsets[node] ?? 0,
+      ),
+    } satisfies StreamEvent;
     this.#seqs.set(node, step.seq);
     // Serialized, as it would be over the network.
-    this.#hear({ kind: 'step', step: JSON.parse(JSON.stringify(step)) as Observation }, node);
+    this.#deliver({ kind: 'step', step: JSON.parse(JSON.stringify(step)) as StreamEvent }, node);
   }
 
-  #state({ node, machine }: Server, was: Server | null, ahead: number): Observation['state'] {
-    let from = was === null ? 1 : Math.min(was.node.log.length, node.log.length) + 1;
-    while (from > 1 && was?.node.log.at(from - 1).term !== node.log.at(from - 1).term) from--;
-    const timer = <T extends { readonly deadline: number }>(one: T) => ({
-      ...one,
-      deadline: one.deadline + ahead,
+  #state(
+    { node, machine }: Server,
+    previous: Server | null,
+    clockOffset: number,
+  ): StreamEvent['state'] {
+    let from = previous === null ? 1 : Math.min(previous.node.log.length, node.log.length) + 1;
+    while (from > 1 && previous?.node.log.at(from - 1).term !== node.log.at(from - 1).term) from--;
+    const timer = <T extends { readonly deadline: number }>(original: T) => ({
+      ...original,
+      deadline: original.deadline + clockOffset,
     });
     const { electionTimer, candidacy, leadership } = node;
     return {
@@ -149,9 +165,9 @@ export class Processes {
     };
   }
 
-  #hear(heard: Heard, node: NodeId): void {
+  #deliver(heard: LiveEvent, node: NodeId): void {
     const { events } = this.#world;
-    const now = this.#now() + this.#takes(node, events);
+    const now = this.#now() + this.#delayOf(node, events);
     this.arrivals.push({ heard, now, world: this.#world });
   }
 
@@ -161,7 +177,7 @@ export class Processes {
   }
 }
 
-function nameOf({ id }: Exchange): string {
+function exchangeIdOf({ id }: Exchange): string {
   return `call-${id}`;
 }
 
@@ -169,14 +185,14 @@ function nameOf({ id }: Exchange): string {
 function inputOf({
   event,
   time,
-}: World): { readonly node: NodeId; readonly input: Observed } | null {
+}: World): { readonly node: NodeId; readonly input: StreamEventInput } | null {
   if (event.kind === 'timer') return { node: event.node, input: { kind: 'deadline' } };
   if (event.kind === 'command') {
-    const asked = event.facts.find((fact) => fact.kind === 'client-asked');
-    if (asked === undefined) return null;
-    const { node, command, call } = asked;
+    const request = event.facts.find((fact) => fact.kind === 'client-asked');
+    if (request === undefined) return null;
+    const { node, command, call } = request;
     const exchange = `call-${call}`;
-    return { node, input: { kind: 'command', exchange, from: CLIENT, command } };
+    return { node, input: { kind: 'command', exchange, from: CLIENT_ID, command } };
   }
   return event.kind === 'message' ? arrivalOf(event.exchange, event.facts, time) : null;
 }
@@ -187,33 +203,33 @@ function arrivalOf(
   time: number,
 ): ReturnType<typeof inputOf> {
   const { from, to, path, request, reply, phase } = exchange;
-  const name = nameOf(exchange);
-  const is = (kind: string) => facts.some((fact) => fact.kind === kind);
-  if (is('message-lost') || is('call-refused') || exchange.abandoned) return null;
-  if (is('call-failed') || (reply !== null && reply.failure !== null)) {
+  const name = exchangeIdOf(exchange);
+  const hasFact = (kind: string) => facts.some((fact) => fact.kind === kind);
+  if (hasFact('message-lost') || hasFact('call-refused') || exchange.abandoned) return null;
+  if (hasFact('call-failed') || (reply !== null && reply.failure !== null)) {
     const failure = reply?.failure ?? 'timed-out';
     return { node: from, input: { kind: 'failure', exchange: name, from: to, failure } };
   }
-  if (from === CLIENT) return null;
+  if (from === CLIENT_ID) return null;
   if (phase === 'request' && exchange.arrivesAt <= time) {
     const call = path === '/request' ? { kind: 'command' } : { kind: 'request', path };
     const body = path === '/request' ? request : { body: request };
-    return { node: to, input: { ...call, ...body, exchange: name, from } as Observed };
+    return { node: to, input: { ...call, ...body, exchange: name, from } as StreamEventInput };
   }
   if (phase !== 'reply' || reply === null || reply.failure !== null) return null;
   const { status, body } = reply;
   return { node: from, input: { kind: 'reply', exchange: name, from: to, status, body } };
 }
 
-function answersOf(node: NodeId, before: World, after: World): readonly Answered[] {
-  const replies = after.exchanges.flatMap((exchange): readonly Answered[] => {
+function answersOf(node: NodeId, before: World, after: World): readonly StreamEventReply[] {
+  const replies = after.exchanges.flatMap((exchange): readonly StreamEventReply[] => {
     const { id, to, phase, reply } = exchange;
-    const was = before.exchanges.find((other) => other.id === id);
-    if (to !== node || phase !== 'reply' || was?.phase === 'reply') return [];
+    const previous = before.exchanges.find((other) => other.id === id);
+    if (to !== node || phase !== 'reply' || previous?.phase === 'reply') return [];
     if (reply === null || reply.failure !== null) return [];
-    return [{ exchange: nameOf(exchange), status: reply.status, body: reply.body }];
+    return [{ exchange: exchangeIdOf(exchange), status: reply.status, body: reply.body }];
   });
-  const answers = after.event.facts.flatMap((fact): readonly Answered[] => {
+  const answers = after.event.facts.flatMap((fact): readonly StreamEventReply[] => {
     if (fact.kind !== 'client-answered' || fact.node !== node || 'failure' in fact.answer)
       return [];
     const status = 'index' in fact.answer ? 200 : 503;

@@ -2,22 +2,22 @@ import { randomInt } from 'node:crypto';
 import { env } from 'node:process';
 import { buildProgram, CLI_ENTRY } from '../../scripts/bundle.mjs';
 import {
-  areFree,
-  argumentsOf,
-  Cluster,
-  placesFrom,
-  until,
-  type Place,
+  areEndpointsFree,
+  buildNodeArgs,
+  LocalCluster,
+  consecutiveEndpoints,
+  pollUntil,
+  type NodeEndpoint,
 } from '../../src/node/http/cluster.js';
-import { startNode } from '../../src/node/http/listening.js';
-import { readNodeOptions } from '../../src/node/http/options.js';
-import type { State } from '../../src/node/http/state.js';
+import { startHttpNode } from '../../src/node/http/listening.js';
+import { parseNodeArgs } from '../../src/node/http/options.js';
+import type { NodeStateResponse } from '../../src/node/http/state.js';
 
 /** Settings for which a delay of a second on a slow machine causes no election. */
-export const PATIENT = ['--heartbeat', '100', '--election', '1000-2000'] as const;
+export const SLOW_ELECTION_ARGS = ['--heartbeat', '100', '--election', '1000-2000'] as const;
 
 /** Settings for nodes that must do nothing by themselves during a test. */
-export const QUIET = ['--heartbeat', '60000', '--election', '60000-60000'] as const;
+export const NO_TIMEOUT_ARGS = ['--heartbeat', '60000', '--election', '60000-60000'] as const;
 
 let cliBuild: Promise<string> | null = null;
 
@@ -28,15 +28,15 @@ export function buildCli(): Promise<string> {
 }
 
 /** Number of ports for each test worker. Vitest and Playwright number their workers. */
-const RANGE = 2000;
+const PORTS_PER_WORKER = 2000;
 const worker = Number(env['VITEST_POOL_ID'] ?? env['TEST_PARALLEL_INDEX'] ?? 0);
-let port = 15_000 + (worker % 8) * RANGE + randomInt(RANGE / 2);
+let nextPort = 15_000 + (worker % 8) * PORTS_PER_WORKER + randomInt(PORTS_PER_WORKER / 2);
 
 /** Free ports that no other test gets, even while they are unused. */
-export async function ownPlaces(nodes: number): Promise<readonly Place[]> {
-  const places = placesFrom(port, nodes);
-  port += nodes;
-  return (await areFree(places)) ? places : ownPlaces(nodes);
+export async function reserveEndpoints(nodes: number): Promise<readonly NodeEndpoint[]> {
+  const endpoints = consecutiveEndpoints(nextPort, nodes);
+  nextPort += nodes;
+  return (await areEndpointsFree(endpoints)) ? endpoints : reserveEndpoints(nodes);
 }
 
 /** Starts nodes on free ports, and triggers their first election. With a folder, they keep their data there. */
@@ -44,10 +44,15 @@ export async function startCluster(
   nodes: number,
   options: readonly string[],
   folder: string | null = null,
-): Promise<Cluster> {
-  const cluster = new Cluster(await buildCli(), await ownPlaces(nodes), options, folder);
+): Promise<LocalCluster> {
+  const cluster = new LocalCluster(
+    await buildCli(),
+    await reserveEndpoints(nodes),
+    options,
+    folder,
+  );
   await cluster.startAll();
-  await hurry(clientOf(cluster.urlOf('S1')));
+  await triggerElection(createNodeClient(cluster.urlOf('S1')));
   return cluster;
 }
 
@@ -56,54 +61,62 @@ export async function startCluster(
  * test's own process, which is faster than starting another.
  */
 export async function withNode(
-  test: (node: Client) => Promise<void>,
-  more: readonly string[] = [],
+  test: (node: NodeClient) => Promise<void>,
+  extraArgs: readonly string[] = [],
 ): Promise<void> {
-  const places = await ownPlaces(3);
-  const options = await readNodeOptions([...argumentsOf('S1', places), ...QUIET, ...more]);
+  const endpoints = await reserveEndpoints(3);
+  const options = await parseNodeArgs([
+    ...buildNodeArgs('S1', endpoints),
+    ...NO_TIMEOUT_ARGS,
+    ...extraArgs,
+  ]);
   if (options === null) throw new Error('asked for help');
-  const { urls, stop } = await startNode(options, () => undefined);
+  const { urls, stop } = await startHttpNode(options, () => undefined);
   try {
-    await test(clientOf(urls[0] ?? ''));
+    await test(createNodeClient(urls[0] ?? ''));
   } finally {
     stop();
   }
 }
 
 /** Makes a node start an election now, instead of waiting for its timer. */
-async function hurry(node: Client): Promise<void> {
+async function triggerElection(node: NodeClient): Promise<void> {
   const { currentTerm: term, peers } = await node.state();
   await node.post('/timeout_now', { term, leaderId: Object.keys(peers)[0] });
 }
 
 /** Makes a node start an election, and waits until it has won. */
-export async function elect(node: Client): Promise<void> {
-  await hurry(node);
-  await until('a leader', async () => (await node.state()).role === 'leader' || null);
+export async function electLeader(node: NodeClient): Promise<void> {
+  await triggerElection(node);
+  await pollUntil('a leader', async () => (await node.state()).role === 'leader' || null);
 }
 
-export interface Said {
+export interface TestResponse {
   readonly status: number;
   readonly body: unknown;
   readonly headers: Headers;
 }
 
 /** Sends requests to a node, as a peer or as a client. */
-export interface Client {
+export interface NodeClient {
   readonly url: string;
-  readonly post: (path: string, body: unknown, headers?: Record<string, string>) => Promise<Said>;
-  readonly call: (path: string, init?: RequestInit) => Promise<Said>;
-  readonly state: () => Promise<State>;
+  readonly post: (
+    path: string,
+    body: unknown,
+    headers?: Record<string, string>,
+  ) => Promise<TestResponse>;
+  readonly call: (path: string, init?: RequestInit) => Promise<TestResponse>;
+  readonly state: () => Promise<NodeStateResponse>;
 }
 
-export function clientOf(url: string): Client {
-  const call = async (path: string, init?: RequestInit): Promise<Said> => {
-    const answer = await fetch(url + path, init);
-    const text = await answer.text();
+export function createNodeClient(url: string): NodeClient {
+  const call = async (path: string, init?: RequestInit): Promise<TestResponse> => {
+    const response = await fetch(url + path, init);
+    const text = await response.text();
     return {
-      status: answer.status,
+      status: response.status,
       body: text === '' ? null : (JSON.parse(text) as unknown),
-      headers: answer.headers,
+      headers: response.headers,
     };
   };
   return {
@@ -111,6 +124,6 @@ export function clientOf(url: string): Client {
     call,
     post: (path, body, headers = {}) =>
       call(path, { method: 'POST', body: JSON.stringify(body), headers }),
-    state: async () => (await call('/state')).body as State,
+    state: async () => (await call('/state')).body as NodeStateResponse,
   };
 }

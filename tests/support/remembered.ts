@@ -1,9 +1,9 @@
-import type { Chronicle } from '../../src/core/history/run-source.js';
+import type { RunSource } from '../../src/core/history/run-source.js';
 import type { Moment } from '../../src/core/history/moment.js';
 import type { Run } from '../../src/core/history/run.js';
 
 /** The first branch of a run with all its moments, for tests that need many of them. */
-export class Remembered implements Chronicle {
+export class CachedRun implements RunSource {
   readonly #run: Run;
   readonly moments: readonly Moment[];
 

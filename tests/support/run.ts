@@ -1,48 +1,48 @@
 import type { RunDocument } from '../../src/core/history/run-file.js';
-import { usual } from '../../src/core/history/run-schema.js';
-import type { Action } from '../../src/core/history/run-source.js';
+import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
+import type { UserAction } from '../../src/core/history/run-source.js';
 import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
-import { observe, seenIn, type Safety } from '../../src/core/safety/safety.js';
+import { checkSafety, initialSafetyState, type SafetyState } from '../../src/core/safety/safety.js';
 import type { Server } from '../../src/core/server/server.js';
-import { advance } from '../../src/core/simulation/advance.js';
-import { apply } from '../../src/core/simulation/apply.js';
-import type { Command } from '../../src/core/simulation/command.js';
+import { advanceWorld } from '../../src/core/simulation/advance.js';
+import { applyUserCommand } from '../../src/core/simulation/apply.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
 import {
   createWorld,
-  leaderOf,
+  findLeader,
   nextEventAt,
-  serverOf,
+  findServer,
   type Origin,
   type World,
 } from '../../src/core/simulation/world.js';
-import { Witness } from './invariants.js';
+import { InvariantChecker } from './invariants.js';
 
 /** Sender and receiver of the current message: `S1 → S2`. */
-export function endsOfMessage({ phase, from, to }: Exchange): string {
+export function formatMessageEnds({ phase, from, to }: Exchange): string {
   return phase === 'reply' ? `${to} → ${from}` : `${from} → ${to}`;
 }
 
 export type TimedFact = Fact & { readonly at: number };
 
 /** A simulated run with helpers for tests. An `InvariantChecker` checks it until a disk is lost or a rule is replaced. */
-export class Run {
+export class TestRun {
   readonly facts: TimedFact[] = [];
   readonly #origin: Origin;
-  readonly #actions: Action[] = [];
+  readonly #actions: UserAction[] = [];
   /** The result of the program's own safety check. */
-  safety: Safety;
+  safety: SafetyState;
   #world: World;
   #now = 0;
-  #atOnce = 0;
-  #witness: Witness | null;
+  #eventsAtSameTime = 0;
+  #checker: InvariantChecker | null;
 
   constructor(origin: Origin) {
     this.#origin = origin;
     this.#world = createWorld(origin);
-    this.safety = seenIn(this.#world);
-    this.#witness = witnessOf(this.#world);
+    this.safety = initialSafetyState(this.#world);
+    this.#checker = checkerFor(this.#world);
   }
 
   get world(): World {
@@ -51,7 +51,7 @@ export class Run {
 
   /** The current leader; throws without one. */
   get leader(): NodeId {
-    const leader = leaderOf(this.#world);
+    const leader = findLeader(this.#world);
     if (leader === null) throw new Error('no leader');
     return leader.id;
   }
@@ -62,7 +62,7 @@ export class Run {
   }
 
   server(id: NodeId): Server {
-    const server = serverOf(this.#world, id);
+    const server = findServer(this.#world, id);
     if (server === undefined) throw new RangeError(`no server ${id}`);
     return server;
   }
@@ -74,9 +74,9 @@ export class Run {
   /** Plays the next event. Throws after a thousand events without progress in time, which is an endless loop. */
   next(): void {
     const { time } = this.#world;
-    this.#become(advance(this.#world));
-    this.#atOnce = this.#world.time === time ? this.#atOnce + 1 : 0;
-    if (this.#atOnce > 1000) throw new Error(`time stands still at ${time} ms`);
+    this.#setWorld(advanceWorld(this.#world));
+    this.#eventsAtSameTime = this.#world.time === time ? this.#eventsAtSameTime + 1 : 0;
+    if (this.#eventsAtSameTime > 1000) throw new Error(`time stands still at ${time} ms`);
     this.#now = Math.max(this.#now, this.#world.time);
   }
 
@@ -89,17 +89,17 @@ export class Run {
   }
 
   /** Plays events until a condition holds; throws if it never does. */
-  until(holds: (run: this) => boolean, within = 10_000): this {
-    const patience = this.#now + within;
-    while (!holds(this)) {
-      if (nextEventAt(this.#world) > patience) throw new Error(`not within ${within} ms`);
+  until(condition: (run: this) => boolean, within = 10_000): this {
+    const deadline = this.#now + within;
+    while (!condition(this)) {
+      if (nextEventAt(this.#world) > deadline) throw new Error(`not within ${within} ms`);
       this.next();
     }
     return this;
   }
 
   untilLeader(within?: number): this {
-    return this.until(({ world }) => leaderOf(world) !== null, within);
+    return this.until(({ world }) => findLeader(world) !== null, within);
   }
 
   /** The run in its saved form, to be opened on the page at its end. */
@@ -108,21 +108,21 @@ export class Run {
     const branch = { name: null, parent: null, fork: 0, actions: this.#actions, events };
     return {
       run: { origin: this.#origin, branches: [branch] },
-      view: { ...usual.view, events, time },
+      view: { ...RUN_FILE_DEFAULTS.view, events, time },
     };
   }
 
   /** Carries out a user's command now, and returns its facts. */
-  do(command: Command): readonly TimedFact[] {
-    const told = this.facts.length;
+  do(command: SimulationCommand): readonly TimedFact[] {
+    const factCount = this.facts.length;
     const timed = { at: this.#now, command };
     this.#actions.push({ after: this.#world.events, timed });
-    this.#become(apply(this.#world, timed));
-    return this.facts.slice(told);
+    this.#setWorld(applyUserCommand(this.#world, timed));
+    return this.facts.slice(factCount);
   }
 
   /** Cuts or repairs all links between two groups, in both directions. */
-  between(how: 'cut' | 'heal', some: readonly NodeId[], others: readonly NodeId[]): void {
+  setLinksBetween(how: 'cut' | 'heal', some: readonly NodeId[], others: readonly NodeId[]): void {
     for (const a of some) {
       for (const b of others) {
         this.do({ do: how, from: a, to: b });
@@ -132,35 +132,35 @@ export class Run {
   }
 
   /** The facts of one kind, oldest first. */
-  told<K extends Fact['kind']>(kind: K): (TimedFact & { kind: K })[] {
+  factsOfKind<K extends Fact['kind']>(kind: K): (TimedFact & { kind: K })[] {
     return this.facts.filter((fact): fact is TimedFact & { kind: K } => fact.kind === kind);
   }
 
   /** The results of client calls so far. */
   get answers() {
-    return this.told('client-answered').map(({ answer }) => answer);
+    return this.factsOfKind('client-answered').map(({ answer }) => answer);
   }
 
-  #become(world: World): void {
+  #setWorld(world: World): void {
     const before = this.#world;
     if (world === before) return;
     this.#world = world;
     for (const fact of world.event.facts) this.facts.push({ ...fact, at: world.time });
     if (world.event.facts[0]?.kind === 'cluster-begun') {
-      this.safety = seenIn(world);
-      this.#witness = witnessOf(world);
+      this.safety = initialSafetyState(world);
+      this.#checker = checkerFor(world);
       return;
     }
-    this.safety = observe(this.safety, before, world);
+    this.safety = checkSafety(this.safety, before, world);
     const { event } = world;
     if (event.kind === 'command' && ['wipe', 'mistake'].includes(event.command.do)) {
-      this.#witness = null;
+      this.#checker = null;
     }
-    this.#witness?.see(before, world);
+    this.#checker?.checkEvent(before, world);
   }
 }
 
 /** Only nodes that save their state to disk can be checked. */
-function witnessOf({ preset }: World): Witness | null {
-  return preset === 'memory-only' ? null : new Witness();
+function checkerFor({ preset }: World): InvariantChecker | null {
+  return preset === 'memory-only' ? null : new InvariantChecker();
 }

@@ -1,19 +1,23 @@
 import type { ChallengeName } from '../../src/teaching/scenarios/names.js';
-import type { Command } from '../../src/core/simulation/command.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
 
 /** The commands that solve a challenge with their times in ms, and the time by which it is solved. */
 export interface Solution {
-  readonly steps: readonly (readonly [at: number, command: Command])[];
+  readonly steps: readonly (readonly [at: number, command: SimulationCommand])[];
   readonly by: number;
 }
 
-const cut = (from: string, to: string): Command => ({ do: 'cut', from, to });
-const ask = (command: string, to = 'leader'): Command => ({ do: 'request', to, command });
-const apart = (...groups: string[][]): Command => ({ do: 'partition', groups });
+const cut = (from: string, to: string): SimulationCommand => ({ do: 'cut', from, to });
+const request = (command: string, to = 'leader'): SimulationCommand => ({
+  do: 'request',
+  to,
+  command,
+});
+const partition = (...groups: string[][]): SimulationCommand => ({ do: 'partition', groups });
 
 /** A solution for every challenge with the stated number of steps. */
-export const solutions: Readonly<Record<ChallengeName, Solution>> = {
-  'two-leaders': { steps: [[270, apart(['S3'])]], by: 900 },
+export const CHALLENGE_SOLUTIONS: Readonly<Record<ChallengeName, Solution>> = {
+  'two-leaders': { steps: [[270, partition(['S3'])]], by: 900 },
   'three-splits': {
     steps: [
       [0, { do: 'meet' }],
@@ -24,16 +28,16 @@ export const solutions: Readonly<Record<ChallengeName, Solution>> = {
   },
   'lost-write': {
     steps: [
-      [435, apart(['S3'])],
-      [440, ask('SET x = 2', 'S3')],
-      [800, ask('SET x = 3')],
+      [435, partition(['S3'])],
+      [440, request('SET x = 2', 'S3')],
+      [800, request('SET x = 3')],
       [900, { do: 'heal-all' }],
     ],
     by: 1200,
   },
   'lost-and-found': {
     steps: [
-      [435, ask('SET y = 2')],
+      [435, request('SET y = 2')],
       [500, { do: 'wipe', node: 'S1' }],
       [510, { do: 'restart', node: 'S1' }],
     ],
@@ -41,14 +45,14 @@ export const solutions: Readonly<Record<ChallengeName, Solution>> = {
   },
   'term-ten': {
     steps: [
-      [270, apart(['S1'])],
+      [270, partition(['S1'])],
       [3000, { do: 'heal-all' }],
     ],
     by: 3600,
   },
   'make-figure-8': {
     steps: [
-      [10, apart(['S5'])],
+      [10, partition(['S5'])],
       [2800, { do: 'heal-all' }],
     ],
     by: 4000,
@@ -71,15 +75,15 @@ export const solutions: Readonly<Record<ChallengeName, Solution>> = {
   'missing-entry': {
     steps: [
       [270, cut('S3', 'S1')],
-      [280, ask('SET x = 1')],
+      [280, request('SET x = 1')],
     ],
     by: 1000,
   },
   'two-answers': {
     steps: [
-      [270, apart(['S3'])],
-      [280, ask('SET x = 2', 'S3')],
-      [700, ask('SET x = 3')],
+      [270, partition(['S3'])],
+      [280, request('SET x = 2', 'S3')],
+      [700, request('SET x = 3')],
       [900, { do: 'time-out', node: 'S2' }],
       [1100, { do: 'heal-all' }],
     ],

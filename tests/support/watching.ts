@@ -1,26 +1,26 @@
 import type { Moment } from '../../src/core/history/moment.js';
-import { DELAY } from '../../src/external/live/delay.js';
+import { MIN_DISPLAY_DELAY_MS } from '../../src/external/live/delay.js';
 import { LiveRun } from '../../src/external/live/live-run.js';
 import type { NodeId } from '../../src/core/raft/node.js';
-import { defaultSettings } from '../../src/core/simulation/settings.js';
-import type { Arrival } from './processes.js';
+import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';
+import type { EventArrival } from './processes.js';
 
 const ALL: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
 /** Lets a page receive all events and grow its run every 16 ms, until everything has been shown. */
-export function watched(arrivals: readonly Arrival[], mostKept?: number): LiveRun {
-  const run = new LiveRun(ALL, defaultSettings, mostKept);
+export function playLiveRun(arrivals: readonly EventArrival[], maxKept?: number): LiveRun {
+  const run = new LiveRun(ALL, DEFAULT_SETTINGS, maxKept);
   const sorted = arrivals.toSorted((a, b) => a.now - b.now);
   let now = sorted[0]?.now ?? 0;
   for (const { heard, now: at } of sorted) {
-    for (; now + 16 <= at; now += 16) run.grow(now);
-    run.hear(heard, at);
+    for (; now + 16 <= at; now += 16) run.processEvents(now);
+    run.enqueue(heard, at);
   }
-  for (const end = now + 10 * DELAY; now < end; now += 16) run.grow(now);
+  for (const end = now + 10 * MIN_DISPLAY_DELAY_MS; now < end; now += 16) run.processEvents(now);
   return run;
 }
 
-export function momentsOf(run: LiveRun): readonly Moment[] {
+export function liveMoments(run: LiveRun): readonly Moment[] {
   const moments = [run.at(0, 0)];
   for (;;) {
     const last = moments.at(-1) as Moment;
@@ -31,8 +31,8 @@ export function momentsOf(run: LiveRun): readonly Moment[] {
 }
 
 /** Oldest first. */
-export function seen(run: LiveRun, kind: string) {
-  return momentsOf(run)
+export function liveFactsOfKind(run: LiveRun, kind: string) {
+  return liveMoments(run)
     .flatMap(({ world }) => world.event.facts.map((fact) => ({ ...fact, at: world.time })))
     .filter((fact) => fact.kind === kind);
 }

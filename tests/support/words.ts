@@ -1,5 +1,5 @@
 import { enFeed } from '../../src/i18n/en/feed.js';
-import { enOperations } from '../../src/i18n/en/operations.js';
+import { enCapabilityLabels } from '../../src/i18n/en/operations.js';
 import { enMembers } from '../../src/i18n/en/members.js';
 import { enLog } from '../../src/i18n/en/log.js';
 import { enInspector } from '../../src/i18n/en/inspector.js';
@@ -7,34 +7,34 @@ import { enClients } from '../../src/i18n/en/clients.js';
 import { readFileSync } from 'node:fs';
 import { enBranches } from '../../src/i18n/en/branches.js';
 import { enCauses } from '../../src/i18n/en/causes.js';
-import { enClaims } from '../../src/i18n/en/claims.js';
-import { enCode } from '../../src/i18n/en/code.js';
+import { enExpectations } from '../../src/i18n/en/claims.js';
+import { enPseudocode } from '../../src/i18n/en/code.js';
 import { enFaults } from '../../src/i18n/en/faults.js';
-import { enFields } from '../../src/i18n/en/fields.js';
-import { enGoTo } from '../../src/i18n/en/go-to.js';
-import { enGuide } from '../../src/i18n/en/guide.js';
+import { enGlossary } from '../../src/i18n/en/fields.js';
+import { enPlayback } from '../../src/i18n/en/go-to.js';
+import { enHelp } from '../../src/i18n/en/guide.js';
 import { enJudge } from '../../src/i18n/en/judge.js';
-import { enLab } from '../../src/i18n/en/lab.js';
+import { enBugLab } from '../../src/i18n/en/lab.js';
 import { enLesson } from '../../src/i18n/en/lesson.js';
-import { enLive } from '../../src/i18n/en/live.js';
+import { enAttached } from '../../src/i18n/en/live.js';
 import { en } from '../../src/i18n/en/messages.js';
-import { enPicture } from '../../src/i18n/en/picture.js';
+import { enExport } from '../../src/i18n/en/picture.js';
 import { enPredict } from '../../src/i18n/en/predict.js';
-import { enPresenting } from '../../src/i18n/en/presenting.js';
-import { enProblems } from '../../src/i18n/en/problems.js';
-import { enProof } from '../../src/i18n/en/proof.js';
-import { enRecorded } from '../../src/i18n/en/recorded.js';
+import { enPresenter } from '../../src/i18n/en/presenting.js';
+import { enFileProblems } from '../../src/i18n/en/problems.js';
+import { enViolationProof } from '../../src/i18n/en/proof.js';
+import { enTraceReport } from '../../src/i18n/en/recorded.js';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
 import { enSettings } from '../../src/i18n/en/settings.js';
 import { enShare } from '../../src/i18n/en/share.js';
-import { enSight } from '../../src/i18n/en/sight.js';
+import { enNodeKnowledge } from '../../src/i18n/en/sight.js';
 import { enSpaceTime } from '../../src/i18n/en/space-time.js';
-import { enVerbs } from '../../src/i18n/en/verbs.js';
-import { enWhy } from '../../src/i18n/en/why.js';
-import type { FactSaying, SituationSaying, ViolationSaying } from '../../src/i18n/facts.js';
-import type { GreetingSaying } from '../../src/i18n/describe/greeting.js';
-import { inWords, type Texts } from '../../src/i18n/texts.js';
-import { ANY, like } from './like.js';
+import { enMessageDescriptions } from '../../src/i18n/en/verbs.js';
+import { enMessageDetails } from '../../src/i18n/en/why.js';
+import type { FactPhrase, SituationPhrase, ViolationPhrase } from '../../src/i18n/facts.js';
+import type { GreetingPhrase } from '../../src/i18n/describe/greeting.js';
+import { formatPhrase, type TextTable } from '../../src/i18n/texts.js';
+import { ANY_VALUE, textPattern } from './like.js';
 
 /**
  * The English text of the page, for tests. A test names a text by its place in the language files, so rewording a text changes no
@@ -52,38 +52,38 @@ import { ANY, like } from './like.js';
  * file: `lessonTitle('majority')`.
  */
 export const words = {
-  operations: enOperations,
+  capabilityLabels: enCapabilityLabels,
   members: enMembers,
   log: enLog,
   inspector: enInspector,
   feed: enFeed,
   clients: enClients,
-  verbs: enVerbs,
+  messageDescriptions: enMessageDescriptions,
   page: en,
   branches: enBranches,
   causes: enCauses,
-  claims: enClaims,
-  code: enCode,
+  expectations: enExpectations,
+  pseudocode: enPseudocode,
   faults: enFaults,
-  fields: enFields,
-  goTo: enGoTo,
-  guide: enGuide,
+  glossary: enGlossary,
+  playback: enPlayback,
+  help: enHelp,
   judge: enJudge,
-  lab: enLab,
+  bugLab: enBugLab,
   lesson: enLesson,
-  live: enLive,
-  picture: enPicture,
+  attached: enAttached,
+  export: enExport,
   predict: enPredict,
-  presenting: enPresenting,
-  problems: enProblems,
-  proof: enProof,
-  recorded: enRecorded,
+  presenter: enPresenter,
+  fileProblems: enFileProblems,
+  violationProof: enViolationProof,
+  traceReport: enTraceReport,
   scenarios: enScenarios,
   settings: enSettings,
   share: enShare,
-  sight: enSight,
+  nodeKnowledge: enNodeKnowledge,
   spaceTime: enSpaceTime,
-  why: enWhy,
+  messageDetails: enMessageDetails,
 };
 
 interface LessonFile {
@@ -91,34 +91,34 @@ interface LessonFile {
   readonly steps: readonly { readonly do?: { readonly en: string } }[];
 }
 
-const lessonIn = (name: string) =>
+const readLesson = (name: string) =>
   JSON.parse(readFileSync(`src/teaching/scenarios/lessons/${name}.json`, 'utf8')) as LessonFile;
 
 /** The English title of a lesson in the course. */
-export const titleOfLesson = (name: string): string => lessonIn(name).title.en;
+export const lessonTitle = (name: string): string => readLesson(name).title.en;
 
 /** The English text on a step's button in the lesson's first run. Steps count from 1. */
-export const deedOfLesson = (name: string, step: number): string =>
-  lessonIn(name).steps[step - 1]?.do?.en ?? '';
+export const lessonActionLabel = (name: string, step: number): string =>
+  readLesson(name).steps[step - 1]?.do?.en ?? '';
 
 /** The English text for a key, as a pattern. */
 function patternOf(
-  language: Texts,
+  table: TextTable,
   key: string,
   values: Readonly<Record<string, string | number>>,
 ): RegExp {
-  const all = new Proxy(values, { get: (given, name: string) => given[name] ?? ANY });
-  return like(inWords(language, { text: key, values: all }));
+  const all = new Proxy(values, { get: (known, name: string) => known[name] ?? ANY_VALUE });
+  return textPattern(formatPhrase(table, { text: key, values: all }));
 }
 
 /** The text of a fact. */
-export const caption = (key: (FactSaying | ViolationSaying)['text'], values = {}): RegExp =>
+export const factPattern = (key: (FactPhrase | ViolationPhrase)['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** The text of a situation. */
-export const situation = (key: SituationSaying['text'], values = {}): RegExp =>
+export const situationPattern = (key: SituationPhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** A text for newcomers. */
-export const greeting = (key: GreetingSaying['text'], values = {}): RegExp =>
+export const greetingPattern = (key: GreetingPhrase['text'], values = {}): RegExp =>
   patternOf(en.greeting.now, key, values);

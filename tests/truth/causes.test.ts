@@ -1,62 +1,63 @@
 import { describe, expect, it } from 'vitest';
-import { trailOf, type Lead } from '../../src/teaching/explain/causal-chain.js';
-import { say, type Saying } from '../../src/i18n/texts.js';
-import { Remembered } from '../support/remembered.js';
+import { traceEventCauses, type CausalLink } from '../../src/teaching/explain/causal-chain.js';
+import { phrase, type Phrase } from '../../src/i18n/texts.js';
+import { CachedRun } from '../support/remembered.js';
 import { SEED } from '../support/seed.js';
-import { causes } from './causes.js';
-import { Judge } from './judge.js';
-import { report } from './report.js';
-import { brokenRuns } from './runs.js';
+import { causeClaims } from './causes.js';
+import { ClaimChecker } from './judge.js';
+import { formatReport } from './report.js';
+import { runsToViolation } from './runs.js';
 import { scenesOf } from './scene.js';
 
 const RUNS = Number(process.env['RUNS'] ?? 2);
 
 /** The panel's sentence this many ms after the cause. */
-function sayingOf({ way, after }: Lead, passed: number): Saying {
-  if (way.by === 'state') return say(way.matter, { passed });
+function causePhrase({ way, after }: CausalLink, passed: number): Phrase {
+  if (way.by === 'state') return phrase(way.stateKind, { passed });
   const values = { passed, ms: Math.round(after) };
-  if (way.by === 'timer') return say('timer', values);
+  if (way.by === 'timer') return phrase('timer', values);
   const { exchange } = way.flight;
-  return say(exchange.phase === 'reply' ? 'reply' : exchange.path, values);
+  return phrase(exchange.phase === 'reply' ? 'reply' : exchange.path, values);
 }
 
-const judge = new Judge(causes);
+const checker = new ClaimChecker(causeClaims);
 
-for (const { name, run } of brokenRuns(SEED * 10_000, RUNS)) {
-  const remembered = new Remembered(run);
-  const worlds = remembered.moments.map(({ world }) => world);
+for (const { name, run } of runsToViolation(SEED * 10_000, RUNS)) {
+  const cached = new CachedRun(run);
+  const worlds = cached.moments.map(({ world }) => world);
   /** The text about each event, by its number. */
-  const said = new Map<number, Saying[]>();
+  const phrasesByEvent = new Map<number, Phrase[]>();
   const last = new Map(
     worlds.flatMap(({ event, events }) => event.facts.map(({ kind }) => [kind, events] as const)),
   );
   for (const [kind, effect] of last) {
-    for (const { event, leads, ends } of trailOf(remembered, 0, effect, kind)?.steps ?? []) {
+    for (const { event, leads, ends } of traceEventCauses(cached, 0, effect, kind)?.steps ?? []) {
       const passed = (to: number) => (worlds[to]?.time ?? NaN) - (worlds[event]?.time ?? NaN);
-      const texts = leads.map((lead) => sayingOf(lead, passed(lead.to)));
-      if (ends !== null && event > 0) texts.push(say(`ends: ${ends}`, {}));
-      said.set(event, [...(said.get(event) ?? []), ...texts]);
+      const texts = leads.map((lead) => causePhrase(lead, passed(lead.to)));
+      if (ends !== null && event > 0) texts.push(phrase(`ends: ${ends}`, {}));
+      phrasesByEvent.set(event, [...(phrasesByEvent.get(event) ?? []), ...texts]);
     }
   }
   for (const scene of scenesOf(worlds)) {
-    for (const text of said.get(scene.after.events) ?? []) judge.hear([text], scene, name);
+    for (const text of phrasesByEvent.get(scene.after.events) ?? [])
+      checker.check([text], scene, name);
   }
 }
 
 describe('The text about the causes of an event', () => {
-  if (process.env['RUNS'] !== undefined) console.log(report(judge));
+  if (process.env['RUNS'] !== undefined) console.log(formatReport(checker));
 
   it('uses only sentences that have a claim', () => {
-    expect(judge.unknown).toEqual([]);
+    expect(checker.unmatched).toEqual([]);
   });
 
   it('uses each sentence in at least one run', () => {
-    expect(judge.findings.flatMap((one) => (one.occurrences === 0 ? [one.sentence] : []))).toEqual(
-      [],
-    );
+    expect(
+      checker.results.flatMap((result) => (result.occurrences === 0 ? [result.sentence] : [])),
+    ).toEqual([]);
   });
 
   it('is true in every event', () => {
-    expect(judge.findings.filter(({ failures }) => failures > 0)).toEqual([]);
+    expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
   });
 });

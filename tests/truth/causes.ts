@@ -1,15 +1,15 @@
-import type { Matter } from '../../src/teaching/explain/cause-search.js';
-import type { Ending } from '../../src/teaching/explain/causal-chain.js';
-import type { Saying } from '../../src/i18n/texts.js';
+import type { CausalStateKind } from '../../src/teaching/explain/cause-search.js';
+import type { ChainEndReason } from '../../src/teaching/explain/causal-chain.js';
+import type { Phrase } from '../../src/i18n/texts.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { Claim } from './claims.js';
-import { timeoutsOf } from './events/leadership.js';
+import { electionTimeoutRange } from './events/leadership.js';
 import { configurationIn } from './paper.js';
-import { claimOn } from './said.js';
+import { createPhraseClaimer } from './said.js';
 import type { Scene } from './scene.js';
 
 /** True if a condition became true at some node in this event. */
-const some = ({ before, after }: Scene, isNew: (was: Node, is: Node) => boolean) =>
+const becameTrueAtSomeNode = ({ before, after }: Scene, isNew: (was: Node, is: Node) => boolean) =>
   after.servers.some((server, i) => {
     const was = before.servers[i];
     return was !== undefined && isNew(was, server);
@@ -21,46 +21,54 @@ const isCommand = ({ after }: Scene) => after.event.kind === 'command';
 
 /** The connection between two events: its key in the language files, the ms between them, and the ms in the sentence. */
 type Cause =
-  | Saying<Matter, { readonly passed: number }>
-  | Saying<Exchange['path'] | 'reply' | 'timer', { readonly passed: number; readonly ms: number }>
-  | Saying<`ends: ${Ending}`, object>;
+  | Phrase<CausalStateKind, { readonly passed: number }>
+  | Phrase<Exchange['path'] | 'reply' | 'timer', { readonly passed: number; readonly ms: number }>
+  | Phrase<`ends: ${ChainEndReason}`, object>;
 
-const claim = claimOn<Cause>();
+const claim = createPhraseClaimer<Cause>();
 
 /**
  * Claims about how an event led to a later one, with the time between them in ms. The scene is that of the cause. Times
  * are computed from the worlds, and precede the page's own text.
  */
-export const causes: readonly Claim[] = [
+export const causeClaims: readonly Claim[] = [
   claim('candidacy', (scene) =>
-    some(
+    becameTrueAtSomeNode(
       scene,
       (was, { node }) => node.candidacy !== null && node.candidacy !== was.node.candidacy,
     ),
   ),
-  claim('vote', (scene) => scene.taken('/request_vote', 'reply')?.reply.voteGranted === true),
+  claim('vote', (scene) => scene.received('/request_vote', 'reply')?.reply.voteGranted === true),
   claim('copy', (scene) =>
-    some(scene, (was, is) =>
+    becameTrueAtSomeNode(scene, (was, is) =>
       Object.entries(is.node.leadership?.matchIndex ?? {}).some(
         ([id, match]) => match > (was.node.leadership?.matchIndex[id] ?? 0),
       ),
     ),
   ),
-  ...(['entry', 'entry-in-the-way', 'first-try'] as const).map((matter) =>
-    claim(matter, (scene) => some(scene, (was, is) => is.node.log !== was.node.log)),
+  ...(['entry', 'entry-in-the-way', 'first-try'] as const).map((kind) =>
+    claim(kind, (scene) => becameTrueAtSomeNode(scene, (was, is) => is.node.log !== was.node.log)),
   ),
-  claim('commit', (scene) => some(scene, (was, is) => is.node.commitIndex > was.node.commitIndex)),
+  claim('commit', (scene) =>
+    becameTrueAtSomeNode(scene, (was, is) => is.node.commitIndex > was.node.commitIndex),
+  ),
   claim('leader', (scene) =>
-    some(scene, (was, is) => was.node.leadership === null && is.node.leadership !== null),
+    becameTrueAtSomeNode(
+      scene,
+      (was, is) => was.node.leadership === null && is.node.leadership !== null,
+    ),
   ),
   claim('next-index', (scene) =>
-    some(scene, (was, is) => is.node.leadership?.nextIndex !== was.node.leadership?.nextIndex),
+    becameTrueAtSomeNode(
+      scene,
+      (was, is) => is.node.leadership?.nextIndex !== was.node.leadership?.nextIndex,
+    ),
   ),
   claim('term-in-the-way', (scene) =>
-    some(scene, (was, is) => is.node.currentTerm > was.node.currentTerm),
+    becameTrueAtSomeNode(scene, (was, is) => is.node.currentTerm > was.node.currentTerm),
   ),
   claim('vote-in-the-way', (scene) =>
-    some(
+    becameTrueAtSomeNode(
       scene,
       (was, is) =>
         is.node.votedFor !== null &&
@@ -68,7 +76,7 @@ export const causes: readonly Claim[] = [
     ),
   ),
   claim('election-over', (scene) =>
-    some(
+    becameTrueAtSomeNode(
       scene,
       (was, is) =>
         was.node.candidacy !== null &&
@@ -76,13 +84,15 @@ export const causes: readonly Claim[] = [
           is.node.currentTerm > was.node.currentTerm),
     ),
   ),
-  claim('down', (scene) => some(scene, (was, is) => was.status !== 'down' && is.status === 'down')),
-  claim('paused', (scene) =>
-    some(scene, (was, is) => was.status !== 'paused' && is.status === 'paused'),
+  claim('down', (scene) =>
+    becameTrueAtSomeNode(scene, (was, is) => was.status !== 'down' && is.status === 'down'),
   ),
-  claim('support', (scene) => scene.taken('/pre_vote', 'reply')?.reply.voteGranted === true),
+  claim('paused', (scene) =>
+    becameTrueAtSomeNode(scene, (was, is) => was.status !== 'paused' && is.status === 'paused'),
+  ),
+  claim('support', (scene) => scene.received('/pre_vote', 'reply')?.reply.voteGranted === true),
   claim('last-contact', (scene) =>
-    some(scene, (was, is) => was !== is && is.node.leaderHeardAt === scene.now),
+    becameTrueAtSomeNode(scene, (was, is) => was !== is && is.node.leaderHeardAt === scene.now),
   ),
   claim(
     'contact',
@@ -92,21 +102,25 @@ export const causes: readonly Claim[] = [
     'old-contact',
     (scene, { passed }) =>
       scene.input?.leg === 'reply' &&
-      scene.now + passed - scene.input.sentAt >= timeoutsOf(scene, scene.actor)[1],
+      scene.now + passed - scene.input.sentAt >= electionTimeoutRange(scene, scene.actor)[1],
   ),
   claim(
     'read',
     (scene) =>
-      (scene.command('request') ?? scene.taken('/request', 'request')?.request)?.command.startsWith(
-        'GET',
-      ) === true,
+      (
+        scene.command('request') ?? scene.received('/request', 'request')?.request
+      )?.command.startsWith('GET') === true,
   ),
   claim('transfer', (scene) => scene.command('transfer') !== null),
   claim('catch-up', (scene) => scene.command('reconfigure') !== null),
-  claim('snapshot', (scene) => some(scene, (was, is) => is.node.log.start > was.node.log.start)),
-  claim('session', (scene) => some(scene, (was, is) => is.sessions !== was.sessions)),
+  claim('snapshot', (scene) =>
+    becameTrueAtSomeNode(scene, (was, is) => is.node.log.start > was.node.log.start),
+  ),
+  claim('session', (scene) =>
+    becameTrueAtSomeNode(scene, (was, is) => is.sessions !== was.sessions),
+  ),
   claim('configuration', (scene) =>
-    some(
+    becameTrueAtSomeNode(
       scene,
       (was, is) =>
         JSON.stringify(configurationIn(is.node)) !== JSON.stringify(configurationIn(was.node)),
@@ -145,7 +159,7 @@ export const causes: readonly Claim[] = [
     'ends: timer',
     (scene) =>
       scene.after.nextExchangeId > scene.before.nextExchangeId ||
-      some(scene, (was, is) => is.node.electionTimer !== was.node.electionTimer),
+      becameTrueAtSomeNode(scene, (was, is) => is.node.electionTimer !== was.node.electionTimer),
   ),
   // Statements about the explanation, not the run.
   claim('ends: routine', () => true),

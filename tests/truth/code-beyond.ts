@@ -1,25 +1,30 @@
-import type { ChangeRefusal } from '../../src/core/raft/capability-facts.js';
+import type { MembershipChangeRefusal } from '../../src/core/raft/capability-facts.js';
 import { appliedSince } from './applied.js';
-import { claim, type Claim } from './claims.js';
-import { step } from './code.js';
-import { timeoutsOf } from './events/leadership.js';
-import { objections } from './events/members.js';
-import { hadLast, offered } from './events/snapshots.js';
-import { configurationIn, isAlike, termIn } from './paper.js';
+import { claimSentence, type Claim } from './claims.js';
+import { actorStates } from './code.js';
+import { electionTimeoutRange } from './events/leadership.js';
+import { applicableRefusals } from './events/members.js';
+import { hadLastIncludedEntry, snapshotRequest } from './events/snapshots.js';
+import { configurationIn, hasSameIds, termIn } from './paper.js';
 import type { Scene } from './scene.js';
-import { compared, comparedVotes, confirmers, inContact } from './shares.js';
+import {
+  formatMajorityComparison,
+  formatVoteComparison,
+  readConfirmers,
+  serversInContact,
+} from './shares.js';
 
 /** A node deviates from such a line only with a bug or an edit. */
-const departs = (sentence: string) =>
-  claim(
+const claimDeviation = (sentence: string) =>
+  claimSentence(
     sentence,
     ({ before, actor }) =>
       before.oddities.mistakes[actor] !== undefined || Object.keys(before.edits).length > 0,
   );
 
-const refuses = (condition: string, ...reasons: readonly ChangeRefusal[]) =>
-  claim(`members: if ${condition}: refuse`, (scene) =>
-    reasons.some((reason) => objections(scene)[reason]),
+const claimRejectedChange = (condition: string, ...reasons: readonly MembershipChangeRefusal[]) =>
+  claimSentence(`members: if ${condition}: refuse`, (scene) =>
+    reasons.some((reason) => applicableRefusals(scene)[reason]),
   );
 
 const hasAppended =
@@ -29,7 +34,7 @@ const hasAppended =
       .slice(1)
       .some(({ voters }) => voters.length === sets);
 
-const hasAnswered = ({ after, input }: Scene, yes: boolean) => {
+const hasReplied = ({ after, input }: Scene, yes: boolean) => {
   const body = after.exchanges.find(({ id }) => id === input?.id)?.reply?.body;
   return (
     input?.abandoned === true ||
@@ -38,186 +43,207 @@ const hasAnswered = ({ after, input }: Scene, yes: boolean) => {
 };
 
 /** Claims about the pseudocode of capabilities. */
-export const codeBeyond: readonly Claim[] = [
-  claim(
+export const capabilityPseudocodeClaims: readonly Claim[] = [
+  claimSentence(
     'pre-vote: ask all: would I get your vote in term currentTerm + 1? [term = {number}]',
-    (scene, term) => term === step(scene).before.currentTerm + 1,
+    (scene, term) => term === actorStates(scene).before.currentTerm + 1,
   ),
-  claim(
+  claimSentence(
     'pre-vote: if a majority says yes: start election [{counts}]',
-    (scene, counts) => counts === comparedVotes(scene),
+    (scene, counts) => counts === formatVoteComparison(scene),
   ),
-  claim(
+  claimSentence(
     'pre-vote: if a majority says yes: start election',
-    (scene) => step(scene).after.votedFor === scene.actor,
+    (scene) => actorStates(scene).after.votedFor === scene.actor,
   ),
-  claim('pre-vote: no answer yet: ask again [{nodes}]', (scene, nodes) =>
-    isAlike(
+  claimSentence('pre-vote: no answer yet: ask again [{nodes}]', (scene, nodes) =>
+    hasSameIds(
       scene.sentBy(scene.actor, '/pre_vote').map(({ to }) => to),
       nodes,
     ),
   ),
-  claim(
+  claimSentence(
     'pre-vote: if no longer asking: ignore the answer',
-    (scene) => step(scene).before.candidacy === step(scene).after.candidacy,
+    (scene) => actorStates(scene).before.candidacy === actorStates(scene).after.candidacy,
   ),
-  claim(
+  claimSentence(
     'pre-vote: if term ≤ currentTerm: return no [{number} ≤ {number}]',
     (scene, term, own) =>
-      term <= own && own === step(scene).before.currentTerm && hasAnswered(scene, false),
+      term <= own && own === actorStates(scene).before.currentTerm && hasReplied(scene, false),
   ),
-  claim('pre-vote: if a leader was heard lately: return no [{number} ms ago]', (scene) =>
-    hasAnswered(scene, false),
+  claimSentence('pre-vote: if a leader was heard lately: return no [{number} ms ago]', (scene) =>
+    hasReplied(scene, false),
   ),
-  claim('pre-vote: if own log is more up to date: return no', (scene) => hasAnswered(scene, false)),
-  claim('pre-vote: return yes; keep term, vote and timer', (scene) => {
-    const { before, after } = step(scene);
-    return before === after && hasAnswered(scene, true);
+  claimSentence('pre-vote: if own log is more up to date: return no', (scene) =>
+    hasReplied(scene, false),
+  ),
+  claimSentence('pre-vote: return yes; keep term, vote and timer', (scene) => {
+    const { before, after } = actorStates(scene);
+    return before === after && hasReplied(scene, true);
   }),
-  claim(
+  claimSentence(
     'check-quorum: if no majority replied within an election timeout: convert to follower [{counts}]',
     (scene, counts) =>
-      step(scene).after.leadership === null &&
+      actorStates(scene).after.leadership === null &&
       counts ===
-        compared(
-          configurationIn(step(scene).before),
-          inContact(scene, scene.actor, scene.now - timeoutsOf(scene, scene.actor)[1] + 1),
+        formatMajorityComparison(
+          configurationIn(actorStates(scene).before),
+          serversInContact(
+            scene,
+            scene.actor,
+            scene.now - electionTimeoutRange(scene, scene.actor)[1] + 1,
+          ),
         ),
   ),
-  claim(
+  claimSentence(
     'check-quorum: if a leader was heard lately: ignore the request [{number} ms ago]',
     (scene) => scene.isUnchanged(),
   ),
-  claim(
+  claimSentence(
     'transfer: take no commands; send it all missing entries [missing = {number}]',
     (scene, missing) => missing >= 0 && scene.command('transfer') !== null,
   ),
-  claim('transfer: when its log is complete: send TimeoutNow', (scene) =>
+  claimSentence('transfer: when its log is complete: send TimeoutNow', (scene) =>
     scene.after.exchanges.some(
       ({ path, sentAt }) => path === '/timeout_now' && sentAt === scene.now,
     ),
   ),
-  claim('transfer: after an election timeout: take commands again', ({ before, after }) =>
+  claimSentence('transfer: after an election timeout: take commands again', ({ before, after }) =>
     before.servers.some(
       ({ node }, i) =>
         node.leadership?.beyond?.transfer != null &&
         after.servers[i]?.node.leadership?.beyond?.transfer == null,
     ),
   ),
-  claim(
+  claimSentence(
     'transfer: if term = currentTerm: start election at once',
-    (scene) => step(scene).after.currentTerm === step(scene).before.currentTerm + 1,
+    (scene) => actorStates(scene).after.currentTerm === actorStates(scene).before.currentTerm + 1,
   ),
-  claim(
+  claimSentence(
     'transfer: if term = currentTerm: start election at once [{number} ≠ {number}]',
     (scene, term, own) => term !== own && scene.isUnchanged(),
   ),
-  claim('reads: wait until an entry of this term is committed', (scene) =>
+  claimSentence('reads: wait until an entry of this term is committed', (scene) =>
     scene.after.servers.some(({ node }) => (node.leadership?.beyond?.reads ?? []).length > 0),
   ),
-  claim('reads: readIndex ← commitIndex; send heartbeats [readIndex = {number}]', (scene, index) =>
-    scene.after.servers.some(({ node }) => node.leadership !== null && node.commitIndex === index),
+  claimSentence(
+    'reads: readIndex ← commitIndex; send heartbeats [readIndex = {number}]',
+    (scene, index) =>
+      scene.after.servers.some(
+        ({ node }) => node.leadership !== null && node.commitIndex === index,
+      ),
   ),
-  claim(
+  claimSentence(
     'reads: wait until lastApplied ≥ readIndex [readIndex = {number}]',
-    (scene, index) => step(scene).after.lastApplied >= index,
+    (scene, index) => actorStates(scene).after.lastApplied >= index,
   ),
-  claim(
+  claimSentence(
     'reads: when a majority has replied: return the value [{counts}]',
     (scene, counts) =>
       !counts.includes('<') &&
-      confirmers(scene, scene.actor).some(
-        (ids) => compared(configurationIn(step(scene).after), ids) === counts,
+      readConfirmers(scene, scene.actor).some(
+        (ids) =>
+          formatMajorityComparison(configurationIn(actorStates(scene).after), ids) === counts,
       ),
   ),
-  claim(
+  claimSentence(
     'reads: while the lease lasts: return the value at once [{number} ms left]',
     (_, left) => left >= 0,
   ),
-  claim(
+  claimSentence(
     'reads: if the client accepts a stale value: return it, on any server',
     (scene) =>
-      (scene.command('request') ?? scene.taken('/request', 'request')?.request)?.read === 'local',
+      (scene.command('request') ?? scene.received('/request', 'request')?.request)?.read ===
+      'local',
   ),
-  claim(
+  claimSentence(
     'transfer: refer clients to that server [{node}]',
-    (scene, to) => step(scene).after.leadership?.beyond?.transfer?.to === to,
+    (scene, to) => actorStates(scene).after.leadership?.beyond?.transfer?.to === to,
   ),
-  claim(
+  claimSentence(
     'append-reply: or skip what the reply rules out [{number} → {number}]',
     (scene, from, to) => {
-      const [was, is] = Object.values(step(scene)).map(
+      const [was, is] = Object.values(actorStates(scene)).map(
         ({ leadership }) => leadership?.nextIndex[scene.input?.to ?? ''],
       );
       return was === from && is === to && to < from - 1;
     },
   ),
 
-  claim(
+  claimSentence(
     'snapshots: delete the entries up to lastIncludedIndex [lastIncludedIndex = {number}]',
-    (scene, index) => step(scene).before.log.has(index) && step(scene).after.log.start === index,
+    (scene, index) =>
+      actorStates(scene).before.log.has(index) && actorStates(scene).after.log.start === index,
   ),
-  claim(
+  claimSentence(
     'snapshots: on AppendEntries: skip what the snapshot covers [{number} < {number}]',
     (scene, prev, start) =>
-      scene.taken('/append_entries', 'request')?.request.prevLogIndex === prev &&
-      step(scene).before.log.start === start,
+      scene.received('/append_entries', 'request')?.request.prevLogIndex === prev &&
+      actorStates(scene).before.log.start === start,
   ),
-  claim(
+  claimSentence(
     'snapshots: if nextIndex ≤ lastIncludedIndex: send InstallSnapshot [{number} ≤ {number}]',
     (scene, next, last) =>
       next <= last &&
       scene.sentBy(scene.actor, '/install_snapshot')[0]?.request.lastIncludedIndex === last,
   ),
-  claim(
+  claimSentence(
     'snapshots: on reply: raise matchIndex to lastIncludedIndex [matchIndex[{node}] = {number}]',
     (scene, follower, match) => scene.matchOf(scene.actor, follower) === match,
   ),
-  claim(
+  claimSentence(
     'install-snapshot: if term < currentTerm: return [{number} < {number}]',
     (scene, term, own) =>
-      offered(scene)?.term === term && step(scene).before.currentTerm === own && term < own,
+      snapshotRequest(scene)?.term === term &&
+      actorStates(scene).before.currentTerm === own &&
+      term < own,
   ),
-  claim(
+  claimSentence(
     'install-snapshot: leader ← leaderId; convert to follower [leader = {node}]',
-    (scene, leader) => offered(scene)?.leaderId === leader && step(scene).after.leaderId === leader,
+    (scene, leader) =>
+      snapshotRequest(scene)?.leaderId === leader && actorStates(scene).after.leaderId === leader,
   ),
-  claim(
+  claimSentence(
     'install-snapshot: if lastIncludedIndex ≤ commitIndex: return [{number} ≤ {number}]',
     (scene, last, own) =>
-      offered(scene)?.lastIncludedIndex === last &&
-      step(scene).after.commitIndex === own &&
+      snapshotRequest(scene)?.lastIncludedIndex === last &&
+      actorStates(scene).after.commitIndex === own &&
       last <= own,
   ),
-  claim(
+  claimSentence(
     'install-snapshot: if lastIncludedIndex ≤ commitIndex: return [false]',
-    (scene) => (offered(scene)?.lastIncludedIndex ?? 0) > step(scene).before.commitIndex,
+    (scene) =>
+      (snapshotRequest(scene)?.lastIncludedIndex ?? 0) > actorStates(scene).before.commitIndex,
   ),
-  claim(
+  claimSentence(
     'install-snapshot: keep later entries only if the log has the last included one [kept = {number}]',
     (scene, kept) =>
-      kept === (hadLast(scene) ? step(scene).before.log.length - step(scene).after.log.start : 0),
+      kept ===
+      (hadLastIncludedEntry(scene)
+        ? actorStates(scene).before.log.length - actorStates(scene).after.log.start
+        : 0),
   ),
-  claim(
+  claimSentence(
     'install-snapshot: state ← data; commitIndex, lastApplied ← lastIncludedIndex [commitIndex = {number}]',
     (scene, index) =>
-      offered(scene)?.lastIncludedIndex === index && step(scene).after.lastApplied === index,
+      snapshotRequest(scene)?.lastIncludedIndex === index &&
+      actorStates(scene).after.lastApplied === index,
   ),
-  claim(
+  claimSentence(
     'sessions: if the client has no session: open one',
     ({ processWas, processIs, actor }) =>
       Object.keys(processIs(actor).sessions).length >
       Object.keys(processWas(actor).sessions).length,
   ),
-  claim(
+  claimSentence(
     'sessions: if sequence ≤ last sequence of the client: skip it',
     (scene) =>
       appliedSince(scene.before, scene.after).length <
-      step(scene).after.lastApplied - step(scene).before.lastApplied,
+      actorStates(scene).after.lastApplied - actorStates(scene).before.lastApplied,
   ),
 
-  refuses('not leader, or handing over', 'not-leader', 'transferring'),
-  refuses(
+  claimRejectedChange('not leader, or handing over', 'not-leader', 'transferring'),
+  claimRejectedChange(
     'it is not a valid change',
     'no-voters',
     'named-twice',
@@ -225,64 +251,72 @@ export const codeBeyond: readonly Claim[] = [
     'no-learners',
     'fixed-voters',
   ),
-  refuses('another change is under way', 'under-way'),
-  refuses('more than one voter changes', 'too-many'),
-  refuses('no entry of this term is committed', 'no-commit-in-term'),
-  claim('members: append old + new voters; wait until that is committed', hasAppended(2)),
-  claim('members: append the new configuration', hasAppended(1)),
-  claim(
+  claimRejectedChange('another change is under way', 'under-way'),
+  claimRejectedChange('more than one voter changes', 'too-many'),
+  claimRejectedChange('no entry of this term is committed', 'no-commit-in-term'),
+  claimSentence('members: append old + new voters; wait until that is committed', hasAppended(2)),
+  claimSentence('members: append the new configuration', hasAppended(1)),
+  claimSentence(
     'members: votes and commits need a majority of each set [{counts}]',
     ({ configurations, actor }, counts) =>
       !counts.includes('<') && configurations(actor).some(({ voters }) => voters.length === 2),
   ),
-  claim(
+  claimSentence(
     'members: and steps down once that is committed',
     (scene) =>
-      step(scene).after.leadership === null &&
-      !configurationIn(step(scene).after).voters.flat().includes(scene.actor),
+      actorStates(scene).after.leadership === null &&
+      !configurationIn(actorStates(scene).after).voters.flat().includes(scene.actor),
   ),
-  claim(
+  claimSentence(
     'members: use the latest configuration in the log, committed or not',
-    (scene) => configurationIn(step(scene).after) !== configurationIn(step(scene).before),
+    (scene) =>
+      configurationIn(actorStates(scene).after) !== configurationIn(actorStates(scene).before),
   ),
-  claim('learners: replicate to it as a learner, in rounds [{nodes}]', (scene, nodes) =>
+  claimSentence('learners: replicate to it as a learner, in rounds [{nodes}]', (scene, nodes) =>
     nodes.every((id) => scene.command('reconfigure')?.voters.includes(id) === true),
   ),
-  claim(
+  claimSentence(
     'learners: if a round takes less than an election timeout: go on',
     ({ configurations, actor }) => configurations(actor).length > 1,
   ),
-  claim(
+  claimSentence(
     'learners: after ten rounds, or a long silence: give up',
     (scene) =>
-      step(scene).before.leadership?.beyond?.catchUp !== undefined &&
-      step(scene).after.leadership?.beyond?.catchUp === undefined,
+      actorStates(scene).before.leadership?.beyond?.catchUp !== undefined &&
+      actorStates(scene).after.leadership?.beyond?.catchUp === undefined,
   ),
 
-  claim(
+  claimSentence(
     'leader: append an empty entry of this term not as written [log[{number}].term = {number}]',
     (scene, index, term) =>
-      termIn(step(scene).after.log, index) === term && term !== step(scene).after.currentTerm,
+      termIn(actorStates(scene).after.log, index) === term &&
+      term !== actorStates(scene).after.currentTerm,
   ),
-  claim(
+  claimSentence(
     'transfer: if term = currentTerm: start election at once not as written',
-    (scene) => step(scene).before.electionTimer === null,
+    (scene) => actorStates(scene).before.electionTimer === null,
   ),
-  departs('pre-vote: if a majority says yes: start election not as written [{counts}]'),
-  departs('pre-vote: return yes; keep term, vote and timer not as written'),
-  departs(
+  claimDeviation('pre-vote: if a majority says yes: start election not as written [{counts}]'),
+  claimDeviation('pre-vote: return yes; keep term, vote and timer not as written'),
+  claimDeviation(
     'check-quorum: if a leader was heard lately: ignore the request not as written [{number} ms ago]',
   ),
-  departs('transfer: when its log is complete: send TimeoutNow not as written'),
-  departs('reads: when a majority has replied: return the value not as written [{counts}]'),
-  departs(
+  claimDeviation('transfer: when its log is complete: send TimeoutNow not as written'),
+  claimDeviation('reads: when a majority has replied: return the value not as written [{counts}]'),
+  claimDeviation(
     'reads: while the lease lasts: return the value at once not as written [{number} ms left]',
   ),
-  departs('install-snapshot: if lastIncludedIndex ≤ commitIndex: return not as written [true]'),
-  departs('install-snapshot: if lastIncludedIndex ≤ commitIndex: return not as written [false]'),
-  departs(
+  claimDeviation(
+    'install-snapshot: if lastIncludedIndex ≤ commitIndex: return not as written [true]',
+  ),
+  claimDeviation(
+    'install-snapshot: if lastIncludedIndex ≤ commitIndex: return not as written [false]',
+  ),
+  claimDeviation(
     'install-snapshot: keep later entries only if the log has the last included one not as written [kept = {number}]',
   ),
-  departs('members: votes and commits need a majority of each set not as written [{counts}]'),
-  departs('members: consider every RequestVote, voter or not not as written'),
+  claimDeviation(
+    'members: votes and commits need a majority of each set not as written [{counts}]',
+  ),
+  claimDeviation('members: consider every RequestVote, voter or not not as written'),
 ];

@@ -1,35 +1,38 @@
-import { claim, type Claim } from './claims.js';
+import { claimSentence, type Claim } from './claims.js';
 import {
-  agree,
+  logsAgree,
   configurationIn,
   entryIn,
-  isAlike,
-  isBehind,
+  hasSameIds,
+  isLogBehind,
   isQuorum,
-  isSame,
-  tallies,
+  isSameEntry,
+  countPerVoterSet,
   termIn,
 } from './paper.js';
 import type { Scene } from './scene.js';
-import { comparedVotes } from './shares.js';
+import { formatVoteComparison } from './shares.js';
 
 /** The acting node before and after its step. */
-export const step = ({ actor, was, is }: Scene) => ({ before: was(actor), after: is(actor) });
+export const actorStates = ({ actor, was, is }: Scene) => ({
+  before: was(actor),
+  after: is(actor),
+});
 
-const vote = (scene: Scene) => scene.taken('/request_vote', 'request')?.request;
-const append = (scene: Scene) => scene.taken('/append_entries', 'request')?.request;
+const voteRequest = (scene: Scene) => scene.received('/request_vote', 'request')?.request;
+const appendRequest = (scene: Scene) => scene.received('/append_entries', 'request')?.request;
 
 /** A node's latest reply to a request. */
-const answered = ({ after, input }: Scene): unknown =>
+const replyBody = ({ after, input }: Scene): unknown =>
   after.exchanges.find(({ id }) => id === input?.id)?.reply?.body;
 
 /** Checks a reply. A caller that is gone gets none. */
-const hasSaid = (scene: Scene, answer: Readonly<Record<string, unknown>>) => {
-  const said = answered(scene) as Readonly<Record<string, unknown>> | undefined;
-  const { currentTerm: term } = step(scene).after;
+const hasReplied = (scene: Scene, expected: Readonly<Record<string, unknown>>) => {
+  const body = replyBody(scene) as Readonly<Record<string, unknown>> | undefined;
+  const { currentTerm: term } = actorStates(scene).after;
   return (
     scene.input?.abandoned === true ||
-    Object.entries({ term, ...answer }).every(([field, value]) => said?.[field] === value)
+    Object.entries({ term, ...expected }).every(([field, value]) => body?.[field] === value)
   );
 };
 
@@ -37,18 +40,21 @@ const hasSaid = (scene: Scene, answer: Readonly<Record<string, unknown>>) => {
  * A candidate's number of votes after a reply, including its own, and whether this voter's vote was already
  * among them.
  */
-const ballot = (scene: Scene) => {
-  const granted = step(scene).before.candidacy?.granted ?? [];
+const voteCount = (scene: Scene) => {
+  const granted = actorStates(scene).before.candidacy?.granted ?? [];
   return {
-    votes: tallies(configurationIn(step(scene).before), scene.ballots(scene.actor)).at(-1)?.[0],
+    votes: countPerVoterSet(
+      configurationIn(actorStates(scene).before),
+      scene.countedVoters(scene.actor),
+    ).at(-1)?.[0],
     isCounted: granted.includes(scene.input?.to ?? ''),
   };
 };
 
 /** A leader's knowledge of a follower before and after its reply, and the index that the reply confirms. */
-const followed = (scene: Scene) => {
-  const { before, after } = step(scene);
-  const { to = '', request } = scene.taken('/append_entries', 'reply') ?? {};
+const followerProgress = (scene: Scene) => {
+  const { before, after } = actorStates(scene);
+  const { to = '', request } = scene.received('/append_entries', 'reply') ?? {};
   const of = ({ leadership }: typeof before) => ({
     match: leadership?.matchIndex[to] ?? NaN,
     next: leadership?.nextIndex[to] ?? NaN,
@@ -75,282 +81,302 @@ const waited = ({ was, actor, now }: Scene) => {
 };
 
 /** The entries that a leader had not committed before, with their known copies. */
-const counted = (scene: Scene) => {
-  const { before, after } = step(scene);
+const commitCandidates = (scene: Scene) => {
+  const { before, after } = actorStates(scene);
   return after.log.slice(before.commitIndex + 1, after.log.length).flatMap(({ term }, i) => {
     const index = before.commitIndex + 1 + i;
     const holders = scene.holders(scene.actor, index);
-    return scene.configurations(scene.actor).map((one) => ({
+    return scene.configurations(scene.actor).map((item) => ({
       index,
       term,
-      copies: String(tallies(one, holders).at(-1)),
-      isEnough: isQuorum(one, holders),
+      copies: String(countPerVoterSet(item, holders).at(-1)),
+      isEnough: isQuorum(item, holders),
     }));
   });
 };
 
 /** Claims about lines of pseudocode that are marked as executed: the node must have done what they say. */
-export const code: readonly Claim[] = [
-  claim(
+export const pseudocodeClaims: readonly Claim[] = [
+  claimSentence(
     'election: convert to candidate [{number} ms]',
-    (scene, ms) => step(scene).before.candidacy === null && waited(scene) === ms,
+    (scene, ms) => actorStates(scene).before.candidacy === null && waited(scene) === ms,
   ),
-  claim(
+  claimSentence(
     'election: already a candidate: start a new election [{number} ms]',
-    (scene, ms) => step(scene).before.candidacy !== null && waited(scene) === ms,
+    (scene, ms) => actorStates(scene).before.candidacy !== null && waited(scene) === ms,
   ),
-  claim('election: currentTerm ← currentTerm + 1 [currentTerm = {number}]', (scene, term) => {
-    const { before, after } = step(scene);
-    return after.currentTerm === term && term === before.currentTerm + 1;
-  }),
-  claim(
+  claimSentence(
+    'election: currentTerm ← currentTerm + 1 [currentTerm = {number}]',
+    (scene, term) => {
+      const { before, after } = actorStates(scene);
+      return after.currentTerm === term && term === before.currentTerm + 1;
+    },
+  ),
+  claimSentence(
     'election: currentTerm ← currentTerm + 1 not as written [currentTerm = {number}]',
     (scene, term) => {
-      const { before, after } = step(scene);
+      const { before, after } = actorStates(scene);
       return after.currentTerm === term && term !== before.currentTerm + 1;
     },
   ),
-  claim(
+  claimSentence(
     'election: votedFor ← self [votedFor = {node}]',
-    (scene, node) => node === scene.actor && step(scene).after.votedFor === node,
+    (scene, node) => node === scene.actor && actorStates(scene).after.votedFor === node,
   ),
   // A candidate that wins at once no longer has any.
-  claim(
+  claimSentence(
     'election: reset election timer',
-    (scene) => hasReset(scene) || step(scene).after.leadership !== null,
+    (scene) => hasReset(scene) || actorStates(scene).after.leadership !== null,
   ),
-  claim('election: send RequestVote to all other servers', (scene) =>
+  claimSentence('election: send RequestVote to all other servers', (scene) =>
     scene.hasAskedAll(scene.actor, '/request_vote'),
   ),
-  claim('election: no reply yet: send RequestVote again [{nodes}]', (scene, nodes) =>
-    isAlike(
+  claimSentence('election: no reply yet: send RequestVote again [{nodes}]', (scene, nodes) =>
+    hasSameIds(
       scene.sentBy(scene.actor, '/request_vote').map(({ to }) => to),
       nodes,
     ),
   ),
 
-  claim(
+  claimSentence(
     'request-vote: if term < currentTerm: [{number} < {number}]',
     (scene, term, own) =>
-      vote(scene)?.term === term && step(scene).before.currentTerm === own && term < own,
+      voteRequest(scene)?.term === term &&
+      actorStates(scene).before.currentTerm === own &&
+      term < own,
   ),
-  claim('request-vote: return (currentTerm, false)', (scene) =>
-    hasSaid(scene, { voteGranted: false }),
+  claimSentence('request-vote: return (currentTerm, false)', (scene) =>
+    hasReplied(scene, { voteGranted: false }),
   ),
-  claim(
+  claimSentence(
     'request-vote: if votedFor ∉ {null, candidateId}: [{node} ∉ {null, {node}}]',
     (scene, votedFor, candidate) =>
-      step(scene).after.votedFor === votedFor &&
-      vote(scene)?.candidateId === candidate &&
+      actorStates(scene).after.votedFor === votedFor &&
+      voteRequest(scene)?.candidateId === candidate &&
       votedFor !== candidate,
   ),
-  claim(
+  claimSentence(
     'request-vote: if (lastLogTerm, lastLogIndex) < own last: [({number}, {number}) < ({number}, {number})]',
     (scene, term, index, ownTerm, ownIndex) => {
-      const { log } = step(scene).after;
-      const asked = vote(scene);
+      const { log } = actorStates(scene).after;
+      const request = voteRequest(scene);
       return (
-        asked !== undefined &&
-        asked.lastLogTerm === term &&
-        asked.lastLogIndex === index &&
+        request !== undefined &&
+        request.lastLogTerm === term &&
+        request.lastLogIndex === index &&
         termIn(log, ownIndex) === ownTerm &&
         log.length === ownIndex &&
-        isBehind(asked, log)
+        isLogBehind(request, log)
       );
     },
   ),
-  claim(
+  claimSentence(
     'request-vote: if (lastLogTerm, lastLogIndex) < own last: not as written [({number}, {number}) ≥ ({number}, {number})]',
     (scene, term, index, ownTerm, ownIndex) => {
-      const { log } = step(scene).after;
-      const asked = vote(scene);
+      const { log } = actorStates(scene).after;
+      const request = voteRequest(scene);
       return (
-        asked !== undefined &&
-        asked.lastLogTerm === term &&
-        asked.lastLogIndex === index &&
+        request !== undefined &&
+        request.lastLogTerm === term &&
+        request.lastLogIndex === index &&
         termIn(log, ownIndex) === ownTerm &&
         log.length === ownIndex &&
-        !isBehind(asked, log)
+        !isLogBehind(request, log)
       );
     },
   ),
-  claim(
+  claimSentence(
     'request-vote: votedFor ← candidateId [votedFor = {node}]',
     (scene, candidate) =>
-      vote(scene)?.candidateId === candidate && step(scene).after.votedFor === candidate,
+      voteRequest(scene)?.candidateId === candidate &&
+      actorStates(scene).after.votedFor === candidate,
   ),
-  claim('request-vote: reset election timer', hasReset),
-  claim('request-vote: return (currentTerm, true)', (scene) =>
-    hasSaid(scene, { voteGranted: true }),
+  claimSentence('request-vote: reset election timer', hasReset),
+  claimSentence('request-vote: return (currentTerm, true)', (scene) =>
+    hasReplied(scene, { voteGranted: true }),
   ),
 
-  claim(
+  claimSentence(
     'vote-reply: if no longer candidate: return',
     (scene) =>
-      step(scene).before.candidacy?.term !== step(scene).before.currentTerm && scene.isUnchanged(),
+      actorStates(scene).before.candidacy?.term !== actorStates(scene).before.currentTerm &&
+      scene.isUnchanged(),
   ),
-  claim(
+  claimSentence(
     'vote-reply: if voteGranted for the first time: votes ← votes + 1 [votes = {number}]',
-    (scene, votes) => !ballot(scene).isCounted && votes === ballot(scene).votes,
+    (scene, votes) => !voteCount(scene).isCounted && votes === voteCount(scene).votes,
   ),
-  claim(
+  claimSentence(
     'vote-reply: if voteGranted for the first time: votes ← votes + 1 [false]',
     (scene) =>
-      scene.taken('/request_vote', 'reply')?.reply.voteGranted === false || ballot(scene).isCounted,
+      scene.received('/request_vote', 'reply')?.reply.voteGranted === false ||
+      voteCount(scene).isCounted,
   ),
-  claim(
+  claimSentence(
     'vote-reply: if voteGranted for the first time: votes ← votes + 1 not as written [votes = {number}]',
-    (scene, votes) => ballot(scene).isCounted && votes === ballot(scene).votes,
+    (scene, votes) => voteCount(scene).isCounted && votes === voteCount(scene).votes,
   ),
-  claim(
+  claimSentence(
     'vote-reply: if votes ≥ majority: become leader [{counts}]',
     (scene, counts) =>
-      counts === comparedVotes(scene) &&
-      counts.includes('<') === (step(scene).after.candidacy !== null),
+      counts === formatVoteComparison(scene) &&
+      counts.includes('<') === (actorStates(scene).after.candidacy !== null),
   ),
-  claim(
+  claimSentence(
     'vote-reply: if votes ≥ majority: become leader not as written [{counts}]',
     (scene, counts) =>
-      counts === comparedVotes(scene) &&
+      counts === formatVoteComparison(scene) &&
       counts.includes('<') &&
-      step(scene).after.candidacy === null,
+      actorStates(scene).after.candidacy === null,
   ),
 
-  claim('leader: nextIndex[i] ← last log index + 1', (scene) => {
-    const { before, after } = step(scene);
+  claimSentence('leader: nextIndex[i] ← last log index + 1', (scene) => {
+    const { before, after } = actorStates(scene);
     return Object.values(after.leadership?.nextIndex ?? { none: 0 }).every(
       (next) => next === before.log.length + 1,
     );
   }),
-  claim('leader: matchIndex[i] ← 0', (scene) =>
-    Object.values(step(scene).after.leadership?.matchIndex ?? { none: 1 }).every(
+  claimSentence('leader: matchIndex[i] ← 0', (scene) =>
+    Object.values(actorStates(scene).after.leadership?.matchIndex ?? { none: 1 }).every(
       (match) => match === 0,
     ),
   ),
-  claim('leader: matchIndex[i] ← 0 not as written', (scene) =>
-    Object.values(step(scene).after.leadership?.matchIndex ?? {}).some((match) => match > 0),
+  claimSentence('leader: matchIndex[i] ← 0 not as written', (scene) =>
+    Object.values(actorStates(scene).after.leadership?.matchIndex ?? {}).some((match) => match > 0),
   ),
-  claim('leader: send AppendEntries to all other servers', (scene) =>
+  claimSentence('leader: send AppendEntries to all other servers', (scene) =>
     scene.hasAskedAll(scene.actor, '/append_entries'),
   ),
 
-  claim(
+  claimSentence(
     'leader: append an empty entry of this term [log[{number}].term = {number}]',
     (scene, index, term) => {
-      const { before, after } = step(scene);
+      const { before, after } = actorStates(scene);
       const isEmpty = after.log.at(index).command === '';
       return index === before.log.length + 1 && termIn(after.log, index) === term && isEmpty;
     },
   ),
 
-  claim('client: if not leader: redirect to leader [leader = null]', (scene) => {
-    const { leadership, leaderId } = step(scene).after;
+  claimSentence('client: if not leader: redirect to leader [leader = null]', (scene) => {
+    const { leadership, leaderId } = actorStates(scene).after;
     return leadership === null && leaderId === null;
   }),
-  claim('client: if not leader: redirect to leader [leader = {node}]', (scene, leader) => {
-    const { leadership, leaderId } = step(scene).after;
+  claimSentence('client: if not leader: redirect to leader [leader = {node}]', (scene, leader) => {
+    const { leadership, leaderId } = actorStates(scene).after;
     return leadership === null && leaderId === leader;
   }),
-  claim('client: append entry to log [log[{number}].term = {number}]', (scene, index, term) => {
-    const { before, after } = step(scene);
-    return index === before.log.length + 1 && termIn(after.log, index) === term;
-  }),
-  claim(
+  claimSentence(
+    'client: append entry to log [log[{number}].term = {number}]',
+    (scene, index, term) => {
+      const { before, after } = actorStates(scene);
+      return index === before.log.length + 1 && termIn(after.log, index) === term;
+    },
+  ),
+  claimSentence(
     'client: send AppendEntries where no reply is pending [{number} / {number}]',
     (scene, sent, others) =>
       scene.sentBy(scene.actor, '/append_entries').length === sent &&
       scene.others(scene.actor).length === others,
   ),
 
-  claim(
+  claimSentence(
     'append-entries: if term < currentTerm: [{number} < {number}]',
     (scene, term, own) =>
-      append(scene)?.term === term && step(scene).before.currentTerm === own && term < own,
+      appendRequest(scene)?.term === term &&
+      actorStates(scene).before.currentTerm === own &&
+      term < own,
   ),
-  claim('append-entries: return (currentTerm, false)', (scene) =>
-    hasSaid(scene, { success: false }),
+  claimSentence('append-entries: return (currentTerm, false)', (scene) =>
+    hasReplied(scene, { success: false }),
   ),
-  claim(
+  claimSentence(
     'append-entries: with the term of that entry and the first index of the term [term {number}, index {number}]',
     (scene, term, first) => {
-      const { log } = step(scene).after;
+      const { log } = actorStates(scene).after;
       return termIn(log, first) === term && entryIn(log, first - 1)?.term !== term;
     },
   ),
-  claim(
+  claimSentence(
     'append-entries: leader ← leaderId; convert to follower [leader = {node}]',
     (scene, leader) => {
-      const { leaderId, candidacy, leadership } = step(scene).after;
+      const { leaderId, candidacy, leadership } = actorStates(scene).after;
       return leaderId === leader && candidacy === null && leadership === null;
     },
   ),
-  claim('append-entries: if log[prevLogIndex].term ≠ prevLogTerm: [false]', (scene) => {
-    const { prevLogIndex = NaN, prevLogTerm } = append(scene) ?? {};
-    return termIn(step(scene).before.log, prevLogIndex) === prevLogTerm;
+  claimSentence('append-entries: if log[prevLogIndex].term ≠ prevLogTerm: [false]', (scene) => {
+    const { prevLogIndex = NaN, prevLogTerm } = appendRequest(scene) ?? {};
+    return termIn(actorStates(scene).before.log, prevLogIndex) === prevLogTerm;
   }),
-  claim(
+  claimSentence(
     'append-entries: if log[prevLogIndex].term ≠ prevLogTerm: not as written [true]',
     (scene) => {
-      const { prevLogIndex = NaN, prevLogTerm } = append(scene) ?? {};
+      const { prevLogIndex = NaN, prevLogTerm } = appendRequest(scene) ?? {};
       return (
-        termIn(step(scene).before.log, prevLogIndex) !== prevLogTerm &&
-        hasSaid(scene, { success: true })
+        termIn(actorStates(scene).before.log, prevLogIndex) !== prevLogTerm &&
+        hasReplied(scene, { success: true })
       );
     },
   ),
-  claim(
+  claimSentence(
     'append-entries: if log[prevLogIndex].term ≠ prevLogTerm: [{number} > {number}]',
     (scene, prev, last) =>
-      append(scene)?.prevLogIndex === prev && step(scene).after.log.length === last && prev > last,
+      appendRequest(scene)?.prevLogIndex === prev &&
+      actorStates(scene).after.log.length === last &&
+      prev > last,
   ),
-  claim(
+  claimSentence(
     'append-entries: if log[prevLogIndex].term ≠ prevLogTerm: [log[{number}].term = {number} ≠ {number}]',
     (scene, prev, own, term) => {
-      const asked = append(scene);
+      const request = appendRequest(scene);
       return (
-        asked?.prevLogIndex === prev &&
-        asked.prevLogTerm === term &&
-        termIn(step(scene).after.log, prev) === own &&
+        request?.prevLogIndex === prev &&
+        request.prevLogTerm === term &&
+        termIn(actorStates(scene).after.log, prev) === own &&
         own !== term
       );
     },
   ),
-  claim(
+  claimSentence(
     'append-entries: if an entry conflicts with a new one: [log[{number}].term = {number} ≠ {number}]',
     (scene, index, own, its) => {
-      const { prevLogIndex = NaN, entries = [] } = append(scene) ?? {};
+      const { prevLogIndex = NaN, entries = [] } = appendRequest(scene) ?? {};
       return (
-        termIn(step(scene).before.log, index) === own &&
+        termIn(actorStates(scene).before.log, index) === own &&
         entries[index - prevLogIndex - 1]?.term === its &&
         own !== its
       );
     },
   ),
-  claim('append-entries: if an entry conflicts with a new one: not as written [false]', (scene) => {
-    const { prevLogIndex = NaN, entries = [] } = append(scene) ?? {};
-    const { log } = step(scene).before;
-    return entries.every(({ term }, i) => [null, term].includes(termIn(log, prevLogIndex + 1 + i)));
-  }),
-  claim('append-entries: delete it and all that follow [log[{number}]]', (scene, index) =>
+  claimSentence(
+    'append-entries: if an entry conflicts with a new one: not as written [false]',
+    (scene) => {
+      const { prevLogIndex = NaN, entries = [] } = appendRequest(scene) ?? {};
+      const { log } = actorStates(scene).before;
+      return entries.every(({ term }, i) =>
+        [null, term].includes(termIn(log, prevLogIndex + 1 + i)),
+      );
+    },
+  ),
+  claimSentence('append-entries: delete it and all that follow [log[{number}]]', (scene, index) =>
     isCut(scene, index, index),
   ),
-  claim(
+  claimSentence(
     'append-entries: delete it and all that follow [log[{number}…{number}]]',
     (scene, first, last) => isCut(scene, first, last),
   ),
-  claim(
+  claimSentence(
     'append-entries: delete it and all that follow not as written [log[{number}]]',
     (scene, index) => isReplaced(scene, index, index),
   ),
-  claim(
+  claimSentence(
     'append-entries: delete it and all that follow not as written [log[{number}…{number}]]',
     (scene, first, last) => isReplaced(scene, first, last),
   ),
-  claim(
+  claimSentence(
     'append-entries: append entries not already in the log not as written [{number} / {number}]',
     (scene, stored, count) => {
-      const { before, after } = step(scene);
-      const { prevLogIndex = NaN, entries = [] } = append(scene) ?? {};
+      const { before, after } = actorStates(scene);
+      const { prevLogIndex = NaN, entries = [] } = appendRequest(scene) ?? {};
       return (
         entries.length === count &&
         after.log.length - before.log.length === stored &&
@@ -358,143 +384,149 @@ export const code: readonly Claim[] = [
       );
     },
   ),
-  claim(
+  claimSentence(
     'append-entries: append entries not already in the log [{number} / {number}]',
     (scene, stored, count) => {
-      const { prevLogIndex = NaN, entries = [] } = append(scene) ?? {};
-      const { before, after } = step(scene);
+      const { prevLogIndex = NaN, entries = [] } = appendRequest(scene) ?? {};
+      const { before, after } = actorStates(scene);
       const fresh = entries.filter((entry, i) => {
         const index = prevLogIndex + 1 + i;
         return (
-          !isSame(entry, entryIn(before.log, index)) && isSame(entry, entryIn(after.log, index))
+          !isSameEntry(entry, entryIn(before.log, index)) &&
+          isSameEntry(entry, entryIn(after.log, index))
         );
       });
       return entries.length === count && fresh.length === stored;
     },
   ),
-  claim(
+  claimSentence(
     'append-entries: if leaderCommit > commitIndex: [{number} > {number}]',
     (scene, leaderCommit, own) =>
-      append(scene)?.leaderCommit === leaderCommit &&
-      step(scene).before.commitIndex === own &&
+      appendRequest(scene)?.leaderCommit === leaderCommit &&
+      actorStates(scene).before.commitIndex === own &&
       leaderCommit > own,
   ),
-  claim(
+  claimSentence(
     'append-entries: raise commitIndex to min(leaderCommit, last new index) [commitIndex = {number}]',
     (scene, index) => {
-      const { prevLogIndex = NaN, entries = [], leaderCommit = NaN } = append(scene) ?? {};
+      const { prevLogIndex = NaN, entries = [], leaderCommit = NaN } = appendRequest(scene) ?? {};
       return (
-        step(scene).after.commitIndex === index &&
+        actorStates(scene).after.commitIndex === index &&
         index === Math.min(leaderCommit, prevLogIndex + entries.length)
       );
     },
   ),
-  claim(
+  claimSentence(
     'append-entries: raise commitIndex to min(leaderCommit, last new index) not as written [commitIndex = {number}]',
     (scene, index) => {
-      const { prevLogIndex = NaN, entries = [], leaderCommit = NaN } = append(scene) ?? {};
+      const { prevLogIndex = NaN, entries = [], leaderCommit = NaN } = appendRequest(scene) ?? {};
       return (
-        step(scene).after.commitIndex === index &&
+        actorStates(scene).after.commitIndex === index &&
         index !== Math.min(leaderCommit, prevLogIndex + entries.length)
       );
     },
   ),
-  claim('append-entries: return (currentTerm, true)', (scene) => hasSaid(scene, { success: true })),
+  claimSentence('append-entries: return (currentTerm, true)', (scene) =>
+    hasReplied(scene, { success: true }),
+  ),
 
-  claim(
+  claimSentence(
     'append-reply: raise matchIndex to prevLogIndex + |entries| [matchIndex[{node}] = {number}]',
     (scene, follower, match) => {
-      const { was, is, vouched } = followed(scene);
+      const { was, is, vouched } = followerProgress(scene);
       return (
         scene.input?.to === follower && is.match === match && match === Math.max(was.match, vouched)
       );
     },
   ),
-  claim(
+  claimSentence(
     'append-reply: raise matchIndex to prevLogIndex + |entries| not as written [matchIndex[{node}] = {number}]',
     (scene, follower, match) => {
-      const { is, vouched } = followed(scene);
+      const { is, vouched } = followerProgress(scene);
       return scene.input?.to === follower && is.match === match && match !== vouched;
     },
   ),
-  claim('append-reply: raise nextIndex to the one after that', (scene) => {
-    const { was, is } = followed(scene);
+  claimSentence('append-reply: raise nextIndex to the one after that', (scene) => {
+    const { was, is } = followerProgress(scene);
     return is.next >= was.next && (is.match === was.match || is.next > is.match);
   }),
-  claim(
+  claimSentence(
     'append-reply: decrement nextIndex [nextIndex[{node}] = {number}]',
     (scene, follower, next) =>
       scene.input?.to === follower &&
-      followed(scene).is.next === next &&
-      next === followed(scene).was.next - 1,
+      followerProgress(scene).is.next === next &&
+      next === followerProgress(scene).was.next - 1,
   ),
-  claim(
+  claimSentence(
     'append-reply: decrement nextIndex not as written [nextIndex[{node}] = {number}]',
     (scene, follower, next) =>
       scene.input?.to === follower &&
-      followed(scene).is.next === next &&
-      next < followed(scene).was.next - 1,
+      followerProgress(scene).is.next === next &&
+      next < followerProgress(scene).was.next - 1,
   ),
-  claim('append-reply: send AppendEntries again', (scene) =>
+  claimSentence('append-reply: send AppendEntries again', (scene) =>
     scene.sentBy(scene.actor, '/append_entries').some(({ to }) => to === scene.input?.to),
   ),
 
-  claim('commit: if exists N > commitIndex with [{number} > {number}]', (scene, index, own) =>
-    scene.hasCommitted(scene.actor, own, index),
+  claimSentence(
+    'commit: if exists N > commitIndex with [{number} > {number}]',
+    (scene, index, own) => scene.hasCommitted(scene.actor, own, index),
   ),
-  claim(
+  claimSentence(
     'commit: a majority (self included) has matchIndex ≥ N and [{number} / {number}]',
     (scene, copies, size) =>
-      counted(scene).some((one) => one.isEnough && one.copies === `${copies},${size}`),
+      commitCandidates(scene).some((item) => item.isEnough && item.copies === `${copies},${size}`),
   ),
-  claim(
+  claimSentence(
     'commit: a majority (self included) has matchIndex ≥ N and not as written [{number} / {number}]',
     (scene, copies, size) =>
-      counted(scene).some((one) => !one.isEnough && one.copies === `${copies},${size}`) &&
-      step(scene).after.commitIndex > step(scene).before.commitIndex,
+      commitCandidates(scene).some(
+        (item) => !item.isEnough && item.copies === `${copies},${size}`,
+      ) && actorStates(scene).after.commitIndex > actorStates(scene).before.commitIndex,
   ),
-  claim('commit: log[N].term = currentTerm: [{number} ≠ {number}]', (scene, term, own) => {
-    const { currentTerm, commitIndex } = step(scene).after;
+  claimSentence('commit: log[N].term = currentTerm: [{number} ≠ {number}]', (scene, term, own) => {
+    const { currentTerm, commitIndex } = actorStates(scene).after;
     return (
       own === currentTerm &&
       term < own &&
-      counted(scene).some((one) => one.term === term && one.index > commitIndex)
+      commitCandidates(scene).some((item) => item.term === term && item.index > commitIndex)
     );
   }),
-  claim('commit: log[N].term = currentTerm:', (scene) => {
-    const { log, commitIndex, currentTerm } = step(scene).after;
+  claimSentence('commit: log[N].term = currentTerm:', (scene) => {
+    const { log, commitIndex, currentTerm } = actorStates(scene).after;
     return termIn(log, commitIndex) === currentTerm;
   }),
-  claim('commit: log[N].term = currentTerm: not as written [false]', (scene) => {
-    const { log, commitIndex, currentTerm } = step(scene).after;
+  claimSentence('commit: log[N].term = currentTerm: not as written [false]', (scene) => {
+    const { log, commitIndex, currentTerm } = actorStates(scene).after;
     return termIn(log, commitIndex) !== currentTerm;
   }),
-  claim('commit: commitIndex ← N [commitIndex = {number}]', (scene, index) =>
-    scene.hasCommitted(scene.actor, step(scene).before.commitIndex, index),
+  claimSentence('commit: commitIndex ← N [commitIndex = {number}]', (scene, index) =>
+    scene.hasCommitted(scene.actor, actorStates(scene).before.commitIndex, index),
   ),
 
-  claim('apply: while commitIndex > lastApplied: [{number} > {number}]', (scene, index, own) =>
-    scene.hasCommitted(scene.actor, own, index),
+  claimSentence(
+    'apply: while commitIndex > lastApplied: [{number} > {number}]',
+    (scene, index, own) => scene.hasCommitted(scene.actor, own, index),
   ),
-  claim('apply: lastApplied ← lastApplied + 1 [lastApplied = {number}]', (scene, index) =>
-    scene.hasCommitted(scene.actor, step(scene).before.lastApplied, index),
+  claimSentence('apply: lastApplied ← lastApplied + 1 [lastApplied = {number}]', (scene, index) =>
+    scene.hasCommitted(scene.actor, actorStates(scene).before.lastApplied, index),
   ),
-  claim('apply: apply log[lastApplied] to state machine', (scene) => {
-    const { before, after } = step(scene);
-    return agree(after.log, after.log, before.lastApplied + 1, after.lastApplied);
+  claimSentence('apply: apply log[lastApplied] to state machine', (scene) => {
+    const { before, after } = actorStates(scene);
+    return logsAgree(after.log, after.log, before.lastApplied + 1, after.lastApplied);
   }),
 
-  claim('terms: if term > currentTerm: [{number} > {number}]', (scene, term, own) => {
-    const { before, after } = step(scene);
+  claimSentence('terms: if term > currentTerm: [{number} > {number}]', (scene, term, own) => {
+    const { before, after } = actorStates(scene);
     return after.currentTerm === term && before.currentTerm === own && term > own;
   }),
-  claim(
+  claimSentence(
     'terms: currentTerm ← term; votedFor ← null [currentTerm = {number}]',
-    (scene, term) => step(scene).after.currentTerm === term,
+    (scene, term) => actorStates(scene).after.currentTerm === term,
   ),
   ...(['follower', 'candidate', 'leader'] as const).map((role) =>
-    claim(`terms: convert to follower [${role}]`, (scene) => {
-      const { before, after } = step(scene);
+    claimSentence(`terms: convert to follower [${role}]`, (scene) => {
+      const { before, after } = actorStates(scene);
       const was =
         before.leadership !== null
           ? 'leader'
@@ -504,32 +536,32 @@ export const code: readonly Claim[] = [
       return was === role && after.leadership === null && after.candidacy === null;
     }),
   ),
-  claim(
+  claimSentence(
     'terms: if reply to a request from an older term: [{number} ≠ {number}]',
     (scene, term, own) => {
       const request = scene.input?.leg === 'reply' ? scene.input.request : null;
-      return request?.term === term && step(scene).after.currentTerm === own && term !== own;
+      return request?.term === term && actorStates(scene).after.currentTerm === own && term !== own;
     },
   ),
-  claim('terms: return', (scene) => scene.isUnchanged()),
+  claimSentence('terms: return', (scene) => scene.isUnchanged()),
 ];
 
 /** True if a log now ends before a range, or has other entries from there on. */
 function isCut(scene: Scene, first: number, last: number): boolean {
-  const { before, after } = step(scene);
+  const { before, after } = actorStates(scene);
   if (last !== before.log.length) return false;
   for (let i = first; i <= last; i++) {
-    if (isSame(entryIn(before.log, i), entryIn(after.log, i))) return false;
+    if (isSameEntry(entryIn(before.log, i), entryIn(after.log, i))) return false;
   }
   return true;
 }
 
 /** True if a range now has other entries, while those after it are still there. */
 function isReplaced(scene: Scene, first: number, last: number): boolean {
-  const { before, after } = step(scene);
+  const { before, after } = actorStates(scene);
   return (
     last < before.log.length &&
-    !isSame(entryIn(before.log, first), entryIn(after.log, first)) &&
-    isSame(entryIn(before.log, last + 1), entryIn(after.log, last + 1))
+    !isSameEntry(entryIn(before.log, first), entryIn(after.log, first)) &&
+    isSameEntry(entryIn(before.log, last + 1), entryIn(after.log, last + 1))
   );
 }

@@ -1,15 +1,18 @@
-import type { CheckSaying, ExpectedSaying } from '../../src/i18n/describe/exchanges.js';
-import type { Saying } from '../../src/i18n/texts.js';
-import { advance } from '../../src/core/simulation/advance.js';
+import type { RpcCheckPhrase, ExpectedReplyPhrase } from '../../src/i18n/describe/exchanges.js';
+import type { Phrase } from '../../src/i18n/texts.js';
+import { advanceWorld } from '../../src/core/simulation/advance.js';
 import type { World } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
-import { entryIn, isBehind, isSame, termIn } from './paper.js';
-import { claimOn } from './said.js';
+import { entryIn, isLogBehind, isSameEntry, termIn } from './paper.js';
+import { createPhraseClaimer } from './said.js';
 import { Scene } from './scene.js';
 
 /** The request with this path that is being decided. */
-const taken = <Path extends '/request_vote' | '/append_entries'>(scene: Scene, path: Path) => {
-  const request = scene.taken(path, 'request');
+const receivedRequest = <Path extends '/request_vote' | '/append_entries'>(
+  scene: Scene,
+  path: Path,
+) => {
+  const request = scene.received(path, 'request');
   if (request === null) throw new Error(`no ${path} has come`);
   return request;
 };
@@ -21,16 +24,16 @@ const receiver = ({ input, was, is }: Scene) => {
 };
 
 /** A rule that was checked, and whether its condition held. */
-type Checked = CheckSaying extends infer Said
-  ? Said extends Saying<infer Key, infer Values>
-    ? Saying<Key, Values & { readonly holds: boolean }>
+type CheckResultPhrase = RpcCheckPhrase extends infer Candidate
+  ? Candidate extends Phrase<infer Key, infer Values>
+    ? Phrase<Key, Values & { readonly holds: boolean }>
     : never
   : never;
 
-const claim = claimOn<Checked>();
+const claim = createPhraseClaimer<CheckResultPhrase>();
 
 /** Claims about the results of the receiver's rules. */
-export const checks: readonly Claim[] = [
+export const rpcCheckClaims: readonly Claim[] = [
   claim('term-current', (scene, { holds, term, currentTerm: own }) => {
     const { before } = receiver(scene);
     const request = scene.input?.request as { readonly term: number };
@@ -43,29 +46,29 @@ export const checks: readonly Claim[] = [
   }),
   claim('may-vote', (scene, { holds, candidate }) => {
     const { votedFor, currentTerm } = receiver(scene).before;
-    const { request } = taken(scene, '/request_vote');
+    const { request } = receivedRequest(scene, '/request_vote');
     const isFree = votedFor === null || votedFor === candidate || currentTerm < request.term;
     return holds === isFree && request.candidateId === candidate;
   }),
   claim('voted', (scene, { holds, candidate, votedFor: other }) => {
     const { votedFor, currentTerm } = receiver(scene).before;
-    const { request } = taken(scene, '/request_vote');
+    const { request } = receivedRequest(scene, '/request_vote');
     const isFree = other === candidate;
     return holds === isFree && votedFor === other && currentTerm === request.term;
   }),
   claim('log-up-to-date', (scene, { holds, index, term }) => {
-    const { request } = taken(scene, '/request_vote');
+    const { request } = receivedRequest(scene, '/request_vote');
     return (
-      holds === !isBehind(request, receiver(scene).after.log) &&
+      holds === !isLogBehind(request, receiver(scene).after.log) &&
       request.lastLogIndex === index &&
       request.lastLogTerm === term
     );
   }),
   claim('log-compared', (scene, { holds, index, term, ownIndex, ownTerm }) => {
-    const { request } = taken(scene, '/request_vote');
+    const { request } = receivedRequest(scene, '/request_vote');
     const { log } = receiver(scene).after;
     return (
-      holds === !isBehind(request, log) &&
+      holds === !isLogBehind(request, log) &&
       request.lastLogIndex === index &&
       request.lastLogTerm === term &&
       log.length === ownIndex &&
@@ -74,54 +77,64 @@ export const checks: readonly Claim[] = [
   }),
   claim(
     'no-previous',
-    (scene, { holds }) => holds && taken(scene, '/append_entries').request.prevLogIndex === 0,
+    (scene, { holds }) =>
+      holds && receivedRequest(scene, '/append_entries').request.prevLogIndex === 0,
   ),
   claim(
     'has-previous',
     (scene, { holds, index, term }) =>
-      holds && isAsked(scene, index, term) && termIn(receiver(scene).before.log, index) === term,
+      holds &&
+      hasPreviousEntryFields(scene, index, term) &&
+      termIn(receiver(scene).before.log, index) === term,
   ),
   claim(
     'lacks-previous',
     (scene, { holds, index, term }) =>
-      !holds && isAsked(scene, index, term) && termIn(receiver(scene).before.log, index) !== term,
+      !holds &&
+      hasPreviousEntryFields(scene, index, term) &&
+      termIn(receiver(scene).before.log, index) !== term,
   ),
   claim('log-too-short', (scene, { holds, index, term, ownLast: last }) => {
     const { log } = receiver(scene).after;
-    return !holds && isAsked(scene, index, term) && log.length === last && last < index;
+    return (
+      !holds && hasPreviousEntryFields(scene, index, term) && log.length === last && last < index
+    );
   }),
   claim(
     'previous-differs',
     (scene, { holds, index, term, ownTerm: own }) =>
       !holds &&
-      isAsked(scene, index, term) &&
+      hasPreviousEntryFields(scene, index, term) &&
       termIn(receiver(scene).after.log, index) === own &&
       own !== term,
   ),
   claim('conflict', (scene, { holds, from: first, ownTerm: own, leaderTerm: its, to: last }) => {
     const { before, after } = receiver(scene);
-    const { prevLogIndex, entries } = taken(scene, '/append_entries').request;
+    const { prevLogIndex, entries } = receivedRequest(scene, '/append_entries').request;
     return (
       holds &&
       own !== its &&
       termIn(before.log, first) === own &&
       entries[first - prevLogIndex - 1]?.term === its &&
-      isGone(scene, first, last) &&
+      wasDeleted(scene, first, last) &&
       // Nothing else has been deleted.
       (last === before.log.length ||
-        isSame(entryIn(before.log, last + 1), entryIn(after.log, last + 1)))
+        isSameEntry(entryIn(before.log, last + 1), entryIn(after.log, last + 1)))
     );
   }),
   claim(
     'no-conflict',
-    (scene, { holds, from: first, to: last }) => !holds && isGone(scene, first, last),
+    (scene, { holds, from: first, to: last }) => !holds && wasDeleted(scene, first, last),
   ),
   claim('appends-new', (scene, { holds, stored, entries: count }) => {
     const { before, after } = receiver(scene);
-    const { prevLogIndex, entries } = taken(scene, '/append_entries').request;
+    const { prevLogIndex, entries } = receivedRequest(scene, '/append_entries').request;
     const added = entries.filter((entry, i) => {
       const index = prevLogIndex + 1 + i;
-      return !isSame(entry, entryIn(before.log, index)) && isSame(entry, entryIn(after.log, index));
+      return (
+        !isSameEntry(entry, entryIn(before.log, index)) &&
+        isSameEntry(entry, entryIn(after.log, index))
+      );
     });
     return holds && entries.length === count && added.length === stored;
   }),
@@ -131,7 +144,7 @@ export const checks: readonly Claim[] = [
   }),
   claim('commits', (scene, { holds, leaderCommit, from: own, to: now }) => {
     const { before, after } = receiver(scene);
-    const { request } = taken(scene, '/append_entries');
+    const { request } = receivedRequest(scene, '/append_entries');
     return (
       holds &&
       request.leaderCommit === leaderCommit &&
@@ -143,23 +156,23 @@ export const checks: readonly Claim[] = [
   claim(
     'in-snapshot',
     (scene, { prevLogIndex, snapshot }) =>
-      taken(scene, '/append_entries').request.prevLogIndex === prevLogIndex &&
+      receivedRequest(scene, '/append_entries').request.prevLogIndex === prevLogIndex &&
       prevLogIndex < snapshot &&
       receiver(scene).before.log.start === snapshot,
   ),
   claim(
     'new-snapshot',
     (scene, { holds, lastIncludedIndex: index }) =>
-      scene.taken('/install_snapshot', 'request')?.request.lastIncludedIndex === index &&
+      scene.received('/install_snapshot', 'request')?.request.lastIncludedIndex === index &&
       holds === index > receiver(scene).before.commitIndex,
   ),
   claim('is-leader', (scene, { holds }) => {
     const { before, after } = receiver(scene);
-    const asked = scene.input?.request as { readonly command: string } | undefined;
+    const request = scene.input?.request as { readonly command: string } | undefined;
     return (
       holds &&
       before.leadership !== null &&
-      entryIn(after.log, before.log.length + 1)?.command === asked?.command
+      entryIn(after.log, before.log.length + 1)?.command === request?.command
     );
   }),
   claim('knows-no-leader', (scene, { holds }) => {
@@ -172,16 +185,16 @@ export const checks: readonly Claim[] = [
   }),
 ];
 
-const isAsked = (scene: Scene, index: number, term: number) => {
-  const { prevLogIndex, prevLogTerm } = taken(scene, '/append_entries').request;
+const hasPreviousEntryFields = (scene: Scene, index: number, term: number) => {
+  const { prevLogIndex, prevLogTerm } = receivedRequest(scene, '/append_entries').request;
   return prevLogIndex === index && prevLogTerm === term;
 };
 
-const isGone = (scene: Scene, first: number, last: number) => {
+const wasDeleted = (scene: Scene, first: number, last: number) => {
   const { before, after } = receiver(scene);
   for (let i = first; i <= last; i++) {
     const old = entryIn(before.log, i);
-    if (old === undefined || isSame(old, entryIn(after.log, i))) return false;
+    if (old === undefined || isSameEntry(old, entryIn(after.log, i))) return false;
   }
   return true;
 };
@@ -190,24 +203,24 @@ const isGone = (scene: Scene, first: number, last: number) => {
  * Continues without commands until a condition holds; null if that does not happen before the exchange of the latest
  * request is over.
  */
-function later(scene: Scene, isSo: (next: Scene) => boolean): Scene | null {
+function playUntil(scene: Scene, condition: (next: Scene) => boolean): Scene | null {
   let before: World = { ...scene.after, agenda: [], stream: null, weather: null };
   // An exchange can outlast its caller, who gives up after a second.
   while (
     before.time <= scene.now + 1000 &&
     before.exchanges.some(({ id }) => id === scene.input?.id)
   ) {
-    const after = advance(before);
+    const after = advanceWorld(before);
     if (after === before) break;
-    const next = new Scene(before, after, scene.past);
-    if (isSo(next)) return next;
+    const next = new Scene(before, after, scene.history);
+    if (condition(next)) return next;
     before = after;
   }
   return null;
 }
 
 /** A node's latest reply with its caller and both bodies. */
-const answered = (scene: Scene) => {
+const currentExchange = (scene: Scene) => {
   const now = scene.after.exchanges.find(({ id }) => id === scene.input?.id);
   const { from = '', to = '', request = {}, reply = null } = now ?? {};
   return {
@@ -220,12 +233,12 @@ const answered = (scene: Scene) => {
 
 type Json = Readonly<Record<string, unknown>>;
 
-const expects = claimOn<ExpectedSaying>();
+const claimReply = createPhraseClaimer<ExpectedReplyPhrase>();
 
 /** Claims about a reply that has not arrived yet, based on the current state. */
-export const sequels: readonly Claim[] = [
-  expects('later-term', (scene, { from: asker, to: node, term }) => {
-    const { from, to, request, reply } = answered(scene);
+export const expectedReplyClaims: readonly Claim[] = [
+  claimReply('later-term', (scene, { from: asker, to: node, term }) => {
+    const { from, to, request, reply } = currentExchange(scene);
     return (
       from === asker &&
       to === node &&
@@ -235,8 +248,8 @@ export const sequels: readonly Claim[] = [
     );
   }),
   ...(['vote', 'no-vote', 'support', 'no-support'] as const).map((says) =>
-    expects(says, (scene, { from: candidate, to: voter, term }) => {
-      const { from, to, request, reply } = answered(scene);
+    claimReply(says, (scene, { from: candidate, to: voter, term }) => {
+      const { from, to, request, reply } = currentExchange(scene);
       return (
         from === candidate &&
         to === voter &&
@@ -245,32 +258,35 @@ export const sequels: readonly Claim[] = [
       );
     }),
   ),
-  expects(
+  claimReply(
     'accepted',
     (scene, { from: leader }) =>
-      answered(scene).from === leader && answered(scene).reply?.['success'] === true,
+      currentExchange(scene).from === leader && currentExchange(scene).reply?.['success'] === true,
   ),
-  expects('match', (scene, { index }) =>
+  claimReply('match', (scene, { index }) =>
     scene.input?.path === '/install_snapshot'
       ? scene.input.request.lastIncludedIndex === index
-      : answered(scene).reply?.['success'] === true &&
-        answered(scene).reply?.['matchIndex'] === index,
+      : currentExchange(scene).reply?.['success'] === true &&
+        currentExchange(scene).reply?.['matchIndex'] === index,
   ),
-  expects('no-match', (scene, { index }) => {
-    const { request, reply } = answered(scene);
+  claimReply('no-match', (scene, { index }) => {
+    const { request, reply } = currentExchange(scene);
     return reply?.['success'] === false && request['prevLogIndex'] === index;
   }),
-  expects('not-confirmed', ({ is }, { to }) => (is(to).leadership?.beyond?.reads.length ?? 0) > 0),
-  expects('done', (scene) => answered(scene).reply !== null),
-  expects('nothing', (scene) =>
+  claimReply(
+    'not-confirmed',
+    ({ is }, { to }) => (is(to).leadership?.beyond?.reads.length ?? 0) > 0,
+  ),
+  claimReply('done', (scene) => currentExchange(scene).reply !== null),
+  claimReply('nothing', (scene) =>
     scene.after.exchanges.some(
       ({ id, lost, reply }) => id === scene.input?.id && (lost !== null || reply?.body == null),
     ),
   ),
-  expects('not-committed', (scene, { to: node }) => {
+  claimReply('not-committed', (scene, { to: node }) => {
     const { index = Infinity } = scene.processIs(node).waiting.at(-1) ?? {};
     // A node that has lost applied entries does not apply those that take their place.
-    const then = later(
+    const then = playUntil(
       scene,
       ({ was, is }) => was(node).lastApplied < index && index <= is(node).lastApplied,
     );
@@ -278,7 +294,7 @@ export const sequels: readonly Claim[] = [
     const call = then?.after.exchanges.find(({ id }) => id === scene.input?.id);
     return call === undefined || call.phase !== 'served';
   }),
-  expects('not-passed-on', (scene, { to: node }) =>
+  claimReply('not-passed-on', (scene, { to: node }) =>
     scene
       .sentBy(node, '/request')
       .some(({ onBehalfOf }) => onBehalfOf !== null && onBehalfOf === scene.input?.id),

@@ -1,10 +1,10 @@
-import type { GreetingSaying } from '../../src/i18n/describe/greeting.js';
+import type { GreetingPhrase } from '../../src/i18n/describe/greeting.js';
 import type { Claim } from './claims.js';
 import { majorityOf } from './paper.js';
-import { claimOn } from './said.js';
+import { createPhraseClaimer } from './said.js';
 import type { Scene } from './scene.js';
 
-const claim = claimOn<GreetingSaying>();
+const claim = createPhraseClaimer<GreetingPhrase>();
 
 /** The servers that have the newest entry of a leader's log, if it has this value, committed or not. */
 const holdersOf = ({ after, is }: Scene, leader: string, value: string) => {
@@ -28,7 +28,7 @@ const isSafe = (scene: Scene, leader: string, value: string, copies: number) => 
 };
 
 /** Claims in the introduction for newcomers, about a cluster without problems. */
-export const greeting: readonly Claim[] = [
+export const greetingClaims: readonly Claim[] = [
   claim('copies-to', (scene, { leader, value, others }) => {
     const { leadership, log, commitIndex } = scene.is(leader);
     return (

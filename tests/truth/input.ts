@@ -2,9 +2,9 @@ import type { RpcPath } from '../../src/core/raft/messages.js';
 import type { ClientExchange, Exchange } from '../../src/core/simulation/exchange.js';
 import type { World } from '../../src/core/simulation/world.js';
 
-type Raft = Exchange<RpcPath>;
+type RaftExchange = Exchange<RpcPath>;
 type Request<E> = E extends Exchange ? E & { readonly leg: 'request' } : never;
-type Answer<E> = E extends Raft
+type Reply<E> = E extends RaftExchange
   ? Omit<E, 'reply'> & {
       readonly leg: 'reply';
       readonly reply: NonNullable<NonNullable<E['reply']>['body']>;
@@ -12,10 +12,10 @@ type Answer<E> = E extends Raft
   : never;
 
 /** A message read by a running node: a request, or the reply to its own request with HTTP status 200. */
-export type Taken = Request<Raft | ClientExchange> | Answer<Raft>;
+export type ReceivedMessage = Request<RaftExchange | ClientExchange> | Reply<RaftExchange>;
 
 /** The exchange of the event's message, as it was before. */
-export function exchangeOf(before: World, { event }: World): Exchange | null {
+export function eventExchange(before: World, { event }: World): Exchange | null {
   if (event.kind === 'message') return event.exchange;
   if (event.kind !== 'command' || !('exchange' in event.command)) return null;
   const { exchange } = event.command;
@@ -23,21 +23,21 @@ export function exchangeOf(before: World, { event }: World): Exchange | null {
 }
 
 /** The message that a node reads in an event; null if there is none. */
-export function inputOf(before: World, after: World): Taken | null {
+export function receivedMessage(before: World, after: World): ReceivedMessage | null {
   const { event, time } = after;
   if (event.kind === 'command' && event.command.do !== 'deliver') return null;
-  const exchange = exchangeOf(before, after);
+  const exchange = eventExchange(before, after);
   if (exchange === null || exchange.held) return null;
   const isByHand = event.kind === 'command';
   const { phase, reply, from, to, arrivesAt, lost } = exchange;
-  const taker = before.servers.find(({ id }) => id === (phase === 'reply' ? from : to));
-  if (taker?.status !== 'up' || (lost !== null && !isByHand)) return null;
+  const receiver = before.servers.find(({ id }) => id === (phase === 'reply' ? from : to));
+  if (receiver?.status !== 'up' || (lost !== null && !isByHand)) return null;
   if (phase === 'request') {
     return isByHand || arrivesAt <= time ? { ...exchange, leg: 'request' } : null;
   }
   if (phase !== 'reply' || reply === null || reply.body === null || exchange.path === '/request') {
     return null;
   }
-  const hasCome = isByHand || reply.arrivesAt <= time;
-  return hasCome ? ({ ...exchange, leg: 'reply', reply: reply.body } as Taken) : null;
+  const hasArrived = isByHand || reply.arrivesAt <= time;
+  return hasArrived ? ({ ...exchange, leg: 'reply', reply: reply.body } as ReceivedMessage) : null;
 }

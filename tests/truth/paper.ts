@@ -17,7 +17,7 @@ export function termIn(log: Log, index: number): number | null {
 const lastTermOf = (log: Log) => termIn(log, log.length) ?? 0;
 
 /** §5.4.1: the log with the later last term is "more up-to-date"; with equal terms, the longer one. */
-export function isBehind(
+export function isLogBehind(
   { lastLogTerm, lastLogIndex }: { readonly lastLogTerm: number; readonly lastLogIndex: number },
   log: Log,
 ): boolean {
@@ -25,16 +25,16 @@ export function isBehind(
   return lastLogTerm < own || (lastLogTerm === own && lastLogIndex < log.length);
 }
 
-export const isSame = (a: Entry | undefined, b: Entry | undefined) =>
+export const isSameEntry = (a: Entry | undefined, b: Entry | undefined) =>
   a !== undefined && b !== undefined && a.term === b.term && a.command === b.command;
 
 export const entryIn = (log: Log, index: number): Entry | undefined =>
   index > log.start && index <= log.length ? log.at(index) : undefined;
 
 /** True if two logs both contain the entries of a range, and they are equal outside their snapshots. */
-export function agree(a: Log, b: Log, first: number, last: number): boolean {
+export function logsAgree(a: Log, b: Log, first: number, last: number): boolean {
   for (let i = Math.max(first, a.start + 1, b.start + 1); i <= last; i++)
-    if (!isSame(entryIn(a, i), entryIn(b, i))) return false;
+    if (!isSameEntry(entryIn(a, i), entryIn(b, i))) return false;
   return true;
 }
 
@@ -50,12 +50,14 @@ export function configurationIn({ id, peers, log, firstConfiguration }: RaftNode
 }
 
 /** For each set of voters: how many of these servers it has, and its size. */
-export const tallies = ({ voters }: Configuration, ids: readonly string[]) =>
+export const countPerVoterSet = ({ voters }: Configuration, ids: readonly string[]) =>
   voters.map((set) => [ids.filter((id) => set.includes(id)).length, set.length] as const);
 
 /** §6: "separate majorities from both the old and new configurations". */
 export const isQuorum = (configuration: Configuration, ids: readonly string[]) =>
-  tallies(configuration, [...new Set(ids)]).every(([count, size]) => count >= majorityOf(size));
+  countPerVoterSet(configuration, [...new Set(ids)]).every(
+    ([count, size]) => count >= majorityOf(size),
+  );
 
-export const isAlike = (a: readonly string[], b: readonly string[]) =>
+export const hasSameIds = (a: readonly string[], b: readonly string[]) =>
   String(a.toSorted()) === String(b.toSorted());

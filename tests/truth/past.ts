@@ -1,32 +1,32 @@
-import type { Machine } from '../../src/core/kv/machine.js';
+import type { KvState } from '../../src/core/kv/machine.js';
 import type { Entry, Log, NodeId } from '../../src/core/raft/node.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { appliedSince } from './applied.js';
-import { inputOf } from './input.js';
+import { receivedMessage } from './input.js';
 
 /** An entry that a node has committed, with its index. */
-interface Settled {
+interface CommittedEntry {
   readonly index: number;
   readonly entry: Entry;
 }
 
 /** The past of a run, derived from its worlds alone. Data that is lost from disks stays here. */
-export class Past {
+export class RunHistory {
   readonly #votes = new Map<string, Set<NodeId>>();
-  readonly #heard = new Map<string, Set<NodeId>>();
-  readonly #answered = new Map<string, Set<NodeId>>();
-  readonly #asked = new Map<string, number>();
+  readonly #grantedBy = new Map<string, Set<NodeId>>();
+  readonly #repliedBy = new Map<string, Set<NodeId>>();
+  readonly #voteRequestCounts = new Map<string, number>();
   readonly #cuts: { readonly from: number; to: number; readonly cuts: readonly string[] }[] = [];
-  readonly #logs = new Map<number, Map<NodeId, Log>>();
-  readonly #held = new Map<NodeId, Set<Log>>();
+  readonly #leaderLogs = new Map<number, Map<NodeId, Log>>();
+  readonly #logsByNode = new Map<NodeId, Set<Log>>();
   readonly #applied = new Set<string>();
-  readonly #settled = new Map<NodeId, Settled[]>();
+  readonly #committedByNode = new Map<NodeId, CommittedEntry[]>();
   readonly #committed = new Set<string>();
-  readonly #machines = new Map<NodeId, Set<Machine>>();
+  readonly #machines = new Map<NodeId, Set<KvState>>();
   readonly #contact = new Map<NodeId, number>();
 
   constructor(world: World) {
-    this.#look(world);
+    this.#recordWorld(world);
   }
 
   /** A node's votes in a term, even if it has forgotten them. */
@@ -36,17 +36,17 @@ export class Past {
 
   /** The voters of a candidate in a term, according to the replies it has received. */
   votersOf(candidate: NodeId, term: number): readonly NodeId[] {
-    return [...(this.#heard.get(`${candidate} ${term}`) ?? [])];
+    return [...(this.#grantedBy.get(`${candidate} ${term}`) ?? [])];
   }
 
   /** The nodes that have replied to a candidate's RequestVote in this term. */
-  answeredTo(candidate: NodeId, term: number): readonly NodeId[] {
-    return [...(this.#answered.get(`${candidate} ${term}`) ?? [])];
+  repliedTo(candidate: NodeId, term: number): readonly NodeId[] {
+    return [...(this.#repliedBy.get(`${candidate} ${term}`) ?? [])];
   }
 
   /** The number of times a candidate asked for a vote in a term. Messages duplicated by the network count once. */
   timesAsked(candidate: NodeId, voter: NodeId, term: number): number {
-    return this.#asked.get(`${candidate} ${voter} ${term}`) ?? 0;
+    return this.#voteRequestCounts.get(`${candidate} ${voter} ${term}`) ?? 0;
   }
 
   /** True if a link was cut at some time between two times in ms. */
@@ -57,16 +57,16 @@ export class Past {
   }
 
   leadersOf(term: number): readonly NodeId[] {
-    return [...(this.#logs.get(term)?.keys() ?? [])];
+    return [...(this.#leaderLogs.get(term)?.keys() ?? [])];
   }
 
   /** A leader's latest log in this term. */
   logOf(leader: NodeId, term: number): Log | undefined {
-    return this.#logs.get(term)?.get(leader);
+    return this.#leaderLogs.get(term)?.get(leader);
   }
 
   logsOf(node: NodeId): readonly Log[] {
-    return [...(this.#held.get(node) ?? [])];
+    return [...(this.#logsByNode.get(node) ?? [])];
   }
 
   /** True if some node has applied a command at this index with this result. */
@@ -82,8 +82,8 @@ export class Past {
   }
 
   /** The entries that a node has ever committed, by their indexes. */
-  committedBy(node: NodeId): readonly Settled[] {
-    return this.#settled.get(node) ?? [];
+  committedBy(node: NodeId): readonly CommittedEntry[] {
+    return this.#committedByNode.get(node) ?? [];
   }
 
   /** True if a node has considered an entry of this term committed at an index. */
@@ -97,8 +97,8 @@ export class Past {
   }
 
   /** Adds an event, after all texts about it have been checked. */
-  see(before: World, after: World): void {
-    const input = inputOf(before, after);
+  recordEvent(before: World, after: World): void {
+    const input = receivedMessage(before, after);
     if (
       input?.leg === 'request' &&
       (input.path === '/append_entries' || input.path === '/install_snapshot')
@@ -109,14 +109,14 @@ export class Past {
     }
     if (input?.leg === 'reply' && input.path === '/request_vote') {
       const { from, to, request, reply } = input;
-      if (reply.term >= request.term) add(this.#answered, `${from} ${request.term}`, to);
-      if (reply.voteGranted) add(this.#heard, `${from} ${request.term}`, to);
+      if (reply.term >= request.term) add(this.#repliedBy, `${from} ${request.term}`, to);
+      if (reply.voteGranted) add(this.#grantedBy, `${from} ${request.term}`, to);
     }
     const isCopied = after.event.kind === 'command' && after.event.command.do === 'duplicate';
     for (const { id, path, from, to, request } of isCopied ? [] : after.exchanges) {
       if (id < before.nextExchangeId || path !== '/request_vote') continue;
-      const question = `${from} ${to} ${request.term}`;
-      this.#asked.set(question, (this.#asked.get(question) ?? 0) + 1);
+      const key = `${from} ${to} ${request.term}`;
+      this.#voteRequestCounts.set(key, (this.#voteRequestCounts.get(key) ?? 0) + 1);
     }
     for (const { index, command, result } of appliedSince(before, after)) {
       this.#applied.add(`${index} ${command} ${result}`);
@@ -124,32 +124,32 @@ export class Past {
     for (const { id, node } of after.servers) {
       const from = before.servers.find((one) => one.id === id)?.node.commitIndex ?? 0;
       if (node.commitIndex <= from || node.log.start > from) continue;
-      const known = this.#settled.get(id) ?? [];
-      this.#settled.set(id, known);
+      const entries = this.#committedByNode.get(id) ?? [];
+      this.#committedByNode.set(id, entries);
       node.log.slice(from + 1, node.commitIndex).forEach((entry, i) => {
-        known.push({ index: from + 1 + i, entry });
+        entries.push({ index: from + 1 + i, entry });
         this.#committed.add(`${from + 1 + i} ${entry.term}`);
       });
     }
-    this.#look(after);
+    this.#recordWorld(after);
   }
 
-  #look({ servers, cuts, time }: World): void {
+  #recordWorld({ servers, cuts, time }: World): void {
     const last = this.#cuts.at(-1);
     if (last !== undefined) last.to = time;
     if (last?.cuts !== cuts) this.#cuts.push({ from: time, to: time, cuts });
     for (const { id, node, machine } of servers) {
       this.#machines.set(id, (this.#machines.get(id) ?? new Set()).add(machine));
       const { currentTerm, votedFor, candidacy, leadership, log } = node;
-      this.#held.set(id, (this.#held.get(id) ?? new Set()).add(log));
+      this.#logsByNode.set(id, (this.#logsByNode.get(id) ?? new Set()).add(log));
       if (votedFor !== null) add(this.#votes, `${id} ${currentTerm}`, votedFor);
-      if (candidacy?.granted.length === 1) this.#heard.delete(`${id} ${currentTerm}`);
+      if (candidacy?.granted.length === 1) this.#grantedBy.delete(`${id} ${currentTerm}`);
       if (candidacy !== null && candidacy.granted.length + candidacy.refused.length === 1) {
-        this.#answered.delete(`${id} ${currentTerm}`);
+        this.#repliedBy.delete(`${id} ${currentTerm}`);
       }
       if (leadership === null) continue;
-      const logs = this.#logs.get(currentTerm) ?? new Map<NodeId, Log>();
-      this.#logs.set(currentTerm, logs.set(id, log));
+      const logs = this.#leaderLogs.get(currentTerm) ?? new Map<NodeId, Log>();
+      this.#leaderLogs.set(currentTerm, logs.set(id, log));
     }
   }
 }

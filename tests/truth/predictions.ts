@@ -1,47 +1,48 @@
-import type { BeyondDecided } from '../../src/teaching/explain/capability-questions.js';
-import type { Saying } from '../../src/i18n/texts.js';
+import type { CapabilityDecision } from '../../src/teaching/explain/capability-questions.js';
+import type { Phrase } from '../../src/i18n/texts.js';
 import { appliedSince } from './applied.js';
 import type { Claim } from './claims.js';
-import { step } from './code.js';
-import { objections } from './events/members.js';
-import { offered } from './events/snapshots.js';
-import { configurationIn, isQuorum, tallies, termIn } from './paper.js';
-import { claimOn } from './said.js';
+import { actorStates } from './code.js';
+import { applicableRefusals } from './events/members.js';
+import { snapshotRequest } from './events/snapshots.js';
+import { configurationIn, isQuorum, countPerVoterSet, termIn } from './paper.js';
+import { createPhraseClaimer } from './said.js';
 import type { Scene } from './scene.js';
 
-type Answered<Q> = Q extends BeyondDecided
-  ? Saying<Q['decision'], Q['given'] & Pick<Q, 'outcome'>>
+type AnswerPhrase<Q> = Q extends CapabilityDecision
+  ? Phrase<Q['decision'], Q['given'] & Pick<Q, 'outcome'>>
   : never;
 
-const claim = claimOn<Answered<BeyondDecided>>();
+const claim = createPhraseClaimer<AnswerPhrase<CapabilityDecision>>();
 
-const commits = (scene: Scene) => step(scene).after.commitIndex > step(scene).before.commitIndex;
+const commits = (scene: Scene) =>
+  actorStates(scene).after.commitIndex > actorStates(scene).before.commitIndex;
 
 /** The change in the number of reads that wait. */
-const moreReads = (scene: Scene) => {
-  const [was = 0, is = 0] = Object.values(step(scene)).map(
+const pendingReadsChange = (scene: Scene) => {
+  const [was = 0, is = 0] = Object.values(actorStates(scene)).map(
     ({ leadership }) => leadership?.beyond?.reads.length,
   );
   return is - was;
 };
 
-function lacks(scene: Scene, ids: readonly string[]): string {
-  const [old, next] = tallies(configurationIn(step(scene).before), ids).map(
+function missingMajorityOutcome(scene: Scene, ids: readonly string[]): string {
+  const [old, next] = countPerVoterSet(configurationIn(actorStates(scene).before), ids).map(
     ([count, size]) => 2 * count <= size,
   );
   return `lacks-${old === true && next === true ? 'both' : old === true ? 'old' : next === true ? 'new' : 'none'}`;
 }
 
 /** The right answer to each question about a capability, from the worlds alone. */
-export const predictions: readonly Claim[] = [
+export const predictionClaims: readonly Claim[] = [
   claim(
     'noOp',
     (scene, { outcome, index }) =>
-      step(scene).after.log.at(index).command === '' &&
+      actorStates(scene).after.log.at(index).command === '' &&
       outcome === (commits(scene) ? 'commits-all' : 'commits-nothing'),
   ),
   claim('backup', (scene, { outcome, follower }) => {
-    const [was = 0, is = 0] = Object.values(step(scene)).map(
+    const [was = 0, is = 0] = Object.values(actorStates(scene)).map(
       ({ leadership }) => leadership?.nextIndex[follower],
     );
     return outcome === (was - is > 1 ? 'skips-back' : 'one-back');
@@ -51,17 +52,17 @@ export const predictions: readonly Claim[] = [
     (scene, { outcome, silent, ms }) =>
       silent.length > 0 &&
       silent.every(
-        (id) => (step(scene).before.leadership?.beyond?.heardAt[id] ?? 0) <= scene.now - ms,
+        (id) => (actorStates(scene).before.leadership?.beyond?.heardAt[id] ?? 0) <= scene.now - ms,
       ) &&
-      outcome === (step(scene).after.leadership === null ? 'resigns' : 'keeps-leading'),
+      outcome === (actorStates(scene).after.leadership === null ? 'resigns' : 'keeps-leading'),
   ),
   claim(
     'takeOver',
     (scene, { outcome }) => outcome === (scene.isUnchanged() ? 'ignores' : 'starts-election'),
   ),
   claim('read', (scene, { outcome }) => {
-    const { log, commitIndex, currentTerm, leadership } = step(scene).after;
-    if (moreReads(scene) === 0) return outcome === 'answers';
+    const { log, commitIndex, currentTerm, leadership } = actorStates(scene).after;
+    if (pendingReadsChange(scene) === 0) return outcome === 'answers';
     const waits =
       leadership?.beyond?.reads.at(-1)?.readIndex === null &&
       termIn(log, commitIndex) !== currentTerm;
@@ -71,7 +72,7 @@ export const predictions: readonly Claim[] = [
     'confirmation',
     (scene, { outcome, sentAt }) =>
       scene.input?.sentAt === sentAt &&
-      outcome === (moreReads(scene) < 0 ? 'answers' : 'read-waits'),
+      outcome === (pendingReadsChange(scene) < 0 ? 'answers' : 'read-waits'),
   ),
   claim(
     'compacted',
@@ -80,8 +81,8 @@ export const predictions: readonly Claim[] = [
         .length > 0,
   ),
   claim('snapshot', (scene, { outcome }) => {
-    const { before, after } = step(scene);
-    if ((offered(scene)?.term ?? 0) < before.currentTerm) return outcome === 'stale-term';
+    const { before, after } = actorStates(scene);
+    if ((snapshotRequest(scene)?.term ?? 0) < before.currentTerm) return outcome === 'stale-term';
     if (after.log.snapshot === before.log.snapshot) return outcome === 'ignores';
     return outcome === (after.log.last() === undefined ? 'replaces-log' : 'keeps-newer');
   }),
@@ -92,10 +93,10 @@ export const predictions: readonly Claim[] = [
       (appliedSince(before, after).some((one) => one.index === index) ? 'executes' : 'skips'),
   ),
   claim('change', (scene, { outcome }) =>
-    outcome === 'accepts' ? !scene.isUnchanged() : objections(scene)[outcome],
+    outcome === 'accepts' ? !scene.isUnchanged() : applicableRefusals(scene)[outcome],
   ),
   claim('configuration', (scene, { outcome, index }) => {
-    const { after } = step(scene);
+    const { after } = actorStates(scene);
     return (
       outcome === 'at-once' &&
       after.commitIndex < index &&
@@ -108,7 +109,7 @@ export const predictions: readonly Claim[] = [
   claim(
     'learnerCopy',
     (scene, { outcome, follower }) =>
-      configurationIn(step(scene).before).learners.includes(follower) &&
+      configurationIn(actorStates(scene).before).learners.includes(follower) &&
       outcome === (commits(scene) ? 'commits' : 'not-a-voter'),
   ),
   claim('voterCopy', (scene, { outcome, node, index }) =>
@@ -119,11 +120,15 @@ export const predictions: readonly Claim[] = [
   claim(
     'jointCopy',
     (scene, { outcome, node, index }) =>
-      outcome === (commits(scene) ? 'commits' : lacks(scene, scene.holders(node, index))),
+      outcome ===
+      (commits(scene) ? 'commits' : missingMajorityOutcome(scene, scene.holders(node, index))),
   ),
   claim(
     'jointVote',
     (scene, { outcome, node }) =>
-      outcome === (scene.is(node).candidacy === null ? 'leads' : lacks(scene, scene.ballots(node))),
+      outcome ===
+      (scene.is(node).candidacy === null
+        ? 'leads'
+        : missingMajorityOutcome(scene, scene.countedVoters(node))),
   ),
 ];

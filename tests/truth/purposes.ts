@@ -1,26 +1,26 @@
-import type { Edits } from '../../src/core/edits/lines.js';
+import type { LineEdits } from '../../src/core/edits/lines.js';
 import type { Entry } from '../../src/core/raft/node.js';
-import type { Disk } from '../../src/core/server/server.js';
+import type { DiskContents } from '../../src/core/server/server.js';
 import {
-  elected,
-  originOf,
-  type Act,
-  type Directed,
+  ELECT_S1,
+  originOfRepro,
+  type ReproCommand,
+  type BugRepro,
 } from '../../src/teaching/bug-lab/repro-builders.js';
-import type { MistakeName } from '../../src/core/edits/bugs.js';
+import type { BugName } from '../../src/core/edits/bugs.js';
 import type { Origin } from '../../src/core/simulation/world.js';
 
 const log = (...terms: readonly number[]): readonly Entry[] =>
   terms.map((term, i) => ({ term, command: `SET x = ${i + 1}` }));
 
-const disk = (votedFor: string | null, ...terms: readonly number[]): Disk => ({
+const disk = (votedFor: string | null, ...terms: readonly number[]): DiskContents => ({
   currentTerm: 3,
   votedFor,
   log: log(...terms),
 });
 
 /** Every way to lose data from a disk: a bug, a crash before the data was saved, and both. */
-const losses: readonly (readonly [Disk, MistakeName, number])[] = [
+const losses: readonly (readonly [DiskContents, BugName, number])[] = [
   [disk(null), 'term-forgotten', 0],
   [disk(null, 1, 1), 'term-forgotten', 1],
   [disk(null, 1, 1, 1), 'term-forgotten', 2],
@@ -32,35 +32,35 @@ const losses: readonly (readonly [Disk, MistakeName, number])[] = [
   [disk(null, 1), 'term-forgotten', 1],
 ];
 
-const lostDisks: Directed = {
+const lostDisks: BugRepro = {
   breaks: 'panic',
   nodes: losses.length,
-  disks: losses.map(([found]) => found),
-  agenda: losses.flatMap(([, mistake, loses], i) => {
+  disks: losses.map(([initial]) => initial),
+  agenda: losses.flatMap(([, bug, loses], i) => {
     const node = `S${i + 1}`;
     return [
-      { at: 1, do: 'mistake', mistake, node } as const,
+      { at: 1, do: 'mistake', mistake: bug, node } as const,
       { at: 2, do: 'kill', node, loses } as const,
     ];
   }),
 };
 
 /** S1's log is longer, but S2's is more up to date. A bug that compares only lengths makes S1 refuse it. */
-const betterLogRefused: Directed = {
+const betterLogRefused: BugRepro = {
   breaks: 'leader-completeness',
   disks: [disk(null, 1, 1, 1), disk(null, 1, 2), disk(null, 1)],
   agenda: [{ at: 5, do: 'time-out', node: 'S2' }],
 };
 
 /** Two entries of S2 conflict with the leader's, and two more follow them. */
-const longTail: Directed = {
+const longTail: BugRepro = {
   breaks: 'log-matching',
   disks: [disk(null, 1, 2, 2), disk(null, 1, 1, 1, 1, 1), disk(null, 1)],
   agenda: [{ at: 5, do: 'time-out', node: 'S1' }],
 };
 
 /** S2 still follows S1, which now follows S3, and forwards a command to it. */
-const oldLeaderAsked: Directed = {
+const oldLeaderAsked: BugRepro = {
   breaks: 'panic',
   agenda: [
     { at: 5, do: 'time-out', node: 'S1' },
@@ -72,7 +72,7 @@ const oldLeaderAsked: Directed = {
 };
 
 /** S2 votes, restarts without its term, and votes for itself in the same one. */
-const votedForItselfToo: Directed = {
+const votedForItselfToo: BugRepro = {
   breaks: 'election-safety',
   agenda: [
     { at: 0, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
@@ -85,7 +85,7 @@ const votedForItselfToo: Directed = {
 };
 
 /** S3 commits, answers the client and crashes before the others learn of the commit. */
-const committedUntold: Directed = {
+const commitNotAnnounced: BugRepro = {
   breaks: 'leader-completeness',
   agenda: [
     { at: 5, do: 'time-out', node: 'S3' },
@@ -96,7 +96,7 @@ const committedUntold: Directed = {
 };
 
 /** Half of the nodes elect a leader and commit. */
-const halfCommits: Directed = {
+const halfCommits: BugRepro = {
   breaks: 'state-machine-safety',
   nodes: 4,
   agenda: [
@@ -107,14 +107,14 @@ const halfCommits: Directed = {
 };
 
 /** S2 has ten entries that conflict with the leader's. */
-const manyConflicts: Directed = {
+const manyConflicts: BugRepro = {
   breaks: 'panic',
   disks: [disk(null, 1, 3), disk(null, 1, ...Array<number>(10).fill(2)), disk(null, 1, 3)],
   agenda: [{ at: 5, do: 'time-out', node: 'S1' }],
 };
 
 /** Clusters of every kind replace one another. */
-const manyClusters: Directed = {
+const manyClusters: BugRepro = {
   breaks: 'panic',
   agenda: ([1, 3] as const).flatMap((nodes) =>
     (['figure-2', 'memory-only'] as const).map((preset, i) => ({
@@ -126,8 +126,13 @@ const manyClusters: Directed = {
   ),
 };
 
-const write = (at: number): Act => ({ at, do: 'request', to: 'leader', command: `SET x = ${at}` });
-const slow = (at: number, to: string, ms: number): Act => ({
+const write = (at: number): ReproCommand => ({
+  at,
+  do: 'request',
+  to: 'leader',
+  command: `SET x = ${at}`,
+});
+const slow = (at: number, to: string, ms: number): ReproCommand => ({
   at,
   do: 'link',
   from: 'S1',
@@ -137,11 +142,11 @@ const slow = (at: number, to: string, ms: number): Act => ({
 });
 
 /** A run in which S1 leads from 40 ms on. */
-const ledByS1 = (run: Omit<Directed, 'breaks'>, ...agenda: readonly Act[]): Origin =>
-  originOf(null, { breaks: 'panic', ...run, agenda: [elected, ...agenda] });
+const ledByS1 = (run: Omit<BugRepro, 'breaks'>, ...agenda: readonly ReproCommand[]): Origin =>
+  originOfRepro(null, { breaks: 'panic', ...run, agenda: [ELECT_S1, ...agenda] });
 
 /** S3 has entries after the index of S1's snapshot, and is sent that snapshot. */
-const longerLog = (own: Disk, edits: Edits) =>
+const longerLog = (own: DiskContents, edits: LineEdits) =>
   ledByS1(
     { capabilities: ['snapshots'], disks: [disk(null, 2, 2, 3), disk(null, 2, 2, 3), own] },
     { at: 30, do: 'edit', edits: { 'next-index': '1', ...edits } },
@@ -150,7 +155,7 @@ const longerLog = (own: Disk, edits: Edits) =>
     { at: 75, do: 'compact', node: 'S1', index: 2 },
   );
 
-const change = (at: number, voters: string, learners: readonly string[] = []): Act => ({
+const change = (at: number, voters: string, learners: readonly string[] = []): ReproCommand => ({
   at,
   do: 'reconfigure',
   voters: voters.split(' '),
@@ -158,7 +163,7 @@ const change = (at: number, voters: string, learners: readonly string[] = []): A
 });
 
 /** S3 lacks an entry, and S1's snapshot is on its way to it from 110 to 610 ms. */
-const lateSnapshot = (...agenda: readonly Act[]) =>
+const lateSnapshot = (...agenda: readonly ReproCommand[]) =>
   ledByS1(
     { capabilities: ['snapshots'], settings: { snapshotAfter: 1 } },
     { at: 51, do: 'cut', from: 'S1', to: 'S3' },
@@ -172,15 +177,15 @@ const lateSnapshot = (...agenda: readonly Act[]) =>
   );
 
 /** Rare situations, each in a run of its own. */
-export const purposes: Readonly<Record<string, Origin>> = {
-  'lost disks': originOf(null, lostDisks),
-  'better log refused': originOf('longer-log-wins', betterLogRefused),
-  'long tail': originOf('tail-kept', longTail),
-  'voted for itself, too': originOf('term-forgotten', votedForItselfToo),
-  'commit not announced': originOf(null, committedUntold),
-  'many conflicts': { ...originOf(null, manyConflicts), capabilities: ['fast-backup'] },
-  'half commits': originOf('half-is-majority', halfCommits),
-  'many clusters': originOf(null, manyClusters),
+export const RARE_RUNS: Readonly<Record<string, Origin>> = {
+  'lost disks': originOfRepro(null, lostDisks),
+  'better log refused': originOfRepro('longer-log-wins', betterLogRefused),
+  'long tail': originOfRepro('tail-kept', longTail),
+  'voted for itself, too': originOfRepro('term-forgotten', votedForItselfToo),
+  'commit not announced': originOfRepro(null, commitNotAnnounced),
+  'many conflicts': { ...originOfRepro(null, manyConflicts), capabilities: ['fast-backup'] },
+  'half commits': originOfRepro('half-is-majority', halfCommits),
+  'many clusters': originOfRepro(null, manyClusters),
   'newer entries kept': longerLog(disk(null, 2, 2, 2), {}),
   'newer entries deleted': longerLog(disk(null, 2, 2, 2), { 'keeps-entries': 'false' }),
   'conflict kept': longerLog(disk(null, 1, 1, 1), { 'keeps-entries': 'true' }),
@@ -191,10 +196,10 @@ export const purposes: Readonly<Record<string, Origin>> = {
     { at: 21, do: 'edit', edits: { vote: '(' } },
     { at: 22, do: 'edit', edits: {} },
   ),
-  'pre-vote in the same term': originOf('candidate-keeps-term', {
+  'pre-vote in the same term': originOfRepro('candidate-keeps-term', {
     breaks: 'panic',
     capabilities: ['pre-vote'],
-    agenda: [elected],
+    agenda: [ELECT_S1],
   }),
   'snapshot too late': lateSnapshot(),
   'snapshot of an old term': lateSnapshot({ at: 200, do: 'time-out', node: 'S2' }),
@@ -211,7 +216,7 @@ export const purposes: Readonly<Record<string, Origin>> = {
   ),
   'old number': ledByS1(
     { capabilities: ['sessions'] },
-    ...[2, 1].map((sequence): Act => ({
+    ...[2, 1].map((sequence): ReproCommand => ({
       at: 60,
       do: 'request',
       to: 'S1',
@@ -245,7 +250,7 @@ export const purposes: Readonly<Record<string, Origin>> = {
   'pre-vote of five': ledByS1({ nodes: 5, capabilities: ['pre-vote'] }),
   'vote heard twice': ledByS1(
     { nodes: 5 },
-    ...['S3', 'S4', 'S5'].map((node): Act => ({ at: 21, do: 'kill', node })),
+    ...['S3', 'S4', 'S5'].map((node): ReproCommand => ({ at: 21, do: 'kill', node })),
     { at: 22, do: 'beat', node: 'S1' },
   ),
   'one candidate left': ledByS1(
@@ -301,5 +306,5 @@ export const purposes: Readonly<Record<string, Origin>> = {
     }),
     preset: 'memory-only',
   },
-  'old leader asked': originOf(null, oldLeaderAsked),
+  'old leader asked': originOfRepro(null, oldLeaderAsked),
 };

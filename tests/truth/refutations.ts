@@ -1,48 +1,51 @@
 import {
-  OUTCOMES,
-  questionOf,
-  type Outcome,
-  type Question,
+  OUTCOMES_BY_DECISION,
+  predictionQuestionFor,
+  type DecisionOutcome,
+  type PredictionQuestion,
 } from '../../src/teaching/explain/question.js';
-import { refutationOf } from '../../src/teaching/explain/refutation.js';
-import { say, type Saying } from '../../src/i18n/texts.js';
-import { timing } from '../../src/core/simulation/world.js';
+import { refutePrediction } from '../../src/teaching/explain/refutation.js';
+import { phrase, type Phrase } from '../../src/i18n/texts.js';
+import { stepTimeFor } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
-import { objections } from './events/members.js';
-import { offered } from './events/snapshots.js';
+import { applicableRefusals } from './events/members.js';
+import { snapshotRequest } from './events/snapshots.js';
 import { hasOwnCommit } from './inspector.js';
-import { configurationIn, isQuorum, tallies, termIn } from './paper.js';
-import { claimOn } from './said.js';
+import { configurationIn, isQuorum, countPerVoterSet, termIn } from './paper.js';
+import { createPhraseClaimer } from './said.js';
 import type { Scene } from './scene.js';
-import { inContact } from './shares.js';
+import { serversInContact } from './shares.js';
 
-type Refuted = Saying<'refuted', { readonly question: Question; readonly answer: Outcome }>;
+type WrongAnswerPhrase = Phrase<
+  'refuted',
+  { readonly question: PredictionQuestion; readonly answer: DecisionOutcome }
+>;
 
 /** Every wrong answer that capabilities add to an event's question. */
-export function wrongAnswers({ before, after }: Scene): readonly (readonly Saying[])[] {
-  const question = after.capabilities.length === 0 ? null : questionOf(before, after);
+export function wrongAnswers({ before, after }: Scene): readonly (readonly Phrase[])[] {
+  const question = after.capabilities.length === 0 ? null : predictionQuestionFor(before, after);
   if (question === null || question.byPaper !== question.outcome) return [];
-  return OUTCOMES[question.decision]
+  return OUTCOMES_BY_DECISION[question.decision]
     .filter(
       (answer) => answer !== question.outcome && ('given' in question || answer === 'has-leader'),
     )
-    .map((answer) => [say('refuted', { question, answer })]);
+    .map((answer) => [phrase('refuted', { question, answer })]);
 }
 
 /** The servers that count towards a decision. */
-function supporters(scene: Scene, question: Question): readonly string[] {
+function supporters(scene: Scene, question: PredictionQuestion): readonly string[] {
   if (!('given' in question)) return [];
   const { given, node } = question;
-  if ('askedAt' in given) return inContact(scene, node, given.askedAt);
-  if ('ms' in given) return inContact(scene, node, scene.now - given.ms + 1e-6);
-  return 'index' in given ? scene.holders(node, given.index) : scene.ballots(node);
+  if ('askedAt' in given) return serversInContact(scene, node, given.askedAt);
+  if ('ms' in given) return serversInContact(scene, node, scene.now - given.ms + 1e-6);
+  return 'index' in given ? scene.holders(node, given.index) : scene.countedVoters(node);
 }
 
-function isTrue(scene: Scene, { question, answer }: Refuted['values']): boolean {
+function isTrue(scene: Scene, { question, answer }: WrongAnswerPhrase['values']): boolean {
   const { before, now } = scene;
   const [was, is] = [scene.was(question.node), scene.is(question.node)];
-  const r = refutationOf(question, before, answer);
-  switch (r?.kind) {
+  const refutation = refutePrediction(question, before, answer);
+  switch (refutation?.kind) {
     case undefined:
     case 'commits-in-order':
     case 'needs-votes':
@@ -50,9 +53,10 @@ function isTrue(scene: Scene, { question, answer }: Refuted['values']): boolean 
     case 'counts':
     case 'counts-both': {
       const [configuration, ids] = [configurationIn(was), supporters(scene, question)];
-      const old = r.kind === 'counts' ? [] : [r.oldCount, r.oldSize];
+      const old = refutation.kind === 'counts' ? [] : [refutation.oldCount, refutation.oldSize];
       return (
-        String(tallies(configuration, ids)) === String([...old, r.count, r.size]) &&
+        String(countPerVoterSet(configuration, ids)) ===
+          String([...old, refutation.count, refutation.size]) &&
         isQuorum(configuration, ids) === (answer === 'resigns')
       );
     }
@@ -65,27 +69,37 @@ function isTrue(scene: Scene, { question, answer }: Refuted['values']): boolean 
     case 'no-own-commit':
       return !hasOwnCommit(is);
     case 'no-open-change':
-      return !objections(scene)['under-way'];
+      return !applicableRefusals(scene)['under-way'];
     case 'small-change':
-      return !objections(scene)['too-many'];
+      return !applicableRefusals(scene)['too-many'];
     case 'only-single-server':
       return !before.capabilities.includes('single-server');
     case 'still-in-log':
-      return is.log.start < r.index && r.index <= is.log.length;
+      return is.log.start < refutation.index && refutation.index <= is.log.length;
     case 'not-that-far':
-      return was.commitIndex < r.index;
+      return was.commitIndex < refutation.index;
     case 'nothing-after':
-      return was.log.length <= r.index;
+      return was.log.length <= refutation.index;
     case 'ends-differ':
-      return termIn(was.log, r.index) !== offered(scene)?.lastIncludedTerm;
+      return termIn(was.log, refutation.index) !== snapshotRequest(scene)?.lastIncludedTerm;
     case 'not-over':
-      return r.term === offered(scene)?.term && r.own === was.currentTerm && r.own <= r.term;
+      return (
+        refutation.term === snapshotRequest(scene)?.term &&
+        refutation.own === was.currentTerm &&
+        refutation.own <= refutation.term
+      );
     case 'only-higher-term':
-      return scene.taken('/request_vote', 'request')?.request.term === was.currentTerm;
+      return scene.received('/request_vote', 'request')?.request.term === was.currentTerm;
     case 'invited':
       return before.capabilities.includes('transfer');
     case 'no-recent-leader': {
-      const at = timing(before.seed, before.settings, 0, now, before.oddities.clocks[was.id] ?? 1);
+      const at = stepTimeFor(
+        before.seed,
+        before.settings,
+        0,
+        now,
+        before.oddities.clocks[was.id] ?? 1,
+      );
       return (
         was.leadership === null &&
         now - (was.leaderHeardAt ?? -Infinity) >= (at.electionTimeouts?.[0] ?? NaN)
@@ -93,11 +107,13 @@ function isTrue(scene: Scene, { question, answer }: Refuted['values']): boolean 
     }
     case 'too':
       return answer === 'ignores'
-        ? (offered(scene)?.lastIncludedIndex ?? NaN) <= was.commitIndex
-        : Reflect.get(objections(scene), answer) === true;
+        ? (snapshotRequest(scene)?.lastIncludedIndex ?? NaN) <= was.commitIndex
+        : Reflect.get(applicableRefusals(scene), answer) === true;
     default:
       return false;
   }
 }
 
-export const refutations: readonly Claim[] = [claimOn<Refuted>()('refuted', isTrue)];
+export const refutationClaims: readonly Claim[] = [
+  createPhraseClaimer<WrongAnswerPhrase>()('refuted', isTrue),
+];

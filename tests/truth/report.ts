@@ -1,17 +1,17 @@
-import type { Judge } from './judge.js';
+import type { ClaimChecker } from './judge.js';
 
 /** The results for each kind of sentence, the worst first, with examples. */
-export function report({ findings, unknown }: Judge): string {
-  const said = findings.reduce((sum, finding) => sum + finding.occurrences, 0);
-  const lines = findings
+export function formatReport({ results, unmatched }: ClaimChecker): string {
+  const total = results.reduce((sum, finding) => sum + finding.occurrences, 0);
+  const lines = results
     .toSorted((a, b) => b.failures - a.failures || a.occurrences - b.occurrences)
     .flatMap(({ sentence, occurrences, failures, examples }) => [
       `${failures} of ${occurrences}: ${sentence}`,
       ...examples.map(({ run, event, text }) => `    ${run}, event ${event}: ${text}`),
     ]);
   return [
-    `${said} sentences of ${findings.length} kinds`,
+    `${total} sentences of ${results.length} kinds`,
     ...lines,
-    ...unknown.map((sentence) => `no claim matches: ${sentence}`),
+    ...unmatched.map((sentence) => `no claim matches: ${sentence}`),
   ].join('\n');
 }

@@ -1,35 +1,35 @@
 import type { Configuration } from '../../src/core/raft/configuration.js';
 import type { RaftNode, NodeId } from '../../src/core/raft/node.js';
 import type { Server } from '../../src/core/server/server.js';
-import type { Command } from '../../src/core/simulation/command.js';
+import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { leaderIn, newCall } from './calls.js';
-import { exchangeOf, inputOf, type Taken } from './input.js';
+import { eventExchange, receivedMessage, type ReceivedMessage } from './input.js';
 import { appliedSince } from './applied.js';
 import { configurationIn } from './paper.js';
-import { Past } from './past.js';
+import { RunHistory } from './past.js';
 
-type Of<T, Path extends string, Leg extends string> = Extract<T, { path: Path; leg: Leg }>;
+type MessageOf<T, Path extends string, Leg extends string> = Extract<T, { path: Path; leg: Leg }>;
 
 /** An event with the worlds around it and the run so far, to check sentences about it. */
 export class Scene {
   readonly before: World;
   readonly after: World;
-  readonly past: Past;
+  readonly history: RunHistory;
   /** The exchange of the event's message, as it was before. */
   readonly exchange: Exchange | null;
   /** The message that a node reads. */
-  readonly input: Taken | null;
+  readonly input: ReceivedMessage | null;
   /** The values in the title, for later sentences that say `it`. */
-  title: readonly unknown[] = [];
+  titleValues: readonly unknown[] = [];
 
-  constructor(before: World, after: World, past: Past) {
+  constructor(before: World, after: World, past: RunHistory) {
     this.before = before;
     this.after = after;
-    this.past = past;
-    this.exchange = exchangeOf(before, after);
-    this.input = inputOf(before, after);
+    this.history = past;
+    this.exchange = eventExchange(before, after);
+    this.input = receivedMessage(before, after);
   }
 
   get now(): number {
@@ -37,10 +37,10 @@ export class Scene {
   }
 
   /** The node in the title. */
-  get it(): NodeId {
-    const [said] = this.title;
-    if (typeof said !== 'object' || said === null) return said as NodeId;
-    const { node, leader, to } = said as Readonly<Record<'node' | 'leader' | 'to', NodeId>>;
+  get subject(): NodeId {
+    const [values] = this.titleValues;
+    if (typeof values !== 'object' || values === null) return values as NodeId;
+    const { node, leader, to } = values as Readonly<Record<'node' | 'leader' | 'to', NodeId>>;
     return node ?? leader ?? to;
   }
 
@@ -55,20 +55,22 @@ export class Scene {
   }
 
   /** A process before the event, and after it. */
-  processWas = (id: NodeId): Server => find(this.before, id);
-  processIs = (id: NodeId): Server => find(this.after, id);
+  processWas = (id: NodeId): Server => findServer(this.before, id);
+  processIs = (id: NodeId): Server => findServer(this.after, id);
 
   /** A node before the event, and after it. */
   was = (id: NodeId): RaftNode => this.processWas(id).node;
   is = (id: NodeId): RaftNode => this.processIs(id).node;
 
   /** The received message, if it is of this kind. */
-  taken<Path extends Taken['path'], Leg extends Taken['leg']>(
+  received<Path extends ReceivedMessage['path'], Leg extends ReceivedMessage['leg']>(
     path: Path,
     leg: Leg,
-  ): Of<Taken, Path, Leg> | null {
+  ): MessageOf<ReceivedMessage, Path, Leg> | null {
     const { input } = this;
-    return input?.path === path && input.leg === leg ? (input as Of<Taken, Path, Leg>) : null;
+    return input?.path === path && input.leg === leg
+      ? (input as MessageOf<ReceivedMessage, Path, Leg>)
+      : null;
   }
 
   /** The requests that a node sent in this event. */
@@ -77,8 +79,8 @@ export class Scene {
     path: Path,
   ): readonly Extract<Exchange, { path: Path }>[] {
     return this.after.exchanges.filter(
-      (one): one is Extract<Exchange, { path: Path }> =>
-        one.id >= this.before.nextExchangeId && one.from === id && one.path === path,
+      (item): item is Extract<Exchange, { path: Path }> =>
+        item.id >= this.before.nextExchangeId && item.from === id && item.path === path,
     );
   }
 
@@ -97,7 +99,7 @@ export class Scene {
       JSON.stringify(this.is(id)) === JSON.stringify(this.was(id)));
 
   /** The number of a node's voters before the event; of two sets, the new one. */
-  size = (id: NodeId = this.actor): number =>
+  voterCount = (id: NodeId = this.actor): number =>
     configurationIn(this.was(id)).voters.at(-1)?.length ?? 0;
 
   /** The other members of a node's configuration before the event. */
@@ -110,7 +112,7 @@ export class Scene {
 
   /** A leader's matchIndex for a follower, even if the event ends with the removal of one of them. */
   matchOf = (leader: NodeId, follower: NodeId): number => {
-    const { to, request } = this.taken('/append_entries', 'reply') ?? {};
+    const { to, request } = this.received('/append_entries', 'reply') ?? {};
     const confirmed =
       to === follower && request ? request.prevLogIndex + request.entries.length : 0;
     return (
@@ -135,14 +137,15 @@ export class Scene {
   };
 
   /** The replies that a candidate counts as a yes, up to this event. */
-  ballots = (id: NodeId): readonly NodeId[] => {
-    const heard = this.taken('/request_vote', 'reply') ?? this.taken('/pre_vote', 'reply');
-    if (heard === null) return [id];
+  countedVoters = (id: NodeId): readonly NodeId[] => {
+    const response = this.received('/request_vote', 'reply') ?? this.received('/pre_vote', 'reply');
+    if (response === null) return [id];
     const granted = this.was(id).candidacy?.granted ?? [];
     const countsAgain =
-      heard.path === '/request_vote' && this.before.oddities.mistakes[id] === 'votes-counted-twice';
-    return heard.reply.voteGranted && (countsAgain || !granted.includes(heard.to))
-      ? [...granted, heard.to]
+      response.path === '/request_vote' &&
+      this.before.oddities.mistakes[id] === 'votes-counted-twice';
+    return response.reply.voteGranted && (countsAgain || !granted.includes(response.to))
+      ? [...granted, response.to]
       : granted;
   };
 
@@ -154,32 +157,34 @@ export class Scene {
   }
 
   /** The event's command, if it has this name. */
-  command<Do extends Command['do']>(name: Do): Extract<Command, { do: Do }> | null {
+  command<Do extends SimulationCommand['do']>(
+    name: Do,
+  ): Extract<SimulationCommand, { do: Do }> | null {
     const { event } = this.after;
     return event.kind === 'command' && event.command.do === name
-      ? (event.command as Extract<Command, { do: Do }>)
+      ? (event.command as Extract<SimulationCommand, { do: Do }>)
       : null;
   }
 
   /** True if a command has been applied at an index with this result, now or earlier. */
   hasApplied(index: number, command: string, result: string | null): boolean {
     return (
-      this.past.hasApplied(index, command, result) ||
+      this.history.hasApplied(index, command, result) ||
       appliedSince(this.before, this.after).some(
-        (one) => one.index === index && one.command === command && one.result === result,
+        (item) => item.index === index && item.command === command && item.result === result,
       )
     );
   }
 
   /** True if the user gave the command. */
-  get isByHand(): boolean {
+  get isByUser(): boolean {
     const { event } = this.after;
     return event.kind === 'command' && event.by === 'you';
   }
 }
 
-function find({ servers }: World, id: NodeId): Server {
-  const server = servers.find((one) => one.id === id);
+function findServer({ servers }: World, id: NodeId): Server {
+  const server = servers.find((item) => item.id === id);
   if (server === undefined) throw new Error(`no node ${id}`);
   return server;
 }
@@ -187,17 +192,17 @@ function find({ servers }: World, id: NodeId): Server {
 /** Every event of a run, in order. */
 export function* scenesOf(worlds: Iterable<World>): Generator<Scene> {
   let before: World | null = null;
-  let past: Past | null = null;
+  let past: RunHistory | null = null;
   for (const after of worlds) {
     // The world stays the same if nothing will ever happen.
     if (after === before) continue;
-    if (before === null || past === null) past = new Past(after);
+    if (before === null || past === null) past = new RunHistory(after);
     else {
       const scene = new Scene(before, after, past);
       yield scene;
-      const isAnother = scene.command('cluster') !== null && after.servers !== before.servers;
-      if (isAnother) past = new Past(after);
-      else past.see(before, after);
+      const isNewCluster = scene.command('cluster') !== null && after.servers !== before.servers;
+      if (isNewCluster) past = new RunHistory(after);
+      else past.recordEvent(before, after);
     }
     before = after;
   }

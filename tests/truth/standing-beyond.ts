@@ -1,21 +1,21 @@
-import type { SituationSaying } from '../../src/i18n/facts.js';
+import type { SituationPhrase } from '../../src/i18n/facts.js';
 import type { Claim } from './claims.js';
-import { configurationIn, isAlike, isQuorum } from './paper.js';
-import { claimOn } from './said.js';
+import { configurationIn, hasSameIds, isQuorum } from './paper.js';
+import { createPhraseClaimer } from './said.js';
 import type { Scene } from './scene.js';
-import { isShare, lacksOnly } from './shares.js';
-import { hearersOf } from './standing.js';
+import { matchesVoterCount, lacksOnly } from './shares.js';
+import { reachableServers } from './standing.js';
 
-const claim = claimOn<SituationSaying>();
+const claim = createPhraseClaimer<SituationPhrase>();
 
 const grantedTo = ({ is }: Scene, id: string) => is(id).candidacy?.granted ?? [];
-const beyondOf = ({ is }: Scene, id: string) => is(id).leadership?.beyond;
+const capabilityState = ({ is }: Scene, id: string) => is(id).leadership?.beyond;
 const idsIn = ({ after }: Scene) => after.servers.map(({ id }) => id);
 
-type Wanted = Extract<SituationSaying, { text: 'all-of' | 'either' | 'some-of' }>;
+type AwaitedVoters = Extract<SituationPhrase, { text: 'all-of' | 'either' | 'some-of' }>;
 
 function isMet(
-  { text, values: { lacking, one, other, more } }: Wanted,
+  { text, values: { lacking, one, other, more } }: AwaitedVoters,
   ids: readonly string[],
 ): boolean {
   if (text === 'either') return ids.includes(one) || ids.includes(other);
@@ -28,7 +28,7 @@ function isMet(
 function isAwaited(
   scene: Scene,
   { leader, index }: { readonly leader: string; readonly index: number },
-  ...wanted: readonly Wanted[]
+  ...awaited: readonly AwaitedVoters[]
 ): boolean {
   const holders = scene.holders(leader, index);
   const configuration = configurationIn(scene.is(leader));
@@ -37,14 +37,19 @@ function isAwaited(
     .reduce<string[][]>((all, id) => [...all, ...all.map((group) => [...group, id])], [[]]);
   return groups.every(
     (group) =>
-      isQuorum(configuration, [...holders, ...group]) === wanted.every((one) => isMet(one, group)),
+      isQuorum(configuration, [...holders, ...group]) === awaited.every((one) => isMet(one, group)),
   );
 }
 
 /** Claims about a leader's count of the copies of an entry. */
-export const copies: readonly Claim[] = [
+export const copyCountClaims: readonly Claim[] = [
   claim('confirmed-by', (scene, { leader, index, share }) =>
-    isShare(scene, share, configurationIn(scene.is(leader)), scene.holders(leader, index)),
+    matchesVoterCount(
+      scene,
+      share,
+      configurationIn(scene.is(leader)),
+      scene.holders(leader, index),
+    ),
   ),
   claim(
     'not-running',
@@ -65,38 +70,38 @@ export const copies: readonly Claim[] = [
 ];
 
 /** Claims about the situations that only capabilities cause. */
-export const standingBeyond: readonly Claim[] = [
-  ...copies,
+export const capabilitySituationClaims: readonly Claim[] = [
+  ...copyCountClaims,
   claim(
     'asks-first',
     ({ is }, { node, term }) => is(node).candidacy?.term === term && is(node).currentTerm < term,
   ),
   claim('stays-in-term', ({ is }, { node, currentTerm }) => is(node).currentTerm === currentTerm),
-  claim('hands-over', (scene, { node, to }) => beyondOf(scene, node)?.transfer?.to === to),
-  claim('takes-no-commands', (scene, { node }) => beyondOf(scene, node)?.transfer != null),
+  claim('hands-over', (scene, { node, to }) => capabilityState(scene, node)?.transfer?.to === to),
+  claim('takes-no-commands', (scene, { node }) => capabilityState(scene, node)?.transfer != null),
   claim('waits-for-learners', (scene, { leader, learners }) =>
-    isAlike(beyondOf(scene, leader)?.catchUp?.learners ?? [], learners),
+    hasSameIds(capabilityState(scene, leader)?.catchUp?.learners ?? [], learners),
   ),
   claim('learners-do-not-count', ({ after }) => after.capabilities.includes('learners')),
-  claim('waits-for', (scene, s) => isAwaited(scene, s, s.first)),
-  claim('waits-for-both', (scene, s) => isAwaited(scene, s, s.first, s.second)),
+  claim('waits-for', (scene, values) => isAwaited(scene, values, values.first)),
+  claim('waits-for-both', (scene, values) => isAwaited(scene, values, values.first, values.second)),
   claim('not-committed-yet', ({ is }, { leader, index }) => is(leader).commitIndex === index - 1),
   claim('reaches-voters', (scene, { leader, share }) =>
-    isShare(
+    matchesVoterCount(
       scene,
       share,
       configurationIn(scene.is(leader)),
-      hearersOf(scene, leader).map(({ id }) => id),
+      reachableServers(scene, leader).map(({ id }) => id),
     ),
   ),
   claim('voters-are', ({ is }, { leader, ids }) =>
-    isAlike(configurationIn(is(leader)).voters.flat(), ids),
+    hasSameIds(configurationIn(is(leader)).voters.flat(), ids),
   ),
   claim('learners-are', ({ is }, { leader, ids }) =>
-    isAlike(configurationIn(is(leader)).learners, ids),
+    hasSameIds(configurationIn(is(leader)).learners, ids),
   ),
   claim('supported-by', (scene, { node, share }) =>
-    isShare(scene, share, configurationIn(scene.is(node)), grantedTo(scene, node)),
+    matchesVoterCount(scene, share, configurationIn(scene.is(node)), grantedTo(scene, node)),
   ),
   ...(['old', 'new'] as const).map((which) =>
     claim(`lacks-${which}`, (scene, { node }) =>

@@ -1,13 +1,13 @@
-import type { SituationSaying } from '../../src/i18n/facts.js';
+import type { SituationPhrase } from '../../src/i18n/facts.js';
 import type { Log } from '../../src/core/raft/node.js';
 import type { Server } from '../../src/core/server/server.js';
 import type { Claim } from './claims.js';
-import { isShort } from './events/replication.js';
+import { isShortFormOf } from './events/replication.js';
 import { configurationIn, isQuorum, majorityOf } from './paper.js';
-import { claimOn } from './said.js';
+import { createPhraseClaimer } from './said.js';
 import type { Scene } from './scene.js';
 
-const claim = claimOn<SituationSaying>();
+const claim = createPhraseClaimer<SituationPhrase>();
 
 const leadersIn = ({ after }: Scene) =>
   after.servers.filter(({ node }) => node.leadership !== null);
@@ -15,7 +15,7 @@ const leadersIn = ({ after }: Scene) =>
 const isUp = ({ status }: Server) => status === 'up';
 
 /** The nodes that a leader's messages can reach, including itself. A frozen leader sends none. */
-export const hearersOf = ({ after, processIs }: Scene, leader: string) =>
+export const reachableServers = ({ after, processIs }: Scene, leader: string) =>
   isUp(processIs(leader))
     ? after.servers.filter((one) => isUp(one) && !after.cuts.includes(`${leader}>${one.id}`))
     : [];
@@ -24,7 +24,7 @@ const highestTerm = ({ after }: Scene) =>
   Math.max(...after.servers.map(({ node }) => node.currentTerm));
 
 /** True if no candidate of a term can still get a majority. */
-const isLost = ({ after }: Scene, term: number) => {
+const isUnwinnable = ({ after }: Scene, term: number) => {
   const free = after.servers.filter(
     ({ node }) => node.currentTerm < term || (node.currentTerm === term && node.votedFor === null),
   ).length;
@@ -73,7 +73,7 @@ const isCandidate = ({ is }: Scene, node: string, term: number) =>
   is(node).candidacy?.term === term && is(node).currentTerm === term;
 
 /** Claims about the general situation, without recent events. */
-export const standing: readonly Claim[] = [
+export const situationClaims: readonly Claim[] = [
   ...(['one-node', 'three-nodes', 'nodes'] as const).map((text) =>
     claim(
       text,
@@ -102,7 +102,7 @@ export const standing: readonly Claim[] = [
         size === scene.after.servers.length &&
         needed === majorityOf(size) &&
         leadersIn(scene).every(({ node }) => node.currentTerm !== term) &&
-        isLost(scene, term),
+        isUnwinnable(scene, term),
     ),
   ),
   claim('one-left', (scene, { candidate, term }) => {
@@ -110,18 +110,18 @@ export const standing: readonly Claim[] = [
     return (
       isCandidate(scene, candidate, term) &&
       others.every(({ id }) => !isCandidate(scene, id, term)) &&
-      isLost(scene, term)
+      isUnwinnable(scene, term)
     );
   }),
   claim('votes-split', (scene, { candidates, term }) => {
-    return candidates.every((node) => isCandidate(scene, node, term)) && isLost(scene, term);
+    return candidates.every((node) => isCandidate(scene, node, term)) && isUnwinnable(scene, term);
   }),
   claim('next-timer', hasTimer),
   claim('replicating', (scene, { command, needed, nodes: size }) => {
     const next = nextToCommit(scene);
     return (
       next !== null &&
-      isShort(next.entry.command, command) &&
+      isShortFormOf(next.entry.command, command) &&
       size === scene.after.servers.length &&
       needed === majorityOf(size) &&
       // With more copies, something else prevents the commit.
@@ -138,20 +138,20 @@ export const standing: readonly Claim[] = [
   claim('only-node', ({ after }) => after.servers.length === 1),
   claim(
     'no-followers',
-    (scene) => followersOf(scene, scene.it).length === 0 && scene.after.servers.length > 1,
+    (scene) => followersOf(scene, scene.subject).length === 0 && scene.after.servers.length > 1,
   ),
   claim(
     'followers',
     (scene, { leader, followers }) => String(followersOf(scene, leader)) === String(followers),
   ),
-  claim('heartbeats', (scene) => scene.is(scene.it).leadership !== null),
+  claim('heartbeats', (scene) => scene.is(scene.subject).leadership !== null),
   claim('withheld', (scene, { leader, command }) => {
     const last = lastWithheld(scene, leader);
-    return last !== null && isShort(last.command, command);
+    return last !== null && isShortFormOf(last.command, command);
   }),
   claim('committed-before', (scene, { leader }) => {
     const last = lastWithheld(scene, leader);
-    return last !== null && scene.past.hasCommitted(last.index, last.term);
+    return last !== null && scene.history.hasCommitted(last.index, last.term);
   }),
   claim(
     'entry-from-earlier-term',
@@ -168,14 +168,15 @@ export const standing: readonly Claim[] = [
       scene.is(node).currentTerm === term &&
       !isQuorum(
         configurationIn(scene.is(node)),
-        hearersOf(scene, node).map(({ id }) => id),
+        reachableServers(scene, node).map(({ id }) => id),
       ),
   ),
-  claim('leader-frozen', ({ it, processIs }) => !isUp(processIs(it))),
+  claim('leader-frozen', ({ subject, processIs }) => !isUp(processIs(subject))),
   claim(
     'hearers',
     (scene, { nodes: size, hearers }) =>
-      size === scene.after.servers.length && hearersOf(scene, scene.it).length === hearers,
+      size === scene.after.servers.length &&
+      reachableServers(scene, scene.subject).length === hearers,
   ),
   claim(
     'no-majority',

@@ -1,50 +1,50 @@
-import { atWork } from '../../src/teaching/explain/latest-write.js';
-import { PROCEDURES } from '../../src/teaching/explain/figure-2.js';
-import { markOf } from '../../src/teaching/explain/pseudocode.js';
-import { decidedBeyond } from '../../src/teaching/explain/capability-questions.js';
-import { expectedOf } from '../../src/teaching/explain/reply-outcome.js';
-import { situationOf } from '../../src/teaching/explain/situation.js';
-import { checksOf } from '../../src/teaching/explain/rpc-decision.js';
-import { uncommittedIn } from '../../src/teaching/explain/uncommitted.js';
-import { enCode } from '../../src/i18n/en/code.js';
-import { enCaptions } from '../../src/i18n/en/captions.js';
+import { latestWriteStatus } from '../../src/teaching/explain/latest-write.js';
+import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/figure-2.js';
+import { markLineForFacts } from '../../src/teaching/explain/pseudocode.js';
+import { findCapabilityDecision } from '../../src/teaching/explain/capability-questions.js';
+import { expectedReplyOutcome } from '../../src/teaching/explain/reply-outcome.js';
+import { classifySituation } from '../../src/teaching/explain/situation.js';
+import { listRpcRuleChecks } from '../../src/teaching/explain/rpc-decision.js';
+import { explainUncommittedEntry } from '../../src/teaching/explain/uncommitted.js';
+import { enPseudocode } from '../../src/i18n/en/code.js';
+import { enHeadlines } from '../../src/i18n/en/captions.js';
 import { en } from '../../src/i18n/en/messages.js';
-import { greetingSayings } from '../../src/i18n/describe/greeting.js';
-import { checkSaying, expectedSaying } from '../../src/i18n/describe/exchanges.js';
-import { enUncommitted } from '../../src/i18n/en/uncommitted.js';
-import { uncommittedSayings } from '../../src/i18n/describe/uncommitted.js';
-import { sayingsOf, situationSayings } from '../../src/i18n/facts.js';
-import type { Saying, Texts } from '../../src/i18n/texts.js';
-import { RULES } from '../../src/core/raft/facts.js';
+import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
+import { rpcCheckPhrase, expectedReplyPhrase } from '../../src/i18n/describe/exchanges.js';
+import { enUncommittedEntry } from '../../src/i18n/en/uncommitted.js';
+import { uncommittedEntryPhrases } from '../../src/i18n/describe/uncommitted.js';
+import { factPhrases, situationPhrases } from '../../src/i18n/facts.js';
+import type { Phrase, TextTable } from '../../src/i18n/texts.js';
+import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
 import type { Claim } from './claims.js';
-import { code } from './code.js';
-import { codeBeyond } from './code-beyond.js';
-import { clients } from './events/clients.js';
-import { leadership } from './events/leadership.js';
-import { controls } from './events/controls.js';
-import { elections } from './events/elections.js';
-import { members } from './events/members.js';
-import { network } from './events/network.js';
-import { processes } from './events/processes.js';
-import { replication } from './events/replication.js';
-import { snapshots } from './events/snapshots.js';
-import { checks, sequels } from './exchanges.js';
-import { greeting } from './greeting.js';
-import { inspected, inspector } from './inspector.js';
-import { predictions } from './predictions.js';
-import { refutations, wrongAnswers } from './refutations.js';
+import { pseudocodeClaims } from './code.js';
+import { capabilityPseudocodeClaims } from './code-beyond.js';
+import { clientClaims } from './events/clients.js';
+import { leadershipClaims } from './events/leadership.js';
+import { runSettingClaims } from './events/controls.js';
+import { electionClaims } from './events/elections.js';
+import { membershipClaims } from './events/members.js';
+import { networkClaims } from './events/network.js';
+import { processClaims } from './events/processes.js';
+import { replicationClaims } from './events/replication.js';
+import { snapshotClaims } from './events/snapshots.js';
+import { rpcCheckClaims, expectedReplyClaims } from './exchanges.js';
+import { greetingClaims } from './greeting.js';
+import { inspectorTexts, inspectorClaims } from './inspector.js';
+import { predictionClaims } from './predictions.js';
+import { refutationClaims, wrongAnswers } from './refutations.js';
 import type { Scene } from './scene.js';
-import { copies, standingBeyond } from './standing-beyond.js';
-import { standing } from './standing.js';
-import { hasCommitted, uncommitted } from './uncommitted.js';
+import { copyCountClaims, capabilitySituationClaims } from './standing-beyond.js';
+import { situationClaims } from './standing.js';
+import { hasCommitted, uncommittedEntryClaims } from './uncommitted.js';
 
 /** A part of the page with text about events, and its claims. */
-export interface Surface {
+export interface TextSource {
   readonly name: string;
   readonly claims: readonly Claim[];
   /** The wording for texts that are identified by keys. */
-  readonly texts?: Texts;
-  readonly textsOf: (scene: Scene) => readonly (string | readonly Saying[])[];
+  readonly texts?: TextTable;
+  readonly textsOf: (scene: Scene) => readonly (string | readonly Phrase[])[];
 }
 
 /** The page's own description of a request's result, at its arrival. */
@@ -58,112 +58,118 @@ const arrivalIn = ({ input, after }: Scene) => {
   };
 };
 
-const LINES = PROCEDURES.flatMap(({ id, lines }) => lines.map((line) => ({ id, line })));
+const LINES = PSEUDOCODE_PROCEDURES.flatMap(({ id, lines }) => lines.map((line) => ({ id, line })));
 const linesOf = Object.fromEntries(
-  Object.keys(RULES).map((rule) => [
+  Object.keys(PAPER_SECTION_BY_RULE).map((rule) => [
     rule,
     LINES.filter(({ line }) => line.rules.some((one) => one === rule)),
   ]),
 );
 
-export const surfaces: readonly Surface[] = [
+export const TEXT_SOURCES: readonly TextSource[] = [
   {
     name: 'facts',
     claims: [
-      ...elections,
-      ...replication,
-      ...processes,
-      ...network,
-      ...clients,
-      ...controls,
-      ...leadership,
-      ...snapshots,
-      ...members,
+      ...electionClaims,
+      ...replicationClaims,
+      ...processClaims,
+      ...networkClaims,
+      ...clientClaims,
+      ...runSettingClaims,
+      ...leadershipClaims,
+      ...snapshotClaims,
+      ...membershipClaims,
     ],
-    texts: enCaptions,
-    textsOf: ({ after }) => after.event.facts.map(sayingsOf),
+    texts: enHeadlines,
+    textsOf: ({ after }) => after.event.facts.map(factPhrases),
   },
   {
     name: 'situations',
-    claims: [...standing, ...standingBeyond],
-    texts: enCaptions,
-    textsOf: ({ after, past }) => [
-      situationSayings(situationOf(after, (index, { term }) => past.hasCommitted(index, term))),
+    claims: [...situationClaims, ...capabilitySituationClaims],
+    texts: enHeadlines,
+    textsOf: ({ after, history }) => [
+      situationPhrases(
+        classifySituation(after, (index, { term }) => history.hasCommitted(index, term)),
+      ),
     ],
   },
   {
     name: 'an uncommitted entry',
-    claims: [...uncommitted, ...copies],
-    texts: enUncommitted,
+    claims: [...uncommittedEntryClaims, ...copyCountClaims],
+    texts: enUncommittedEntry,
     textsOf: (scene) =>
       scene.after.servers.flatMap(({ id, node }) =>
         [...new Set([node.commitIndex + 1, node.log.length])].flatMap((index) => {
-          const why = uncommittedIn(scene.after, id, index, (at, { term }) =>
+          const why = explainUncommittedEntry(scene.after, id, index, (at, { term }) =>
             hasCommitted(scene, at, term),
           );
-          return why === null ? [] : [uncommittedSayings(why)];
+          return why === null ? [] : [uncommittedEntryPhrases(why)];
         }),
       ),
   },
   {
     name: 'the cluster in the greeting',
-    claims: greeting,
+    claims: greetingClaims,
     texts: en.greeting.now,
     textsOf({ after }) {
-      const work = atWork(after);
-      if (work === null) return [];
-      return [greetingSayings(work)];
+      const write = latestWriteStatus(after);
+      if (write === null) return [];
+      return [greetingPhrases(write)];
     },
   },
   {
     name: 'the rules that decided a request',
-    claims: checks,
+    claims: rpcCheckClaims,
     textsOf(scene) {
       const arrival = arrivalIn(scene);
       if (arrival === null) return [];
-      return checksOf(arrival.exchange, arrival.facts).map((check) => {
-        const { text, values } = checkSaying(check);
+      return listRpcRuleChecks(arrival.exchange, arrival.facts).map((check) => {
+        const { text, values } = rpcCheckPhrase(check);
         return [{ text, values: { ...values, holds: check.holds } }];
       });
     },
   },
   {
     name: 'a reply that has not arrived yet',
-    claims: sequels,
+    claims: expectedReplyClaims,
     textsOf(scene) {
       const arrival = arrivalIn(scene);
       if (arrival?.now === undefined) return [];
       const { from, to } = arrival.exchange;
-      return [[expectedSaying(expectedOf(arrival.now, arrival.facts), from, to)]];
+      return [[expectedReplyPhrase(expectedReplyOutcome(arrival.now, arrival.facts), from, to)]];
     },
   },
   {
     name: 'the right answer to a question',
-    claims: predictions,
+    claims: predictionClaims,
     textsOf({ before, after }) {
-      const decided = decidedBeyond(before, after);
+      const decided = findCapabilityDecision(before, after);
       return decided === null
         ? []
         : [[{ text: decided.decision, values: { ...decided.given, outcome: decided.outcome } }]];
     },
   },
-  { name: 'a wrong answer to a question', claims: refutations, textsOf: wrongAnswers },
-  { name: 'a node’s capabilities in the inspector', claims: inspector, textsOf: inspected },
+  { name: 'a wrong answer to a question', claims: refutationClaims, textsOf: wrongAnswers },
+  {
+    name: 'a node’s capabilities in the inspector',
+    claims: inspectorClaims,
+    textsOf: inspectorTexts,
+  },
   {
     name: 'the executed lines of pseudocode',
-    claims: [...code, ...codeBeyond],
+    claims: [...pseudocodeClaims, ...capabilityPseudocodeClaims],
     textsOf: ({ after }) =>
       [
         ...new Set(
           after.event.facts.flatMap((fact) => ('rule' in fact ? (linesOf[fact.rule] ?? []) : [])),
         ),
       ].flatMap(({ id, line }) => {
-        const mark = markOf(line, after.event.facts);
+        const mark = markLineForFacts(line, after.event.facts);
         if (mark === null) return [];
-        const said = mark.asWritten ? line.text : `${line.text} ${enCode.otherwise}`;
+        const lineText = mark.asWritten ? line.text : `${line.text} ${enPseudocode.otherwise}`;
         return mark.values
           .split('; ')
-          .map((values) => `${id}: ${said}${values === '' ? '' : ` [${values}]`}`);
+          .map((values) => `${id}: ${lineText}${values === '' ? '' : ` [${values}]`}`);
       }),
   },
 ];

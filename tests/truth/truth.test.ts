@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { isRoutine } from '../../src/core/history/fact-priority.js';
-import { traitOf } from '../../src/core/history/fact-traits.js';
+import { isRoutineFact } from '../../src/core/history/fact-priority.js';
+import { factTrait } from '../../src/core/history/fact-traits.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
 import { SEED } from '../support/seed.js';
-import { Judge } from './judge.js';
-import { report } from './report.js';
-import { knownRuns, wildRuns } from './runs.js';
+import { ClaimChecker } from './judge.js';
+import { formatReport } from './report.js';
+import { knownRuns, randomRuns } from './runs.js';
 import { scenesOf } from './scene.js';
-import { surfaces } from './surfaces.js';
+import { TEXT_SOURCES } from './surfaces.js';
 
 /**
  * `RUNS=5000 npx vitest run tests/truth` plays this number of random runs, and prints the results for every sentence.
@@ -18,39 +18,39 @@ const isThorough = process.env['RUNS'] !== undefined;
 
 /** Most events are heartbeats that change nothing, so by default only some of them are checked. */
 const isIdle = (fact: Fact) =>
-  isRoutine(fact) &&
-  traitOf(fact, 'entries') === null &&
+  isRoutineFact(fact) &&
+  factTrait(fact, 'entries') === null &&
   !('despite' in fact || 'snapshot' in fact);
 
-const judged = surfaces.map((surface) => ({
-  ...surface,
-  judge: new Judge(surface.claims, surface.texts),
+const sources = TEXT_SOURCES.map((source) => ({
+  ...source,
+  checker: new ClaimChecker(source.claims, source.texts),
 }));
 
-for (const { name, worlds } of [...knownRuns(), ...wildRuns(SEED * 10_000, RUNS)]) {
+for (const { name, worlds } of [...knownRuns(), ...randomRuns(SEED * 10_000, RUNS)]) {
   for (const scene of scenesOf(worlds)) {
     if (!isThorough && scene.after.events % 7 > 0 && scene.after.event.facts.every(isIdle))
       continue;
-    for (const { judge, textsOf } of judged) {
-      for (const text of textsOf(scene)) judge.hear(text, scene, name);
+    for (const { checker, textsOf } of sources) {
+      for (const text of textsOf(scene)) checker.check(text, scene, name);
     }
   }
 }
 
-describe.each(judged)('The text about $name', ({ name, judge }) => {
-  if (isThorough) console.log(`${name}: ${report(judge)}`);
+describe.each(sources)('The text about $name', ({ name, checker }) => {
+  if (isThorough) console.log(`${name}: ${formatReport(checker)}`);
 
   it('uses only sentences that have a claim', () => {
-    expect(judge.unknown).toEqual([]);
+    expect(checker.unmatched).toEqual([]);
   });
 
   it('uses each sentence in at least one run', () => {
-    expect(judge.findings.flatMap((one) => (one.occurrences === 0 ? [one.sentence] : []))).toEqual(
-      [],
-    );
+    expect(
+      checker.results.flatMap((result) => (result.occurrences === 0 ? [result.sentence] : [])),
+    ).toEqual([]);
   });
 
   it('is true in every event', () => {
-    expect(judge.findings.filter(({ failures }) => failures > 0)).toEqual([]);
+    expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
   });
 });

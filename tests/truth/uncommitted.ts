@@ -1,12 +1,12 @@
-import type { UncommittedSaying } from '../../src/i18n/describe/uncommitted.js';
+import type { UncommittedEntryPhrase } from '../../src/i18n/describe/uncommitted.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import type { Claim } from './claims.js';
-import { confirmed, isShort } from './events/replication.js';
+import { countKnownCopies, isShortFormOf } from './events/replication.js';
 import { configurationIn, majorityOf, termIn } from './paper.js';
-import { claimOn } from './said.js';
+import { createPhraseClaimer } from './said.js';
 import type { Scene } from './scene.js';
 
-const claim = claimOn<UncommittedSaying>();
+const claim = createPhraseClaimer<UncommittedEntryPhrase>();
 
 interface Stored {
   readonly node: NodeId;
@@ -16,8 +16,8 @@ interface Stored {
 const termOf = ({ is }: Scene, { node, index }: Stored) => is(node).log.at(index).term;
 
 /** True if any node has ever committed an entry of this term at an index, up to this event. */
-export const hasCommitted = ({ after, past }: Scene, index: number, term: number): boolean =>
-  past.hasCommitted(index, term) ||
+export const hasCommitted = ({ after, history }: Scene, index: number, term: number): boolean =>
+  history.hasCommitted(index, term) ||
   after.servers.some(
     ({ node: { log, commitIndex } }) => index <= commitIndex && termIn(log, index) === term,
   );
@@ -26,7 +26,7 @@ const isCommitted = (scene: Scene, entry: Stored) =>
   hasCommitted(scene, entry.index, termOf(scene, entry));
 
 const isStored = ({ is }: Scene, { node, index, command }: Stored & { readonly command: string }) =>
-  is(node).commitIndex < index && isShort(is(node).log.at(index).command, command);
+  is(node).commitIndex < index && isShortFormOf(is(node).log.at(index).command, command);
 
 const leads = ({ is }: Scene, leader: NodeId) => is(leader).leadership !== null;
 
@@ -38,14 +38,14 @@ const hasSame = (scene: Scene, leader: NodeId, stored: Stored) => {
 };
 
 /** Claims about an entry that a node does not know to be committed. */
-export const uncommitted: readonly Claim[] = [
+export const uncommittedEntryClaims: readonly Claim[] = [
   claim('uncommitted', (scene, entry) => isStored(scene, entry) && !isCommitted(scene, entry)),
   claim(
     'withheld',
     (scene, entry) =>
       isStored(scene, entry) &&
       !isCommitted(scene, entry) &&
-      confirmed(scene, entry.leader, entry.index) >= majorityOf(scene.after.servers.length),
+      countKnownCopies(scene, entry.leader, entry.index) >= majorityOf(scene.after.servers.length),
   ),
   claim('unaware', (scene, entry) => isStored(scene, entry) && isCommitted(scene, entry)),
   claim(
@@ -87,11 +87,11 @@ export const uncommitted: readonly Claim[] = [
     ({ after }, { needed, nodes }) =>
       nodes === after.servers.length && needed === majorityOf(nodes),
   ),
-  claim('own-copy', (scene, { leader, index }) => confirmed(scene, leader, index) === 1),
+  claim('own-copy', (scene, { leader, index }) => countKnownCopies(scene, leader, index) === 1),
   claim(
     'copies',
     (scene, { leader, index, copies, needed }) =>
-      confirmed(scene, leader, index) === copies && copies < needed,
+      countKnownCopies(scene, leader, index) === copies && copies < needed,
   ),
   claim(
     'committed-before',

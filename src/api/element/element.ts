@@ -17,7 +17,7 @@ export interface RunState {
 }
 
 /** Attributes that become parameters of the page's address (docs/embed.md). */
-const PARAMETERS = ['lang', 'theme', 'speed', 'play', 'present', 'parts'] as const;
+const URL_PARAMETERS = ['lang', 'theme', 'speed', 'play', 'present', 'parts'] as const;
 
 const STYLE = `
   :host { display: block; aspect-ratio: 800 / 580; max-width: 100%; }
@@ -30,51 +30,52 @@ const STYLE = `
   }
 `;
 
-const NO_PAGE =
+const NO_PAGE_MESSAGE =
   'raftarium-run: name the page that shows the run, for example src="https://raftarium.example/".';
 
-const GONE = 'The run was closed before this was done.';
+const CLOSED_MESSAGE = 'The run was closed before this was done.';
 
 /** Node.js has no elements, but a site that is built there may import this file. */
-const Base = globalThis.HTMLElement ?? (Object as unknown as typeof HTMLElement);
+const BaseElement = globalThis.HTMLElement ?? (Object as unknown as typeof HTMLElement);
 
 /** The script tag that fetched this file, if it is not a module. */
-const script = globalThis.document?.currentScript ?? null;
+const currentScript = globalThis.document?.currentScript ?? null;
 
 /** The page in the script's folder; null if a bundler has included this file. */
-function pageBesideScript(): string | null {
-  const tags = script instanceof HTMLScriptElement ? [script] : Array.from(document.scripts);
+function findPageBesideScript(): string | null {
+  const tags =
+    currentScript instanceof HTMLScriptElement ? [currentScript] : Array.from(document.scripts);
   const tag = tags.find(({ src }) => /\/element\.js(?:[?#]|$)/.test(src));
   return tag === undefined ? null : new URL('./', tag.src).href;
 }
 
-interface Call {
-  readonly done: (state: RunState) => void;
-  readonly failed: (why: Error) => void;
+interface PendingCall {
+  readonly resolve: (state: RunState) => void;
+  readonly reject: (why: Error) => void;
 }
 
 /**
  * `<raftarium-run scenario="figure-8" parts="stage,log">` shows a run in a frame, which pauses when it goes out of
  * view. A `moment` event fires when the run has advanced; its `detail` is the new `state`.
  */
-export class RaftariumRun extends Base {
+export class RaftariumRun extends BaseElement {
   static readonly observedAttributes: readonly string[] = [
     'src',
     'scenario',
     'lesson',
     'run',
     'title',
-    ...PARAMETERS,
+    ...URL_PARAMETERS,
   ];
 
   /** The current state; null until the page has opened. */
   state: RunState | null = null;
   #frame: HTMLIFrameElement | null = null;
-  #watch: IntersectionObserver | null = null;
-  readonly #calls = new Map<number, Call>();
+  #visibilityObserver: IntersectionObserver | null = null;
+  readonly #pendingCalls = new Map<number, PendingCall>();
   /** Calls that wait for the page to open. */
-  readonly #waiting: (() => void)[] = [];
-  #lastCall = 0;
+  readonly #queuedSends: (() => void)[] = [];
+  #lastCallId = 0;
 
   play(): Promise<RunState> {
     return this.#call('play');
@@ -100,30 +101,30 @@ export class RaftariumRun extends Base {
   }
 
   connectedCallback(): void {
-    window.addEventListener('message', this.#hear);
-    window.addEventListener('beforeprint', this.#keepSize);
-    this.#watch = new IntersectionObserver((seen) => {
-      if (seen.at(-1)?.isIntersecting !== false || this.state?.playing !== true) return;
+    window.addEventListener('message', this.#handleMessage);
+    window.addEventListener('beforeprint', this.#fixPrintSize);
+    this.#visibilityObserver = new IntersectionObserver((entries) => {
+      if (entries.at(-1)?.isIntersecting !== false || this.state?.playing !== true) return;
       this.pause().catch(() => undefined);
     });
-    this.#watch.observe(this);
-    this.#show();
+    this.#visibilityObserver.observe(this);
+    this.#render();
   }
 
   disconnectedCallback(): void {
-    window.removeEventListener('message', this.#hear);
-    window.removeEventListener('beforeprint', this.#keepSize);
-    this.#watch?.disconnect();
-    this.#leave();
+    window.removeEventListener('message', this.#handleMessage);
+    window.removeEventListener('beforeprint', this.#fixPrintSize);
+    this.#visibilityObserver?.disconnect();
+    this.#resetConnection();
   }
 
-  attributeChangedCallback(_: string, before: string | null, now: string | null): void {
-    if (before !== now && this.isConnected) this.#show();
+  attributeChangedCallback(_: string, oldValue: string | null, newValue: string | null): void {
+    if (oldValue !== newValue && this.isConnected) this.#render();
   }
 
   /** The page's URL for the current attributes; null if no page is known. */
-  #address(): string | null {
-    const page = this.getAttribute('src') ?? pageBesideScript();
+  #buildUrl(): string | null {
+    const page = this.getAttribute('src') ?? findPageBesideScript();
     if (page === null || !URL.canParse(page, document.baseURI)) return null;
     const url = new URL(page, document.baseURI);
     for (const kind of ['scenario', 'lesson']) {
@@ -136,7 +137,7 @@ export class RaftariumRun extends Base {
         url.pathname = url.pathname.replace(/(?:\/index\.html|\/)?$/, path);
       }
     }
-    for (const name of PARAMETERS) {
+    for (const name of URL_PARAMETERS) {
       const value = this.getAttribute(name);
       if (value !== null) url.searchParams.set(name, value);
     }
@@ -146,67 +147,67 @@ export class RaftariumRun extends Base {
     return url.href;
   }
 
-  #show(): void {
+  #render(): void {
     const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
-    const address = this.#address();
+    const url = this.#buildUrl();
     const style = document.createElement('style');
     style.textContent = STYLE;
-    if (address === null) {
-      const why = document.createElement('p');
-      why.textContent = NO_PAGE;
-      root.replaceChildren(style, why);
+    if (url === null) {
+      const notice = document.createElement('p');
+      notice.textContent = NO_PAGE_MESSAGE;
+      root.replaceChildren(style, notice);
       return;
     }
-    if (this.#frame?.src !== address) {
-      this.#leave();
+    if (this.#frame?.src !== url) {
+      this.#resetConnection();
       this.#frame = document.createElement('iframe');
       this.#frame.allow = 'clipboard-write; fullscreen';
       this.#frame.loading = 'lazy';
-      this.#frame.src = address;
+      this.#frame.src = url;
       root.replaceChildren(style, this.#frame);
     }
     this.#frame.title = this.title || 'Raft, live';
   }
 
-  #call(name: string, given?: unknown): Promise<RunState> {
-    return new Promise((done, failed) => {
+  #call(name: string, argument?: unknown): Promise<RunState> {
+    return new Promise((resolve, reject) => {
       const send = () => {
-        const id = ++this.#lastCall;
-        this.#calls.set(id, { done, failed });
-        this.#frame?.contentWindow?.postMessage({ raftarium: name, with: given, id }, '*');
+        const id = ++this.#lastCallId;
+        this.#pendingCalls.set(id, { resolve, reject });
+        this.#frame?.contentWindow?.postMessage({ raftarium: name, with: argument, id }, '*');
       };
-      if (this.state === null) this.#waiting.push(send);
+      if (this.state === null) this.#queuedSends.push(send);
       else send();
     });
   }
 
   /** Rejects the pending calls, because the page that would have replied is gone. */
-  #leave(): void {
+  #resetConnection(): void {
     this.state = null;
-    for (const { failed } of this.#calls.values()) failed(new Error(GONE));
-    this.#calls.clear();
+    for (const { reject } of this.#pendingCalls.values()) reject(new Error(CLOSED_MESSAGE));
+    this.#pendingCalls.clear();
   }
 
   /** Scripts have drawn the run for its size on the screen, so on paper it keeps that size and is scaled to fit. */
-  readonly #keepSize = (): void => {
+  readonly #fixPrintSize = (): void => {
     this.#frame?.style.setProperty('--width', `${this.clientWidth}px`);
     this.#frame?.style.setProperty('--height', `${this.clientHeight}px`);
   };
 
-  readonly #hear = ({ source, data }: MessageEvent): void => {
+  readonly #handleMessage = ({ source, data }: MessageEvent): void => {
     const frame = this.#frame?.contentWindow ?? null;
     if (frame === null || source !== frame) return;
     const { raftarium: kind, id, why, ...rest } = Object(data) as Record<string, unknown>;
-    if (kind === 'ready') this.#leave();
-    const call = this.#calls.get(id as number);
-    this.#calls.delete(id as number);
+    if (kind === 'ready') this.#resetConnection();
+    const call = this.#pendingCalls.get(id as number);
+    this.#pendingCalls.delete(id as number);
     if (kind === 'refused') {
-      call?.failed(new Error(String(why)));
+      call?.reject(new Error(String(why)));
       return;
     }
     this.state = { ...rest, why } as unknown as RunState;
-    call?.done(this.state);
-    if (kind === 'ready') for (const send of this.#waiting.splice(0)) send();
+    call?.resolve(this.state);
+    if (kind === 'ready') for (const send of this.#queuedSends.splice(0)) send();
     this.dispatchEvent(new CustomEvent('moment', { detail: this.state }));
   };
 }

@@ -1,53 +1,53 @@
-import { tabOf } from '../store/state.js';
+import { visiblePanelTab } from '../store/state.js';
 import { ChevronDown, Menu, PanelRight } from 'lucide-react';
 import { Suspense } from 'react';
-import { AttachedBar } from '../features/attached/lazy.js';
-import { useApp, useMessages, useSlice, useWatched } from '../ui/app-context.js';
-import { BrandMark } from '../ui/icons.js';
-import { WhenIdle } from '../ui/when-idle.js';
-import { isFramed } from '../ui/is-embedded.js';
-import { topics } from '../../teaching/scenarios/names.js';
-import { togglePanel } from '../ui/has-side-panel.js';
+import { AttachedStatusBar } from '../features/attached/lazy.js';
+import { useApp, useWords, useAppState, useIsLive } from '../ui/app-context.js';
+import { BrandLogo } from '../ui/icons.js';
+import { RenderWhenIdle } from '../ui/when-idle.js';
+import { isEmbedded } from '../ui/is-embedded.js';
+import { SCENARIOS_BY_TOPIC } from '../../teaching/scenarios/names.js';
+import { toggleDetailsPanel } from '../ui/has-side-panel.js';
 import { ScenarioTitle } from '../features/scenarios/lazy.js';
-import { SheetButton } from '../ui/sheet-button.js';
-import { WholePage } from '../features/embed/lazy.js';
-import { WayOut } from '../features/presenter/lazy.js';
-import { RaftName } from '../features/capabilities/lazy.js';
+import { SheetToggleButton } from '../ui/sheet-button.js';
+import { OpenFullPageLink } from '../features/embed/lazy.js';
+import { ExitPresenterButton } from '../features/presenter/lazy.js';
+import { RaftVariantName } from '../features/capabilities/lazy.js';
 
 /** The name of the page, its main features, and the current run. */
-export function Bar() {
-  const words = useMessages();
+export function TopBar() {
+  const words = useWords();
   const { raftarium } = useApp();
-  const open = useSlice((state) => tabOf(state) !== 'log');
-  const watched = useWatched();
-  const hasWays = !watched && !isFramed();
+  const isPanelOpen = useAppState((state) => visiblePanelTab(state) !== 'log');
+  const isLive = useIsLive();
+  const hasNavigation = !isLive && !isEmbedded();
   return (
-    <header className={hasWays ? 'bar with-ways' : 'bar'}>
+    <header className={hasNavigation ? 'bar with-ways' : 'bar'}>
       <SkipLink />
       <p className="brand">
-        <BrandMark /> <span>Raftarium</span>
+        <BrandLogo /> <span>Raftarium</span>
       </p>
-      {hasWays && <Ways />}
-      {watched && (
+      {hasNavigation && <NavigationButtons />}
+      {isLive && (
         <Suspense>
-          <AttachedBar />
+          <AttachedStatusBar />
         </Suspense>
       )}
-      {isFramed() && <RunButton />}
+      {isEmbedded() && <RunSetupButton />}
       <span className="space" />
-      {hasWays && <RunButton />}
-      {isFramed() ? (
+      {hasNavigation && <RunSetupButton />}
+      {isEmbedded() ? (
         <Suspense>
-          <WholePage />
+          <OpenFullPageLink />
         </Suspense>
       ) : (
-        <SheetButton sheet="share">{words.share.title}</SheetButton>
+        <SheetToggleButton sheet="share">{words.share.title}</SheetToggleButton>
       )}
       <button
         type="button"
         className="details"
-        aria-pressed={open}
-        onClick={() => togglePanel(raftarium)}
+        aria-pressed={isPanelOpen}
+        onClick={() => toggleDetailsPanel(raftarium)}
       >
         <PanelRight size="1.25em" aria-hidden="true" /> {words.top.details}
       </button>
@@ -57,21 +57,21 @@ export function Bar() {
 }
 
 /** Buttons for scenarios, lessons and presenter mode. */
-function Ways() {
-  const words = useMessages();
+function NavigationButtons() {
+  const words = useWords();
   const { raftarium } = useApp();
-  const presenting = useSlice((state) => state.presenting);
+  const presenting = useAppState((state) => state.presenting);
   return (
     <>
-      <SheetButton sheet="scenarios">
-        {words.sheets.scenarios} <small>{SCENARIOS}</small>
-      </SheetButton>
-      <SheetButton sheet="lessons">{words.sheets.lessons}</SheetButton>
+      <SheetToggleButton sheet="scenarios">
+        {words.sheets.scenarios} <small>{SCENARIO_COUNT}</small>
+      </SheetToggleButton>
+      <SheetToggleButton sheet="lessons">{words.sheets.lessons}</SheetToggleButton>
       <button
         type="button"
         className="to-present"
         aria-pressed={presenting}
-        onClick={() => raftarium.present(!presenting)}
+        onClick={() => raftarium.setPresenting(!presenting)}
       >
         {words.top.presentWord}
       </button>
@@ -79,7 +79,7 @@ function Ways() {
   );
 }
 
-const SCENARIOS = Object.values(topics).flat().length;
+const SCENARIO_COUNT = Object.values(SCENARIOS_BY_TOPIC).flat().length;
 
 /** The first stop of the keyboard. One press leads to the playback controls. */
 function SkipLink() {
@@ -89,43 +89,43 @@ function SkipLink() {
       className="skip"
       onClick={() => document.querySelector<HTMLElement>('.transport button:enabled')?.focus()}
     >
-      {useMessages().top.skip}
+      {useWords().top.skip}
     </button>
   );
 }
 
 /** The menu at the end of the footer, on pages without room for the top bar and the actions. */
-export function FootMenu() {
-  const presenting = useSlice((state) => state.presenting);
-  const words = useMessages();
+export function FooterMenu() {
+  const presenting = useAppState((state) => state.presenting);
+  const words = useWords();
   return (
     <>
-      {isFramed() ? (
+      {isEmbedded() ? (
         <Suspense>
-          <WholePage />
+          <OpenFullPageLink />
         </Suspense>
       ) : (
-        <SheetButton sheet="act">{words.transport.act}</SheetButton>
+        <SheetToggleButton sheet="act">{words.playback.act}</SheetToggleButton>
       )}
       <MenuButton />
-      <Suspense>{presenting && !isFramed() && <WayOut />}</Suspense>
+      <Suspense>{presenting && !isEmbedded() && <ExitPresenterButton />}</Suspense>
     </>
   );
 }
 
 function MenuButton() {
   return (
-    <SheetButton sheet="menu" label={useMessages().top.menu}>
+    <SheetToggleButton sheet="menu" label={useWords().top.menu}>
       <Menu size="1.4em" aria-hidden="true" />
-    </SheetButton>
+    </SheetToggleButton>
   );
 }
 
 /** The name of the run. Clicking it opens the setup. */
-function RunButton() {
-  const words = useMessages();
+function RunSetupButton() {
+  const words = useWords();
   // Once the user starts a new cluster, the scenario's title no longer applies.
-  const isAbout = useSlice(
+  const hasSubjectTitle = useAppState(
     ({ subject, branch, moment }) =>
       subject !== null &&
       (subject.lesson !== undefined ||
@@ -133,21 +133,21 @@ function RunButton() {
           ({ timed, after }) => timed.command.do === 'cluster' && after < moment.world.events,
         )),
   );
-  const nodes = useSlice((state) => state.moment.world.servers.length);
-  const isBeyond = useSlice((state) => state.moment.world.capabilities.length > 0);
+  const nodes = useAppState((state) => state.moment.world.servers.length);
+  const hasCapabilities = useAppState((state) => state.moment.world.capabilities.length > 0);
   return (
-    <SheetButton sheet="run">
+    <SheetToggleButton sheet="run">
       <b>
-        {isAbout ? (
-          <WhenIdle>
+        {hasSubjectTitle ? (
+          <RenderWhenIdle>
             <ScenarioTitle />
-          </WhenIdle>
+          </RenderWhenIdle>
         ) : (
           words.top.nodes(nodes)
         )}
-        <Suspense>{!isAbout && isBeyond && <RaftName />}</Suspense>
+        <Suspense>{!hasSubjectTitle && hasCapabilities && <RaftVariantName />}</Suspense>
       </b>{' '}
       <ChevronDown size="1.1em" aria-hidden="true" />
-    </SheetButton>
+    </SheetToggleButton>
   );
 }

@@ -1,28 +1,31 @@
 import { Suspense } from 'react';
-import { useApp, useSlice } from '../ui/app-context.js';
-import { fetched } from '../ui/lazy-component.js';
-import { isFramed } from '../ui/is-embedded.js';
+import { useApp, useAppState } from '../ui/app-context.js';
+import { lazyComponent } from '../ui/lazy-component.js';
+import { isEmbedded } from '../ui/is-embedded.js';
 import { AttachDialog } from '../features/attached/lazy.js';
-import { Lab } from '../features/bug-lab/lazy.js';
-import { Challenges } from '../features/scenarios/lazy.js';
-import { Help } from '../features/help/lazy.js';
+import { BugLabDialog } from '../features/bug-lab/lazy.js';
+import { ChallengesDialog } from '../features/scenarios/lazy.js';
+import { HelpDialog } from '../features/help/lazy.js';
 
-const Desk = fetched(async () => (await import('./presenter-window.js')).Desk, null);
+const Desk = lazyComponent(
+  async () => (await import('./presenter-window.js')).PresenterWindow,
+  null,
+);
 
 /** The open dialog. There is only one at a time. */
-export function Above() {
+export function ActiveDialog() {
   const { raftarium } = useApp();
-  const above = useSlice((state) => state.above);
-  const offered = useSlice((state) => state.offered);
-  const desk = useSlice((state) => state.desk);
-  const close = () => raftarium.openAbove(null);
+  const dialog = useAppState((state) => state.dialog);
+  const attachOffer = useAppState((state) => state.attachOffer);
+  const presenterWindow = useAppState((state) => state.presenterWindow);
+  const close = () => raftarium.setDialog(null);
   return (
     <Suspense>
-      {desk !== null && <Desk desk={desk} />}
-      {above === 'help' && <Help onClose={close} />}
-      {above === 'lab' && <Lab onClose={close} />}
-      {above === 'challenges' && <Challenges onClose={close} />}
-      {offered !== null && !isFramed() && <AttachDialog offered={offered} />}
+      {presenterWindow !== null && <Desk popup={presenterWindow} />}
+      {dialog === 'help' && <HelpDialog onClose={close} />}
+      {dialog === 'lab' && <BugLabDialog onClose={close} />}
+      {dialog === 'challenges' && <ChallengesDialog onClose={close} />}
+      {attachOffer !== null && !isEmbedded() && <AttachDialog initialAddresses={attachOffer} />}
     </Suspense>
   );
 }

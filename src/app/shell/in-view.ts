@@ -1,12 +1,12 @@
-import { isInUse } from '../ui/is-embedded.js';
+import { mayTakeFocus } from '../ui/is-embedded.js';
 
 /**
  * Scrolls sections into view when they open at the lower edge of their region, and the text field in use when the
  * keyboard of a phone takes half of the page.
  */
-export function keepInView(): void {
+export function enableScrollIntoView(): void {
   // The toggle event does not bubble.
-  document.addEventListener('toggle', show, { capture: true });
+  document.addEventListener('toggle', revealOpenedDetails, { capture: true });
   window.visualViewport?.addEventListener('resize', () => {
     const { activeElement } = document;
     if (activeElement?.matches('input, textarea') === true)
@@ -14,7 +14,7 @@ export function keepInView(): void {
   });
 }
 
-function show({ target }: Event): void {
-  if (target instanceof HTMLDetailsElement && target.open && isInUse())
+function revealOpenedDetails({ target }: Event): void {
+  if (target instanceof HTMLDetailsElement && target.open && mayTakeFocus())
     target.scrollIntoView({ block: 'nearest' });
 }

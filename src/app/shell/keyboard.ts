@@ -1,80 +1,84 @@
 import type { Raftarium } from '../store/store.js';
-import { isFramed } from '../ui/is-embedded.js';
-import { handBack } from '../features/embed/forward-keys.js';
-import { leaveField } from './lost-focus.js';
-import { actionOf } from './shortcuts.js';
+import { isEmbedded } from '../ui/is-embedded.js';
+import { forwardKeyToParentPage } from '../features/embed/forward-keys.js';
+import { moveFocusOutOfField } from './lost-focus.js';
+import { shortcutActionFor } from './shortcuts.js';
 
 /** Handles the keyboard shortcuts of a window of the page. Returns a function that removes them. */
-export function listenToKeys(raftarium: Raftarium, page: Document = document): () => void {
+export function installKeyboardShortcuts(
+  raftarium: Raftarium,
+  page: Document = document,
+): () => void {
   const { store } = raftarium;
-  let byPointer = false;
+  let isFocusFromPointer = false;
 
   /**
    * Handles the keys of a presentation clicker before any control sees them, so they work wherever the last click was.
    * Lists and sliders keep the arrow keys if they were focused by keyboard.
    */
-  function beforeControls(event: KeyboardEvent): void {
+  function onKeyDownCapture(event: KeyboardEvent): void {
     const { key, target } = event;
-    if (key === 'Tab') byPointer = false;
-    if (isModified(event) || page.querySelector('dialog[open]') !== null) return;
-    const typing = isText(target);
-    const leavesField = typing && key === 'Escape';
-    const steps = /^Page(Down|Up)$/.test(key) || (byPointer && !typing && key.startsWith('Arrow'));
+    if (key === 'Tab') isFocusFromPointer = false;
+    if (hasModifier(event) || page.querySelector('dialog[open]') !== null) return;
+    const isTyping = isTextField(target);
+    const leavesField = isTyping && key === 'Escape';
+    const isStepKey =
+      /^Page(Down|Up)$/.test(key) || (isFocusFromPointer && !isTyping && key.startsWith('Arrow'));
     const { presenting, preferences } = store.getState();
-    const blackens = preferences.letterKeys && isChoice(target) && /^[b.]$/i.test(key);
-    if (!leavesField && !steps && !blackens) return;
-    if (leavesField && !byPointer && matches(target, '*')) leaveField(target);
-    else if (byPointer || (typing && presenting)) blur(target);
-    if (byPointer && isFramed() && key.startsWith('Page')) {
-      take(event, () => handBack(event));
+    const isBlackScreenKey = preferences.letterKeys && isChoiceField(target) && /^[b.]$/i.test(key);
+    if (!leavesField && !isStepKey && !isBlackScreenKey) return;
+    if (leavesField && !isFocusFromPointer && matches(target, '*')) moveFocusOutOfField(target);
+    else if (isFocusFromPointer || (isTyping && presenting)) blur(target);
+    if (isFocusFromPointer && isEmbedded() && key.startsWith('Page')) {
+      runShortcut(event, () => forwardKeyToParentPage(event));
       return;
     }
-    const act = leavesField ? () => {} : actionOf(raftarium, event);
-    if (act !== null) take(event, act);
+    const action = leavesField ? () => {} : shortcutActionFor(raftarium, event);
+    if (action !== null) runShortcut(event, action);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
     const { key, target } = event;
-    if (isModified(event) || event.defaultPrevented) return;
+    if (hasModifier(event) || event.defaultPrevented) return;
     if (page.querySelector('dialog[open], :popover-open') !== null) return;
-    if (isText(target) || (isChoice(target) && key !== 'Escape')) return;
+    if (isTextField(target) || (isChoiceField(target) && key !== 'Escape')) return;
     if (key === ' ' && isPressable(target)) return;
     const isCharacter = key.length === 1 && key !== ' ';
     if (isCharacter && !store.getState().preferences.letterKeys) return;
-    const act = actionOf(raftarium, event);
-    if (act !== null) take(event, act);
+    const action = shortcutActionFor(raftarium, event);
+    if (action !== null) runShortcut(event, action);
   }
 
   /** In a lecture, the next key after a command comes from the clicker. */
   function onSubmit(): void {
-    if (store.getState().presenting && isText(page.activeElement)) blur(page.activeElement);
+    if (store.getState().presenting && isTextField(page.activeElement)) blur(page.activeElement);
   }
 
   function onPointerDown(): void {
-    byPointer = true;
+    isFocusFromPointer = true;
   }
 
-  page.addEventListener('keydown', beforeControls, { capture: true });
+  page.addEventListener('keydown', onKeyDownCapture, { capture: true });
   page.addEventListener('keydown', onKeyDown);
   page.addEventListener('pointerdown', onPointerDown, { capture: true });
-  page.addEventListener('click', giveUpFocus);
+  page.addEventListener('click', blurAfterClick);
   page.addEventListener('submit', onSubmit);
   return () => {
-    page.removeEventListener('keydown', beforeControls, { capture: true });
+    page.removeEventListener('keydown', onKeyDownCapture, { capture: true });
     page.removeEventListener('keydown', onKeyDown);
     page.removeEventListener('pointerdown', onPointerDown, { capture: true });
-    page.removeEventListener('click', giveUpFocus);
+    page.removeEventListener('click', blurAfterClick);
     page.removeEventListener('submit', onSubmit);
   };
 }
 
-function take(event: KeyboardEvent, act: () => void): void {
+function runShortcut(event: KeyboardEvent, action: () => void): void {
   event.preventDefault();
   event.stopPropagation();
-  act();
+  action();
 }
 
-function isModified({ ctrlKey, metaKey, altKey, isComposing }: KeyboardEvent): boolean {
+function hasModifier({ ctrlKey, metaKey, altKey, isComposing }: KeyboardEvent): boolean {
   return ctrlKey || metaKey || altKey || isComposing;
 }
 
@@ -83,19 +87,19 @@ function matches(target: EventTarget | null, selector: string): target is HTMLEl
   return target !== null && 'matches' in target && (target as Element).matches(selector);
 }
 
-const CHOICES = '[type="range"], [type="radio"]';
+const CHOICE_INPUT_SELECTOR = '[type="range"], [type="radio"]';
 
 /** True if keys at this element type text. */
-function isText(target: EventTarget | null): boolean {
+function isTextField(target: EventTarget | null): boolean {
   return matches(
     target,
-    `input:not([type="checkbox"], ${CHOICES}), textarea, [contenteditable="true"]`,
+    `input:not([type="checkbox"], ${CHOICE_INPUT_SELECTOR}), textarea, [contenteditable="true"]`,
   );
 }
 
 /** True if keys at this element change its value. */
-function isChoice(target: EventTarget | null): boolean {
-  return matches(target, `select, ${CHOICES}`);
+function isChoiceField(target: EventTarget | null): boolean {
+  return matches(target, `select, ${CHOICE_INPUT_SELECTOR}`);
 }
 
 /** True if the space bar activates the focused element. */
@@ -111,10 +115,10 @@ function blur(target: EventTarget | null): void {
  * After a mouse click, a button loses the focus, so the space bar plays the run instead of pressing the button
  * again. A frame returns the focus to the page around it, so a clicker still moves its slides.
  */
-function giveUpFocus({ detail, target }: MouseEvent): void {
+function blurAfterClick({ detail, target }: MouseEvent): void {
   if (detail === 0 || !matches(target, '*')) return;
   // A button that opens fields keeps the focus, so it can return there.
   target.closest<HTMLElement>('button:not([popovertarget]), [role="button"]')?.blur();
-  const needsKeys = isText(document.activeElement) || isChoice(document.activeElement);
-  if (isFramed() && !needsKeys) window.parent.focus();
+  const needsKeys = isTextField(document.activeElement) || isChoiceField(document.activeElement);
+  if (isEmbedded() && !needsKeys) window.parent.focus();
 }

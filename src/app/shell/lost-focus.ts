@@ -1,12 +1,12 @@
-const FIELDS = 'input:enabled, select:enabled, textarea:enabled';
+const FIELD_SELECTOR = 'input:enabled, select:enabled, textarea:enabled';
 
 /** Named parts of the page, which a screen reader announces. */
-const REGION = 'section[aria-label], form[aria-label], dialog, [role="tabpanel"], main';
+const REGION_SELECTOR = 'section[aria-label], form[aria-label], dialog, [role="tabpanel"], main';
 
 /** The region around a focused control, and the control's index among the fields there. */
-interface Place {
-  readonly part: HTMLElement;
-  readonly field: number;
+interface FocusFallback {
+  readonly region: HTMLElement;
+  readonly fieldIndex: number;
 }
 
 /**
@@ -14,32 +14,33 @@ interface Place {
  * page. Only a field passes the focus to its replacement, because another button would do something else on the next
  * key press. Focus from a mouse click is not tracked.
  */
-export function keepFocus(): void {
-  let around: readonly Place[] = [];
+export function installFocusRecovery(): void {
+  let fallbacks: readonly FocusFallback[] = [];
   // Delayed, since nothing has the focus while it moves from one field to the next.
-  const changes = new MutationObserver(() => setTimeout(bringBack));
+  const observer = new MutationObserver(() => setTimeout(restoreFocus));
 
-  function bringBack(): void {
+  function restoreFocus(): void {
     const { activeElement } = document;
     if (activeElement !== document.body && activeElement?.matches(':disabled') !== true) return;
-    const here = around.find(({ part }) => part.isConnected);
-    if (here === undefined) return;
-    const field = fieldsIn(here.part)[here.field];
-    if (field === undefined && !here.part.hasAttribute('tabindex')) here.part.tabIndex = -1;
-    (field ?? here.part).focus({ preventScroll: true });
+    const fallback = fallbacks.find(({ region }) => region.isConnected);
+    if (fallback === undefined) return;
+    const field = visibleFieldsIn(fallback.region)[fallback.fieldIndex];
+    if (field === undefined && !fallback.region.hasAttribute('tabindex'))
+      fallback.region.tabIndex = -1;
+    (field ?? fallback.region).focus({ preventScroll: true });
   }
 
   /** After the user leaves a control, there is nothing to restore. */
-  function forget(): void {
-    around = [];
-    changes.disconnect();
+  function stopWatching(): void {
+    fallbacks = [];
+    observer.disconnect();
   }
 
   document.addEventListener('focusin', ({ target }) => {
-    forget();
+    stopWatching();
     if (!(target instanceof Element) || !target.matches(':focus-visible')) return;
-    around = placesOf(target);
-    changes.observe(document.body, {
+    fallbacks = fallbacksFor(target);
+    observer.observe(document.body, {
       subtree: true,
       childList: true,
       attributeFilter: ['disabled'],
@@ -49,29 +50,32 @@ export function keepFocus(): void {
     if (relatedTarget !== null || !(target instanceof Element)) return;
     // If the control still exists afterwards, the user left it, for example with Escape.
     queueMicrotask(() => {
-      if (target.isConnected) forget();
+      if (target.isConnected) stopWatching();
     });
   });
-  document.addEventListener('pointerdown', forget);
+  document.addEventListener('pointerdown', stopWatching);
 }
 
 /** Moves the focus from a field to the part of the page around it, where keys are shortcuts again. */
-export function leaveField(field: HTMLElement): void {
-  const part = field.closest<HTMLElement>(REGION);
+export function moveFocusOutOfField(field: HTMLElement): void {
+  const region = field.closest<HTMLElement>(REGION_SELECTOR);
   field.blur();
-  if (part?.hasAttribute('tabindex') === false) part.tabIndex = -1;
-  part?.focus({ preventScroll: true });
+  if (region?.hasAttribute('tabindex') === false) region.tabIndex = -1;
+  region?.focus({ preventScroll: true });
 }
 
 /** The regions around a control, the nearest first. */
-function placesOf(target: Element): readonly Place[] {
-  const part = target.parentElement?.closest<HTMLElement>(REGION);
-  if (part == null) return [];
-  return [{ part, field: fieldsIn(part).indexOf(target as HTMLElement) }, ...placesOf(part)];
+function fallbacksFor(target: Element): readonly FocusFallback[] {
+  const region = target.parentElement?.closest<HTMLElement>(REGION_SELECTOR);
+  if (region == null) return [];
+  return [
+    { region, fieldIndex: visibleFieldsIn(region).indexOf(target as HTMLElement) },
+    ...fallbacksFor(region),
+  ];
 }
 
-function fieldsIn(part: Element): readonly HTMLElement[] {
-  return [...part.querySelectorAll<HTMLElement>(FIELDS)].filter((control) =>
+function visibleFieldsIn(region: Element): readonly HTMLElement[] {
+  return [...region.querySelectorAll<HTMLElement>(FIELD_SELECTOR)].filter((control) =>
     control.checkVisibility({ visibilityProperty: true }),
   );
 }

@@ -1,83 +1,88 @@
-import { tabOf } from '../store/state.js';
+import { visiblePanelTab } from '../store/state.js';
 import { Suspense, useLayoutEffect } from 'react';
-import { Actions } from '../features/actions/actions.js';
-import { unexplainedIn, useMessages, useSlice } from '../ui/app-context.js';
-import { Meanings } from './tooltips.js';
+import { ActionBar } from '../features/actions/actions.js';
+import { partsHiddenByLesson, useWords, useAppState } from '../ui/app-context.js';
+import { GlossaryTooltipLoader } from './tooltips.js';
 import { HatchPattern } from '../ui/icons.js';
-import { WhenIdle } from '../ui/when-idle.js';
-import { isFramed } from '../ui/is-embedded.js';
-import { LogPanel, type Room } from '../diagrams/log/log.js';
-import { Panel } from './panel/panel.js';
-import { Sentence } from '../diagrams/headline/headline.js';
-import { Spoken } from '../diagrams/headline/live-region.js';
-import { Sheets } from './sheets/sheets.js';
-import { Transport } from '../features/playback/transport.js';
-import { Bar, FootMenu } from './bar.js';
-import { RunView } from './run-view.js';
-import { Above } from './dialogs.js';
-import { Invitation } from '../features/help/lazy.js';
-import { Grabber } from './panel/grabber.js';
+import { RenderWhenIdle } from '../ui/when-idle.js';
+import { isEmbedded } from '../ui/is-embedded.js';
+import { LogPanel, type WelcomeRowCount } from '../diagrams/log/log.js';
+import { DetailsPanel } from './panel/panel.js';
+import { HeadlineBar } from '../diagrams/headline/headline.js';
+import { AriaLiveRegion } from '../diagrams/headline/live-region.js';
+import { ActiveSheet } from './sheets/sheets.js';
+import { PlaybackBar } from '../features/playback/transport.js';
+import { TopBar, FooterMenu } from './bar.js';
+import { MainView } from './run-view.js';
+import { ActiveDialog } from './dialogs.js';
+import { NewcomerInvitation } from '../features/help/lazy.js';
+import { PanelDragHandle } from './panel/grabber.js';
 
-const questionsIn = (room: Room) => (
-  <WhenIdle>
-    <Invitation room={room} />
-  </WhenIdle>
+const renderInvitation = (room: WelcomeRowCount) => (
+  <RenderWhenIdle>
+    <NewcomerInvitation room={room} />
+  </RenderWhenIdle>
 );
 
 /** The page for windows of any size: its regions, and the dialogs above them. `layout.css` positions them. */
 export function Page() {
-  const nodes = useSlice((state) => state.moment.world.servers.length);
+  const nodes = useAppState((state) => state.moment.world.servers.length);
   // Sheets open in the lecturer's window if there is one.
-  const hasSheet = useSlice(({ sheet, desk }) => sheet !== null && desk === null);
-  const open = useSlice((state) => tabOf(state) !== 'log') || hasSheet;
-  const hasAbove = useSlice(({ above, offered, desk }) => (above ?? offered ?? desk) !== null);
-  const tall = useSlice((state) => state.tall);
-  const unexplained = useSlice((state) => unexplainedIn(state).join(' '));
-  const invited = useInvited();
-  useRoot();
+  const hasSheet = useAppState(
+    ({ sheet, presenterWindow }) => sheet !== null && presenterWindow === null,
+  );
+  const isPanelOpen = useAppState((state) => visiblePanelTab(state) !== 'log') || hasSheet;
+  const hasDialog = useAppState(
+    ({ dialog, attachOffer, presenterWindow }) =>
+      (dialog ?? attachOffer ?? presenterWindow) !== null,
+  );
+  const isPanelExpanded = useAppState((state) => state.isPanelExpanded);
+  const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
+  const showsInvitation = useShowsInvitation();
+  useApplyDocumentSettings();
   return (
     <>
       <HatchPattern />
-      <Meanings />
-      <Spoken />
+      <GlossaryTooltipLoader />
+      <AriaLiveRegion />
       <div
-        className={`page ${open ? 'open' : ''} ${open && tall ? 'tall' : ''}`}
-        data-unexplained={unexplained}
+        className={`page ${isPanelOpen ? 'open' : ''} ${isPanelOpen && isPanelExpanded ? 'tall' : ''}`}
+        data-unexplained={hiddenParts}
       >
-        <Bar />
+        <TopBar />
         <main style={{ '--nodes': nodes }}>
-          <Sentence />
-          <RunView />
-          <Actions />
-          <Panel>
-            <LogPanel below={invited && !open ? questionsIn : null} />
-          </Panel>
-          {hasSheet && <Sheets />}
-          <Suspense>{open && <Grabber />}</Suspense>
+          <HeadlineBar />
+          <MainView />
+          <ActionBar />
+          <DetailsPanel>
+            <LogPanel renderBelow={showsInvitation && !isPanelOpen ? renderInvitation : null} />
+          </DetailsPanel>
+          {hasSheet && <ActiveSheet />}
+          <Suspense>{isPanelOpen && <PanelDragHandle />}</Suspense>
         </main>
-        <Transport>
-          <FootMenu />
-        </Transport>
+        <PlaybackBar>
+          <FooterMenu />
+        </PlaybackBar>
       </div>
-      <Suspense>{hasAbove && <Above />}</Suspense>
+      <Suspense>{hasDialog && <ActiveDialog />}</Suspense>
     </>
   );
 }
 
 /** True on the first visits, unless the user came for something else. */
-function useInvited(): boolean {
-  const newcomer = useSlice(
-    ({ preferences, watched, subject, presenting }) =>
-      preferences.newcomer && watched === null && subject === null && !presenting,
+function useShowsInvitation(): boolean {
+  const newcomer = useAppState(
+    ({ preferences, liveSource, subject, presenting }) =>
+      preferences.newcomer && liveSource === null && subject === null && !presenting,
   );
-  return newcomer && !isFramed();
+  return newcomer && !isEmbedded();
 }
 
 /** Settings for the whole document: theme, language and text size. */
-function useRoot(): void {
-  const words = useMessages();
-  const { theme, language, text } = useSlice((state) => state.preferences);
-  const presenting = useSlice((state) => state.presenting);
+function useApplyDocumentSettings(): void {
+  const words = useWords();
+  const { theme, language, text } = useAppState((state) => state.preferences);
+  const presenting = useAppState((state) => state.presenting);
   useLayoutEffect(() => {
     const root = document.documentElement;
     root.dataset['theme'] = theme;

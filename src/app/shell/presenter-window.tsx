@@ -1,23 +1,26 @@
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { presentingWords } from '../../i18n/catalogs/presenting.js';
-import { isAside } from '../store/detour.js';
-import { useCaption } from '../diagrams/headline/use-caption.js';
-import { sayingOf } from '../diagrams/headline/paused-headline.js';
-import { AppProvider, useApp, useMessages, useSlice, useWordsOf } from '../ui/app-context.js';
-import { listenToKeys } from './keyboard.js';
+import { presenterWords } from '../../i18n/catalogs/presenting.js';
+import { isOnDetour } from '../store/detour.js';
+import { useHeadlineContent } from '../diagrams/headline/use-caption.js';
+import { headlineForMoment } from '../diagrams/headline/paused-headline.js';
+import { AppProvider, useApp, useWords, useAppState, useCatalogWords } from '../ui/app-context.js';
+import { installKeyboardShortcuts } from './keyboard.js';
 import { ScenarioTitle } from '../features/scenarios/index.js';
 import { useScenarioWords } from '../features/scenarios/words.js';
-import { ActSheet } from './sheets/act.js';
-import { SheetButton } from '../ui/sheet-button.js';
-import { Unfolded } from './sheets/sheet-frame.js';
-import { Transport } from '../features/playback/transport.js';
-import { captionAt, letterAfter } from '../features/presenter/bookmarks.js';
-import { awaitPage, shareStyles } from '../features/presenter/desk-window.js';
-import { NextItem } from '../features/presenter/class-order.js';
-import { Notes } from '../features/presenter/notes.js';
-import { isAtEnd } from '../features/presenter/teaching.js';
-import { WayHome } from '../features/presenter/way-home.js';
+import { ActionsSheet } from './sheets/act.js';
+import { SheetToggleButton } from '../ui/sheet-button.js';
+import { SheetFrame } from './sheets/sheet-frame.js';
+import { PlaybackBar } from '../features/playback/transport.js';
+import { currentBookmarkCaption, nextBookmarkAfter } from '../features/presenter/bookmarks.js';
+import {
+  keepPresenterWindowForReload,
+  mirrorStyleSheets,
+} from '../features/presenter/desk-window.js';
+import { NextPlaylistItemTitle } from '../features/presenter/class-order.js';
+import { PresenterNotes } from '../features/presenter/notes.js';
+import { isAtScenarioBoundary } from '../features/presenter/teaching.js';
+import { EndDetourButton } from '../features/presenter/way-home.js';
 import { lessonProgressOf } from '../store/state.js';
 import './presenter-window.css';
 
@@ -25,150 +28,156 @@ import './presenter-window.css';
  * The lecturer's popup: the controls, what comes next, and notes. It is a portal of the projector's page, so it needs
  * no network.
  */
-export function Desk({ desk }: { readonly desk: Window }) {
+export function PresenterWindow({ popup }: { readonly popup: Window }) {
   const { raftarium, ...app } = useApp();
-  const words = useWordsOf(presentingWords);
-  const { theme, language, text } = useSlice((state) => state.preferences);
-  const { sheets, top } = useMessages();
-  const sheet = useSlice((state) => state.sheet);
-  const [place, setPlace] = useState<HTMLElement | null>(null);
-  const { document: page } = desk;
-  const here = useMemo(
-    () => ({ ...app, raftarium, root: page.documentElement }),
+  const words = useCatalogWords(presenterWords);
+  const { theme, language, text } = useAppState((state) => state.preferences);
+  const { sheets, top } = useWords();
+  const sheet = useAppState((state) => state.sheet);
+  const [container, setContainer] = useState<HTMLElement | null>(null);
+  const { document: popupDocument } = popup;
+  const popupApp = useMemo(
+    () => ({ ...app, raftarium, root: popupDocument.documentElement }),
     // The frame loop stays the same for as long as the page.
     // oxlint-disable-next-line react/exhaustive-deps
-    [raftarium, page],
+    [raftarium, popupDocument],
   );
 
   useLayoutEffect(() => {
-    const root = page.createElement('div');
+    const root = popupDocument.createElement('div');
     root.id = 'root';
-    page.body.replaceChildren(root);
-    const stopStyles = shareStyles(page);
-    const stopKeys = listenToKeys(raftarium, page);
-    const close = () => raftarium.openDesk(null);
-    desk.addEventListener('pagehide', close);
-    setPlace(root);
+    popupDocument.body.replaceChildren(root);
+    const stopStyles = mirrorStyleSheets(popupDocument);
+    const stopKeys = installKeyboardShortcuts(raftarium, popupDocument);
+    const close = () => raftarium.setPresenterWindow(null);
+    popup.addEventListener('pagehide', close);
+    setContainer(root);
     return () => {
       stopStyles();
       stopKeys();
-      desk.removeEventListener('pagehide', close);
+      popup.removeEventListener('pagehide', close);
     };
-  }, [desk, page, raftarium]);
+  }, [popup, popupDocument, raftarium]);
 
   useLayoutEffect(() => {
-    const { documentElement: root } = page;
+    const { documentElement: root } = popupDocument;
     root.dataset['theme'] = theme;
     root.lang = language === 'zh' ? 'zh-CN' : 'en';
     root.style.setProperty('--text', `${text}`);
-    page.title = words.desk.title;
-  }, [page, theme, language, text, words]);
+    popupDocument.title = words.presenterWindow.title;
+  }, [popupDocument, theme, language, text, words]);
 
   // The projector only shows the run.
   useEffect(() => {
     const { documentElement: projector } = document;
     projector.toggleAttribute('data-desk', true);
-    const leave = () => awaitPage(desk, words.desk.alone);
-    window.addEventListener('pagehide', leave);
+    const onPageHide = () => keepPresenterWindowForReload(popup, words.presenterWindow.alone);
+    window.addEventListener('pagehide', onPageHide);
     return () => {
       projector.toggleAttribute('data-desk', false);
-      window.removeEventListener('pagehide', leave);
+      window.removeEventListener('pagehide', onPageHide);
     };
-  }, [desk, words]);
+  }, [popup, words]);
 
   return (
-    place &&
+    container &&
     createPortal(
-      <AppProvider value={here}>
+      <AppProvider value={popupApp}>
         <main className="desk">
           <Suspense>
-            <Now />
+            <NowAndNext />
           </Suspense>
-          <Notes />
+          <PresenterNotes />
           <Suspense>
             {sheet === null ? (
-              <section className="sheet" aria-label={words.desk.acts}>
-                <h2>{words.desk.acts}</h2>
-                <ActSheet />
+              <section className="sheet" aria-label={words.presenterWindow.actions}>
+                <h2>{words.presenterWindow.actions}</h2>
+                <ActionsSheet />
               </section>
             ) : (
-              <Unfolded key={sheet} sheet={sheet} />
+              <SheetFrame key={sheet} sheet={sheet} />
             )}
           </Suspense>
         </main>
-        <Transport>
-          <SheetButton sheet="run">{sheets.run}</SheetButton>
-          <SheetButton sheet="menu">{top.menu}</SheetButton>
-        </Transport>
+        <PlaybackBar>
+          <SheetToggleButton sheet="run">{sheets.run}</SheetToggleButton>
+          <SheetToggleButton sheet="menu">{top.menu}</SheetToggleButton>
+        </PlaybackBar>
       </AppProvider>,
-      place,
+      container,
     )
   );
 }
 
 /** The headline on the projector, and the one after the next step. */
-function Now() {
-  const messages = useMessages();
-  const { desk, end } = useWordsOf(presentingWords);
+function NowAndNext() {
+  const pageWords = useWords();
+  const { presenterWindow, end } = useCatalogWords(presenterWords);
   const { raftarium } = useApp();
-  const { title } = useCaption();
-  const playing = useSlice((state) => state.playing);
-  const isAway = useSlice(isAside);
-  const isLesson = useSlice((state) => lessonProgressOf(state.tool) !== undefined) && !isAway;
-  const isClass = useSlice((state) => state.lecture !== null) && !isAway;
-  const sign = useSlice((state) => state.lecture?.signAt(state));
-  const isOver = sign === 'end';
-  const scenarios = useScenarioWords();
-  const caption = useSlice((state) => captionAt(state, scenarios));
-  const tool = useSlice((state) => state.tool?.name);
-  function next(): string {
-    const moment = raftarium.ahead();
-    const coming = captionAt({ ...raftarium.store.getState(), moment }, scenarios);
-    return coming ?? sayingOf(moment, messages).title;
+  const { title } = useHeadlineContent();
+  const playing = useAppState((state) => state.playing);
+  const isInDetour = useAppState(isOnDetour);
+  const isLesson =
+    useAppState((state) => lessonProgressOf(state.tool) !== undefined) && !isInDetour;
+  const isInLecture = useAppState((state) => state.lecture !== null) && !isInDetour;
+  const slide = useAppState((state) => state.lecture?.slideAt(state));
+  const isOver = slide === 'end';
+  const scenarioWords = useScenarioWords();
+  const caption = useAppState((state) => currentBookmarkCaption(state, scenarioWords));
+  const tool = useAppState((state) => state.tool?.name);
+  function nextHeadline(): string {
+    const moment = raftarium.peekNextStep();
+    const nextCaption = currentBookmarkCaption(
+      { ...raftarium.store.getState(), moment },
+      scenarioWords,
+    );
+    return nextCaption ?? headlineForMoment(moment, pageWords).title;
   }
   return (
     <header>
-      {isAway && <WayHome isAlone />}
+      {isInDetour && <EndDetourButton isAlone />}
       {isLesson && <h1>{isOver ? end : <ScenarioTitle />}</h1>}
       {!isLesson && (
         <>
-          <p className="note">{desk.now}</p>
-          <h1>{isOver ? end : sign === 'point' ? desk.point : (caption ?? title)}</h1>
+          <p className="note">{presenterWindow.now}</p>
+          <h1>{isOver ? end : slide === 'point' ? presenterWindow.point : (caption ?? title)}</h1>
         </>
       )}
       {!isLesson && !playing && !isOver && (
         <p>
-          <span className="note">{desk.next}</span>{' '}
-          {sign === 'point' ? (
+          <span className="note">{presenterWindow.next}</span>{' '}
+          {slide === 'point' ? (
             <Suspense>
-              <NextItem />
+              <NextPlaylistItemTitle />
             </Suspense>
-          ) : isClass && isAtEnd(raftarium, 1) ? (
-            desk.point
+          ) : isInLecture && isAtScenarioBoundary(raftarium, 1) ? (
+            presenterWindow.point
           ) : (
-            next()
+            nextHeadline()
           )}
         </p>
       )}
-      {(tool === 'cut' || tool === 'partition') && <p className="desk-tool">{desk[tool]}</p>}
-      {!playing && !isAway && <ToBookmark />}
+      {(tool === 'cut' || tool === 'partition') && (
+        <p className="desk-tool">{presenterWindow[tool]}</p>
+      )}
+      {!playing && !isInDetour && <NextBookmarkButton />}
     </header>
   );
 }
 
 /** Skips to the scenario's next bookmark, which can be dozens of steps away. */
-function ToBookmark() {
-  const { desk } = useWordsOf(presentingWords);
+function NextBookmarkButton() {
+  const { presenterWindow } = useCatalogWords(presenterWords);
   const { raftarium } = useApp();
-  const letter = useSlice((state) => letterAfter(state, raftarium.playhead().time));
-  const time = useSlice(({ subject }) => subject?.marks?.[letter ?? '']);
-  if (letter === null || time === undefined) return null;
+  const bookmark = useAppState((state) => nextBookmarkAfter(state, raftarium.playhead().time));
+  const time = useAppState(({ subject }) => subject?.marks?.[bookmark ?? '']);
+  if (bookmark === null || time === undefined) return null;
   return (
     <p className="desk-bookmark">
-      <button type="button" onClick={() => raftarium.moveBy(time - raftarium.playhead().time)}>
-        {desk.skip(letter)}
+      <button type="button" onClick={() => raftarium.seekBy(time - raftarium.playhead().time)}>
+        {presenterWindow.skip(bookmark)}
       </button>{' '}
-      <span className="note">{desk.playOn}</span>
+      <span className="note">{presenterWindow.playOn}</span>
     </p>
   );
 }

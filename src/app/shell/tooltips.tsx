@@ -1,18 +1,18 @@
 import { Suspense, useEffect, useState } from 'react';
-import { Meaning } from '../features/help/lazy.js';
+import { GlossaryTooltip } from '../features/help/lazy.js';
 
 /** Shows the explanation of any element with a `data-field`. */
-export function Meanings() {
+export function GlossaryTooltipLoader() {
   const [first, setFirst] = useState<Element | null>(null);
   useEffect(() => {
     if (first !== null) return undefined;
-    const ask = ({ target }: Event) => setFirst((target as Element).closest('[data-field]'));
-    document.addEventListener('pointermove', ask);
-    document.addEventListener('focusin', ask);
+    const onReach = ({ target }: Event) => setFirst((target as Element).closest('[data-field]'));
+    document.addEventListener('pointermove', onReach);
+    document.addEventListener('focusin', onReach);
     return () => {
-      document.removeEventListener('pointermove', ask);
-      document.removeEventListener('focusin', ask);
+      document.removeEventListener('pointermove', onReach);
+      document.removeEventListener('focusin', onReach);
     };
   }, [first]);
-  return <Suspense>{first !== null && <Meaning first={first} />}</Suspense>;
+  return <Suspense>{first !== null && <GlossaryTooltip initialTarget={first} />}</Suspense>;
 }

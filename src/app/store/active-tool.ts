@@ -1,31 +1,40 @@
-import { isAside } from './detour.js';
-import type { Here } from './run-cursor.js';
+import { isOnDetour } from './detour.js';
+import type { RunCursor } from './run-cursor.js';
 import { lessonToolOf, type Tool } from './state.js';
 
 /** Null clears the tool. A lesson is suspended while another tool is active, and resumes afterwards. */
-export function hold({ store: { getState, setState: set } }: Here, tool: Tool | null): void {
-  const { tool: held, beneath } = getState();
-  const over = lessonToolOf(held);
-  if (over === undefined || tool?.name === 'lesson') set({ tool });
+export function setActiveTool(
+  { store: { getState, setState: set } }: RunCursor,
+  tool: Tool | null,
+): void {
+  const { tool: current, baseTab } = getState();
+  const baseTool = lessonToolOf(current);
+  if (baseTool === undefined || tool?.name === 'lesson') set({ tool });
   else if (tool !== null) {
-    const { stopAt, command } = over;
-    set({ tool: { stopAt, command, ...tool, over } });
-  } else set({ tool: over, ...(beneath === 'tool' && { tab: 'subject', beneath: 'subject' }) });
+    const { stopAt, onCommand } = baseTool;
+    set({ tool: { stopAt, onCommand, ...tool, suspendedLesson: baseTool } });
+  } else set({ tool: baseTool, ...(baseTab === 'tool' && { tab: 'subject', baseTab: 'subject' }) });
 }
 
 /**
  * Lets the active tool handle play or a step, and returns whether it did. If it did not, a tool that hides a lesson's
  * step or a lecture's headline is cleared, and the lesson gets its chance.
  */
-export function offer(here: Here, handles: (tool: Tool) => boolean | undefined): boolean {
-  const state = { ...here.store.getState(), branch: here.branch };
+export function delegateToTool(
+  cursor: RunCursor,
+  handles: (tool: Tool) => boolean | undefined,
+): boolean {
+  const state = { ...cursor.store.getState(), branch: cursor.branch };
   const { tool, presenting } = state;
   if (tool === null) return false;
   if (handles(tool) === true) return true;
   const coversStep =
-    tool.name !== 'lesson' && tool.over !== undefined && tool.name !== 'predict' && !isAside(state);
+    tool.name !== 'lesson' &&
+    tool.suspendedLesson !== undefined &&
+    tool.name !== 'predict' &&
+    !isOnDetour(state);
   const coversHeadline = presenting && (tool.name === 'cut' || tool.name === 'partition');
   if (!coversStep && !coversHeadline) return false;
-  hold(here, null);
-  return offer(here, handles);
+  setActiveTool(cursor, null);
+  return delegateToTool(cursor, handles);
 }

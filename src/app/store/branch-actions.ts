@@ -1,66 +1,72 @@
-import type { Here } from './run-cursor.js';
-import type { Looking } from './view-actions.js';
-import { lessonToolOf, type Left } from './state.js';
+import type { RunCursor } from './run-cursor.js';
+import type { ViewActions } from './view-actions.js';
+import { lessonToolOf, type DetourStart } from './state.js';
 
-export type Branching = ReturnType<typeof branching>;
+export type BranchActions = ReturnType<typeof createBranchActions>;
 
-export function branching(here: Here, view: Looking) {
-  const { getState: get, setState: set } = here.store;
+export function createBranchActions(cursor: RunCursor, viewActions: ViewActions) {
+  const { getState: get, setState: set } = cursor.store;
   return {
     /** Opens another branch, at the same time if it is long enough. */
     goToBranch(id: number): void {
-      const { run } = here;
-      const { time } = here.playhead;
-      here.branch = run.branch(id);
-      set({ left: null });
+      const { run } = cursor;
+      const { time } = cursor.playhead;
+      cursor.branch = run.branch(id);
+      set({ detourStart: null });
       const moment = run.atTime(id, time);
-      const end = here.branch.tip.world.time;
-      here.moveTo({ moment, time: Math.max(moment.world.time, Math.min(time, end)) });
-      here.publishTree();
+      const end = cursor.branch.tip.world.time;
+      cursor.moveTo({ moment, time: Math.max(moment.world.time, Math.min(time, end)) });
+      cursor.publishBranches();
     },
 
     renameBranch(id: number, name: string | null): void {
-      here.run.rename(id, name);
-      here.publishTree();
+      cursor.run.rename(id, name);
+      cursor.publishBranches();
     },
 
     /** If the branch is open, its parent is opened at the fork. */
     removeBranch(id: number): void {
-      const { run, branch } = here;
-      const deleted = run.branch(id);
+      const { run, branch } = cursor;
+      const lastDeletedBranch = run.branch(id);
       run.remove(id);
-      if (id === branch.id || id === get().left?.branch) set({ left: null });
-      const left = id === branch.id ? deleted.parent : null;
-      here.branch = run.branch(left ?? branch.id);
-      if (left !== null) here.goTo(deleted.fork);
-      set({ deleted });
-      here.publishTree();
+      if (id === branch.id || id === get().detourStart?.branch) set({ detourStart: null });
+      const parentId = id === branch.id ? lastDeletedBranch.parent : null;
+      cursor.branch = run.branch(parentId ?? branch.id);
+      if (parentId !== null) cursor.goToEvent(lastDeletedBranch.fork);
+      set({ lastDeletedBranch });
+      cursor.publishBranches();
     },
 
     /** Restores the branch that was deleted last. */
     restoreBranch(): void {
-      const { deleted } = get();
-      if (deleted !== null) here.run.restore(deleted.id);
-      set({ deleted: null });
-      here.publishTree();
+      const { lastDeletedBranch } = get();
+      if (lastDeletedBranch !== null) cursor.run.restore(lastDeletedBranch.id);
+      set({ lastDeletedBranch: null });
+      cursor.publishBranches();
     },
 
     /** Marks the open branch as a detour again after a reload. */
-    resumeDetour(left: Left): void {
-      set({ left });
+    resumeDetour(detourStart: DetourStart): void {
+      set({ detourStart });
     },
 
     /** Returns to the moment and the tab at which the detour began. The detour stays as a branch. */
     endDetour(): void {
-      const { left, tool } = get();
-      if (left === null) return;
-      const held = lessonToolOf(tool) ?? tool;
-      here.branch = here.run.branch(left.branch);
-      here.moveTo(left.playhead);
-      set({ left: null, selection: null, explained: null, lens: null, tool: held });
-      view.turnTo(left.tab);
-      here.publishTree();
-      held?.comeBack?.();
+      const { detourStart, tool } = get();
+      if (detourStart === null) return;
+      const baseTool = lessonToolOf(tool) ?? tool;
+      cursor.branch = cursor.run.branch(detourStart.branch);
+      cursor.moveTo(detourStart.playhead);
+      set({
+        detourStart: null,
+        selection: null,
+        causalChain: null,
+        viewpoint: null,
+        tool: baseTool,
+      });
+      viewActions.selectTab(detourStart.tab);
+      cursor.publishBranches();
+      baseTool?.onDetourEnd?.();
     },
   };
 }

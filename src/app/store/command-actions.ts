@@ -1,62 +1,68 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { LEADER, type Command } from '../../core/simulation/command.js';
-import { isAside, isPrepared, leftAt } from './detour.js';
-import type { Here } from './run-cursor.js';
-import { hold } from './active-tool.js';
-import type { Asked, Tool } from './state.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../../core/simulation/command.js';
+import { isOnDetour, isScriptedRun, detourStartAt } from './detour.js';
+import type { RunCursor } from './run-cursor.js';
+import { setActiveTool } from './active-tool.js';
+import type { ClientRequestStatus, Tool } from './state.js';
 
-export function acting(here: Here) {
-  const { getState: get, setState: set } = here.store;
+export function createCommandActions(cursor: RunCursor) {
+  const { getState: get, setState: set } = cursor.store;
   return {
     /**
      * Carries out a command at the playhead. In the past, this starts a new branch. In a scripted run it always does,
      * so that the script can continue unchanged afterwards.
      */
-    dispatch(command: Command): void {
-      const { watched, tool, sheet, tab } = get();
+    dispatch(command: SimulationCommand): void {
+      const { liveSource, tool, sheet, tab } = get();
       // The cluster must be visible to show the command's effect.
-      if (sheet === null ? tab === 'state' : sheet === 'act') set({ tall: false });
-      if (watched !== null) {
-        watched.act(command);
+      if (sheet === null ? tab === 'state' : sheet === 'act') set({ isPanelExpanded: false });
+      if (liveSource !== null) {
+        liveSource.dispatch(command);
         return;
       }
-      if (tool?.command?.(command) === true) return;
-      const { run, branch, playhead } = here;
+      if (tool?.onCommand?.(command) === true) return;
+      const { run, branch, playhead } = cursor;
       const { moment: before, time } = playhead;
       const state = { ...get(), branch };
-      const leaves = isPrepared(state) && !isAside(state);
-      const on = leaves ? run.fork(branch.id, before.world.events) : branch;
-      const now = run.act(on.id, before, { at: Math.floor(time), command });
-      const moment = now.tip;
-      const forked = now.id !== branch.id;
-      if (leaves || (forked && !isPrepared(state))) set({ left: leftAt(state, playhead) });
-      here.branch = now;
-      here.playhead = { moment, time };
-      set({ greets: false });
-      const asked = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
-      if (asked?.kind === 'client-asked') {
+      const startsDetour = isScriptedRun(state) && !isOnDetour(state);
+      const targetBranch = startsDetour ? run.fork(branch.id, before.world.events) : branch;
+      const nextBranch = run.addAction(targetBranch.id, before, { at: Math.floor(time), command });
+      const moment = nextBranch.tip;
+      const forked = nextBranch.id !== branch.id;
+      if (startsDetour || (forked && !isScriptedRun(state)))
+        set({ detourStart: detourStartAt(state, playhead) });
+      cursor.branch = nextBranch;
+      cursor.playhead = { moment, time };
+      set({ showsGreeting: false });
+      const requestFact = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
+      if (requestFact?.kind === 'client-asked') {
         set({
-          asked: { call: asked.call, command: asked.command, node: asked.node, answer: null },
+          clientRequest: {
+            call: requestFact.call,
+            command: requestFact.command,
+            node: requestFact.node,
+            answer: null,
+          },
         });
       }
-      here.absorb(moment, before);
-      here.publish();
-      if (forked) here.publishTree();
+      cursor.recordMoment(moment, before);
+      cursor.publish();
+      if (forked) cursor.publishBranches();
     },
 
-    request(command: string, to: NodeId = LEADER): void {
+    sendClientRequest(command: string, to: NodeId = CURRENT_LEADER): void {
       this.dispatch({ do: 'request', to, command });
     },
 
     /** Shows the user's request to real processes, and its result. */
-    askedOf(asked: Asked): void {
-      set({ asked });
+    setClientRequest(clientRequest: ClientRequestStatus): void {
+      set({ clientRequest });
     },
 
     /** Null clears the tool. */
-    hold(tool: Tool | null): void {
-      if (tool?.name === 'by-hand') here.pause();
-      hold(here, tool);
+    setTool(tool: Tool | null): void {
+      if (tool?.name === 'by-hand') cursor.pause();
+      setActiveTool(cursor, tool);
     },
   };
 }

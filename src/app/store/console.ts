@@ -1,10 +1,10 @@
-import { commandIn } from '../../core/history/run-schema.js';
-import { attempt } from '../../core/history/schema.js';
-import { enProblems } from '../../i18n/en/problems.js';
-import { problemSentence } from '../../i18n/catalogs/problems.js';
-import type { Command } from '../../core/simulation/command.js';
+import { commandSchemaFor } from '../../core/history/run-schema.js';
+import { tryValidate } from '../../core/history/schema.js';
+import { enFileProblems } from '../../i18n/en/problems.js';
+import { formatFileProblem } from '../../i18n/catalogs/problems.js';
+import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { World } from '../../core/simulation/world.js';
-import { breathe } from './time-slicing.js';
+import { yieldToBrowser } from './time-slicing.js';
 import type { Raftarium } from './store.js';
 
 /**
@@ -27,32 +27,32 @@ export interface ConsoleApi {
    * Carries out a command at the playhead, such as `{ do: 'kill', node: 'S1' }`, and returns the event. Throws while
    * `advance` or `seek` is still running, because the command would come at another time than the caller expects.
    */
-  readonly dispatch: (command: Command) => World['event'];
+  readonly dispatch: (command: SimulationCommand) => World['event'];
   /** The world at the playhead. It is immutable, so it can be kept and compared. */
   readonly world: () => World;
 }
 
-export function consoleApi(raftarium: Raftarium): ConsoleApi {
+export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
   /** Unfinished calls of `advance` and `seek`. */
-  let running = 0;
+  let pendingCalls = 0;
 
   /** Short calls end before this returns. */
-  async function runOn(time: number): Promise<void> {
+  async function advanceTo(time: number): Promise<void> {
     const { events } = raftarium.playhead().moment.world;
-    running++;
+    pendingCalls++;
     try {
       for (;;) {
-        raftarium.moveTowards(time);
-        const here = raftarium.playhead();
-        if (here.time >= time || raftarium.store.getState().watched !== null) return;
-        if (here.moment.world.events > events + MOST_EVENTS)
-          throw new RangeError(`at most ${MOST_EVENTS} events at once`);
+        raftarium.advanceTowards(time);
+        const playhead = raftarium.playhead();
+        if (playhead.time >= time || raftarium.store.getState().liveSource !== null) return;
+        if (playhead.moment.world.events > events + MAX_EVENTS_PER_CALL)
+          throw new RangeError(`at most ${MAX_EVENTS_PER_CALL} events at once`);
         // oxlint-disable-next-line no-await-in-loop
-        await breathe();
-        if (raftarium.playhead() !== here) return;
+        await yieldToBrowser();
+        if (raftarium.playhead() !== playhead) return;
       }
     } finally {
-      running--;
+      pendingCalls--;
     }
   }
 
@@ -60,30 +60,32 @@ export function consoleApi(raftarium: Raftarium): ConsoleApi {
     play: () => raftarium.play(),
     pause: () => raftarium.pause(),
     advance(ms) {
-      return runOn(raftarium.playhead().time + duration(ms));
+      return advanceTo(raftarium.playhead().time + validateDuration(ms));
     },
     seek(ms) {
-      raftarium.seekTime(duration(ms));
-      return runOn(ms);
+      raftarium.seekTime(validateDuration(ms));
+      return advanceTo(ms);
     },
     span: () => [0, Math.max(raftarium.branch().tip.world.time, raftarium.playhead().time)],
     dispatch(command) {
-      if (running > 0) {
+      if (pendingCalls > 0) {
         throw new Error(
           'The run is still advancing. Wait for it first: await raftarium.advance(ms), or await raftarium.seek(ms).',
         );
       }
       const nodes = raftarium.playhead().moment.world.servers.length;
-      const read = attempt((ctx) => commandIn(nodes)(command, '', ctx));
-      const unknown = read.ok ? (read.ignored ?? []) : [];
-      if (!read.ok || unknown.length > 0) {
-        const problems = read.ok
-          ? unknown.map((one) => ({ kind: 'unknown', ...one }) as const)
-          : read.problems;
-        const wrong = problems.map((problem) => problemSentence(problem, enProblems));
-        throw new TypeError(`A command looks like { do: 'kill', node: 'S1' }. ${wrong.join(' ')}`);
+      const parsed = tryValidate((ctx) => commandSchemaFor(nodes)(command, '', ctx));
+      const unknown = parsed.ok ? (parsed.ignored ?? []) : [];
+      if (!parsed.ok || unknown.length > 0) {
+        const problems = parsed.ok
+          ? unknown.map((field) => ({ kind: 'unknown', ...field }) as const)
+          : parsed.problems;
+        const sentences = problems.map((problem) => formatFileProblem(problem, enFileProblems));
+        throw new TypeError(
+          `A command looks like { do: 'kill', node: 'S1' }. ${sentences.join(' ')}`,
+        );
       }
-      raftarium.dispatch(read.value);
+      raftarium.dispatch(parsed.value);
       return raftarium.playhead().moment.world.event;
     },
     world: () => raftarium.playhead().moment.world,
@@ -91,14 +93,14 @@ export function consoleApi(raftarium: Raftarium): ConsoleApi {
 }
 
 /** Maximum duration of one call, in ms. Longer ones would take minutes. */
-const FURTHEST = 100_000_000;
+const MAX_ADVANCE_MS = 100_000_000;
 
 /** Maximum number of events in one call, since more would fill the memory. */
-const MOST_EVENTS = 2_000_000;
+const MAX_EVENTS_PER_CALL = 2_000_000;
 
-function duration(ms: number): number {
+function validateDuration(ms: number): number {
   if (!(Number.isFinite(ms) && ms >= 0))
     throw new RangeError(`${JSON.stringify(ms)} is not a number of ms, 0 or more`);
-  if (ms > FURTHEST) throw new RangeError(`at most ${FURTHEST} ms at once`);
+  if (ms > MAX_ADVANCE_MS) throw new RangeError(`at most ${MAX_ADVANCE_MS} ms at once`);
   return ms;
 }

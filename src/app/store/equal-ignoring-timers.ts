@@ -1,32 +1,42 @@
 import type { Server } from '../../core/server/server.js';
 import type { World } from '../../core/simulation/world.js';
 
-const TIMERS = new Set(['electionTimer', 'heartbeatTimer', 'retryTimer', 'leaderHeardAt']);
+const TIMER_FIELDS = new Set(['electionTimer', 'heartbeatTimer', 'retryTimer', 'leaderHeardAt']);
 /** The objects that contain timers. They are compared in depth, since they are replaced whenever a timer is set. */
-const HOLDERS = new Set(['server', 'leader', 'node', 'leadership', 'candidacy']);
+const FIELDS_WITH_TIMERS = new Set(['server', 'leader', 'node', 'leadership', 'candidacy']);
 
 /** For `memo`: every heartbeat resets some timers, and the frame loop draws those without React. */
-export function sameButTimers<Props extends object>(before: Props, now: Props): boolean {
-  const names = Object.keys(now) as (keyof Props & string)[];
+export function arePropsEqualIgnoringTimers<Props extends object>(
+  before: Props,
+  after: Props,
+): boolean {
+  const names = Object.keys(after) as (keyof Props & string)[];
   return (
     names.length === Object.keys(before).length &&
     names.every((name) => {
-      if (TIMERS.has(name) || Object.is(before[name], now[name])) return true;
-      const [a, b] = [before[name], now[name]];
-      return HOLDERS.has(name) && isObject(a) && isObject(b) && sameButTimers(a, b);
+      if (TIMER_FIELDS.has(name) || Object.is(before[name], after[name])) return true;
+      const [a, b] = [before[name], after[name]];
+      return (
+        FIELDS_WITH_TIMERS.has(name) &&
+        isObject(a) &&
+        isObject(b) &&
+        arePropsEqualIgnoringTimers(a, b)
+      );
     })
   );
 }
 
 /** True if two worlds look the same apart from timers and messages, which the frame loop draws. */
-export function looksTheSame(before: World, now: World): boolean {
+export function areWorldsEqualIgnoringTimers(before: World, after: World): boolean {
   return (
-    before.preset === now.preset &&
-    before.settings === now.settings &&
-    before.cuts === now.cuts &&
-    before.oddities === now.oddities &&
-    before.servers.length === now.servers.length &&
-    now.servers.every((server, i) => sameButTimers(before.servers[i] as Server, server))
+    before.preset === after.preset &&
+    before.settings === after.settings &&
+    before.cuts === after.cuts &&
+    before.oddities === after.oddities &&
+    before.servers.length === after.servers.length &&
+    after.servers.every((server, i) =>
+      arePropsEqualIgnoringTimers(before.servers[i] as Server, server),
+    )
   );
 }
 

@@ -1,44 +1,44 @@
 import type { Run } from '../../core/history/run.js';
 import type { Preferences } from './preferences.js';
-import { DEFAULT_SPEED } from './speeds.js';
-import type { State } from './state.js';
+import { DEFAULT_PLAYBACK_SPEED } from './speeds.js';
+import type { AppState } from './state.js';
 
-export function firstState(run: Run, preferences: Preferences): State {
+export function createInitialState(run: Run, preferences: Preferences): AppState {
   const branch = run.branch(0);
   return {
     moment: branch.tip,
     branch,
     branches: run.branches,
     subject: null,
-    window: null,
+    timeWindow: null,
     view: 'cluster',
     playing: false,
-    greets: false,
-    watched: null,
-    follows: false,
-    speed: DEFAULT_SPEED,
+    showsGreeting: false,
+    liveSource: null,
+    followsLive: false,
+    speed: DEFAULT_PLAYBACK_SPEED,
     selection: null,
     tool: null,
     tab: 'log',
-    beneath: 'log',
+    baseTab: 'log',
     sheet: null,
-    tall: false,
-    above: null,
+    isPanelExpanded: false,
+    dialog: null,
     presenting: false,
     lecture: null,
-    desk: null,
-    explained: null,
-    lens: null,
-    asked: null,
-    stoppedUnseen: false,
+    presenterWindow: null,
+    causalChain: null,
+    viewpoint: null,
+    clientRequest: null,
+    pausedWhileHidden: false,
     problems: [],
-    notes: null,
-    opening: null,
-    offered: null,
-    remark: null,
-    left: null,
-    deleted: null,
-    before: null,
+    loadNotes: null,
+    loadProgress: null,
+    attachOffer: null,
+    senderNote: null,
+    detourStart: null,
+    lastDeletedBranch: null,
+    previousRun: null,
     preferences,
   };
 }

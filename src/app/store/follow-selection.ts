@@ -1,37 +1,47 @@
 import type { Moment } from '../../core/history/moment.js';
-import { beginsCluster } from '../../core/simulation/world.js';
-import type { Selection, State } from './state.js';
+import { startsNewCluster } from '../../core/simulation/world.js';
+import type { DiagramSelection, AppState } from './state.js';
 
-type Following = Pick<State, 'selection' | 'asked' | 'explained'>;
+type EventDependentState = Pick<AppState, 'selection' | 'clientRequest' | 'causalChain'>;
 
 /** Updates the selected message, the user's request and the highlighted causes after one more event. */
-export function follow(state: Following, moment: Moment): Following {
+export function updateSelectionAfterEvent(
+  state: EventDependentState,
+  moment: Moment,
+): EventDependentState {
   const { world } = moment;
-  const { selection, explained } = state;
-  const isOver = explained !== null && world.events > explained.effect;
+  const { selection, causalChain } = state;
+  const isPastEffect = causalChain !== null && world.events > causalChain.effect;
   return {
-    selection: selection?.kind === 'message' ? seenAt(moment, selection) : selection,
-    asked: answeredIn(moment, state.asked),
-    explained: isOver ? null : explained,
+    selection: selection?.kind === 'message' ? messageSelectionAt(moment, selection) : selection,
+    clientRequest: updateClientRequest(moment, state.clientRequest),
+    causalChain: isPastEffect ? null : causalChain,
   };
 }
 
-function answeredIn({ world }: Moment, asked: State['asked']): State['asked'] {
-  if (beginsCluster(world)) return null;
-  if (asked?.answer !== null) return asked;
-  const answered = world.event.facts.find(
-    (fact) => fact.kind === 'client-answered' && fact.call === asked.call,
+function updateClientRequest(
+  { world }: Moment,
+  request: AppState['clientRequest'],
+): AppState['clientRequest'] {
+  if (startsNewCluster(world)) return null;
+  if (request?.answer !== null) return request;
+  const replyFact = world.event.facts.find(
+    (fact) => fact.kind === 'client-answered' && fact.call === request.call,
   );
-  return answered?.kind === 'client-answered' ? { ...asked, answer: answered.answer } : asked;
+  return replyFact?.kind === 'client-answered' ? { ...request, answer: replyFact.answer } : request;
 }
 
-type Message = Extract<Selection, { kind: 'message' }>;
+type MessageSelection = Extract<DiagramSelection, { kind: 'message' }>;
 
 /** The selection has ended once the message is no longer in flight. */
-export function seenAt({ world }: Moment, selection: Message): Message {
-  const now = world.exchanges.find(({ id }) => id === selection.exchange.id);
-  if (now === undefined) return selection.over ? selection : { ...selection, over: true };
-  return now === selection.exchange && !selection.over
+export function messageSelectionAt(
+  { world }: Moment,
+  selection: MessageSelection,
+): MessageSelection {
+  const current = world.exchanges.find(({ id }) => id === selection.exchange.id);
+  if (current === undefined)
+    return selection.hasEnded ? selection : { ...selection, hasEnded: true };
+  return current === selection.exchange && !selection.hasEnded
     ? selection
-    : { ...selection, exchange: now, over: false };
+    : { ...selection, exchange: current, hasEnded: false };
 }

@@ -1,112 +1,113 @@
 import { Run } from '../../core/history/run.js';
-import type { Subject } from '../../teaching/scenarios/document.js';
+import type { RunSubject } from '../../teaching/scenarios/document.js';
 import type { Origin } from '../../core/simulation/world.js';
-import type { Here } from './run-cursor.js';
+import type { RunCursor } from './run-cursor.js';
 import type { Playhead } from './playback.js';
-import type { Place } from './state.js';
-import type { Watched } from './live-source.js';
+import type { RunPosition } from './state.js';
+import type { LiveSource } from './live-source.js';
 
 /** Actions that open another run or real nodes, and that return to the previous run. */
-export function visiting(here: Here) {
-  const { getState: get, setState: set } = here.store;
+export function createOpenRunActions(cursor: RunCursor) {
+  const { getState: get, setState: set } = cursor.store;
   /** The position that the user left when the visible run opened. */
-  let exited: Place | null = null;
+  let lastExitPosition: RunPosition | null = null;
   /** The position in the simulated run while real nodes are shown. */
-  let aside: Place | null = null;
+  let suspendedPosition: RunPosition | null = null;
 
-  function lookAway(): void {
-    get().watched?.close();
-    aside = null;
-    set({ watched: null, follows: false });
+  function closeLiveSource(): void {
+    get().liveSource?.close();
+    suspendedPosition = null;
+    set({ liveSource: null, followsLive: false });
   }
 
   /** The position in the simulated run, even while real nodes are shown. */
-  function place(): Place {
-    const { speed, subject, left } = get();
-    const { run, branch, playhead } = here;
-    return aside ?? { run, branch: branch.id, playhead, speed, subject, left };
+  function simulatedPosition(): RunPosition {
+    const { speed, subject, detourStart } = get();
+    const { run, branch, playhead } = cursor;
+    return suspendedPosition ?? { run, branch: branch.id, playhead, speed, subject, detourStart };
   }
 
   /**
    * Lets the user return to the current run. Scenarios can be reopened from their list, so they are kept only if the
    * user changed them.
    */
-  function makeRoom(): void {
-    const left = place();
-    exited = left;
-    const isTouched = left.run.branches.some(({ actions }) => actions.length > 0);
-    const isOwn = left.subject === null && left.playhead.moment.world.events > 0;
-    const isLesson = left.subject?.lesson !== undefined;
-    if (left.run.isSeen || isOwn || (isTouched && !isLesson)) set({ before: left });
+  function rememberCurrentRun(): void {
+    const position = simulatedPosition();
+    lastExitPosition = position;
+    const hasUserActions = position.run.branches.some(({ actions }) => actions.length > 0);
+    const isUsersRun = position.subject === null && position.playhead.moment.world.events > 0;
+    const isLesson = position.subject?.lesson !== undefined;
+    if (position.run.isRecorded || isUsersRun || (hasUserActions && !isLesson))
+      set({ previousRun: position });
   }
 
   return {
-    place,
+    simulatedPosition,
 
     /** The position that the user left when the visible run opened; null for the first run. */
-    exited: (): Place | null => exited,
+    lastExitPosition: (): RunPosition | null => lastExitPosition,
 
-    begin(origin: Origin): void {
-      const { watched } = get();
-      if (watched !== null) {
-        watched.refuse();
+    startNewRun(origin: Origin): void {
+      const { liveSource } = get();
+      if (liveSource !== null) {
+        liveSource.showUnsupportedNotice();
         return;
       }
-      makeRoom();
+      rememberCurrentRun();
       const run = new Run(origin);
-      here.run = run;
-      here.take(run, 0, { moment: run.at(0, 0), time: 0 }, null);
+      cursor.run = run;
+      cursor.open(run, 0, { moment: run.at(0, 0), time: 0 }, null);
     },
 
-    open(other: Run, on: number, there: Playhead, subject: Subject | null): void {
-      makeRoom();
-      lookAway();
+    openRun(run: Run, branchId: number, playhead: Playhead, subject: RunSubject | null): void {
+      rememberCurrentRun();
+      closeLiveSource();
       set({ playing: false });
-      here.run = other;
-      here.take(other, on, there, subject);
+      cursor.run = run;
+      cursor.open(run, branchId, playhead, subject);
     },
 
-    returnTo({ run, branch, playhead, subject, speed, left }: Place): void {
-      this.open(run, branch, playhead, subject);
-      set({ speed, left });
+    restorePosition({ run, branch, playhead, subject, speed, detourStart }: RunPosition): void {
+      this.openRun(run, branch, playhead, subject);
+      set({ speed, detourStart });
     },
 
     /** Returns to the previous run at its last position. The current one becomes the previous run. */
-    comeBack(): void {
-      const { before } = get();
-      if (before === null) return;
-      set({ before: null });
-      this.returnTo(before);
+    returnToPreviousRun(): void {
+      const { previousRun } = get();
+      if (previousRun === null) return;
+      set({ previousRun: null });
+      this.restorePosition(previousRun);
     },
 
     /** Shows real nodes. The simulated run keeps its position. */
-    watch(watched: Watched): void {
-      const left = place();
-      lookAway();
-      aside = left;
-      const { tip } = watched.chronicle.branch(0);
-      here.take(watched.chronicle, 0, { moment: tip, time: tip.world.time }, get().subject);
-      set({ watched });
-      this.follow();
+    attachLiveSource(liveSource: LiveSource): void {
+      const position = simulatedPosition();
+      closeLiveSource();
+      suspendedPosition = position;
+      const { tip } = liveSource.run.branch(0);
+      cursor.open(liveSource.run, 0, { moment: tip, time: tip.world.time }, get().subject);
+      set({ liveSource });
+      this.followLive();
     },
 
     /** Returns to the run at its last position. */
-    unwatch(): void {
-      const left = place();
-      lookAway();
-      set({ playing: false, speed: left.speed });
-      here.take(left.run, left.branch, left.playhead, get().subject);
-      set({ left: left.left });
+    detachLiveSource(): void {
+      const position = simulatedPosition();
+      closeLiveSource();
+      set({ playing: false, speed: position.speed });
+      cursor.open(position.run, position.branch, position.playhead, get().subject);
+      set({ detourStart: position.detourStart });
     },
 
-    follow(): void {
-      set({ playing: true, speed: 1, follows: true, asked: null });
+    followLive(): void {
+      set({ playing: true, speed: 1, followsLive: true, clientRequest: null });
     },
 
     /** Updates the panels after a live or recorded run has grown. */
-    grown(): void {
-      here.branch = here.whole;
-      set({ branch: here.branch });
+    publishNewEvents(): void {
+      cursor.branch = cursor.latestBranch;
+      set({ branch: cursor.branch });
     },
   };
 }

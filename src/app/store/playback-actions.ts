@@ -1,28 +1,32 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { Here } from './run-cursor.js';
-import { hold, offer } from './active-tool.js';
-import { lettersOf, type Looking } from './view-actions.js';
-import { glide } from './playback.js';
-import { differOnlyInMotion, planRedraws } from './redraws.js';
-import { slice } from './time-slicing.js';
-import { quietSpeed, shiftSpeed } from './speeds.js';
-import type { Stop } from './state.js';
+import type { RunCursor } from './run-cursor.js';
+import { setActiveTool, delegateToTool } from './active-tool.js';
+import { activeBookmarks, type ViewActions } from './view-actions.js';
+import { advancePlayhead } from './playback.js';
+import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraws.js';
+import { startTimeSlice } from './time-slicing.js';
+import { quietPeriodSpeed, adjacentSpeed } from './speeds.js';
+import type { StopTiming } from './state.js';
 
-export function playing(here: Here, view: Looking, pausesAtLetters: boolean) {
-  const { getState: get, setState: set } = here.store;
-  const redraws = planRedraws();
+export function createPlaybackActions(
+  cursor: RunCursor,
+  viewActions: ViewActions,
+  pausesAtBookmarks: boolean,
+) {
+  const { getState: get, setState: set } = cursor.store;
+  const redraws = createRedrawThrottle();
 
   /** The time of the next bookmark at which to pause, in ms; Infinity if there is none. */
-  function nextLetter(): number {
-    const { subject, watched, tool } = get();
-    const isLed = watched !== null || tool !== null || subject?.name == null;
-    if (!pausesAtLetters || isLed) return Infinity;
-    const { time: now } = here.playhead;
-    const ahead = lettersOf(subject, here.branch).filter(([, time]) => time > now);
-    return Math.min(...ahead.map(([, time]) => time));
+  function nextBookmarkTime(): number {
+    const { subject, liveSource, tool } = get();
+    const ignoresBookmarks = liveSource !== null || tool !== null || subject?.name == null;
+    if (!pausesAtBookmarks || ignoresBookmarks) return Infinity;
+    const { time: now } = cursor.playhead;
+    const upcoming = activeBookmarks(subject, cursor.branch).filter(([, time]) => time > now);
+    return Math.min(...upcoming.map(([, time]) => time));
   }
 
-  const stopAt = (moment: Moment): Stop => get().tool?.stopAt?.(moment) ?? null;
+  const stopAt = (moment: Moment): StopTiming => get().tool?.stopAt?.(moment) ?? null;
 
   return {
     /**
@@ -30,68 +34,69 @@ export function playing(here: Here, view: Looking, pausesAtLetters: boolean) {
      * safety property.
      */
     tick(realMs: number, now: number): void {
-      const { playing: isPlaying, speed, preferences, follows, watched } = get();
+      const { playing: isPlaying, speed, preferences, followsLive, liveSource } = get();
       if (!isPlaying) return;
-      const { course, visible } = here;
-      const letter = nextLetter();
-      const end = Math.min(here.edge, letter);
-      const passes = follows ? Math.max(0, end - here.playhead.time) / speed : realMs;
-      const pace = { speed, quiet: preferences.skipQuiet ? quietSpeed(speed) : speed };
-      let before = here.playhead.moment;
-      let holds = true;
-      let stop: Stop = null;
-      const isOver = slice();
-      here.playhead = glide(here.playhead, passes, pace, course, {
-        before: (moment) => course.nextAt(moment) > letter || (stop = stopAt(moment)) === 'before',
+      const { moments, visiblePlayhead } = cursor;
+      const bookmarkTime = nextBookmarkTime();
+      const end = Math.min(cursor.maxTime, bookmarkTime);
+      const elapsedMs = followsLive ? Math.max(0, end - cursor.playhead.time) / speed : realMs;
+      const pace = { speed, quietSpeed: preferences.skipQuiet ? quietPeriodSpeed(speed) : speed };
+      let before = cursor.playhead.moment;
+      let isSafe = true;
+      let stop: StopTiming = null;
+      const isOutOfTime = startTimeSlice();
+      cursor.playhead = advancePlayhead(cursor.playhead, elapsedMs, pace, moments, {
+        before: (moment) =>
+          moments.nextAt(moment) > bookmarkTime || (stop = stopAt(moment)) === 'before',
         after(moment) {
-          holds = here.absorb(moment, before);
+          isSafe = cursor.recordMoment(moment, before);
           before = moment;
           // If there are too many events for the page to keep up, time passes more slowly.
-          return !holds || stop === 'after' || isOver();
+          return !isSafe || stop === 'after' || isOutOfTime();
         },
       });
-      const { moment, time } = here.playhead;
-      if (time > end || time === letter) {
-        here.playhead = { moment, time: end };
-        if (watched === null) stop = 'after';
-        else if (speed >= 1 && !follows) set({ follows: true });
+      const { moment, time } = cursor.playhead;
+      if (time > end || time === bookmarkTime) {
+        cursor.playhead = { moment, time: end };
+        if (liveSource === null) stop = 'after';
+        else if (speed >= 1 && !followsLive) set({ followsLive: true });
       }
-      if (!holds || stop !== null) here.pause();
-      else if (differOnlyInMotion(get().moment, moment)) {
-        here.hold(null);
-        if (redraws.isDue(now)) here.publish();
-      } else if (redraws.mayChange(now)) here.publish();
-      else here.hold(visible);
+      if (!isSafe || stop !== null) cursor.pause();
+      else if (differOnlyInAnimatedParts(get().moment, moment)) {
+        cursor.holdPlayhead(null);
+        if (redraws.isDue(now)) cursor.publish();
+      } else if (redraws.tryRedraw(now)) cursor.publish();
+      else cursor.holdPlayhead(visiblePlayhead);
     },
 
     /** Plays the run. This ends manual control. */
     play(): void {
-      if (offer(here, (tool) => tool.goOn?.('play'))) return;
-      if (get().tool?.name === 'by-hand') hold(here, null);
-      view.uncover();
-      set({ playing: true, stoppedUnseen: false });
+      if (delegateToTool(cursor, (tool) => tool.onAdvance?.('play'))) return;
+      if (get().tool?.name === 'by-hand') setActiveTool(cursor, null);
+      viewActions.restoreTabIfPresenting();
+      set({ playing: true, pausedWhileHidden: false });
     },
 
-    pause: () => here.pause(),
+    pause: () => cursor.pause(),
 
-    toggle(): void {
-      if (get().playing) here.pause();
+    togglePlayback(): void {
+      if (get().playing) cursor.pause();
       else this.play();
     },
 
-    pauseUnseen(): void {
-      const { playing: isPlaying, watched } = get();
-      if (!isPlaying || watched !== null) return;
-      here.pause();
-      set({ stoppedUnseen: true });
+    pauseWhileHidden(): void {
+      const { playing: isPlaying, liveSource } = get();
+      if (!isPlaying || liveSource !== null) return;
+      cursor.pause();
+      set({ pausedWhileHidden: true });
     },
 
     setSpeed(speed: number): void {
-      set({ speed, follows: get().follows && speed >= 1 });
+      set({ speed, followsLive: get().followsLive && speed >= 1 });
     },
 
-    shiftSpeed(by: number): void {
-      this.setSpeed(shiftSpeed(get().speed, by));
+    stepSpeed(steps: number): void {
+      this.setSpeed(adjacentSpeed(get().speed, steps));
     },
   };
 }

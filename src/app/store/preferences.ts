@@ -19,15 +19,15 @@ export interface Preferences {
   readonly newcomer: boolean;
 }
 
-const KEY = 'raftarium.preferences';
+const STORAGE_KEY = 'raftarium.preferences';
 
 /** The saved settings. Missing or invalid ones follow the browser. */
 export function readPreferences(): Preferences {
   const stored = readStored();
-  const dark = window.matchMedia('(prefers-color-scheme: dark)').matches;
+  const prefersDark = window.matchMedia('(prefers-color-scheme: dark)').matches;
   const { theme, language, text, details, letterKeys, skipQuiet, everyEvent, newcomer } = stored;
   return {
-    theme: theme === 'light' || theme === 'dark' ? theme : dark ? 'dark' : 'light',
+    theme: theme === 'light' || theme === 'dark' ? theme : prefersDark ? 'dark' : 'light',
     language:
       language === 'en' || language === 'zh'
         ? language
@@ -45,7 +45,7 @@ export function readPreferences(): Preferences {
 
 function readStored(): Record<string, unknown> {
   try {
-    const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
+    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}');
     return typeof stored === 'object' && stored !== null ? { ...stored } : {};
   } catch {
     return {};
@@ -53,13 +53,13 @@ function readStored(): Record<string, unknown> {
 }
 
 /** Saves changed settings. If the browser forbids storage, they last as long as the tab. */
-export function writePreferences(now: Preferences, before: Preferences): void {
-  const chosen = (Object.keys(now) as (keyof Preferences)[]).filter(
-    (key) => now[key] !== before[key],
+export function writePreferences(current: Preferences, before: Preferences): void {
+  const changedKeys = (Object.keys(current) as (keyof Preferences)[]).filter(
+    (key) => current[key] !== before[key],
   );
-  const changes = Object.fromEntries(chosen.map((key) => [key, now[key]]));
+  const changes = Object.fromEntries(changedKeys.map((key) => [key, current[key]]));
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...readStored(), ...changes }));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify({ ...readStored(), ...changes }));
   } catch {
     // The settings still apply until the tab is closed.
   }

@@ -1,36 +1,36 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { Branch, Chronicle } from '../../core/history/run-source.js';
+import type { Branch, RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { Run } from '../../core/history/run.js';
-import { follow, seenAt } from './follow-selection.js';
-import type { Course, Playhead } from './playback.js';
-import type { State } from './state.js';
+import { updateSelectionAfterEvent, messageSelectionAt } from './follow-selection.js';
+import type { MomentSource, Playhead } from './playback.js';
+import type { AppState } from './state.js';
 
 /**
  * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
  * store.
  */
-export class Here {
-  readonly store: StoreApi<State>;
+export class RunCursor {
+  readonly store: StoreApi<AppState>;
   /** The page's own run with all its branches. */
   run: Run;
   /** The visible run, or the real processes shown instead of it. */
-  shown: Chronicle;
+  source: RunSource;
   branch: Branch;
   playhead: Playhead;
-  readonly course: Course = {
-    nextAt: (moment) => this.shown.nextAt(this.branch.id, moment),
-    next: (moment) => this.shown.next(this.branch.id, moment),
+  readonly moments: MomentSource = {
+    nextAt: (moment) => this.source.nextAt(this.branch.id, moment),
+    next: (moment) => this.source.next(this.branch.id, moment),
   };
-  #passed: Moment[] = [];
+  #unpublishedMoments: Moment[] = [];
   /** The playhead of the visible frame while it waits for the panels; null if it does not. */
-  #held: Playhead | null = null;
+  #heldPlayhead: Playhead | null = null;
 
-  constructor(store: StoreApi<State>, run: Run) {
+  constructor(store: StoreApi<AppState>, run: Run) {
     const { moment, branch } = store.getState();
     this.store = store;
     this.run = run;
-    this.shown = run;
+    this.source = run;
     this.branch = branch;
     this.playhead = { moment, time: moment.world.time };
   }
@@ -39,104 +39,114 @@ export class Here {
    * The playhead for drawing a frame. Its moment looks like the one that the panels show, so it waits for them while
    * they are redrawn less often than the run changes.
    */
-  get visible(): Playhead {
-    return this.#held ?? this.playhead;
+  get visiblePlayhead(): Playhead {
+    return this.#heldPlayhead ?? this.playhead;
   }
 
   /** Keeps drawing this playhead until the panels catch up; null releases it. */
-  hold(visible: Playhead | null): void {
-    this.#held = visible;
+  holdPlayhead(playhead: Playhead | null): void {
+    this.#heldPlayhead = playhead;
   }
 
   /** The current branch, including events that are not published yet. */
-  get whole(): Branch {
-    return this.shown.branch(this.branch.id);
+  get latestBranch(): Branch {
+    return this.source.branch(this.branch.id);
   }
 
   /** The latest possible time of the playhead: the present for real processes, or the end of a recorded run. */
-  get edge(): number {
-    return this.store.getState().watched?.edge() ?? this.run.endOf(this.branch.id);
+  get maxTime(): number {
+    return this.store.getState().liveSource?.latestTime() ?? this.run.endTimeOf(this.branch.id);
   }
 
   /** The moment that follows, without moving there. */
   peek(moment: Moment): Moment {
-    return this.shown === this.run
+    return this.source === this.run
       ? this.run.peek(this.branch.id, moment)
-      : this.course.next(moment);
+      : this.moments.next(moment);
   }
 
   /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
-  absorb(moment: Moment, before: Moment): boolean {
-    this.#passed.push(moment);
+  recordMoment(moment: Moment, before: Moment): boolean {
+    this.#unpublishedMoments.push(moment);
     return moment.safety.violations.length <= before.safety.violations.length;
   }
 
   /** Shows the moment of the playhead in the panels. */
   publish(): void {
-    this.#held = null;
-    const { selection, asked, explained, moment, branch } = this.store.getState();
+    this.#heldPlayhead = null;
+    const { selection, clientRequest, causalChain, moment, branch } = this.store.getState();
     if (moment === this.playhead.moment && branch.id === this.branch.id) return;
-    this.branch = this.whole;
-    const followed = this.#passed.reduce(follow, { selection, asked, explained });
-    this.#passed = [];
-    this.store.setState({ ...followed, moment: this.playhead.moment, branch: this.branch });
+    this.branch = this.latestBranch;
+    const updated = this.#unpublishedMoments.reduce(updateSelectionAfterEvent, {
+      selection,
+      clientRequest,
+      causalChain,
+    });
+    this.#unpublishedMoments = [];
+    this.store.setState({ ...updated, moment: this.playhead.moment, branch: this.branch });
   }
 
-  publishTree(): void {
-    this.branch = this.whole;
-    this.store.setState({ branch: this.branch, branches: this.shown.branches });
+  publishBranches(): void {
+    this.branch = this.latestBranch;
+    this.store.setState({ branch: this.branch, branches: this.source.branches });
   }
 
   /** Moves the playhead and pauses. The selection is updated for that moment. */
-  moveTo(there: Playhead): void {
-    this.playhead = there;
-    this.#passed = [];
+  moveTo(playhead: Playhead): void {
+    this.playhead = playhead;
+    this.#unpublishedMoments = [];
     const { selection } = this.store.getState();
     this.store.setState({
       playing: false,
-      greets: false,
-      follows: false,
-      stoppedUnseen: false,
-      asked: null,
-      selection: selection?.kind === 'message' ? seenAt(there.moment, selection) : selection,
+      showsGreeting: false,
+      followsLive: false,
+      pausedWhileHidden: false,
+      clientRequest: null,
+      selection:
+        selection?.kind === 'message' ? messageSelectionAt(playhead.moment, selection) : selection,
     });
     this.publish();
   }
 
   /** Pauses right after an event of this branch. Throws a RangeError if it does not exist. */
-  goTo(events: number): void {
-    const moment = this.shown.at(this.branch.id, events);
+  goToEvent(events: number): void {
+    const moment = this.source.at(this.branch.id, events);
     this.moveTo({ moment, time: moment.world.time });
   }
 
   pause(): void {
-    this.store.setState({ playing: false, follows: false, stoppedUnseen: false });
+    this.store.setState({ playing: false, followsLive: false, pausedWhileHidden: false });
     this.publish();
   }
 
-  take(other: Chronicle, on: number, there: Playhead, subject: State['subject']): void {
-    this.shown = other;
-    this.branch = other.branch(on);
-    this.playhead = there;
-    this.#passed = [];
-    this.#held = null;
+  open(
+    source: RunSource,
+    branchId: number,
+    playhead: Playhead,
+    subject: AppState['subject'],
+  ): void {
+    this.source = source;
+    this.branch = source.branch(branchId);
+    this.playhead = playhead;
+    this.#unpublishedMoments = [];
+    this.#heldPlayhead = null;
     const { tool } = this.store.getState();
     this.store.setState({
-      moment: there.moment,
+      moment: playhead.moment,
       subject,
-      greets: false,
+      showsGreeting: false,
       selection: null,
-      explained: null,
-      lens: null,
+      causalChain: null,
+      viewpoint: null,
       // Predicting continues in the next simulated run, unless it belongs to a lesson.
-      tool: other === this.run && tool?.name === 'predict' && !tool.over ? tool : null,
-      asked: null,
-      window: null,
-      opening: null,
-      notes: null,
-      remark: null,
-      left: null,
+      tool: source === this.run && tool?.name === 'predict' && !tool.suspendedLesson ? tool : null,
+      clientRequest: null,
+      timeWindow: null,
+      loadProgress: null,
+      loadNotes: null,
+      senderNote: null,
+      detourStart: null,
     });
-    this.publishTree();
+    this.publishBranches();
   }
 }

@@ -1,117 +1,123 @@
-import { bounds } from '../../core/history/run-schema.js';
-import type { Problem } from '../../core/history/schema.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
+import type { ValidationProblem } from '../../core/history/schema.js';
 import type { Moment } from '../../core/history/moment.js';
-import { Replay, type Difference } from '../../core/history/replay.js';
+import { SavedRunReplay, type ReplayDifference } from '../../core/history/replay.js';
 import { Run } from '../../core/history/run.js';
-import { atOnce } from '../../core/util/run-to-end.js';
+import { runToEnd } from '../../core/util/run-to-end.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/document.js';
-import { remarkAt } from './view-actions.js';
-import { patiently } from './with-progress.js';
+import { visibleSenderNote } from './view-actions.js';
+import { loadWithProgress } from './with-progress.js';
 import type { Playhead } from './playback.js';
 import type { Raftarium } from './store.js';
-import { lessonProgressOf, type Place } from './state.js';
+import { lessonProgressOf, type RunPosition } from './state.js';
 
 /** The current run with the position in it, or the current lesson. */
-export function documentOf(raftarium: Raftarium): ScenarioDocument {
+export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const state = raftarium.store.getState();
   const { selection, tool } = state;
-  const says = remarkAt(state);
-  const { branch: here, subject } = raftarium.place();
+  const says = visibleSenderNote(state);
+  const { branch: branchId, subject } = raftarium.simulatedPosition();
   // If the learner left the lesson's run, that branch is saved; otherwise the lesson itself.
   const taking = lessonProgressOf(tool);
-  const isTried = taking !== undefined && taking.path !== here;
+  const isOffLessonPath = taking !== undefined && taking.path !== branchId;
   return {
-    ...savedAt(raftarium.place(), selection?.kind === 'node' ? selection.id : null),
-    ...(subject !== null && !isTried && { subject }),
+    ...serializePosition(
+      raftarium.simulatedPosition(),
+      selection?.kind === 'node' ? selection.id : null,
+    ),
+    ...(subject !== null && !isOffLessonPath && { subject }),
     ...(says !== null && { says }),
   };
 }
 
 /** The previous run with the position in it; null if there is none, or if it can only be read from its own files. */
-export function documentBefore(raftarium: Raftarium): ScenarioDocument | null {
-  const { before } = raftarium.store.getState();
-  if (before === null || before.run.isSeen) return null;
-  const { subject } = before;
-  return { ...savedAt(before, null), ...(subject !== null && { subject }) };
+export function previousRunDocument(raftarium: Raftarium): ScenarioDocument | null {
+  const { previousRun } = raftarium.store.getState();
+  if (previousRun === null || previousRun.run.isRecorded) return null;
+  const { subject } = previousRun;
+  return { ...serializePosition(previousRun, null), ...(subject !== null && { subject }) };
 }
 
-function savedAt(
-  { run, branch, playhead: { moment, time }, speed }: Place,
+function serializePosition(
+  { run, branch, playhead: { moment, time }, speed }: RunPosition,
   selected: NodeId | null,
 ): Pick<ScenarioDocument, 'run' | 'view'> {
-  const at = run.branches.findIndex(({ id }) => id === branch);
+  const branchIndex = run.branches.findIndex(({ id }) => id === branch);
   return {
-    run: run.data(),
-    view: { branch: at, events: moment.world.events, time, speed, selected },
+    run: run.toData(),
+    view: { branch: branchIndex, events: moment.world.events, time, speed, selected },
   };
 }
 
 /** A run that was replayed from its document, and the saved position. */
-interface Played {
+interface ReplayedRun {
   readonly run: Run;
   readonly branch: number;
   readonly playhead: Playhead;
-  readonly difference: Difference | null;
+  readonly difference: ReplayDifference | null;
 }
 
 /** Opens a short run, paused. If it has problems, the current run stays. */
-export function openDocument(raftarium: Raftarium, document: ScenarioDocument): readonly Problem[] {
-  return show(raftarium, document, atOnce(play(document)));
+export function openRunDocument(
+  raftarium: Raftarium,
+  document: ScenarioDocument,
+): readonly ValidationProblem[] {
+  return showReplayedRun(raftarium, document, runToEnd(replayDocument(document)));
 }
 
 /**
  * Opens a run that can be long. The page stays responsive and shows the progress, and the user can cancel. Returns
  * null if that happens, or if another run is opened in the meantime.
  */
-export async function openPatiently(
+export async function openRunDocumentWithProgress(
   raftarium: Raftarium,
   document: ScenarioDocument,
-  mostEvents: number = bounds.events,
-): Promise<readonly Problem[] | null> {
-  const played = await patiently(raftarium, play(document, mostEvents));
-  return played === null ? null : show(raftarium, document, played);
+  maxEvents: number = RUN_FILE_LIMITS.events,
+): Promise<readonly ValidationProblem[] | null> {
+  const replayed = await loadWithProgress(raftarium, replayDocument(document, maxEvents));
+  return replayed === null ? null : showReplayedRun(raftarium, document, replayed);
 }
 
-function show(
+function showReplayedRun(
   raftarium: Raftarium,
   { view: { speed, selected }, subject, says }: ScenarioDocument,
-  played: Played | Problem,
-): readonly Problem[] {
-  if ('kind' in played) return [played];
-  raftarium.open(played.run, played.branch, played.playhead, subject ?? null);
-  if (played.difference !== null) {
-    raftarium.note({ ignored: [], difference: played.difference });
+  replayed: ReplayedRun | ValidationProblem,
+): readonly ValidationProblem[] {
+  if ('kind' in replayed) return [replayed];
+  raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, subject ?? null);
+  if (replayed.difference !== null) {
+    raftarium.setLoadNotes({ ignored: [], difference: replayed.difference });
   }
   raftarium.setSpeed(speed);
-  raftarium.remark(says ?? null);
+  raftarium.setSenderNote(says ?? null);
   raftarium.select(selected === null ? null : { kind: 'node', id: selected });
   return [];
 }
 
 /** Replays a run event by event, and yields its progress from 0 to 1. */
-function* play(
+function* replayDocument(
   { run: data, view, from = 0 }: ScenarioDocument,
-  most: number = bounds.events,
-): Generator<number, Played | Problem> {
+  maxEvents: number = RUN_FILE_LIMITS.events,
+): Generator<number, ReplayedRun | ValidationProblem> {
   const run = new Run(data.origin);
-  const replay = new Replay(run, most);
+  const replay = new SavedRunReplay(run, maxEvents);
   let moment: Moment;
   try {
     yield* replay.play(data.branches);
-    moment = yield* replay.look(view);
+    moment = yield* replay.findViewMoment(view);
   } catch (error) {
-    if (error instanceof RangeError) return { kind: 'too-far', most };
+    if (error instanceof RangeError) return { kind: 'too-far', most: maxEvents };
     throw error;
   }
   const branch = run.branches[view.branch]?.id ?? 0;
-  let { played } = replay;
+  let { playedEvents } = replay;
   // A run that opens at its very beginning includes the first commands of its script.
   const until = from > 0 || view.events === 0 ? from : -1;
   while (run.nextAt(branch, moment) <= until) {
     // Events before `from` are not part of the document, but count as if they were.
     const isNew = moment.world.events === run.branch(branch).tip.world.events;
-    if (isNew && ++played > most) return { kind: 'too-far', most };
+    if (isNew && ++playedEvents > maxEvents) return { kind: 'too-far', most: maxEvents };
     moment = run.next(branch, moment);
     yield moment.world.time / from;
   }

@@ -1,121 +1,137 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { Branching } from './branch-actions.js';
-import { isAside, leadsOut } from './detour.js';
-import type { Here } from './run-cursor.js';
-import { offer } from './active-tool.js';
-import { landmarkFrom, type Landmark } from './landmarks.js';
-import type { Looking } from './view-actions.js';
-import { runTo } from './playback.js';
-import { slice } from './time-slicing.js';
-import { lastBefore, stepsOn } from './stepping.js';
+import type { BranchActions } from './branch-actions.js';
+import { isOnDetour, stepBackEndsDetour } from './detour.js';
+import type { RunCursor } from './run-cursor.js';
+import { delegateToTool } from './active-tool.js';
+import { findLandmarkEvent, type LandmarkEventKind } from './landmarks.js';
+import type { ViewActions } from './view-actions.js';
+import { advancePlayheadTo } from './playback.js';
+import { startTimeSlice } from './time-slicing.js';
+import { findPreviousStop, countEventsToNextStop } from './stepping.js';
 import { lessonProgressOf } from './state.js';
 
 /** Actions that move the playhead, step by step or to any moment. They all pause the run. */
-export function travelling(here: Here, view: Looking, branches: Branching) {
-  const { getState: get, setState: set } = here.store;
-  const peek = (moment: Moment) => here.peek(moment);
+export function createSeekActions(
+  cursor: RunCursor,
+  viewActions: ViewActions,
+  branchActions: BranchActions,
+) {
+  const { getState: get, setState: set } = cursor.store;
+  const peek = (moment: Moment) => cursor.peek(moment);
 
-  const stepsFrom = (moment: Moment) =>
-    get().preferences.everyEvent ? 1 : stepsOn(moment, peek, get().subject?.marks);
+  const eventsInStepFrom = (moment: Moment) =>
+    get().preferences.everyEvent ? 1 : countEventsToNextStop(moment, peek, get().subject?.marks);
 
   /**
    * Advances to the next event, or only to its time if there is a question about it. Returns false if the run should
    * stop there.
    */
-  function goOn(): boolean {
-    const { moment: before, time } = here.playhead;
-    set({ greets: false });
+  function advanceOneEvent(): boolean {
+    const { moment: before, time } = cursor.playhead;
+    set({ showsGreeting: false });
     const stop = get().tool?.stopAt?.(before) ?? null;
     if (stop === 'before') {
-      here.playhead = { moment: before, time: Math.max(time, here.course.nextAt(before)) };
+      cursor.playhead = { moment: before, time: Math.max(time, cursor.moments.nextAt(before)) };
       return false;
     }
-    const moment = here.course.next(before);
-    const holds = here.absorb(moment, before);
-    here.playhead = { moment, time: Math.max(time, moment.world.time) };
-    return holds && stop === null;
+    const moment = cursor.moments.next(before);
+    const isSafe = cursor.recordMoment(moment, before);
+    cursor.playhead = { moment, time: Math.max(time, moment.world.time) };
+    return isSafe && stop === null;
   }
 
   return {
     /** Advances to the next event, or only to its time if there is a question about it. */
-    step(): void {
-      goOn();
-      here.pause();
+    stepEvent(): void {
+      advanceOneEvent();
+      cursor.pause();
     },
 
     /** The moment to which the next step leads. */
-    ahead(): Moment {
-      const { moment } = here.playhead;
-      let ahead = moment;
-      const steps = stepsFrom(moment);
-      for (let i = 0; i < steps; i++) ahead = peek(ahead);
-      return ahead;
+    peekNextStep(): Moment {
+      const { moment } = cursor.playhead;
+      let target = moment;
+      const eventCount = eventsInStepFrom(moment);
+      for (let i = 0; i < eventCount; i++) target = peek(target);
+      return target;
     },
 
-    stepBack(): void {
-      here.goTo(Math.max(0, here.playhead.moment.world.events - 1));
+    stepBackEvent(): void {
+      cursor.goToEvent(Math.max(0, cursor.playhead.moment.world.events - 1));
     },
 
     /** Steps in either direction, past heartbeats and lost messages, unless the user wants to see every event. */
     stepOver(direction: 1 | -1): void {
-      if (offer(here, (tool) => (direction === 1 ? tool.goOn?.('step') : tool.goBack?.()))) return;
+      if (
+        delegateToTool(cursor, (tool) =>
+          direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.(),
+        )
+      )
+        return;
       const { preferences, tool, presenting, lecture } = get();
       const { everyEvent } = preferences;
       // A lesson opens the lecture's next item itself, after its last step.
-      const isLed =
-        lessonProgressOf(tool) !== undefined || isAside({ ...get(), branch: here.branch });
-      if (presenting && !isLed && lecture?.turn(direction) === true) return;
-      view.uncover();
-      const { moment } = here.playhead;
+      const isInLessonOrDetour =
+        lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: cursor.branch });
+      if (presenting && !isInLessonOrDetour && lecture?.stepToItem(direction) === true) return;
+      viewActions.restoreTabIfPresenting();
+      const { moment } = cursor.playhead;
       if (direction === -1) {
-        const to = everyEvent ? Math.max(0, moment.world.events - 1) : lastBefore(moment);
-        if (leadsOut({ ...get(), branch: here.branch }, to)) branches.endDetour();
-        else here.goTo(to);
+        const to = everyEvent ? Math.max(0, moment.world.events - 1) : findPreviousStop(moment);
+        if (stepBackEndsDetour({ ...get(), branch: cursor.branch }, to)) branchActions.endDetour();
+        else cursor.goToEvent(to);
         return;
       }
-      let steps = stepsFrom(moment);
-      while (goOn() && steps > 1) steps--;
-      here.pause();
+      let eventCount = eventsInStepFrom(moment);
+      while (advanceOneEvent() && eventCount > 1) eventCount--;
+      cursor.pause();
     },
 
     /** Moves the playhead by this many simulated ms, but never before the start. */
-    moveBy(ms: number): void {
-      const { playhead, shown, branch } = here;
-      const time = Math.max(0, Math.min(playhead.time + ms, here.edge));
-      if (ms > 0) here.moveTo(runTo(playhead, time, here.course));
-      else here.moveTo({ moment: shown.atTime(branch.id, time), time });
+    seekBy(ms: number): void {
+      const { playhead, source, branch } = cursor;
+      const time = Math.max(0, Math.min(playhead.time + ms, cursor.maxTime));
+      if (ms > 0) cursor.moveTo(advancePlayheadTo(playhead, time, cursor.moments));
+      else cursor.moveTo({ moment: source.atTime(branch.id, time), time });
     },
 
     /** Moves the playhead towards a time in ms, as far as possible without blocking the page. */
-    moveTowards(time: number): void {
-      here.moveTo(runTo(here.playhead, Math.min(time, here.edge), here.course, slice()));
+    advanceTowards(time: number): void {
+      cursor.moveTo(
+        advancePlayheadTo(
+          cursor.playhead,
+          Math.min(time, cursor.maxTime),
+          cursor.moments,
+          startTimeSlice(),
+        ),
+      );
     },
 
     /** `time` is in simulated ms. */
-    greet(time: number): void {
-      this.moveBy(time - here.playhead.time);
-      set({ greets: true });
+    showGreetingAt(time: number): void {
+      this.seekBy(time - cursor.playhead.time);
+      set({ showsGreeting: true });
     },
 
     /** Goes to a time in ms, within the existing part of the branch. */
     seekTime(ms: number): void {
-      const moment = here.shown.atTime(here.branch.id, Math.max(0, ms));
-      const end = Math.max(moment.world.time, here.whole.tip.world.time);
-      here.moveTo({ moment, time: Math.max(moment.world.time, Math.min(ms, end)) });
+      const moment = cursor.source.atTime(cursor.branch.id, Math.max(0, ms));
+      const end = Math.max(moment.world.time, cursor.latestBranch.tip.world.time);
+      cursor.moveTo({ moment, time: Math.max(moment.world.time, Math.min(ms, end)) });
     },
 
     /** Goes to the moment after a number of events. Throws a RangeError if this branch has fewer. */
-    seek: (events: number) => here.goTo(events),
+    seekEvent: (events: number) => cursor.goToEvent(events),
 
-    toStart: () => here.goTo(0),
+    seekStart: () => cursor.goToEvent(0),
 
-    toEnd: () => here.goTo(here.whole.tip.world.events),
+    seekEnd: () => cursor.goToEvent(cursor.latestBranch.tip.world.events),
 
     /** Goes to the next or previous landmark. Returns false if there is none. */
-    jump(landmark: Landmark, direction: 1 | -1): boolean {
-      const { events } = here.playhead.moment.world;
-      const target = landmarkFrom(here.whole, landmark, events, direction);
-      if (target !== null) here.goTo(target);
+    jumpToLandmark(landmark: LandmarkEventKind, direction: 1 | -1): boolean {
+      const { events } = cursor.playhead.moment.world;
+      const target = findLandmarkEvent(cursor.latestBranch, landmark, events, direction);
+      if (target !== null) cursor.goToEvent(target);
       return target !== null;
     },
   };

@@ -1,5 +1,5 @@
 /** The available speeds, in simulated ms per real ms. */
-export const SPEEDS = [
+export const PLAYBACK_SPEEDS = [
   1 / 1000,
   1 / 500,
   1 / 200,
@@ -17,7 +17,7 @@ export const SPEEDS = [
 ] as const;
 
 /** At this speed, a message of 10 to 25 ms takes about a second. */
-export const DEFAULT_SPEED = 1 / 50;
+export const DEFAULT_PLAYBACK_SPEED = 1 / 50;
 
 /** Formats a speed as `1/50` or `20`. */
 export function formatSpeed(speed: number): string {
@@ -25,12 +25,12 @@ export function formatSpeed(speed: number): string {
 }
 
 /** The next higher (1) or lower (-1) speed, or the same at either end. */
-export function shiftSpeed(speed: number, by: number): number {
-  const at = SPEEDS.findIndex((known) => known >= speed);
-  return SPEEDS[Math.max(0, Math.min(SPEEDS.length - 1, at + by))] ?? speed;
+export function adjacentSpeed(speed: number, steps: number): number {
+  const index = PLAYBACK_SPEEDS.findIndex((candidate) => candidate >= speed);
+  return PLAYBACK_SPEEDS[Math.max(0, Math.min(PLAYBACK_SPEEDS.length - 1, index + steps))] ?? speed;
 }
 
 /** The speed while no message is in flight: five times as fast, but at most a tenth of real time. */
-export function quietSpeed(speed: number): number {
+export function quietPeriodSpeed(speed: number): number {
   return Math.max(speed, Math.min(5 * speed, 1 / 10));
 }

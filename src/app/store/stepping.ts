@@ -1,39 +1,39 @@
-import { weightOf } from '../../core/history/fact-priority.js';
+import { factPriority } from '../../core/history/fact-priority.js';
 import type { Moment } from '../../core/history/moment.js';
-import { does } from '../../core/history/fact-traits.js';
+import { hasFactRole } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
 /** A step looks this far ahead, plus an election timeout. If it finds no stop, it advances by one event. */
-const QUIET = 2000;
+const MAX_LOOKAHEAD_MS = 2000;
 
 /** A step stops at every fact that has a headline, except for lost and late messages. */
-export function matters(fact: Fact): boolean {
-  return weightOf(fact) > 0 && !does(fact, 'passes');
+export function isStepStop(fact: Fact): boolean {
+  return factPriority(fact) > 0 && !hasFactRole(fact, 'passes');
 }
 
 /** Counts up to the next event that is a stop or has a bookmark; 1 if there is none nearby. */
-export function stepsOn(
+export function countEventsToNextStop(
   from: Moment,
   next: (moment: Moment) => Moment,
-  marks: Readonly<Record<string, number>> = {},
+  bookmarks: Readonly<Record<string, number>> = {},
 ): number {
-  const end = from.world.time + QUIET + from.world.settings.electionTimeout[1];
+  const end = from.world.time + MAX_LOOKAHEAD_MS + from.world.settings.electionTimeout[1];
   let moment = from;
   for (let steps = 1; ; steps++) {
     const before = moment;
     moment = next(before);
     if (moment === before || moment.world.time > end) return 1;
     const { event, time } = moment.world;
-    const isMarked = time > from.world.time && Object.values(marks).includes(time);
-    if (isMarked || event.facts.some(matters)) return steps;
+    const isBookmarked = time > from.world.time && Object.values(bookmarks).includes(time);
+    if (isBookmarked || event.facts.some(isStepStop)) return steps;
   }
 }
 
 /** Returns the event's number; 0 for the start. */
-export function lastBefore({ feed, world }: Moment): number {
+export function findPreviousStop({ feed, world }: Moment): number {
   for (let i = feed.length; i > 0; i--) {
     const { event, fact } = feed.at(i);
-    if (event < world.events && matters(fact)) return event;
+    if (event < world.events && isStepStop(fact)) return event;
   }
   return 0;
 }

@@ -1,18 +1,18 @@
 import { createStore } from 'zustand/vanilla';
-import type { Branch, Chronicle } from '../../core/history/run-source.js';
+import type { Branch, RunSource } from '../../core/history/run-source.js';
 import { Run } from '../../core/history/run.js';
 import type { Origin } from '../../core/simulation/world.js';
-import { acting } from './command-actions.js';
-import { branching } from './branch-actions.js';
-import { firstState } from './first-state.js';
-import { Here } from './run-cursor.js';
-import { looking } from './view-actions.js';
+import { createCommandActions } from './command-actions.js';
+import { createBranchActions } from './branch-actions.js';
+import { createInitialState } from './first-state.js';
+import { RunCursor } from './run-cursor.js';
+import { createViewActions } from './view-actions.js';
 import type { Playhead } from './playback.js';
-import { playing } from './playback-actions.js';
+import { createPlaybackActions } from './playback-actions.js';
 import type { Preferences } from './preferences.js';
-import type { State } from './state.js';
-import { travelling } from './seek-actions.js';
-import { visiting } from './open-run-actions.js';
+import type { AppState } from './state.js';
+import { createSeekActions } from './seek-actions.js';
+import { createOpenRunActions } from './open-run-actions.js';
 
 export type Raftarium = ReturnType<typeof createRaftarium>;
 
@@ -24,36 +24,36 @@ export function createRaftarium(
   origin: Origin,
   preferences: Preferences,
   /** True if a scenario pauses at its bookmarks, so there is time to talk about them. */
-  pausesAtLetters = true,
+  pausesAtBookmarks = true,
 ) {
   const run = new Run(origin);
-  const store = createStore<State>()(() => firstState(run, preferences));
-  const here = new Here(store, run);
-  const view = looking(store);
-  const branches = branching(here, view);
+  const store = createStore<AppState>()(() => createInitialState(run, preferences));
+  const cursor = new RunCursor(store, run);
+  const viewActions = createViewActions(store);
+  const branchActions = createBranchActions(cursor, viewActions);
   return {
     store,
 
     /** The playhead at this instant. It is a new object whenever it has moved. */
-    playhead: (): Playhead => here.playhead,
+    playhead: (): Playhead => cursor.playhead,
 
     /** The playhead for drawing a frame, which can wait for the panels. */
-    visible: (): Playhead => here.visible,
+    visiblePlayhead: (): Playhead => cursor.visiblePlayhead,
 
     /** The page's own run with all its branches. */
-    run: (): Run => here.run,
+    run: (): Run => cursor.run,
 
     /** The visible run, or the real processes shown instead of it. */
-    chronicle: (): Chronicle => here.shown,
+    runSource: (): RunSource => cursor.source,
 
     /** The current branch, including events that are not published yet. */
-    branch: (): Branch => here.whole,
+    branch: (): Branch => cursor.latestBranch,
 
-    ...view,
-    ...branches,
-    ...playing(here, view, pausesAtLetters),
-    ...travelling(here, view, branches),
-    ...acting(here),
-    ...visiting(here),
+    ...viewActions,
+    ...branchActions,
+    ...createPlaybackActions(cursor, viewActions, pausesAtBookmarks),
+    ...createSeekActions(cursor, viewActions, branchActions),
+    ...createCommandActions(cursor),
+    ...createOpenRunActions(cursor),
   };
 }

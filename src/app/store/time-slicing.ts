@@ -1,18 +1,18 @@
 /** Maximum time in ms for which the page can be blocked. The rest of the frame is needed for drawing. */
-const SLICE = 12;
+const SLICE_MS = 12;
 
 /** Work with at most this many steps is done at once, even on a slow machine. */
-const AT_ONCE = 300;
+const MIN_STEPS_PER_SLICE = 300;
 
 /** Returns a function to call after each step. It returns true once the slice is used up, but not before `minSteps`. */
-export function slice(least = AT_ONCE): () => boolean {
-  const end = performance.now() + SLICE;
+export function startTimeSlice(minSteps = MIN_STEPS_PER_SLICE): () => boolean {
+  const end = performance.now() + SLICE_MS;
   let steps = 0;
-  return () => ++steps >= least && performance.now() >= end;
+  return () => ++steps >= minSteps && performance.now() >= end;
 }
 
 /** Lets the page draw and handle input. A timer would waste 4 ms each time. */
-export async function breathe(): Promise<void> {
+export async function yieldToBrowser(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   await new Promise((resolve) => {
     port1.addEventListener('message', resolve, { once: true });
@@ -26,20 +26,20 @@ export async function breathe(): Promise<void> {
  * Runs a generator in slices, so the page stays responsive. After each slice, `shouldContinue` gets the last value and
  * can cancel the work; the result is then null.
  */
-export async function inSlices<Told, Result>(
-  work: Generator<Told, Result>,
-  goesOn: (told: Told) => boolean,
+export async function runInTimeSlices<Progress, Result>(
+  work: Generator<Progress, Result>,
+  shouldContinue: (progress: Progress) => boolean,
 ): Promise<Result | null> {
-  for (let isOver = slice(); ;) {
+  for (let isOutOfTime = startTimeSlice(); ;) {
     const step = work.next();
     if (step.done === true) return step.value;
-    if (!isOver()) continue;
-    if (!goesOn(step.value)) {
+    if (!isOutOfTime()) continue;
+    if (!shouldContinue(step.value)) {
       work.return(null as never);
       return null;
     }
     // oxlint-disable-next-line no-await-in-loop
-    await breathe();
-    isOver = slice(1);
+    await yieldToBrowser();
+    isOutOfTime = startTimeSlice(1);
   }
 }

@@ -1,50 +1,73 @@
 import type { Moment } from '../../core/history/moment.js';
-import { lettersOf } from './view-actions.js';
-import { isQuiet, LEAD, type Pace, type Playhead } from './playback.js';
-import { quietSpeed } from './speeds.js';
+import { activeBookmarks } from './view-actions.js';
+import {
+  isQuietPeriod,
+  SLOWDOWN_BEFORE_EVENT_MS,
+  type PlaybackSpeeds,
+  type Playhead,
+} from './playback.js';
+import { quietPeriodSpeed } from './speeds.js';
 import type { Raftarium } from './store.js';
 
 /** A future event of a playing run, or the place at which it pauses. */
-export interface Coming {
+export interface UpcomingEvent {
   readonly moment: Moment;
   /** The real time until then, in ms. */
-  readonly after: number;
+  readonly delayMs: number;
   readonly pauses: boolean;
   /** The simulated time after some real ms, which must fall between the previous event and this one. */
-  readonly timeAfter: (realMs: number) => number;
+  readonly simulatedTimeAfter: (realMs: number) => number;
 }
 
 /** The next events of a playing run, without moving there. Ends where the run pauses. */
-export function* outlook(raftarium: Raftarium): Generator<Coming> {
-  const { speed, preferences, subject, watched } = raftarium.store.getState();
-  const pace = { speed, quiet: preferences.skipQuiet ? quietSpeed(speed) : speed };
-  const [run, shown, branch] = [raftarium.run(), raftarium.chronicle(), raftarium.branch()];
-  let at = raftarium.visible();
-  const { length } = at.moment.safety.violations;
-  const letters = watched === null && subject !== null ? lettersOf(subject, branch) : [];
-  const letter = Math.min(...letters.map(([, time]) => time).filter((time) => time > at.time));
-  for (let before = 0; ;) {
-    const passed = before;
-    const time = Math.min(shown.nextAt(branch.id, at.moment), letter);
+export function* upcomingEvents(raftarium: Raftarium): Generator<UpcomingEvent> {
+  const { speed, preferences, subject, liveSource } = raftarium.store.getState();
+  const pace = { speed, quietSpeed: preferences.skipQuiet ? quietPeriodSpeed(speed) : speed };
+  const [run, source, branch] = [raftarium.run(), raftarium.runSource(), raftarium.branch()];
+  let playhead = raftarium.visiblePlayhead();
+  const { length: violationCount } = playhead.moment.safety.violations;
+  const bookmarks = liveSource === null && subject !== null ? activeBookmarks(subject, branch) : [];
+  const bookmarkTime = Math.min(
+    ...bookmarks.map(([, time]) => time).filter((time) => time > playhead.time),
+  );
+  for (let totalMs = 0; ;) {
+    const elapsedMs = totalMs;
+    const time = Math.min(source.nextAt(branch.id, playhead.moment), bookmarkTime);
     if (time === Infinity) return;
-    const { takes, timeIn } = wayTo(at, time, pace);
-    const after = passed + takes;
-    const grows = shown === run ? run.peek(branch.id, at.moment) : shown.next(branch.id, at.moment);
-    const moment = time === letter ? at.moment : grows;
-    const pauses = time === letter || moment.safety.violations.length > length;
-    yield { moment, after, pauses, timeAfter: (realMs) => timeIn(realMs - passed) };
+    const { realDurationMs, simulatedTimeIn } = timingUntil(playhead, time, pace);
+    const delayMs = elapsedMs + realDurationMs;
+    const nextMoment =
+      source === run
+        ? run.peek(branch.id, playhead.moment)
+        : source.next(branch.id, playhead.moment);
+    const moment = time === bookmarkTime ? playhead.moment : nextMoment;
+    const pauses = time === bookmarkTime || moment.safety.violations.length > violationCount;
+    yield {
+      moment,
+      delayMs,
+      pauses,
+      simulatedTimeAfter: (realMs) => simulatedTimeIn(realMs - elapsedMs),
+    };
     if (pauses) return;
-    at = { moment, time };
-    before = after;
+    playhead = { moment, time };
+    totalMs = delayMs;
   }
 }
 
 /** The real time until the next event is due, and a function from real to simulated time until then. */
-function wayTo({ moment, time }: Playhead, due: number, { speed, quiet }: Pace) {
-  const skipped = isQuiet(moment.world) ? Math.max(0, due - LEAD - time) : 0;
+function timingUntil(
+  { moment, time }: Playhead,
+  due: number,
+  { speed, quietSpeed }: PlaybackSpeeds,
+) {
+  const quietMs = isQuietPeriod(moment.world)
+    ? Math.max(0, due - SLOWDOWN_BEFORE_EVENT_MS - time)
+    : 0;
   return {
-    takes: skipped / quiet + Math.max(0, due - time - skipped) / speed,
-    timeIn: (realMs: number) =>
-      time + Math.min(realMs * quiet, skipped) + Math.max(0, realMs - skipped / quiet) * speed,
+    realDurationMs: quietMs / quietSpeed + Math.max(0, due - time - quietMs) / speed,
+    simulatedTimeIn: (realMs: number) =>
+      time +
+      Math.min(realMs * quietSpeed, quietMs) +
+      Math.max(0, realMs - quietMs / quietSpeed) * speed,
   };
 }

@@ -1,68 +1,70 @@
-import { LANGUAGES, type Language } from '../../i18n/languages.js';
+import { LANGUAGE_NAMES, type Language } from '../../i18n/languages.js';
 import type { Preferences, Theme } from './preferences.js';
-import { formatSpeed, SPEEDS } from './speeds.js';
+import { formatSpeed, PLAYBACK_SPEEDS } from './speeds.js';
 
 /** The parts that `?parts=` can hide. The footer with the playback controls always stays. */
-const PARTS = ['bar', 'sentence', 'stage', 'actions', 'log'] as const;
+const HIDEABLE_PARTS = ['bar', 'sentence', 'stage', 'actions', 'log'] as const;
 
-export type Part = (typeof PARTS)[number];
+export type HideablePagePart = (typeof HIDEABLE_PARTS)[number];
 
 /** The possible values of each option in an address, such as `?lang=zh&speed=1/20&parts=stage,log`. */
-const WORDS = {
-  lang: Object.keys(LANGUAGES) as readonly Language[],
+const OPTION_VALUES = {
+  lang: Object.keys(LANGUAGE_NAMES) as readonly Language[],
   theme: ['light', 'dark'] as readonly Theme[],
-  speed: SPEEDS.map(formatSpeed),
+  speed: PLAYBACK_SPEEDS.map(formatSpeed),
   play: ['yes', 'no'],
   present: ['yes', 'no'],
-  parts: PARTS,
+  parts: HIDEABLE_PARTS,
 } as const;
 
-type Wish = keyof typeof WORDS;
+type OptionName = keyof typeof OPTION_VALUES;
 
 /** The options from the page's address. Missing ones follow the user's settings, or the run. */
-export interface Wishes {
+export interface UrlOptions {
   readonly preferences: Partial<Preferences>;
   /** Simulated ms per real ms. */
   readonly speed: number | null;
-  readonly plays: boolean | null;
+  readonly autoplay: boolean | null;
   /** Null if the URL does not mention presenter mode. */
-  readonly presents: boolean | null;
-  readonly without: readonly Part[];
+  readonly presenting: boolean | null;
+  readonly hiddenParts: readonly HideablePagePart[];
 }
 
 /** Reads the options after the `?` of an address. Unknown values are ignored. */
-export function wishesIn(search: string): Wishes {
-  const asked = new URLSearchParams(search);
-  const said = <Word extends string>(wish: Wish, words: readonly Word[]) =>
-    words.filter((word) => wordsOf(asked, wish).includes(word));
-  const [language] = said('lang', WORDS.lang);
-  const [theme] = said('theme', WORDS.theme);
-  const [speed] = said('speed', WORDS.speed);
-  const [play] = said('play', WORDS.play);
-  const [present] = said('present', WORDS.present);
-  const parts = said('parts', WORDS.parts);
+export function parseUrlOptions(search: string): UrlOptions {
+  const params = new URLSearchParams(search);
+  const pick = <Value extends string>(option: OptionName, allowed: readonly Value[]) =>
+    allowed.filter((value) => valuesOf(params, option).includes(value));
+  const [language] = pick('lang', OPTION_VALUES.lang);
+  const [theme] = pick('theme', OPTION_VALUES.theme);
+  const [speed] = pick('speed', OPTION_VALUES.speed);
+  const [play] = pick('play', OPTION_VALUES.play);
+  const [present] = pick('present', OPTION_VALUES.present);
+  const parts = pick('parts', OPTION_VALUES.parts);
   return {
     preferences: {
       ...(language !== undefined && { language }),
       ...(theme !== undefined && { theme }),
     },
-    speed: SPEEDS.find((known) => formatSpeed(known) === speed) ?? null,
-    plays: play === undefined ? null : play === 'yes',
-    presents: present === undefined ? null : present === 'yes',
-    without: parts.length === 0 ? [] : PARTS.filter((part) => !parts.includes(part)),
+    speed: PLAYBACK_SPEEDS.find((candidate) => formatSpeed(candidate) === speed) ?? null,
+    autoplay: play === undefined ? null : play === 'yes',
+    presenting: present === undefined ? null : present === 'yes',
+    hiddenParts: parts.length === 0 ? [] : HIDEABLE_PARTS.filter((part) => !parts.includes(part)),
   };
 }
 
 /** Unknown values in an address, each with the possible ones: `['theme=drak', ['light', 'dark']]`. */
-export function strangeIn(search: string): readonly (readonly [string, readonly string[]])[] {
-  const asked = new URLSearchParams(search);
-  return (Object.keys(WORDS) as Wish[]).flatMap((wish) => {
-    const known: readonly string[] = WORDS[wish];
-    const strange = wordsOf(asked, wish).filter((word) => !known.includes(word));
-    return strange.map((word) => [`${wish}=${word}`, known] as const);
+export function findInvalidUrlOptions(
+  search: string,
+): readonly (readonly [string, readonly string[]])[] {
+  const params = new URLSearchParams(search);
+  return (Object.keys(OPTION_VALUES) as OptionName[]).flatMap((option) => {
+    const allowed: readonly string[] = OPTION_VALUES[option];
+    const invalid = valuesOf(params, option).filter((value) => !allowed.includes(value));
+    return invalid.map((value) => [`${option}=${value}`, allowed] as const);
   });
 }
 
-function wordsOf(asked: URLSearchParams, wish: Wish): readonly string[] {
-  return asked.get(wish)?.split(',') ?? [];
+function valuesOf(params: URLSearchParams, option: OptionName): readonly string[] {
+  return params.get(option)?.split(',') ?? [];
 }

@@ -1,43 +1,43 @@
 import { useEffect, useRef, type RefObject } from 'react';
-import { joined } from './announcer.js';
+import { joinSentences } from './announcer.js';
 import { useApp } from './app-context.js';
 
 /** Skipped when announcing: hidden text, fields, and buttons other than choices in a list. */
-const SILENT = '[aria-hidden="true"], .brief, textarea, input, :not(li) > button, kbd';
-const BLOCKS = 'p, li, tr, h1, h2, h3, ul, ol, small';
+const UNSPOKEN_SELECTOR = '[aria-hidden="true"], .brief, textarea, input, :not(li) > button, kbd';
+const BLOCK_SELECTOR = 'p, li, tr, h1, h2, h3, ul, ol, small';
 
 /**
  * Returns a ref. Its element's text is announced to screen readers once, and afterwards only the lines that are added.
  */
-export function useAloud<Kind extends Element>(isAloud = true): RefObject<Kind | null> {
+export function useAnnouncedRef<Kind extends Element>(isEnabled = true): RefObject<Kind | null> {
   const { announcer } = useApp();
   const element = useRef<Kind>(null);
   useEffect(() => {
     const { current } = element;
-    if (!isAloud || current === null) return undefined;
-    let known: readonly string[] = [];
-    const read = () => {
-      const lines = linesOf(current);
-      const added = lines.filter((line) => !known.includes(line));
-      known = lines;
-      announcer.say(joined(added));
+    if (!isEnabled || current === null) return undefined;
+    let announcedLines: readonly string[] = [];
+    const announceNewLines = () => {
+      const lines = spokenLinesOf(current);
+      const added = lines.filter((line) => !announcedLines.includes(line));
+      announcedLines = lines;
+      announcer.announceNow(joinSentences(added));
     };
-    read();
-    const changes = new MutationObserver(read);
-    changes.observe(current, { subtree: true, childList: true, characterData: true });
-    return () => changes.disconnect();
-  }, [announcer, isAloud]);
+    announceNewLines();
+    const observer = new MutationObserver(announceNewLines);
+    observer.observe(current, { subtree: true, childList: true, characterData: true });
+    return () => observer.disconnect();
+  }, [announcer, isEnabled]);
   return element;
 }
 
 /** The lines of an element as a screen reader reads them. Choices have the number that selects them. */
-function linesOf(root: Element): readonly string[] {
+function spokenLinesOf(root: Element): readonly string[] {
   const lines = [''];
   const add = (text: string) => lines.push(`${lines.pop() ?? ''}${text}`);
   function visit(node: Node): void {
     if (node instanceof Text) add(node.data);
-    if (!(node instanceof Element) || node.matches(SILENT)) return;
-    const isBlock = node.matches(BLOCKS);
+    if (!(node instanceof Element) || node.matches(UNSPOKEN_SELECTOR)) return;
+    const isBlock = node.matches(BLOCK_SELECTOR);
     if (isBlock) lines.push('');
     if (node.matches('ol > li'))
       add(`${[...(node.parentElement?.children ?? [])].indexOf(node) + 1}: `);

@@ -1,13 +1,13 @@
 /** Texts within this time, such as all effects of one action, are joined into one announcement. */
-const TOGETHER = 150;
+const BATCH_WINDOW_MS = 150;
 
 /** An estimate of a screen reader's speed. */
-const WORD = 300;
+const MS_PER_WORD = 300;
 
 /** In a burst of events, only the newest still matter. */
-const WAITING = 4;
+const MAX_QUEUED = 4;
 
-export type Announcer = ReturnType<typeof createAnnouncer>;
+export type ScreenReaderAnnouncer = ReturnType<typeof createAnnouncer>;
 
 /**
  * Schedules announcements. `announceNow` responds to the user; `enqueue` is for events of the playing run, which wait
@@ -15,70 +15,70 @@ export type Announcer = ReturnType<typeof createAnnouncer>;
  */
 export function createAnnouncer() {
   let write: ((text: string) => void) | null = null;
-  const said = new Map<string, string>();
-  const news = new Map<string, string>();
-  let heardAt = 0;
+  const urgent = new Map<string, string>();
+  const queued = new Map<string, string>();
+  let speechEndsAt = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function speak(): void {
-    const heard = said.size > 0 ? said : news;
-    if (heard.size === 0) return;
-    const text = joined([...heard.values()]);
-    heard.clear();
+    const batch = urgent.size > 0 ? urgent : queued;
+    if (batch.size === 0) return;
+    const text = joinSentences([...batch.values()]);
+    batch.clear();
     write?.(text);
-    heardAt = Date.now() + wordsIn(text) * WORD;
-    if (news.size > 0) speakAfter(heardAt - Date.now());
+    speechEndsAt = Date.now() + countWords(text) * MS_PER_WORD;
+    if (queued.size > 0) speakAfter(speechEndsAt - Date.now());
   }
 
   function speakAfter(ms: number): void {
     clearTimeout(timer);
-    timer = setTimeout(speak, Math.max(TOGETHER, ms));
+    timer = setTimeout(speak, Math.max(BATCH_WINDOW_MS, ms));
   }
 
   return {
     /** Sets the function that writes to the live region. */
-    speakThrough(element: (text: string) => void): void {
-      write = element;
+    setOutput(output: (text: string) => void): void {
+      write = output;
     },
 
     /**
      * Announces the result of a user's action, together with its other effects. A later text on the same topic replaces
      * it, and an empty one withdraws it.
      */
-    say(text: string, subject = text): void {
+    announceNow(text: string, topic = text): void {
       if (text === '') {
-        said.delete(subject);
+        urgent.delete(topic);
         return;
       }
-      if (said.size === 0) speakAfter(0);
-      said.set(subject, text);
+      if (urgent.size === 0) speakAfter(0);
+      urgent.set(topic, text);
     },
 
     /** A later text on the same topic replaces a queued one. */
-    tell(subject: string, text: string): void {
-      news.delete(subject);
-      news.set(subject, text);
-      const [oldest] = news.keys();
-      if (news.size > WAITING && oldest !== undefined) news.delete(oldest);
-      if (said.size === 0) speakAfter(heardAt - Date.now());
+    enqueue(topic: string, text: string): void {
+      queued.delete(topic);
+      queued.set(topic, text);
+      const [oldest] = queued.keys();
+      if (queued.size > MAX_QUEUED && oldest !== undefined) queued.delete(oldest);
+      if (urgent.size === 0) speakAfter(speechEndsAt - Date.now());
     },
 
     /** Call this when the user goes to another moment, which makes the queued texts outdated. */
-    forget(): void {
-      news.clear();
-      if (said.size === 0) clearTimeout(timer);
+    clearQueue(): void {
+      queued.clear();
+      if (urgent.size === 0) clearTimeout(timer);
     },
   };
 }
 
 /** Adds a full stop to a text that lacks one, unless it is the last. */
-export function joined(texts: readonly string[]): string {
+export function joinSentences(texts: readonly string[]): string {
   return texts
     .map((text, i) => (i < texts.length - 1 && /[\p{L}\p{N}]$/u.test(text) ? `${text}.` : text))
     .join(' ');
 }
 
 /** Two Chinese characters take about as long as a word. */
-function wordsIn(text: string): number {
+function countWords(text: string): number {
   return text.match(/\p{Script=Han}{1,2}|[^\s\p{Script=Han}]+/gu)?.length ?? 0;
 }

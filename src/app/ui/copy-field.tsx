@@ -1,37 +1,37 @@
 import { useRef, useState, type ReactNode } from 'react';
 import { Copy } from 'lucide-react';
 import { shareWords } from '../../i18n/catalogs/share.js';
-import { useWordsOf } from './app-context.js';
+import { useCatalogWords } from './app-context.js';
 import './copy-field.css';
 
 /** A text with a button that copies it. If the page has no access to the clipboard, the text can be copied by hand. */
-export function CopyField({
+export function CopyableTextField({
   label,
   value,
-  fresh,
+  getLatest,
   onCopied,
   children,
 }: {
   readonly label: string;
   readonly value: string;
   /** Returns the current text at the moment of copying, or null if there is none anymore. */
-  readonly fresh: () => Promise<string | null>;
+  readonly getLatest: () => Promise<string | null>;
   readonly onCopied: (copied: string) => void;
   /** The label of the button. */
   readonly children: ReactNode;
 }) {
-  const { byHand } = useWordsOf(shareWords);
+  const { byHand } = useCatalogWords(shareWords);
   const field = useRef<HTMLInputElement>(null);
-  const [isRefused, setRefused] = useState(false);
+  const [isCopyBlocked, setCopyBlocked] = useState(false);
   async function copy(): Promise<void> {
-    const now = await fresh();
-    if (now === null) return;
+    const text = await getLatest();
+    if (text === null) return;
     try {
-      await navigator.clipboard.writeText(now);
-      onCopied(now);
+      await navigator.clipboard.writeText(text);
+      onCopied(text);
     } catch {
       field.current?.focus();
-      setRefused(true);
+      setCopyBlocked(true);
     }
   }
   return (
@@ -46,7 +46,7 @@ export function CopyField({
       <button type="button" onClick={() => void copy()}>
         <Copy size={16} /> {children}
       </button>
-      {isRefused && <p role="alert">{byHand}</p>}
+      {isCopyBlocked && <p role="alert">{byHand}</p>}
     </div>
   );
 }

@@ -4,14 +4,14 @@ import './dialog.css';
 
 interface Props {
   readonly title: string;
-  readonly close: string;
+  readonly closeLabel: string;
   readonly className: string;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
 /** The platform's modal dialog. It keeps the focus; Escape or a click outside closes it. */
-export function Dialog({ title, close, className, onClose, children }: Props) {
+export function ModalDialog({ title, closeLabel, className, onClose, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     dialog.current?.showModal();
@@ -34,7 +34,7 @@ export function Dialog({ title, close, className, onClose, children }: Props) {
           <button
             type="button"
             className="icon"
-            aria-label={close}
+            aria-label={closeLabel}
             onClick={() => dialog.current?.close()}
           >
             <X size={22} />

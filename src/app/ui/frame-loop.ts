@@ -1,89 +1,89 @@
 import type { Playhead } from '../store/playback.js';
-import { differOnlyInMotion, REDRAW_EVERY } from '../store/redraws.js';
+import { differOnlyInAnimatedParts, REDRAW_INTERVAL_MS } from '../store/redraws.js';
 import type { Raftarium } from '../store/store.js';
 import { createAnimationLoop } from './animation-loop.js';
 
 /** Draws moving parts at the playhead. Each function only writes to its own elements. */
-export type Draw = (playhead: Playhead) => void;
+export type FrameCallback = (playhead: Playhead) => void;
 
-export interface Frames {
+export interface FrameLoop {
   /**
    * Calls the function now and on every frame that changes something. While the run plays, `intervalMs` is the minimum
    * real time between two calls, unless the panels change. Returns a function that unsubscribes.
    */
-  add(draw: Draw, every?: number): () => void;
+  add(draw: FrameCallback, intervalMs?: number): () => void;
 }
 
 /** Minimum time between changes of a legible number, in ms. They change together with the panels. */
-export const READABLE = REDRAW_EVERY;
+export const TEXT_UPDATE_INTERVAL_MS = REDRAW_INTERVAL_MS;
 
 /** Minimum time between frames with reduced motion, in ms. */
-const REDUCED_FRAME = 250;
+const REDUCED_MOTION_FRAME_MS = 250;
 
 /**
  * The page's only frame loop. While the run plays, it advances the run and draws. While the run is paused or the
  * page is hidden, it requests no frames, and draws once after each change of the state.
  */
-export function startFrames(raftarium: Raftarium): Frames {
+export function startFrameLoop(raftarium: Raftarium): FrameLoop {
   const { store } = raftarium;
-  const drawings = new Set<Drawing>();
-  const reduced = window.matchMedia('(prefers-reduced-motion: reduce)');
-  let shown = store.getState().moment;
+  const subscribers = new Set<Subscriber>();
+  const reducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)');
+  let drawnMoment = store.getState().moment;
 
-  function frame(elapsedMs: number, now: number): void {
+  function onFrame(elapsedMs: number, now: number): void {
     raftarium.tick(elapsedMs, now);
     const { playing, moment } = store.getState();
-    const at = raftarium.visible();
-    const isNew = !playing || !differOnlyInMotion(shown, moment);
-    shown = moment;
-    const least = reduced.matches ? REDUCED_FRAME : 1;
-    for (const drawing of drawings) {
+    const playhead = raftarium.visiblePlayhead();
+    const mustRedraw = !playing || !differOnlyInAnimatedParts(drawnMoment, moment);
+    drawnMoment = moment;
+    const minIntervalMs = reducedMotion.matches ? REDUCED_MOTION_FRAME_MS : 1;
+    for (const subscriber of subscribers) {
       // Functions with the same interval share their frames, so the browser only computes one layout.
-      const turn = Math.floor(now / Math.max(least, drawing.every));
-      if (!isNew && (turn === drawing.turn || at === drawing.at)) continue;
-      drawing.turn = turn;
-      drawing.at = at;
-      drawing.draw(at);
+      const slot = Math.floor(now / Math.max(minIntervalMs, subscriber.intervalMs));
+      if (!mustRedraw && (slot === subscriber.slot || playhead === subscriber.playhead)) continue;
+      subscriber.slot = slot;
+      subscriber.playhead = playhead;
+      subscriber.draw(playhead);
     }
   }
 
-  const { request } = createAnimationLoop(() => store.getState().playing, frame);
-  store.subscribe(request);
+  const { request: requestFrame } = createAnimationLoop(() => store.getState().playing, onFrame);
+  store.subscribe(requestFrame);
   document.addEventListener('visibilitychange', () => {
-    if (document.hidden) raftarium.pauseUnseen();
-    else request();
+    if (document.hidden) raftarium.pauseWhileHidden();
+    else requestFrame();
   });
-  request();
+  requestFrame();
 
   return {
-    add(draw, every = 0) {
-      const at = raftarium.visible();
-      const drawing = { draw, every, turn: -1, at };
-      drawings.add(drawing);
-      draw(at);
-      return () => drawings.delete(drawing);
+    add(draw, intervalMs = 0) {
+      const playhead = raftarium.visiblePlayhead();
+      const subscriber = { draw, intervalMs, slot: -1, playhead };
+      subscribers.add(subscriber);
+      draw(playhead);
+      return () => subscribers.delete(subscriber);
     },
   };
 }
 
-interface Drawing {
-  readonly draw: Draw;
-  readonly every: number;
+interface Subscriber {
+  readonly draw: FrameCallback;
+  readonly intervalMs: number;
   /** The number of the interval in which it was last called. */
-  turn: number;
+  slot: number;
   /** The playhead that it drew last. */
-  at: Playhead;
+  playhead: Playhead;
 }
 
 /** A text node for frequent updates. Only its data changes, so no nodes are created or removed. */
-export function textIn(element: Element): Text {
+export function insertTextNode(element: Element): Text {
   const text = document.createTextNode('');
   element.replaceChildren(text);
   return text;
 }
 
 /** Wraps a writer so that it only runs when its value has changed. */
-export function whenChanged<Value>(write: (value: Value) => void): (value: Value) => void {
+export function skipUnchanged<Value>(write: (value: Value) => void): (value: Value) => void {
   let written: Value | undefined;
   return (value) => {
     if (value === written) return;

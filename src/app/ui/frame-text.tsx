@@ -1,6 +1,6 @@
 import { useEffect, useRef, type RefObject, type SVGProps } from 'react';
 import { useApp } from './app-context.js';
-import { READABLE, whenChanged } from './frame-loop.js';
+import { TEXT_UPDATE_INTERVAL_MS, skipUnchanged } from './frame-loop.js';
 
 interface Props {
   /** The text for a given time of the playhead, in ms. */
@@ -8,25 +8,28 @@ interface Props {
 }
 
 /** Text that changes with the playhead, such as an age. The frame loop writes it. */
-export function Written({ text }: Props) {
-  return <span ref={useWritten<HTMLSpanElement>(text)} />;
+export function PlayheadText({ text }: Props) {
+  return <span ref={usePlayheadTextRef<HTMLSpanElement>(text)} />;
 }
 
 /** The same as an SVG text. */
-export function DrawnText({ text, ...place }: Props & Omit<SVGProps<SVGTextElement>, 'ref'>) {
-  return <text ref={useWritten<SVGTextElement>(text)} {...place} />;
+export function PlayheadSvgText({
+  text,
+  ...attributes
+}: Props & Omit<SVGProps<SVGTextElement>, 'ref'>) {
+  return <text ref={usePlayheadTextRef<SVGTextElement>(text)} {...attributes} />;
 }
 
-function useWritten<Element extends HTMLElement | SVGElement>(
+function usePlayheadTextRef<Element extends HTMLElement | SVGElement>(
   text: Props['text'],
 ): RefObject<Element | null> {
   const { frames } = useApp();
   const element = useRef<Element>(null);
   useEffect(() => {
-    const write = whenChanged((shown: string) => {
-      if (element.current !== null) element.current.textContent = shown;
+    const write = skipUnchanged((content: string) => {
+      if (element.current !== null) element.current.textContent = content;
     });
-    return frames.add(({ time }) => write(text(time)), READABLE);
+    return frames.add(({ time }) => write(text(time)), TEXT_UPDATE_INTERVAL_MS);
   }, [frames, text]);
   return element;
 }

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
-import type { FieldId } from '../../i18n/sources.js';
+import type { GlossaryId } from '../../i18n/sources.js';
 
 /** A name with an explanation on hover, focus and tap. Other controls have their own `data-field`. */
-export function Explained({
+export function GlossaryTerm({
   field,
   tabIndex,
   children,
 }: {
-  readonly field: FieldId;
+  readonly field: GlossaryId;
   readonly tabIndex?: number;
   readonly children: ReactNode;
 }) {

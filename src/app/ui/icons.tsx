@@ -1,16 +1,16 @@
-import type { Standing } from '../../core/server/server.js';
+import type { RoleOrStatus } from '../../core/server/server.js';
 
 /** A leader's crown, 18 × 14 px around the origin. */
-export const CROWN = 'M-9,6.5V-5L-4.5,0.5L0,-7L4.5,0.5L9,-5V6.5Z';
+export const CROWN_PATH = 'M-9,6.5V-5L-4.5,0.5L0,-7L4.5,0.5L9,-5V6.5Z';
 
 /**
  * The shape of a role, 18 × 18 px: crown, dashed circle or circle; a cross for a node that is down, and a question
  * mark if its state is unknown.
  */
-export function RoleMark({ role }: { readonly role: Standing }) {
+export function RoleShape({ role }: { readonly role: RoleOrStatus }) {
   switch (role) {
     case 'leader':
-      return <path d={CROWN} fill="currentColor" />;
+      return <path d={CROWN_PATH} fill="currentColor" />;
     case 'candidate':
       return (
         <circle
@@ -39,16 +39,16 @@ export function RoleMark({ role }: { readonly role: Standing }) {
   }
 }
 
-export function RoleIcon({ role }: { readonly role: Standing }) {
+export function RoleIcon({ role }: { readonly role: RoleOrStatus }) {
   return (
     <svg className="role-icon" viewBox="-10 -10 20 20" width="20" height="20" aria-hidden="true">
-      <RoleMark role={role} />
+      <RoleShape role={role} />
     </svg>
   );
 }
 
 /** The project's logo: three small logs, one of which is an entry behind. */
-export function BrandMark() {
+export function BrandLogo() {
   return (
     <svg viewBox="0 0 23 16" width="23" height="16" aria-hidden="true">
       {[0, 1, 2].map((row) =>
@@ -71,7 +71,7 @@ export function BrandMark() {
 }
 
 /** A ballot: paper with a folded corner and the candidate's name. 34 × 28 px. */
-export function Slip({
+export function BallotIcon({
   name,
   state,
 }: {

@@ -1,23 +1,23 @@
 import { useEffect, useState } from 'react';
 
 /** True if the page has been idle since it opened. */
-let rested = false;
+let hasBeenIdle = false;
 
 /** Maximum delay in ms. Some browsers never report that a frame is idle. */
-const LATEST = 500;
+const IDLE_TIMEOUT_MS = 500;
 
-export function whenIdle(act: () => void): void {
-  if ('requestIdleCallback' in window) requestIdleCallback(act, { timeout: LATEST });
-  else setTimeout(act);
+export function runWhenIdle(callback: () => void): void {
+  if ('requestIdleCallback' in window) requestIdleCallback(callback, { timeout: IDLE_TIMEOUT_MS });
+  else setTimeout(callback);
 }
 
 /** True if the page has been idle since it opened. */
-export function useIdle(): boolean {
-  const [idle, setIdle] = useState(rested);
+export function useHasBeenIdle(): boolean {
+  const [idle, setIdle] = useState(hasBeenIdle);
   useEffect(
     () =>
-      whenIdle(() => {
-        rested = true;
+      runWhenIdle(() => {
+        hasBeenIdle = true;
         setIdle(true);
       }),
     [],

@@ -2,11 +2,11 @@
  * Whether the page is embedded in another page. If so, it starts paused, connects to no real nodes, and does not
  * touch the browser's storage: any site can embed it, and several frames can share a page.
  */
-export function isFramed(): boolean {
+export function isEmbedded(): boolean {
   return window.parent !== window;
 }
 
 /** False for a frame that the reader is not using. It must neither take the focus nor scroll the page around it. */
-export function isInUse(): boolean {
-  return !isFramed() || document.hasFocus() || document.documentElement.matches(':hover');
+export function mayTakeFocus(): boolean {
+  return !isEmbedded() || document.hasFocus() || document.documentElement.matches(':hover');
 }

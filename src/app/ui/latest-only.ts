@@ -1,10 +1,12 @@
 /** Passes on the result of the task that started last. A slower, older task cannot replace it. */
-export function newest<T>(take: (outcome: T) => void): (task: Promise<T>) => Promise<T> {
-  let last: Promise<T> | null = null;
+export function keepLatestResult<T>(
+  onResult: (result: T) => void,
+): (task: Promise<T>) => Promise<T> {
+  let latest: Promise<T> | null = null;
   return async (task) => {
-    last = task;
-    const outcome = await task;
-    if (last === task) take(outcome);
-    return outcome;
+    latest = task;
+    const result = await task;
+    if (latest === task) onResult(result);
+    return result;
   };
 }

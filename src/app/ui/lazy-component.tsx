@@ -1,41 +1,41 @@
 import { Component, lazy, useState, type ReactNode } from 'react';
-import { useMessages } from './app-context.js';
+import { useWords } from './app-context.js';
 
 /**
  * A component that is loaded when it is first shown. If that fails, `Fallback` replaces it, and the rest of the page
  * keeps working.
  */
-export function fetched<Part extends AnyPart>(
-  load: () => Promise<Part>,
-  Instead: ((props: Parameters<Part>[0]) => ReactNode) | null = Missing,
-): Part {
+export function lazyComponent<C extends AnyComponent>(
+  load: () => Promise<C>,
+  Fallback: ((props: Parameters<C>[0]) => ReactNode) | null = LoadFailedNotice,
+): C {
   const Lazy = lazy(async () => ({ default: withProps(await load()) }));
-  const Other = Instead && withProps(Instead);
-  const Fetched: AnyPart = (props: object) => (
-    <Boundary instead={Other && <Other {...props} />}>
+  const TypedFallback = Fallback && withProps(Fallback);
+  const Guarded: AnyComponent = (props: object) => (
+    <ErrorBoundary fallback={TypedFallback && <TypedFallback {...props} />}>
       <Lazy {...props} />
-    </Boundary>
+    </ErrorBoundary>
   );
-  return Fetched as Part;
+  return Guarded as C;
 }
 
 /** Props are only passed on, so any type will do. */
-type AnyPart = (props: never) => ReactNode;
+type AnyComponent = (props: never) => ReactNode;
 
-const withProps = (part: AnyPart) => part as (props: object) => ReactNode;
+const withProps = (component: AnyComponent) => component as (props: object) => ReactNode;
 
-export class Boundary extends Component<
-  { readonly instead: ReactNode; readonly children: ReactNode },
-  { readonly fails: boolean }
+export class ErrorBoundary extends Component<
+  { readonly fallback: ReactNode; readonly children: ReactNode },
+  { readonly hasError: boolean }
 > {
-  override state = { fails: false };
+  override state = { hasError: false };
 
   static getDerivedStateFromError() {
-    return { fails: true };
+    return { hasError: true };
   }
 
   override render(): ReactNode {
-    return this.state.fails ? this.props.instead : this.props.children;
+    return this.state.hasError ? this.props.fallback : this.props.children;
   }
 }
 
@@ -43,22 +43,25 @@ export class Boundary extends Component<
  * Reports a missing part. Browsers remember failed fetches, and a new release has other file names, so only
  * reloading the page helps. The tab keeps the run meanwhile.
  */
-export function Missing() {
-  const words = useMessages().missing;
-  const [isAway, setAway] = useState(false);
-  async function again(): Promise<void> {
+export function LoadFailedNotice() {
+  const words = useWords().missing;
+  const [isOffline, setOffline] = useState(false);
+  async function retry(): Promise<void> {
     // Without a network, a reload would lose the page.
-    const there = await fetch(window.location.pathname, { method: 'HEAD', cache: 'no-store' }).then(
+    const isReachable = await fetch(window.location.pathname, {
+      method: 'HEAD',
+      cache: 'no-store',
+    }).then(
       ({ ok }) => ok,
       () => false,
     );
-    if (there) window.location.reload();
-    else setAway(true);
+    if (isReachable) window.location.reload();
+    else setOffline(true);
   }
   return (
     <p className="not-fetched" role="alert">
-      {isAway ? words.away : words.part}{' '}
-      <button type="button" onClick={() => void again()}>
+      {isOffline ? words.away : words.part}{' '}
+      <button type="button" onClick={() => void retry()}>
         {words.again}
       </button>
     </p>

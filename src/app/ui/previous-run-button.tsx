@@ -1,18 +1,18 @@
 import { Undo2 } from 'lucide-react';
 import { shareWords } from '../../i18n/catalogs/share.js';
-import { useApp, useWordsOf } from './app-context.js';
+import { useApp, useCatalogWords } from './app-context.js';
 
 /** Returns to the previous run as it was, and from there to this one. */
-export function WayBack() {
+export function PreviousRunButton() {
   const { raftarium } = useApp();
-  const { back } = useWordsOf(shareWords);
+  const { back } = useCatalogWords(shareWords);
   return (
     <button
       type="button"
       className="icon"
       aria-label={back}
       title={back}
-      onClick={() => raftarium.comeBack()}
+      onClick={() => raftarium.returnToPreviousRun()}
     >
       <Undo2 size={18} aria-hidden="true" />
     </button>

@@ -1,27 +1,27 @@
 import type { ReactNode } from 'react';
-import type { Sheet } from '../store/state.js';
-import { useApp, useSlice } from './app-context.js';
+import type { SheetName } from '../store/state.js';
+import { useApp, useAppState } from './app-context.js';
 
-export function SheetButton({
+export function SheetToggleButton({
   sheet,
   label,
   children,
 }: {
-  readonly sheet: Sheet;
+  readonly sheet: SheetName;
   /** The name of the button if it only shows an icon. */
   readonly label?: string;
   readonly children: ReactNode;
 }) {
   const { raftarium } = useApp();
-  const unfolded = useSlice((state) => state.sheet === sheet);
+  const isOpen = useAppState((state) => state.sheet === sheet);
   return (
     <button
       type="button"
       className={`to-${sheet}`}
       aria-label={label}
       title={label}
-      aria-expanded={unfolded}
-      onClick={() => raftarium.unfold(sheet)}
+      aria-expanded={isOpen}
+      onClick={() => raftarium.toggleSheet(sheet)}
     >
       {children}
     </button>

@@ -2,7 +2,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { useApp } from './app-context.js';
 
 /** Text size in px while the page is built without a browser. */
-const LEAST = 14;
+const PRERENDER_TEXT_SIZE_PX = 14;
 
 /**
  * The page's text size: the current number of px in 1 rem. It depends on the window, on presenter mode and on the
@@ -10,37 +10,37 @@ const LEAST = 14;
  */
 export function useTextSize(): number {
   const { root } = useApp();
-  const subscribe = useCallback((onChange: () => void) => observe(root, onChange), [root]);
+  const subscribe = useCallback((onChange: () => void) => observeTextSize(root, onChange), [root]);
   return useSyncExternalStore(
     subscribe,
-    () => sizeOf(root),
-    () => LEAST,
+    () => measureTextSize(root),
+    () => PRERENDER_TEXT_SIZE_PX,
   );
 }
 
 /** Sizes are remembered, because measuring one makes the browser lay out the whole page. */
-const measured = new WeakMap<HTMLElement, number>();
+const sizeCache = new WeakMap<HTMLElement, number>();
 
-function sizeOf(root: HTMLElement): number {
-  const size = measured.get(root) ?? Number.parseFloat(getComputedStyle(root).fontSize);
-  measured.set(root, size);
+function measureTextSize(root: HTMLElement): number {
+  const size = sizeCache.get(root) ?? Number.parseFloat(getComputedStyle(root).fontSize);
+  sizeCache.set(root, size);
   return size;
 }
 
-function observe(root: HTMLElement, onChange: () => void): () => void {
-  const forget = () => {
-    measured.delete(root);
+function observeTextSize(root: HTMLElement, onChange: () => void): () => void {
+  const invalidate = () => {
+    sizeCache.delete(root);
     onChange();
   };
   // The lecturer's window is resized on its own.
   const view = root.ownerDocument.defaultView;
-  const observer = new MutationObserver(forget);
+  const observer = new MutationObserver(invalidate);
   observer.observe(root, { attributeFilter: ['data-presenting', 'style'] });
-  view?.addEventListener('resize', forget);
+  view?.addEventListener('resize', invalidate);
   // The size may have changed while nothing observed it.
-  forget();
+  invalidate();
   return () => {
     observer.disconnect();
-    view?.removeEventListener('resize', forget);
+    view?.removeEventListener('resize', invalidate);
   };
 }

@@ -1,14 +1,14 @@
-import type { Sight } from '../../teaching/explain/node-view.js';
-import { serverOf } from '../../core/simulation/world.js';
-import { useApp, useSlice } from './app-context.js';
+import type { NodeView } from '../../teaching/explain/node-view.js';
+import { findServer } from '../../core/simulation/world.js';
+import { useApp, useAppState } from './app-context.js';
 
 /** The cluster as the viewing node knows it; null in the normal view. */
-export function useSight(): Sight | null {
+export function useNodeView(): NodeView | null {
   const { raftarium } = useApp();
-  const lens = useSlice((state) => state.lens);
-  const moment = useSlice((state) => (state.lens === null ? null : state.moment));
-  const branch = useSlice((state) => state.branch.id);
-  if (lens === null || moment === null) return null;
-  if (serverOf(moment.world, lens.node) === undefined) return null;
-  return lens.see(raftarium.chronicle(), branch, lens.node, moment);
+  const viewpoint = useAppState((state) => state.viewpoint);
+  const moment = useAppState((state) => (state.viewpoint === null ? null : state.moment));
+  const branch = useAppState((state) => state.branch.id);
+  if (viewpoint === null || moment === null) return null;
+  if (findServer(moment.world, viewpoint.node) === undefined) return null;
+  return viewpoint.computeView(raftarium.runSource(), branch, viewpoint.node, moment);
 }

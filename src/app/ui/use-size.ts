@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
-import { zoomOf } from './zoom.js';
+import { cssZoomOf } from './zoom.js';
 
 export interface Size {
   readonly width: number;
@@ -7,7 +7,7 @@ export interface Size {
 }
 
 /** The current layout size of an element in px, or 0 × 0 before the first layout. */
-export function useSize<E extends Element>(): readonly [RefObject<E | null>, Size] {
+export function useElementSize<E extends Element>(): readonly [RefObject<E | null>, Size] {
   const ref = useRef<E>(null);
   const [size, setSize] = useState<Size>({ width: 0, height: 0 });
   useLayoutEffect(() => {
@@ -15,7 +15,7 @@ export function useSize<E extends Element>(): readonly [RefObject<E | null>, Siz
     if (element === null) return undefined;
     const measure = () => {
       const bounds = element.getBoundingClientRect();
-      const zoom = zoomOf(element);
+      const zoom = cssZoomOf(element);
       const [width, height] = [bounds.width / zoom, bounds.height / zoom];
       setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
     };

@@ -1,13 +1,13 @@
 import { Suspense, type ReactNode } from 'react';
-import { useIdle } from './idle.js';
+import { useHasBeenIdle } from './idle.js';
 
 /** Renders `fallback` until the page is idle. */
-export function WhenIdle({
-  meanwhile = null,
+export function RenderWhenIdle({
+  fallback = null,
   children,
 }: {
-  readonly meanwhile?: ReactNode;
+  readonly fallback?: ReactNode;
   readonly children: ReactNode;
 }) {
-  return useIdle() ? <Suspense fallback={meanwhile}>{children}</Suspense> : meanwhile;
+  return useHasBeenIdle() ? <Suspense fallback={fallback}>{children}</Suspense> : fallback;
 }

@@ -1,10 +1,10 @@
-import type { Edits } from './lines.js';
-import { beyondFigure2 } from './capability-bugs.js';
+import type { LineEdits } from './lines.js';
+import { CAPABILITY_BUG_EDITS } from './capability-bugs.js';
 import { withEdits } from './with-edits.js';
 import type { Rules } from '../raft/rules.js';
 
 /** Common bugs in Raft implementations, each as one or two edited lines of Figure 2. */
-const inFigure2 = {
+const FIGURE_2_BUG_EDITS = {
   // The five most likely bugs in a first Raft
 
   /** §5.2: the leader waits for the random election timeout too, starting with that of its own election. */
@@ -89,20 +89,20 @@ const inFigure2 = {
   'match-is-last-index': { 'match-index': 'lastLogIndex' },
   /** Figure 2, "Reinitialized after election": a leader keeps the matchIndex from its last time as leader. */
   'match-not-reset': { 'first-match': 'oldMatchIndex' },
-} as const satisfies Record<string, Edits>;
+} as const satisfies Record<string, LineEdits>;
 
-export const mistakes = { ...inFigure2, ...beyondFigure2 } as const;
+export const BUG_EDITS = { ...FIGURE_2_BUG_EDITS, ...CAPABILITY_BUG_EDITS } as const;
 
-export type MistakeName = keyof typeof mistakes;
+export type BugName = keyof typeof BUG_EDITS;
 
 /** The bugs that need no capability. */
-export const FIGURE_2_MISTAKES = Object.keys(inFigure2) as readonly MistakeName[];
+export const FIGURE_2_BUG_NAMES = Object.keys(FIGURE_2_BUG_EDITS) as readonly BugName[];
 
 /** True for the bugs that files and links of version 1 can name. */
-export const isReleased = (name: MistakeName): boolean => Object.hasOwn(inFigure2, name);
+export const isVersion1Bug = (name: BugName): boolean => Object.hasOwn(FIGURE_2_BUG_EDITS, name);
 
 /** The most likely bugs in a first Raft. */
-export const FIRST_FIVE: readonly MistakeName[] = [
+export const BEGINNER_BUG_NAMES: readonly BugName[] = [
   'one-timer',
   'log-from-zero',
   'reply-term-ignored',
@@ -110,8 +110,7 @@ export const FIRST_FIVE: readonly MistakeName[] = [
   'no-bounds-check',
 ];
 
-export const isMistake = (name: string): name is MistakeName => Object.hasOwn(mistakes, name);
+export const isBugName = (name: string): name is BugName => Object.hasOwn(BUG_EDITS, name);
 
 /** A set of rules with a bug in it; the same object each time. */
-export const withMistake = (rules: Rules, name: MistakeName): Rules =>
-  withEdits(rules, mistakes[name]);
+export const withBug = (rules: Rules, name: BugName): Rules => withEdits(rules, BUG_EDITS[name]);

@@ -1,7 +1,7 @@
-import type { Edits } from './lines.js';
+import type { LineEdits } from './lines.js';
 
 /** Bugs in capabilities. `D` is Ongaro's dissertation. */
-export const beyondFigure2 = {
+export const CAPABILITY_BUG_EDITS = {
   // No-op, §8
   'no-op-of-old-term': { 'first-entry': 'lastLogTerm' },
   'no-op-not-understood': { 'skips-no-op': 'false' },
@@ -56,4 +56,4 @@ export const beyondFigure2 = {
   // One server at a time, D§4.1
   'single-without-no-op': { 'ready-to-change': 'true' },
   'changes-overlap': { 'change-open': 'false' },
-} as const satisfies Record<string, Edits>;
+} as const satisfies Record<string, LineEdits>;

@@ -1,62 +1,63 @@
 import { termAt } from '../raft/node.js';
-import { LATEST_TERM } from '../raft/terms.js';
-import { whole, type Makers } from './rule-builders.js';
+import { MAX_TERM } from '../raft/terms.js';
+import { clampToInteger, type RuleBuilders } from './rule-builders.js';
 
 /** A line can switch off a part of a capability, but cannot switch it on in a cluster without it. */
-const ifOn = (isOn: boolean, line: () => boolean) => () => isOn && line();
+const ifEnabled = (isEnabled: boolean, line: () => boolean) => () => isEnabled && line();
 
-export const makersBeyond: Makers = {
-  firstEntryTerm(ask, base) {
-    const term = ask('first-entry');
+export const CAPABILITY_RULE_BUILDERS: RuleBuilders = {
+  firstEntryTerm(getLine, base) {
+    const term = getLine('first-entry');
     return (currentTerm, log) =>
       base.firstEntryTerm(currentTerm, log) === null
         ? null
-        : whole(term(currentTerm, termAt(log, log.length)), 1, LATEST_TERM);
+        : clampToInteger(term(currentTerm, termAt(log, log.length)), 1, MAX_TERM);
   },
 
-  appliesNoOp: (ask) => ask('skips-no-op'),
-  isTooShort: (ask) => ask('too-short'),
-  hintsConflict: (ask, base) => ifOn(base.hintsConflict(), ask('tells-conflict')),
+  appliesNoOp: (getLine) => getLine('skips-no-op'),
+  isTooShort: (getLine) => getLine('too-short'),
+  hintsConflict: (getLine, base) => ifEnabled(base.hintsConflict(), getLine('tells-conflict')),
 
-  isLateRejection(ask) {
-    const isLate = ask('late-rejection');
+  isLateRejection(getLine) {
+    const isLate = getLine('late-rejection');
     return ({ prevLogIndex }, ...others) => isLate(prevLogIndex, ...others);
   },
 
-  checksQuorum: (ask, base) => ifOn(base.checksQuorum(), ask('checks-quorum')),
-  hasRecentLeader: (ask) => ask('hears-leader'),
-  isExpectedVoteReply: (ask) => ask('pre-vote-answer'),
-  preVoteRestartsTimer: (ask) => ask('pre-vote-resets-timer'),
-  adoptsIgnoredTerm: (ask) => ask('adopts-ignored-term'),
-  contactAt: (ask) => ask('leader-contact'),
-  isCaughtUp: (ask) => ask('caught-up'),
-  takesCommandsInTransfer: (ask) => ask('commands-in-transfer'),
-  givesUpTransfer: (ask) => ask('transfer-fails'),
-  knowsCommitted: (ask) => ask('knows-committed'),
-  confirmsRead: (ask) => ask('confirms-read'),
-  leaseDuration: (ask) => ask('lease'),
-  keepsLeaseInTransfer: (ask) => ask('lease-in-transfer'),
-  assumesLeaderAfterRestart: (ask, base) =>
-    ifOn(base.assumesLeaderAfterRestart(), ask('lease-after-restart')),
+  checksQuorum: (getLine, base) => ifEnabled(base.checksQuorum(), getLine('checks-quorum')),
+  hasRecentLeader: (getLine) => getLine('hears-leader'),
+  isExpectedVoteReply: (getLine) => getLine('pre-vote-answer'),
+  preVoteRestartsTimer: (getLine) => getLine('pre-vote-resets-timer'),
+  adoptsIgnoredTerm: (getLine) => getLine('adopts-ignored-term'),
+  contactAt: (getLine) => getLine('leader-contact'),
+  isCaughtUp: (getLine) => getLine('caught-up'),
+  takesCommandsInTransfer: (getLine) => getLine('commands-in-transfer'),
+  givesUpTransfer: (getLine) => getLine('transfer-fails'),
+  knowsCommitted: (getLine) => getLine('knows-committed'),
+  confirmsRead: (getLine) => getLine('confirms-read'),
+  leaseDuration: (getLine) => getLine('lease'),
+  keepsLeaseInTransfer: (getLine) => getLine('lease-in-transfer'),
+  assumesLeaderAfterRestart: (getLine, base) =>
+    ifEnabled(base.assumesLeaderAfterRestart(), getLine('lease-after-restart')),
 
-  snapshotStateAt(ask) {
-    const index = ask('snapshot-state');
-    return (lastIncludedIndex, lastApplied) => whole(index(lastIncludedIndex, lastApplied), 0);
+  snapshotStateAt(getLine) {
+    const index = getLine('snapshot-state');
+    return (lastIncludedIndex, lastApplied) =>
+      clampToInteger(index(lastIncludedIndex, lastApplied), 0);
   },
 
-  isOldSnapshot: (ask) => ask('old-snapshot'),
-  keepsAfterSnapshot: (ask) => ask('keeps-entries'),
-  restoresState: (ask) => ask('loads-snapshot'),
-  isDuplicate: (ask) => ask('duplicate'),
-  recordsSession: (ask) => ask('records-session'),
-  snapshotHasSessions: (ask) => ask('snapshot-sessions'),
-  countsLearners: (ask) => ask('counts-learners'),
-  learnerCampaigns: (ask) => ask('learner-election'),
-  considersVote: (ask) => ask('considers-vote'),
-  needsJoint: (ask) => ask('needs-joint'),
-  needsBothMajorities: (ask) => ask('both-majorities'),
-  outsiderCountsItself: (ask) => ask('outsider-counts'),
-  isChangeInProgress: (ask) => ask('change-open'),
-  isSmallChange: (ask) => ask('small-change'),
-  isReadyToChange: (ask) => ask('ready-to-change'),
+  isOldSnapshot: (getLine) => getLine('old-snapshot'),
+  keepsAfterSnapshot: (getLine) => getLine('keeps-entries'),
+  restoresState: (getLine) => getLine('loads-snapshot'),
+  isDuplicate: (getLine) => getLine('duplicate'),
+  recordsSession: (getLine) => getLine('records-session'),
+  snapshotHasSessions: (getLine) => getLine('snapshot-sessions'),
+  countsLearners: (getLine) => getLine('counts-learners'),
+  learnerCampaigns: (getLine) => getLine('learner-election'),
+  considersVote: (getLine) => getLine('considers-vote'),
+  needsJoint: (getLine) => getLine('needs-joint'),
+  needsBothMajorities: (getLine) => getLine('both-majorities'),
+  outsiderCountsItself: (getLine) => getLine('outsider-counts'),
+  isChangeInProgress: (getLine) => getLine('change-open'),
+  isSmallChange: (getLine) => getLine('small-change'),
+  isReadyToChange: (getLine) => getLine('ready-to-change'),
 };

@@ -1,81 +1,85 @@
 import { termAt, type Entry, type Log } from '../raft/node.js';
-import { figure2, type Rules } from '../raft/rules.js';
-import { LATEST_TERM } from '../raft/terms.js';
-import { compile } from './compile.js';
-import { lines, type Edits, type LineName } from './lines.js';
-import { whole, type Ask, type Makers } from './rule-builders.js';
-import { parse } from './parse.js';
-import { makersBeyond } from './compile-capability-rules.js';
+import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
+import { MAX_TERM } from '../raft/terms.js';
+import { compileExpression } from './compile.js';
+import { EDITABLE_LINES, type LineEdits, type EditableLineName } from './lines.js';
+import { clampToInteger, type CompiledLineLookup, type RuleBuilders } from './rule-builders.js';
+import { parseExpression } from './parse.js';
+import { CAPABILITY_RULE_BUILDERS } from './compile-capability-rules.js';
 
 /** Shortest and longest timer in ms. A timer of 0 ms would stop time. */
-const TIMER = [10, 60_000] as const;
+const TIMER_RANGE_MS = [10, 60_000] as const;
 
-const termsOf = (log: Log) => (index: number) => termAt(log, index);
+const termLookupOf = (log: Log) => (index: number) => termAt(log, index);
 
-const makers: Makers = {
-  majority: (ask) => ask('majority'),
+const RULE_BUILDERS: RuleBuilders = {
+  majority: (getLine) => getLine('majority'),
 
-  electionTerm(ask) {
-    const next = ask('election-term');
-    return (currentTerm) => whole(next(currentTerm), 0, LATEST_TERM);
+  electionTerm(getLine) {
+    const next = getLine('election-term');
+    return (currentTerm) => clampToInteger(next(currentTerm), 0, MAX_TERM);
   },
 
-  isStale: (ask) => ask('stale'),
-  isNewer: (ask) => ask('newer-request'),
+  isStale: (getLine) => getLine('stale'),
+  isNewer: (getLine) => getLine('newer-request'),
 
-  replyHasNewerTerm(ask) {
-    const [reply, preVote] = [ask('newer-reply'), ask('newer-pre-vote')];
+  replyHasNewerTerm(getLine) {
+    const [reply, preVote] = [getLine('newer-reply'), getLine('newer-pre-vote')];
     return (term, currentTerm, path) => (path === '/pre_vote' ? preVote : reply)(term, currentTerm);
   },
 
-  mayVoteFor: (ask) => ask('vote'),
+  mayVoteFor: (getLine) => getLine('vote'),
 
-  isUpToDate(ask) {
-    const isGoodEnough = ask('up-to-date');
+  isUpToDate(getLine) {
+    const isGoodEnough = getLine('up-to-date');
     return (candidate, voter) =>
       isGoodEnough(candidate.term, candidate.index, voter.term, voter.index);
   },
 
-  isCurrentReply(ask) {
-    const [vote, append] = [ask('vote-reply'), ask('append-reply')];
+  isCurrentReply(getLine) {
+    const [vote, append] = [getLine('vote-reply'), getLine('append-reply')];
     return (requestTerm, currentTerm, path) =>
       (path === '/request_vote' ? vote : append)(requestTerm, currentTerm);
   },
 
-  countVote(ask) {
-    const counts = ask('count-vote');
+  countVote(getLine) {
+    const counts = getLine('count-vote');
     return (granted, voter) => (counts(voter, granted) ? [...granted, voter] : granted);
   },
 
-  voteAfterYielding: (ask) => ask('vote-after-yielding'),
-  voteRestartsTimer: (ask) => ask('vote-resets-timer'),
+  voteAfterYielding: (getLine) => getLine('vote-after-yielding'),
+  voteRestartsTimer: (getLine) => getLine('vote-resets-timer'),
 
-  appendRestartsTimer(ask) {
-    const resets = ask('append-resets-timer');
+  appendRestartsTimer(getLine) {
+    const resets = getLine('append-resets-timer');
     return ({ term, entries }, currentTerm) => resets(term, currentTerm, entries);
   },
 
-  isChecked(ask) {
-    const isChecked = ask('checked');
+  isChecked(getLine) {
+    const isChecked = getLine('checked');
     return ({ entries }) => isChecked(entries);
   },
 
-  logMatches(ask) {
-    const matches = ask('log-matches');
+  logMatches(getLine) {
+    const matches = getLine('log-matches');
     return (log, prevLogIndex, prevLogTerm) =>
-      matches(prevLogIndex, prevLogTerm, termsOf(log), log.length);
+      matches(prevLogIndex, prevLogTerm, termLookupOf(log), log.length);
   },
 
-  store(ask) {
-    const [conflicts, end, appends] = [ask('conflict'), ask('delete-to'), ask('append')];
+  store(getLine) {
+    const [conflicts, deleteTo, appends] = [
+      getLine('conflict'),
+      getLine('delete-to'),
+      getLine('append'),
+    ];
     return (log, prevLogIndex, entries) => {
       const lastNewIndex = prevLogIndex + entries.length;
       const newEntry = (index: number) => entries[index - prevLogIndex - 1] as Entry;
       const newTerm = (index: number) => newEntry(index).term;
       let stored = log;
       for (let i = prevLogIndex + 1; i <= stored.length; i++) {
-        if (!conflicts(i, lastNewIndex, newTerm, termsOf(stored), stored.length)) continue;
-        const to = whole(end(i, stored.length));
+        if (!conflicts(i, lastNewIndex, newTerm, termLookupOf(stored), stored.length)) continue;
+        const to = clampToInteger(deleteTo(i, stored.length));
         if (to >= stored.length) stored = stored.truncate(i - 1);
         // Entries after a gap keep their places, so the new ones fill it.
         for (let gap = i; gap <= Math.min(to, lastNewIndex, stored.length); gap++) {
@@ -89,48 +93,53 @@ const makers: Makers = {
     };
   },
 
-  followerCommit(ask) {
-    const commit = ask('follower-commit');
+  followerCommit(getLine) {
+    const commit = getLine('follower-commit');
     return (commitIndex, { leaderCommit, prevLogIndex, entries }, log) =>
-      whole(commit(commitIndex, leaderCommit, prevLogIndex, entries, log.length), 0);
+      clampToInteger(commit(commitIndex, leaderCommit, prevLogIndex, entries, log.length), 0);
   },
 
-  matchAfter(ask) {
-    const match = ask('match-index');
-    return ({ prevLogIndex, entries }, log) => whole(match(prevLogIndex, entries, log.length));
+  matchAfter(getLine) {
+    const match = getLine('match-index');
+    return ({ prevLogIndex, entries }, log) =>
+      clampToInteger(match(prevLogIndex, entries, log.length));
   },
 
-  isSuccess(ask) {
-    const isSuccess = ask('success');
+  isSuccess(getLine) {
+    const isSuccess = getLine('success');
     return ({ success }) => isSuccess(success);
   },
 
-  hintsLogLength(ask, base) {
-    const tells = ask('tells-length');
-    return () => base.hintsLogLength() || tells();
+  hintsLogLength(getLine, base) {
+    const hintsLength = getLine('tells-length');
+    return () => base.hintsLogLength() || hintsLength();
   },
 
-  nextIndexAfterRejection(ask, base) {
-    const [next, hinted] = [ask('next-index'), ask('after-hint')];
+  nextIndexAfterRejection(getLine, base) {
+    const [next, hinted] = [getLine('next-index'), getLine('after-hint')];
     return (request, reply, log) => {
       const { prevLogIndex } = request;
       const { lastLogIndex, conflictTerm } = reply;
       const nextIndex = prevLogIndex + 1;
-      const plain = whole(next(nextIndex, lastLogIndex ?? prevLogIndex), 1);
-      if (lastLogIndex === undefined && conflictTerm === undefined) return plain;
+      const withoutHint = clampToInteger(next(nextIndex, lastLogIndex ?? prevLogIndex), 1);
+      if (lastLogIndex === undefined && conflictTerm === undefined) return withoutHint;
       const hint =
         lastLogIndex === undefined
           ? base.nextIndexAfterRejection(request, reply, log)
           : lastLogIndex + 1;
       // A leader that goes back by more than one index also does so after a hint.
-      return whole(hinted(nextIndex, hint), 1, plain < prevLogIndex ? plain : log.length + 1);
+      return clampToInteger(
+        hinted(nextIndex, hint),
+        1,
+        withoutHint < prevLogIndex ? withoutHint : log.length + 1,
+      );
     };
   },
 
-  leaderCommit(ask) {
-    const commits = ask('commit');
+  leaderCommit(getLine) {
+    const commits = getLine('commit');
     return (commitIndex, matches, majority, log, term) => {
-      const terms = termsOf(log);
+      const terms = termLookupOf(log);
       // An edited matchIndex can be any number, and counting down from there would never end.
       let N = Math.min(Math.max(...matches), log.length + 1);
       while (N > commitIndex && !commits(matches, N, majority, terms, term, commitIndex)) N--;
@@ -138,68 +147,76 @@ const makers: Makers = {
     };
   },
 
-  electionTimeout(ask) {
-    const timeout = ask('election-timeout');
-    return (drawn, heartbeatInterval) => whole(timeout(drawn, heartbeatInterval), ...TIMER);
+  electionTimeout(getLine) {
+    const timeout = getLine('election-timeout');
+    return (drawn, heartbeatInterval) =>
+      clampToInteger(timeout(drawn, heartbeatInterval), ...TIMER_RANGE_MS);
   },
 
-  heartbeatInterval(ask) {
-    const interval = ask('heartbeat-interval');
-    return (usual, electionTimeout) => whole(interval(usual, electionTimeout), ...TIMER);
+  heartbeatInterval(getLine) {
+    const interval = getLine('heartbeat-interval');
+    return (configured, electionTimeout) =>
+      clampToInteger(interval(configured, electionTimeout), ...TIMER_RANGE_MS);
   },
 
-  leaderTimer(ask) {
-    const isNew = ask('leader-timer');
+  leaderTimer(getLine) {
+    const isNew = getLine('leader-timer');
     return (fresh, electionTimer) => (isNew() ? fresh : (electionTimer ?? fresh));
   },
 
-  heartbeatEntries(ask) {
-    const count = ask('heartbeat-entries');
-    return (missing) => missing.slice(0, whole(count(missing.length), 0));
+  heartbeatEntries(getLine) {
+    const count = getLine('heartbeat-entries');
+    return (missing) => missing.slice(0, clampToInteger(count(missing.length), 0));
   },
 
-  logAfterStepDown(ask) {
-    const last = ask('log-after-leading');
-    return (log, commitIndex) => log.truncate(whole(last(log.length, commitIndex)));
+  logAfterStepDown(getLine) {
+    const last = getLine('log-after-leading');
+    return (log, commitIndex) => log.truncate(clampToInteger(last(log.length, commitIndex)));
   },
 
-  matchIndexAfterStepDown(ask) {
-    const first = ask('first-match');
+  matchIndexAfterStepDown(getLine) {
+    const first = getLine('first-match');
     return (matchIndex) => {
-      const matches = Object.entries(matchIndex).map(([id, match]) => [id, whole(first(match), 0)]);
+      const matches = Object.entries(matchIndex).map(([id, match]) => [
+        id,
+        clampToInteger(first(match), 0),
+      ]);
       // A leader begins with 0 anyway.
       return matches.some(([, match]) => match !== 0) ? Object.fromEntries(matches) : null;
     };
   },
 
-  stateAfterCrash(ask) {
-    const [term, vote, last] = [ask('disk-term'), ask('disk-vote'), ask('disk-log')];
+  stateAfterCrash(getLine) {
+    const [term, vote, last] = [getLine('disk-term'), getLine('disk-vote'), getLine('disk-log')];
     return (node) => ({
-      ...figure2.stateAfterCrash(node),
-      currentTerm: whole(term(node.currentTerm), 0, LATEST_TERM),
+      ...FIGURE_2_RULES.stateAfterCrash(node),
+      currentTerm: clampToInteger(term(node.currentTerm), 0, MAX_TERM),
       votedFor: vote(node.votedFor),
-      log: node.log.truncate(whole(last(node.log.length, node.commitIndex))),
+      log: node.log.truncate(clampToInteger(last(node.log.length, node.commitIndex))),
     });
   },
 
-  ...makersBeyond,
+  ...CAPABILITY_RULE_BUILDERS,
 };
 
 /** The rules that have at least one edited line. Throws an `ExpressionException` if a line is invalid. */
-export function rulesFrom(edits: Edits, base: Rules = figure2): Partial<Rules> {
-  const made = Object.entries(makers).flatMap(([rule, make]) => {
-    const asked: LineName[] = [];
-    make(((name) => (asked.push(name), () => null)) as Ask, base);
-    return asked.some((name) => Object.hasOwn(edits, name))
-      ? [[rule, make(((name) => computed(name, edits[name])) as Ask, base)]]
+export function compileEditedRules(edits: LineEdits, base: Rules = FIGURE_2_RULES): Partial<Rules> {
+  const rules = Object.entries(RULE_BUILDERS).flatMap(([rule, build]) => {
+    const usedLines: EditableLineName[] = [];
+    build(((name) => (usedLines.push(name), () => null)) as CompiledLineLookup, base);
+    return usedLines.some((name) => Object.hasOwn(edits, name))
+      ? [[rule, build(((name) => compileLine(name, edits[name])) as CompiledLineLookup, base)]]
       : [];
   });
-  return Object.fromEntries(made) as Partial<Rules>;
+  return Object.fromEntries(rules) as Partial<Rules>;
 }
 
 /** A line as a function. Without an edit, it has the text from Figure 2. */
-function computed(name: LineName, edited: string | undefined): (...values: unknown[]) => unknown {
-  const { text, type, scope } = lines[name];
-  const compute = compile(parse(edited ?? text), scope, type);
+function compileLine(
+  name: EditableLineName,
+  edited: string | undefined,
+): (...values: unknown[]) => unknown {
+  const { text, type, scope } = EDITABLE_LINES[name];
+  const compute = compileExpression(parseExpression(edited ?? text), scope, type);
   return (...values) => compute(values);
 }

@@ -1,179 +1,211 @@
 import type { NodeId } from '../raft/node.js';
-import { FUNCTIONS, type Tree } from './parse.js';
-import { Wrong } from './expression-error.js';
-import type { Type, Values } from './types.js';
+import { EXPRESSION_FUNCTIONS, type ExpressionTree } from './parse.js';
+import { ExpressionException } from './expression-error.js';
+import type { ExpressionType, ExpressionValues } from './types.js';
 
 /** The names that an expression can use, in the order of their values. */
-export type Scope = readonly (readonly [name: string, type: Type])[];
+export type ExpressionScope = readonly (readonly [name: string, type: ExpressionType])[];
 
 /** Computes a value from the values of the names in scope. */
-type Compute<T extends Type> = (values: unknown[]) => Values[T];
+type Compute<T extends ExpressionType> = (values: unknown[]) => ExpressionValues[T];
 
 /** A value's type, and how to compute it. */
-type Meaning = { readonly [T in Type]: { readonly type: T; readonly compute: Compute<T> } }[Type];
+type TypedValue = {
+  readonly [T in ExpressionType]: { readonly type: T; readonly compute: Compute<T> };
+}[ExpressionType];
 
-const meaning = <T extends Type>(type: T, compute: Compute<T>) => ({ type, compute }) as Meaning;
+const typedValue = <T extends ExpressionType>(type: T, compute: Compute<T>) =>
+  ({ type, compute }) as TypedValue;
 
-const CONSTANTS: ReadonlyMap<string, Meaning> = new Map([
-  ['true', meaning('truth', () => true)],
-  ['false', meaning('truth', () => false)],
-  ['null', meaning('node', () => null)],
+const CONSTANTS: ReadonlyMap<string, TypedValue> = new Map([
+  ['true', typedValue('truth', () => true)],
+  ['false', typedValue('truth', () => false)],
+  ['null', typedValue('node', () => null)],
 ]);
 
 /** The index of a server in `count`, which no line can name otherwise. */
-const EACH = 'i';
+const COUNT_VARIABLE = 'i';
 
 /**
  * Turns a tree into a function. Types are checked here, so that the function cannot fail, except for an entry that does
  * not exist. Throws an `ExpressionException` for a wrong type or an unknown name.
  */
-export function compile<T extends Type>(tree: Tree, scope: Scope, type: T): Compute<T> {
-  return new Compiler(scope).as(tree, type);
+export function compileExpression<T extends ExpressionType>(
+  tree: ExpressionTree,
+  scope: ExpressionScope,
+  type: T,
+): Compute<T> {
+  return new Compiler(scope).compileAs(tree, type);
 }
 
 class Compiler {
-  readonly #scope: Scope;
+  readonly #scope: ExpressionScope;
   /** True within `count`, whose `i` stands for each server. */
-  #counts = false;
+  #isInCount = false;
 
-  constructor(scope: Scope) {
+  constructor(scope: ExpressionScope) {
     this.#scope = scope;
   }
 
-  as<T extends Type>(tree: Tree, type: T): Compute<T> {
-    const found = this.#read(tree);
-    if (found.type !== type) {
-      throw new Wrong(tree, { kind: 'type', expected: type, found: found.type });
+  compileAs<T extends ExpressionType>(tree: ExpressionTree, type: T): Compute<T> {
+    const actual = this.#compileNode(tree);
+    if (actual.type !== type) {
+      throw new ExpressionException(tree, { kind: 'type', expected: type, found: actual.type });
     }
-    return found.compute as Compute<T>;
+    return actual.compute as Compute<T>;
   }
 
-  #read(tree: Tree): Meaning {
+  #compileNode(tree: ExpressionTree): TypedValue {
     switch (tree.kind) {
       case 'number':
-        return meaning('number', () => tree.value);
+        return typedValue('number', () => tree.value);
       case 'name':
-        return this.#name(tree, tree.name);
+        return this.#compileName(tree, tree.name);
       case 'item':
-        return this.#item(tree);
+        return this.#compileItem(tree);
       case 'of':
-        return this.#operation(tree);
+        return this.#compileOperation(tree);
     }
   }
 
-  #name(tree: Tree, name: string): Meaning {
+  #compileName(tree: ExpressionTree, name: string): TypedValue {
     const constant = CONSTANTS.get(name);
     if (constant !== undefined) return constant;
-    const at = this.#scope.findIndex(([one]) => one === name);
+    const at = this.#scope.findIndex(([candidate]) => candidate === name);
     if (at >= 0) {
-      return { type: this.#scope[at]?.[1], compute: (values: unknown[]) => values[at] } as Meaning;
+      return {
+        type: this.#scope[at]?.[1],
+        compute: (values: unknown[]) => values[at],
+      } as TypedValue;
     }
-    const functions: readonly string[] = FUNCTIONS;
-    const known = [...this.#scope.map(([one]) => one), ...functions, ...CONSTANTS.keys()];
-    throw new Wrong(tree, { kind: 'unknown', name, known });
+    const functions: readonly string[] = EXPRESSION_FUNCTIONS;
+    const known = [
+      ...this.#scope.map(([candidate]) => candidate),
+      ...functions,
+      ...CONSTANTS.keys(),
+    ];
+    throw new ExpressionException(tree, { kind: 'unknown', name, known });
   }
 
-  #item({ list, index, field, ...place }: Extract<Tree, { kind: 'item' }>): Meaning {
-    const found = this.#read(list);
-    if (found.type === 'indexes' && field === null) {
-      if (this.#counts && index.kind === 'name' && index.name === EACH) {
-        const each = this.#scope.length;
-        return meaning('number', (values) => values[each] as number);
+  #compileItem({
+    list,
+    index,
+    field,
+    ...span
+  }: Extract<ExpressionTree, { kind: 'item' }>): TypedValue {
+    const actual = this.#compileNode(list);
+    if (actual.type === 'indexes' && field === null) {
+      if (this.#isInCount && index.kind === 'name' && index.name === COUNT_VARIABLE) {
+        const counterSlot = this.#scope.length;
+        return typedValue('number', (values) => values[counterSlot] as number);
       }
-      throw new Wrong(place, { kind: 'type', expected: 'number', found: 'indexes' });
+      throw new ExpressionException(span, { kind: 'type', expected: 'number', found: 'indexes' });
     }
-    if (found.type !== 'log') {
-      throw new Wrong(list, { kind: 'type', expected: 'log', found: found.type });
+    if (actual.type !== 'log') {
+      throw new ExpressionException(list, { kind: 'type', expected: 'log', found: actual.type });
     }
     if (field !== 'term') {
-      throw new Wrong(place, { kind: 'unknown', name: field ?? '', known: ['term'] });
+      throw new ExpressionException(span, { kind: 'unknown', name: field ?? '', known: ['term'] });
     }
-    const log = found.compute;
-    const at = this.as(index, 'number');
-    return meaning('number', (values) => log(values)(at(values)));
+    const log = actual.compute;
+    const at = this.compileAs(index, 'number');
+    return typedValue('number', (values) => log(values)(at(values)));
   }
 
-  #operation({ operator, parts, ...place }: Extract<Tree, { kind: 'of' }>): Meaning {
-    const number = (i: number) => this.as(parts[i] ?? missing(place), 'number');
-    const truth = (i: number) => this.as(parts[i] ?? missing(place), 'truth');
+  #compileOperation({
+    operator,
+    parts,
+    ...span
+  }: Extract<ExpressionTree, { kind: 'of' }>): TypedValue {
+    const number = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'number');
+    const truth = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'truth');
     switch (operator) {
       case 'or':
       case 'and': {
         const [a, b] = [truth(0), truth(1)];
-        return meaning('truth', operator === 'or' ? (v) => a(v) || b(v) : (v) => a(v) && b(v));
+        return typedValue('truth', operator === 'or' ? (v) => a(v) || b(v) : (v) => a(v) && b(v));
       }
       case 'not': {
         const part = truth(0);
-        return meaning('truth', (values) => !part(values));
+        return typedValue('truth', (values) => !part(values));
       }
       case '+':
       case '-':
       case '*':
       case '/':
-        return meaning('number', ARITHMETIC[operator](number(0), number(1)));
+        return typedValue('number', ARITHMETIC[operator](number(0), number(1)));
       case 'negative': {
         const part = number(0);
-        return meaning('number', (values) => -part(values));
+        return typedValue('number', (values) => -part(values));
       }
       case 'floor':
       case 'ceil': {
-        only(parts, 1);
+        checkMaxArguments(parts, 1);
         const round = Math[operator];
         const part = number(0);
-        return meaning('number', (values) => round(part(values)));
+        return typedValue('number', (values) => round(part(values)));
       }
       case 'min':
       case 'max':
-        return meaning(
+        return typedValue(
           'number',
           parts.slice(1).reduce((all, _, i) => ARITHMETIC[operator](all, number(i + 1)), number(0)),
         );
       case 'size': {
-        const listed = this.#read(parts[0] ?? missing(place));
-        if (listed.type !== 'entries' && listed.type !== 'nodes') {
-          throw new Wrong(place, { kind: 'type', expected: 'entries', found: listed.type });
+        const operand = this.#compileNode(parts[0] ?? throwValueMissing(span));
+        if (operand.type !== 'entries' && operand.type !== 'nodes') {
+          throw new ExpressionException(span, {
+            kind: 'type',
+            expected: 'entries',
+            found: operand.type,
+          });
         }
-        const list: (values: unknown[]) => readonly unknown[] = listed.compute;
-        return meaning('number', (values) => list(values).length);
+        const list: (values: unknown[]) => readonly unknown[] = operand.compute;
+        return typedValue('number', (values) => list(values).length);
       }
       case 'pair': {
         const all = parts.map((_, i) => number(i));
-        return meaning('pair', (values) => all.map((one) => one(values)));
+        return typedValue('pair', (values) => all.map((one) => one(values)));
       }
       case 'set': {
-        const all = parts.map((part) => this.as(part, 'node'));
-        return meaning('nodes', (values) => all.map((one) => one(values)) as readonly NodeId[]);
+        const all = parts.map((part) => this.compileAs(part, 'node'));
+        return typedValue('nodes', (values) => all.map((one) => one(values)) as readonly NodeId[]);
       }
       case 'count':
-        only(parts, 1);
-        return this.#count(parts[0] ?? missing(place));
+        checkMaxArguments(parts, 1);
+        return this.#compileCount(parts[0] ?? throwValueMissing(span));
       case '∈':
       case '∉': {
-        const one = this.as(parts[0] ?? missing(place), 'node');
-        const all = this.as(parts[1] ?? missing(place), 'nodes');
+        const one = this.compileAs(parts[0] ?? throwValueMissing(span), 'node');
+        const all = this.compileAs(parts[1] ?? throwValueMissing(span), 'nodes');
         const isIn = operator === '∈';
-        return meaning('truth', (v) => all(v).includes(one(v) as NodeId) === isIn);
+        return typedValue('truth', (v) => all(v).includes(one(v) as NodeId) === isIn);
       }
       default:
-        return this.#comparison(operator, parts[0] ?? missing(place), parts[1] ?? missing(place));
+        return this.#compileComparison(
+          operator,
+          parts[0] ?? throwValueMissing(span),
+          parts[1] ?? throwValueMissing(span),
+        );
     }
   }
 
   /** The number of servers for which a condition holds. */
-  #count(tree: Tree): Meaning {
+  #compileCount(tree: ExpressionTree): TypedValue {
     const list = this.#scope.findIndex(([, type]) => type === 'indexes');
-    if (list < 0) throw new Wrong(tree, { kind: 'unknown', name: 'count', known: this.#names() });
+    if (list < 0)
+      throw new ExpressionException(tree, { kind: 'unknown', name: 'count', known: this.#names() });
     // Each level would multiply the time by the number of servers.
-    if (this.#counts) throw new Wrong(tree, { kind: 'left-over', sign: 'count' });
-    this.#counts = true;
-    const holds = this.as(tree, 'truth');
-    this.#counts = false;
-    const each = this.#scope.length;
-    return meaning('number', (values) => {
+    if (this.#isInCount) throw new ExpressionException(tree, { kind: 'left-over', sign: 'count' });
+    this.#isInCount = true;
+    const condition = this.compileAs(tree, 'truth');
+    this.#isInCount = false;
+    const counterSlot = this.#scope.length;
+    return typedValue('number', (values) => {
       let count = 0;
       for (const index of values[list] as readonly number[]) {
-        values[each] = index;
-        if (holds(values)) count++;
+        values[counterSlot] = index;
+        if (condition(values)) count++;
       }
       return count;
     });
@@ -183,42 +215,47 @@ class Compiler {
     return this.#scope.map(([name]) => name);
   }
 
-  #comparison(operator: Comparison, left: Tree, right: Tree): Meaning {
-    const [a, b] = [this.#read(left), this.#read(right)];
+  #compileComparison(
+    operator: Comparison,
+    left: ExpressionTree,
+    right: ExpressionTree,
+  ): TypedValue {
+    const [a, b] = [this.#compileNode(left), this.#compileNode(right)];
     if (a.type === 'pair' && b.type === 'pair') {
       const sizes = [left, right].map((tree) => (tree.kind === 'of' ? tree.parts.length : 0));
-      if (sizes[0] !== sizes[1]) throw new Wrong(right, unlike(a.type, b.type));
-      const [one, other] = [a.compute, b.compute];
-      return meaning(
+      if (sizes[0] !== sizes[1])
+        throw new ExpressionException(right, mismatchReason(a.type, b.type));
+      const [first, second] = [a.compute, b.compute];
+      return typedValue(
         'truth',
-        ORDER[operator](
-          (values) => inOrder(one(values), other(values)),
+        COMPARISONS[operator](
+          (values) => compareTuples(first(values), second(values)),
           () => 0,
         ),
       );
     }
-    if (a.type !== b.type) throw new Wrong(right, unlike(a.type, b.type));
+    if (a.type !== b.type) throw new ExpressionException(right, mismatchReason(a.type, b.type));
     if (a.type === 'number' && b.type === 'number') {
-      return meaning('truth', ORDER[operator](a.compute, b.compute));
+      return typedValue('truth', COMPARISONS[operator](a.compute, b.compute));
     }
     const from = Math.min(left.from, right.from);
     if (operator !== '=' && operator !== '≠') {
-      throw new Wrong({ from, to: right.to }, { kind: 'no-order', found: a.type });
+      throw new ExpressionException({ from, to: right.to }, { kind: 'no-order', found: a.type });
     }
     const isSame = operator === '=';
-    const [one, other]: ((values: unknown[]) => unknown)[] = [a.compute, b.compute];
-    return meaning('truth', (values) => (one?.(values) === other?.(values)) === isSame);
+    const [first, second]: ((values: unknown[]) => unknown)[] = [a.compute, b.compute];
+    return typedValue('truth', (values) => (first?.(values) === second?.(values)) === isSame);
   }
 }
 
-type Comparison = keyof typeof ORDER;
+type Comparison = keyof typeof COMPARISONS;
 
-type Operators<T extends Type> = Record<
+type Operators<T extends ExpressionType> = Record<
   string,
   (a: Compute<'number'>, b: Compute<'number'>) => Compute<T>
 >;
 
-const ORDER = {
+const COMPARISONS = {
   '=': (a, b) => (v) => a(v) === b(v),
   '≠': (a, b) => (v) => a(v) !== b(v),
   '<': (a, b) => (v) => a(v) < b(v),
@@ -236,10 +273,11 @@ const ARITHMETIC = {
   max: (a, b) => (v) => Math.max(a(v), b(v)),
 } satisfies Operators<'number'>;
 
-const unlike = (left: Type, right: Type) => ({ kind: 'unlike', left, right }) as const;
+const mismatchReason = (left: ExpressionType, right: ExpressionType) =>
+  ({ kind: 'unlike', left, right }) as const;
 
 /** Compares from the left: negative, 0 or positive. */
-function inOrder(a: readonly number[], b: readonly number[]): number {
+function compareTuples(a: readonly number[], b: readonly number[]): number {
   for (let i = 0; i < a.length; i++) {
     const difference = (a[i] as number) - (b[i] as number);
     if (difference !== 0) return difference;
@@ -247,11 +285,11 @@ function inOrder(a: readonly number[], b: readonly number[]): number {
   return 0;
 }
 
-function only(parts: readonly Tree[], most: number): void {
-  const extra = parts[most];
-  if (extra !== undefined) throw new Wrong(extra, { kind: 'left-over', sign: ',' });
+function checkMaxArguments(parts: readonly ExpressionTree[], max: number): void {
+  const extra = parts[max];
+  if (extra !== undefined) throw new ExpressionException(extra, { kind: 'left-over', sign: ',' });
 }
 
-function missing(place: { readonly from: number; readonly to: number }): never {
-  throw new Wrong(place, { kind: 'value-missing' });
+function throwValueMissing(span: { readonly from: number; readonly to: number }): never {
+  throw new ExpressionException(span, { kind: 'value-missing' });
 }

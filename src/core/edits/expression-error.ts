@@ -1,7 +1,7 @@
-import type { Type } from './types.js';
+import type { ExpressionType } from './types.js';
 
 /** Plain data, so that it can be translated. */
-export type Reason =
+export type ExpressionErrorReason =
   | { readonly kind: 'empty' }
   | { readonly kind: 'too-long'; readonly most: number }
   /** A character that the language does not have. */
@@ -13,27 +13,27 @@ export type Reason =
   | { readonly kind: 'unclosed'; readonly sign: string }
   /** An unknown name; `known` are those that can be used here. */
   | { readonly kind: 'unknown'; readonly name: string; readonly known: readonly string[] }
-  | { readonly kind: 'type'; readonly expected: Type; readonly found: Type }
+  | { readonly kind: 'type'; readonly expected: ExpressionType; readonly found: ExpressionType }
   /** A comparison of different types. */
-  | { readonly kind: 'unlike'; readonly left: Type; readonly right: Type }
+  | { readonly kind: 'unlike'; readonly left: ExpressionType; readonly right: ExpressionType }
   /** Only numbers have an order. */
-  | { readonly kind: 'no-order'; readonly found: Type }
+  | { readonly kind: 'no-order'; readonly found: ExpressionType }
   /** `a < b < c`. */
   | { readonly kind: 'one-comparison' };
 
 /** An error with its place in the text: from one character up to, but not including, another. */
-export interface Slip {
+export interface ExpressionError {
   readonly from: number;
   readonly to: number;
-  readonly reason: Reason;
+  readonly reason: ExpressionErrorReason;
 }
 
 /** Thrown while an expression is parsed or compiled, and caught by `validateEditedLine`. */
-export class Wrong extends Error {
-  readonly slip: Slip;
+export class ExpressionException extends Error {
+  readonly detail: ExpressionError;
 
-  constructor({ from, to }: Pick<Slip, 'from' | 'to'>, reason: Reason) {
+  constructor({ from, to }: Pick<ExpressionError, 'from' | 'to'>, reason: ExpressionErrorReason) {
     super(reason.kind);
-    this.slip = { from, to, reason };
+    this.detail = { from, to, reason };
   }
 }

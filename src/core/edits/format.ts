@@ -1,7 +1,7 @@
-import type { Tree } from './parse.js';
+import type { ExpressionTree } from './parse.js';
 
 /** Higher numbers bind more tightly. */
-const TIGHTNESS: Readonly<Record<string, number>> = {
+const PRECEDENCE: Readonly<Record<string, number>> = {
   or: 0,
   and: 1,
   not: 2,
@@ -20,10 +20,10 @@ const TIGHTNESS: Readonly<Record<string, number>> = {
   negative: 6,
 };
 
-const SINGLE = 7;
+const ATOM_PRECEDENCE = 7;
 
 /** An expression in the paper's notation, with only the parentheses that it needs. */
-export function format(tree: Tree): string {
+export function formatExpression(tree: ExpressionTree): string {
   switch (tree.kind) {
     case 'number':
       // The language has no exponents.
@@ -31,39 +31,40 @@ export function format(tree: Tree): string {
     case 'name':
       return tree.name;
     case 'item':
-      return `${format(tree.list)}[${format(tree.index)}]${tree.field === null ? '' : `.${tree.field}`}`;
+      return `${formatExpression(tree.list)}[${formatExpression(tree.index)}]${tree.field === null ? '' : `.${tree.field}`}`;
     case 'of':
-      return operation(tree);
+      return formatOperation(tree);
   }
 }
 
-function operation({ operator, parts }: Extract<Tree, { kind: 'of' }>): string {
+function formatOperation({ operator, parts }: Extract<ExpressionTree, { kind: 'of' }>): string {
   // Each part only once, or the time would double with every operator.
-  const texts = parts.map((part) => format(part));
-  const listed = texts.join(', ');
+  const texts = parts.map((part) => formatExpression(part));
+  const list = texts.join(', ');
   switch (operator) {
     case 'floor':
-      return `⌊${listed}⌋`;
+      return `⌊${list}⌋`;
     case 'ceil':
-      return `⌈${listed}⌉`;
+      return `⌈${list}⌉`;
     case 'size':
-      return `|${listed}|`;
+      return `|${list}|`;
     case 'set':
-      return `{${listed}}`;
+      return `{${list}}`;
     case 'pair':
-      return `(${listed})`;
+      return `(${list})`;
     case 'min':
     case 'max':
     case 'count':
-      return `${operator}(${listed})`;
+      return `${operator}(${list})`;
     default: {
-      const own = TIGHTNESS[operator] ?? SINGLE;
+      const precedence = PRECEDENCE[operator] ?? ATOM_PRECEDENCE;
       // `a - (b - c)` needs its parentheses, `(a - b) - c` does not, and comparisons always need them.
       const [first = '', second] = parts.map((part, i) => {
-        const tightness = tightnessOf(part);
-        const isEqual = tightness === own && parts.length > 1;
-        const isEnclosed = tightness < own || (isEqual && (i > 0 || own === TIGHTNESS['=']));
-        return isEnclosed ? `(${texts[i]})` : texts[i];
+        const partPrecedence = precedenceOf(part);
+        const isEqual = partPrecedence === precedence && parts.length > 1;
+        const needsParentheses =
+          partPrecedence < precedence || (isEqual && (i > 0 || precedence === PRECEDENCE['=']));
+        return needsParentheses ? `(${texts[i]})` : texts[i];
       });
       if (operator === 'not') return `not ${first}`;
       return operator === 'negative' ? `-${first}` : `${first} ${operator} ${second}`;
@@ -71,5 +72,5 @@ function operation({ operator, parts }: Extract<Tree, { kind: 'of' }>): string {
   }
 }
 
-const tightnessOf = (tree: Tree) =>
-  tree.kind === 'of' ? (TIGHTNESS[tree.operator] ?? SINGLE) : SINGLE;
+const precedenceOf = (tree: ExpressionTree) =>
+  tree.kind === 'of' ? (PRECEDENCE[tree.operator] ?? ATOM_PRECEDENCE) : ATOM_PRECEDENCE;

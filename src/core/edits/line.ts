@@ -1,27 +1,27 @@
 import type { CapabilityName } from '../raft/capabilities.js';
-import type { Scope } from './compile.js';
-import type { Type } from './types.js';
+import type { ExpressionScope } from './compile.js';
+import type { ExpressionType } from './types.js';
 
 /** A line that can be edited: an expression, and the names that it can use. */
-export interface Line<T extends Type> {
+export interface EditableLine<T extends ExpressionType> {
   /** The pseudocode before the expression. */
   readonly label: string;
   readonly type: T;
   readonly text: string;
-  readonly scope: Scope;
+  readonly scope: ExpressionScope;
   /** The capabilities that add this line; none for Figure 2. */
   readonly needs: readonly CapabilityName[];
 }
 
 /** Returns a function that defines the lines of these capabilities. */
-export const lineOf =
+export const lineDefinerFor =
   (...needs: readonly CapabilityName[]) =>
-  <T extends Type>(
+  <T extends ExpressionType>(
     label: string,
     type: T,
     text: string,
-    scope: Readonly<Record<string, Type>> = {},
-  ): Line<T> => ({
+    scope: Readonly<Record<string, ExpressionType>> = {},
+  ): EditableLine<T> => ({
     label,
     type,
     text,
@@ -29,4 +29,4 @@ export const lineOf =
     needs,
   });
 
-export const line = lineOf();
+export const defineFigure2Line = lineDefinerFor();

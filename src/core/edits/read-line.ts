@@ -1,28 +1,29 @@
-import { compile } from './compile.js';
-import { format } from './format.js';
-import { lines, type LineName } from './lines.js';
-import { parse } from './parse.js';
-import { Wrong, type Slip } from './expression-error.js';
-import { MAX_LENGTH } from './tokens.js';
+import { compileExpression } from './compile.js';
+import { formatExpression } from './format.js';
+import { EDITABLE_LINES, type EditableLineName } from './lines.js';
+import { parseExpression } from './parse.js';
+import { ExpressionException, type ExpressionError } from './expression-error.js';
+import { MAX_EXPRESSION_LENGTH } from './tokens.js';
 
 /** An edited line in the paper's notation, or its error. */
-export type ReadLine =
+export type LineValidation =
   | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly slip: Slip };
+  | { readonly ok: false; readonly error: ExpressionError };
 
 /** Checks the text that a user typed for a line, and converts it to the paper's notation. */
-export function readLine(name: LineName, typed: string): ReadLine {
+export function validateEditedLine(name: EditableLineName, typed: string): LineValidation {
   try {
-    const tree = parse(typed);
-    const { type, scope } = lines[name];
-    compile(tree, scope, type);
-    const text = format(tree);
+    const tree = parseExpression(typed);
+    const { type, scope } = EDITABLE_LINES[name];
+    compileExpression(tree, scope, type);
+    const text = formatExpression(tree);
     // Formatting adds spaces, which must not make the line too long to be read again.
-    return { ok: true, text: text.length > MAX_LENGTH ? typed : text };
+    return { ok: true, text: text.length > MAX_EXPRESSION_LENGTH ? typed : text };
   } catch (error) {
-    if (error instanceof Wrong) return { ok: false, slip: error.slip };
+    if (error instanceof ExpressionException) return { ok: false, error: error.detail };
     throw error;
   }
 }
 
-export const isLine = (name: string): name is LineName => Object.hasOwn(lines, name);
+export const isEditableLineName = (name: string): name is EditableLineName =>
+  Object.hasOwn(EDITABLE_LINES, name);

@@ -1,22 +1,22 @@
 import type { Rules } from '../raft/rules.js';
-import type { LineName, lines } from './lines.js';
-import type { Values } from './types.js';
+import type { EditableLineName, EDITABLE_LINES } from './lines.js';
+import type { ExpressionValues } from './types.js';
 
 /** Returns a line as a function. Its arguments are the values of the line's scope, in order. */
-export type Ask = <L extends LineName>(
+export type CompiledLineLookup = <L extends EditableLineName>(
   line: L,
-) => (...values: unknown[]) => Values[(typeof lines)[L]['type']];
+) => (...values: unknown[]) => ExpressionValues[(typeof EDITABLE_LINES)[L]['type']];
 
 /** For each rule, a function that builds it from its lines. `base` are the rules without edits. */
-export type Makers = { readonly [Rule in keyof Rules]?: (ask: Ask, base: Rules) => Rules[Rule] };
+export type RuleBuilders = {
+  readonly [Rule in keyof Rules]?: (getLine: CompiledLineLookup, base: Rules) => Rules[Rule];
+};
 
 /** An edited line can return any number, but an index, term or time must be an integer. */
-export function whole(
+export function clampToInteger(
   value: number,
-  least = Number.MIN_SAFE_INTEGER,
-  most = Number.MAX_SAFE_INTEGER,
+  min = Number.MIN_SAFE_INTEGER,
+  max = Number.MAX_SAFE_INTEGER,
 ): number {
-  return Number.isNaN(value)
-    ? Math.max(0, least)
-    : Math.min(most, Math.max(least, Math.floor(value)));
+  return Number.isNaN(value) ? Math.max(0, min) : Math.min(max, Math.max(min, Math.floor(value)));
 }

@@ -1,6 +1,6 @@
-import { Wrong } from './expression-error.js';
+import { ExpressionException } from './expression-error.js';
 
-export interface Token {
+export interface ExpressionToken {
   readonly kind: 'number' | 'name' | 'sign' | 'end';
   /** In the paper's spelling. */
   readonly text: string;
@@ -9,7 +9,7 @@ export interface Token {
 }
 
 /** In characters. */
-export const MAX_LENGTH = 200;
+export const MAX_EXPRESSION_LENGTH = 200;
 
 /** Alternative spellings of the paper's symbols, from ordinary keyboards and programming languages. */
 const SPELLINGS: Readonly<Record<string, string>> = {
@@ -37,28 +37,29 @@ const SPELLINGS: Readonly<Record<string, string>> = {
   '，': ',',
 };
 
-const PARTS =
+const TOKEN_PATTERN =
   /(?<space>\s+)|(?<number>\d+(?:\.\d+)?)|(?<name>[A-Za-z_]\w*)|(?<sign>[!=]==?|[<>]=|<>|&&|\|\||[-+*/()[\]{}<>=!,.|≥≤≠∈∉⌊⌋⌈⌉∧∨¬−–·×÷（），])/u;
 
-export function tokensOf(text: string): readonly Token[] {
-  const all = { from: 0, to: text.length };
-  if (text.trim() === '') throw new Wrong(all, { kind: 'empty' });
-  if (text.length > MAX_LENGTH) throw new Wrong(all, { kind: 'too-long', most: MAX_LENGTH });
-  const tokens: Token[] = [];
+export function tokenizeExpression(text: string): readonly ExpressionToken[] {
+  const fullSpan = { from: 0, to: text.length };
+  if (text.trim() === '') throw new ExpressionException(fullSpan, { kind: 'empty' });
+  if (text.length > MAX_EXPRESSION_LENGTH)
+    throw new ExpressionException(fullSpan, { kind: 'too-long', most: MAX_EXPRESSION_LENGTH });
+  const tokens: ExpressionToken[] = [];
   // A sticky pattern remembers its position, so each call has its own.
-  const pattern = new RegExp(PARTS, 'uy');
+  const pattern = new RegExp(TOKEN_PATTERN, 'uy');
   let from = 0;
   while (from < text.length) {
     const groups = pattern.exec(text)?.groups;
     if (groups === undefined) {
       const sign = String.fromCodePoint(text.codePointAt(from) ?? 0);
-      throw new Wrong({ from, to: from + sign.length }, { kind: 'strange', sign });
+      throw new ExpressionException({ from, to: from + sign.length }, { kind: 'strange', sign });
     }
     const to = pattern.lastIndex;
     const written = text.slice(from, to);
     const spelling = Object.hasOwn(SPELLINGS, written) ? SPELLINGS[written] : undefined;
     if (groups['space'] === undefined) {
-      const isName = groups['name'] !== undefined && !WORDS.has(spelling ?? written);
+      const isName = groups['name'] !== undefined && !KEYWORDS.has(spelling ?? written);
       const kind = groups['number'] === undefined ? (isName ? 'name' : 'sign') : 'number';
       tokens.push({ kind, text: spelling ?? written, from, to });
     }
@@ -68,4 +69,4 @@ export function tokensOf(text: string): readonly Token[] {
 }
 
 /** Operators that look like names. */
-const WORDS: ReadonlySet<string> = new Set(['and', 'or', 'not', '∈']);
+const KEYWORDS: ReadonlySet<string> = new Set(['and', 'or', 'not', '∈']);

@@ -1,20 +1,20 @@
 import type { Rules } from '../raft/rules.js';
-import type { Edits } from './lines.js';
-import { rulesFrom } from './compile-rules.js';
+import type { LineEdits } from './lines.js';
+import { compileEditedRules } from './compile-rules.js';
 
-export const NO_EDITS: Edits = {};
+export const NO_EDITS: LineEdits = {};
 
-const made = new WeakMap<Edits, Map<Rules, Rules>>();
+const rulesCache = new WeakMap<LineEdits, Map<Rules, Rules>>();
 
 /**
  * A set of rules with edited lines. They are compiled once, so the result is the same object each time. Throws if a
  * line is invalid.
  */
-export function withEdits(rules: Rules, edits: Edits): Rules {
+export function withEdits(rules: Rules, edits: LineEdits): Rules {
   if (edits === NO_EDITS) return rules;
-  const known = made.get(edits) ?? new Map<Rules, Rules>();
-  made.set(edits, known);
-  const edited = known.get(rules) ?? { ...rules, ...rulesFrom(edits, rules) };
-  known.set(rules, edited);
+  const byBaseRules = rulesCache.get(edits) ?? new Map<Rules, Rules>();
+  rulesCache.set(edits, byBaseRules);
+  const edited = byBaseRules.get(rules) ?? { ...rules, ...compileEditedRules(edits, rules) };
+  byBaseRules.set(rules, edited);
   return edited;
 }

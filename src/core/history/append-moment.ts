@@ -1,12 +1,12 @@
-import { firstWhere } from '../util/binary-search.js';
-import type { Action, Branch } from './run-source.js';
-import { act, next, type Moment } from './moment.js';
+import { binarySearch } from '../util/binary-search.js';
+import type { UserAction, Branch } from './run-source.js';
+import { momentAfterCommand, nextMoment, type Moment } from './moment.js';
 
 /**
  * A seek replays the events since the last checkpoint. More checkpoints make it faster and take more memory; `npm run
  * bench -- history` has a limit for each.
  */
-const EVERY = 96;
+const EVENTS_PER_CHECKPOINT = 96;
 
 /**
  * A checkpoint contains a list of the messages in flight. With thousands of messages, checkpoints are made less often,
@@ -15,41 +15,53 @@ const EVERY = 96;
 const MESSAGES_PER_EVENT = 16;
 
 /** A branch as `Run` stores it. Other code gets a read-only `Branch`. */
-export interface Growing {
+export interface MutableBranch {
   readonly id: number;
   name: string | null;
-  parent: Growing | null;
+  parent: MutableBranch | null;
   fork: number;
-  readonly actions: Action[];
+  readonly actions: UserAction[];
   tip: Moment;
   /**
    * The moment at the fork, then one every `EVENTS_PER_CHECKPOINT` events. A cache: all of them could be computed
    * again.
    */
-  readonly kept: Moment[];
+  readonly checkpoints: Moment[];
 }
 
-export function grow(branch: Growing, tip: Moment): void {
+export function appendMoment(branch: MutableBranch, tip: Moment): void {
   if (tip === branch.tip) return;
   branch.tip = tip;
   const { events, exchanges } = tip.world;
-  const since = events - (branch.kept[branch.kept.length - 1] as Moment).world.events;
-  if (since >= Math.max(EVERY, exchanges.length / MESSAGES_PER_EVENT)) branch.kept.push(tip);
+  const eventsSinceCheckpoint =
+    events - (branch.checkpoints[branch.checkpoints.length - 1] as Moment).world.events;
+  if (
+    eventsSinceCheckpoint >= Math.max(EVENTS_PER_CHECKPOINT, exchanges.length / MESSAGES_PER_EVENT)
+  )
+    branch.checkpoints.push(tip);
 }
 
-export function view({ id, name, parent, fork, actions, tip, kept }: Growing): Branch {
-  const { world } = kept[0] as Moment;
-  const forkAt = parent === null ? 0 : (actionAfter(actions, fork)?.timed.at ?? world.time);
+export function toReadonlyBranch({
+  id,
+  name,
+  parent,
+  fork,
+  actions,
+  tip,
+  checkpoints,
+}: MutableBranch): Branch {
+  const { world } = checkpoints[0] as Moment;
+  const forkAt = parent === null ? 0 : (findActionAfter(actions, fork)?.timed.at ?? world.time);
   return { id, name, parent: parent?.id ?? null, fork, forkAt, actions, tip };
 }
 
-export function parentsFirst(branches: Iterable<Growing>): Map<number, Growing> {
-  const ordered = new Map<number, Growing>();
-  const put = (branch: Growing) => {
-    if (branch.parent !== null) put(branch.parent);
+export function sortParentsFirst(branches: Iterable<MutableBranch>): Map<number, MutableBranch> {
+  const ordered = new Map<number, MutableBranch>();
+  const visit = (branch: MutableBranch) => {
+    if (branch.parent !== null) visit(branch.parent);
     ordered.set(branch.id, branch);
   };
-  for (const branch of branches) put(branch);
+  for (const branch of branches) visit(branch);
   return ordered;
 }
 
@@ -59,46 +71,57 @@ export function isScriptDue({ world: { agenda, time } }: Moment): boolean {
 }
 
 /** The actions among the first `events` events. */
-export function before(actions: readonly Action[], events: number): Action[] {
+export function actionsBefore(actions: readonly UserAction[], events: number): UserAction[] {
   return actions.filter(({ after }) => after < events);
 }
 
 /** The branch that has the checkpoints around an event: this one or an ancestor. */
-export function ownerOf(branch: Growing, events: number): Growing {
+export function branchOwningEvent(branch: MutableBranch, events: number): MutableBranch {
   let owner = branch;
   while (owner.parent !== null && events <= owner.fork) owner = owner.parent;
   return owner;
 }
 
 /** The last checkpoint that is not too late. The first one always counts. */
-export function lastKept({ kept }: Growing, isTooLate: (moment: Moment) => boolean): Moment {
-  return kept[firstWhere(1, kept.length, (at) => isTooLate(kept[at] as Moment)) - 1] as Moment;
+export function findLastCheckpoint(
+  { checkpoints }: MutableBranch,
+  isTooLate: (moment: Moment) => boolean,
+): Moment {
+  return checkpoints[
+    binarySearch(1, checkpoints.length, (index) => isTooLate(checkpoints[index] as Moment)) - 1
+  ] as Moment;
 }
 
 /** A branch with the last moment that two branches share, and the number of events before it. */
-export function sharedBy(a: Growing, b: Growing): readonly [on: Growing, events: number] {
-  const shared = new Map<Growing, number>();
+export function findLastSharedEvent(
+  a: MutableBranch,
+  b: MutableBranch,
+): readonly [on: MutableBranch, events: number] {
+  const shared = new Map<MutableBranch, number>();
   let events = Infinity;
-  for (let one: Growing | null = a; one !== null; one = one.parent) {
-    shared.set(one, Math.min(events, one.tip.world.events));
-    events = Math.min(events, one.fork);
+  for (let ancestor: MutableBranch | null = a; ancestor !== null; ancestor = ancestor.parent) {
+    shared.set(ancestor, Math.min(events, ancestor.tip.world.events));
+    events = Math.min(events, ancestor.fork);
   }
   let other = b;
-  let most = other.tip.world.events;
+  let maxEvents = other.tip.world.events;
   for (; !shared.has(other) && other.parent !== null; other = other.parent) {
-    most = Math.min(most, other.fork);
+    maxEvents = Math.min(maxEvents, other.fork);
   }
-  return [other, Math.min(most, shared.get(other) ?? 0)];
+  return [other, Math.min(maxEvents, shared.get(other) ?? 0)];
 }
 
 /** Computes the next moment again, with the user's action at that point if there was one. */
-export function replay(moment: Moment, actions: readonly Action[]): Moment {
-  const action = actionAfter(actions, moment.world.events);
-  return action === undefined ? next(moment) : act(moment, action.timed);
+export function replayNextMoment(moment: Moment, actions: readonly UserAction[]): Moment {
+  const action = findActionAfter(actions, moment.world.events);
+  return action === undefined ? nextMoment(moment) : momentAfterCommand(moment, action.timed);
 }
 
 /** The action that came directly after a number of events, if there was one. */
-export function actionAfter(actions: readonly Action[], events: number): Action | undefined {
-  const at = firstWhere(0, actions.length, (i) => (actions[i] as Action).after >= events);
-  return actions[at]?.after === events ? actions[at] : undefined;
+export function findActionAfter(
+  actions: readonly UserAction[],
+  events: number,
+): UserAction | undefined {
+  const index = binarySearch(0, actions.length, (i) => (actions[i] as UserAction).after >= events);
+  return actions[index]?.after === events ? actions[index] : undefined;
 }

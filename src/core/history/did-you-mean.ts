@@ -1,32 +1,33 @@
-import type { Slip } from '../edits/expression-error.js';
+import type { ExpressionError } from '../edits/expression-error.js';
 
 /** Longest name that is compared and shown in full. */
-const LONGEST = 40;
+const MAX_NAME_LENGTH = 40;
 
 /** Similarity from which two names count as alike; 1 means equal. */
-const ALIKE = 0.625;
+const MIN_SIMILARITY = 0.625;
 
 /** Names for the same thing in other commands. */
 const SYNONYMS = [['node', 'to']] as const;
 
 /** The known name that is most similar to an unknown one; null if none is similar enough. */
-export function nearestOf(
+export function findSimilarName(
   name: string,
   known: readonly string[],
-  least: number = ALIKE,
+  minSimilarity: number = MIN_SIMILARITY,
 ): string | null {
-  const written = name.slice(0, LONGEST).toLowerCase();
-  const [, other] = SYNONYMS.find(([one, same]) => one === written && known.includes(same)) ?? [];
+  const written = name.slice(0, MAX_NAME_LENGTH).toLowerCase();
+  const [, other] =
+    SYNONYMS.find(([candidate, synonym]) => candidate === written && known.includes(synonym)) ?? [];
   if (other !== undefined) return other;
   const [nearest = null] = known
-    .map((one) => [one, likeness(written, one.toLowerCase())] as const)
+    .map((candidate) => [candidate, similarity(written, candidate.toLowerCase())] as const)
     // Of two equally similar names, the longer one shares more letters.
-    .toSorted(([one, a], [other, b]) => b - a || other.length - one.length);
-  return nearest !== null && nearest[1] >= least ? nearest[0] : null;
+    .toSorted(([candidate, a], [other, b]) => b - a || other.length - candidate.length);
+  return nearest !== null && nearest[1] >= minSimilarity ? nearest[0] : null;
 }
 
 /** The fraction of letters that two names have in common, in the same order; 1 if `b` contains `a`. */
-function likeness(a: string, b: string): number {
+function similarity(a: string, b: string): number {
   if (a.length > 3 && b.includes(a)) return 1;
   let shared = Array.from(b, () => 0);
   for (const letter of a) {
@@ -40,12 +41,12 @@ function likeness(a: string, b: string): number {
 }
 
 /** The name that was probably meant in an edited line of Figure 2. */
-export const meantBy = ({ reason }: Slip): string | null =>
-  reason.kind === 'unknown' ? nearestOf(reason.name, reason.known) : null;
+export const suggestNameForError = ({ reason }: ExpressionError): string | null =>
+  reason.kind === 'unknown' ? findSimilarName(reason.name, reason.known) : null;
 
 /** A short, one-line form of an untrusted name. Quoted unless it is a plain word. */
-export function legible(name: string): string {
-  if (name.length <= LONGEST && /^[\w-]+$/.test(name)) return name;
-  const short = name.length > LONGEST ? `${name.slice(0, LONGEST)}…` : name;
+export function formatUntrustedName(name: string): string {
+  if (name.length <= MAX_NAME_LENGTH && /^[\w-]+$/.test(name)) return name;
+  const short = name.length > MAX_NAME_LENGTH ? `${name.slice(0, MAX_NAME_LENGTH)}…` : name;
   return JSON.stringify(short.replaceAll(/[\p{C}\p{Z}]/gu, ' '));
 }

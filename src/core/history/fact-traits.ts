@@ -3,35 +3,42 @@ import type { Exchange } from '../simulation/exchange.js';
 import type { Fact } from '../simulation/facts.js';
 
 /** Everything that the timeline, the list of events and the explanations need to know about a fact. */
-interface Traits {
+interface FactTraits {
   /**
    * Its importance for a viewer. 0 if it changes nothing or follows from another fact of the event. Null if it is
    * routine: every heartbeat causes it, and it is not recorded.
    */
   readonly priority: number | null;
-  readonly topic: Topic;
+  readonly topic: FactTopic;
   /** Its mark on the timeline. */
-  readonly mark: MarkKind | null;
+  readonly mark: TimelineMarkKind | null;
   /** The entries that it is about. For a rejection, that is the index of the missing or conflicting entry. */
-  readonly entries: Touched | null;
+  readonly entries: NodeEntryRange | null;
   /** Its roles in an explanation. */
-  readonly does: readonly Deed[];
+  readonly does: readonly FactRole[];
 }
 
 /** The category by which the list of events is filtered. */
-export type Topic = 'elections' | 'log' | 'clients' | 'faults';
+export type FactTopic = 'elections' | 'log' | 'clients' | 'faults';
 
-export const MARKS = ['request', 'commit', 'election', 'crash', 'restart', 'cut'] as const;
-export type MarkKind = (typeof MARKS)[number];
+export const TIMELINE_MARK_KINDS = [
+  'request',
+  'commit',
+  'election',
+  'crash',
+  'restart',
+  'cut',
+] as const;
+export type TimelineMarkKind = (typeof TIMELINE_MARK_KINDS)[number];
 
 /** Entries in a node's log, by their first and last index. */
-export interface Touched {
+export interface NodeEntryRange {
   readonly node: NodeId;
   readonly from: number;
   readonly to: number;
 }
 
-export type Deed =
+export type FactRole =
   /** Decides about a request. An event has at most one such fact. */
   | 'decides'
   /** Shows the reaction to a reply, or its consequences. */
@@ -41,13 +48,13 @@ export type Deed =
   /** Causes requests. */
   | `sends ${Exchange['path']}`
   /** Explains the value of this field. If several facts of an event do, the last one counts. */
-  | `sets ${Field}`
+  | `sets ${ExplainableField}`
   /** Has a sentence, but is too frequent for a step to stop at it. */
   | 'passes'
   /** Happens again with each heartbeat or retry, as long as nothing else changes. The list of events then counts it. */
   | 'recurs';
 
-export type Field =
+export type ExplainableField =
   | 'cuts'
   | 'status'
   | 'configuration'
@@ -57,23 +64,23 @@ export type Field =
   | keyof Leadership;
 
 type Kind = Fact['kind'];
-type Of<K extends Kind> = Extract<Fact, { kind: K }>;
+type FactOfKind<K extends Kind> = Extract<Fact, { kind: K }>;
 
 /** All traits but `does` can depend on the fact itself. */
-type Row<F extends Fact> = Pick<Traits, 'does'> & {
-  readonly [T in Exclude<keyof Traits, 'does'>]: Traits[T] | ((fact: F) => Traits[T]);
+type Row<F extends Fact> = Pick<FactTraits, 'does'> & {
+  readonly [T in Exclude<keyof FactTraits, 'does'>]: FactTraits[T] | ((fact: F) => FactTraits[T]);
 };
 
 /** Most facts have no mark, no entries and no role in an explanation. */
-const plain = { mark: null, entries: null, does: [] } as const;
-const election = { ...plain, topic: 'elections' } as const;
-const log = { ...plain, topic: 'log' } as const;
-const client = { ...plain, topic: 'clients' } as const;
-const fault = { ...plain, topic: 'faults' } as const;
+const defaults = { mark: null, entries: null, does: [] } as const;
+const election = { ...defaults, topic: 'elections' } as const;
+const log = { ...defaults, topic: 'log' } as const;
+const client = { ...defaults, topic: 'clients' } as const;
+const fault = { ...defaults, topic: 'faults' } as const;
 /** A change of the network or of a setting. */
-const change = { ...fault, priority: 2 } as const;
+const minorFault = { ...fault, priority: 2 } as const;
 /** A change that affects a whole process or the cluster. */
-const strike = { ...fault, priority: 11 } as const;
+const majorFault = { ...fault, priority: 11 } as const;
 
 const FAULT_MARKS = {
   pause: null,
@@ -113,11 +120,11 @@ const TRAITS = {
     priority: 7,
     entries: (fact) =>
       fact.reason === 'log-behind' && fact.ownLastLogIndex > 0
-        ? only(fact.node, fact.ownLastLogIndex)
+        ? singleEntry(fact.node, fact.ownLastLogIndex)
         : null,
     does: ['decides', 'recurs'],
   },
-  'vote-counted': { ...election, priority: ofCount, does: ['reacts', 'sets granted'] },
+  'vote-counted': { ...election, priority: voteCountPriority, does: ['reacts', 'sets granted'] },
   'became-leader': {
     ...election,
     priority: 11,
@@ -162,11 +169,15 @@ const TRAITS = {
     priority: 6,
     entries: (fact) =>
       fact.reason === 'log-behind' && fact.ownLastLogIndex > 0
-        ? only(fact.node, fact.ownLastLogIndex)
+        ? singleEntry(fact.node, fact.ownLastLogIndex)
         : null,
     does: ['decides'],
   },
-  'pre-vote-counted': { ...election, priority: ofCount, does: ['reacts', 'sets granted'] },
+  'pre-vote-counted': {
+    ...election,
+    priority: voteCountPriority,
+    does: ['reacts', 'sets granted'],
+  },
   'stepped-down': {
     ...election,
     priority: 11,
@@ -181,7 +192,7 @@ const TRAITS = {
   'append-refused': {
     ...log,
     priority: 7,
-    entries: (fact) => ('prevLogIndex' in fact ? only(fact.node, fact.prevLogIndex) : null),
+    entries: (fact) => ('prevLogIndex' in fact ? singleEntry(fact.node, fact.prevLogIndex) : null),
     does: ['decides', 'sets electionTimer', 'sets leaderHeardAt', 'recurs'],
   },
   'entries-deleted': {
@@ -201,7 +212,7 @@ const TRAITS = {
   'entry-stored': {
     ...log,
     priority: 7,
-    entries: ({ node, index }) => only(node, index),
+    entries: ({ node, index }) => singleEntry(node, index),
     does: ['decides', 'sends /append_entries', 'sets log'],
   },
   'append-acknowledged': {
@@ -220,12 +231,21 @@ const TRAITS = {
     ...log,
     priority: 9,
     mark: 'commit',
-    entries: after,
+    entries: entriesAfter,
     does: ['reacts', 'answers', 'sets commitIndex'],
   },
-  'commit-withheld': { ...log, priority: 9, entries: ({ node, index }) => only(node, index) },
-  'commit-learned': { ...log, priority: 6, entries: after, does: ['answers', 'sets commitIndex'] },
-  applied: { ...log, priority: null, entries: after },
+  'commit-withheld': {
+    ...log,
+    priority: 9,
+    entries: ({ node, index }) => singleEntry(node, index),
+  },
+  'commit-learned': {
+    ...log,
+    priority: 6,
+    entries: entriesAfter,
+    does: ['answers', 'sets commitIndex'],
+  },
+  applied: { ...log, priority: null, entries: entriesAfter },
 
   'client-asked': { ...client, priority: 1, mark: 'request' },
   'client-forwarded': { ...client, priority: 6, does: ['sends /request'] },
@@ -245,11 +265,11 @@ const TRAITS = {
 
   // Snapshots and sessions
   'compact-by-hand': { ...log, priority: 1 },
-  'snapshot-taken': { ...log, priority: 8, entries: folded, does: ['sets snapshot'] },
+  'snapshot-taken': { ...log, priority: 8, entries: lastSnapshotEntry, does: ['sets snapshot'] },
   'snapshot-sent': {
     ...log,
     priority: 8,
-    entries: folded,
+    entries: lastSnapshotEntry,
     does: ['reacts', 'sends /install_snapshot'],
   },
   'snapshot-refused': { ...log, priority: 7, does: ['decides'] },
@@ -261,7 +281,7 @@ const TRAITS = {
   'snapshot-installed': {
     ...log,
     priority: 9,
-    entries: folded,
+    entries: lastSnapshotEntry,
     does: [
       'decides',
       'answers',
@@ -277,15 +297,23 @@ const TRAITS = {
     priority: 3,
     does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex'],
   },
-  'client-registered': { ...client, priority: 3, entries: ({ node, index }) => only(node, index) },
-  'duplicate-skipped': { ...client, priority: 10, entries: ({ node, index }) => only(node, index) },
+  'client-registered': {
+    ...client,
+    priority: 3,
+    entries: ({ node, index }) => singleEntry(node, index),
+  },
+  'duplicate-skipped': {
+    ...client,
+    priority: 10,
+    entries: ({ node, index }) => singleEntry(node, index),
+  },
 
   // Members
   'reconfigure-by-hand': { ...log, priority: 1 },
   configured: {
     ...log,
     priority: ({ how }) => (how === 'received' ? 7 : 10),
-    entries: ({ node, index }) => (index > 0 ? only(node, index) : null),
+    entries: ({ node, index }) => (index > 0 ? singleEntry(node, index) : null),
     does: ['sets configuration'],
   },
   'configuration-refused': { ...log, priority: 11 },
@@ -295,31 +323,31 @@ const TRAITS = {
 
   // Processes
   panicked: { ...fault, priority: 12, mark: 'crash', does: ['decides', 'answers', 'sets status'] },
-  killed: { ...strike, mark: 'crash', does: ['answers', 'sets status'] },
-  wiped: { ...strike, mark: 'crash', does: ['sets status'] },
-  restarted: { ...strike, mark: 'restart', does: ['sets status', 'sets electionTimer'] },
-  frozen: { ...strike, does: ['sets status'] },
-  thawed: { ...strike, does: ['sets status'] },
-  'lines-edited': strike,
-  'mistake-set': strike,
-  'cluster-begun': strike,
-  'command-refused': strike,
-  'clock-set': change,
+  killed: { ...majorFault, mark: 'crash', does: ['answers', 'sets status'] },
+  wiped: { ...majorFault, mark: 'crash', does: ['sets status'] },
+  restarted: { ...majorFault, mark: 'restart', does: ['sets status', 'sets electionTimer'] },
+  frozen: { ...majorFault, does: ['sets status'] },
+  thawed: { ...majorFault, does: ['sets status'] },
+  'lines-edited': majorFault,
+  'mistake-set': majorFault,
+  'cluster-begun': majorFault,
+  'command-refused': majorFault,
+  'clock-set': minorFault,
   'beat-by-hand': { ...fault, priority: 1 },
 
   // The network
-  'link-cut': { ...change, mark: 'cut', does: ['sets cuts'] },
-  partitioned: { ...change, mark: 'cut', does: ['sets cuts'] },
-  'link-healed': { ...change, does: ['sets cuts'] },
-  'network-healed': { ...change, does: ['sets cuts'] },
-  'link-set': change,
-  'settings-changed': change,
-  'weather-set': change,
-  'message-dropped': change,
-  'message-delayed': change,
-  'message-duplicated': change,
-  'message-delivered': change,
-  'message-held': { ...change, does: ['passes', 'recurs'] },
+  'link-cut': { ...minorFault, mark: 'cut', does: ['sets cuts'] },
+  partitioned: { ...minorFault, mark: 'cut', does: ['sets cuts'] },
+  'link-healed': { ...minorFault, does: ['sets cuts'] },
+  'network-healed': { ...minorFault, does: ['sets cuts'] },
+  'link-set': minorFault,
+  'settings-changed': minorFault,
+  'weather-set': minorFault,
+  'message-dropped': minorFault,
+  'message-delayed': minorFault,
+  'message-duplicated': minorFault,
+  'message-delivered': minorFault,
+  'message-held': { ...minorFault, does: ['passes', 'recurs'] },
   'message-lost': {
     ...fault,
     // The cut itself was reported. Its lost messages would hide everything else.
@@ -330,49 +358,63 @@ const TRAITS = {
   'call-failed': { ...fault, priority: 0, does: ['reacts', 'recurs'] },
 
   // Real processes
-  'node-seen': { ...strike, mark: ({ how }) => (how === 'restarted' ? 'restart' : null) },
-  'node-out-of-reach': strike,
+  'node-seen': { ...majorFault, mark: ({ how }) => (how === 'restarted' ? 'restart' : null) },
+  'node-out-of-reach': majorFault,
   'fault-used': {
-    ...strike,
+    ...majorFault,
     mark: ({ fault: how }) => FAULT_MARKS[how],
   },
-} as const satisfies { readonly [K in Kind]: Row<Of<K>> };
+} as const satisfies { readonly [K in Kind]: Row<FactOfKind<K>> };
 
 /** A counted vote is only worth showing if it leaves the candidate with one of two majorities. */
-function ofCount({ old, votes, needed }: Of<'vote-counted' | 'pre-vote-counted'>): number {
+function voteCountPriority({
+  old,
+  votes,
+  needed,
+}: FactOfKind<'vote-counted' | 'pre-vote-counted'>): number {
   return old !== undefined && old.count >= old.needed !== votes >= needed ? 9 : 0;
 }
 
-function only(node: NodeId, index: number): Touched {
+function singleEntry(node: NodeId, index: number): NodeEntryRange {
   return { node, from: index, to: index };
 }
 
-function folded({
+function lastSnapshotEntry({
   node,
   lastIncludedIndex,
-}: Of<'snapshot-taken' | 'snapshot-sent' | 'snapshot-installed'>): Touched {
-  return only(node, lastIncludedIndex);
+}: FactOfKind<'snapshot-taken' | 'snapshot-sent' | 'snapshot-installed'>): NodeEntryRange {
+  return singleEntry(node, lastIncludedIndex);
 }
 
 /** The entries after `from`, up to `to`. */
-function after({ node, from, to }: Of<'committed' | 'commit-learned' | 'applied'>): Touched {
+function entriesAfter({
+  node,
+  from,
+  to,
+}: FactOfKind<'committed' | 'commit-learned' | 'applied'>): NodeEntryRange {
   return { node, from: from + 1, to };
 }
 
 const traitsOf = ({ kind }: Fact): Row<Fact> => TRAITS[kind] as Row<Fact>;
 
-export function traitOf<T extends Exclude<keyof Traits, 'does'>>(fact: Fact, trait: T): Traits[T] {
+export function factTrait<T extends Exclude<keyof FactTraits, 'does'>>(
+  fact: Fact,
+  trait: T,
+): FactTraits[T] {
   const value = traitsOf(fact)[trait];
-  return (typeof value === 'function' ? value(fact) : value) as Traits[T];
+  return (typeof value === 'function' ? value(fact) : value) as FactTraits[T];
 }
 
 type Table = typeof TRAITS;
 
 /** The kinds of facts that have a role, for a `switch` that must handle all of them. */
-export type Doing<D extends Deed> = {
+export type FactKindWithRole<D extends FactRole> = {
   [K in keyof Table]: D extends Table[K]['does'][number] ? K : never;
 }[keyof Table];
 
-export function does<D extends Deed>(fact: Fact, deed: D): fact is Of<Doing<D>> {
-  return traitsOf(fact).does.includes(deed);
+export function hasFactRole<D extends FactRole>(
+  fact: Fact,
+  role: D,
+): fact is FactOfKind<FactKindWithRole<D>> {
+  return traitsOf(fact).does.includes(role);
 }

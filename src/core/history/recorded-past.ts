@@ -1,7 +1,7 @@
 import type { Moment } from './moment.js';
 
 /** Parts of a run that can be unknown: fields of Figure 2, and the safety check. */
-export type Told =
+export type RecordableField =
   | 'currentTerm'
   | 'votedFor'
   | 'log'
@@ -12,7 +12,7 @@ export type Told =
   | 'promises';
 
 /** The first branch of a recorded run, which is not simulated. On other branches, correct Raft continues from it. */
-export interface Past {
+export interface RecordedPast {
   /** The initial moment. */
   readonly first: Moment;
   /** The next moment; null after the last. */
@@ -20,9 +20,9 @@ export interface Past {
   /** The time of the last moment, in ms. */
   readonly end: number;
   /** A moment from which the simulation can continue. */
-  readonly awaken: (moment: Moment) => Moment;
+  readonly toResumable: (moment: Moment) => Moment;
   /** Unknown parts, whose values in the moments mean nothing. */
-  readonly untold: ReadonlySet<Told>;
+  readonly unknownFields: ReadonlySet<RecordableField>;
 }
 
-export const ALL_TOLD: ReadonlySet<Told> = new Set();
+export const NO_UNKNOWN_FIELDS: ReadonlySet<RecordableField> = new Set();

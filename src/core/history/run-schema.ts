@@ -1,58 +1,67 @@
-import { lines, type Edits } from '../edits/lines.js';
-import { isLine, readLine } from '../edits/read-line.js';
+import { EDITABLE_LINES, type LineEdits } from '../edits/lines.js';
+import { isEditableLineName, validateEditedLine } from '../edits/read-line.js';
 import {
-  MAX_COMMAND_LENGTH,
-  MAX_TYPED_LENGTH,
-  parseCommand,
-  readByAll,
-  type Command as ClientCommand,
+  MAX_KV_COMMAND_LENGTH,
+  MAX_TYPED_COMMAND_LENGTH,
+  parseKvCommand,
+  toBackwardCompatibleCommand,
+  type KvCommand as ClientCommand,
 } from '../kv/command.js';
-import { mistakes, type MistakeName } from '../edits/bugs.js';
-import { areCompatible, CAPABILITIES, type CapabilityName } from '../raft/capabilities.js';
-import type { Numbered } from '../raft/log.js';
-import type { Entry, NodeId } from '../raft/node.js';
-import { LATEST_TERM } from '../raft/terms.js';
-import { READ_WAYS } from '../server/reads.js';
-import type { Disk } from '../server/server.js';
-import { MAX_CLIENT_LENGTH } from '../server/state.js';
-import { LEADER, type Command, type Link, type Timed } from '../simulation/command.js';
+import { BUG_EDITS, type BugName } from '../edits/bugs.js';
 import {
-  defaultSettings,
-  limits,
-  presets,
-  wrongSetting,
+  areCapabilitiesCompatible,
+  CAPABILITY_NAMES,
+  type CapabilityName,
+} from '../raft/capabilities.js';
+import type { ClientSequence } from '../raft/log.js';
+import type { Entry, NodeId } from '../raft/node.js';
+import { MAX_TERM } from '../raft/terms.js';
+import { READ_MODES } from '../server/reads.js';
+import type { DiskContents } from '../server/server.js';
+import { MAX_CLIENT_NAME_LENGTH } from '../server/state.js';
+import {
+  CURRENT_LEADER,
+  type SimulationCommand,
+  type NetworkLink,
+  type TimedCommand,
+} from '../simulation/command.js';
+import {
+  DEFAULT_SETTINGS,
+  SETTING_LIMITS,
+  RULE_PRESETS,
+  findInvalidSetting,
   type PresetName,
-  type Settings,
+  type SimulationSettings,
 } from '../simulation/settings.js';
-import { areMembers, type FirstDisk } from '../simulation/world.js';
+import { areValidMembers, type InitialDisk } from '../simulation/world.js';
 import {
   anyNumber,
-  flag,
-  isObject,
-  list,
-  number,
-  object,
-  oneOf,
-  oneOfThese,
-  orNull,
-  pair,
-  refuse,
-  some,
-  text,
-  together,
-  under,
-  usually,
-  whole,
-  within,
-  wrong,
-  type Reader,
+  anyBoolean,
+  isJsonObject,
+  listOf,
+  numberBetween,
+  objectWith,
+  oneOfWords,
+  discriminatedUnion,
+  nullable,
+  numberPair,
+  throwProblems,
+  optionalFields,
+  stringUpTo,
+  mergeValidators,
+  childPath,
+  withDefault,
+  integerBetween,
+  checkInRange,
+  throwExpected,
+  type Validator,
 } from './schema.js';
-import type { Action } from './run-source.js';
-import { legible, meantBy, nearestOf } from './did-you-mean.js';
+import type { UserAction } from './run-source.js';
+import { formatUntrustedName, suggestNameForError, findSimilarName } from './did-you-mean.js';
 import type { BranchData } from './run.js';
 
 /** The position in a run that its user was looking at. */
-export interface View {
+export interface SavedView {
   /** The position of the branch in the run's list. */
   readonly branch: number;
   /** The number of events before it. */
@@ -65,14 +74,14 @@ export interface View {
 }
 
 /** Limits for a document. Times in ms; ranges include both ends. */
-export const bounds = {
+export const RUN_FILE_LIMITS = {
   /** For all branches together, with shared events counted once. */
   events: 10_000_000,
   /** For all branches together, and for the agenda. */
   actions: 10_000,
   branches: 200,
   /** For a term on a node's disk. */
-  term: LATEST_TERM,
+  term: MAX_TERM,
   /** For entries on a node's disk. */
   entries: 1000,
   /** Characters of a name. */
@@ -85,279 +94,339 @@ export const bounds = {
 } as const;
 
 /** Defaults for omitted fields. */
-export const usual = {
+export const RUN_FILE_DEFAULTS = {
   cluster: {
     nodes: 3,
     preset: 'figure-2' as PresetName,
     capabilities: [] as readonly CapabilityName[],
-    settings: {} as Partial<Settings>,
-    disks: [] as readonly FirstDisk[],
+    settings: {} as Partial<SimulationSettings>,
+    disks: [] as readonly InitialDisk[],
   },
   branch: { name: null, parent: null, fork: 0, events: 0, actions: [] } as BranchData,
-  view: { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null } as View,
+  view: { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null } as SavedView,
 };
 
-const name = text(bounds.characters);
+const nameSchema = stringUpTo(RUN_FILE_LIMITS.characters);
 
 /** A client's command that the key-value store knows. */
-export const clientCommand: Reader<ClientCommand> = (value, path, ctx) => {
-  const written = text(MAX_TYPED_LENGTH, 'command')(value, path, ctx);
-  const parsed = parseCommand(written);
+export const kvCommandSchema: Validator<ClientCommand> = (value, path, ctx) => {
+  const written = stringUpTo(MAX_TYPED_COMMAND_LENGTH, 'command')(value, path, ctx);
+  const parsed = parseKvCommand(written);
   if (parsed.ok) return parsed.command;
-  return refuse(
+  return throwProblems(
     parsed.error === 'too-long'
       ? {
           kind: 'too-many',
           path,
           of: 'characters',
           count: parsed.length,
-          most: MAX_COMMAND_LENGTH,
+          most: MAX_KV_COMMAND_LENGTH,
         }
       : { kind: 'wrong', path, expected: 'command' },
   );
 };
 
 /** The same, but as the author wrote it, so that every release can read the run after it is saved again. */
-const line: Reader<string> = (value, path, ctx) => {
-  clientCommand(value, path, ctx);
-  return readByAll(value as string);
+const commandTextSchema: Validator<string> = (value, path, ctx) => {
+  kvCommandSchema(value, path, ctx);
+  return toBackwardCompatibleCommand(value as string);
 };
 
-const time = whole(0, bounds.time);
-const eventNumber = whole(0, bounds.events);
+const timeSchema = integerBetween(0, RUN_FILE_LIMITS.time);
+const eventNumberSchema = integerBetween(0, RUN_FILE_LIMITS.events);
 
-export const settings: Reader<Partial<Settings>> = (value, path, ctx) => {
-  const read = some<Required<Settings>>({
+export const settingsSchema: Validator<Partial<SimulationSettings>> = (value, path, ctx) => {
+  const parsed = optionalFields<Required<SimulationSettings>>({
     heartbeatInterval: anyNumber,
-    electionTimeout: pair,
-    latency: pair,
+    electionTimeout: numberPair,
+    latency: numberPair,
     loss: anyNumber,
     snapshotAfter: anyNumber,
   })(value, path, ctx);
-  const setting = wrongSetting({ ...defaultSettings, ...read });
-  if (setting === null) return read;
-  const [least, most] = limits[setting];
-  return refuse({ kind: 'setting', path: under(path, setting), setting, least, most });
+  const setting = findInvalidSetting({ ...DEFAULT_SETTINGS, ...parsed });
+  if (setting === null) return parsed;
+  const [least, most] = SETTING_LIMITS[setting];
+  return throwProblems({ kind: 'setting', path: childPath(path, setting), setting, least, most });
 };
 
-const preset = oneOf(Object.keys(presets) as PresetName[], 'preset');
+const presetSchema = oneOfWords(Object.keys(RULE_PRESETS) as PresetName[], 'preset');
 
-export const capabilities: Reader<readonly CapabilityName[]> = (value, path, ctx) => {
-  const names = list(CAPABILITIES.length, oneOf(CAPABILITIES, 'capability'))(value, path, ctx);
-  return areCompatible(names) ? names : wrong(path, 'compatible');
+export const capabilitiesSchema: Validator<readonly CapabilityName[]> = (value, path, ctx) => {
+  const names = listOf(CAPABILITY_NAMES.length, oneOfWords(CAPABILITY_NAMES, 'capability'))(
+    value,
+    path,
+    ctx,
+  );
+  return areCapabilitiesCompatible(names) ? names : throwExpected(path, 'compatible');
 };
 
 /** Adds the optional `members` to a cluster. */
-export const withMembers =
-  <T extends { nodes: number }>(cluster: Reader<T>): Reader<T & { members?: readonly NodeId[] }> =>
+export const withMembersSchema =
+  <T extends { nodes: number }>(
+    cluster: Validator<T>,
+  ): Validator<T & { members?: readonly NodeId[] }> =>
   (value, path, ctx) => {
-    const members = list(limits.nodes[1], text(bounds.characters, 'node'));
-    const read = together(cluster, some({ members }))(value, path, ctx);
-    return areMembers(read.members, read.nodes) ? read : wrong(under(path, 'members'), 'members');
+    const members = listOf(SETTING_LIMITS.nodes[1], stringUpTo(RUN_FILE_LIMITS.characters, 'node'));
+    const parsed = mergeValidators(cluster, optionalFields({ members }))(value, path, ctx);
+    return areValidMembers(parsed.members, parsed.nodes)
+      ? parsed
+      : throwExpected(childPath(path, 'members'), 'members');
   };
 
 /** A client's name and number: both or neither. */
-const numbered: Reader<Partial<Numbered>> = (value, path, ctx) => {
+const clientSequenceSchema: Validator<Partial<ClientSequence>> = (value, path, ctx) => {
   const fields = {
-    client: text(MAX_CLIENT_LENGTH, 'client'),
-    sequence: whole(0, Number.MAX_SAFE_INTEGER),
+    client: stringUpTo(MAX_CLIENT_NAME_LENGTH, 'client'),
+    sequence: integerBetween(0, Number.MAX_SAFE_INTEGER),
   };
-  const read = some<Numbered>(fields)(value, path, ctx);
-  if (read.client?.trim() === '') return wrong(under(path, 'client'), 'client');
-  return Object.keys(read).length === 0 ? read : object<Numbered>(fields)(value, path, ctx);
+  const parsed = optionalFields<ClientSequence>(fields)(value, path, ctx);
+  if (parsed.client?.trim() === '') return throwExpected(childPath(path, 'client'), 'client');
+  return Object.keys(parsed).length === 0
+    ? parsed
+    : objectWith<ClientSequence>(fields)(value, path, ctx);
 };
 
 /** The initial content of a node's disk, with the number of committed entries. */
-const disk: Reader<FirstDisk> = (value, path, ctx) => {
-  const onDisk = object<Disk>({
-    currentTerm: usually(0, whole(0, bounds.term)),
-    votedFor: usually(null, orNull(text(2, 'node'))),
-    log: usually([], list(bounds.entries, entry)),
+const diskSchema: Validator<InitialDisk> = (value, path, ctx) => {
+  const onDisk = objectWith<DiskContents>({
+    currentTerm: withDefault(0, integerBetween(0, RUN_FILE_LIMITS.term)),
+    votedFor: withDefault(null, nullable(stringUpTo(2, 'node'))),
+    log: withDefault([], listOf(RUN_FILE_LIMITS.entries, entrySchema)),
   });
-  const before = some({ committed: whole(0, bounds.entries) });
-  const read = together(onDisk, before)(value, path, ctx);
-  within(read.committed ?? 0, under(path, 'committed'), 0, read.log.length);
-  return read;
+  const committedField = optionalFields({ committed: integerBetween(0, RUN_FILE_LIMITS.entries) });
+  const parsed = mergeValidators(onDisk, committedField)(value, path, ctx);
+  checkInRange(parsed.committed ?? 0, childPath(path, 'committed'), 0, parsed.log.length);
+  return parsed;
 };
 
-const entry = object<Entry>({ term: whole(1, bounds.term), command: line });
+const entrySchema = objectWith<Entry>({
+  term: integerBetween(1, RUN_FILE_LIMITS.term),
+  command: commandTextSchema,
+});
 
 /** The disks of a cluster. They must agree on committed entries. */
-const disks: Reader<readonly FirstDisk[]> = (value, path, ctx) => {
-  const read = list(limits.nodes[1], disk)(value, path, ctx);
+const disksSchema: Validator<readonly InitialDisk[]> = (value, path, ctx) => {
+  const parsed = listOf(SETTING_LIMITS.nodes[1], diskSchema)(value, path, ctx);
   const committed: Entry[] = [];
-  read.forEach(({ log, committed: count = 0 }, i) => {
-    log.slice(0, count).forEach((one, index) => {
-      const known = (committed[index] ??= one);
-      if (known.term === one.term && known.command === one.command) return;
-      refuse({ kind: 'wrong', path: under(under(path, i), 'committed'), expected: 'agreement' });
+  parsed.forEach(({ log, committed: count = 0 }, i) => {
+    log.slice(0, count).forEach((entry, index) => {
+      const first = (committed[index] ??= entry);
+      if (first.term === entry.term && first.command === entry.command) return;
+      throwProblems({
+        kind: 'wrong',
+        path: childPath(childPath(path, i), 'committed'),
+        expected: 'agreement',
+      });
     });
   });
-  return read;
+  return parsed;
 };
 
 /** Edited lines of Figure 2, in the paper's notation. Lines that equal the paper's are left out. */
-const edits: Reader<Edits> = (value, path, ctx) => {
-  if (!isObject(value)) return wrong(path, 'object');
-  const read = Object.entries(value).map(([name, typed]: [string, unknown]) => {
-    const place = under(path, legible(name));
-    if (!isLine(name)) {
-      return refuse({ kind: 'unknown', path: place, nearest: nearestOf(name, Object.keys(lines)) });
+const editsSchema: Validator<LineEdits> = (value, path, ctx) => {
+  if (!isJsonObject(value)) return throwExpected(path, 'object');
+  const parsed = Object.entries(value).map(([name, typed]: [string, unknown]) => {
+    const linePath = childPath(path, formatUntrustedName(name));
+    if (!isEditableLineName(name)) {
+      return throwProblems({
+        kind: 'unknown',
+        path: linePath,
+        nearest: findSimilarName(name, Object.keys(EDITABLE_LINES)),
+      });
     }
-    const line = readLine(name, text(bounds.characters)(typed, place, ctx));
+    const line = validateEditedLine(
+      name,
+      stringUpTo(RUN_FILE_LIMITS.characters)(typed, linePath, ctx),
+    );
     return line.ok
       ? ([name, line.text] as const)
-      : refuse({ kind: 'line', path: place, slip: line.slip, nearest: meantBy(line.slip) });
+      : throwProblems({
+          kind: 'line',
+          path: linePath,
+          slip: line.error,
+          nearest: suggestNameForError(line.error),
+        });
   });
-  return Object.fromEntries(read.filter(([name, line]) => line !== lines[name].text));
+  return Object.fromEntries(parsed.filter(([name, line]) => line !== EDITABLE_LINES[name].text));
 };
 
 /** The starting point of a run. */
-export const origin = object({
-  seed: whole(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-  edits: usually({}, edits),
-  cluster: usually(
-    usual.cluster,
-    withMembers(
-      object({
-        nodes: usually(usual.cluster.nodes, whole(...limits.nodes)),
-        preset: usually(usual.cluster.preset, preset),
-        capabilities: usually([], capabilities),
-        settings: usually({}, settings),
-        disks: usually([], disks),
+export const originSchema = objectWith({
+  seed: integerBetween(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  edits: withDefault({}, editsSchema),
+  cluster: withDefault(
+    RUN_FILE_DEFAULTS.cluster,
+    withMembersSchema(
+      objectWith({
+        nodes: withDefault(
+          RUN_FILE_DEFAULTS.cluster.nodes,
+          integerBetween(...SETTING_LIMITS.nodes),
+        ),
+        preset: withDefault(RUN_FILE_DEFAULTS.cluster.preset, presetSchema),
+        capabilities: withDefault([], capabilitiesSchema),
+        settings: withDefault({}, settingsSchema),
+        disks: withDefault([], disksSchema),
       }),
     ),
   ),
 });
 
 /** A validator for the fields of each command. */
-type CommandReaders = {
-  readonly [Do in Command['do']]: Reader<Omit<Extract<Command, { do: Do }>, 'do'>>;
+type CommandSchemas = {
+  readonly [Do in SimulationCommand['do']]: Validator<
+    Omit<Extract<SimulationCommand, { do: Do }>, 'do'>
+  >;
 };
 
-export const idsOf = (nodes: number): readonly NodeId[] =>
+export const nodeIdsForSize = (nodes: number): readonly NodeId[] =>
   Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
 
 /** A command in a cluster of at most this size. */
-export function commandIn(nodes: number): Reader<Command> {
-  const ids = idsOf(nodes);
-  const node = oneOf(ids, 'node');
-  const whom = oneOf([...ids, LEADER], 'node-or-leader');
-  const ends = object({ from: node, to: node });
-  const link: Reader<Link> = (value, path, ctx) => {
-    const either = object({ both: usually(false, flag) });
-    const { both, ...rest } = together(ends, either)(value, path, ctx);
+export function commandSchemaFor(nodes: number): Validator<SimulationCommand> {
+  const ids = nodeIdsForSize(nodes);
+  const node = oneOfWords(ids, 'node');
+  const nodeOrLeader = oneOfWords([...ids, CURRENT_LEADER], 'node-or-leader');
+  const ends = objectWith({ from: node, to: node });
+  const link: Validator<NetworkLink> = (value, path, ctx) => {
+    const direction = objectWith({ both: withDefault(false, anyBoolean) });
+    const { both, ...rest } = mergeValidators(ends, direction)(value, path, ctx);
     return { ...rest, ...(both && { both }) };
   };
-  const none = object({});
-  const exchange = whole(0, bounds.exchange);
-  const commands: CommandReaders = {
-    request: together(
-      object({ to: usually(LEADER, whom), command: line }),
-      together(some({ read: oneOf(READ_WAYS, 'way-to-read') }), numbered),
+  const none = objectWith({});
+  const exchange = integerBetween(0, RUN_FILE_LIMITS.exchange);
+  const commands: CommandSchemas = {
+    request: mergeValidators(
+      objectWith({ to: withDefault(CURRENT_LEADER, nodeOrLeader), command: commandTextSchema }),
+      mergeValidators(
+        optionalFields({ read: oneOfWords(READ_MODES, 'way-to-read') }),
+        clientSequenceSchema,
+      ),
     ),
-    stream: object({
-      to: usually(LEADER, whom),
-      every: usually(null, orNull(whole(...limits.every))),
+    stream: objectWith({
+      to: withDefault(CURRENT_LEADER, nodeOrLeader),
+      every: withDefault(null, nullable(integerBetween(...SETTING_LIMITS.every))),
     }),
-    kill: together(object({ node }), some({ loses: whole(0, bounds.events) })),
-    restart: object({ node }),
-    wipe: object({ node }),
-    freeze: object({ node }),
-    thaw: object({ node }),
-    'time-out': object({ node }),
-    beat: object({ node }),
-    transfer: object({ to: node }),
-    compact: together(object({ node }), some({ index: whole(1, bounds.events) })),
-    reconfigure: together(
-      object({ voters: list(nodes, node) }),
-      some({ learners: list(nodes, node), catchUp: flag, to: whom }),
+    kill: mergeValidators(
+      objectWith({ node }),
+      optionalFields({ loses: integerBetween(0, RUN_FILE_LIMITS.events) }),
     ),
-    clock: object({ node, rate: number(...limits.rate) }),
+    restart: objectWith({ node }),
+    wipe: objectWith({ node }),
+    freeze: objectWith({ node }),
+    thaw: objectWith({ node }),
+    'time-out': objectWith({ node }),
+    beat: objectWith({ node }),
+    transfer: objectWith({ to: node }),
+    compact: mergeValidators(
+      objectWith({ node }),
+      optionalFields({ index: integerBetween(1, RUN_FILE_LIMITS.events) }),
+    ),
+    reconfigure: mergeValidators(
+      objectWith({ voters: listOf(nodes, node) }),
+      optionalFields({ learners: listOf(nodes, node), catchUp: anyBoolean, to: nodeOrLeader }),
+    ),
+    clock: objectWith({ node, rate: numberBetween(...SETTING_LIMITS.rate) }),
     meet: none,
     spread: none,
     cut: link,
     heal: link,
-    partition: object({ groups: list(nodes, list(nodes, node)) }),
+    partition: objectWith({ groups: listOf(nodes, listOf(nodes, node)) }),
     'heal-all': none,
-    link: linkQuality(ends),
-    drop: object({ exchange }),
-    delay: object({ exchange, by: time }),
-    duplicate: object({ exchange }),
-    deliver: object({ exchange }),
-    cluster: withMembers(
-      together(object({ nodes: whole(...limits.nodes), preset }), some({ capabilities })),
+    link: linkQualitySchema(ends),
+    drop: objectWith({ exchange }),
+    delay: objectWith({ exchange, by: timeSchema }),
+    duplicate: objectWith({ exchange }),
+    deliver: objectWith({ exchange }),
+    cluster: withMembersSchema(
+      mergeValidators(
+        objectWith({ nodes: integerBetween(...SETTING_LIMITS.nodes), preset: presetSchema }),
+        optionalFields({ capabilities: capabilitiesSchema }),
+      ),
     ),
-    configure: object({ settings }),
-    weather: object({ strength: number(...limits.strength) }),
-    edit: object({ edits: usually({}, edits) }),
-    mistake: object({
-      mistake: usually(null, orNull(oneOf(Object.keys(mistakes) as MistakeName[], 'mistake'))),
-      node: usually(null, orNull(node)),
+    configure: objectWith({ settings: settingsSchema }),
+    weather: objectWith({ strength: numberBetween(...SETTING_LIMITS.strength) }),
+    edit: objectWith({ edits: withDefault({}, editsSchema) }),
+    mistake: objectWith({
+      mistake: withDefault(
+        null,
+        nullable(oneOfWords(Object.keys(BUG_EDITS) as BugName[], 'mistake')),
+      ),
+      node: withDefault(null, nullable(node)),
     }),
   };
-  const deed = object({ do: oneOf(Object.keys(commands) as Command['do'][], 'deed') });
-  const readers = Object.entries<Reader<object>>(commands).map(
-    ([what, rest]) => [what, together(deed, rest) as Reader<Command>] as const,
+  const commandKind = objectWith({
+    do: oneOfWords(Object.keys(commands) as SimulationCommand['do'][], 'deed'),
+  });
+  const schemas = Object.entries<Validator<object>>(commands).map(
+    ([kind, rest]) =>
+      [kind, mergeValidators(commandKind, rest) as Validator<SimulationCommand>] as const,
   );
-  return oneOfThese(Object.fromEntries(readers), (...object) => deed(...object).do);
+  return discriminatedUnion(Object.fromEntries(schemas), (...object) => commandKind(...object).do);
 }
 
 /** The commands and the view of a run whose clusters have at most this size. */
-export function course(nodes: number) {
-  const command = commandIn(nodes);
-  const node = oneOf(idsOf(nodes), 'node');
-  const timed: Reader<Timed> = (value, path, ctx) => {
-    const { at, ...rest } = together(object({ at: time }), command)(value, path, ctx);
+export function runHistorySchemaFor(nodes: number) {
+  const command = commandSchemaFor(nodes);
+  const node = oneOfWords(nodeIdsForSize(nodes), 'node');
+  const timed: Validator<TimedCommand> = (value, path, ctx) => {
+    const { at, ...rest } = mergeValidators(objectWith({ at: timeSchema }), command)(
+      value,
+      path,
+      ctx,
+    );
     return { at, command: rest };
   };
-  const action: Reader<Action> = (value, path, ctx) => {
-    const { after, ...rest } = together(object({ after: eventNumber }), timed)(value, path, ctx);
+  const action: Validator<UserAction> = (value, path, ctx) => {
+    const { after, ...rest } = mergeValidators(objectWith({ after: eventNumberSchema }), timed)(
+      value,
+      path,
+      ctx,
+    );
     return { after, timed: rest };
   };
-  const branch = object<BranchData>({
-    name: usually(null, orNull(name)),
-    parent: usually(null, orNull(whole(0, bounds.branches))),
-    fork: usually(0, eventNumber),
-    events: usually(0, eventCount),
-    actions: usually([], list(bounds.actions, action)),
+  const branch = objectWith<BranchData>({
+    name: withDefault(null, nullable(nameSchema)),
+    parent: withDefault(null, nullable(integerBetween(0, RUN_FILE_LIMITS.branches))),
+    fork: withDefault(0, eventNumberSchema),
+    events: withDefault(0, eventCountSchema),
+    actions: withDefault([], listOf(RUN_FILE_LIMITS.actions, action)),
   });
-  const view = object<View>({
-    branch: usually(usual.view.branch, whole(0, bounds.branches)),
-    events: usually(usual.view.events, eventNumber),
-    time: usually(usual.view.time, number(0, bounds.time)),
-    speed: usually(usual.view.speed, number(...bounds.speed)),
-    selected: usually(usual.view.selected, orNull(node)),
+  const view = objectWith<SavedView>({
+    branch: withDefault(RUN_FILE_DEFAULTS.view.branch, integerBetween(0, RUN_FILE_LIMITS.branches)),
+    events: withDefault(RUN_FILE_DEFAULTS.view.events, eventNumberSchema),
+    time: withDefault(RUN_FILE_DEFAULTS.view.time, numberBetween(0, RUN_FILE_LIMITS.time)),
+    speed: withDefault(RUN_FILE_DEFAULTS.view.speed, numberBetween(...RUN_FILE_LIMITS.speed)),
+    selected: withDefault(RUN_FILE_DEFAULTS.view.selected, nullable(node)),
   });
-  return object({
-    agenda: usually([], list(bounds.actions, timed)),
-    branches: usually([usual.branch], list(bounds.branches, branch)),
-    view: usually(usual.view, view),
+  return objectWith({
+    agenda: withDefault([], listOf(RUN_FILE_LIMITS.actions, timed)),
+    branches: withDefault([RUN_FILE_DEFAULTS.branch], listOf(RUN_FILE_LIMITS.branches, branch)),
+    view: withDefault(RUN_FILE_DEFAULTS.view, view),
   });
 }
 
 /** A link's own latency and loss, with the same limits as the network's. */
-function linkQuality(
-  ends: Reader<{ from: NodeId; to: NodeId }>,
-): Reader<Omit<Extract<Command, { do: 'link' }>, 'do'>> {
-  const own = object({
-    latency: usually(null, orNull(pair)),
-    loss: usually(null, orNull(anyNumber)),
+function linkQualitySchema(
+  ends: Validator<{ from: NodeId; to: NodeId }>,
+): Validator<Omit<Extract<SimulationCommand, { do: 'link' }>, 'do'>> {
+  const quality = objectWith({
+    latency: withDefault(null, nullable(numberPair)),
+    loss: withDefault(null, nullable(anyNumber)),
   });
   return (value, path, ctx) => {
-    const { latency, loss, ...link } = together(ends, own)(value, path, ctx);
-    settings({ ...(latency !== null && { latency }), ...(loss !== null && { loss }) }, path, {
+    const { latency, loss, ...link } = mergeValidators(ends, quality)(value, path, ctx);
+    settingsSchema({ ...(latency !== null && { latency }), ...(loss !== null && { loss }) }, path, {
       ignored: ctx.ignored,
     });
     return { ...link, latency, loss };
   };
 }
 
-const eventCount: Reader<number> = (value, path, ctx) =>
-  enough(whole(0, Number.MAX_SAFE_INTEGER)(value, path, ctx));
+const eventCountSchema: Validator<number> = (value, path, ctx) =>
+  checkEventLimit(integerBetween(0, Number.MAX_SAFE_INTEGER)(value, path, ctx));
 
 /** Rejects more events than a run can have. */
-export function enough(events: number): number {
-  const most = bounds.events;
-  return events <= most ? events : refuse({ kind: 'too-long', events, most });
+export function checkEventLimit(events: number): number {
+  const most = RUN_FILE_LIMITS.events;
+  return events <= most ? events : throwProblems({ kind: 'too-long', events, most });
 }

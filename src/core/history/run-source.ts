@@ -1,10 +1,10 @@
-import type { Timed } from '../simulation/command.js';
+import type { TimedCommand } from '../simulation/command.js';
 import type { Moment } from './moment.js';
 
 /** A user's command, and the number of events before it. */
-export interface Action {
+export interface UserAction {
   readonly after: number;
-  readonly timed: Timed;
+  readonly timed: TimedCommand;
 }
 
 /**
@@ -21,13 +21,13 @@ export interface Branch {
    * branch.
    */
   readonly forkAt: number;
-  readonly actions: readonly Action[];
+  readonly actions: readonly UserAction[];
   /** The newest moment so far. */
   readonly tip: Moment;
 }
 
 /** A sequence of moments: a simulated `Run`, or live processes. Times in ms. */
-export interface Chronicle {
+export interface RunSource {
   /** A live cluster has only one branch. */
   readonly branches: readonly Branch[];
   branch(id: number): Branch;

@@ -1,9 +1,9 @@
-import type { Slip } from '../edits/expression-error.js';
-import type { Settings } from '../simulation/settings.js';
-import { legible, nearestOf } from './did-you-mean.js';
+import type { ExpressionError } from '../edits/expression-error.js';
+import type { SimulationSettings } from '../simulation/settings.js';
+import { formatUntrustedName, findSimilarName } from './did-you-mean.js';
 
 /** Kinds of values that a path can require. */
-export type Expected =
+export type ExpectedValueKind =
   | 'object'
   | 'list'
   | 'pair'
@@ -38,13 +38,13 @@ export type Expected =
   | 'goal';
 
 /** Line and column in a text, both counted from 1. */
-export interface Place {
+export interface LineAndColumn {
   readonly line: number;
   readonly column: number;
 }
 
 /** Common mistakes in JSON that was written by hand. */
-export type JsonMistake =
+export type JsonSyntaxErrorKind =
   | 'extra-comma'
   | 'missing-comma'
   /** Curly or single quotation marks. */
@@ -61,7 +61,7 @@ export type JsonMistake =
  * A problem with a file or link. Plain data, so that it can be translated. `path` names the place in the document, such
  * as `branches[1].actions[3].command`. Sizes in bytes.
  */
-export type Problem =
+export type ValidationProblem =
   /** Not a run at all. */
   | { readonly kind: 'not-a-run' }
   | { readonly kind: 'no-version' }
@@ -70,7 +70,7 @@ export type Problem =
   /** Not readable at all: a part is missing, or characters have changed. */
   | { readonly kind: 'damaged' }
   /** Not JSON from this place on. */
-  | ({ readonly kind: 'no-json'; readonly mistake?: JsonMistake } & Place)
+  | ({ readonly kind: 'no-json'; readonly mistake?: JsonSyntaxErrorKind } & LineAndColumn)
   | { readonly kind: 'too-large'; readonly most: number }
   /** The browser's storage cannot keep the current run. Nothing was opened. */
   | { readonly kind: 'no-room' }
@@ -79,7 +79,7 @@ export type Problem =
   | {
       readonly kind: 'wrong';
       readonly path: string;
-      readonly expected: Expected;
+      readonly expected: ExpectedValueKind;
       /** The known word that was probably meant. */
       readonly nearest?: string;
     }
@@ -87,7 +87,7 @@ export type Problem =
   | {
       readonly kind: 'line';
       readonly path: string;
-      readonly slip: Slip;
+      readonly slip: ExpressionError;
       readonly nearest: string | null;
     }
   /** An unknown name; `nearest` is the one that was probably meant. */
@@ -101,7 +101,7 @@ export type Problem =
   | {
       readonly kind: 'setting';
       readonly path: string;
-      readonly setting: keyof Settings;
+      readonly setting: keyof SimulationSettings;
       readonly least: number;
       readonly most: number;
     }
@@ -135,231 +135,253 @@ export type Problem =
   | { readonly kind: 'not-fetched'; readonly address: string };
 
 /** The state that the validators of one document share. */
-export interface ReadContext {
+export interface ValidationContext {
   /** Collects the unknown fields. */
-  readonly ignored: Ignored[];
+  readonly ignored: IgnoredField[];
   /** Set if several validators share an object. Each adds its fields, and the outermost one reports all others. */
   readonly knownFields?: Set<string>;
 }
 
 /** Turns the value at a path into a `T`, or throws a `ValidationError`. */
-export type Reader<T> = (value: unknown, path: string, ctx: ReadContext) => T;
+export type Validator<T> = (value: unknown, path: string, ctx: ValidationContext) => T;
 
 /** A field with an unknown name, which was ignored; `nearest` is the one that was probably meant. */
-export interface Ignored {
+export interface IgnoredField {
   readonly path: string;
   readonly nearest: string | null;
 }
 
 /** The value, with any ignored fields; or all problems, at least one. */
-export type Read<T> =
-  | { readonly ok: true; readonly value: T; readonly ignored?: readonly Ignored[] }
-  | { readonly ok: false; readonly problems: readonly Problem[] };
+export type ValidationResult<T> =
+  | { readonly ok: true; readonly value: T; readonly ignored?: readonly IgnoredField[] }
+  | { readonly ok: false; readonly problems: readonly ValidationProblem[] };
 
 /** Carries problems up to `tryValidate`. */
-class Refused extends Error {
-  readonly problems: readonly Problem[];
+class ValidationError extends Error {
+  readonly problems: readonly ValidationProblem[];
 
-  constructor(problems: readonly Problem[]) {
+  constructor(problems: readonly ValidationProblem[]) {
     super(problems.map(({ kind }) => kind).join(', '));
     this.problems = problems;
   }
 }
 
-export function refuse(...problems: readonly Problem[]): never {
-  throw new Refused(problems);
+export function throwProblems(...problems: readonly ValidationProblem[]): never {
+  throw new ValidationError(problems);
 }
 
 /** Reports an unexpected value, with the word that was probably meant. */
-export const wrong = (path: string, expected: Expected, nearest: string | null = null): never =>
-  refuse({ kind: 'wrong', path, expected, ...(nearest !== null && { nearest }) });
+export const throwExpected = (
+  path: string,
+  expected: ExpectedValueKind,
+  nearest: string | null = null,
+): never => throwProblems({ kind: 'wrong', path, expected, ...(nearest !== null && { nearest }) });
 
 /** The result of a validation with the fields that it ignored, or its problems. */
-export function attempt<T>(read: (ctx: ReadContext) => T): Read<T> {
-  const ignored: Ignored[] = [];
+export function tryValidate<T>(validate: (ctx: ValidationContext) => T): ValidationResult<T> {
+  const ignored: IgnoredField[] = [];
   try {
-    const value = read({ ignored });
+    const value = validate({ ignored });
     return { ok: true, value, ...(ignored.length > 0 && { ignored }) };
   } catch (error) {
-    if (error instanceof Refused) return { ok: false, problems: error.problems };
+    if (error instanceof ValidationError) return { ok: false, problems: error.problems };
     throw error;
   }
 }
 
-const MOST_PROBLEMS = 20;
+const MAX_PROBLEMS = 20;
 
 /** Runs all validations, even after one fails, so that all problems are reported together. */
-function all<T>(reads: readonly (() => T)[]): T[] {
+function validateAll<T>(validations: readonly (() => T)[]): T[] {
   const values: T[] = [];
-  const problems: Problem[] = [];
-  for (const one of reads) {
-    if (problems.length >= MOST_PROBLEMS) break;
-    const read = attempt(one);
-    if (read.ok) values.push(read.value);
-    else problems.push(...read.problems);
+  const problems: ValidationProblem[] = [];
+  for (const validation of validations) {
+    if (problems.length >= MAX_PROBLEMS) break;
+    const result = tryValidate(validation);
+    if (result.ok) values.push(result.value);
+    else problems.push(...result.problems);
   }
-  return problems.length === 0 ? values : refuse(...problems.slice(0, MOST_PROBLEMS));
+  return problems.length === 0 ? values : throwProblems(...problems.slice(0, MAX_PROBLEMS));
 }
 
-export function under(path: string, key: string | number): string {
+export function childPath(path: string, key: string | number): string {
   if (typeof key === 'number') return `${path}[${key}]`;
   return path === '' ? key : `${path}.${key}`;
 }
 
 /** An object's own value for a key. Inherited properties such as `constructor` don't count. */
-export function field(value: object, key: string): unknown {
+export function ownField(value: object, key: string): unknown {
   return Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : undefined;
 }
 
-export function isObject(value: unknown): value is object {
+export function isJsonObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Rejects a number outside a range that includes both ends. */
-export function within(value: number, path: string, least: number, most: number): number {
-  return value >= least && value <= most
+export function checkInRange(value: number, path: string, min: number, max: number): number {
+  return value >= min && value <= max
     ? value
-    : refuse({ kind: 'out-of-range', path, least, most });
+    : throwProblems({ kind: 'out-of-range', path, least: min, most: max });
 }
 
-export const number =
-  (least: number, most: number): Reader<number> =>
+export const numberBetween =
+  (min: number, max: number): Validator<number> =>
   (value, path, ctx) =>
-    within(anyNumber(value, path, ctx), path, least, most);
+    checkInRange(anyNumber(value, path, ctx), path, min, max);
 
-export const whole =
-  (least: number, most: number): Reader<number> =>
+export const integerBetween =
+  (min: number, max: number): Validator<number> =>
   (value, path) =>
     Number.isSafeInteger(value)
-      ? within(value as number, path, least, most)
-      : wrong(path, 'whole-number');
+      ? checkInRange(value as number, path, min, max)
+      : throwExpected(path, 'whole-number');
 
-export const anyNumber: Reader<number> = (value, path) =>
-  typeof value === 'number' ? value : wrong(path, 'number');
+export const anyNumber: Validator<number> = (value, path) =>
+  typeof value === 'number' ? value : throwExpected(path, 'number');
 
-export const flag: Reader<boolean> = (value, path) =>
-  typeof value === 'boolean' ? value : wrong(path, 'flag');
+export const anyBoolean: Validator<boolean> = (value, path) =>
+  typeof value === 'boolean' ? value : throwExpected(path, 'flag');
 
-export const pair: Reader<readonly [number, number]> = (value, path, ctx) => {
-  if (!Array.isArray(value) || value.length !== 2) return wrong(path, 'pair');
-  const [from, to] = all(value.map((one: unknown, i) => () => anyNumber(one, under(path, i), ctx)));
+export const numberPair: Validator<readonly [number, number]> = (value, path, ctx) => {
+  if (!Array.isArray(value) || value.length !== 2) return throwExpected(path, 'pair');
+  const [from, to] = validateAll(
+    value.map((one: unknown, i) => () => anyNumber(one, childPath(path, i), ctx)),
+  );
   return [from as number, to as number];
 };
 
-export const text =
-  (most: number, expected: Expected = 'text'): Reader<string> =>
+export const stringUpTo =
+  (max: number, expected: ExpectedValueKind = 'text'): Validator<string> =>
   (value, path) => {
-    if (typeof value !== 'string') return wrong(path, expected);
+    if (typeof value !== 'string') return throwExpected(path, expected);
     const count = value.length;
-    return count <= most
+    return count <= max
       ? value
-      : refuse({ kind: 'too-many', path, of: 'characters', count, most });
+      : throwProblems({ kind: 'too-many', path, of: 'characters', count, most: max });
   };
 
-export const oneOf =
-  <T extends string>(words: readonly T[], expected: Expected): Reader<T> =>
+export const oneOfWords =
+  <T extends string>(words: readonly T[], expected: ExpectedValueKind): Validator<T> =>
   (value, path) =>
-    words.find((word) => word === value) ?? wrong(path, expected, nearestWord(value, words));
+    words.find((word) => word === value) ??
+    throwExpected(path, expected, nearestWord(value, words));
 
 /** The most similar of the longer words. Node names are too short to compare. */
 function nearestWord(value: unknown, words: readonly string[]): string | null {
-  return typeof value === 'string' && value.length > 3 ? nearestOf(value, words, HALF) : null;
+  return typeof value === 'string' && value.length > 3
+    ? findSimilarName(value, words, MIN_WORD_SIMILARITY)
+    : null;
 }
 
 /** Required similarity if only a few words are possible. */
-const HALF = 0.5;
+const MIN_WORD_SIMILARITY = 0.5;
 
-export const nothing: Reader<null> = (value, path) =>
-  value === null ? null : wrong(path, 'nothing');
+export const onlyNull: Validator<null> = (value, path) =>
+  value === null ? null : throwExpected(path, 'nothing');
 
-export const orNull =
-  <T>(read: Reader<T>): Reader<T | null> =>
+export const nullable =
+  <T>(validate: Validator<T>): Validator<T | null> =>
   (value, path, ctx) =>
-    value === null ? null : read(value, path, ctx);
+    value === null ? null : validate(value, path, ctx);
 
-export const usually =
-  <T>(usual: T, read: Reader<T>): Reader<T> =>
+export const withDefault =
+  <T>(fallback: T, validate: Validator<T>): Validator<T> =>
   (value, path, ctx) =>
-    value === undefined ? usual : read(value, path, ctx);
+    value === undefined ? fallback : validate(value, path, ctx);
 
-export const list =
-  <T>(most: number, read: Reader<T>): Reader<readonly T[]> =>
+export const listOf =
+  <T>(max: number, validate: Validator<T>): Validator<readonly T[]> =>
   (value, path, { ignored }) => {
-    if (!Array.isArray(value)) return wrong(path, 'list');
+    if (!Array.isArray(value)) return throwExpected(path, 'list');
     const count = value.length;
-    if (count > most) refuse({ kind: 'too-many', path, of: 'items', count, most });
-    return all(value.map((item: unknown, i) => () => read(item, under(path, i), { ignored })));
+    if (count > max) throwProblems({ kind: 'too-many', path, of: 'items', count, most: max });
+    return validateAll(
+      value.map((item: unknown, i) => () => validate(item, childPath(path, i), { ignored })),
+    );
   };
 
 /** Validates an object in several parts. The outermost call then records the fields that no part knows. */
-function inParts<T>(
+function validateObjectParts<T>(
   value: object,
   path: string,
-  { ignored, knownFields }: ReadContext,
-  parts: (ctx: Required<ReadContext>) => readonly (() => T)[],
+  { ignored, knownFields }: ValidationContext,
+  parts: (ctx: Required<ValidationContext>) => readonly (() => T)[],
 ): T[] {
-  if (knownFields !== undefined) return all(parts({ ignored, knownFields }));
+  if (knownFields !== undefined) return validateAll(parts({ ignored, knownFields }));
   const known = new Set<string>();
-  const read = attempt(() => all(parts({ ignored, knownFields: known })));
-  const others = othersIn(value, path, known);
-  if (read.ok) {
-    for (const one of others) ignored.push(one);
-    return read.value;
+  const result = tryValidate(() => validateAll(parts({ ignored, knownFields: known })));
+  const unknownFields = findUnknownFields(value, path, known);
+  if (result.ok) {
+    for (const one of unknownFields) ignored.push(one);
+    return result.value;
   }
   // An unknown name may stand for the missing one.
-  const unknown = others
-    .slice(0, MOST_PROBLEMS)
+  const unknown = unknownFields
+    .slice(0, MAX_PROBLEMS)
     .map((one) => ({ kind: 'unknown', ...one }) as const);
-  return refuse(...read.problems, ...unknown);
+  return throwProblems(...result.problems, ...unknown);
 }
 
-function othersIn(value: object, path: string, known: ReadonlySet<string>): readonly Ignored[] {
+function findUnknownFields(
+  value: object,
+  path: string,
+  known: ReadonlySet<string>,
+): readonly IgnoredField[] {
   const names = Object.keys(value).filter((name) => !known.has(name));
-  const free = [...known].filter((name) => !Object.hasOwn(value, name));
+  const absent = [...known].filter((name) => !Object.hasOwn(value, name));
   // One unknown and one missing name probably belong together.
-  const missing = names.length === 1 && free.length === 1 ? free[0] : undefined;
+  const missing = names.length === 1 && absent.length === 1 ? absent[0] : undefined;
   return names.map((name, i) => ({
-    path: under(path, legible(name)),
+    path: childPath(path, formatUntrustedName(name)),
     // A file can have thousands, and nobody reads more of them.
-    nearest: missing ?? (i < MOST_PROBLEMS ? nearestOf(name, free) : null),
+    nearest: missing ?? (i < MAX_PROBLEMS ? findSimilarName(name, absent) : null),
   }));
 }
 
 /** An object with these required fields. */
-export const object =
-  <T extends object>(readers: { readonly [Key in keyof T]: Reader<T[Key]> }): Reader<T> =>
+export const objectWith =
+  <T extends object>(validators: { readonly [Key in keyof T]: Validator<T[Key]> }): Validator<T> =>
   (value, path, ctx) => {
-    if (!isObject(value)) return wrong(path, 'object');
-    const fields = inParts(value, path, ctx, ({ ignored, knownFields }) =>
-      Object.keys(readers).map((key) => {
+    if (!isJsonObject(value)) return throwExpected(path, 'object');
+    const fields = validateObjectParts(value, path, ctx, ({ ignored, knownFields }) =>
+      Object.keys(validators).map((key) => {
         knownFields.add(key);
         return () =>
-          [key, readers[key as keyof T](field(value, key), under(path, key), { ignored })] as const;
+          [
+            key,
+            validators[key as keyof T](ownField(value, key), childPath(path, key), { ignored }),
+          ] as const;
       }),
     );
     return Object.fromEntries(fields) as T;
   };
 
 /** Combines two validators of one object. */
-export const together =
-  <A extends object, B extends object>(one: Reader<A>, other: Reader<B>): Reader<A & B> =>
+export const mergeValidators =
+  <A extends object, B extends object>(
+    first: Validator<A>,
+    second: Validator<B>,
+  ): Validator<A & B> =>
   (value, path, ctx) => {
-    if (!isObject(value)) return wrong(path, 'object');
-    const parts = inParts<object>(value, path, ctx, (shared) => [
-      () => one(value, path, shared),
-      () => other(value, path, shared),
+    if (!isJsonObject(value)) return throwExpected(path, 'object');
+    const parts = validateObjectParts<object>(value, path, ctx, (shared) => [
+      () => first(value, path, shared),
+      () => second(value, path, shared),
     ]);
     return Object.assign({}, ...parts) as A & B;
   };
 
 /** An object with optional fields. */
-export const some =
-  <T extends object>(readers: { readonly [Key in keyof T]: Reader<T[Key]> }): Reader<Partial<T>> =>
+export const optionalFields =
+  <T extends object>(validators: { readonly [Key in keyof T]: Validator<T[Key]> }): Validator<
+    Partial<T>
+  > =>
   (value, path, ctx) => {
-    const perhaps = Object.entries<Reader<unknown>>(readers).map(
-      ([key, read]) => [key, usually(undefined, read)] as const,
+    const optional = Object.entries<Validator<unknown>>(validators).map(
+      ([key, validate]) => [key, withDefault(undefined, validate)] as const,
     );
-    const fields = Object.entries(object(Object.fromEntries(perhaps))(value, path, ctx));
+    const fields = Object.entries(objectWith(Object.fromEntries(optional))(value, path, ctx));
     return Object.fromEntries(fields.filter(([, one]) => one !== undefined)) as Partial<T>;
   };
 
@@ -367,21 +389,21 @@ export const some =
  * Chooses a validator by the object's content. If `choose` rejects it, the possible fields are unknown, so those of all
  * validators are accepted.
  */
-export const oneOfThese =
+export const discriminatedUnion =
   <T extends object>(
-    readers: Readonly<Record<string, Reader<T>>>,
-    choose: Reader<string>,
-  ): Reader<T> =>
+    validators: Readonly<Record<string, Validator<T>>>,
+    choose: Validator<string>,
+  ): Validator<T> =>
   (value, path, ctx) => {
-    if (!isObject(value)) return wrong(path, 'object');
-    const [read] = inParts(value, path, ctx, (shared) => [
+    if (!isJsonObject(value)) return throwExpected(path, 'object');
+    const [result] = validateObjectParts(value, path, ctx, (shared) => [
       () => {
-        const chosen = attempt(({ ignored }) => choose(value, path, { ...shared, ignored }));
-        if (chosen.ok) return (readers[chosen.value] as Reader<T>)(value, path, shared);
-        for (const reader of Object.values(readers))
-          attempt(({ ignored }) => reader(value, path, { ...shared, ignored }));
-        return refuse(...chosen.problems);
+        const chosen = tryValidate(({ ignored }) => choose(value, path, { ...shared, ignored }));
+        if (chosen.ok) return (validators[chosen.value] as Validator<T>)(value, path, shared);
+        for (const validator of Object.values(validators))
+          tryValidate(({ ignored }) => validator(value, path, { ...shared, ignored }));
+        return throwProblems(...chosen.problems);
       },
     ]);
-    return read as T;
+    return result as T;
   };

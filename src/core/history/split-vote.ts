@@ -3,25 +3,28 @@ import { hasQuorum } from '../raft/quorum.js';
 import type { Ballot, TermVotes } from './votes.js';
 
 /** True if no candidate can win the term anymore. `nodes` and `needed` apply to candidates that count all nodes. */
-export function isSplit(
+export function isSplitVote(
   { ballots, leader, voters }: TermVotes,
   nodes: number,
   needed: number,
 ): boolean {
-  const given = ballots.filter(({ state }) => state !== 'refused');
-  const voted = new Set(given.map(({ voter }) => voter));
+  const granted = ballots.filter(({ state }) => state !== 'refused');
+  const voted = new Set(granted.map(({ voter }) => voter));
   const canWin = ([candidate, count]: readonly [NodeId, number]) => {
     const sets = voters?.[candidate];
     if (sets === undefined) return count + nodes - voted.size >= needed;
-    const isOpen = (id: NodeId) =>
-      !voted.has(id) || given.some((one) => one.voter === id && one.candidate === candidate);
-    return hasQuorum(sets, [...new Set(sets.flat())].filter(isOpen));
+    const isAvailable = (id: NodeId) =>
+      !voted.has(id) ||
+      granted.some((ballot) => ballot.voter === id && ballot.candidate === candidate);
+    return hasQuorum(sets, [...new Set(sets.flat())].filter(isAvailable));
   };
-  return leader === null && given.length > 0 && ![...countsOf(given)].some(canWin);
+  return (
+    leader === null && granted.length > 0 && ![...countBallotsByCandidate(granted)].some(canWin)
+  );
 }
 
 /** The number of these votes for each candidate. */
-export function countsOf(ballots: readonly Ballot[]): ReadonlyMap<NodeId, number> {
+export function countBallotsByCandidate(ballots: readonly Ballot[]): ReadonlyMap<NodeId, number> {
   const counts = new Map<NodeId, number>();
   for (const { candidate } of ballots) counts.set(candidate, (counts.get(candidate) ?? 0) + 1);
   return counts;

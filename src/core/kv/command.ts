@@ -1,7 +1,7 @@
 /**
  * A command of the key-value store. All commands go through the log, including GET, so that it reads committed data.
  */
-export type Command =
+export type KvCommand =
   | { readonly do: 'SET'; readonly key: string; readonly value: string }
   /** `value` is a whole number. Unlike the others, this command shows if it was executed twice. */
   | { readonly do: 'ADD'; readonly key: string; readonly value: string }
@@ -9,7 +9,7 @@ export type Command =
   | { readonly do: 'DEL'; readonly key: string };
 
 /** Problems with a command that a user typed. */
-export type CommandError =
+export type KvCommandError =
   | 'empty'
   | 'too-long'
   | 'unknown-verb'
@@ -19,14 +19,14 @@ export type CommandError =
   | 'extra';
 
 /** Limit in characters for a command in its shortest form, `SET x=5`, so that an entry can be drawn. */
-export const MAX_COMMAND_LENGTH = 40;
+export const MAX_KV_COMMAND_LENGTH = 40;
 
 /** Limit in characters for a command as typed, including any white space. */
-export const MAX_TYPED_LENGTH = 20 * MAX_COMMAND_LENGTH;
+export const MAX_TYPED_COMMAND_LENGTH = 20 * MAX_KV_COMMAND_LENGTH;
 
-export type Parsed =
-  | { readonly ok: true; readonly command: Command }
-  | { readonly ok: false; readonly error: Exclude<CommandError, 'too-long'> }
+export type KvParseResult =
+  | { readonly ok: true; readonly command: KvCommand }
+  | { readonly ok: false; readonly error: Exclude<KvCommandError, 'too-long'> }
   /** `length` refers to the shortest form of the command. */
   | { readonly ok: false; readonly error: 'too-long'; readonly length: number };
 
@@ -34,23 +34,28 @@ export type Parsed =
  * Accepts `SET x 5`, `SET x = 5`, `SET x=5`, `x = 5`, `ADD x 1`, `GET x` and `DEL x`. The verb can be in any case;
  * keys and values cannot contain white space.
  */
-export function parseCommand(text: string): Parsed {
-  const parsed = readAsWritten(text);
+export function parseKvCommand(text: string): KvParseResult {
+  const parsed = parseStrictly(text);
   if (parsed.ok || parsed.error === 'empty' || parsed.error === 'too-long') return parsed;
-  const plain = halfWidth(text);
+  const normalized = toHalfWidth(text);
   // `x = 5` can only mean SET.
-  const isSet = /^\s*[^\s=]+\s*=/.test(plain) && verbOf(/[^\s=]+/.exec(plain)?.[0] ?? '') === null;
-  return isSet ? readAsWritten(`SET ${plain}`) : plain === text ? parsed : readAsWritten(plain);
+  const isSet =
+    /^\s*[^\s=]+\s*=/.test(normalized) && parseVerb(/[^\s=]+/.exec(normalized)?.[0] ?? '') === null;
+  return isSet
+    ? parseStrictly(`SET ${normalized}`)
+    : normalized === text
+      ? parsed
+      : parseStrictly(normalized);
 }
 
 /** A command as it was typed, or in log form if the first releases could not parse it. */
-export function readByAll(text: string): string {
-  const parsed = parseCommand(text);
-  return !parsed.ok || readAsWritten(text).ok ? text : formatCommand(parsed.command);
+export function toBackwardCompatibleCommand(text: string): string {
+  const parsed = parseKvCommand(text);
+  return !parsed.ok || parseStrictly(text).ok ? text : formatKvCommand(parsed.command);
 }
 
 /** Converts full-width letters, digits, signs and spaces, as Chinese keyboards write them, to Latin width. */
-export function halfWidth(text: string): string {
+export function toHalfWidth(text: string): string {
   return text
     .replaceAll(/[０-９Ａ-Ｚａ-ｚ＝＋－]/g, (wide) =>
       String.fromCharCode(wide.charCodeAt(0) - 0xfee0),
@@ -61,34 +66,34 @@ export function halfWidth(text: string): string {
 /** A verb, a key, an optional equals sign, a value, and anything after it. Each part can be empty. */
 const COMMAND_PATTERN = /^([^\s=]*)\s*([^\s=]*)\s*=?\s*([^\s=]*)(.*)$/s;
 
-function readAsWritten(text: string): Parsed {
+function parseStrictly(text: string): KvParseResult {
   const trimmed = text.trim();
   if (trimmed === '') return { ok: false, error: 'empty' };
   const [, word = '', key = '', value = '', rest = ''] = COMMAND_PATTERN.exec(trimmed) ?? [];
-  const verb = verbOf(word);
+  const verb = parseVerb(word);
   if (verb === null) return { ok: false, error: 'unknown-verb' };
   if (key === '') return { ok: false, error: 'no-key' };
   const hasValue = verb === 'SET' || verb === 'ADD';
   if (rest !== '' || (!hasValue && value !== '')) return { ok: false, error: 'extra' };
   if (verb === 'SET' && value === '') return { ok: false, error: 'no-value' };
-  if (verb === 'ADD' && !isWholeNumber(value)) return { ok: false, error: 'no-number' };
-  const command: Command = hasValue ? { do: verb, key, value } : { do: verb, key };
+  if (verb === 'ADD' && !isIntegerText(value)) return { ok: false, error: 'no-number' };
+  const command: KvCommand = hasValue ? { do: verb, key, value } : { do: verb, key };
   const length = verb.length + 1 + key.length + (hasValue ? 1 + value.length : 0);
-  return length > MAX_COMMAND_LENGTH
+  return length > MAX_KV_COMMAND_LENGTH
     ? { ok: false, error: 'too-long', length }
     : { ok: true, command };
 }
 
-export const isWholeNumber = (text: string): boolean => /^[+-]?\d+$/.test(text);
+export const isIntegerText = (text: string): boolean => /^[+-]?\d+$/.test(text);
 
 const VERBS = ['SET', 'ADD', 'GET', 'DEL'] as const;
 
-function verbOf(word: string): Command['do'] | null {
+function parseVerb(word: string): KvCommand['do'] | null {
   return VERBS.find((verb) => verb === word.toUpperCase()) ?? null;
 }
 
 /** The only form in which a command is stored: `SET x = 5`, `ADD x 1`, `GET x`, `DEL x`. */
-export function formatCommand(command: Command): string {
+export function formatKvCommand(command: KvCommand): string {
   if (command.do === 'ADD') return `ADD ${command.key} ${command.value}`;
   return command.do === 'SET'
     ? `SET ${command.key} = ${command.value}`

@@ -1,39 +1,39 @@
-import { isWholeNumber, parseCommand } from './command.js';
+import { isIntegerText, parseKvCommand } from './command.js';
 
 /** The replicated state machine, equal on all nodes that have applied the same entries. */
-export type Machine = Readonly<Record<string, string>>;
+export type KvState = Readonly<Record<string, string>>;
 
-export const emptyMachine: Machine = Object.freeze({});
+export const EMPTY_KV_STATE: KvState = Object.freeze({});
 
 /** The value that was read, written or deleted; null if there was none. */
-export interface Applied {
-  readonly machine: Machine;
+export interface KvResult {
+  readonly machine: KvState;
   readonly result: string | null;
 }
 
 /** Applies a command from the log. An invalid command changes nothing, so that all nodes agree on its result too. */
-export function applyCommand(machine: Machine, text: string): Applied {
-  const parsed = parseCommand(text);
+export function applyKvCommand(machine: KvState, text: string): KvResult {
+  const parsed = parseKvCommand(text);
   if (!parsed.ok) return { machine, result: null };
   const { command } = parsed;
   switch (command.do) {
     case 'GET':
-      return { machine, result: valueOf(machine, command.key) };
+      return { machine, result: getKvValue(machine, command.key) };
     case 'SET':
       return { machine: { ...machine, [command.key]: command.value }, result: command.value };
     case 'ADD': {
-      const before = valueOf(machine, command.key) ?? '0';
-      if (!isWholeNumber(before)) return { machine, result: null };
+      const before = getKvValue(machine, command.key) ?? '0';
+      if (!isIntegerText(before)) return { machine, result: null };
       const sum = `${BigInt(before) + BigInt(command.value)}`;
       return { machine: { ...machine, [command.key]: sum }, result: sum };
     }
     case 'DEL': {
       const { [command.key]: _, ...others } = machine;
-      return { machine: others, result: valueOf(machine, command.key) };
+      return { machine: others, result: getKvValue(machine, command.key) };
     }
   }
 }
 
-export function valueOf(machine: Machine, key: string): string | null {
+export function getKvValue(machine: KvState, key: string): string | null {
   return Object.hasOwn(machine, key) ? (machine[key] ?? null) : null;
 }

@@ -1,24 +1,27 @@
 import { commitAndApply } from './commit.js';
-import { logChange, type LogChange } from './log-change.js';
+import { diffLogs, type LogChange } from './log-change.js';
 import type { AppendEntries, AppendEntriesReply } from './messages.js';
 import { lastLogIndex, termAt, type Log } from './node.js';
-import { figure2, firstConflict } from './rules.js';
-import { adoptTerm, heedHeartbeat, recogniseLeader } from './terms.js';
-import type { Turn } from './step-context.js';
+import { FIGURE_2_RULES, firstConflictIndex } from './rules.js';
+import { adoptNewerTerm, resetTimerOnAppend, acceptLeader } from './terms.js';
+import type { StepContext } from './step-context.js';
 
 /** AppendEntries RPC, receiver (Figure 2). */
-export function receiveAppendEntries(turn: Turn, request: AppendEntries): void {
-  adoptTerm(turn, request.term);
-  heedHeartbeat(turn, request);
-  const success = acceptsEntries(turn, request);
-  const { node, rules } = turn;
+export function receiveAppendEntries(ctx: StepContext, request: AppendEntries): void {
+  adoptNewerTerm(ctx, request.term);
+  resetTimerOnAppend(ctx, request);
+  const success = tryAcceptEntries(ctx, request);
+  const { node, rules } = ctx;
   const { currentTerm: term, log } = node;
   const reply = { term, success, matchIndex: success ? rules.matchAfter(request, log) : 0 };
-  turn.reply = success ? reply : { ...reply, ...hintFor(turn, request) };
+  ctx.reply = success ? reply : { ...reply, ...rejectionHint(ctx, request) };
 }
 
 /** §5.3, end: the hint that a follower adds to a rejection, so that the leader need not try every index. */
-function hintFor({ node, rules }: Turn, { term, prevLogIndex }: AppendEntries): Hint {
+function rejectionHint(
+  { node, rules }: StepContext,
+  { term, prevLogIndex }: AppendEntries,
+): RejectionHint {
   const { currentTerm, log } = node;
   if (rules.isTooShort(prevLogIndex, log.length))
     return rules.hintsLogLength() ? { lastLogIndex: log.length } : {};
@@ -31,14 +34,14 @@ function hintFor({ node, rules }: Turn, { term, prevLogIndex }: AppendEntries): 
   return { conflictTerm, conflictIndex };
 }
 
-type Hint = Pick<AppendEntriesReply, 'lastLogIndex' | 'conflictTerm' | 'conflictIndex'>;
+type RejectionHint = Pick<AppendEntriesReply, 'lastLogIndex' | 'conflictTerm' | 'conflictIndex'>;
 
-function acceptsEntries(turn: Turn, request: AppendEntries): boolean {
-  const { rules } = turn;
-  const { id, currentTerm, log } = turn.node;
+function tryAcceptEntries(ctx: StepContext, request: AppendEntries): boolean {
+  const { rules } = ctx;
+  const { id, currentTerm, log } = ctx.node;
   const { term, leaderId: leader, prevLogIndex, prevLogTerm, entries } = request;
   if (rules.isStale(term, currentTerm)) {
-    turn.tell({
+    ctx.emit({
       kind: 'append-refused',
       rule: 'append-entries-1',
       reason: 'stale-term',
@@ -46,17 +49,20 @@ function acceptsEntries(turn: Turn, request: AppendEntries): boolean {
       leader,
       term,
       currentTerm,
-      ...(turn.node.electionTimer !== null &&
+      ...(ctx.node.electionTimer !== null &&
         rules.appendRestartsTimer(request, currentTerm) && { resetsTimer: true }),
     });
     return false;
   }
-  recogniseLeader(turn, request);
-  const rest = afterSnapshot(log, request);
-  if (rules.isChecked(request) && !rules.logMatches(log, rest.prevLogIndex, rest.prevLogTerm)) {
-    const ownTerm = prevLogIndex <= log.length ? termAt(log, rest.prevLogIndex) : null;
-    const { conflictIndex } = hintFor(turn, request);
-    turn.tell({
+  acceptLeader(ctx, request);
+  const uncovered = trimRequestToSnapshot(log, request);
+  if (
+    rules.isChecked(request) &&
+    !rules.logMatches(log, uncovered.prevLogIndex, uncovered.prevLogTerm)
+  ) {
+    const ownTerm = prevLogIndex <= log.length ? termAt(log, uncovered.prevLogIndex) : null;
+    const { conflictIndex } = rejectionHint(ctx, request);
+    ctx.emit({
       kind: 'append-refused',
       rule: 'append-entries-2',
       reason: ownTerm === null ? 'no-entry' : 'other-term',
@@ -71,7 +77,7 @@ function acceptsEntries(turn: Turn, request: AppendEntries): boolean {
     });
     return false;
   }
-  const change = storeEntries(turn, rest);
+  const change = storeEntries(ctx, uncovered);
   const { from, stored } = change ?? { from: prevLogIndex + 1, stored: 0 };
   const fact = {
     kind: 'append-accepted',
@@ -85,17 +91,17 @@ function acceptsEntries(turn: Turn, request: AppendEntries): boolean {
     stored,
     ...(log.start > 0 && prevLogIndex <= log.start && { snapshot: log.start }),
   } as const;
-  if (!figure2.logMatches(log, rest.prevLogIndex, rest.prevLogTerm)) {
-    turn.tell({ ...fact, despite: 'no-match' });
+  if (!FIGURE_2_RULES.logMatches(log, uncovered.prevLogIndex, uncovered.prevLogTerm)) {
+    ctx.emit({ ...fact, despite: 'no-match' });
   } else if (from + stored - 1 > prevLogIndex + entries.length) {
-    turn.tell({ ...fact, despite: 'stored-already' });
-  } else turn.tell(fact);
-  learnCommit(turn, request);
+    ctx.emit({ ...fact, despite: 'stored-already' });
+  } else ctx.emit(fact);
+  followLeaderCommit(ctx, request);
   return true;
 }
 
 /** The part of a request after the receiver's snapshot. Entries in a snapshot are committed, so they match (§7). */
-export function afterSnapshot(log: Log, request: AppendEntries): AppendEntries {
+export function trimRequestToSnapshot(log: Log, request: AppendEntries): AppendEntries {
   const { start } = log;
   if (request.prevLogIndex >= start) return request;
   const entries = request.entries.slice(start - request.prevLogIndex);
@@ -103,33 +109,36 @@ export function afterSnapshot(log: Log, request: AppendEntries): AppendEntries {
 }
 
 /** AppendEntries 3 and 4. Returns the change to the log, or null. */
-function storeEntries(turn: Turn, { prevLogIndex, entries }: AppendEntries): LogChange | null {
-  const { id, log: old } = turn.node;
-  const log = turn.rules.store(old, prevLogIndex, entries);
-  if (log === old) return null;
-  turn.edit().log = log;
-  const change = logChange(old, log, prevLogIndex);
-  const { from, goneTo } = change;
-  if (goneTo < from) return change;
+function storeEntries(
+  ctx: StepContext,
+  { prevLogIndex, entries }: AppendEntries,
+): LogChange | null {
+  const { id, log: oldLog } = ctx.node;
+  const log = ctx.rules.store(oldLog, prevLogIndex, entries);
+  if (log === oldLog) return null;
+  ctx.editNode().log = log;
+  const change = diffLogs(oldLog, log, prevLogIndex);
+  const { from, deletedTo } = change;
+  if (deletedTo < from) return change;
   const fact = {
     kind: 'entries-deleted',
     rule: 'append-entries-3',
     node: id,
     from,
-    to: goneTo,
-    ownTerm: termAt(old, from),
+    to: deletedTo,
+    ownTerm: termAt(oldLog, from),
     leaderTerm: entries[from - prevLogIndex - 1]?.term ?? null,
   } as const;
-  if (firstConflict(old, prevLogIndex, entries) === null) {
-    turn.tell({ ...fact, despite: 'no-conflict' });
-  } else if (goneTo < old.length) turn.tell({ ...fact, despite: 'tail-kept' });
-  else turn.tell(fact);
+  if (firstConflictIndex(oldLog, prevLogIndex, entries) === null) {
+    ctx.emit({ ...fact, despite: 'no-conflict' });
+  } else if (deletedTo < oldLog.length) ctx.emit({ ...fact, despite: 'tail-kept' });
+  else ctx.emit(fact);
   return change;
 }
 
 /** AppendEntries 5: the follower learns how far the leader has committed, and applies entries up to there. */
-function learnCommit(turn: Turn, request: AppendEntries): void {
-  const { node, rules } = turn;
+function followLeaderCommit(ctx: StepContext, request: AppendEntries): void {
+  const { node, rules } = ctx;
   const commitIndex = rules.followerCommit(node.commitIndex, request, node.log);
   if (commitIndex === node.commitIndex) return;
   const fact = {
@@ -140,7 +149,7 @@ function learnCommit(turn: Turn, request: AppendEntries): void {
     to: commitIndex,
     leaderCommit: request.leaderCommit,
   } as const;
-  const vouched = figure2.matchAfter(request, node.log);
-  turn.tell(commitIndex > vouched ? { ...fact, despite: { vouched } } : fact);
-  commitAndApply(turn, commitIndex);
+  const vouched = FIGURE_2_RULES.matchAfter(request, node.log);
+  ctx.emit(commitIndex > vouched ? { ...fact, despite: { vouched } } : fact);
+  commitAndApply(ctx, commitIndex);
 }

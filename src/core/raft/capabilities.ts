@@ -1,12 +1,12 @@
 import { termAt } from './node.js';
-import { figure2, type Rules } from './rules.js';
+import { FIGURE_2_RULES, type Rules } from './rules.js';
 
 /**
  * Features that real systems add to Figure 2, each as a set of rules. The node only consults the rules.
  *
  * Links contain positions in this list, so it only grows at its end.
  */
-export const CAPABILITIES = [
+export const CAPABILITY_NAMES = [
   'no-op',
   'fast-backup',
   'pre-vote',
@@ -21,10 +21,10 @@ export const CAPABILITIES = [
   'single-server',
 ] as const;
 
-export type CapabilityName = (typeof CAPABILITIES)[number];
+export type CapabilityName = (typeof CAPABILITY_NAMES)[number];
 
 /** etcd does not detect retries, and reads without leases. */
-export const AS_ETCD: readonly CapabilityName[] = [
+export const ETCD_CAPABILITIES: readonly CapabilityName[] = [
   'no-op',
   'fast-backup',
   'pre-vote',
@@ -45,7 +45,7 @@ interface Capability {
 }
 
 /** No rule belongs to two capabilities that can be on together. */
-export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
+export const CAPABILITY_DEFINITIONS: Readonly<Record<CapabilityName, Capability>> = {
   /** §8, D§6.4: a new leader appends an empty entry, which commits everything before it. */
   'no-op': { needs: [], rules: { firstEntryTerm: (currentTerm) => currentTerm } },
   /** §5.3, after Figure 7; D§4.2.1: a follower that rejects entries reports where its log differs. */
@@ -58,11 +58,11 @@ export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
       // an index where the leader's entry is from that term too.
       nextIndexAfterRejection: (request, reply, log) => {
         const { conflictTerm, conflictIndex = 1 } = reply;
-        let next = figure2.nextIndexAfterRejection(request, reply, log);
-        if (conflictTerm === undefined) return next;
-        const least = Math.max(conflictIndex, log.start);
-        while (next > least && termAt(log, next - 1) !== conflictTerm) next--;
-        return next;
+        let nextIndex = FIGURE_2_RULES.nextIndexAfterRejection(request, reply, log);
+        if (conflictTerm === undefined) return nextIndex;
+        const lowestIndex = Math.max(conflictIndex, log.start);
+        while (nextIndex > lowestIndex && termAt(log, nextIndex - 1) !== conflictTerm) nextIndex--;
+        return nextIndex;
       },
     },
   },
@@ -107,38 +107,44 @@ export const capabilities: Readonly<Record<CapabilityName, Capability>> = {
 };
 
 /** False if one of the capabilities excludes another. */
-export function areCompatible(names: readonly CapabilityName[]): boolean {
-  return names.every((name) => !names.some((other) => capabilities[other].excludes === name));
+export function areCapabilitiesCompatible(names: readonly CapabilityName[]): boolean {
+  return names.every(
+    (name) => !names.some((other) => CAPABILITY_DEFINITIONS[other].excludes === name),
+  );
 }
 
 /** Adds the capabilities that these depend on. The result is in the order of `CAPABILITY_NAMES`. */
-export function complete(names: readonly CapabilityName[]): readonly CapabilityName[] {
-  const wanted = new Set<CapabilityName>();
-  const want = (name: CapabilityName) => {
-    wanted.add(name);
-    for (const needed of capabilities[name].needs) want(needed);
+export function withRequiredCapabilities(
+  names: readonly CapabilityName[],
+): readonly CapabilityName[] {
+  const included = new Set<CapabilityName>();
+  const include = (name: CapabilityName) => {
+    included.add(name);
+    for (const needed of CAPABILITY_DEFINITIONS[name].needs) include(needed);
   };
-  for (const name of names) want(name);
-  return CAPABILITIES.filter((name) => wanted.has(name));
+  for (const name of names) include(name);
+  return CAPABILITY_NAMES.filter((name) => included.has(name));
 }
 
-const made = new WeakMap<readonly CapabilityName[], Map<Rules, Rules>>();
+const rulesCache = new WeakMap<readonly CapabilityName[], Map<Rules, Rules>>();
 
 /** A set of rules with capabilities; the same object each time for the same list. */
 export function withCapabilities(rules: Rules, names: readonly CapabilityName[]): Rules {
   if (names.length === 0) return rules;
-  const known = made.get(names) ?? new Map<Rules, Rules>();
-  made.set(names, known);
+  const byBaseRules = rulesCache.get(names) ?? new Map<Rules, Rules>();
+  rulesCache.set(names, byBaseRules);
   const extended =
-    known.get(rules) ??
-    Object.assign({ ...rules }, ...names.map((name) => capabilities[name].rules));
-  known.set(rules, extended as Rules);
+    byBaseRules.get(rules) ??
+    Object.assign({ ...rules }, ...names.map((name) => CAPABILITY_DEFINITIONS[name].rules));
+  byBaseRules.set(rules, extended as Rules);
   return extended as Rules;
 }
 
 /** Validates names and adds their dependencies; null if a name is unknown or excludes another. */
-export function resolveCapabilities(given: readonly string[]): readonly CapabilityName[] | null {
-  const names = CAPABILITIES.filter((name) => given.includes(name));
-  const isValid = names.length === new Set(given).size && areCompatible(names);
-  return isValid ? complete(names) : null;
+export function resolveCapabilities(
+  requested: readonly string[],
+): readonly CapabilityName[] | null {
+  const names = CAPABILITY_NAMES.filter((name) => requested.includes(name));
+  const isValid = names.length === new Set(requested).size && areCapabilitiesCompatible(names);
+  return isValid ? withRequiredCapabilities(names) : null;
 }

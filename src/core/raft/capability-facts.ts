@@ -1,10 +1,10 @@
 import type { Configuration, NodeId } from './configuration.js';
-import type { Numbered } from './log.js';
-import type { Joint } from './quorum.js';
-import type { By } from './rule-ids.js';
+import type { ClientSequence } from './log.js';
+import type { JointTallyFields } from './quorum.js';
+import type { DecidedByRule } from './rule-ids.js';
 
 /** Reasons why a node does not start a change of members. */
-export type ChangeRefusal =
+export type MembershipChangeRefusal =
   | 'not-leader'
   | 'no-voters'
   | 'named-twice'
@@ -19,16 +19,16 @@ export type ChangeRefusal =
   | 'no-commit-in-term';
 
 /** Fields of all facts about a received InstallSnapshot. */
-export interface Offered extends By<'snapshots'> {
+export interface SnapshotReceivedFields extends DecidedByRule<'snapshots'> {
   readonly leader: NodeId;
   readonly term: number;
   readonly lastIncludedIndex: number;
 }
 
 /** Facts that only capabilities cause. */
-export type BeyondFact =
+export type CapabilityFact =
   // Pre-vote (D§9.6): the term is the one that the node would start
-  | (By<'pre-vote'> & {
+  | (DecidedByRule<'pre-vote'> & {
       readonly kind: 'pre-vote-started';
       readonly term: number;
       readonly currentTerm: number;
@@ -36,21 +36,21 @@ export type BeyondFact =
       readonly waited: number;
       readonly asked: number;
     })
-  | (By<'pre-vote'> & {
+  | (DecidedByRule<'pre-vote'> & {
       readonly kind: 'pre-vote-granted';
       readonly candidate: NodeId;
       readonly term: number;
       /** Only with a buggy rule. */
       readonly resetsTimer?: true;
     })
-  | (By<'pre-vote'> & {
+  | (DecidedByRule<'pre-vote'> & {
       readonly kind: 'pre-vote-refused';
       readonly reason: 'stale-term';
       readonly candidate: NodeId;
       readonly term: number;
       readonly currentTerm: number;
     })
-  | (By<'pre-vote'> & {
+  | (DecidedByRule<'pre-vote'> & {
       readonly kind: 'pre-vote-refused';
       readonly reason: 'has-leader';
       readonly candidate: NodeId;
@@ -58,7 +58,7 @@ export type BeyondFact =
       readonly leader: NodeId | null;
       readonly ago: number;
     })
-  | (By<'pre-vote'> & {
+  | (DecidedByRule<'pre-vote'> & {
       readonly kind: 'pre-vote-refused';
       readonly reason: 'log-behind';
       readonly candidate: NodeId;
@@ -68,8 +68,8 @@ export type BeyondFact =
       readonly ownLastLogIndex: number;
       readonly ownLastLogTerm: number;
     })
-  | (By<'pre-vote'> &
-      Joint & {
+  | (DecidedByRule<'pre-vote'> &
+      JointTallyFields & {
         readonly kind: 'pre-vote-counted';
         readonly voter: NodeId;
         readonly granted: boolean;
@@ -80,8 +80,8 @@ export type BeyondFact =
         readonly despite?: 'as-vote';
       })
   // The end of a leadership
-  | (By<'check-quorum'> &
-      Joint & {
+  | (DecidedByRule<'check-quorum'> &
+      JointTallyFields & {
         readonly kind: 'stepped-down';
         readonly term: number;
         /** Number of nodes that were in contact, with the leader itself, within this time in ms. */
@@ -89,46 +89,46 @@ export type BeyondFact =
         readonly clusterSize: number;
         readonly within: number;
       })
-  | (By<'transfer'> & {
+  | (DecidedByRule<'transfer'> & {
       readonly kind: 'transfer-started';
       readonly to: NodeId;
       readonly term: number;
       /** Number of entries that the other node lacks, as far as the leader knows. */
       readonly missing: number;
     })
-  | (By<'transfer'> & {
+  | (DecidedByRule<'transfer'> & {
       readonly kind: 'timeout-now-sent';
       readonly to: NodeId;
       readonly term: number;
       /** With a buggy rule: the other node has not confirmed every entry. */
       readonly despite?: 'behind';
     })
-  | (By<'transfer'> & {
+  | (DecidedByRule<'transfer'> & {
       readonly kind: 'timeout-now-ignored';
       readonly leader: NodeId;
       readonly term: number;
       readonly currentTerm: number;
     })
-  | (By<'transfer'> & {
+  | (DecidedByRule<'transfer'> & {
       readonly kind: 'transfer-given-up';
       readonly to: NodeId;
       readonly waited: number;
     })
   // Reads without log entries (D§6.4)
-  | (By<'read-index'> & {
+  | (DecidedByRule<'read-index'> & {
       readonly kind: 'read-taken';
       readonly command: string;
       readonly readIndex: number;
       readonly asked: number;
     })
-  | (By<'read-index'> & {
+  | (DecidedByRule<'read-index'> & {
       /** The leader has not committed an entry of its own term, so it cannot know everything that is committed. */
       readonly kind: 'read-waits';
       readonly command: string;
       readonly term: number;
     })
-  | (By<'read-index'> &
-      Joint & {
+  | (DecidedByRule<'read-index'> &
+      JointTallyFields & {
         readonly kind: 'read-confirmed';
         readonly command: string;
         readonly readIndex: number;
@@ -138,13 +138,13 @@ export type BeyondFact =
         /** With a buggy rule: the condition that correct Raft would have waited for. */
         readonly despite?: 'no-commit-in-term' | 'too-few';
       })
-  | (By<'read-index'> & {
+  | (DecidedByRule<'read-index'> & {
       /** Served from the node's own state, which may be stale, because the client asked for that. */
       readonly kind: 'read-locally';
       readonly command: string;
       readonly lastApplied: number;
     })
-  | (By<'lease-reads'> & {
+  | (DecidedByRule<'lease-reads'> & {
       readonly kind: 'read-by-lease';
       readonly command: string;
       readonly readIndex: number;
@@ -154,14 +154,14 @@ export type BeyondFact =
       readonly despite?: 'no-commit-in-term' | 'has-yielded' | 'expired';
     })
   // Snapshots (§7)
-  | (By<'snapshots'> & {
+  | (DecidedByRule<'snapshots'> & {
       readonly kind: 'snapshot-taken';
       readonly lastIncludedIndex: number;
       readonly lastIncludedTerm: number;
       /** Number of entries that it deleted. */
       readonly entries: number;
     })
-  | (By<'snapshots'> & {
+  | (DecidedByRule<'snapshots'> & {
       readonly kind: 'snapshot-sent';
       readonly follower: NodeId;
       /** The deleted entry that the leader would have sent next. */
@@ -169,15 +169,15 @@ export type BeyondFact =
       readonly lastIncludedIndex: number;
       readonly lastIncludedTerm: number;
     })
-  | (Offered & {
+  | (SnapshotReceivedFields & {
       readonly kind: 'snapshot-refused';
       readonly currentTerm: number;
     })
-  | (Offered & {
+  | (SnapshotReceivedFields & {
       readonly kind: 'snapshot-ignored';
       readonly commitIndex: number;
     })
-  | (Offered & {
+  | (SnapshotReceivedFields & {
       readonly kind: 'snapshot-installed';
       readonly lastIncludedTerm: number;
       /** Number of its entries that remain after the snapshot, and number of those that it deleted. */
@@ -186,20 +186,20 @@ export type BeyondFact =
       /** With a buggy rule: the snapshot had nothing new, or the entries after it were wrongly kept or deleted. */
       readonly despite?: 'old' | 'tail-kept' | 'tail-deleted';
     })
-  | (By<'snapshots'> & {
+  | (DecidedByRule<'snapshots'> & {
       readonly kind: 'snapshot-acknowledged';
       readonly follower: NodeId;
       readonly matchIndex: number;
       readonly before: number;
     })
   // Client sessions (D§6.3), reported by each server that applies the entry
-  | (By<'sessions'> &
-      Numbered & {
+  | (DecidedByRule<'sessions'> &
+      ClientSequence & {
         readonly kind: 'client-registered';
         readonly index: number;
       })
-  | (By<'sessions'> &
-      Numbered & {
+  | (DecidedByRule<'sessions'> &
+      ClientSequence & {
         readonly kind: 'duplicate-skipped';
         readonly index: number;
         readonly command: string;
@@ -207,7 +207,7 @@ export type BeyondFact =
         readonly first: number | null;
       })
   // Members (§6, D§4)
-  | (By<'members'> & {
+  | (DecidedByRule<'members'> & {
       readonly kind: 'configured';
       /** A leader appends a configuration, and a follower receives one, or returns to an earlier one. */
       readonly how:
@@ -222,26 +222,26 @@ export type BeyondFact =
       readonly configuration: Configuration;
       readonly before: Configuration;
     })
-  | (By<'members'> & {
+  | (DecidedByRule<'members'> & {
       readonly kind: 'configuration-refused';
-      readonly reason: ChangeRefusal;
+      readonly reason: MembershipChangeRefusal;
     })
   /** The leader has committed a configuration in which it is not a voter. */
-  | (By<'members'> & {
+  | (DecidedByRule<'members'> & {
       readonly kind: 'stepped-down';
       readonly term: number;
     })
-  | (By<'learners'> & {
+  | (DecidedByRule<'learners'> & {
       readonly kind: 'catch-up-started';
       readonly learners: readonly NodeId[];
     })
-  | (By<'learners'> & {
+  | (DecidedByRule<'learners'> & {
       readonly kind: 'caught-up';
       readonly learners: readonly NodeId[];
       readonly rounds: number;
     })
   /** The voters stay as they are, and these servers remain learners. */
-  | (By<'learners'> & {
+  | (DecidedByRule<'learners'> & {
       readonly kind: 'catch-up-failed';
       readonly reason: 'silent' | 'too-slow';
       readonly learners: readonly NodeId[];

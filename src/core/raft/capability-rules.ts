@@ -2,18 +2,18 @@
  * The decisions that Figure 2 leaves out and real systems add, each with its section; `D` is Ongaro's dissertation. The
  * capabilities that switch them on are in `capabilities.ts`. Times in ms, by the node's own clock.
  */
-export interface BeyondRules {
+export interface CapabilityRules {
   // Pre-vote, D§9.6
   /** Decides if a node asks whether it would win before it starts a new term. */
   usesPreVote(): boolean;
   /** Decides if a reply counts: a pre-vote only at a pre-candidate, a vote only at a candidate. */
-  isExpectedVoteReply(isPreVote: boolean, isAsking: boolean): boolean;
+  isExpectedVoteReply(isPreVote: boolean, isPreCandidate: boolean): boolean;
   /** Decides if a node that would vote for the candidate resets its election timer. */
   preVoteRestartsTimer(): boolean;
 
   // Leader stickiness and CheckQuorum, D§4.2.3 and D§6.2
   /** Detects that a node has heard from a leader too recently to support another candidate. */
-  hasRecentLeader(ago: number, leastElectionTimeout: number): boolean;
+  hasRecentLeader(msSinceLeader: number, minElectionTimeout: number): boolean;
   /** Decides if a node that hears from a leader ignores RequestVote. */
   ignoresCandidates(): boolean;
   /** Decides if it adopts the term of the request that it ignores. */
@@ -39,11 +39,11 @@ export interface BeyondRules {
   /** Detects that a leader knows everything that is committed. */
   knowsCommitted(termAtCommitIndex: number, currentTerm: number): boolean;
   /** Detects that a follower has followed the leader since a read arrived. */
-  confirmsRead(heardAt: number, askedAt: number): boolean;
+  confirmsRead(heardAt: number, readArrivedAt: number): boolean;
   /** Decides if a leader answers reads at once while it has a lease. */
   readsByLease(): boolean;
   /** The time for which a reply secures the leadership. Clocks differ, so it is shorter than any election timeout. */
-  leaseDuration(leastElectionTimeout: number): number;
+  leaseDuration(minElectionTimeout: number): number;
   /** Decides if a leader trusts its lease after it has asked another node to take over. */
   keepsLeaseInTransfer(): boolean;
   /** Decides if a restarted node, which has forgotten its leader, behaves as if it had just heard from one. */
@@ -99,15 +99,15 @@ export interface BeyondRules {
 }
 
 /** The fraction of the shortest election timeout that a lease lasts. The rest allows for clock drift. */
-const LEASE_SHARE = 0.8;
+const LEASE_FRACTION = 0.8;
 
 /** All capabilities off. The other rules of a capability have no effect until it is switched on. */
-export const beyond: BeyondRules = {
+export const DEFAULT_CAPABILITY_RULES: CapabilityRules = {
   usesPreVote: () => false,
-  isExpectedVoteReply: (isPreVote, isAsking) => isPreVote === isAsking,
+  isExpectedVoteReply: (isPreVote, isPreCandidate) => isPreVote === isPreCandidate,
   preVoteRestartsTimer: () => false,
 
-  hasRecentLeader: (ago, leastElectionTimeout) => ago < leastElectionTimeout,
+  hasRecentLeader: (msSinceLeader, minElectionTimeout) => msSinceLeader < minElectionTimeout,
   ignoresCandidates: () => false,
   adoptsIgnoredTerm: () => false,
   checksQuorum: () => false,
@@ -120,9 +120,9 @@ export const beyond: BeyondRules = {
 
   readsByIndex: () => false,
   knowsCommitted: (termAtCommitIndex, currentTerm) => termAtCommitIndex === currentTerm,
-  confirmsRead: (heardAt, askedAt) => heardAt >= askedAt,
+  confirmsRead: (heardAt, readArrivedAt) => heardAt >= readArrivedAt,
   readsByLease: () => false,
-  leaseDuration: (leastElectionTimeout) => LEASE_SHARE * leastElectionTimeout,
+  leaseDuration: (minElectionTimeout) => LEASE_FRACTION * minElectionTimeout,
   keepsLeaseInTransfer: () => false,
   assumesLeaderAfterRestart: () => false,
 

@@ -1,22 +1,24 @@
 import type { NodeId, RaftNode } from './node.js';
-import { hasQuorum, holdersOf, matchesIn, tallyOf, votersOf } from './quorum.js';
-import { objectionTo, type Rules } from './rules.js';
-import type { Turn } from './step-context.js';
+import { hasQuorum, nodesWithEntry, matchIndexesOf, tallyQuorum, voterSetsOf } from './quorum.js';
+import { whyNotCommittable, type Rules } from './rules.js';
+import type { StepContext } from './step-context.js';
 
 /**
  * Leaders 4: commits what a majority has, if it is from the current term (§5.4.2). In a joint configuration, each set of
  * voters needs its own majority (§6).
  */
-export function commitByCounting(turn: Turn): void {
-  const { node, rules } = turn;
+export function advanceCommitIndex(ctx: StepContext): void {
+  const { node, rules } = ctx;
   if (node.leadership === null) return;
   const from = node.commitIndex;
-  const to = Math.min(...votersOf(node, rules).map((set) => committedIn(set, node, rules)));
+  const to = Math.min(
+    ...voterSetsOf(node, rules).map((set) => commitIndexForVoters(set, node, rules)),
+  );
   if (to === from) return;
-  const { count: copies, size: clusterSize, joint } = tallyOf(node, holdersOf(node, to));
+  const { count: copies, size: clusterSize, joint } = tallyQuorum(node, nodesWithEntry(node, to));
   const lacksOldMajority = joint.old !== undefined && joint.old.count < joint.old.needed;
-  const despite = lacksOldMajority ? 'too-few' : objectionTo(node, to, copies);
-  turn.tell({
+  const despite = lacksOldMajority ? 'too-few' : whyNotCommittable(node, to, copies);
+  ctx.emit({
     kind: 'committed',
     rule: 'leaders-4',
     node: node.id,
@@ -27,20 +29,26 @@ export function commitByCounting(turn: Turn): void {
     ...joint,
     ...(despite !== null && { despite }),
   });
-  commitAndApply(turn, to);
+  commitAndApply(ctx, to);
 }
 
-function committedIn(set: readonly NodeId[], leader: RaftNode, rules: Rules): number {
+function commitIndexForVoters(set: readonly NodeId[], leader: RaftNode, rules: Rules): number {
   const { id, commitIndex, log, currentTerm } = leader;
   const counted = rules.outsiderCountsItself() && !set.includes(id) ? [id, ...set] : set;
   const majority = rules.majority(set.length);
-  return rules.leaderCommit(commitIndex, matchesIn(counted, leader), majority, log, currentTerm);
+  return rules.leaderCommit(
+    commitIndex,
+    matchIndexesOf(counted, leader),
+    majority,
+    log,
+    currentTerm,
+  );
 }
 
 /** All servers 1: applies committed entries in the order of the log. */
-export function commitAndApply(turn: Turn, commitIndex: number): void {
-  const node = turn.edit();
-  turn.tell({
+export function commitAndApply(ctx: StepContext, commitIndex: number): void {
+  const node = ctx.editNode();
+  ctx.emit({
     kind: 'applied',
     rule: 'all-servers-1',
     node: node.id,
@@ -52,16 +60,16 @@ export function commitAndApply(turn: Turn, commitIndex: number): void {
 }
 
 /** §5.4.2: with this follower, a majority now has an entry from an earlier term, which does not commit it. */
-export function tellWithheld(turn: Turn, index: number, follower: NodeId): void {
-  const { node } = turn;
+export function emitCommitWithheld(ctx: StepContext, index: number, follower: NodeId): void {
+  const { node } = ctx;
   const isFromEarlierTerm = node.log.has(index) && node.log.at(index).term < node.currentTerm;
   if (index <= node.commitIndex || !isFromEarlierTerm) return;
-  const holders = holdersOf(node, index);
-  const earlier = holders.filter((id) => id !== follower);
-  if (!hasQuorum(votersOf(node), holders) || hasQuorum(votersOf(node), earlier)) return;
+  const holders = nodesWithEntry(node, index);
+  const otherHolders = holders.filter((id) => id !== follower);
+  if (!hasQuorum(voterSetsOf(node), holders) || hasQuorum(voterSetsOf(node), otherHolders)) return;
   const { term, command } = node.log.at(index);
-  const { count: copies, size: clusterSize, joint } = tallyOf(node, holders);
-  turn.tell({
+  const { count: copies, size: clusterSize, joint } = tallyQuorum(node, holders);
+  ctx.emit({
     kind: 'commit-withheld',
     rule: 'leaders-4',
     node: node.id,

@@ -2,11 +2,11 @@
 export type NodeId = string;
 
 /** The servers whose majorities count: one set, or the old and the new one, which each need their own (§6). */
-export type Voters = readonly (readonly NodeId[])[];
+export type VoterSets = readonly (readonly NodeId[])[];
 
 /** The members of a cluster (§6). */
 export interface Configuration {
-  readonly voters: Voters;
+  readonly voters: VoterSets;
   /** They get entries, but count in no majority (D§4.2.1). An old voter that is listed here still counts as one. */
   readonly learners: readonly NodeId[];
   /** The URLs of real processes. Raft only passes these on. */
@@ -14,17 +14,17 @@ export interface Configuration {
 }
 
 /** The members that a cluster should have after a change. */
-export interface Members extends Omit<Configuration, 'voters'> {
+export interface TargetMembers extends Omit<Configuration, 'voters'> {
   readonly voters: readonly NodeId[];
 }
 
 /** The configuration of a server that waits to be added to a cluster. */
-export const NO_MEMBERS: Configuration = { voters: [[]], learners: [] };
+export const EMPTY_CONFIGURATION: Configuration = { voters: [[]], learners: [] };
 
-export const isJoint = ({ voters }: Configuration): boolean => voters.length > 1;
+export const isJointConfiguration = ({ voters }: Configuration): boolean => voters.length > 1;
 
 /** The only set of voters, or the new one of two. */
-export const newVoters = ({ voters }: Configuration): readonly NodeId[] => voters.at(-1) ?? [];
+export const newestVoterSet = ({ voters }: Configuration): readonly NodeId[] => voters.at(-1) ?? [];
 
 export const isVoter = ({ voters }: Configuration, id: NodeId): boolean =>
   voters.some((set) => set.includes(id));

@@ -1,12 +1,12 @@
-import type { BeyondFact } from './capability-facts.js';
+import type { CapabilityFact } from './capability-facts.js';
 import type { NodeId } from './node.js';
-import type { Joint } from './quorum.js';
-import type { By } from './rule-ids.js';
+import type { JointTallyFields } from './quorum.js';
+import type { DecidedByRule } from './rule-ids.js';
 
-export { RULES, type By, type RuleId } from './rule-ids.js';
+export { PAPER_SECTION_BY_RULE, type DecidedByRule, type RuleId } from './rule-ids.js';
 
 /** With a buggy rule, a rejected request resets the election timer; correct Raft leaves it alone. */
-export interface Refused {
+export interface RejectionTimerReset {
   readonly resetsTimer?: true;
 }
 
@@ -15,9 +15,9 @@ export interface Refused {
  * so the algorithm exists only once. One `kind` for each variant (see `WorldFact`).
  */
 export type RaftFact =
-  | BeyondFact
+  | CapabilityFact
   // Elections
-  | (By<'followers-2' | 'candidates-4' | 'pre-vote' | 'transfer'> & {
+  | (DecidedByRule<'followers-2' | 'candidates-4' | 'pre-vote' | 'transfer'> & {
       readonly kind: 'election-started';
       readonly term: number;
       /** Its term before the election. */
@@ -27,14 +27,14 @@ export type RaftFact =
       /** Number of other nodes that it asks. */
       readonly asked: number;
     })
-  | (By<'retry-rpc'> & {
+  | (DecidedByRule<'retry-rpc'> & {
       readonly kind: 'votes-requested-again';
       readonly term: number;
       readonly from: readonly NodeId[];
       /** True if the node only asks whether they would vote for it. */
       readonly isPreVote?: true;
     })
-  | (By<'request-vote-2'> & {
+  | (DecidedByRule<'request-vote-2'> & {
       readonly kind: 'vote-granted';
       readonly candidate: NodeId;
       readonly term: number;
@@ -45,24 +45,24 @@ export type RaftFact =
       /** With a buggy rule: the reason why correct Raft would have rejected the request. */
       readonly despite?: 'already-voted' | 'log-behind';
     })
-  | (By<'request-vote-1'> &
-      Refused & {
+  | (DecidedByRule<'request-vote-1'> &
+      RejectionTimerReset & {
         readonly kind: 'vote-refused';
         readonly reason: 'stale-term';
         readonly candidate: NodeId;
         readonly term: number;
         readonly currentTerm: number;
       })
-  | (By<'request-vote-2'> &
-      Refused & {
+  | (DecidedByRule<'request-vote-2'> &
+      RejectionTimerReset & {
         readonly kind: 'vote-refused';
         readonly reason: 'already-voted';
         readonly candidate: NodeId;
         readonly term: number;
         readonly votedFor: NodeId;
       })
-  | (By<'request-vote-2'> &
-      Refused & {
+  | (DecidedByRule<'request-vote-2'> &
+      RejectionTimerReset & {
         readonly kind: 'vote-refused';
         readonly reason: 'log-behind';
         readonly candidate: NodeId;
@@ -76,16 +76,16 @@ export type RaftFact =
         /** With a buggy rule: the vote for another candidate that it overlooked. */
         readonly votedFor?: NodeId;
       })
-  | (By<'learners'> &
-      Refused & {
+  | (DecidedByRule<'learners'> &
+      RejectionTimerReset & {
         /** Only with a buggy rule: the node or the candidate is not a voter in the node's configuration. */
         readonly kind: 'vote-refused';
         readonly reason: 'not-a-voter';
         readonly candidate: NodeId;
         readonly term: number;
       })
-  | (By<'check-quorum'> &
-      Refused & {
+  | (DecidedByRule<'check-quorum'> &
+      RejectionTimerReset & {
         readonly kind: 'vote-refused';
         readonly reason: 'has-leader';
         readonly candidate: NodeId;
@@ -97,8 +97,8 @@ export type RaftFact =
         /** With a buggy rule: it adopts the term anyway. */
         readonly despite?: 'adopts-term';
       })
-  | (By<'candidates-2'> &
-      Joint & {
+  | (DecidedByRule<'candidates-2'> &
+      JointTallyFields & {
         readonly kind: 'vote-counted';
         readonly voter: NodeId;
         readonly granted: boolean;
@@ -110,8 +110,8 @@ export type RaftFact =
         /** With a buggy rule: the reply belongs to this earlier election, or its voter was already counted. */
         readonly despite?: { readonly requestTerm: number } | 'twice';
       })
-  | (By<'candidates-2'> &
-      Joint & {
+  | (DecidedByRule<'candidates-2'> &
+      JointTallyFields & {
         readonly kind: 'became-leader';
         readonly term: number;
         /** 0 if unknown. */
@@ -122,29 +122,29 @@ export type RaftFact =
         /** With a buggy rule: there were too few votes, or the last one was from an earlier election. */
         readonly despite?: 'too-few' | 'late-vote';
       })
-  | (By<'all-servers-2'> & {
+  | (DecidedByRule<'all-servers-2'> & {
       readonly kind: 'term-adopted';
       readonly from: number;
       readonly to: number;
       /** The node's previous role. A candidate or leader steps down. */
       readonly role: 'follower' | 'candidate' | 'leader';
     })
-  | (By<'followers-1' | 'candidates-3'> & {
+  | (DecidedByRule<'followers-1' | 'candidates-3'> & {
       readonly kind: 'leader-recognised';
       readonly leader: NodeId;
       readonly term: number;
       readonly bySnapshot?: true;
     })
   // Replication, the receiver
-  | (By<'append-entries-1'> &
-      Refused & {
+  | (DecidedByRule<'append-entries-1'> &
+      RejectionTimerReset & {
         readonly kind: 'append-refused';
         readonly reason: 'stale-term';
         readonly leader: NodeId;
         readonly term: number;
         readonly currentTerm: number;
       })
-  | (By<'append-entries-2'> & {
+  | (DecidedByRule<'append-entries-2'> & {
       readonly kind: 'append-refused';
       readonly reason: 'no-entry' | 'other-term';
       readonly leader: NodeId;
@@ -157,7 +157,7 @@ export type RaftFact =
       /** The first index in its log with that term, if it sends the leader a hint (§5.3, end). */
       readonly conflictIndex?: number;
     })
-  | (By<'append-entries-3'> & {
+  | (DecidedByRule<'append-entries-3'> & {
       readonly kind: 'entries-deleted';
       readonly from: number;
       readonly to: number;
@@ -167,7 +167,7 @@ export type RaftFact =
       /** With a buggy rule: nothing conflicted, or entries after the conflict were kept. */
       readonly despite?: 'no-conflict' | 'tail-kept';
     })
-  | (By<'append-entries-2' | 'append-entries-4'> & {
+  | (DecidedByRule<'append-entries-2' | 'append-entries-4'> & {
       readonly kind: 'append-accepted';
       readonly leader: NodeId;
       readonly term: number;
@@ -184,8 +184,8 @@ export type RaftFact =
       readonly despite?: 'no-match' | 'stored-already';
     })
   // Replication, the leader
-  | (By<'leaders-1'> & { readonly kind: 'heartbeat-sent'; readonly term: number })
-  | (By<'leaders-2' | 'no-op' | 'members'> & {
+  | (DecidedByRule<'leaders-1'> & { readonly kind: 'heartbeat-sent'; readonly term: number })
+  | (DecidedByRule<'leaders-2' | 'no-op' | 'members'> & {
       readonly kind: 'entry-stored';
       readonly index: number;
       readonly term: number;
@@ -196,7 +196,7 @@ export type RaftFact =
       /** With a buggy rule: a no-op has another term, or the leader is handing over. */
       readonly despite?: 'other-term' | 'transferring';
     })
-  | (By<'leaders-3'> & {
+  | (DecidedByRule<'leaders-3'> & {
       readonly kind: 'append-acknowledged';
       readonly follower: NodeId;
       readonly matchIndex: number;
@@ -204,7 +204,7 @@ export type RaftFact =
       /** With a buggy rule: the reply was a rejection or from an earlier term, or it only confirms this index. */
       readonly despite?: 'refused' | 'older-term' | { readonly vouched: number };
     })
-  | (By<'leaders-3'> & {
+  | (DecidedByRule<'leaders-3'> & {
       readonly kind: 'next-index-lowered';
       readonly follower: NodeId;
       readonly nextIndex: number;
@@ -212,8 +212,8 @@ export type RaftFact =
       /** Its lastIncludedIndex, if the snapshot has replaced the entry at nextIndex. */
       readonly snapshot?: number;
     })
-  | (By<'leaders-4'> &
-      Joint & {
+  | (DecidedByRule<'leaders-4'> &
+      JointTallyFields & {
         readonly kind: 'committed';
         readonly from: number;
         readonly to: number;
@@ -222,8 +222,8 @@ export type RaftFact =
         /** With a buggy rule: the condition that correct Raft would have waited for. */
         readonly despite?: 'too-few' | 'earlier-term';
       })
-  | (By<'leaders-4'> &
-      Joint & {
+  | (DecidedByRule<'leaders-4'> &
+      JointTallyFields & {
         /** A majority has an entry from an earlier term, which does not commit it (§5.4.2). */
         readonly kind: 'commit-withheld';
         readonly index: number;
@@ -233,7 +233,7 @@ export type RaftFact =
         readonly copies: number;
         readonly clusterSize: number;
       })
-  | (By<'append-entries-5'> & {
+  | (DecidedByRule<'append-entries-5'> & {
       readonly kind: 'commit-learned';
       readonly from: number;
       readonly to: number;
@@ -241,27 +241,27 @@ export type RaftFact =
       /** With a buggy rule: the last index that the request confirms. */
       readonly despite?: { readonly vouched: number };
     })
-  | (By<'all-servers-1'> & {
+  | (DecidedByRule<'all-servers-1'> & {
       readonly kind: 'applied';
       readonly from: number;
       readonly to: number;
     })
   // Late or misdirected messages
-  | (By<'stale-reply'> & {
+  | (DecidedByRule<'stale-reply'> & {
       readonly kind: 'reply-ignored';
       readonly reason: 'older-term' | 'election-over';
       readonly from: NodeId;
       readonly requestTerm: number;
       readonly currentTerm: number;
     })
-  | (By<'pre-vote'> & {
+  | (DecidedByRule<'pre-vote'> & {
       readonly kind: 'reply-ignored';
       readonly reason: 'asked-already';
       readonly from: NodeId;
       readonly requestTerm: number;
       readonly currentTerm: number;
     })
-  | (By<'client-to-leader'> & {
+  | (DecidedByRule<'client-to-leader'> & {
       readonly kind: 'not-leader';
       readonly leader: NodeId | null;
       readonly command: string;

@@ -1,33 +1,36 @@
-import type { Beyond, NodeId } from './node.js';
-import type { Turn } from './step-context.js';
+import type { LeaderCapabilityState, NodeId } from './node.js';
+import type { StepContext } from './step-context.js';
 
 /** A new leader's state for capabilities; null if no capability needs it. */
-export function beyondAtStart({ rules, at }: Turn): Beyond | null {
+export function initialCapabilityState({ rules, time }: StepContext): LeaderCapabilityState | null {
   return rules.checksQuorum() || rules.transfers() || rules.readsByIndex() || rules.hasLearners()
-    ? { since: at.now, heardAt: {}, transfer: null, hasYielded: false, reads: [] }
+    ? { since: time.now, heardAt: {}, transfer: null, hasYielded: false, reads: [] }
     : null;
 }
 
 /** Does nothing unless the node leads and has such state. */
-export function amend(turn: Turn, changes: Partial<Beyond>): void {
-  const { leadership } = turn.node;
+export function updateCapabilityState(
+  ctx: StepContext,
+  changes: Partial<LeaderCapabilityState>,
+): void {
+  const { leadership } = ctx.node;
   if (leadership?.beyond == null) return;
-  turn.edit().leadership = { ...leadership, beyond: { ...leadership.beyond, ...changes } };
+  ctx.editNode().leadership = { ...leadership, beyond: { ...leadership.beyond, ...changes } };
 }
 
 /** D§6.2: a reply proves that the follower still followed this leader when the request was sent. */
-export function noteContact(turn: Turn, follower: NodeId, sentAt: number): void {
-  const beyond = turn.node.leadership?.beyond;
-  if (beyond == null) return;
-  const at = turn.rules.contactAt(sentAt, turn.at.now);
-  if (at <= (beyond.heardAt[follower] ?? -Infinity)) return;
-  amend(turn, { heardAt: { ...beyond.heardAt, [follower]: at } });
+export function recordFollowerContact(ctx: StepContext, follower: NodeId, sentAt: number): void {
+  const capabilityState = ctx.node.leadership?.beyond;
+  if (capabilityState == null) return;
+  const contactAt = ctx.rules.contactAt(sentAt, ctx.time.now);
+  if (contactAt <= (capabilityState.heardAt[follower] ?? -Infinity)) return;
+  updateCapabilityState(ctx, { heardAt: { ...capabilityState.heardAt, [follower]: contactAt } });
 }
 
 /** D§4.2.3: how long ago a node heard from a leader, if that is too recent to support a candidate; null otherwise. */
-export function heardLeader(turn: Turn): number | null {
-  const { node, rules, at } = turn;
-  const [least] = turn.electionTimeouts();
-  const ago = node.leadership === null ? at.now - (node.leaderHeardAt ?? -Infinity) : 0;
-  return rules.hasRecentLeader(ago, least) ? ago : null;
+export function msSinceRecentLeader(ctx: StepContext): number | null {
+  const { node, rules, time } = ctx;
+  const [minTimeout] = ctx.electionTimeouts();
+  const ago = node.leadership === null ? time.now - (node.leaderHeardAt ?? -Infinity) : 0;
+  return rules.hasRecentLeader(ago, minTimeout) ? ago : null;
 }

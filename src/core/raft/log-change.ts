@@ -1,4 +1,4 @@
-import { sameEntry, type Log } from './log.js';
+import { isSameEntry, type Log } from './log.js';
 
 /** The difference between two versions of a log. */
 export interface LogChange {
@@ -7,22 +7,26 @@ export interface LogChange {
   /** The number of entries in the new version that the old one does not have at the same index. */
   readonly stored: number;
   /** The last index whose entry was deleted or replaced; below `from` if there is none. */
-  readonly goneTo: number;
+  readonly deletedTo: number;
 }
 
 /** Compares two logs that are equal up to a known index. */
-export function logChange(old: Log, log: Log, sameUpTo: number): LogChange {
-  if (log.extends(old)) {
-    return { from: old.length + 1, stored: log.length - old.length, goneTo: old.length };
+export function diffLogs(oldLog: Log, newLog: Log, sameUpTo: number): LogChange {
+  if (newLog.extends(oldLog)) {
+    return {
+      from: oldLog.length + 1,
+      stored: newLog.length - oldLog.length,
+      deletedTo: oldLog.length,
+    };
   }
   const isSame = (index: number) =>
-    !old.has(index) || !log.has(index) || sameEntry(old.at(index), log.at(index));
-  const both = Math.min(old.length, log.length);
+    !oldLog.has(index) || !newLog.has(index) || isSameEntry(oldLog.at(index), newLog.at(index));
+  const commonLength = Math.min(oldLog.length, newLog.length);
   let from = sameUpTo + 1;
-  while (from <= both && isSame(from)) from++;
-  let stored = log.length - both;
-  for (let index = from; index <= both; index++) if (!isSame(index)) stored++;
-  let goneTo = old.length;
-  while (goneTo >= from && goneTo <= log.length && isSame(goneTo)) goneTo--;
-  return { from, stored, goneTo };
+  while (from <= commonLength && isSame(from)) from++;
+  let stored = newLog.length - commonLength;
+  for (let index = from; index <= commonLength; index++) if (!isSame(index)) stored++;
+  let deletedTo = oldLog.length;
+  while (deletedTo >= from && deletedTo <= newLog.length && isSame(deletedTo)) deletedTo--;
+  return { from, stored, deletedTo };
 }

@@ -1,17 +1,17 @@
 import type { Configuration } from './configuration.js';
-import { Sequence } from '../util/persistent-list.js';
+import { PersistentList } from '../util/persistent-list.js';
 
 /** A log entry: the term in which a leader received it, and a command that Raft does not interpret. */
 export interface Entry {
   readonly term: number;
   readonly command: string;
-  readonly session?: Numbered;
+  readonly session?: ClientSequence;
   /** Set if the entry changes the members (§6). Its command then lists them. */
   readonly configuration?: Configuration;
 }
 
 /** A client's name and its number for a command. A retry has the same ones (D§6.3). */
-export interface Numbered {
+export interface ClientSequence {
   readonly client: string;
   readonly sequence: number;
 }
@@ -27,13 +27,13 @@ export interface Snapshot {
 }
 
 /** A configuration with its log index. If it comes from a snapshot, that is the snapshot's last index. */
-export interface Configured {
+export interface LoggedConfiguration {
   readonly index: number;
   readonly configuration: Configuration;
-  readonly previous: Configured | null;
+  readonly previous: LoggedConfiguration | null;
 }
 
-export function sameEntry(a: Entry, b: Entry): boolean {
+export function isSameEntry(a: Entry, b: Entry): boolean {
   return (
     a === b ||
     (a.term === b.term &&
@@ -48,21 +48,21 @@ export function sameEntry(a: Entry, b: Entry): boolean {
  * earlier ones (§7).
  */
 export class Log implements Iterable<Entry> {
-  static readonly empty: Log = new Log(Sequence.empty, null, null);
+  static readonly empty: Log = new Log(PersistentList.empty, null, null);
 
-  readonly #entries: Sequence<Entry>;
+  readonly #entries: PersistentList<Entry>;
   readonly snapshot: Snapshot | null;
   /** The latest configuration, committed or not. It changes with the entries, so the two cannot disagree. */
-  readonly configured: Configured | null;
+  readonly configured: LoggedConfiguration | null;
   /** The index before the first entry: 0, or the snapshot's lastIncludedIndex. */
   readonly start: number;
   /** The last index, whether an entry or the snapshot has it. */
   readonly length: number;
 
   private constructor(
-    entries: Sequence<Entry>,
+    entries: PersistentList<Entry>,
     snapshot: Snapshot | null,
-    configured: Configured | null,
+    configured: LoggedConfiguration | null,
   ) {
     this.#entries = entries;
     this.snapshot = snapshot;
@@ -74,11 +74,11 @@ export class Log implements Iterable<Entry> {
   /** A log with these entries, which follow the snapshot if there is one. */
   static of(entries: readonly Entry[], snapshot: Snapshot | null = null): Log {
     const { lastIncludedIndex: index = 0, lastConfig: configuration = null } = snapshot ?? {};
-    const configured = entries.reduce<Configured | null>(
-      (previous, entry, i) => configuredAfter(previous, entry, index + i + 1),
+    const configured = entries.reduce<LoggedConfiguration | null>(
+      (previous, entry, i) => configurationAfterEntry(previous, entry, index + i + 1),
       configuration && { index, configuration, previous: null },
     );
-    return new Log(Sequence.of(entries), snapshot, configured);
+    return new Log(PersistentList.of(entries), snapshot, configured);
   }
 
   /** False for indexes in the snapshot and past the end. */
@@ -102,7 +102,7 @@ export class Log implements Iterable<Entry> {
   }
 
   append(entry: Entry): Log {
-    const configured = configuredAfter(this.configured, entry, this.length + 1);
+    const configured = configurationAfterEntry(this.configured, entry, this.length + 1);
     return new Log(this.#entries.append(entry), this.snapshot, configured);
   }
 
@@ -121,7 +121,7 @@ export class Log implements Iterable<Entry> {
   }
 
   /** A copy in which a snapshot replaces the entries that it covers. */
-  after(snapshot: Snapshot): Log {
+  withSnapshot(snapshot: Snapshot): Log {
     return Log.of(this.slice(snapshot.lastIncludedIndex + 1), snapshot);
   }
 
@@ -130,7 +130,7 @@ export class Log implements Iterable<Entry> {
     if (earlier.start === this.start) return this.#entries.extends(earlier.#entries);
     if (earlier.length > this.length) return false;
     const from = Math.max(earlier.start, this.start) + 1;
-    return earlier.slice(from).every((entry, i) => sameEntry(entry, this.at(from + i)));
+    return earlier.slice(from).every((entry, i) => isSameEntry(entry, this.at(from + i)));
   }
 
   /** The entries after the snapshot. */
@@ -139,10 +139,10 @@ export class Log implements Iterable<Entry> {
   }
 }
 
-function configuredAfter(
-  previous: Configured | null,
+function configurationAfterEntry(
+  previous: LoggedConfiguration | null,
   { configuration }: Entry,
   index: number,
-): Configured | null {
+): LoggedConfiguration | null {
   return configuration === undefined ? previous : { index, configuration, previous };
 }

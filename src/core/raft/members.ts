@@ -1,202 +1,214 @@
 import { stepDown } from './check-quorum.js';
-import { commitByCounting } from './commit.js';
+import { advanceCommitIndex } from './commit.js';
 import {
   formatConfiguration,
-  isJoint,
+  isJointConfiguration,
   membersOf,
-  newVoters,
+  newestVoterSet,
   type Configuration,
-  type Members,
+  type TargetMembers,
 } from './configuration.js';
-import { amend } from './follower-contact.js';
-import type { ChangeRefusal } from './capability-facts.js';
-import { replicate } from './leader.js';
-import type { Input } from './messages.js';
+import { updateCapabilityState } from './follower-contact.js';
+import type { MembershipChangeRefusal } from './capability-facts.js';
+import { replicateNewEntry } from './leader.js';
+import type { RaftInput } from './messages.js';
 import {
   configurationOf,
   hasFixedMembers,
   termAt,
-  type Indexes,
+  type IndexByNode,
   type NodeId,
   type RaftNode,
 } from './node.js';
 import { canLead, followersOf } from './quorum.js';
 import type { Rules } from './rules.js';
-import type { Turn } from './step-context.js';
+import type { StepContext } from './step-context.js';
 
 /** D§4.2.1: the number of rounds of replication after which a leader gives up on new servers. */
-const ROUNDS = 10;
+const MAX_CATCH_UP_ROUNDS = 10;
 
 const without = (ids: readonly NodeId[], others: readonly NodeId[]) =>
   ids.filter((id) => !others.includes(id));
 
 /** The number of servers that are in only one of two sets. */
-const difference = (a: readonly NodeId[], b: readonly NodeId[]) =>
+const countDifferences = (a: readonly NodeId[], b: readonly NodeId[]) =>
   without(a, b).length + without(b, a).length;
 
-const isSettled = ({ log, commitIndex }: RaftNode) => (log.configured?.index ?? 0) <= commitIndex;
+const isConfigurationCommitted = ({ log, commitIndex }: RaftNode) =>
+  (log.configured?.index ?? 0) <= commitIndex;
 
 /** True from the start of a change until the node knows that its last entry is committed. */
-export function isChanging(node: RaftNode): boolean {
+export function isChangingMembers(node: RaftNode): boolean {
   const isCatchingUp = node.leadership?.beyond?.catchUp !== undefined;
-  return isCatchingUp || !isSettled(node) || isJoint(configurationOf(node));
+  return (
+    isCatchingUp || !isConfigurationCommitted(node) || isJointConfiguration(configurationOf(node))
+  );
 }
 
 /** The reason why a node cannot start a change now; null if it can. */
-export function objectionToChange(
+export function whyCannotChangeMembers(
   node: RaftNode,
-  { voters, learners }: Members,
+  { voters, learners }: TargetMembers,
   rules: Rules,
-): ChangeRefusal | null {
+): MembershipChangeRefusal | null {
   const { leadership, log, commitIndex, currentTerm } = node;
   const configuration = configurationOf(node);
-  const changed = difference(newVoters(configuration), voters);
-  const named = [...voters, ...learners];
+  const changed = countDifferences(newestVoterSet(configuration), voters);
+  const allMembers = [...voters, ...learners];
   if (leadership === null) return 'not-leader';
   if (voters.length === 0) return 'no-voters';
-  if (new Set(named).size < named.length) return 'named-twice';
+  if (new Set(allMembers).size < allMembers.length) return 'named-twice';
   if (learners.length > 0 && !rules.hasLearners()) return 'no-learners';
   if (changed > 0 && rules.changesVoters() === null) return 'fixed-voters';
   if (leadership.beyond?.transfer != null) return 'transferring';
-  if (rules.isChangeInProgress(isChanging(node))) return 'under-way';
-  if (changed + difference(configuration.learners, learners) === 0) return 'unchanged';
+  if (rules.isChangeInProgress(isChangingMembers(node))) return 'under-way';
+  if (changed + countDifferences(configuration.learners, learners) === 0) return 'unchanged';
   if (rules.changesVoters() !== 'single') return null;
   if (!rules.isSmallChange(changed)) return 'too-many';
   return rules.isReadyToChange(termAt(log, commitIndex), currentTerm) ? null : 'no-commit-in-term';
 }
 
 /** §6: starts a change of members. New voters first catch up as learners, if the cluster has those (D§4.2.1). */
-export function reconfigure(turn: Turn, input: Extract<Input, { kind: 'reconfigure' }>): void {
-  const { node, rules, at } = turn;
+export function startMembershipChange(
+  ctx: StepContext,
+  input: Extract<RaftInput, { kind: 'reconfigure' }>,
+): void {
+  const { node, rules, time } = ctx;
   const { members, catchUp = true } = input;
-  const reason = objectionToChange(node, members, rules);
+  const reason = whyCannotChangeMembers(node, members, rules);
   if (reason !== null) {
-    turn.tell({ kind: 'configuration-refused', rule: 'members', node: node.id, reason });
+    ctx.emit({ kind: 'configuration-refused', rule: 'members', node: node.id, reason });
     return;
   }
   const configuration = configurationOf(node);
-  const learners = without(members.voters, newVoters(configuration));
+  const learners = without(members.voters, newestVoterSet(configuration));
   if (learners.length === 0 || !catchUp || !rules.hasLearners()) {
-    changeTo(turn, members);
+    appendMembersChange(ctx, members);
     return;
   }
-  turn.tell({ kind: 'catch-up-started', rule: 'learners', node: node.id, learners });
-  const strangers = without(learners, configuration.learners);
-  if (strangers.length > 0) {
-    const all = [...configuration.learners, ...strangers];
-    append(turn, { ...members, voters: configuration.voters, learners: all });
+  ctx.emit({ kind: 'catch-up-started', rule: 'learners', node: node.id, learners });
+  const newLearners = without(learners, configuration.learners);
+  if (newLearners.length > 0) {
+    const allLearners = [...configuration.learners, ...newLearners];
+    appendConfiguration(ctx, { ...members, voters: configuration.voters, learners: allLearners });
   }
-  const upTo = turn.node.log.length;
-  amend(turn, { catchUp: { members, learners, round: 1, since: at.now, upTo } });
+  const upTo = ctx.node.log.length;
+  updateCapabilityState(ctx, { catchUp: { members, learners, round: 1, since: time.now, upTo } });
 }
 
-function changeTo(turn: Turn, members: Members): void {
-  const { node, rules } = turn;
-  const old = newVoters(configurationOf(node));
-  const changed = difference(old, members.voters);
-  const needsBoth = changed > 0 && rules.changesVoters() === 'joint' && rules.needsJoint(changed);
-  append(turn, { ...members, voters: needsBoth ? [old, members.voters] : [members.voters] });
+function appendMembersChange(ctx: StepContext, members: TargetMembers): void {
+  const { node, rules } = ctx;
+  const oldVoters = newestVoterSet(configurationOf(node));
+  const changed = countDifferences(oldVoters, members.voters);
+  const needsJoint = changed > 0 && rules.changesVoters() === 'joint' && rules.needsJoint(changed);
+  appendConfiguration(ctx, {
+    ...members,
+    voters: needsJoint ? [oldVoters, members.voters] : [members.voters],
+  });
 }
 
 /** D§4.1: the leader uses a configuration as soon as it is in its log. */
-function append(turn: Turn, wanted: Configuration): void {
-  const node = turn.edit();
+function appendConfiguration(ctx: StepContext, target: Configuration): void {
+  const node = ctx.editNode();
   const { leadership, currentTerm: term } = node;
   if (leadership === null) return;
   const before = configurationOf(node);
-  const addresses = Object.entries({ ...before.addresses, ...wanted.addresses }).filter(([id]) =>
-    membersOf(wanted).includes(id),
+  const addresses = Object.entries({ ...before.addresses, ...target.addresses }).filter(([id]) =>
+    membersOf(target).includes(id),
   );
   const configuration: Configuration = {
-    voters: wanted.voters.map((set) => set.toSorted()),
-    learners: wanted.learners.toSorted(),
+    voters: target.voters.map((set) => set.toSorted()),
+    learners: target.learners.toSorted(),
     ...(addresses.length > 0 && { addresses: Object.fromEntries(addresses) }),
   };
   node.log = node.log.append({ term, command: formatConfiguration(configuration), configuration });
   // New servers usually have empty logs, so the leader starts at the beginning.
-  const forFollowers = (known: Indexes, usual: number): Indexes =>
-    Object.fromEntries(followersOf(node).map((id) => [id, known[id] ?? usual]));
+  const forFollowers = (indexes: IndexByNode, initial: number): IndexByNode =>
+    Object.fromEntries(followersOf(node).map((id) => [id, indexes[id] ?? initial]));
   node.leadership = {
     ...leadership,
     nextIndex: forFollowers(leadership.nextIndex, 1),
     matchIndex: forFollowers(leadership.matchIndex, 0),
   };
   // New voters get a whole election timeout to reply before CheckQuorum misses them.
-  amend(turn, { since: turn.at.now });
-  replicate(turn, 'members');
-  tellConfigured(turn, before, 'appended');
-  commitByCounting(turn);
+  updateCapabilityState(ctx, { since: ctx.time.now });
+  replicateNewEntry(ctx, 'members');
+  emitConfigured(ctx, before, 'appended');
+  advanceCommitIndex(ctx);
 }
 
-function tellConfigured(
-  turn: Turn,
+function emitConfigured(
+  ctx: StepContext,
   before: Configuration,
   how: 'appended' | 'received' | 'fell-back',
 ): void {
-  const { node } = turn;
+  const { node } = ctx;
   const [index, configuration] = [node.log.configured?.index ?? 0, configurationOf(node)];
-  const about = { rule: 'members', node: node.id } as const;
-  turn.tell({ kind: 'configured', ...about, how, index, configuration, before });
+  const common = { rule: 'members', node: node.id } as const;
+  ctx.emit({ kind: 'configured', ...common, how, index, configuration, before });
 }
 
 /** A leader takes the next step of a change once the previous one is committed, even if another leader began it. */
-export function continueChange(turn: Turn): void {
-  continueCatchUp(turn);
-  const configuration = configurationOf(turn.node);
-  if (isJoint(configuration) && isSettled(turn.node)) {
-    append(turn, { ...configuration, voters: [newVoters(configuration)] });
+export function continueMembershipChange(ctx: StepContext): void {
+  continueCatchUp(ctx);
+  const configuration = configurationOf(ctx.node);
+  if (isJointConfiguration(configuration) && isConfigurationCommitted(ctx.node)) {
+    appendConfiguration(ctx, { ...configuration, voters: [newestVoterSet(configuration)] });
   }
-  const { node, rules } = turn;
+  const { node, rules } = ctx;
   if (canLead(node, rules)) return;
-  turn.tell({ kind: 'stepped-down', rule: 'members', node: node.id, term: node.currentTerm });
-  stepDown(turn);
+  ctx.emit({ kind: 'stepped-down', rule: 'members', node: node.id, term: node.currentTerm });
+  stepDown(ctx);
 }
 
 /** D§4.2.1: a round replicates the entries that existed at its start. A short round shows that few are left. */
-function continueCatchUp(turn: Turn): void {
-  const { node, at } = turn;
+function continueCatchUp(ctx: StepContext): void {
+  const { node, time } = ctx;
   const { leadership } = node;
   if (leadership?.beyond?.catchUp === undefined) return;
   const { catchUp, ...beyond } = leadership.beyond;
   const { members, learners, round, since, upTo } = catchUp;
-  const [, timeout] = turn.electionTimeouts();
+  const [, timeout] = ctx.electionTimeouts();
   const behind = learners.filter((id) => (leadership.matchIndex[id] ?? 0) < upTo);
   const silent = behind.filter(
-    (id) => at.now - Math.max(since, beyond.heardAt[id] ?? since) >= ROUNDS * timeout,
+    (id) =>
+      time.now - Math.max(since, beyond.heardAt[id] ?? since) >= MAX_CATCH_UP_ROUNDS * timeout,
   );
-  const isOver = behind.length === 0 && isSettled(node) && beyond.transfer === null;
-  if (!isOver && silent.length === 0) return;
-  const isQuick = isOver && at.now - since < timeout;
-  if (isOver && !isQuick && round < ROUNDS) {
-    const next = { round: round + 1, since: at.now, upTo: node.log.length };
-    amend(turn, { catchUp: { ...catchUp, ...next } });
+  const isRoundOver =
+    behind.length === 0 && isConfigurationCommitted(node) && beyond.transfer === null;
+  if (!isRoundOver && silent.length === 0) return;
+  const isCaughtUp = isRoundOver && time.now - since < timeout;
+  if (isRoundOver && !isCaughtUp && round < MAX_CATCH_UP_ROUNDS) {
+    const nextRound = { round: round + 1, since: time.now, upTo: node.log.length };
+    updateCapabilityState(ctx, { catchUp: { ...catchUp, ...nextRound } });
     return;
   }
-  turn.edit().leadership = { ...leadership, beyond };
-  const about = { rule: 'learners', node: node.id, rounds: round } as const;
-  if (isQuick) {
-    turn.tell({ kind: 'caught-up', ...about, learners });
-    changeTo(turn, members);
-  } else if (isOver) turn.tell({ kind: 'catch-up-failed', ...about, reason: 'too-slow', learners });
-  else turn.tell({ kind: 'catch-up-failed', ...about, reason: 'silent', learners: silent });
+  ctx.editNode().leadership = { ...leadership, beyond };
+  const common = { rule: 'learners', node: node.id, rounds: round } as const;
+  if (isCaughtUp) {
+    ctx.emit({ kind: 'caught-up', ...common, learners });
+    appendMembersChange(ctx, members);
+  } else if (isRoundOver)
+    ctx.emit({ kind: 'catch-up-failed', ...common, reason: 'too-slow', learners });
+  else ctx.emit({ kind: 'catch-up-failed', ...common, reason: 'silent', learners: silent });
 }
 
 /** D§4.1: a follower uses the latest configuration in its log, also after entries were deleted. */
-export function followConfiguration(turn: Turn, was: RaftNode): void {
-  const { node, rules } = turn;
-  if (hasFixedMembers(was) && hasFixedMembers(node)) return;
-  const [before, configuration] = [configurationOf(was), configurationOf(node)];
+export function adoptLoggedConfiguration(ctx: StepContext, oldNode: RaftNode): void {
+  const { node, rules } = ctx;
+  if (hasFixedMembers(oldNode) && hasFixedMembers(node)) return;
+  const [before, configuration] = [configurationOf(oldNode), configurationOf(node)];
   if (
-    node.log.configured !== was.log.configured &&
+    node.log.configured !== oldNode.log.configured &&
     formatConfiguration(configuration) !== formatConfiguration(before)
   ) {
-    const hadIt =
-      formatConfiguration(configurationOf(was, node.log.configured?.index ?? 0)) ===
+    const isRollback =
+      formatConfiguration(configurationOf(oldNode, node.log.configured?.index ?? 0)) ===
       formatConfiguration(configuration);
-    tellConfigured(turn, before, hadIt ? 'fell-back' : 'received');
+    emitConfigured(ctx, before, isRollback ? 'fell-back' : 'received');
   }
   if (canLead(node, rules) === (node.electionTimer !== null)) return;
-  const follower = turn.edit();
-  follower.electionTimer = follower.electionTimer === null ? turn.electionTimer() : null;
+  const follower = ctx.editNode();
+  follower.electionTimer = follower.electionTimer === null ? ctx.newElectionTimer() : null;
   follower.candidacy = null;
 }

@@ -1,5 +1,5 @@
-import type { Members } from './configuration.js';
-import type { Numbered, Snapshot } from './log.js';
+import type { TargetMembers } from './configuration.js';
+import type { ClientSequence, Snapshot } from './log.js';
 import type { Entry, NodeId } from './node.js';
 
 /** Body of `POST /request_vote` (Figure 2, RequestVote RPC). */
@@ -63,7 +63,7 @@ export interface InstallSnapshotReply {
 }
 
 /** The bodies of each RPC by its path. For a new one, the type check names each table that needs an entry. */
-export interface Rpcs {
+export interface RpcBodies {
   readonly '/request_vote': { readonly request: RequestVote; readonly reply: RequestVoteReply };
   readonly '/append_entries': {
     readonly request: AppendEntries;
@@ -78,20 +78,20 @@ export interface Rpcs {
   };
 }
 
-export type RpcPath = keyof Rpcs;
+export type RpcPath = keyof RpcBodies;
 
 export type RaftRequest<Path extends RpcPath = RpcPath> = {
-  readonly [P in Path]: { readonly path: P; readonly body: Rpcs[P]['request'] };
+  readonly [P in Path]: { readonly path: P; readonly body: RpcBodies[P]['request'] };
 }[Path];
 
 /** A request to be sent by the node's driver. */
-export type Send = RaftRequest & { readonly to: NodeId };
+export type OutgoingRequest = RaftRequest & { readonly to: NodeId };
 
-export type RaftReply = Rpcs[RpcPath]['reply'];
+export type RaftReply = RpcBodies[RpcPath]['reply'];
 
 /** The RPCs of Figure 2, which recorded runs contain. */
-export type PaperRequest = RaftRequest<'/request_vote' | '/append_entries'>;
-export type PaperReply = RequestVoteReply | AppendEntriesReply;
+export type Figure2Request = RaftRequest<'/request_vote' | '/append_entries'>;
+export type Figure2Reply = RequestVoteReply | AppendEntriesReply;
 
 /** A reply with its request, as in HTTP: its meaning depends on the request and on the term in which that was sent. */
 export type ReplyInput<Path extends RpcPath = RpcPath> = {
@@ -99,33 +99,38 @@ export type ReplyInput<Path extends RpcPath = RpcPath> = {
     readonly kind: 'reply';
     readonly from: NodeId;
     readonly path: P;
-    readonly request: Rpcs[P]['request'];
+    readonly request: RpcBodies[P]['request'];
     /** Sending time in ms, by the node's own clock. */
     readonly sentAt: number;
-    readonly body: Rpcs[P]['reply'];
+    readonly body: RpcBodies[P]['reply'];
   };
 }[Path];
 
 /** Everything that can happen to a node. */
-export type Input =
+export type RaftInput =
   | { readonly kind: 'deadline' }
-  | ({ readonly kind: 'command'; readonly command: string } & Partial<Numbered>)
+  | ({ readonly kind: 'command'; readonly command: string } & Partial<ClientSequence>)
   /** A read that needs no log entry (D§6.4). `call` is the driver's number for it. */
-  | { readonly kind: 'read'; readonly call: number; readonly command: string; readonly by: ReadBy }
+  | {
+      readonly kind: 'read';
+      readonly call: number;
+      readonly command: string;
+      readonly by: ReadConfirmationMethod;
+    }
   /** Tells a leader to hand over (D§3.10). */
   | { readonly kind: 'transfer'; readonly to: NodeId }
   /** Replaces the entries up to an index with `data`, the state that they produced (§7). */
   | { readonly kind: 'compact'; readonly index: number; readonly data: unknown }
   /** Tells a leader to change the members (§6). With `catchUp: false`, new voters count at once. */
-  | { readonly kind: 'reconfigure'; readonly members: Members; readonly catchUp?: boolean }
+  | { readonly kind: 'reconfigure'; readonly members: TargetMembers; readonly catchUp?: boolean }
   | ({ readonly kind: 'request' } & RaftRequest)
   | ReplyInput;
 
 /** The way in which a leader makes sure that a read is not stale: by asking a majority, or by its lease (D§6.4). */
-export type ReadBy = 'index' | 'lease';
+export type ReadConfirmationMethod = 'index' | 'lease';
 
 /** The time of a step and the durations it may use, in ms. A node has no clock or randomness of its own. */
-export interface At {
+export interface StepTime {
   readonly now: number;
   /** The election timeout to use if the step resets the timer. Random for every step. */
   readonly electionTimeout: number;

@@ -1,4 +1,9 @@
-import { newVoters, type Configuration, type Members, type NodeId } from './configuration.js';
+import {
+  newestVoterSet,
+  type Configuration,
+  type TargetMembers,
+  type NodeId,
+} from './configuration.js';
 import { Log, type Entry } from './log.js';
 
 export type { Entry, Log, NodeId };
@@ -28,37 +33,37 @@ export interface Candidacy {
 }
 
 /** A log index for each other server. */
-export type Indexes = Readonly<Record<NodeId, number>>;
+export type IndexByNode = Readonly<Record<NodeId, number>>;
 
 /** State of a node while it leads (Figure 2, "Volatile state on leaders"). */
 export interface Leadership {
-  readonly nextIndex: Indexes;
-  readonly matchIndex: Indexes;
+  readonly nextIndex: IndexByNode;
+  readonly matchIndex: IndexByNode;
   readonly heartbeatTimer: Timer;
   /** The latest entries sent to each follower in this term. */
-  readonly sent: Readonly<Record<NodeId, Sent>>;
+  readonly sent: Readonly<Record<NodeId, SentEntries>>;
   /** Null while no capability needs it. */
-  readonly beyond: Beyond | null;
+  readonly beyond: LeaderCapabilityState | null;
 }
 
 /** State of a leader that Figure 2 does not have. Times in ms, by the node's own clock. */
-export interface Beyond {
+export interface LeaderCapabilityState {
   /** The time at which it was elected, or last changed the members. */
   readonly since: number;
   /** For each follower: the time of the latest contact, as far as its replies prove it (D§6.2). */
   readonly heardAt: Readonly<Record<NodeId, number>>;
   /** The node that is to take over; null if there is none (D§3.10). */
-  readonly transfer: Transfer | null;
+  readonly transfer: LeadershipTransfer | null;
   /** True once it has asked another node to take over. */
   readonly hasYielded: boolean;
   /** Reads that wait for a confirmation, oldest first (D§6.4). */
   readonly reads: readonly PendingRead[];
-  readonly catchUp?: CatchUp;
+  readonly catchUp?: LearnerCatchUp;
 }
 
 /** A change of members that waits until its new voters have caught up as learners (D§4.2.1). */
-export interface CatchUp {
-  readonly members: Members;
+export interface LearnerCatchUp {
+  readonly members: TargetMembers;
   readonly learners: readonly NodeId[];
   /** The current round of replication: its number from 1, when it began, and the index at which it ends. */
   readonly round: number;
@@ -66,7 +71,7 @@ export interface CatchUp {
   readonly upTo: number;
 }
 
-export interface Transfer {
+export interface LeadershipTransfer {
   readonly to: NodeId;
   readonly since: number;
   /** The time at which the leader aborts the transfer. */
@@ -87,7 +92,7 @@ export interface PendingRead {
 /**
  * Entries in flight to a follower. They are not sent twice, and late replies about older ones are ignored. Times in ms.
  */
-export interface Sent {
+export interface SentEntries {
   /** The index of the last entry. */
   readonly upTo: number;
   /** The times at which they were first and last sent. */
@@ -125,7 +130,7 @@ export interface RaftNode {
   readonly candidacy: Candidacy | null;
   readonly leadership: Leadership | null;
   /** State that a buggy Raft keeps from an earlier time as leader. Null with Figure 2. */
-  readonly rememberedMatch: Indexes | null;
+  readonly rememberedMatch: IndexByNode | null;
   /**
    * The time at which it last heard from a leader of any term, by its own clock in ms; null if it has not since its
    * start.
@@ -136,7 +141,7 @@ export interface RaftNode {
 export type Role = 'follower' | 'candidate' | 'leader';
 
 /** A node that has never run: term 0, no vote, an empty log (Figure 2, "initialized to"). */
-export function emptyNode(
+export function createEmptyNode(
   id: NodeId,
   peers: readonly NodeId[],
   firstConfiguration: Configuration | null = null,
@@ -163,7 +168,7 @@ export function emptyNode(
  * The place where each field is stored (Figure 2, "Persistent state"). The types and lists below are derived from it,
  * so that a new field cannot be forgotten.
  */
-const storage = {
+const STORAGE_BY_FIELD = {
   id: 'configured',
   peers: 'configured',
   firstConfiguration: 'configured',
@@ -181,32 +186,32 @@ const storage = {
 } as const satisfies Record<keyof RaftNode, 'configured' | 'disk' | 'memory'>;
 
 /** The fields of a node that are on its disk. */
-export type OnDisk = {
+export type PersistentState = {
   readonly [
-    Field in keyof RaftNode as (typeof storage)[Field] extends 'disk' ? Field : never
+    Field in keyof RaftNode as (typeof STORAGE_BY_FIELD)[Field] extends 'disk' ? Field : never
   ]: RaftNode[Field];
 };
 
-export const DISK_FIELDS = Object.entries(storage).flatMap(([field, where]) =>
-  where === 'disk' ? [field as keyof OnDisk] : [],
+export const PERSISTENT_FIELDS = Object.entries(STORAGE_BY_FIELD).flatMap(([field, storage]) =>
+  storage === 'disk' ? [field as keyof PersistentState] : [],
 );
 
 /** The same node before it ever ran. */
-export function emptied({ id, peers, firstConfiguration }: RaftNode): RaftNode {
-  return emptyNode(id, peers, firstConfiguration);
+export function resetToEmptyNode({ id, peers, firstConfiguration }: RaftNode): RaftNode {
+  return createEmptyNode(id, peers, firstConfiguration);
 }
 
 /** The node as a crash leaves it. */
-export function onDisk(node: RaftNode): RaftNode {
-  const kept = DISK_FIELDS.map((field) => [field, node[field]] as const);
-  return Object.assign(draftOf(emptied(node)), Object.fromEntries(kept));
+export function keepPersistentState(node: RaftNode): RaftNode {
+  const persistent = PERSISTENT_FIELDS.map((field) => [field, node[field]] as const);
+  return Object.assign(mutableCopyOfNode(resetToEmptyNode(node)), Object.fromEntries(persistent));
 }
 
 /** A node under construction. */
 export type NodeDraft = { -readonly [Field in keyof RaftNode]: RaftNode[Field] };
 
 /** A copy that may be changed until it is returned. */
-export function draftOf(node: RaftNode): NodeDraft {
+export function mutableCopyOfNode(node: RaftNode): NodeDraft {
   return { ...node };
 }
 
@@ -216,7 +221,7 @@ export function roleOf(node: RaftNode): Role {
 }
 
 /** D§9.6: true while a node collects pre-votes. */
-export function isAsking({ candidacy, currentTerm }: RaftNode): boolean {
+export function isPreCandidate({ candidacy, currentTerm }: RaftNode): boolean {
   return candidacy !== null && candidacy.term > currentTerm;
 }
 
@@ -236,7 +241,9 @@ export function configurationOf(
 
 /** The number of voters. In a joint configuration, that of the new ones. */
 export function clusterSize(node: RaftNode): number {
-  return hasFixedMembers(node) ? node.peers.length + 1 : newVoters(configurationOf(node)).length;
+  return hasFixedMembers(node)
+    ? node.peers.length + 1
+    : newestVoterSet(configurationOf(node)).length;
 }
 
 /** 0 for an empty log. */
@@ -263,8 +270,8 @@ export function nextDeadline(node: RaftNode): number {
     const { until } = beyond.transfer;
     return until > deadline - duration ? Math.min(deadline, until) : deadline;
   }
-  const election = node.electionTimer === null ? Infinity : node.electionTimer.deadline;
+  const electionDeadline = node.electionTimer === null ? Infinity : node.electionTimer.deadline;
   return node.candidacy === null
-    ? election
-    : Math.min(election, node.candidacy.retryTimer.deadline);
+    ? electionDeadline
+    : Math.min(electionDeadline, node.candidacy.retryTimer.deadline);
 }

@@ -1,96 +1,102 @@
-import { heardLeader } from './follower-contact.js';
+import { msSinceRecentLeader } from './follower-contact.js';
 import type { ReplyInput, RequestVote } from './messages.js';
-import { isAsking, lastLogIndex, lastLogTerm, type RaftNode } from './node.js';
-import { hasQuorum, otherVotersOf, tallyOf, votersOf } from './quorum.js';
-import { askForVotes, startElection, waitedFor, winIfElected } from './request-vote.js';
-import { heedReply } from './terms.js';
-import type { Turn } from './step-context.js';
+import { isPreCandidate, lastLogIndex, lastLogTerm, type RaftNode } from './node.js';
+import { hasQuorum, otherVotersOf, tallyQuorum, voterSetsOf } from './quorum.js';
+import {
+  sendVoteRequests,
+  startElection,
+  msSinceTimerReset,
+  becomeLeaderIfElected,
+} from './request-vote.js';
+import { adoptNewerReplyTerm } from './terms.js';
+import type { StepContext } from './step-context.js';
 
 /** D§9.6: asks the others whether they would vote for this node in the next term, without starting that term. */
-export function startPreVote(turn: Turn): void {
-  const { node, rules } = turn;
+export function startPreVote(ctx: StepContext): void {
+  const { node, rules } = ctx;
   const term = node.currentTerm + 1;
   const voters = otherVotersOf(node, rules);
-  turn.tell({
+  ctx.emit({
     kind: 'pre-vote-started',
     rule: 'pre-vote',
     node: node.id,
     term,
     currentTerm: node.currentTerm,
-    waited: waitedFor(node.electionTimer, turn.at.now),
+    waited: msSinceTimerReset(node.electionTimer, ctx.time.now),
     asked: voters.length,
   });
-  const candidate = turn.edit();
+  const candidate = ctx.editNode();
   // The leader has timed out, so clients should no longer be sent to it.
   candidate.leaderId = null;
-  candidate.electionTimer = turn.electionTimer();
+  candidate.electionTimer = ctx.newElectionTimer();
   candidate.candidacy = {
     term,
     granted: [node.id],
     refused: [],
-    retryTimer: turn.heartbeatTimer(),
+    retryTimer: ctx.newHeartbeatTimer(),
   };
-  askForVotes(turn, voters);
-  startIfSupported(turn);
+  sendVoteRequests(ctx, voters);
+  startElectionIfSupported(ctx);
 }
 
 /** PreVote RPC, receiver. Its term, vote and timer stay as they are. */
-export function receivePreVote(turn: Turn, request: RequestVote): void {
-  const { node, rules } = turn;
+export function receivePreVote(ctx: StepContext, request: RequestVote): void {
+  const { node, rules } = ctx;
   const {
     term,
     candidateId: candidate,
-    lastLogIndex: theirIndex,
-    lastLogTerm: theirTerm,
+    lastLogIndex: candidateIndex,
+    lastLogTerm: candidateTerm,
   } = request;
-  const about = { rule: 'pre-vote', node: node.id, candidate, term } as const;
-  const own = { index: lastLogIndex(node.log), term: lastLogTerm(node.log) };
-  const ago = heardLeader(turn);
-  const isUpToDate = rules.isUpToDate({ index: theirIndex, term: theirTerm }, own);
+  const common = { rule: 'pre-vote', node: node.id, candidate, term } as const;
+  const ownLastEntry = { index: lastLogIndex(node.log), term: lastLogTerm(node.log) };
+  const ago = msSinceRecentLeader(ctx);
+  const isUpToDate = rules.isUpToDate({ index: candidateIndex, term: candidateTerm }, ownLastEntry);
   const wouldVote = term > node.currentTerm && ago === null && isUpToDate;
-  turn.reply = { term: node.currentTerm, voteGranted: wouldVote };
+  ctx.reply = { term: node.currentTerm, voteGranted: wouldVote };
   if (wouldVote) {
     const resetsTimer = node.electionTimer !== null && rules.preVoteRestartsTimer();
-    turn.tell({ kind: 'pre-vote-granted', ...about, ...(resetsTimer && { resetsTimer }) });
-    if (resetsTimer) turn.edit().electionTimer = turn.electionTimer();
+    ctx.emit({ kind: 'pre-vote-granted', ...common, ...(resetsTimer && { resetsTimer }) });
+    if (resetsTimer) ctx.editNode().electionTimer = ctx.newElectionTimer();
   } else if (term <= node.currentTerm) {
     const { currentTerm } = node;
-    turn.tell({ kind: 'pre-vote-refused', reason: 'stale-term', ...about, currentTerm });
+    ctx.emit({ kind: 'pre-vote-refused', reason: 'stale-term', ...common, currentTerm });
   } else if (ago !== null) {
-    turn.tell({
+    ctx.emit({
       kind: 'pre-vote-refused',
       reason: 'has-leader',
-      ...about,
-      leader: leaderOf(node),
+      ...common,
+      leader: knownLeaderOf(node),
       ago,
     });
   } else {
-    turn.tell({
+    ctx.emit({
       kind: 'pre-vote-refused',
       reason: 'log-behind',
-      ...about,
-      lastLogIndex: theirIndex,
-      lastLogTerm: theirTerm,
-      ownLastLogIndex: own.index,
-      ownLastLogTerm: own.term,
+      ...common,
+      lastLogIndex: candidateIndex,
+      lastLogTerm: candidateTerm,
+      ownLastLogIndex: ownLastEntry.index,
+      ownLastLogTerm: ownLastEntry.term,
     });
   }
 }
 
-const leaderOf = ({ id, leadership, leaderId }: RaftNode) => (leadership === null ? leaderId : id);
+const knownLeaderOf = ({ id, leadership, leaderId }: RaftNode) =>
+  leadership === null ? leaderId : id;
 
 /** PreVote RPC, the reply at the pre-candidate. */
-export function receivePreVoteReply(turn: Turn, reply: ReplyInput<'/pre_vote'>): void {
+export function receivePreVoteReply(ctx: StepContext, reply: ReplyInput<'/pre_vote'>): void {
   const { from: voter, request, body } = reply;
-  if (heedReply(turn, body.term, '/pre_vote')) return;
-  const { node, rules } = turn;
+  if (adoptNewerReplyTerm(ctx, body.term, '/pre_vote')) return;
+  const { node, rules } = ctx;
   const { candidacy } = node;
-  const isOpen =
+  const isExpected =
     candidacy !== null &&
     candidacy.term === request.term &&
-    rules.isExpectedVoteReply(true, isAsking(node));
-  if (!isOpen) {
-    turn.tell({
+    rules.isExpectedVoteReply(true, isPreCandidate(node));
+  if (!isExpected) {
+    ctx.emit({
       kind: 'reply-ignored',
       rule: 'pre-vote',
       reason: 'asked-already',
@@ -102,12 +108,12 @@ export function receivePreVoteReply(turn: Turn, reply: ReplyInput<'/pre_vote'>):
     return;
   }
   const { granted, refused } = candidacy;
-  const list = body.voteGranted ? granted : refused;
-  const added = list.includes(voter) ? list : [...list, voter];
-  const counted = body.voteGranted ? { granted: added } : { refused: added };
-  turn.edit().candidacy = { ...candidacy, ...counted };
-  const { count, needed, joint } = tallyOf(node, counted.granted ?? granted);
-  turn.tell({
+  const voters = body.voteGranted ? granted : refused;
+  const withVoter = voters.includes(voter) ? voters : [...voters, voter];
+  const counted = body.voteGranted ? { granted: withVoter } : { refused: withVoter };
+  ctx.editNode().candidacy = { ...candidacy, ...counted };
+  const { count, needed, joint } = tallyQuorum(node, counted.granted ?? granted);
+  ctx.emit({
     kind: 'pre-vote-counted',
     rule: 'pre-vote',
     node: node.id,
@@ -117,15 +123,15 @@ export function receivePreVoteReply(turn: Turn, reply: ReplyInput<'/pre_vote'>):
     votes: count,
     needed,
     ...joint,
-    ...(!isAsking(node) && { despite: 'as-vote' }),
+    ...(!isPreCandidate(node) && { despite: 'as-vote' }),
   });
   // Only a bug lets a pre-vote count after the election has started.
-  if (isAsking(turn.node)) startIfSupported(turn);
-  else winIfElected(turn, body.term);
+  if (isPreCandidate(ctx.node)) startElectionIfSupported(ctx);
+  else becomeLeaderIfElected(ctx, body.term);
 }
 
-function startIfSupported(turn: Turn): void {
-  const { node, rules } = turn;
+function startElectionIfSupported(ctx: StepContext): void {
+  const { node, rules } = ctx;
   const { granted = [] } = node.candidacy ?? {};
-  if (hasQuorum(votersOf(node, rules), granted, rules)) startElection(turn, 'pre-vote');
+  if (hasQuorum(voterSetsOf(node, rules), granted, rules)) startElection(ctx, 'pre-vote');
 }

@@ -1,63 +1,65 @@
-import type { AppendEntries, At } from './messages.js';
+import type { AppendEntries, StepTime } from './messages.js';
 import {
   termAt,
   type Entry,
   type Leadership,
   type NodeId,
   type RaftNode,
-  type Sent,
+  type SentEntries,
 } from './node.js';
 import { followersOf } from './quorum.js';
-import type { Turn } from './step-context.js';
+import type { StepContext } from './step-context.js';
 
 /** Limit for the entries in one request, so that messages don't grow with the log. */
-export const MAX_ENTRIES = 100;
+export const MAX_ENTRIES_PER_REQUEST = 100;
 
 /**
  * Leaders 3: sends each follower all entries from its nextIndex on, unless there are none or they are already in
  * flight.
  */
-export function sendEntries(turn: Turn, followers: readonly NodeId[]): void {
-  for (const to of followers) sendAppendEntries(turn, to, false);
+export function sendEntries(ctx: StepContext, followers: readonly NodeId[]): void {
+  for (const to of followers) sendAppendEntries(ctx, to, false);
 }
 
 /** Leaders 1: the same for all followers, with an empty request if there is nothing to send. */
-export function sendHeartbeats(turn: Turn): void {
-  for (const to of followersOf(turn.node)) sendAppendEntries(turn, to, true);
+export function sendHeartbeats(ctx: StepContext): void {
+  for (const to of followersOf(ctx.node)) sendAppendEntries(ctx, to, true);
 }
 
-function sendAppendEntries(turn: Turn, to: NodeId, isHeartbeat: boolean): void {
-  const { node, at, rules } = turn;
+function sendAppendEntries(ctx: StepContext, to: NodeId, isHeartbeat: boolean): void {
+  const { node, time, rules } = ctx;
   const { leadership, log } = node;
   if (leadership === null) return;
   const nextIndex = leadership.nextIndex[to] ?? 1;
   if (nextIndex <= log.start) {
     // The entries are gone. If the follower rejects this heartbeat, it gets the snapshot.
     if (isHeartbeat)
-      turn.send({ to, path: '/append_entries', body: requestAfter(node, log.start, []) });
+      ctx.send({ to, path: '/append_entries', body: buildAppendEntries(node, log.start, []) });
     return;
   }
   const lastSent = leadership.sent[to];
   const isResend = lastSent !== undefined && lastSent.upTo >= nextIndex;
-  const isInFlight = isResend && !isLate(lastSent, at);
+  const isInFlight = isResend && !isPresumedLost(lastSent, time);
   const prevLogIndex = nextIndex - 1;
-  const upTo = isInFlight ? prevLogIndex : Math.min(prevLogIndex + MAX_ENTRIES, log.length);
+  const upTo = isInFlight
+    ? prevLogIndex
+    : Math.min(prevLogIndex + MAX_ENTRIES_PER_REQUEST, log.length);
   if (upTo < nextIndex && !isHeartbeat) return;
   const missing = log.slice(nextIndex, upTo);
   const entries = isHeartbeat ? rules.heartbeatEntries(missing) : missing;
-  turn.send({ to, path: '/append_entries', body: requestAfter(node, prevLogIndex, entries) });
+  ctx.send({ to, path: '/append_entries', body: buildAppendEntries(node, prevLogIndex, entries) });
   if (entries.length === 0) return;
-  const sent = { upTo, since: isResend ? lastSent.since : at.now, at: at.now };
-  turn.edit().leadership = { ...leadership, sent: { ...leadership.sent, [to]: sent } };
+  const sent = { upTo, since: isResend ? lastSent.since : time.now, at: time.now };
+  ctx.editNode().leadership = { ...leadership, sent: { ...leadership.sent, [to]: sent } };
 }
 
 /** §5.1, "servers retry RPCs": entries without a reply after a heartbeat interval count as lost. */
-function isLate(sent: Sent, { now, heartbeatInterval }: At): boolean {
+function isPresumedLost(sent: SentEntries, { now, heartbeatInterval }: StepTime): boolean {
   return now >= sent.at + heartbeatInterval;
 }
 
 /** A request with the entries after an index, and with the previous one for the consistency check (§5.3). */
-function requestAfter(
+function buildAppendEntries(
   { id, currentTerm, log, commitIndex }: RaftNode,
   prevLogIndex: number,
   entries: readonly Entry[],
@@ -73,37 +75,37 @@ function requestAfter(
 }
 
 /** Leaders 3: records what the follower confirmed. */
-export function advanceTo(
-  turn: Turn,
+export function advanceFollowerProgress(
+  ctx: StepContext,
   leadership: Leadership,
   follower: NodeId,
   nextIndex: number,
   matchIndex: number,
 ): void {
-  const { start } = turn.node.log;
+  const { start } = ctx.node.log;
   // Heartbeats asked for the snapshot's last index until now, so their rejections no longer count.
   const passesSnapshot =
     start > 0 && nextIndex > start && (leadership.nextIndex[follower] ?? 1) <= start;
-  turn.edit().leadership = {
+  ctx.editNode().leadership = {
     ...leadership,
     nextIndex: { ...leadership.nextIndex, [follower]: nextIndex },
     matchIndex: { ...leadership.matchIndex, [follower]: matchIndex },
-    ...(passesSnapshot && { sent: { ...leadership.sent, [follower]: nothingSince(turn.at) } }),
+    ...(passesSnapshot && { sent: { ...leadership.sent, [follower]: nothingInFlight(ctx.time) } }),
   };
 }
 
 /** Leaders 3: records a rejection. Nothing is in flight to this follower anymore. */
-export function goBackTo(
-  turn: Turn,
+export function lowerNextIndex(
+  ctx: StepContext,
   leadership: Leadership,
   follower: NodeId,
   nextIndex: number,
 ): void {
-  turn.edit().leadership = {
+  ctx.editNode().leadership = {
     ...leadership,
     nextIndex: { ...leadership.nextIndex, [follower]: nextIndex },
-    sent: { ...leadership.sent, [follower]: nothingSince(turn.at) },
+    sent: { ...leadership.sent, [follower]: nothingInFlight(ctx.time) },
   };
 }
 
-const nothingSince = ({ now }: At): Sent => ({ upTo: 0, since: now, at: now });
+const nothingInFlight = ({ now }: StepTime): SentEntries => ({ upTo: 0, since: now, at: now });

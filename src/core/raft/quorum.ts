@@ -1,11 +1,11 @@
-import { isVoter, membersOf, type Voters } from './configuration.js';
+import { isVoter, membersOf, type VoterSets } from './configuration.js';
 import { configurationOf, hasFixedMembers, type NodeId, type RaftNode } from './node.js';
-import { figure2, type Rules } from './rules.js';
+import { FIGURE_2_RULES, type Rules } from './rules.js';
 
-export type { Voters };
+export type { VoterSets };
 
 /** The sets in which a node needs a majority: the voters of its configuration, unless its rules have a bug. */
-export function votersOf(node: RaftNode, rules: Rules = figure2): Voters {
+export function voterSetsOf(node: RaftNode, rules: Rules = FIGURE_2_RULES): VoterSets {
   const { voters, learners } = configurationOf(node);
   if (hasFixedMembers(node)) return voters;
   const sets = rules.needsBothMajorities() ? voters : [[...new Set(voters.flat())]];
@@ -21,8 +21,8 @@ const otherMembersOf = (node: RaftNode) =>
   membersOf(configurationOf(node)).filter((id) => id !== node.id);
 
 /** The servers that a candidate asks for their votes. */
-export function otherVotersOf(node: RaftNode, rules: Rules = figure2): readonly NodeId[] {
-  const sets = votersOf(node, rules);
+export function otherVotersOf(node: RaftNode, rules: Rules = FIGURE_2_RULES): readonly NodeId[] {
+  const sets = voterSetsOf(node, rules);
   return followersOf(node).filter((id) => sets.some((set) => set.includes(id)));
 }
 
@@ -30,7 +30,7 @@ export function otherVotersOf(node: RaftNode, rules: Rules = figure2): readonly 
  * Decides if a node can start elections and lead. A removed voter can until it knows that its removal is committed,
  * because its log may be needed (D§4.2.2).
  */
-export function canLead(node: RaftNode, rules: Rules = figure2): boolean {
+export function canLead(node: RaftNode, rules: Rules = FIGURE_2_RULES): boolean {
   const { id, log, commitIndex } = node;
   const configuration = configurationOf(node);
   if (isVoter(configuration, id)) return true;
@@ -41,9 +41,9 @@ export function canLead(node: RaftNode, rules: Rules = figure2): boolean {
 
 /** Decides if these servers are a majority of each set. A server that is listed twice counts twice. */
 export function hasQuorum(
-  voters: Voters,
+  voters: VoterSets,
   ids: readonly NodeId[],
-  rules: Pick<Rules, 'majority'> = figure2,
+  rules: Pick<Rules, 'majority'> = FIGURE_2_RULES,
 ): boolean {
   return voters.every((set) => countIn(set, ids) >= rules.majority(set.length));
 }
@@ -52,39 +52,46 @@ const countIn = (set: readonly NodeId[], ids: readonly NodeId[]) =>
   ids.reduce((count, id) => (set.includes(id) ? count + 1 : count), 0);
 
 /** Lists each voter once, even if it is in both sets. */
-export const votersBut = (node: RaftNode, others: readonly NodeId[]): readonly NodeId[] =>
-  [...new Set(votersOf(node).flat())].filter((id) => !others.includes(id));
+export const votersExcept = (node: RaftNode, others: readonly NodeId[]): readonly NodeId[] =>
+  [...new Set(voterSetsOf(node).flat())].filter((id) => !others.includes(id));
 
 /** Votes, copies or replies from one set of voters. */
-export interface Tally {
+export interface QuorumTally {
   readonly count: number;
   readonly needed: number;
   readonly size: number;
 }
 
-export function tallyIn(set: readonly NodeId[], ids: readonly NodeId[]): Tally {
-  return { count: countIn(set, ids), needed: figure2.majority(set.length), size: set.length };
+export function tallyVoterSet(set: readonly NodeId[], ids: readonly NodeId[]): QuorumTally {
+  return {
+    count: countIn(set, ids),
+    needed: FIGURE_2_RULES.majority(set.length),
+    size: set.length,
+  };
 }
 
 /** The counts in a fact refer to the new voters. In a joint configuration, `old` has those of the old ones. */
-export interface Joint {
-  readonly old?: Tally;
+export interface JointTallyFields {
+  readonly old?: QuorumTally;
   /** Set unless the members are fixed: there may be servers that do not count. */
   readonly ofVoters?: true;
 }
 
 /** Counts these servers against a node's configuration, for a fact. */
-export function tallyOf(node: RaftNode, ids: readonly NodeId[]): Tally & { readonly joint: Joint } {
-  const [first = [], second] = votersOf(node);
+export function tallyQuorum(
+  node: RaftNode,
+  ids: readonly NodeId[],
+): QuorumTally & { readonly joint: JointTallyFields } {
+  const [first = [], second] = voterSetsOf(node);
   const { count, needed, size } = tallyIn(second ?? first, ids);
   if (hasFixedMembers(node)) return { count, needed, size, joint: {} };
-  const joint: Joint =
+  const joint: JointTallyFields =
     second === undefined ? { ofVoters: true } : { ofVoters: true, old: tallyIn(first, ids) };
   return { count, needed, size, joint };
 }
 
 /** For each server of a set: how far its log is known to match the leader's. */
-export function matchesIn(
+export function matchIndexesOf(
   set: readonly NodeId[],
   { id: leader, log, leadership }: RaftNode,
 ): readonly number[] {
@@ -92,8 +99,8 @@ export function matchesIn(
 }
 
 /** The servers that have the entry at an index, as far as the leader knows. */
-export function holdersOf(leader: RaftNode, index: number): readonly NodeId[] {
-  const all = [leader.id, ...followersOf(leader)];
-  const matches = matchesIn(all, leader);
-  return all.filter((_, i) => (matches[i] ?? 0) >= index);
+export function nodesWithEntry(leader: RaftNode, index: number): readonly NodeId[] {
+  const members = [leader.id, ...followersOf(leader)];
+  const matches = matchIndexesOf(members, leader);
+  return members.filter((_, i) => (matches[i] ?? 0) >= index);
 }

@@ -1,80 +1,80 @@
 import { isVoter } from './configuration.js';
-import { heardLeader } from './follower-contact.js';
+import { msSinceRecentLeader } from './follower-contact.js';
 import { becomeLeader } from './leader.js';
 import type { RequestVote, RequestVoteReply } from './messages.js';
 import {
   configurationOf,
-  isAsking,
+  isPreCandidate,
   lastLogIndex,
   lastLogTerm,
   type NodeId,
   type Timer,
 } from './node.js';
-import { hasQuorum, otherVotersOf, tallyOf, votersOf } from './quorum.js';
-import { figure2, type Rules } from './rules.js';
-import { adoptTerm, heedReply, isCurrentReply } from './terms.js';
-import type { Turn } from './step-context.js';
+import { hasQuorum, otherVotersOf, tallyQuorum, voterSetsOf } from './quorum.js';
+import { FIGURE_2_RULES, type Rules } from './rules.js';
+import { adoptNewerTerm, adoptNewerReplyTerm, checkReplyIsCurrent } from './terms.js';
+import type { StepContext } from './step-context.js';
 
 /** §5.2: after the election timeout, starts a new term, votes for itself and asks all others. */
-export function startElection(turn: Turn, because: 'timeout' | 'pre-vote' | 'transfer'): void {
-  const { node, rules } = turn;
+export function startElection(ctx: StepContext, cause: 'timeout' | 'pre-vote' | 'transfer'): void {
+  const { node, rules } = ctx;
   const term = rules.electionTerm(node.currentTerm);
   const voters = otherVotersOf(node, rules);
-  const onTimeout = node.candidacy === null ? 'followers-2' : 'candidates-4';
-  turn.tell({
+  const timeoutRule = node.candidacy === null ? 'followers-2' : 'candidates-4';
+  ctx.emit({
     kind: 'election-started',
-    rule: because === 'timeout' ? onTimeout : because,
+    rule: cause === 'timeout' ? timeoutRule : cause,
     node: node.id,
     term,
     before: node.currentTerm,
-    waited: waitedFor(node.electionTimer, turn.at.now),
+    waited: msSinceTimerReset(node.electionTimer, ctx.time.now),
     asked: voters.length,
   });
-  const candidate = turn.edit();
+  const candidate = ctx.editNode();
   candidate.currentTerm = term;
   candidate.votedFor = node.id;
   candidate.leaderId = null;
-  candidate.electionTimer = turn.electionTimer();
+  candidate.electionTimer = ctx.newElectionTimer();
   candidate.candidacy = {
     term,
     granted: [node.id],
     refused: [],
-    retryTimer: turn.heartbeatTimer(),
-    ...(because === 'transfer' && { isTransfer: true }),
+    retryTimer: ctx.newHeartbeatTimer(),
+    ...(cause === 'transfer' && { isTransfer: true }),
   };
-  askForVotes(turn, voters);
-  winIfElected(turn);
+  sendVoteRequests(ctx, voters);
+  becomeLeaderIfElected(ctx);
 }
 
 /** Time in ms since the timer was set; longer than its duration if the process was frozen. */
-export function waitedFor(timer: Timer | null, now: number): number {
+export function msSinceTimerReset(timer: Timer | null, now: number): number {
   return timer === null ? 0 : now - timer.deadline + timer.duration;
 }
 
 /** §5.1: asks voters again that have not replied. */
-export function retryVotes(turn: Turn): void {
-  const { node } = turn;
+export function retryVoteRequests(ctx: StepContext): void {
+  const { node } = ctx;
   const candidacy = node.candidacy;
   if (candidacy === null) return;
-  turn.edit().candidacy = { ...candidacy, retryTimer: turn.heartbeatTimer() };
-  const silent = otherVotersOf(node, turn.rules).filter(
+  ctx.editNode().candidacy = { ...candidacy, retryTimer: ctx.newHeartbeatTimer() };
+  const silent = otherVotersOf(node, ctx.rules).filter(
     (peer) => !candidacy.granted.includes(peer) && !candidacy.refused.includes(peer),
   );
   if (silent.length === 0) return;
-  turn.tell({
+  ctx.emit({
     kind: 'votes-requested-again',
     rule: 'retry-rpc',
     node: node.id,
     term: candidacy.term,
     from: silent,
-    ...(isAsking(node) && { isPreVote: true }),
+    ...(isPreCandidate(node) && { isPreVote: true }),
   });
-  askForVotes(turn, silent);
+  sendVoteRequests(ctx, silent);
 }
 
 /** Sends RequestVote for the term of the candidacy, or PreVote if the node is a pre-candidate (D§9.6). */
-export function askForVotes(turn: Turn, voters: readonly NodeId[]): void {
-  const { id, candidacy, log } = turn.node;
+export function sendVoteRequests(ctx: StepContext, voters: readonly NodeId[]): void {
+  const { id, candidacy, log } = ctx.node;
   if (candidacy === null) return;
   const body: RequestVote = {
     term: candidacy.term,
@@ -83,32 +83,35 @@ export function askForVotes(turn: Turn, voters: readonly NodeId[]): void {
     lastLogTerm: lastLogTerm(log),
     ...(candidacy.isTransfer && { transfer: true }),
   };
-  const path = isAsking(turn.node) ? '/pre_vote' : '/request_vote';
-  for (const to of voters) turn.send({ to, path, body });
+  const path = isPreCandidate(ctx.node) ? '/pre_vote' : '/request_vote';
+  for (const to of voters) ctx.send({ to, path, body });
 }
 
 /** RequestVote RPC, receiver (Figure 2). */
-export function receiveRequestVote(turn: Turn, request: RequestVote): void {
-  if (ignoresCandidate(turn, request)) return;
-  adoptTerm(turn, request.term);
-  const voteGranted = grantsVote(turn, request);
-  if (voteGranted) turn.edit().votedFor = request.candidateId;
-  if (turn.node.electionTimer !== null && turn.rules.voteRestartsTimer(voteGranted)) {
-    turn.edit().electionTimer = turn.electionTimer();
+export function receiveRequestVote(ctx: StepContext, request: RequestVote): void {
+  if (tryIgnoreCandidate(ctx, request)) return;
+  adoptNewerTerm(ctx, request.term);
+  const voteGranted = decideVote(ctx, request);
+  if (voteGranted) ctx.editNode().votedFor = request.candidateId;
+  if (ctx.node.electionTimer !== null && ctx.rules.voteRestartsTimer(voteGranted)) {
+    ctx.editNode().electionTimer = ctx.newElectionTimer();
   }
-  turn.reply = { term: turn.node.currentTerm, voteGranted };
+  ctx.reply = { term: ctx.node.currentTerm, voteGranted };
 }
 
 /** D§4.2.3: a node that hears from a leader ignores candidates, so that a returning node cannot depose the leader. */
-function ignoresCandidate(turn: Turn, { term, candidateId, transfer }: RequestVote): boolean {
-  const { node, rules } = turn;
+function tryIgnoreCandidate(
+  ctx: StepContext,
+  { term, candidateId, transfer }: RequestVote,
+): boolean {
+  const { node, rules } = ctx;
   // A node that has learned of the term in another way must not vote either, or it would break its leader's lease.
   const isUndecided = node.leaderId === null && node.votedFor === null;
-  const isOpen = term > node.currentTerm || (term === node.currentTerm && isUndecided);
-  if (!rules.ignoresCandidates() || transfer === true || !isOpen) return false;
-  const ago = heardLeader(turn);
+  const couldVote = term > node.currentTerm || (term === node.currentTerm && isUndecided);
+  if (!rules.ignoresCandidates() || transfer === true || !couldVote) return false;
+  const ago = msSinceRecentLeader(ctx);
   if (ago === null) return false;
-  turn.tell({
+  ctx.emit({
     kind: 'vote-refused',
     rule: 'check-quorum',
     reason: 'has-leader',
@@ -119,18 +122,18 @@ function ignoresCandidate(turn: Turn, { term, candidateId, transfer }: RequestVo
     ago,
     ...(rules.adoptsIgnoredTerm() && term > node.currentTerm && { despite: 'adopts-term' }),
   });
-  if (rules.adoptsIgnoredTerm()) adoptTerm(turn, term);
-  turn.reply = { term: turn.node.currentTerm, voteGranted: false };
+  if (rules.adoptsIgnoredTerm()) adoptNewerTerm(ctx, term);
+  ctx.reply = { term: ctx.node.currentTerm, voteGranted: false };
   return true;
 }
 
-function grantsVote(turn: Turn, request: RequestVote): boolean {
-  const { node, rules } = turn;
+function decideVote(ctx: StepContext, request: RequestVote): boolean {
+  const { node, rules } = ctx;
   const { term, candidateId: candidate } = request;
-  const resets = node.electionTimer !== null && rules.voteRestartsTimer(false);
-  const wrongly = resets ? ({ resetsTimer: true } as const) : {};
+  const resetsTimer = node.electionTimer !== null && rules.voteRestartsTimer(false);
+  const timerReset = resetsTimer ? ({ resetsTimer: true } as const) : {};
   if (rules.isStale(term, node.currentTerm)) {
-    turn.tell({
+    ctx.emit({
       kind: 'vote-refused',
       rule: 'request-vote-1',
       reason: 'stale-term',
@@ -138,28 +141,28 @@ function grantsVote(turn: Turn, request: RequestVote): boolean {
       candidate,
       term,
       currentTerm: node.currentTerm,
-      ...wrongly,
+      ...timerReset,
     });
     return false;
   }
   const configuration = configurationOf(node);
   if (!rules.considersVote(isVoter(configuration, node.id), isVoter(configuration, candidate))) {
-    const about = { rule: 'learners', node: node.id, candidate, term, ...wrongly } as const;
-    turn.tell({ kind: 'vote-refused', reason: 'not-a-voter', ...about });
+    const common = { rule: 'learners', node: node.id, candidate, term, ...timerReset } as const;
+    ctx.emit({ kind: 'vote-refused', reason: 'not-a-voter', ...common });
     return false;
   }
-  const own = { index: lastLogIndex(node.log), term: lastLogTerm(node.log) };
-  const theirs = { index: request.lastLogIndex, term: request.lastLogTerm };
-  const objectionBy = (by: Rules) =>
-    !by.mayVoteFor(node.votedFor, candidate)
+  const ownLastEntry = { index: lastLogIndex(node.log), term: lastLogTerm(node.log) };
+  const candidateLastEntry = { index: request.lastLogIndex, term: request.lastLogTerm };
+  const rejectionReasonBy = (ruleSet: Rules) =>
+    !ruleSet.mayVoteFor(node.votedFor, candidate)
       ? 'already-voted'
-      : by.isUpToDate(theirs, own)
+      : ruleSet.isUpToDate(candidateLastEntry, ownLastEntry)
         ? null
         : 'log-behind';
-  const objection = objectionBy(rules);
-  const byPaper = objectionBy(figure2);
-  if (objection === 'already-voted') {
-    turn.tell({
+  const reason = rejectionReasonBy(rules);
+  const correctReason = rejectionReasonBy(FIGURE_2_RULES);
+  if (reason === 'already-voted') {
+    ctx.emit({
       kind: 'vote-refused',
       rule: 'request-vote-2',
       reason: 'already-voted',
@@ -167,11 +170,11 @@ function grantsVote(turn: Turn, request: RequestVote): boolean {
       candidate,
       term,
       votedFor: node.votedFor ?? node.id,
-      ...wrongly,
+      ...timerReset,
     });
     return false;
   }
-  if (objection === 'log-behind') {
+  if (reason === 'log-behind') {
     const fact = {
       kind: 'vote-refused',
       rule: 'request-vote-2',
@@ -181,12 +184,12 @@ function grantsVote(turn: Turn, request: RequestVote): boolean {
       term,
       lastLogIndex: request.lastLogIndex,
       lastLogTerm: request.lastLogTerm,
-      ownLastLogIndex: own.index,
-      ownLastLogTerm: own.term,
-      ...(byPaper === 'already-voted' && { votedFor: node.votedFor ?? node.id }),
-      ...wrongly,
+      ownLastLogIndex: ownLastEntry.index,
+      ownLastLogTerm: ownLastEntry.term,
+      ...(correctReason === 'already-voted' && { votedFor: node.votedFor ?? node.id }),
+      ...timerReset,
     } as const;
-    turn.tell(byPaper === null ? { ...fact, despite: 'up-to-date' } : fact);
+    ctx.emit(correctReason === null ? { ...fact, despite: 'up-to-date' } : fact);
     return false;
   }
   const fact = {
@@ -198,23 +201,23 @@ function grantsVote(turn: Turn, request: RequestVote): boolean {
     votedFor: node.votedFor,
     restartsTimer: node.electionTimer !== null && rules.voteRestartsTimer(true),
   } as const;
-  turn.tell(byPaper === null ? fact : { ...fact, despite: byPaper });
+  ctx.emit(correctReason === null ? fact : { ...fact, despite: correctReason });
   return true;
 }
 
 /** RequestVote RPC, the reply at the candidate. A vote that arrives after the election changes nothing. */
-export function receiveVote(
-  turn: Turn,
+export function receiveVoteReply(
+  ctx: StepContext,
   voter: NodeId,
   request: RequestVote,
   reply: RequestVoteReply,
 ): void {
-  if (heedReply(turn, reply.term, '/request_vote')) return;
-  if (!isCurrentReply(turn, voter, '/request_vote', request.term)) return;
-  const { node, rules } = turn;
+  if (adoptNewerReplyTerm(ctx, reply.term, '/request_vote')) return;
+  if (!checkReplyIsCurrent(ctx, voter, '/request_vote', request.term)) return;
+  const { node, rules } = ctx;
   const { candidacy } = node;
-  if (candidacy === null || !rules.isExpectedVoteReply(false, isAsking(node))) {
-    turn.tell({
+  if (candidacy === null || !rules.isExpectedVoteReply(false, isPreCandidate(node))) {
+    ctx.emit({
       kind: 'reply-ignored',
       rule: 'stale-reply',
       reason: 'election-over',
@@ -227,12 +230,13 @@ export function receiveVote(
   }
   const { granted, refused } = candidacy;
   // A voter that ignored the request because of a leader has not adopted its term. It will be asked again.
-  const isOpen = !reply.voteGranted && (reply.term < request.term || refused.includes(voter));
+  const skipsRejection =
+    !reply.voteGranted && (reply.term < request.term || refused.includes(voter));
   const counted = reply.voteGranted
     ? { ...candidacy, granted: rules.countVote(granted, voter) }
-    : { ...candidacy, refused: isOpen ? refused : [...refused, voter] };
-  turn.edit().candidacy = counted;
-  const { count, needed, joint } = tallyOf(node, counted.granted);
+    : { ...candidacy, refused: skipsRejection ? refused : [...refused, voter] };
+  ctx.editNode().candidacy = counted;
+  const { count, needed, joint } = tallyQuorum(node, counted.granted);
   const fact = {
     kind: 'vote-counted',
     rule: 'candidates-2',
@@ -246,19 +250,19 @@ export function receiveVote(
     again: (reply.voteGranted ? granted : refused).includes(voter),
   } as const;
   if (request.term !== node.currentTerm) {
-    turn.tell({ ...fact, despite: { requestTerm: request.term } });
+    ctx.emit({ ...fact, despite: { requestTerm: request.term } });
   } else if (granted.includes(voter) && counted.granted.length > granted.length) {
-    turn.tell({ ...fact, despite: 'twice' });
-  } else turn.tell(fact);
-  winIfElected(turn, request.term);
+    ctx.emit({ ...fact, despite: 'twice' });
+  } else ctx.emit(fact);
+  becomeLeaderIfElected(ctx, request.term);
 }
 
 /** §5.2, Candidates 2: a candidate with votes from a majority becomes leader. */
-export function winIfElected(turn: Turn, voteTerm = turn.node.currentTerm): void {
-  const { node, rules } = turn;
+export function becomeLeaderIfElected(ctx: StepContext, voteTerm = ctx.node.currentTerm): void {
+  const { node, rules } = ctx;
   const granted = node.candidacy?.granted ?? [];
-  if (!hasQuorum(votersOf(node, rules), granted, rules)) return;
-  const { count, size, joint } = tallyOf(node, granted);
+  if (!hasQuorum(voterSetsOf(node, rules), granted, rules)) return;
+  const { count, size, joint } = tallyQuorum(node, granted);
   const fact = {
     kind: 'became-leader',
     rule: 'candidates-2',
@@ -269,8 +273,9 @@ export function winIfElected(turn: Turn, voteTerm = turn.node.currentTerm): void
     ...joint,
     remembers: Object.values(node.rememberedMatch ?? {}).some((match) => match > 0),
   } as const;
-  if (!hasQuorum(votersOf(node), [...new Set(granted)])) turn.tell({ ...fact, despite: 'too-few' });
-  else if (voteTerm < node.currentTerm) turn.tell({ ...fact, despite: 'late-vote' });
-  else turn.tell(fact);
-  becomeLeader(turn);
+  if (!hasQuorum(voterSetsOf(node), [...new Set(granted)]))
+    ctx.emit({ ...fact, despite: 'too-few' });
+  else if (voteTerm < node.currentTerm) ctx.emit({ ...fact, despite: 'late-vote' });
+  else ctx.emit(fact);
+  becomeLeader(ctx);
 }

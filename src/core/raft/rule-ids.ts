@@ -4,7 +4,7 @@ import type { NodeId } from './node.js';
  * Sources of the decisions: Figure 2's boxes and numbers, or a section if the figure says nothing. The value is the
  * section that explains the rule.
  */
-export const RULES = {
+export const PAPER_SECTION_BY_RULE = {
   'all-servers-1': '§5.3',
   'all-servers-2': '§5.1',
   'followers-1': '§5.2',
@@ -39,9 +39,9 @@ export const RULES = {
   learners: 'D§4.2.1',
 } as const;
 
-export type RuleId = keyof typeof RULES;
+export type RuleId = keyof typeof PAPER_SECTION_BY_RULE;
 
-export interface By<R extends RuleId> {
+export interface DecidedByRule<R extends RuleId> {
   readonly node: NodeId;
   readonly rule: R;
 }

@@ -1,12 +1,12 @@
-import { beyond, type BeyondRules } from './capability-rules.js';
+import { DEFAULT_CAPABILITY_RULES, type CapabilityRules } from './capability-rules.js';
 import type { AppendEntries, AppendEntriesReply, RpcPath } from './messages.js';
 import {
   clusterSize,
-  emptied,
-  onDisk,
+  resetToEmptyNode,
+  keepPersistentState,
   termAt,
   type Entry,
-  type Indexes,
+  type IndexByNode,
   type Log,
   type NodeId,
   type RaftNode,
@@ -19,7 +19,7 @@ import {
  * The node calls these for every decision, so a buggy Raft is `{ ...FIGURE_2_RULES, logMatches: () => true }`. Facts
  * compare such a decision with the correct one, and name the difference in `despite`.
  */
-export interface Rules extends BeyondRules {
+export interface Rules extends CapabilityRules {
   /** §5.2, Candidates: the number of votes, or copies of an entry, that a cluster of this size needs. */
   majority(clusterSize: number): number;
   /** §5.2, Candidates 1: the term of a new election. */
@@ -33,7 +33,7 @@ export interface Rules extends BeyondRules {
   /** §5.2, RequestVote 2: one vote per term, first come, first served. */
   mayVoteFor(votedFor: NodeId | null, candidateId: NodeId): boolean;
   /** §5.4.1, RequestVote 2: the later last term wins, then the longer log. Equal logs are good enough. */
-  isUpToDate(candidate: LastEntry, voter: LastEntry): boolean;
+  isUpToDate(candidate: LastLogEntry, voter: LastLogEntry): boolean;
   /** §5.1: accepts only replies to requests from the current term. */
   isCurrentReply(requestTerm: number, currentTerm: number, path: RpcPath): boolean;
   /** §5.2, Candidates 2: adds a voter to those already counted. */
@@ -83,7 +83,7 @@ export interface Rules extends BeyondRules {
     term: number,
   ): number;
   /** §5.2: the duration of a new election timer, from the random one. */
-  electionTimeout(drawn: number, heartbeatInterval: number): number;
+  electionTimeout(randomTimeout: number, heartbeatInterval: number): number;
   /** §5.2, Leaders 1: the time between heartbeats. Correct Raft does not use the election timeout here. */
   heartbeatInterval(heartbeatInterval: number, electionTimeout: number): number;
   /** §5.2: a new leader's timer. Correct Raft uses the fresh one, not the rest of the election timer. */
@@ -95,7 +95,7 @@ export interface Rules extends BeyondRules {
   /**
    * Figure 2, "Reinitialized after election": the matchIndex that a leader keeps after it steps down; null for none.
    */
-  matchIndexAfterStepDown(matchIndex: Indexes): Indexes | null;
+  matchIndexAfterStepDown(matchIndex: IndexByNode): IndexByNode | null;
   /** §8: the term of the empty entry that a new leader appends, which commits earlier entries; null if it appends none. */
   firstEntryTerm(currentTerm: number, log: Log): number | null;
   /** §8: decides if the state machine accepts that entry. If not, the process crashes. */
@@ -104,7 +104,7 @@ export interface Rules extends BeyondRules {
   stateAfterCrash(node: RaftNode): RaftNode;
 }
 
-export interface LastEntry {
+export interface LastLogEntry {
   readonly index: number;
   readonly term: number;
 }
@@ -113,7 +113,7 @@ export interface LastEntry {
  * §5.3, AppendEntries 3: the first index at which the log and the request have different terms. Missing entries are not
  * a conflict: a late request can be shorter than a log that a later request has already extended.
  */
-export function firstConflict(
+export function firstConflictIndex(
   log: Log,
   prevLogIndex: number,
   entries: readonly Entry[],
@@ -127,15 +127,15 @@ export function firstConflict(
 }
 
 /** The number of servers that have the entry at an index, from how far each one's log matches. */
-export function copiesOf(index: number, matches: readonly number[]): number {
+export function countCopies(index: number, matches: readonly number[]): number {
   let copies = 0;
   for (const match of matches) if (match >= index) copies++;
   return copies;
 }
 
 /** The rules of Figure 2 in the extended paper. */
-export const figure2: Rules = {
-  ...beyond,
+export const FIGURE_2_RULES: Rules = {
+  ...DEFAULT_CAPABILITY_RULES,
 
   majority: (clusterSize) => Math.floor(clusterSize / 2) + 1,
 
@@ -170,7 +170,7 @@ export const figure2: Rules = {
 
   store(log, prevLogIndex, entries) {
     if (entries.length === 0) return log;
-    const conflict = firstConflict(log, prevLogIndex, entries);
+    const conflict = firstConflictIndex(log, prevLogIndex, entries);
     let stored = conflict === null ? log : log.truncate(conflict - 1);
     const newEntries = entries.slice(stored.length - prevLogIndex);
     for (const entry of newEntries) stored = stored.append(entry);
@@ -201,15 +201,17 @@ export const figure2: Rules = {
     Math.max(1, Math.min(prevLogIndex, lastLogIndex + 1)),
 
   leaderCommit(commitIndex, matches, majority, log, term) {
-    let onMajority = commitIndex;
+    let majorityIndex = commitIndex;
     for (const match of matches) {
-      if (match > onMajority && copiesOf(match, matches) >= majority) onMajority = match;
+      if (match > majorityIndex && countCopies(match, matches) >= majority) majorityIndex = match;
     }
     // §5.4.2: an entry from an older term is only committed together with a later one from the current term.
-    return onMajority > commitIndex && termAt(log, onMajority) === term ? onMajority : commitIndex;
+    return majorityIndex > commitIndex && termAt(log, majorityIndex) === term
+      ? majorityIndex
+      : commitIndex;
   },
 
-  electionTimeout: (drawn) => drawn,
+  electionTimeout: (randomTimeout) => randomTimeout,
 
   heartbeatInterval: (heartbeatInterval) => heartbeatInterval,
 
@@ -225,13 +227,13 @@ export const figure2: Rules = {
 
   appliesNoOp: () => true,
 
-  stateAfterCrash: onDisk,
+  stateAfterCrash: keepPersistentState,
 };
 
 /** The smallest possible node, which saves nothing to disk. Unsafe after a crash: it can vote twice in one term. */
-export const memoryOnly: Rules = {
-  ...figure2,
-  stateAfterCrash: emptied,
+export const MEMORY_ONLY_RULES: Rules = {
+  ...FIGURE_2_RULES,
+  stateAfterCrash: resetToEmptyNode,
   // After a restart, the log is empty. Finding that out one index at a time would take minutes for a long log.
   hintsLogLength: () => true,
 };
@@ -239,12 +241,12 @@ export const memoryOnly: Rules = {
 /**
  * The reason why correct Raft would not commit an index with this number of copies (§5.3, §5.4.2); null if it would.
  */
-export function objectionTo(
+export function whyNotCommittable(
   node: RaftNode,
   index: number,
   copies: number,
 ): 'too-few' | 'earlier-term' | null {
-  if (copies < figure2.majority(clusterSize(node))) return 'too-few';
+  if (copies < FIGURE_2_RULES.majority(clusterSize(node))) return 'too-few';
   // A buggy count can point past the end of the log.
   const isOlder = node.log.has(index) && termAt(node.log, index) < node.currentTerm;
   return isOlder ? 'earlier-term' : null;

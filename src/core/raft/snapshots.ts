@@ -1,39 +1,51 @@
-import { noteContact } from './follower-contact.js';
+import { recordFollowerContact } from './follower-contact.js';
 import { Log } from './log.js';
-import type { Input, InstallSnapshot, ReplyInput } from './messages.js';
+import type { RaftInput, InstallSnapshot, ReplyInput } from './messages.js';
 import { termAt, type NodeId } from './node.js';
-import { advanceTo, sendEntries } from './progress.js';
-import { adoptTerm, heedReply, isCurrentReply, recogniseLeader } from './terms.js';
-import type { Turn } from './step-context.js';
+import { advanceFollowerProgress, sendEntries } from './progress.js';
+import { adoptNewerTerm, adoptNewerReplyTerm, checkReplyIsCurrent, acceptLeader } from './terms.js';
+import type { StepContext } from './step-context.js';
 
 /** §7: replaces applied entries with the state that they produced. Each node does this on its own. */
-export function compact(turn: Turn, { index, data }: Extract<Input, { kind: 'compact' }>): void {
-  const { id, log, lastApplied } = turn.node;
+export function compactLog(
+  ctx: StepContext,
+  { index, data }: Extract<RaftInput, { kind: 'compact' }>,
+): void {
+  const { id, log, lastApplied } = ctx.node;
   if (!log.has(index) || index > lastApplied) return;
-  const last = { lastIncludedIndex: index, lastIncludedTerm: termAt(log, index) };
+  const lastIncluded = { lastIncludedIndex: index, lastIncludedTerm: termAt(log, index) };
   const lastConfig = log.truncate(index).configured?.configuration ?? null;
-  turn.edit().log = log.after({ ...last, lastConfig, data });
+  ctx.editNode().log = log.withSnapshot({ ...lastIncluded, lastConfig, data });
   const entries = index - log.start;
-  turn.tell({ kind: 'snapshot-taken', rule: 'snapshots', node: id, ...last, entries });
+  ctx.emit({ kind: 'snapshot-taken', rule: 'snapshots', node: id, ...lastIncluded, entries });
 }
 
 /**
  * §7: sends the snapshot to a follower that needs a deleted entry. Snapshots are large, so only a follower that has
  * just replied gets one. It gets another only if it still rejects a request from an election timeout later.
  */
-export function offerSnapshot(turn: Turn, follower: NodeId, askedAt: number): void {
-  const { id, currentTerm: term, log, leadership } = turn.node;
+export function sendSnapshotIfNeeded(
+  ctx: StepContext,
+  follower: NodeId,
+  requestSentAt: number,
+): void {
+  const { id, currentTerm: term, log, leadership } = ctx.node;
   const nextIndex = leadership?.nextIndex[follower] ?? Infinity;
   if (leadership === null || log.snapshot === null || nextIndex > log.start) return;
-  const before = leadership.sent[follower];
-  const [, patience] = turn.electionTimeouts();
-  if (before?.isSnapshot && before.upTo >= nextIndex && askedAt < before.at + patience) return;
-  const { now } = turn.at;
+  const lastSent = leadership.sent[follower];
+  const [, resendTimeout] = ctx.electionTimeouts();
+  if (
+    lastSent?.isSnapshot &&
+    lastSent.upTo >= nextIndex &&
+    requestSentAt < lastSent.at + resendTimeout
+  )
+    return;
+  const { now } = ctx.time;
   const sent = { upTo: log.start, since: now, at: now, isSnapshot: true } as const;
-  turn.edit().leadership = { ...leadership, sent: { ...leadership.sent, [follower]: sent } };
+  ctx.editNode().leadership = { ...leadership, sent: { ...leadership.sent, [follower]: sent } };
   const body = { term, leaderId: id, ...log.snapshot };
-  turn.send({ to: follower, path: '/install_snapshot', body });
-  turn.tell({
+  ctx.send({ to: follower, path: '/install_snapshot', body });
+  ctx.emit({
     kind: 'snapshot-sent',
     rule: 'snapshots',
     node: id,
@@ -45,53 +57,63 @@ export function offerSnapshot(turn: Turn, follower: NodeId, askedAt: number): vo
 }
 
 /** InstallSnapshot RPC, receiver (Figure 13). */
-export function receiveSnapshot(turn: Turn, request: InstallSnapshot): void {
+export function receiveSnapshot(ctx: StepContext, request: InstallSnapshot): void {
   const { term, leaderId: leader, ...snapshot } = request;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
-  const { rules } = turn;
-  adoptTerm(turn, term);
-  const { id, currentTerm, commitIndex } = turn.node;
-  const about = { rule: 'snapshots', node: id, leader, term, lastIncludedIndex } as const;
-  turn.reply = { term: currentTerm };
+  const { rules } = ctx;
+  adoptNewerTerm(ctx, term);
+  const { id, currentTerm, commitIndex } = ctx.node;
+  const common = { rule: 'snapshots', node: id, leader, term, lastIncludedIndex } as const;
+  ctx.reply = { term: currentTerm };
   if (rules.isStale(term, currentTerm)) {
-    turn.tell({ kind: 'snapshot-refused', ...about, currentTerm });
+    ctx.emit({ kind: 'snapshot-refused', ...common, currentTerm });
     return;
   }
-  recogniseLeader(turn, request);
-  const node = turn.edit();
-  node.electionTimer &&= turn.electionTimer();
+  acceptLeader(ctx, request);
+  const node = ctx.editNode();
+  node.electionTimer &&= ctx.newElectionTimer();
   if (rules.isOldSnapshot(lastIncludedIndex, commitIndex)) {
-    turn.tell({ kind: 'snapshot-ignored', ...about, commitIndex });
+    ctx.emit({ kind: 'snapshot-ignored', ...common, commitIndex });
     return;
   }
   const { log } = node;
-  const hasLast = log.has(lastIncludedIndex) && termAt(log, lastIncludedIndex) === lastIncludedTerm;
-  const keeps = lastIncludedIndex >= log.start && rules.keepsAfterSnapshot(hasLast);
-  node.log = keeps ? log.after(snapshot) : Log.of([], snapshot);
+  const hasLastEntry =
+    log.has(lastIncludedIndex) && termAt(log, lastIncludedIndex) === lastIncludedTerm;
+  const keepsTail = lastIncludedIndex >= log.start && rules.keepsAfterSnapshot(hasLastEntry);
+  node.log = keepsTail ? log.withSnapshot(snapshot) : Log.of([], snapshot);
   node.commitIndex = lastIncludedIndex;
   node.lastApplied = lastIncludedIndex;
   const kept = node.log.length - lastIncludedIndex;
   const discarded = log.length - log.start - kept;
-  const fact = { kind: 'snapshot-installed', ...about, lastIncludedTerm, kept, discarded } as const;
-  if (lastIncludedIndex <= commitIndex) turn.tell({ ...fact, despite: 'old' });
-  else if (keeps === hasLast || log.length <= lastIncludedIndex) turn.tell(fact);
-  else turn.tell({ ...fact, despite: keeps ? 'tail-kept' : 'tail-deleted' });
+  const fact = {
+    kind: 'snapshot-installed',
+    ...common,
+    lastIncludedTerm,
+    kept,
+    discarded,
+  } as const;
+  if (lastIncludedIndex <= commitIndex) ctx.emit({ ...fact, despite: 'old' });
+  else if (keepsTail === hasLastEntry || log.length <= lastIncludedIndex) ctx.emit(fact);
+  else ctx.emit({ ...fact, despite: keepsTail ? 'tail-kept' : 'tail-deleted' });
 }
 
 /** The reply at the leader: the follower now has everything that the snapshot covers. */
-export function receiveSnapshotReply(turn: Turn, reply: ReplyInput<'/install_snapshot'>): void {
+export function receiveSnapshotReply(
+  ctx: StepContext,
+  reply: ReplyInput<'/install_snapshot'>,
+): void {
   const { from: follower, path, request, sentAt, body } = reply;
-  if (heedReply(turn, body.term, path)) return;
-  if (!isCurrentReply(turn, follower, path, request.term)) return;
-  noteContact(turn, follower, sentAt);
-  const { id, leadership } = turn.node;
+  if (adoptNewerReplyTerm(ctx, body.term, path)) return;
+  if (!checkReplyIsCurrent(ctx, follower, path, request.term)) return;
+  recordFollowerContact(ctx, follower, sentAt);
+  const { id, leadership } = ctx.node;
   const before = leadership?.matchIndex[follower];
   if (leadership === null || before === undefined) return;
   const matchIndex = Math.max(before, request.lastIncludedIndex);
   const nextIndex = Math.max(leadership.nextIndex[follower] ?? 1, request.lastIncludedIndex + 1);
-  const about = { rule: 'snapshots', node: id, follower } as const;
-  turn.tell({ kind: 'snapshot-acknowledged', ...about, matchIndex, before });
-  advanceTo(turn, leadership, follower, nextIndex, matchIndex);
-  sendEntries(turn, [follower]);
-  offerSnapshot(turn, follower, sentAt);
+  const common = { rule: 'snapshots', node: id, follower } as const;
+  ctx.emit({ kind: 'snapshot-acknowledged', ...common, matchIndex, before });
+  advanceFollowerProgress(ctx, leadership, follower, nextIndex, matchIndex);
+  sendEntries(ctx, [follower]);
+  sendSnapshotIfNeeded(ctx, follower, sentAt);
 }

@@ -1,16 +1,25 @@
 import { receiveAppendEntries } from './append-entries.js';
 import { receiveAppendReply } from './append-reply.js';
-import { receiveCommand, sendHeartbeat } from './leader.js';
-import { continueChange, followConfiguration, reconfigure } from './members.js';
-import type { At, Input, RaftRequest, ReplyInput } from './messages.js';
+import { receiveCommand, handleHeartbeatTimeout } from './leader.js';
+import {
+  continueMembershipChange,
+  adoptLoggedConfiguration,
+  startMembershipChange,
+} from './members.js';
+import type { StepTime, RaftInput, RaftRequest, ReplyInput } from './messages.js';
 import type { RaftNode } from './node.js';
 import { receivePreVote, receivePreVoteReply, startPreVote } from './pre-vote.js';
-import { receiveRead, settleReads } from './reads.js';
-import { receiveRequestVote, receiveVote, retryVotes, startElection } from './request-vote.js';
+import { receiveRead, resolveConfirmedReads } from './reads.js';
+import {
+  receiveRequestVote,
+  receiveVoteReply,
+  retryVoteRequests,
+  startElection,
+} from './request-vote.js';
 import type { Rules } from './rules.js';
-import { compact, receiveSnapshot, receiveSnapshotReply } from './snapshots.js';
-import { Turn, type Step } from './step-context.js';
-import { heedReply } from './terms.js';
+import { compactLog, receiveSnapshot, receiveSnapshotReply } from './snapshots.js';
+import { StepContext, type StepResult } from './step-context.js';
+import { adoptNewerReplyTerm } from './terms.js';
 import { receiveTimeoutNow } from './timeout-now.js';
 import { continueTransfer, startTransfer } from './transfer.js';
 
@@ -20,80 +29,80 @@ import { continueTransfer, startTransfer } from './transfer.js';
  *
  * Implements all of Figure 2 in the extended Raft paper: elections (§5.2, §5.4.1) and log replication (§5.3, §5.4.2).
  */
-export function step(node: RaftNode, input: Input, at: At, rules: Rules): Step {
-  const turn = new Turn(node, at, rules);
-  receiveInput(turn, input);
-  continuePendingWork(turn, node);
-  const { sends, reply, facts, reads } = turn;
-  return { node: turn.node, sends, reply, facts, reads };
+export function step(node: RaftNode, input: RaftInput, time: StepTime, rules: Rules): StepResult {
+  const ctx = new StepContext(node, time, rules);
+  receiveInput(ctx, input);
+  continuePendingWork(ctx, node);
+  const { sends, reply, facts, reads } = ctx;
+  return { node: ctx.node, sends, reply, facts, reads };
 }
 
-function receiveInput(turn: Turn, input: Input): void {
+function receiveInput(ctx: StepContext, input: RaftInput): void {
   switch (input.kind) {
     case 'deadline':
-      return passDeadline(turn);
+      return handleTimeout(ctx);
     case 'command':
-      return receiveCommand(turn, input);
+      return receiveCommand(ctx, input);
     case 'request':
-      return receiveRequest(turn, input);
+      return receiveRequest(ctx, input);
     case 'reply':
-      return receiveReply(turn, input);
+      return receiveReply(ctx, input);
     case 'read':
-      return receiveRead(turn, input);
+      return receiveRead(ctx, input);
     case 'transfer':
-      return startTransfer(turn, input.to);
+      return startTransfer(ctx, input.to);
     case 'compact':
-      return compact(turn, input);
+      return compactLog(ctx, input);
     case 'reconfigure':
-      return reconfigure(turn, input);
+      return startMembershipChange(ctx, input);
   }
 }
 
 /** Every node handles every RPC. Capabilities only decide who sends one. */
-function receiveRequest(turn: Turn, { path, body }: RaftRequest): void {
+function receiveRequest(ctx: StepContext, { path, body }: RaftRequest): void {
   switch (path) {
     case '/request_vote':
-      return receiveRequestVote(turn, body);
+      return receiveRequestVote(ctx, body);
     case '/append_entries':
-      return receiveAppendEntries(turn, body);
+      return receiveAppendEntries(ctx, body);
     case '/install_snapshot':
-      return receiveSnapshot(turn, body);
+      return receiveSnapshot(ctx, body);
     case '/pre_vote':
-      return receivePreVote(turn, body);
+      return receivePreVote(ctx, body);
     case '/timeout_now':
-      return receiveTimeoutNow(turn, body);
+      return receiveTimeoutNow(ctx, body);
   }
 }
 
-function receiveReply(turn: Turn, reply: ReplyInput): void {
+function receiveReply(ctx: StepContext, reply: ReplyInput): void {
   switch (reply.path) {
     case '/request_vote':
-      return receiveVote(turn, reply.from, reply.request, reply.body);
+      return receiveVoteReply(ctx, reply.from, reply.request, reply.body);
     case '/append_entries':
-      return receiveAppendReply(turn, reply);
+      return receiveAppendReply(ctx, reply);
     case '/install_snapshot':
-      return receiveSnapshotReply(turn, reply);
+      return receiveSnapshotReply(ctx, reply);
     case '/pre_vote':
-      return receivePreVoteReply(turn, reply);
+      return receivePreVoteReply(ctx, reply);
     case '/timeout_now':
-      heedReply(turn, reply.body.term, reply.path);
+      adoptNewerReplyTerm(ctx, reply.body.term, reply.path);
   }
 }
 
 /** Handles the node's timer. A leader has a heartbeat timer, all others have an election timer. */
-function passDeadline(turn: Turn): void {
-  const { leadership, electionTimer } = turn.node;
-  if (leadership !== null) sendHeartbeat(turn);
-  else if (electionTimer === null || electionTimer.deadline > turn.at.now) retryVotes(turn);
-  else if (turn.rules.usesPreVote()) startPreVote(turn);
-  else startElection(turn, 'timeout');
+function handleTimeout(ctx: StepContext): void {
+  const { leadership, electionTimer } = ctx.node;
+  if (leadership !== null) handleHeartbeatTimeout(ctx);
+  else if (electionTimer === null || electionTimer.deadline > ctx.time.now) retryVoteRequests(ctx);
+  else if (ctx.rules.usesPreVote()) startPreVote(ctx);
+  else startElection(ctx, 'timeout');
 }
 
 /** Any input can let a membership change, a read or a leadership transfer proceed. */
-function continuePendingWork(turn: Turn, before: RaftNode): void {
-  const { leadership, log } = turn.node;
-  if (leadership === null) return followConfiguration(turn, before);
-  if (log.configured !== null) continueChange(turn);
-  settleReads(turn);
-  continueTransfer(turn);
+function continuePendingWork(ctx: StepContext, before: RaftNode): void {
+  const { leadership, log } = ctx.node;
+  if (leadership === null) return adoptLoggedConfiguration(ctx, before);
+  if (log.configured !== null) continueMembershipChange(ctx);
+  resolveConfirmedReads(ctx);
+  continueTransfer(ctx);
 }

@@ -1,20 +1,20 @@
 import type { AppendEntries, RpcPath } from './messages.js';
 import type { NodeId } from './node.js';
 import { roleOf } from './node.js';
-import type { Turn } from './step-context.js';
+import type { StepContext } from './step-context.js';
 
 /** The highest term accepted from files and messages. Anything higher would leave no number for the next term. */
-export const LATEST_TERM = 2 ** 48;
+export const MAX_TERM = 2 ** 48;
 
 /**
  * §5.1, All servers 2: a node that learns of a higher term adopts it, becomes a follower, and can vote again. Only a
  * leader gets a new election timer. If others reset theirs, a candidate that cannot win could keep them from ever
  * starting an election.
  */
-export function adoptTerm(turn: Turn, term: number): void {
-  const { node, rules } = turn;
+export function adoptNewerTerm(ctx: StepContext, term: number): void {
+  const { node, rules } = ctx;
   if (!rules.isNewer(term, node.currentTerm)) return;
-  turn.tell({
+  ctx.emit({
     kind: 'term-adopted',
     rule: 'all-servers-2',
     node: node.id,
@@ -22,31 +22,31 @@ export function adoptTerm(turn: Turn, term: number): void {
     to: term,
     role: roleOf(node),
   });
-  const follower = turn.edit();
+  const follower = ctx.editNode();
   follower.currentTerm = term;
   follower.votedFor = null;
   follower.leaderId = null;
-  turn.startElectionTimer();
+  ctx.startElectionTimer();
   follower.candidacy = null;
-  giveUpLeadership(turn);
+  clearLeaderState(ctx);
 }
 
 /** §5.1: adopts a higher term from a reply. Returns true if it did; the caller then ignores the reply. */
-export function heedReply(turn: Turn, term: number, path: RpcPath): boolean {
-  const heeds = turn.rules.replyHasNewerTerm(term, turn.node.currentTerm, path);
-  if (heeds) adoptTerm(turn, term);
-  return heeds;
+export function adoptNewerReplyTerm(ctx: StepContext, term: number, path: RpcPath): boolean {
+  const isNewer = ctx.rules.replyHasNewerTerm(term, ctx.node.currentTerm, path);
+  if (isNewer) adoptNewerTerm(ctx, term);
+  return isNewer;
 }
 
 /** Figure 2, "Reinitialized after election": a leader that steps down forgets its followers' progress. */
-export function giveUpLeadership(turn: Turn): void {
-  const node = turn.edit();
+export function clearLeaderState(ctx: StepContext): void {
+  const node = ctx.editNode();
   if (node.leadership === null) return;
   for (const { call, command } of node.leadership.beyond?.reads ?? []) {
-    turn.settle({ call, command, readIndex: null });
+    ctx.resolveRead({ call, command, readIndex: null });
   }
-  node.rememberedMatch = turn.rules.matchIndexAfterStepDown(node.leadership.matchIndex);
-  node.log = turn.rules.logAfterStepDown(node.log, node.commitIndex);
+  node.rememberedMatch = ctx.rules.matchIndexAfterStepDown(node.leadership.matchIndex);
+  node.log = ctx.rules.logAfterStepDown(node.log, node.commitIndex);
   node.leadership = null;
 }
 
@@ -54,14 +54,14 @@ export function giveUpLeadership(turn: Turn): void {
  * Followers 1, Candidates 3: an AppendEntries in the current term comes from its leader, so a candidate becomes a
  * follower.
  */
-export function recogniseLeader(turn: Turn, request: Pick<AppendEntries, 'leaderId'>): void {
+export function acceptLeader(ctx: StepContext, request: Pick<AppendEntries, 'leaderId'>): void {
   const { leaderId: leader } = request;
-  const { rules } = turn;
-  const node = turn.edit();
-  turn.startElectionTimer();
-  node.leaderHeardAt = turn.at.now;
+  const { rules } = ctx;
+  const node = ctx.editNode();
+  ctx.startElectionTimer();
+  node.leaderHeardAt = ctx.time.now;
   if (node.leaderId === leader && node.candidacy === null && node.leadership === null) return;
-  turn.tell({
+  ctx.emit({
     kind: 'leader-recognised',
     rule: node.candidacy === null ? 'followers-1' : 'candidates-3',
     node: node.id,
@@ -72,26 +72,26 @@ export function recogniseLeader(turn: Turn, request: Pick<AppendEntries, 'leader
   if (node.candidacy !== null) node.votedFor = rules.voteAfterYielding(node.votedFor);
   node.leaderId = leader;
   node.candidacy = null;
-  giveUpLeadership(turn);
+  clearLeaderState(ctx);
 }
 
 /** Followers 2: a message from the current leader resets the election timer. A leader has none. */
-export function heedHeartbeat(turn: Turn, request: AppendEntries): void {
-  const { electionTimer, currentTerm } = turn.node;
-  if (electionTimer === null || !turn.rules.appendRestartsTimer(request, currentTerm)) return;
-  turn.edit().electionTimer = turn.electionTimer();
+export function resetTimerOnAppend(ctx: StepContext, request: AppendEntries): void {
+  const { electionTimer, currentTerm } = ctx.node;
+  if (electionTimer === null || !ctx.rules.appendRestartsTimer(request, currentTerm)) return;
+  ctx.editNode().electionTimer = ctx.newElectionTimer();
 }
 
 /** §5.1: a reply only counts in the term in which its request was sent. Emits a fact if it does not count. */
-export function isCurrentReply(
-  turn: Turn,
+export function checkReplyIsCurrent(
+  ctx: StepContext,
   from: NodeId,
   path: RpcPath,
   requestTerm: number,
 ): boolean {
-  const { node, rules } = turn;
+  const { node, rules } = ctx;
   if (rules.isCurrentReply(requestTerm, node.currentTerm, path)) return true;
-  turn.tell({
+  ctx.emit({
     kind: 'reply-ignored',
     rule: 'stale-reply',
     reason: 'older-term',

@@ -1,13 +1,13 @@
 import type { TimeoutNow } from './messages.js';
 import { startElection } from './request-vote.js';
-import type { Turn } from './step-context.js';
+import type { StepContext } from './step-context.js';
 
 /** D§3.10, the receiver: starts an election at once, without a pre-vote, if it is a voter in the leader's term. */
-export function receiveTimeoutNow(turn: Turn, { term, leaderId }: TimeoutNow): void {
-  const { node } = turn;
-  if (term === node.currentTerm && node.electionTimer !== null) startElection(turn, 'transfer');
+export function receiveTimeoutNow(ctx: StepContext, { term, leaderId }: TimeoutNow): void {
+  const { node } = ctx;
+  if (term === node.currentTerm && node.electionTimer !== null) startElection(ctx, 'transfer');
   else {
-    turn.tell({
+    ctx.emit({
       kind: 'timeout-now-ignored',
       rule: 'transfer',
       node: node.id,
@@ -16,5 +16,5 @@ export function receiveTimeoutNow(turn: Turn, { term, leaderId }: TimeoutNow): v
       currentTerm: node.currentTerm,
     });
   }
-  turn.reply = { term: turn.node.currentTerm };
+  ctx.reply = { term: ctx.node.currentTerm };
 }

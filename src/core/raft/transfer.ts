@@ -1,17 +1,17 @@
-import { amend } from './follower-contact.js';
+import { updateCapabilityState } from './follower-contact.js';
 import type { NodeId } from './node.js';
 import { sendEntries } from './progress.js';
 import { otherVotersOf } from './quorum.js';
-import type { Turn } from './step-context.js';
+import type { StepContext } from './step-context.js';
 
 /** D§3.10: the leader stops taking commands, completes the other node's log and asks it to start an election. */
-export function startTransfer(turn: Turn, to: NodeId): void {
-  const { node, at } = turn;
+export function startTransfer(ctx: StepContext, to: NodeId): void {
+  const { node, time } = ctx;
   const { leadership } = node;
   if (leadership?.beyond == null || !otherVotersOf(node).includes(to)) return;
-  const until = at.now + at.electionTimeout;
-  amend(turn, { transfer: { to, since: at.now, until, isTold: false } });
-  turn.tell({
+  const until = time.now + time.electionTimeout;
+  updateCapabilityState(ctx, { transfer: { to, since: time.now, until, isTold: false } });
+  ctx.emit({
     kind: 'transfer-started',
     rule: 'transfer',
     node: node.id,
@@ -19,19 +19,19 @@ export function startTransfer(turn: Turn, to: NodeId): void {
     term: node.currentTerm,
     missing: node.log.length - (leadership.matchIndex[to] ?? 0),
   });
-  sendEntries(turn, [to]);
+  sendEntries(ctx, [to]);
 }
 
 /** Tells the other node to take over as soon as its log is complete. */
-export function continueTransfer(turn: Turn): void {
-  const { node, rules } = turn;
+export function continueTransfer(ctx: StepContext): void {
+  const { node, rules } = ctx;
   const transfer = node.leadership?.beyond?.transfer;
   if (transfer == null || transfer.isTold) return;
   const { to } = transfer;
   if (!rules.isCaughtUp(node.leadership?.matchIndex[to] ?? 0, node.log.length)) return;
-  amend(turn, { transfer: { ...transfer, isTold: true }, hasYielded: true });
-  turn.send({ to, path: '/timeout_now', body: { term: node.currentTerm, leaderId: node.id } });
-  turn.tell({
+  updateCapabilityState(ctx, { transfer: { ...transfer, isTold: true }, hasYielded: true });
+  ctx.send({ to, path: '/timeout_now', body: { term: node.currentTerm, leaderId: node.id } });
+  ctx.emit({
     kind: 'timeout-now-sent',
     rule: 'transfer',
     node: node.id,
@@ -42,13 +42,13 @@ export function continueTransfer(turn: Turn): void {
 }
 
 /** After an election timeout, the leader takes commands again. */
-export function giveUpTransfer(turn: Turn): void {
-  const { node, rules, at } = turn;
+export function abortOverdueTransfer(ctx: StepContext): void {
+  const { node, rules, time } = ctx;
   const transfer = node.leadership?.beyond?.transfer;
   if (transfer == null) return;
   const { to, since, until } = transfer;
-  const waited = at.now - since;
+  const waited = time.now - since;
   if (!rules.givesUpTransfer(waited, until - since)) return;
-  amend(turn, { transfer: null });
-  turn.tell({ kind: 'transfer-given-up', rule: 'transfer', node: node.id, to, waited });
+  updateCapabilityState(ctx, { transfer: null });
+  ctx.emit({ kind: 'transfer-given-up', rule: 'transfer', node: node.id, to, waited });
 }

@@ -1,56 +1,79 @@
 import { termAt, type Log, type RaftNode } from '../raft/node.js';
-import { agrees, broken, holds, type Safety, type Settled, type Sight } from './safety-state.js';
+import {
+  matchesWitnessedEntry,
+  withViolation,
+  logContainsEntry,
+  type SafetyState,
+  type WitnessedEntry,
+  type ClusterView,
+} from './safety-state.js';
 
 /**
  * For an applied entry, a log that is known to match everything applied up to it. A cache: restarted nodes apply their
  * log from the start, and comparing all of it each time would slow down long runs.
  */
-const agreed = new WeakMap<Settled, Log>();
+const verifiedLogs = new WeakMap<WitnessedEntry, Log>();
 
 /** Number of applied entries in which to look for such a log. */
-const LOOKS_BACK = 256;
+const MAX_LOOKBACK_ENTRIES = 256;
 
 /** The number of entries of a log that are known to agree with what was applied. */
-function agreedLength({ applied }: Safety, { log, lastApplied }: RaftNode): number {
-  const most = Math.min(applied.length, log.length, lastApplied);
-  for (let index = most; index > Math.max(0, most - LOOKS_BACK); index--) {
-    const known = agreed.get(applied.at(index));
-    if (known !== undefined) return log.extends(known) ? index : 0;
+function verifiedLength({ applied }: SafetyState, { log, lastApplied }: RaftNode): number {
+  const max = Math.min(applied.length, log.length, lastApplied);
+  for (let index = max; index > Math.max(0, max - MAX_LOOKBACK_ENTRIES); index--) {
+    const verified = verifiedLogs.get(applied.at(index));
+    if (verified !== undefined) return log.extends(verified) ? index : 0;
   }
   return 0;
 }
 
 /** Checks State Machine Safety. A snapshot must end with an entry that was applied. */
-export function checkApply(safety: Safety, was: RaftNode, is: RaftNode, world: Sight): Safety {
-  const isFirst = was.lastApplied === 0 && is.log.start === 0;
-  let seen = safety;
-  let index = isFirst ? agreedLength(safety, is) : was.lastApplied;
-  if (index < is.log.start) {
-    index = is.log.start;
-    const first = seen.applied.at(index);
-    if (!holds(is.log, index, first)) {
-      seen = broken(
-        seen,
+export function checkStateMachineSafety(
+  safety: SafetyState,
+  before: RaftNode,
+  after: RaftNode,
+  world: ClusterView,
+): SafetyState {
+  const startsFromEmpty = before.lastApplied === 0 && after.log.start === 0;
+  let state = safety;
+  let index = startsFromEmpty ? verifiedLength(safety, after) : before.lastApplied;
+  if (index < after.log.start) {
+    index = after.log.start;
+    const first = state.applied.at(index);
+    if (!logContainsEntry(after.log, index, first)) {
+      state = withViolation(
+        state,
         world,
         'state-machine-safety',
-        [first.node, is.id],
-        termAt(is.log, index),
+        [first.node, after.id],
+        termAt(after.log, index),
         index,
       );
     }
   }
-  while (++index <= is.lastApplied) {
+  while (++index <= after.lastApplied) {
     // A buggy node can apply an entry that it does not have.
-    const entry = index <= is.log.length ? is.log.at(index) : { term: 0, command: '' };
-    if (index > seen.applied.length) {
-      const settled = { entry, node: is.id, term: is.currentTerm };
-      seen = { ...seen, applied: seen.applied.append(settled) };
-    } else if (!agrees(seen.applied.at(index), entry)) {
-      const first = seen.applied.at(index).node;
-      seen = broken(seen, world, 'state-machine-safety', [first, is.id], entry.term, index);
+    const entry = index <= after.log.length ? after.log.at(index) : { term: 0, command: '' };
+    if (index > state.applied.length) {
+      const settled = { entry, node: after.id, term: after.currentTerm };
+      state = { ...state, applied: state.applied.append(settled) };
+    } else if (!matchesWitnessedEntry(state.applied.at(index), entry)) {
+      const first = state.applied.at(index).node;
+      state = withViolation(
+        state,
+        world,
+        'state-machine-safety',
+        [first, after.id],
+        entry.term,
+        index,
+      );
     }
   }
-  if (isFirst && seen.violations === safety.violations && is.lastApplied <= is.log.length)
-    agreed.set(seen.applied.at(is.lastApplied), is.log.truncate(is.lastApplied));
-  return seen;
+  if (
+    startsFromEmpty &&
+    state.violations === safety.violations &&
+    after.lastApplied <= after.log.length
+  )
+    verifiedLogs.set(state.applied.at(after.lastApplied), after.log.truncate(after.lastApplied));
+  return state;
 }

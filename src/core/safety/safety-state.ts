@@ -1,12 +1,12 @@
 import type { CapabilityName } from '../raft/capabilities.js';
-import { sameEntry, type Entry, type Log } from '../raft/log.js';
+import { isSameEntry, type Entry, type Log } from '../raft/log.js';
 import type { NodeId, RaftNode } from '../raft/node.js';
-import { Sequence } from '../util/persistent-list.js';
-import type { State } from '../server/state.js';
+import { PersistentList } from '../util/persistent-list.js';
+import type { ReplicatedState } from '../server/state.js';
 import type { World } from '../simulation/world.js';
 
 /** The five properties of the paper's Figure 3, in its order. */
-export const PROPERTIES = [
+export const FIGURE_3_PROPERTIES = [
   'election-safety',
   'leader-append-only',
   'log-matching',
@@ -15,22 +15,28 @@ export const PROPERTIES = [
 ] as const;
 
 /** The guarantees that capabilities give to clients (D§6.3, D§6.4), each with its capability. */
-const GUARANTEES = [
+const CLIENT_GUARANTEES = [
   ['fresh-reads', 'read-index'],
   ['exactly-once', 'sessions'],
 ] as const;
 
-export type Property = (typeof PROPERTIES)[number] | (typeof GUARANTEES)[number][0];
+export type SafetyProperty =
+  | (typeof FIGURE_3_PROPERTIES)[number]
+  | (typeof CLIENT_GUARANTEES)[number][0];
 
 /** The properties that are checked in a cluster. */
-export function propertiesOf(capabilities: readonly CapabilityName[]): readonly Property[] {
-  const given = GUARANTEES.filter(([, capability]) => capabilities.includes(capability));
-  return [...PROPERTIES, ...given.map(([property]) => property)];
+export function checkedProperties(
+  capabilities: readonly CapabilityName[],
+): readonly SafetyProperty[] {
+  const guarantees = CLIENT_GUARANTEES.filter(([, capability]) =>
+    capabilities.includes(capability),
+  );
+  return [...FIGURE_3_PROPERTIES, ...guarantees.map(([property]) => property)];
 }
 
 /** A violation of a property: the event, the nodes involved, and the index and term. */
-export interface Violation {
-  readonly property: Property;
+export interface SafetyViolation {
+  readonly property: SafetyProperty;
   readonly at: number;
   readonly event: number;
   readonly nodes: readonly NodeId[];
@@ -46,88 +52,92 @@ export interface Violation {
   readonly first?: number;
 }
 
-export interface Elected {
+export interface ElectedLeader {
   readonly node: NodeId;
   readonly term: number;
   readonly log: Log;
 }
 
 /** One of the different entries ever stored at an index, and the term of the entry before it. */
-export interface Stored {
+export interface StoredEntry {
   readonly entry: Entry;
   readonly previousTerm: number;
   readonly node: NodeId;
 }
 
 /** An entry with the first node that committed or applied it, and that node's term at the time. */
-export interface Settled {
+export interface WitnessedEntry {
   readonly entry: Entry;
   readonly node: NodeId;
   readonly term: number;
   /** With capabilities: the node's keys and values, if this was the last entry that it applied in that event. */
-  readonly machine?: State['machine'];
+  readonly machine?: ReplicatedState['machine'];
 }
 
 /** A reply to a client that reflects the log up to an index. */
-export interface Replied {
+export interface ClientReplyRecord {
   readonly index: number;
   readonly node: NodeId;
 }
 
 /** The part of the past that concerns the guarantees to clients. */
-export interface Clients {
-  readonly newest: Replied;
+export interface ClientHistory {
+  readonly newest: ClientReplyRecord;
   /** Open reads, each with the newest reply at its start. */
-  readonly reads: readonly (Replied & { readonly call: number })[];
+  readonly reads: readonly (ClientReplyRecord & { readonly call: number })[];
   /** For each client: its highest applied number, and the index of that entry. */
   readonly numbers: ReadonlyMap<string, { readonly sequence: number; readonly index: number }>;
 }
 
 /** Everything about the past that is needed to check later events. */
-export interface Safety {
+export interface SafetyState {
   /** In order of their terms. */
-  readonly leaders: Sequence<Elected>;
-  readonly stored: Sequence<readonly Stored[]>;
-  readonly committed: Sequence<Settled>;
-  readonly applied: Sequence<Settled>;
-  readonly clients: Clients;
-  readonly violations: readonly Violation[];
+  readonly leaders: PersistentList<ElectedLeader>;
+  readonly stored: PersistentList<readonly StoredEntry[]>;
+  readonly committed: PersistentList<WitnessedEntry>;
+  readonly applied: PersistentList<WitnessedEntry>;
+  readonly clients: ClientHistory;
+  readonly violations: readonly SafetyViolation[];
 }
 
 /** True if a node has ever committed this entry at an index. */
-export function hasCommitted({ committed }: Safety, index: number, { term }: Entry): boolean {
+export function wasEverCommitted(
+  { committed }: SafetyState,
+  index: number,
+  { term }: Entry,
+): boolean {
   return index <= committed.length && committed.at(index).entry.term === term;
 }
 
-export const nothingSeen: Safety = {
-  leaders: Sequence.empty,
-  stored: Sequence.empty,
-  committed: Sequence.empty,
-  applied: Sequence.empty,
+export const EMPTY_SAFETY_STATE: SafetyState = {
+  leaders: PersistentList.empty,
+  stored: PersistentList.empty,
+  committed: PersistentList.empty,
+  applied: PersistentList.empty,
   clients: { newest: { index: 0, node: '' }, reads: [], numbers: new Map() },
   violations: [],
 };
 
 /** The parts of a world that the check reads. States and replies are only checked with capabilities. */
-export interface Sight
+export interface ClusterView
   extends Pick<World, 'time' | 'events'>, Partial<Pick<World, 'capabilities'>> {
-  readonly servers: readonly Sighted[];
+  readonly servers: readonly ServerView[];
   readonly event?: Pick<World['event'], 'facts'>;
 }
 
-export interface Sighted extends Partial<State> {
+export interface ServerView extends Partial<ReplicatedState> {
   readonly node: RaftNode;
 }
 
-export function broken(
-  safety: Safety,
-  world: Sight,
-  property: Property,
+export function withViolation(
+  safety: SafetyState,
+  world: ClusterView,
+  property: SafetyProperty,
   nodes: readonly NodeId[],
   term: number,
   index: number | null,
-  details?: Pick<Violation, 'differs' | 'first'>,
-): Safety {
+  details?: Pick<SafetyViolation, 'differs' | 'first'>,
+): SafetyState {
   const violation = {
     property,
     at: world.time,
@@ -141,15 +151,16 @@ export function broken(
 }
 
 /** Placeholder for an entry that was already in a snapshot when the check first saw a real cluster. */
-export const UNSEEN: Settled = { entry: { term: 0, command: '' }, node: '', term: 0 };
+export const UNKNOWN_ENTRY: WitnessedEntry = { entry: { term: 0, command: '' }, node: '', term: 0 };
 
-export const agrees = (settled: Settled, entry: Entry): boolean =>
-  settled === UNSEEN || sameEntry(settled.entry, entry);
+export const matchesWitnessedEntry = (witnessed: WitnessedEntry, entry: Entry): boolean =>
+  witnessed === UNKNOWN_ENTRY || isSameEntry(witnessed.entry, entry);
 
 /** True if a log has this entry at an index. A snapshot can only contain it if it ends in that term or a later one. */
-export function holds(log: Log, index: number, settled: Settled): boolean {
-  if (settled === UNSEEN) return true;
-  if (index > log.start) return index <= log.length && agrees(settled, log.at(index));
-  const [own, { term }] = [log.snapshot?.lastIncludedTerm ?? 0, settled.entry];
-  return index === log.start ? own === term : own >= term;
+export function logContainsEntry(log: Log, index: number, witnessed: WitnessedEntry): boolean {
+  if (witnessed === UNKNOWN_ENTRY) return true;
+  if (index > log.start)
+    return index <= log.length && matchesWitnessedEntry(witnessed, log.at(index));
+  const [snapshotTerm, { term }] = [log.snapshot?.lastIncludedTerm ?? 0, witnessed.entry];
+  return index === log.start ? snapshotTerm === term : snapshotTerm >= term;
 }

@@ -1,155 +1,191 @@
-import { sameEntry, type Log } from '../raft/log.js';
-import { emptied, termAt, type RaftNode } from '../raft/node.js';
-import { Sequence } from '../util/persistent-list.js';
-import type { FirstDisk, World } from '../simulation/world.js';
-import { checkApply } from './applied.js';
-import { checkReads, checkState } from './clients.js';
+import { isSameEntry, type Log } from '../raft/log.js';
+import { resetToEmptyNode, termAt, type RaftNode } from '../raft/node.js';
+import { PersistentList } from '../util/persistent-list.js';
+import type { InitialDisk, World } from '../simulation/world.js';
+import { checkStateMachineSafety } from './applied.js';
+import { checkFreshReads, checkSameKvState } from './clients.js';
 import {
-  broken,
-  holds,
-  nothingSeen,
-  UNSEEN,
-  type Elected,
-  type Safety,
-  type Settled,
-  type Sight,
+  withViolation,
+  logContainsEntry,
+  EMPTY_SAFETY_STATE,
+  UNKNOWN_ENTRY,
+  type ElectedLeader,
+  type SafetyState,
+  type WitnessedEntry,
+  type ClusterView,
 } from './safety-state.js';
 
 export {
-  hasCommitted,
-  nothingSeen,
-  PROPERTIES,
-  type Property,
-  type Safety,
-  type Sight,
-  type Violation,
+  wasEverCommitted,
+  EMPTY_SAFETY_STATE,
+  FIGURE_3_PROPERTIES,
+  type SafetyProperty,
+  type SafetyState,
+  type ClusterView,
+  type SafetyViolation,
 } from './safety-state.js';
 
 /**
  * The initial state of the check: entries on the nodes' disks, which of them were already committed, and what has been
  * applied if the run continues a recorded one.
  */
-export function seenIn(world: World, disks: readonly Pick<FirstDisk, 'committed'>[] = []): Safety {
-  return world.servers.reduce((seen, { node }, i) => {
-    if (node.log.length === 0 || isOutOfReach(seen, node)) return seen;
-    const stored = checkLogMatching(upToSnapshot(seen, node), emptied(node), node, world);
-    const committed = withSettled(stored.committed, node, disks[i]?.committed ?? 0);
-    const applied = withSettled(stored.applied, node, node.lastApplied);
+export function initialSafetyState(
+  world: World,
+  disks: readonly Pick<InitialDisk, 'committed'>[] = [],
+): SafetyState {
+  return world.servers.reduce((state, { node }, i) => {
+    if (node.log.length === 0 || startsTooLate(state, node)) return state;
+    const stored = checkLogMatching(
+      padToSnapshot(state, node),
+      resetToEmptyNode(node),
+      node,
+      world,
+    );
+    const committed = withWitnessedEntries(stored.committed, node, disks[i]?.committed ?? 0);
+    const applied = withWitnessedEntries(stored.applied, node, node.lastApplied);
     return { ...stored, committed, applied };
-  }, nothingSeen);
+  }, EMPTY_SAFETY_STATE);
 }
 
 /**
  * Marks the first entries of a node's log as committed, by its current term at the latest, so that all later leaders
  * must have them.
  */
-function withSettled(
-  known: Sequence<Settled>,
+function withWitnessedEntries(
+  witnessed: PersistentList<WitnessedEntry>,
   { id: node, currentTerm: term, log }: RaftNode,
   count: number,
-): Sequence<Settled> {
+): PersistentList<WitnessedEntry> {
   return log
-    .slice(known.length + 1, count)
-    .reduce((all, entry) => all.append({ entry, node, term }), known);
+    .slice(witnessed.length + 1, count)
+    .reduce((all, entry) => all.append({ entry, node, term }), witnessed);
 }
 
 /** Checks an event, given the worlds before and after it and everything earlier. */
-export function observe(safety: Safety, before: Sight, after: Sight): Safety {
+export function checkSafety(
+  safety: SafetyState,
+  before: ClusterView,
+  after: ClusterView,
+): SafetyState {
   const { capabilities } = after;
-  const isBeyond = capabilities !== undefined && capabilities.length > 0;
-  let seen = safety;
+  const hasCapabilities = capabilities !== undefined && capabilities.length > 0;
+  let state = safety;
   for (let i = 0; i < after.servers.length; i++) {
-    const was = before.servers[i];
-    const is = after.servers[i];
-    if (was === is || was === undefined || is === undefined) continue;
-    const earlier = seen;
-    seen = observeNode(seen, was.node, is.node, after);
-    if (isBeyond && is.node.lastApplied > was.node.lastApplied)
-      seen = checkState(seen, earlier, is, after);
+    const oldServer = before.servers[i];
+    const newServer = after.servers[i];
+    if (oldServer === newServer || oldServer === undefined || newServer === undefined) continue;
+    const stateBefore = state;
+    state = checkNode(state, oldServer.node, newServer.node, after);
+    if (hasCapabilities && newServer.node.lastApplied > oldServer.node.lastApplied)
+      state = checkSameKvState(state, stateBefore, newServer, after);
   }
-  if (isBeyond && capabilities.includes('read-index')) {
-    for (const fact of after.event?.facts ?? []) seen = checkReads(seen, fact, after);
+  if (hasCapabilities && capabilities.includes('read-index')) {
+    for (const fact of after.event?.facts ?? []) state = checkFreshReads(state, fact, after);
   }
-  return seen;
+  return state;
 }
 
 /** Each placeholder takes memory, so a log that starts further than this after the known entries is not checked. */
-const MOST_UNSEEN = 2_000_000;
+const MAX_UNKNOWN_ENTRIES = 2_000_000;
 
-const isOutOfReach = ({ applied }: Safety, { log }: RaftNode) =>
-  log.start - applied.length > MOST_UNSEEN;
+const startsTooLate = ({ applied }: SafetyState, { log }: RaftNode) =>
+  log.start - applied.length > MAX_UNKNOWN_ENTRIES;
 
 /** Adds placeholders for the entries of a node's snapshot that the check has never seen. */
-function upToSnapshot(safety: Safety, { log }: RaftNode): Safety {
-  const filled = <T>(known: Sequence<T>, unseen: T): Sequence<T> => {
-    let all = known;
-    while (all.length < log.start) all = all.append(unseen);
+function padToSnapshot(safety: SafetyState, { log }: RaftNode): SafetyState {
+  const pad = <T>(list: PersistentList<T>, placeholder: T): PersistentList<T> => {
+    let all = list;
+    while (all.length < log.start) all = all.append(placeholder);
     return all;
   };
   const { stored, committed, applied } = safety;
   return {
     ...safety,
-    stored: filled(stored, []),
-    committed: filled(committed, UNSEEN),
-    applied: filled(applied, UNSEEN),
+    stored: pad(stored, []),
+    committed: pad(committed, UNKNOWN_ENTRY),
+    applied: pad(applied, UNKNOWN_ENTRY),
   };
 }
 
-function observeNode(safety: Safety, was: RaftNode, is: RaftNode, world: Sight): Safety {
-  const leads = is.leadership !== null;
-  const ledBefore = was.leadership !== null && was.currentTerm === is.currentTerm;
-  const rewritten = is.log !== was.log;
-  let seen = safety;
-  if (is.log.snapshot !== null) {
-    if (isOutOfReach(seen, is)) return leads && !ledBefore ? checkElection(seen, is, world) : seen;
-    seen = upToSnapshot(seen, is);
+function checkNode(
+  safety: SafetyState,
+  before: RaftNode,
+  after: RaftNode,
+  world: ClusterView,
+): SafetyState {
+  const isLeader = after.leadership !== null;
+  const wasLeader = before.leadership !== null && before.currentTerm === after.currentTerm;
+  const hasLogChanged = after.log !== before.log;
+  let state = safety;
+  if (after.log.snapshot !== null) {
+    if (startsTooLate(state, after))
+      return isLeader && !wasLeader ? checkElection(state, after, world) : state;
+    state = padToSnapshot(state, after);
   }
-  if (rewritten) seen = checkLogMatching(seen, was, is, world);
-  if (leads && !ledBefore) seen = checkElection(seen, is, world);
-  if (leads && ledBefore && rewritten && !is.log.extends(was.log)) {
-    seen = broken(seen, world, 'leader-append-only', [is.id], is.currentTerm, was.log.length);
+  if (hasLogChanged) state = checkLogMatching(state, before, after, world);
+  if (isLeader && !wasLeader) state = checkElection(state, after, world);
+  if (isLeader && wasLeader && hasLogChanged && !after.log.extends(before.log)) {
+    state = withViolation(
+      state,
+      world,
+      'leader-append-only',
+      [after.id],
+      after.currentTerm,
+      before.log.length,
+    );
   }
   // A leader steps down in the event in which it commits its own removal.
-  const decides = leads || (ledBefore && is.leaderId === null);
-  if (decides && is.commitIndex > was.commitIndex) seen = checkCommit(seen, is, world);
-  if (is.lastApplied > was.lastApplied) seen = checkApply(seen, was, is, world);
-  return seen;
+  const canCommit = isLeader || (wasLeader && after.leaderId === null);
+  if (canCommit && after.commitIndex > before.commitIndex) state = checkCommit(state, after, world);
+  if (after.lastApplied > before.lastApplied)
+    state = checkStateMachineSafety(state, before, after, world);
+  return state;
 }
 
 /** Checks Election Safety, and Leader Completeness for entries that are already committed. */
-function checkElection(safety: Safety, leader: RaftNode, world: Sight): Safety {
+function checkElection(safety: SafetyState, leader: RaftNode, world: ClusterView): SafetyState {
   const { id, currentTerm: term, log } = leader;
-  let seen = safety;
+  let state = safety;
   for (const other of leadersSince(safety, term)) {
     if (other.term === term && other.node !== id) {
-      seen = broken(seen, world, 'election-safety', [other.node, id], term, null);
+      state = withViolation(state, world, 'election-safety', [other.node, id], term, null);
     }
   }
-  const lacks = lastCommittedBefore(safety, term);
-  if (lacks > 0 && !holds(log, lacks, safety.committed.at(lacks))) {
-    const by = safety.committed.at(lacks).node;
-    seen = broken(seen, world, 'leader-completeness', [by, id], term, lacks);
+  const lastCommitted = lastCommittedBefore(safety, term);
+  if (
+    lastCommitted > 0 &&
+    !logContainsEntry(log, lastCommitted, safety.committed.at(lastCommitted))
+  ) {
+    const committer = safety.committed.at(lastCommitted).node;
+    state = withViolation(
+      state,
+      world,
+      'leader-completeness',
+      [committer, id],
+      term,
+      lastCommitted,
+    );
   }
-  return { ...seen, leaders: withLeader(seen, { node: id, term, log }) };
+  return { ...state, leaders: withLeader(state, { node: id, term, log }) };
 }
 
 /** The leaders from a term on. */
-function leadersSince({ leaders }: Safety, term: number): readonly Elected[] {
+function leadersSince({ leaders }: SafetyState, term: number): readonly ElectedLeader[] {
   let position = leaders.length;
   while (position > 0 && leaders.at(position).term >= term) position--;
   return leaders.slice(position + 1);
 }
 
 /** Inserts by term: a buggy Raft can elect a leader for a term that is over. */
-function withLeader(safety: Safety, leader: Elected): Safety['leaders'] {
+function withLeader(safety: SafetyState, leader: ElectedLeader): SafetyState['leaders'] {
   const { leaders } = safety;
   const later = leadersSince(safety, leader.term + 1);
   if (later.length === 0) return leaders.append(leader);
-  return Sequence.of([...leaders.slice(1, leaders.length - later.length), leader, ...later]);
+  return PersistentList.of([...leaders.slice(1, leaders.length - later.length), leader, ...later]);
 }
 
 /** By Log Matching, a node that has the last of these entries has them all. */
-function lastCommittedBefore({ committed }: Safety, term: number): number {
+function lastCommittedBefore({ committed }: SafetyState, term: number): number {
   let index = committed.length;
   while (index > 0 && committed.at(index).term >= term) index--;
   return index;
@@ -159,45 +195,66 @@ function lastCommittedBefore({ committed }: Safety, term: number): number {
  * Checks Leader Completeness for existing leaders of later terms. A commitIndex covers all entries before it, even if
  * nobody saw them being committed.
  */
-function checkCommit(safety: Safety, leader: RaftNode, world: Sight): Safety {
+function checkCommit(safety: SafetyState, leader: RaftNode, world: ClusterView): SafetyState {
   const { id: node, currentTerm: term, log } = leader;
   const later = leadersSince(safety, term + 1);
-  let seen = safety;
+  let state = safety;
   for (let index = safety.committed.length + 1; index <= leader.commitIndex; index++) {
-    const settled = { entry: log.at(index), node, term };
-    seen = { ...seen, committed: seen.committed.append(settled) };
+    const witnessed = { entry: log.at(index), node, term };
+    state = { ...state, committed: state.committed.append(witnessed) };
     for (const other of later) {
-      if (holds(other.log, index, settled)) continue;
-      seen = broken(seen, world, 'leader-completeness', [node, other.node], other.term, index);
+      if (logContainsEntry(other.log, index, witnessed)) continue;
+      state = withViolation(
+        state,
+        world,
+        'leader-completeness',
+        [node, other.node],
+        other.term,
+        index,
+      );
     }
   }
-  return seen;
+  return state;
 }
 
 /**
  * Checks Log Matching over the whole run: an index and term always have the same command and the same previous term.
  * Two logs that agree at an index then agree at the one before, and so on to the first.
  */
-function checkLogMatching(safety: Safety, was: RaftNode, is: RaftNode, world: Sight): Safety {
-  let seen = safety;
-  const shared = is.log.extends(was.log) ? was.log.length : sharedLength(was.log, is.log);
-  let index = Math.max(shared, is.log.start);
-  while (++index <= is.log.length) {
-    const entry = is.log.at(index);
-    const previousTerm = termAt(is.log, index - 1);
-    const known = index <= seen.stored.length ? seen.stored.at(index) : [];
-    if (known.length === 0 && index <= seen.stored.length) continue;
-    const twin = known.find((stored) => stored.entry.term === entry.term);
-    if (twin === undefined) {
-      const all = [...known, { entry, previousTerm, node: is.id }];
+function checkLogMatching(
+  safety: SafetyState,
+  before: RaftNode,
+  after: RaftNode,
+  world: ClusterView,
+): SafetyState {
+  let state = safety;
+  const shared = after.log.extends(before.log)
+    ? before.log.length
+    : sharedLength(before.log, after.log);
+  let index = Math.max(shared, after.log.start);
+  while (++index <= after.log.length) {
+    const entry = after.log.at(index);
+    const previousTerm = termAt(after.log, index - 1);
+    const entriesAtIndex = index <= state.stored.length ? state.stored.at(index) : [];
+    if (entriesAtIndex.length === 0 && index <= state.stored.length) continue;
+    const sameTerm = entriesAtIndex.find((stored) => stored.entry.term === entry.term);
+    if (sameTerm === undefined) {
+      const all = [...entriesAtIndex, { entry, previousTerm, node: after.id }];
       const stored =
-        index <= seen.stored.length ? seen.stored.with(index, all) : seen.stored.append(all);
-      seen = { ...seen, stored };
-    } else if (!sameEntry(twin.entry, entry) || twin.previousTerm !== previousTerm) {
-      seen = broken(seen, world, 'log-matching', [twin.node, is.id], entry.term, index);
+        index <= state.stored.length ? state.stored.with(index, all) : state.stored.append(all);
+      state = { ...state, stored };
+    } else if (!isSameEntry(sameTerm.entry, entry) || sameTerm.previousTerm !== previousTerm) {
+      state = withViolation(
+        state,
+        world,
+        'log-matching',
+        [sameTerm.node, after.id],
+        entry.term,
+        index,
+      );
     }
   }
-  return seen;
+  return state;
 }
 
 /** Searches from the end, where logs differ. */

@@ -1,14 +1,14 @@
 import type { Entry, Log } from '../raft/log.js';
-import { figure2 } from '../raft/rules.js';
-import { execute, stateOf, type State } from './state.js';
+import { FIGURE_2_RULES } from '../raft/rules.js';
+import { executeEntry, stateInSnapshot, type ReplicatedState } from './state.js';
 
 /** Number of entries between two checkpoints. */
-const EVERY = 16;
+const ENTRIES_PER_CHECKPOINT = 16;
 
 /** The state after all entries of a log. */
 interface Checkpoint {
   readonly log: Log;
-  readonly state: State;
+  readonly state: ReplicatedState;
 }
 
 /**
@@ -18,21 +18,30 @@ interface Checkpoint {
 const checkpoints = new WeakMap<Entry, Checkpoint>();
 
 /** The state that a log's snapshot and its entries up to an index produce. */
-export function stateAt(log: Log, index: number): State {
-  const known = lastCheckpoint(log, index);
-  let state = known?.state ?? stateOf(log.snapshot);
-  for (let at = (known?.log.length ?? log.start) + 1; at <= index; at++) {
-    state = execute(state, log.at(at), at, figure2);
-    if (at % EVERY === 0) checkpoints.set(log.at(at), { log: log.truncate(at), state });
+export function replicatedStateAt(log: Log, index: number): ReplicatedState {
+  const checkpoint = findLastCheckpoint(log, index);
+  let state = checkpoint?.state ?? stateInSnapshot(log.snapshot);
+  for (
+    let entryIndex = (checkpoint?.log.length ?? log.start) + 1;
+    entryIndex <= index;
+    entryIndex++
+  ) {
+    state = executeEntry(state, log.at(entryIndex), entryIndex, FIGURE_2_RULES);
+    if (entryIndex % ENTRIES_PER_CHECKPOINT === 0)
+      checkpoints.set(log.at(entryIndex), { log: log.truncate(entryIndex), state });
   }
   return { machine: state.machine, sessions: state.sessions };
 }
 
-function lastCheckpoint(log: Log, index: number): Checkpoint | null {
-  for (let at = index - (index % EVERY); at > log.start; at -= EVERY) {
-    const known = checkpoints.get(log.at(at));
-    if (known?.log.length !== at || known.log.snapshot !== log.snapshot) continue;
-    if (log.extends(known.log)) return known;
+function findLastCheckpoint(log: Log, index: number): Checkpoint | null {
+  for (
+    let entryIndex = index - (index % ENTRIES_PER_CHECKPOINT);
+    entryIndex > log.start;
+    entryIndex -= ENTRIES_PER_CHECKPOINT
+  ) {
+    const checkpoint = checkpoints.get(log.at(entryIndex));
+    if (checkpoint?.log.length !== entryIndex || checkpoint.log.snapshot !== log.snapshot) continue;
+    if (log.extends(checkpoint.log)) return checkpoint;
   }
   return null;
 }

@@ -3,53 +3,60 @@ import type { Configuration } from '../raft/configuration.js';
 import type { RaftFact } from '../raft/facts.js';
 import type { Snapshot } from '../raft/log.js';
 import type { RaftReply, RaftRequest } from '../raft/messages.js';
-import type { Beyond, Candidacy, Entry, Leadership, NodeId, Timer } from '../raft/node.js';
-import type { Machine } from '../kv/machine.js';
+import type {
+  LeaderCapabilityState,
+  Candidacy,
+  Entry,
+  Leadership,
+  NodeId,
+  Timer,
+} from '../raft/node.js';
+import type { KvState } from '../kv/machine.js';
 import type { ClientReply, ClientRequest, ServerInput } from './server.js';
-import type { Sessions } from './state.js';
+import type { SessionsByClient } from './state.js';
 
 /**
  * One step of a real process, as `GET /events` reports it: input, decisions, output, and the resulting state. Times are
  * ms by the process's own clock (Unix epoch, with a fraction); the clocks of processes can differ.
  */
-export interface Observation {
+export interface StreamEvent {
   /** Starts at 1 and has no gaps during the life of the process. */
   readonly seq: number;
   /** Different for each start of the process, after which `seq` starts again. */
   readonly boot: string;
   readonly node: NodeId;
   readonly at: number;
-  readonly input: Observed;
+  readonly input: StreamEventInput;
   /** Sent requests. Each has a name that its receiver gets too. */
-  readonly sends: readonly Sent[];
+  readonly sends: readonly StreamEventRequest[];
   /** Replies to this step's request, or to waiting clients. */
-  readonly answers: readonly Answered[];
+  readonly answers: readonly StreamEventReply[];
   readonly facts: readonly RaftFact[];
-  readonly state: NodeState;
+  readonly state: StreamNodeState;
 }
 
 /** The fields of `POST /request` besides the command. */
-export type Wishes = Omit<ClientRequest, 'command'>;
+export type RequestOptions = Omit<ClientRequest, 'command'>;
 
 /** An input from an operator. A node also compacts its log by itself. */
-export type Order = Extract<ServerInput, { kind: 'transfer' | 'compact' | 'reconfigure' }>;
+export type AdminInput = Extract<ServerInput, { kind: 'transfer' | 'compact' | 'reconfigure' }>;
 
 /**
  * The input. `exchange` is the caller's name for the call, equal at both ends and never used again: a node's names
  * contain its `boot`.
  */
-export type Observed =
+export type StreamEventInput =
   | { readonly kind: 'start'; readonly capabilities?: readonly CapabilityName[] }
   /** The whole state instead of a step, for a reader who missed earlier events. */
   | { readonly kind: 'snapshot'; readonly capabilities?: readonly CapabilityName[] }
-  | Order
+  | AdminInput
   | { readonly kind: 'deadline' }
   | ({
       readonly kind: 'request';
       readonly exchange: string;
       readonly from: NodeId;
     } & RaftRequest)
-  | (Wishes & {
+  | (RequestOptions & {
       readonly kind: 'command';
       readonly exchange: string;
       /** The node that forwards the command, or `client`. */
@@ -77,14 +84,14 @@ export type Observed =
       readonly peer: NodeId | null;
     };
 
-export type Sent = {
+export type StreamEventRequest = {
   readonly exchange: string;
   readonly to: NodeId;
   /** The time at which it will arrive, if that is known. */
   readonly arrives?: number;
 } & (RaftRequest | { readonly path: '/request'; readonly body: ClientRequest });
 
-export interface Answered {
+export interface StreamEventReply {
   readonly exchange: string;
   readonly status: number;
   readonly body: RaftReply | ClientReply | { readonly error: string };
@@ -93,7 +100,7 @@ export interface Answered {
 }
 
 /** Real systems may not report their timers, which are then null. */
-export type MaybeTimed<Office, Field extends keyof Office> = Omit<Office, Field> & {
+export type WithNullableTimer<State, Field extends keyof State> = Omit<State, Field> & {
   readonly [Key in Field]: Timer | null;
 };
 
@@ -101,7 +108,7 @@ export type MaybeTimed<Office, Field extends keyof Office> = Omit<Office, Field>
  * A node's state with the names of Figure 2. Only the part of the log that may have changed is included, from index
  * `from` on.
  */
-export interface NodeState {
+export interface StreamNodeState {
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
   readonly log: {
@@ -122,18 +129,18 @@ export interface NodeState {
   readonly electionTimer: Timer | null;
   /** Processes of the first release do not report its term, which is their own. */
   readonly candidacy:
-    | (MaybeTimed<Omit<Candidacy, 'term'>, 'retryTimer'> & { readonly term?: number })
+    | (WithNullableTimer<Omit<Candidacy, 'term'>, 'retryTimer'> & { readonly term?: number })
     | null;
   /** The calls themselves show what is in flight to followers. */
   readonly leadership:
-    | (MaybeTimed<Omit<Leadership, 'sent' | 'beyond'>, 'heartbeatTimer'> & {
-        readonly beyond?: Beyond;
+    | (WithNullableTimer<Omit<Leadership, 'sent' | 'beyond'>, 'heartbeatTimer'> & {
+        readonly beyond?: LeaderCapabilityState;
       })
     | null;
   /** Left out if it has not heard from any leader since its start. */
   readonly leaderHeardAt?: number;
-  readonly machine: Machine;
-  readonly sessions?: Sessions;
+  readonly machine: KvState;
+  readonly sessions?: SessionsByClient;
   readonly paused: boolean;
   /** True if the process has ended and another one reports for it. Then the state is the one on its disk. */
   readonly down?: boolean;

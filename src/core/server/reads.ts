@@ -1,6 +1,6 @@
-import { applyCommand, type Machine } from '../kv/machine.js';
-import { parseCommand } from '../kv/command.js';
-import type { ReadBy } from '../raft/messages.js';
+import { applyKvCommand, type KvState } from '../kv/machine.js';
+import { parseKvCommand } from '../kv/command.js';
+import type { ReadConfirmationMethod } from '../raft/messages.js';
 import type { RaftNode } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 
@@ -8,37 +8,41 @@ import type { Rules } from '../raft/rules.js';
  * Modes for a GET: through the log like any command, after the leader has confirmed that it still leads, by its lease,
  * or from the state of any node, which may be stale.
  */
-export const READ_WAYS = ['log', 'index', 'lease', 'local'] as const;
+export const READ_MODES = ['log', 'index', 'lease', 'local'] as const;
 
-export type ReadWay = (typeof READ_WAYS)[number];
+export type ReadMode = (typeof READ_MODES)[number];
 
 /** For a GET, the mode that the client wants, or the fastest that the cluster has. Writes always use the log. */
-export function wayOf(command: string, wanted: ReadWay | undefined, rules: Rules): ReadWay {
-  const way = wanted ?? best(rules) ?? 'log';
-  return way !== 'log' && isRead(command) ? way : 'log';
+export function chooseReadMode(
+  command: string,
+  requested: ReadMode | undefined,
+  rules: Rules,
+): ReadMode {
+  const mode = requested ?? fastestReadMode(rules) ?? 'log';
+  return mode !== 'log' && isRead(command) ? mode : 'log';
 }
 
-function best(rules: Rules): ReadBy | null {
+function fastestReadMode(rules: Rules): ReadConfirmationMethod | null {
   if (rules.readsByLease()) return 'lease';
   return rules.readsByIndex() ? 'index' : null;
 }
 
-export function hasWay(way: ReadWay, rules: Rules): boolean {
-  if (way === 'index') return rules.readsByIndex();
-  return way === 'lease' ? rules.readsByLease() : true;
+export function supportsReadMode(mode: ReadMode, rules: Rules): boolean {
+  if (mode === 'index') return rules.readsByIndex();
+  return mode === 'lease' ? rules.readsByLease() : true;
 }
 
 function isRead(command: string): boolean {
-  const parsed = parseCommand(command);
+  const parsed = parseKvCommand(command);
   return parsed.ok && parsed.command.do === 'GET';
 }
 
 /** The reply to a read: everything up to `index` has been applied. */
-export function readFrom(
+export function buildReadReply(
   { currentTerm: term }: RaftNode,
-  machine: Machine,
+  machine: KvState,
   command: string,
   index: number,
 ) {
-  return { index, term, result: applyCommand(machine, command).result };
+  return { index, term, result: applyKvCommand(machine, command).result };
 }

@@ -1,21 +1,33 @@
 import { Log } from '../raft/log.js';
-import type { At, Input } from '../raft/messages.js';
+import type { StepTime, RaftInput } from '../raft/messages.js';
 import type { Rules } from '../raft/rules.js';
 import { step } from '../raft/step.js';
-import { applyEntries, type ServedDraft } from './applying.js';
-import { stateAt } from './checkpoints.js';
-import type { SettledRead, Step } from '../raft/step-context.js';
-import { readFrom, wayOf } from './reads.js';
-import { emptyState, stateOf, type State } from './state.js';
-import type { Answer, ClientReply, Served, Server, ServerInput } from './server.js';
+import { applyCommittedEntries, type ServerStepDraft } from './applying.js';
+import { replicatedStateAt } from './checkpoints.js';
+import type { ResolvedRead, StepResult } from '../raft/step-context.js';
+import { buildReadReply, chooseReadMode } from './reads.js';
+import { EMPTY_REPLICATED_STATE, stateInSnapshot, type ReplicatedState } from './state.js';
+import type {
+  ClientCallReply,
+  ClientReply,
+  ServerStepResult,
+  Server,
+  ServerInput,
+} from './server.js';
 
 type ClientInput = Extract<ServerInput, { kind: 'command' }>;
 
 /** Takes a running server through one input. Pure, like `step`. */
-export function serve(server: Server, input: ServerInput, at: At, rules: Rules): Served {
-  if (input.kind === 'command') return serveClient(server, input, at, rules);
-  const given = input.kind === 'compact' ? withData(server, input.index, rules) : input;
-  return carryOn(server, step(server.node, given, at, rules), rules);
+export function stepServer(
+  server: Server,
+  input: ServerInput,
+  time: StepTime,
+  rules: Rules,
+): ServerStepResult {
+  if (input.kind === 'command') return handleClientInput(server, input, time, rules);
+  const nodeInput =
+    input.kind === 'compact' ? buildCompactInput(server, input.index, rules) : input;
+  return completeStep(server, step(server.node, nodeInput, time, rules), rules);
 }
 
 /**
@@ -24,54 +36,75 @@ export function serve(server: Server, input: ServerInput, at: At, rules: Rules):
  */
 export function isSnapshotDue(
   { status, node: { log, lastApplied } }: Server,
-  after: number,
+  threshold: number,
 ): boolean {
-  return status === 'up' && after > 0 && lastApplied - log.start >= after && log.has(lastApplied);
+  return (
+    status === 'up' && threshold > 0 && lastApplied - log.start >= threshold && log.has(lastApplied)
+  );
 }
 
-function withData(server: Server, wanted: number | undefined, rules: Rules): Input {
+function buildCompactInput(
+  server: Server,
+  requestedIndex: number | undefined,
+  rules: Rules,
+): RaftInput {
   const { log, lastApplied } = server.node;
-  const index = wanted ?? lastApplied;
-  const saved = rules.snapshotStateAt(index, lastApplied);
-  const state = saved >= lastApplied ? server : stateAt(log, saved);
-  const { sessions } = rules.snapshotHasSessions() ? state : emptyState;
-  return { kind: 'compact', index, data: { machine: state.machine, sessions } satisfies State };
+  const index = requestedIndex ?? lastApplied;
+  const stateIndex = rules.snapshotStateAt(index, lastApplied);
+  const state = stateIndex >= lastApplied ? server : replicatedStateAt(log, stateIndex);
+  const { sessions } = rules.snapshotHasSessions() ? state : EMPTY_REPLICATED_STATE;
+  return {
+    kind: 'compact',
+    index,
+    data: { machine: state.machine, sessions } satisfies ReplicatedState,
+  };
 }
 
 /** Adds to a node's step its effects on the state machine and on the clients. */
-function carryOn(server: Server, taken: Step, rules: Rules, client?: ClientInput): Served {
-  const { node, sends, reply, facts, reads } = taken;
+function completeStep(
+  server: Server,
+  nodeStep: StepResult,
+  rules: Rules,
+  client?: ClientInput,
+): ServerStepResult {
+  const { node, sends, reply, facts, reads } = nodeStep;
   // An unchanged server stays the same object. Taking a command or applying an entry always changes the node.
   const { id, status, machine, sessions, waiting, panic } = server;
   const next =
     node === server.node ? server : { id, status, node, machine, sessions, waiting, panic };
-  const served: ServedDraft = { server: next, sends, reply, answers: [], forward: null, facts };
-  if (client !== undefined) takeCommand(served, client, server.node.log);
+  const result: ServerStepDraft = { server: next, sends, reply, answers: [], forward: null, facts };
+  if (client !== undefined) routeClientCommand(result, client, server.node.log);
   // A snapshot that comes with a request is the leader's.
   if (reply !== null && node.log.snapshot !== server.node.log.snapshot) {
-    Object.assign(served.server, stateOf(node.log.snapshot));
-    leaveClients(served, node.log.start);
+    Object.assign(result.server, stateInSnapshot(node.log.snapshot));
+    failWaitingClients(result, node.log.start);
   } else if (node.lastApplied !== server.node.lastApplied) {
-    applyEntries(served, server.node.lastApplied, rules);
+    applyCommittedEntries(result, server.node.lastApplied, rules);
   }
-  if (reads.length > 0) answerReads(served, reads);
+  if (reads.length > 0) answerReads(result, reads);
   if (
     waiting.length > 0 &&
     node.leadership === null &&
     facts.some(({ kind }) => kind === 'stepped-down')
   ) {
-    leaveClients(served, Infinity);
+    failWaitingClients(result, Infinity);
   }
-  return served;
+  return result;
 }
 
-function serveClient(server: Server, input: ClientInput, at: At, rules: Rules): Served {
+function handleClientInput(
+  server: Server,
+  input: ClientInput,
+  time: StepTime,
+  rules: Rules,
+): ServerStepResult {
   const { call, command } = input;
-  const by = wayOf(command, input.read, rules);
-  if (by === 'log') return carryOn(server, step(server.node, input, at, rules), rules, input);
+  const by = chooseReadMode(command, input.read, rules);
+  if (by === 'log')
+    return completeStep(server, step(server.node, input, time, rules), rules, input);
   if (by === 'local') {
     const { id, lastApplied } = server.node;
-    const body = readFrom(server.node, server.machine, command, lastApplied);
+    const body = buildReadReply(server.node, server.machine, command, lastApplied);
     const fact = {
       kind: 'read-locally',
       rule: 'read-index',
@@ -83,61 +116,61 @@ function serveClient(server: Server, input: ClientInput, at: At, rules: Rules): 
     return { server, sends: [], reply: null, answers, forward: null, facts: [fact] };
   }
   const read = { kind: 'read', call, command, by } as const;
-  return carryOn(server, step(server.node, read, at, rules), rules, input);
+  return completeStep(server, step(server.node, read, time, rules), rules, input);
 }
 
 /**
  * A leader's client waits for its entry, a follower forwards the command, and without a known leader the client gets an
  * error at once.
  */
-function takeCommand(served: ServedDraft, input: ClientInput, before: Log): void {
+function routeClientCommand(result: ServerStepDraft, input: ClientInput, oldLog: Log): void {
   const { call, forwarded } = input;
-  const { server } = served;
+  const { server } = result;
   const { log, currentTerm: term, leadership, leaderId: leader } = server.node;
-  if (log !== before) {
-    server.waiting = [...server.waiting, { call, index: before.length + 1, term }];
+  if (log !== oldLog) {
+    server.waiting = [...server.waiting, { call, index: oldLog.length + 1, term }];
   } else if (leadership !== null) {
     // The node remembers reads itself, and takes no commands while it hands over.
     const successor = leadership.beyond?.transfer?.to;
-    if (served.facts.some(({ kind }) => kind === 'not-leader') && successor !== undefined) {
+    if (result.facts.some(({ kind }) => kind === 'not-leader') && successor !== undefined) {
       const body: ClientReply = { error: 'transferring', leader: successor };
-      served.answers = [{ call, status: 503, body }];
+      result.answers = [{ call, status: 503, body }];
     }
   } else if (leader !== null && !forwarded) {
     const { kind: _kind, forwarded: _forwarded, ...request } = input;
-    served.forward = { ...request, to: leader };
+    result.forward = { ...request, to: leader };
   } else {
     const body: ClientReply =
       leader === null ? { error: 'no-leader' } : { error: 'not-leader', leader };
-    served.answers = [{ call, status: 503, body }];
+    result.answers = [{ call, status: 503, body }];
   }
 }
 
 /** Replies to the reads that the leader has confirmed, and to those that it can no longer confirm. */
-function answerReads(served: ServedDraft, reads: readonly SettledRead[]): void {
-  const { node, machine } = served.server;
+function replyToReads(result: ServerStepDraft, reads: readonly ResolvedRead[]): void {
+  const { node, machine } = result.server;
   const { leaderId: leader } = node;
-  const answers = reads.map(({ call, command, readIndex }): Answer => {
+  const answers = reads.map(({ call, command, readIndex }): ClientCallReply => {
     if (readIndex !== null) {
-      return { call, status: 200, body: readFrom(node, machine, command, readIndex) };
+      return { call, status: 200, body: buildReadReply(node, machine, command, readIndex) };
     }
     const error: ClientReply =
       leader === null ? { error: 'no-leader' } : { error: 'not-leader', leader };
     return { call, status: 503, body: error };
   });
-  served.answers = [...served.answers, ...answers];
+  result.answers = [...result.answers, ...answers];
 }
 
 /** D§6.2: tells the clients that wait for entries up to an index that the node does not know the outcome. */
-function leaveClients(served: ServedDraft, upTo: number): void {
-  const { server } = served;
-  const left = server.waiting
+function failWaitingClients(result: ServerStepDraft, upTo: number): void {
+  const { server } = result;
+  const failures = server.waiting
     .filter(({ index }) => index <= upTo)
-    .map(({ call }): Answer => ({
+    .map(({ call }): ClientCallReply => ({
       call,
       status: 503,
       body: { error: 'outcome-unknown' },
     }));
-  served.answers = [...served.answers, ...left];
+  result.answers = [...result.answers, ...failures];
   server.waiting = server.waiting.filter(({ index }) => index > upTo);
 }

@@ -1,33 +1,33 @@
 import type { Configuration } from '../raft/configuration.js';
 import type { RaftFact } from '../raft/facts.js';
-import { Log, type Numbered, type Snapshot } from '../raft/log.js';
-import type { At, Input, RaftReply, Send } from '../raft/messages.js';
+import { Log, type ClientSequence, type Snapshot } from '../raft/log.js';
+import type { StepTime, RaftInput, RaftReply, OutgoingRequest } from '../raft/messages.js';
 import {
-  draftOf,
-  emptied,
-  emptyNode,
-  onDisk,
+  mutableCopyOfNode,
+  resetToEmptyNode,
+  createEmptyNode,
+  keepPersistentState,
   roleOf,
   type Entry,
   type NodeId,
-  type OnDisk,
+  type PersistentState,
   type RaftNode,
   type Role,
 } from '../raft/node.js';
 import { canLead } from '../raft/quorum.js';
 import type { Rules } from '../raft/rules.js';
-import type { ReadWay } from './reads.js';
-import { emptyState, stateOf, type State } from './state.js';
+import type { ReadMode } from './reads.js';
+import { EMPTY_REPLICATED_STATE, stateInSnapshot, type ReplicatedState } from './state.js';
 
 /** A client call that waits until the entry at `index` is applied. `call` is the driver's own number for it. */
-export interface Waiting {
+export interface WaitingClient {
   readonly call: number;
   readonly index: number;
   readonly term: number;
 }
 
 /** One process: a Raft node, its state machine, and clients that wait for a reply. */
-export interface Server extends State {
+export interface Server extends ReplicatedState {
   readonly id: NodeId;
   /**
    * A paused process keeps its state and does nothing, as after SIGSTOP. An unreachable real process may be up or down;
@@ -35,24 +35,24 @@ export interface Server extends State {
    */
   readonly status: 'up' | 'paused' | 'down' | 'unreachable';
   readonly node: RaftNode;
-  readonly waiting: readonly Waiting[];
+  readonly waiting: readonly WaitingClient[];
   /** The message of the error that crashed the process; null if there was none. */
   readonly panic: string | null;
 }
 
 /** A process's role, which it keeps while it is paused, or the reason why it has none. */
-export type Standing = Role | 'down' | 'unreachable';
+export type RoleOrStatus = Role | 'down' | 'unreachable';
 
-export function standingOf({ status, node }: Server): Standing {
+export function roleOrStatusOf({ status, node }: Server): RoleOrStatus {
   return status === 'up' || status === 'paused' ? roleOf(node) : status;
 }
 
 /** True for paused processes too. */
-export function isRunning({ status }: Server): boolean {
+export function isServerRunning({ status }: Server): boolean {
   return status === 'up' || status === 'paused';
 }
 
-export function isUnknown({ status, node }: Server): boolean {
+export function wasNeverReached({ status, node }: Server): boolean {
   return status === 'unreachable' && node.currentTerm === 0;
 }
 
@@ -73,38 +73,38 @@ export type ClientError =
   /** The client has used a higher number since, so the command is skipped, and its reply is not known. */
   | 'old-sequence';
 
-export interface Answer {
+export interface ClientCallReply {
   readonly call: number;
   readonly status: 200 | 503;
   readonly body: ClientReply;
 }
 
 /** Body of `POST /request`. `client` and `sequence` come together; a cluster without sessions ignores them. */
-export interface ClientRequest extends Partial<Numbered> {
+export interface ClientRequest extends Partial<ClientSequence> {
   readonly command: string;
   /** For a GET. Default: the fastest mode that the cluster has. */
-  readonly read?: ReadWay;
+  readonly read?: ReadMode;
 }
 
 /** A client's command to be forwarded to the leader. */
-export interface Forward extends ClientRequest {
+export interface ForwardedCommand extends ClientRequest {
   readonly call: number;
   readonly to: NodeId;
 }
 
 /** The result of the node's step, with the replies to clients and any command to forward. */
-export interface Served {
+export interface ServerStepResult {
   readonly server: Server;
-  readonly sends: readonly Send[];
+  readonly sends: readonly OutgoingRequest[];
   readonly reply: RaftReply | null;
-  readonly answers: readonly Answer[];
-  readonly forward: Forward | null;
+  readonly answers: readonly ClientCallReply[];
+  readonly forward: ForwardedCommand | null;
   readonly facts: readonly RaftFact[];
 }
 
 /** `forwarded` marks a command from another node, which must not be forwarded again. */
 export type ServerInput =
-  | Exclude<Input, { kind: 'command' | 'compact' }>
+  | Exclude<RaftInput, { kind: 'command' | 'compact' }>
   | (ClientRequest & {
       readonly kind: 'command';
       readonly call: number;
@@ -114,79 +114,81 @@ export type ServerInput =
   | { readonly kind: 'compact'; readonly index?: number };
 
 /** The part of a node that is on disk (Figure 2, "Persistent state"). */
-export type Disk = Omit<OnDisk, 'log'> & {
+export type DiskContents = Omit<PersistentState, 'log'> & {
   /** The entries after the snapshot. */
   readonly log: readonly Entry[];
   readonly snapshot?: Snapshot;
 };
 
 /** A process before its first start, which may find data on its disk. */
-export function newServer(
+export function createServer(
   id: NodeId,
   peers: readonly NodeId[],
-  disk?: Disk,
+  disk?: DiskContents,
   firstConfiguration?: Configuration | null,
 ): Server {
-  const empty = emptyNode(id, peers, firstConfiguration);
-  if (disk === undefined) return stopped(empty);
-  return stopped(onDisk({ ...empty, ...disk, log: Log.of(disk.log, disk.snapshot) }));
+  const empty = createEmptyNode(id, peers, firstConfiguration);
+  if (disk === undefined) return stoppedServer(empty);
+  return stoppedServer(
+    keepPersistentState({ ...empty, ...disk, log: Log.of(disk.log, disk.snapshot) }),
+  );
 }
 
-function stopped(node: RaftNode, panic: string | null = null): Server {
-  const { machine, sessions } = emptyState;
+function stoppedServer(node: RaftNode, panic: string | null = null): Server {
+  const { machine, sessions } = EMPTY_REPLICATED_STATE;
   return { id: node.id, status: 'down', node, machine, sessions, waiting: [], panic };
 }
 
 /** Ends the process and loses everything that was only in memory. */
-export function crash(server: Server, rules: Rules, panic: string | null = null): Server {
-  return stopped(rules.stateAfterCrash(server.node), panic);
+export function crashServer(server: Server, rules: Rules, panic: string | null = null): Server {
+  return stoppedServer(rules.stateAfterCrash(server.node), panic);
 }
 
 /** A crashed process without its newest log entries, which had not reached the disk. */
-export function withoutNewest(server: Server, entries: number): Server {
+export function dropNewestEntries(server: Server, entries: number): Server {
   const { node } = server;
   return { ...server, node: { ...node, log: node.log.truncate(node.log.length - entries) } };
 }
 
 /** A lost part of a node's disk: a whole field, or a number of its newest log entries. */
-export type Lost = keyof OnDisk | { readonly newest: number };
+export type DiskLoss = keyof PersistentState | { readonly newest: number };
 
-export function lostSince(was: RaftNode, is: RaftNode): readonly Lost[] {
-  const loses: Lost[] = [];
-  if (is.currentTerm < was.currentTerm) loses.push('currentTerm');
-  if (is.votedFor !== was.votedFor) loses.push('votedFor');
-  const newest = was.log.length - is.log.length;
-  if (newest > 0) loses.push(is.log.length === 0 ? 'log' : { newest });
-  return loses;
+export function findDiskLosses(before: RaftNode, after: RaftNode): readonly DiskLoss[] {
+  const losses: DiskLoss[] = [];
+  if (after.currentTerm < before.currentTerm) losses.push('currentTerm');
+  if (after.votedFor !== before.votedFor) losses.push('votedFor');
+  const newest = before.log.length - after.log.length;
+  if (newest > 0) losses.push(after.log.length === 0 ? 'log' : { newest });
+  return losses;
 }
 
 /** Ends the process and deletes its disk. Raft is not safe against this fault. */
-export function wipe(server: Server): Server {
-  return stopped(emptied(server.node));
+export function wipeServer(server: Server): Server {
+  return stoppedServer(resetToEmptyNode(server.node));
 }
 
-export function withStatus(server: Server, status: 'up' | 'paused'): Server {
+export function withServerStatus(server: Server, status: 'up' | 'paused'): Server {
   return { ...server, status };
 }
 
 /** Starts the process from its disk, with a new election timer. */
-export function start(server: Server, at: At, rules: Rules): Server {
-  const duration = rules.electionTimeout(at.electionTimeout, at.heartbeatInterval);
+export function startServer(server: Server, time: StepTime, rules: Rules): Server {
+  const duration = rules.electionTimeout(time.electionTimeout, time.heartbeatInterval);
   const { id, waiting } = server;
-  const node = draftOf(server.node);
+  const node = mutableCopyOfNode(server.node);
   const { snapshot } = node.log;
   const { machine, sessions } =
-    snapshot !== null && rules.restoresState() ? stateOf(snapshot) : server;
+    snapshot !== null && rules.restoresState() ? stateInSnapshot(snapshot) : server;
   if (snapshot !== null) node.commitIndex = node.lastApplied = snapshot.lastIncludedIndex;
-  if (canLead(node, rules)) node.electionTimer = { deadline: at.now + duration, duration };
-  if (rules.assumesLeaderAfterRestart() && node.currentTerm > 0) node.leaderHeardAt = at.now;
+  if (canLead(node, rules)) node.electionTimer = { deadline: time.now + duration, duration };
+  if (rules.assumesLeaderAfterRestart() && node.currentTerm > 0) node.leaderHeardAt = time.now;
   return { id, status: 'up', node, machine, sessions, waiting, panic: null };
 }
 
 /** Removes a client that stopped waiting. Its command stays in the log and may still be applied. */
-export function hangUp(server: Server, call: number): Server {
+export function removeWaitingClient(server: Server, call: number): Server {
   const isOther = (client: { readonly call: number }) => client.call !== call;
-  const node = draftOf(server.node);
+  const node = mutableCopyOfNode(server.node);
   if (node.leadership?.beyond != null) {
     const { beyond } = node.leadership;
     node.leadership = {

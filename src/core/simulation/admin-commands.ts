@@ -1,57 +1,63 @@
 import type { NodeId } from '../raft/node.js';
 import { otherVotersOf } from '../raft/quorum.js';
-import { LEADER, type Command } from './command.js';
-import type { Draft } from './world-draft.js';
-import { atWork } from './processes.js';
-import { refuse } from './refusal.js';
-import { leaderOf, rulesOf, type World } from './world.js';
+import { CURRENT_LEADER, type SimulationCommand } from './command.js';
+import type { WorldDraft } from './world-draft.js';
+import { withActiveServer } from './processes.js';
+import { refuseCommand } from './refusal.js';
+import { findLeader, rulesOf, type World } from './world.js';
 
 /** Makes the leader hand over to another node. */
-export function transfer(world: World, draft: Draft, to: NodeId): void {
-  const leader = leaderOf(world)?.id;
-  if (!rulesOf(world).transfers()) refuse(draft, 'capability-off');
-  else if (leader === undefined) refuse(draft, 'no-leader');
-  else if (draft.indexOf(to) < 0) refuse(draft, 'no-such-node', to);
-  else if (leader === to) refuse(draft, 'leads-already', to);
+export function transferLeadership(world: World, draft: WorldDraft, to: NodeId): void {
+  const leader = findLeader(world)?.id;
+  if (!rulesOf(world).transfers()) refuseCommand(draft, 'capability-off');
+  else if (leader === undefined) refuseCommand(draft, 'no-leader');
+  else if (draft.indexOf(to) < 0) refuseCommand(draft, 'no-such-node', to);
+  else if (leader === to) refuseCommand(draft, 'leads-already', to);
   else
-    atWork(draft, leader, (index, { node }) => {
-      if (!otherVotersOf(node).includes(to)) return void refuse(draft, 'not-a-voter', to);
-      draft.tell({ kind: 'transfer-by-hand', by: draft.by, node: leader, to });
-      draft.serve(index, { kind: 'transfer', to });
+    withActiveServer(draft, leader, (index, { node }) => {
+      if (!otherVotersOf(node).includes(to)) return void refuseCommand(draft, 'not-a-voter', to);
+      draft.emit({ kind: 'transfer-by-hand', by: draft.by, node: leader, to });
+      draft.stepServer(index, { kind: 'transfer', to });
     });
 }
 
 /** Makes a node take a snapshot. */
-export function compact(
+export function compactNodeLog(
   world: World,
-  draft: Draft,
-  command: Extract<Command, { do: 'compact' }>,
+  draft: WorldDraft,
+  command: Extract<SimulationCommand, { do: 'compact' }>,
 ): void {
-  if (!rulesOf(world).compacts()) return void refuse(draft, 'capability-off');
-  atWork(draft, command.node, (position, { id, node: { log, lastApplied } }) => {
+  if (!rulesOf(world).compacts()) return void refuseCommand(draft, 'capability-off');
+  withActiveServer(draft, command.node, (position, { id, node: { log, lastApplied } }) => {
     const { index = lastApplied } = command;
-    if (index > lastApplied) return void refuse(draft, 'not-applied', id);
-    if (!log.has(index)) return void refuse(draft, 'nothing-to-compact', id);
-    draft.tell({ kind: 'compact-by-hand', by: draft.by, node: id, index });
-    draft.serve(position, { kind: 'compact', index });
+    if (index > lastApplied) return void refuseCommand(draft, 'not-applied', id);
+    if (!log.has(index)) return void refuseCommand(draft, 'nothing-to-compact', id);
+    draft.emit({ kind: 'compact-by-hand', by: draft.by, node: id, index });
+    draft.stepServer(position, { kind: 'compact', index });
   });
 }
 
 /** Asks a node to change the members. */
-export function reconfigure(
+export function requestMembershipChange(
   world: World,
-  draft: Draft,
-  { voters, learners = [], catchUp = true, to = LEADER }: Extract<Command, { do: 'reconfigure' }>,
+  draft: WorldDraft,
+  {
+    voters,
+    learners = [],
+    catchUp = true,
+    to = CURRENT_LEADER,
+  }: Extract<SimulationCommand, { do: 'reconfigure' }>,
 ): void {
   const rules = rulesOf(world);
-  const id = to === LEADER ? leaderOf(world)?.id : to;
-  const unknown = [...voters, ...learners].find((one) => draft.indexOf(one) < 0);
-  if (rules.changesVoters() === null && !rules.hasLearners()) refuse(draft, 'capability-off');
-  else if (unknown !== undefined) refuse(draft, 'no-such-node', unknown);
-  else if (id === undefined) refuse(draft, 'no-leader');
+  const id = to === CURRENT_LEADER ? findLeader(world)?.id : to;
+  const unknown = [...voters, ...learners].find((member) => draft.indexOf(member) < 0);
+  if (rules.changesVoters() === null && !rules.hasLearners())
+    refuseCommand(draft, 'capability-off');
+  else if (unknown !== undefined) refuseCommand(draft, 'no-such-node', unknown);
+  else if (id === undefined) refuseCommand(draft, 'no-leader');
   else
-    atWork(draft, id, (index) => {
-      draft.tell({ kind: 'reconfigure-by-hand', by: draft.by, node: id, voters, learners });
-      draft.serve(index, { kind: 'reconfigure', members: { voters, learners }, catchUp });
+    withActiveServer(draft, id, (index) => {
+      draft.emit({ kind: 'reconfigure-by-hand', by: draft.by, node: id, voters, learners });
+      draft.stepServer(index, { kind: 'reconfigure', members: { voters, learners }, catchUp });
     });
 }

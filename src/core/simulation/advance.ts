@@ -1,42 +1,42 @@
-import { obey } from './apply.js';
-import { deliver } from './delivery.js';
-import type { Actor, Timed } from './command.js';
-import { Draft } from './world-draft.js';
-import { dueAt } from './exchange.js';
-import { nextFault } from './random-faults.js';
-import { compacting, deadlineOf, nextEventAt, type World } from './world.js';
+import { applyCommand } from './apply.js';
+import { deliverExchange } from './delivery.js';
+import type { CommandSource, TimedCommand } from './command.js';
+import { WorldDraft } from './world-draft.js';
+import { exchangeDueAt } from './exchange.js';
+import { drawRandomFault } from './random-faults.js';
+import { findServerDueForSnapshot, serverDeadline, nextEventAt, type World } from './world.js';
 
 /**
  * The world after the next event. At the same time, commands come first, then snapshots, then messages that arrive or
  * fail to, then timers. Returns the same world if nothing will ever happen.
  */
-export function advance(world: World): World {
+export function advanceWorld(world: World): World {
   const now = nextEventAt(world);
   if (now === Infinity) return world;
 
-  const due = dueCommand(world, now);
-  if (due !== null) return obey(due.world, due.timed, due.by);
+  const due = takeDueCommand(world, now);
+  if (due !== null) return applyCommand(due.world, due.timed, due.by);
 
-  const draft = new Draft(world, now);
-  const full = compacting(world);
-  if (full !== undefined) {
-    draft.serve(draft.indexOf(full.id), { kind: 'compact' });
-    return draft.world({ kind: 'timer', node: full.id, facts: draft.facts });
+  const draft = new WorldDraft(world, now);
+  const compactingServer = findServerDueForSnapshot(world);
+  if (compactingServer !== undefined) {
+    draft.stepServer(draft.indexOf(compactingServer.id), { kind: 'compact' });
+    return draft.toWorld({ kind: 'timer', node: compactingServer.id, facts: draft.facts });
   }
 
   const exchange = world.exchanges[0];
-  if (exchange !== undefined && dueAt(exchange) <= now) {
-    deliver(draft, exchange);
-    return draft.world({ kind: 'message', exchange, facts: draft.facts });
+  if (exchange !== undefined && exchangeDueAt(exchange) <= now) {
+    deliverExchange(draft, exchange);
+    return draft.toWorld({ kind: 'message', exchange, facts: draft.facts });
   }
 
-  return expire(world, draft);
+  return fireNextTimer(world, draft);
 }
 
-function expire(world: World, draft: Draft): World {
-  const index = world.servers.findIndex((server) => deadlineOf(server) <= draft.now);
-  draft.serve(index, { kind: 'deadline' });
-  return draft.world({
+function fireNextTimer(world: World, draft: WorldDraft): World {
+  const index = world.servers.findIndex((server) => serverDeadline(server) <= draft.now);
+  draft.stepServer(index, { kind: 'deadline' });
+  return draft.toWorld({
     kind: 'timer',
     node: world.servers[index]?.id as string,
     facts: draft.facts,
@@ -44,21 +44,21 @@ function expire(world: World, draft: Draft): World {
 }
 
 /** Includes the events at exactly `time`. */
-export function advanceTo(world: World, time: number): World {
-  let at = world;
-  while (nextEventAt(at) <= time) at = advance(at);
-  return at;
+export function advanceWorldTo(world: World, time: number): World {
+  let current = world;
+  while (nextEventAt(current) <= time) current = advanceWorld(current);
+  return current;
 }
 
 /** A command that is due, and the world without it. */
-interface Due {
+interface DueCommand {
   readonly world: World;
-  readonly timed: Timed;
-  readonly by: Actor;
+  readonly timed: TimedCommand;
+  readonly by: CommandSource;
 }
 
 /** The next command from the agenda, the automatic requests or the random faults. */
-function dueCommand(world: World, now: number): Due | null {
+function takeDueCommand(world: World, now: number): DueCommand | null {
   const { agenda, stream, weather } = world;
   const timed = agenda[0];
   if (timed !== undefined && timed.at <= now) {
@@ -72,7 +72,7 @@ function dueCommand(world: World, now: number): Due | null {
     return { world: { ...world, stream: next }, timed: { at: now, command }, by: 'script' };
   }
   if (weather !== null && weather.next <= now) {
-    const { command, next } = nextFault(world, weather, now);
+    const { command, next } = drawRandomFault(world, weather, now);
     const later = { ...world, weather: { ...weather, next } };
     return { world: later, timed: { at: now, command }, by: 'weather' };
   }

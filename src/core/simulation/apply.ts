@@ -1,41 +1,59 @@
-import { formatCommand, parseCommand } from '../kv/command.js';
-import type { Edits } from '../edits/lines.js';
+import { formatKvCommand, parseKvCommand } from '../kv/command.js';
+import type { LineEdits } from '../edits/lines.js';
 import { NO_EDITS } from '../edits/with-edits.js';
-import { isMistake } from '../edits/bugs.js';
-import { hasWay } from '../server/reads.js';
+import { isBugName } from '../edits/bugs.js';
+import { supportsReadMode } from '../server/reads.js';
 import type { ClientRequest } from '../server/server.js';
-import { serveClient } from './client.js';
-import { LEADER, type Actor, type Command, type Timed } from './command.js';
-import { Draft, failed, type Changes } from './world-draft.js';
-import { CLIENT, type ClientExchange } from './exchange.js';
+import { deliverClientRequest } from './client.js';
+import {
+  CURRENT_LEADER,
+  type CommandSource,
+  type SimulationCommand,
+  type TimedCommand,
+} from './command.js';
+import { WorldDraft, failedOutcome, type WorldChanges } from './world-draft.js';
+import { CLIENT_ID, type ClientExchange } from './exchange.js';
 import type { Fact } from './facts.js';
-import { compact, reconfigure, transfer } from './admin-commands.js';
-import { heal, healAll, meddle, partition, setLink, setQuality } from './network.js';
+import { compactNodeLog, requestMembershipChange, transferLeadership } from './admin-commands.js';
 import {
-  beat,
-  freeze,
-  kill,
-  known,
-  meet,
-  restart,
-  setClock,
-  spread,
-  thaw,
-  timeOut,
-  wipe,
+  healLink,
+  healAllLinks,
+  tamperWithMessage,
+  partitionNetwork,
+  cutLink,
+  setLinkQuality,
+} from './network.js';
+import {
+  forceHeartbeat,
+  pauseProcess,
+  killProcess,
+  withExistingServer,
+  alignElectionTimers,
+  restartProcess,
+  setClockRate,
+  spreadElectionTimers,
+  resumeProcess,
+  forceElectionTimeout,
+  wipeProcess,
 } from './processes.js';
-import { refuse } from './refusal.js';
-import { fits, limits, presets, wrongSetting, type Settings } from './settings.js';
-import { nextGust } from './random-faults.js';
+import { refuseCommand } from './refusal.js';
 import {
-  areCapabilities,
-  areMembers,
-  freshCluster,
-  isClusterSize,
-  leaderOf,
+  isInRange,
+  SETTING_LIMITS,
+  RULE_PRESETS,
+  findInvalidSetting,
+  type SimulationSettings,
+} from './settings.js';
+import { nextFaultAt } from './random-faults.js';
+import {
+  areValidCapabilities,
+  areValidMembers,
+  createClusterState,
+  isValidClusterSize,
+  findLeader,
   nextEventAt,
   rulesOf,
-  type Oddities,
+  type WorldOverrides,
   type World,
 } from './world.js';
 
@@ -43,33 +61,42 @@ import {
  * Applies a user's command between the last event and the next one; other times are clamped to this interval. The rest
  * of the agenda is cancelled. If the command is not possible, nothing else changes, and a fact gives the reason.
  */
-export function apply(world: World, timed: Timed): World {
-  return obey(world.agenda.length === 0 ? world : { ...world, agenda: [] }, timed, 'you');
+export function applyUserCommand(world: World, timed: TimedCommand): World {
+  return applyCommand(world.agenda.length === 0 ? world : { ...world, agenda: [] }, timed, 'you');
 }
 
 /** Applies a command from the user, the script or the random faults. */
-export function obey(world: World, { at, command }: Timed, by: Actor): World {
+export function applyCommand(
+  world: World,
+  { at, command }: TimedCommand,
+  by: CommandSource,
+): World {
   const now = Math.max(world.time, Math.min(Math.floor(at), nextEventAt(world)));
   if (command.do === 'cluster') return replaceCluster(world, now, command, by);
-  const draft = new Draft(world, now, by);
-  const changes = carryOut(world, draft, command);
-  return draft.world({ kind: 'command', command, by, facts: draft.facts }, changes);
+  const draft = new WorldDraft(world, now, by);
+  const changes = dispatchCommand(world, draft, command);
+  return draft.toWorld({ kind: 'command', command, by, facts: draft.facts }, changes);
 }
 
-const UNCHANGED: Changes = {};
+const UNCHANGED: WorldChanges = {};
 
-type Cluster = Extract<Command, { do: 'cluster' }>;
+type ClusterCommand = Extract<SimulationCommand, { do: 'cluster' }>;
 
 /** The old cluster stays in the run's past; the new nodes know nothing about it. */
-function replaceCluster(world: World, now: number, command: Cluster, by: Actor): World {
+function replaceCluster(
+  world: World,
+  now: number,
+  command: ClusterCommand,
+  by: CommandSource,
+): World {
   const { nodes, preset, capabilities = [], members } = command;
   const { seed, settings, edits, exchanges } = world;
-  const possible =
-    isClusterSize(nodes) &&
-    Object.hasOwn(presets, preset) &&
-    areCapabilities(capabilities) &&
-    areMembers(members, nodes);
-  const facts: Fact[] = possible
+  const isValid =
+    isValidClusterSize(nodes) &&
+    Object.hasOwn(RULE_PRESETS, preset) &&
+    areValidCapabilities(capabilities) &&
+    areValidMembers(members, nodes);
+  const facts: Fact[] = isValid
     ? [
         {
           kind: 'cluster-begun',
@@ -80,15 +107,15 @@ function replaceCluster(world: World, now: number, command: Cluster, by: Actor):
         },
       ]
     : [{ kind: 'command-refused', reason: 'wrong-setting', node: null }];
-  for (const { id, from, to, path, request, abandoned } of possible ? exchanges : []) {
-    if (from !== CLIENT || path !== '/request' || abandoned) continue;
+  for (const { id, from, to, path, request, abandoned } of isValid ? exchanges : []) {
+    if (from !== CLIENT_ID || path !== '/request' || abandoned) continue;
     const answer = { failure: 'connection-reset' } as const;
     facts.push({ kind: 'client-answered', call: id, node: to, command: request.command, answer });
   }
   return {
     ...world,
-    ...(possible &&
-      freshCluster(
+    ...(isValid &&
+      createClusterState(
         seed,
         settings,
         { nodes, preset, capabilities, edits, disks: [] },
@@ -101,100 +128,108 @@ function replaceCluster(world: World, now: number, command: Cluster, by: Actor):
   };
 }
 
-function carryOut(world: World, draft: Draft, command: Exclude<Command, Cluster>): Changes {
+function dispatchCommand(
+  world: World,
+  draft: WorldDraft,
+  command: Exclude<SimulationCommand, ClusterCommand>,
+): WorldChanges {
   switch (command.do) {
     case 'request':
-      request(world, draft, command);
+      sendClientRequest(world, draft, command);
       return UNCHANGED;
     case 'stream':
       return setStream(draft, command);
     case 'kill':
-      kill(draft, command);
+      killProcess(draft, command);
       return UNCHANGED;
     case 'restart':
-      restart(world, draft, command.node);
+      restartProcess(world, draft, command.node);
       return UNCHANGED;
     case 'wipe':
-      wipe(draft, command.node);
+      wipeProcess(draft, command.node);
       return UNCHANGED;
     case 'freeze':
-      freeze(draft, command.node);
+      pauseProcess(draft, command.node);
       return UNCHANGED;
     case 'thaw':
-      thaw(draft, command.node);
+      resumeProcess(draft, command.node);
       return UNCHANGED;
     case 'transfer':
-      transfer(world, draft, command.to);
+      transferLeadership(world, draft, command.to);
       return UNCHANGED;
     case 'compact':
-      compact(world, draft, command);
+      compactNodeLog(world, draft, command);
       return UNCHANGED;
     case 'reconfigure':
-      reconfigure(world, draft, command);
+      requestMembershipChange(world, draft, command);
       return UNCHANGED;
     case 'time-out':
-      timeOut(draft, command.node);
+      forceElectionTimeout(draft, command.node);
       return UNCHANGED;
     case 'beat':
-      beat(draft, command.node);
+      forceHeartbeat(draft, command.node);
       return UNCHANGED;
     case 'clock':
-      return setClock(world, draft, command);
+      return setClockRate(world, draft, command);
     case 'meet':
-      meet(draft);
+      alignElectionTimers(draft);
       return UNCHANGED;
     case 'spread':
-      spread(draft, world.settings.electionTimeout);
+      spreadElectionTimers(draft, world.settings.electionTimeout);
       return UNCHANGED;
     case 'cut':
-      return setLink(world, draft, command);
+      return cutLink(world, draft, command);
     case 'heal':
-      return heal(world, draft, command);
+      return healLink(world, draft, command);
     case 'partition':
-      return partition(draft, command.groups);
+      return partitionNetwork(draft, command.groups);
     case 'heal-all':
-      return healAll(draft);
+      return healAllLinks(draft);
     case 'link':
-      return setQuality(world, draft, command);
+      return setLinkQuality(world, draft, command);
     case 'drop':
     case 'delay':
     case 'duplicate':
     case 'deliver':
-      meddle(world, draft, command);
+      tamperWithMessage(world, draft, command);
       return UNCHANGED;
     case 'configure':
-      return configure(world, draft, command.settings);
+      return changeSettings(world, draft, command.settings);
     case 'weather':
-      return setWeather(world, draft, command.strength);
+      return setRandomFaults(world, draft, command.strength);
     case 'edit':
       return setEdits(world, draft, command.edits);
     case 'mistake':
-      return setMistake(world, draft, command);
+      return setBug(world, draft, command);
   }
 }
 
-function request(world: World, draft: Draft, asked: Extract<Command, { do: 'request' }>): void {
-  const { to, read, client, sequence } = asked;
-  const command = asStored(asked);
+function sendClientRequest(
+  world: World,
+  draft: WorldDraft,
+  request: Extract<SimulationCommand, { do: 'request' }>,
+): void {
+  const { to, read, client, sequence } = request;
+  const command = toLogCommand(request);
   if (command === null) {
-    refuse(draft, 'not-a-command');
+    refuseCommand(draft, 'not-a-command');
     return;
   }
-  const id = to === LEADER ? leaderOf(world)?.id : to;
+  const id = to === CURRENT_LEADER ? findLeader(world)?.id : to;
   if (id === undefined) {
-    refuse(draft, 'no-leader');
+    refuseCommand(draft, 'no-leader');
     return;
   }
-  if (read !== undefined && !hasWay(read, rulesOf(world))) {
-    refuse(draft, 'capability-off');
+  if (read !== undefined && !supportsReadMode(read, rulesOf(world))) {
+    refuseCommand(draft, 'capability-off');
     return;
   }
   let body: ClientRequest = read === undefined ? { command } : { command, read };
   if (client !== undefined && sequence !== undefined) body = { ...body, client, sequence };
-  known(draft, id, (index, { status }) => {
+  withExistingServer(draft, id, (index, { status }) => {
     const exchange: ClientExchange = {
       id: draft.newExchangeId(),
-      from: CLIENT,
+      from: CLIENT_ID,
       to: id,
       path: '/request',
       request: body,
@@ -207,78 +242,86 @@ function request(world: World, draft: Draft, asked: Extract<Command, { do: 'requ
       abandoned: false,
       onBehalfOf: null,
     };
-    draft.tell({ kind: 'client-asked', call: exchange.id, node: id, ...body });
-    if (exchange.held) draft.put(exchange);
-    else if (status === 'down') draft.replyWith(exchange, failed('connection-refused'));
-    else serveClient(draft, exchange, index);
+    draft.emit({ kind: 'client-asked', call: exchange.id, node: id, ...body });
+    if (exchange.held) draft.addExchange(exchange);
+    else if (status === 'down') draft.replyWith(exchange, failedOutcome('connection-refused'));
+    else deliverClientRequest(draft, exchange, index);
   });
 }
 
 /** A client's command in its log form; null if the key-value store does not know it. */
-function asStored({
+function toLogCommand({
   command,
   foreign,
-}: Pick<Extract<Command, { do: 'request' }>, 'command' | 'foreign'>): string | null {
+}: Pick<Extract<SimulationCommand, { do: 'request' }>, 'command' | 'foreign'>): string | null {
   if (foreign === true) return command;
-  const parsed = parseCommand(command);
-  return parsed.ok ? formatCommand(parsed.command) : null;
+  const parsed = parseKvCommand(command);
+  return parsed.ok ? formatKvCommand(parsed.command) : null;
 }
 
-function setStream(draft: Draft, { to, every }: Extract<Command, { do: 'stream' }>): Changes {
-  if (to !== LEADER && draft.indexOf(to) < 0) return refuse(draft, 'no-such-node', to);
-  if (every !== null && !(Number.isInteger(every) && fits(every, limits.every))) {
-    return refuse(draft, 'wrong-setting');
+function setStream(
+  draft: WorldDraft,
+  { to, every }: Extract<SimulationCommand, { do: 'stream' }>,
+): WorldChanges {
+  if (to !== CURRENT_LEADER && draft.indexOf(to) < 0)
+    return refuseCommand(draft, 'no-such-node', to);
+  if (every !== null && !(Number.isInteger(every) && isInRange(every, SETTING_LIMITS.every))) {
+    return refuseCommand(draft, 'wrong-setting');
   }
-  draft.tell({ kind: 'stream-set', by: draft.by, to, every });
+  draft.emit({ kind: 'stream-set', by: draft.by, to, every });
   return { stream: every === null ? null : { to, every, next: draft.now + every, sent: 0 } };
 }
 
-function configure(world: World, draft: Draft, changed: Partial<Settings>): Changes {
+function changeSettings(
+  world: World,
+  draft: WorldDraft,
+  changed: Partial<SimulationSettings>,
+): WorldChanges {
   const settings = { ...world.settings, ...changed };
-  if (wrongSetting(settings) !== null) return refuse(draft, 'wrong-setting');
-  draft.tell({ kind: 'settings-changed', by: draft.by, settings });
+  if (findInvalidSetting(settings) !== null) return refuseCommand(draft, 'wrong-setting');
+  draft.emit({ kind: 'settings-changed', by: draft.by, settings });
   return { settings };
 }
 
 /** Strength 0 ends the faults, starts every node and repairs every link. */
-function setWeather(world: World, draft: Draft, strength: number): Changes {
-  if (!fits(strength, limits.strength)) return refuse(draft, 'wrong-setting');
-  draft.tell({ kind: 'weather-set', by: draft.by, strength });
+function setRandomFaults(world: World, draft: WorldDraft, strength: number): WorldChanges {
+  if (!isInRange(strength, SETTING_LIMITS.strength)) return refuseCommand(draft, 'wrong-setting');
+  draft.emit({ kind: 'weather-set', by: draft.by, strength });
   if (strength > 0) {
-    return { weather: { strength, next: nextGust(world.seed, strength, draft.now) } };
+    return { weather: { strength, next: nextFaultAt(world.seed, strength, draft.now) } };
   }
   for (const { id, status } of world.servers) {
-    if (status === 'down') restart(world, draft, id);
-    if (status === 'paused') thaw(draft, id);
+    if (status === 'down') restartProcess(world, draft, id);
+    if (status === 'paused') resumeProcess(draft, id);
   }
-  return { weather: null, ...(world.cuts.length > 0 && healAll(draft)) };
+  return { weather: null, ...(world.cuts.length > 0 && healAllLinks(draft)) };
 }
 
-function setEdits(world: World, draft: Draft, edits: Edits): Changes {
-  const isPlain = Object.keys(edits).length === 0;
-  const changed = { edits: isPlain ? NO_EDITS : edits };
+function setEdits(world: World, draft: WorldDraft, edits: LineEdits): WorldChanges {
+  const isEmpty = Object.keys(edits).length === 0;
+  const changed = { edits: isEmpty ? NO_EDITS : edits };
   try {
     rulesOf({ ...world, ...changed });
   } catch {
-    return refuse(draft, 'unreadable-line');
+    return refuseCommand(draft, 'unreadable-line');
   }
-  draft.tell({ kind: 'lines-edited', by: draft.by, edits });
+  draft.emit({ kind: 'lines-edited', by: draft.by, edits });
   return changed;
 }
 
-function setMistake(
+function setBug(
   world: World,
-  draft: Draft,
-  { mistake, node }: Extract<Command, { do: 'mistake' }>,
-): Changes {
-  if (node !== null && draft.indexOf(node) < 0) return refuse(draft, 'no-such-node', node);
-  if (mistake !== null && !isMistake(mistake)) return refuse(draft, 'no-such-mistake');
-  draft.tell({ kind: 'mistake-set', by: draft.by, mistake, node });
+  draft: WorldDraft,
+  { mistake, node }: Extract<SimulationCommand, { do: 'mistake' }>,
+): WorldChanges {
+  if (node !== null && draft.indexOf(node) < 0) return refuseCommand(draft, 'no-such-node', node);
+  if (mistake !== null && !isBugName(mistake)) return refuseCommand(draft, 'no-such-mistake');
+  draft.emit({ kind: 'mistake-set', by: draft.by, mistake, node });
   const ids = node === null ? world.servers.map(({ id }) => id) : [node];
   const others = Object.entries(world.oddities.mistakes).filter(([id]) => !ids.includes(id));
-  const wrong = mistake === null ? [] : ids.map((id) => [id, mistake] as const);
-  const changed: Pick<Oddities, 'mistakes'> = {
-    mistakes: Object.fromEntries([...others, ...wrong]),
+  const added = mistake === null ? [] : ids.map((id) => [id, mistake] as const);
+  const changed: Pick<WorldOverrides, 'mistakes'> = {
+    mistakes: Object.fromEntries([...others, ...added]),
   };
   return { oddities: { ...world.oddities, ...changed } };
 }

@@ -1,7 +1,7 @@
 import type { NodeId, RaftNode, Timer } from '../raft/node.js';
 import { followersOf, otherVotersOf } from '../raft/quorum.js';
-import type { Command } from './command.js';
-import { arrivalOf, isFlying, type Exchange } from './exchange.js';
+import type { SimulationCommand } from './command.js';
+import { arrivalTimeOf, isInFlight, type Exchange } from './exchange.js';
 import type { World } from './world.js';
 
 /** A running timer, and the command that makes it expire. */
@@ -10,21 +10,21 @@ export interface TimerChoice {
   /** Election timeout, a leader's heartbeat, or a candidate's retry. */
   readonly kind: 'election' | 'heartbeat' | 'retry';
   readonly timer: Timer;
-  readonly command: Command;
+  readonly command: SimulationCommand;
 }
 
 /** All possible next events, if time did not decide; in each list, the earliest first. */
-export interface Choices {
+export interface NextEventChoices {
   /** Messages in flight. Each can arrive (`deliver`) or get lost (`drop`). */
   readonly messages: readonly Exchange[];
   readonly timers: readonly TimerChoice[];
 }
 
-export function choicesOf({ exchanges, servers }: World): Choices {
-  const messages = exchanges.filter((exchange) => isFlying(exchange) && !exchange.lost);
+export function listNextEventChoices({ exchanges, servers }: World): NextEventChoices {
+  const messages = exchanges.filter((exchange) => isInFlight(exchange) && !exchange.lost);
   const timers = servers.flatMap(({ status, node }) => (status === 'up' ? timersOf(node) : []));
   return {
-    messages: messages.toSorted((a, b) => arrivalOf(a) - arrivalOf(b)),
+    messages: messages.toSorted((a, b) => arrivalTimeOf(a) - arrivalTimeOf(b)),
     timers: timers.toSorted((a, b) => a.timer.deadline - b.timer.deadline),
   };
 }

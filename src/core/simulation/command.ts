@@ -1,18 +1,18 @@
-import type { Edits } from '../edits/lines.js';
-import type { MistakeName } from '../edits/bugs.js';
+import type { LineEdits } from '../edits/lines.js';
+import type { BugName } from '../edits/bugs.js';
 import type { CapabilityName } from '../raft/capabilities.js';
 import type { NodeId } from '../raft/node.js';
 import type { ClientRequest } from '../server/server.js';
-import type { PresetName, Range, Settings } from './settings.js';
+import type { PresetName, NumberRange, SimulationSettings } from './settings.js';
 
 /** Stands for the node that leads when a request is sent. */
-export const LEADER = 'leader';
+export const CURRENT_LEADER = 'leader';
 
 /**
  * Everything that a user can do to a run, as data. Times in ms. A request goes to a node by name, or to
  * `CURRENT_LEADER`.
  */
-export type Command =
+export type SimulationCommand =
   // Clients
   /**
    * A `foreign` command belongs to another state machine: it is stored unchanged, and this state machine ignores it.
@@ -52,8 +52,8 @@ export type Command =
   /** Makes the election timers expire one at a time, spread evenly over the allowed range. */
   | { readonly do: 'spread' }
   // Links
-  | ({ readonly do: 'cut' } & Link)
-  | ({ readonly do: 'heal' } & Link)
+  | ({ readonly do: 'cut' } & NetworkLink)
+  | ({ readonly do: 'heal' } & NetworkLink)
   /** Nodes can only reach others in their group. Nodes that are not named form a group. */
   | { readonly do: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly do: 'heal-all' }
@@ -62,7 +62,7 @@ export type Command =
       readonly do: 'link';
       readonly from: NodeId;
       readonly to: NodeId;
-      readonly latency: Range | null;
+      readonly latency: NumberRange | null;
       readonly loss: number | null;
     }
   // Messages
@@ -80,29 +80,29 @@ export type Command =
       readonly capabilities?: readonly CapabilityName[];
       readonly members?: readonly NodeId[];
     }
-  | { readonly do: 'configure'; readonly settings: Partial<Settings> }
+  | { readonly do: 'configure'; readonly settings: Partial<SimulationSettings> }
   /** Causes random faults, more often as `strength` approaches 1. 0 ends them and repairs everything. */
   | { readonly do: 'weather'; readonly strength: number }
   /** Changes lines of Figure 2 for all nodes. Lines that are not named are as in the paper. */
-  | { readonly do: 'edit'; readonly edits: Edits }
+  | { readonly do: 'edit'; readonly edits: LineEdits }
   /** Switches on a bug in one node, or in all (null). A null `mistake` fixes it. */
   | {
       readonly do: 'mistake';
-      readonly mistake: MistakeName | null;
+      readonly mistake: BugName | null;
       readonly node: NodeId | null;
     };
 
 /** A link in one direction, or in both. */
-export interface Link {
+export interface NetworkLink {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly both?: boolean;
 }
 
-export interface Timed {
+export interface TimedCommand {
   readonly at: number;
-  readonly command: Command;
+  readonly command: SimulationCommand;
 }
 
 /** The source of a command: the user, the run's script, or the random faults. */
-export type Actor = 'you' | 'script' | 'weather';
+export type CommandSource = 'you' | 'script' | 'weather';

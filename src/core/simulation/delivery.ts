@@ -1,79 +1,83 @@
-import type { Input } from '../raft/messages.js';
-import { serveClient } from './client.js';
-import { failed, messageRef, type Draft } from './world-draft.js';
-import { arrivalOf, CLIENT, type Exchange, type Loss } from './exchange.js';
+import type { RaftInput } from '../raft/messages.js';
+import { deliverClientRequest } from './client.js';
+import { failedOutcome, toMessageRef, type WorldDraft } from './world-draft.js';
+import { arrivalTimeOf, CLIENT_ID, type Exchange, type MessageLossReason } from './exchange.js';
 
 /** Handles an exchange that is due: its message arrives or is lost, or its caller times out. */
-export function deliver(draft: Draft, exchange: Exchange): void {
+export function deliverExchange(draft: WorldDraft, exchange: Exchange): void {
   const { phase, from, to, lost } = exchange;
-  if (arrivalOf(exchange) > draft.now) return giveUp(draft, exchange);
-  if (lost !== null) return lose(draft, exchange, lost);
-  const taker = draft.indexOf(phase === 'reply' ? from : to);
-  const status = draft.servers[taker]?.status;
-  if (status === 'paused') hold(draft, exchange);
-  else if (phase === 'reply') deliverReply(draft, exchange, taker);
-  else if (status === 'up') deliverRequest(draft, exchange, taker);
-  else refuseCall(draft, exchange);
+  if (arrivalTimeOf(exchange) > draft.now) return timeOutCall(draft, exchange);
+  if (lost !== null) return loseMessage(draft, exchange, lost);
+  const receiver = draft.indexOf(phase === 'reply' ? from : to);
+  const status = draft.servers[receiver]?.status;
+  if (status === 'paused') holdMessage(draft, exchange);
+  else if (phase === 'reply') deliverReply(draft, exchange, receiver);
+  else if (status === 'up') deliverRequest(draft, exchange, receiver);
+  else refuseConnection(draft, exchange);
 }
 
 /** A frozen process reads nothing; its messages queue up. */
-function hold(draft: Draft, exchange: Exchange): void {
-  draft.tell({ kind: 'message-held', ...messageRef(exchange) });
-  draft.replace(exchange, { ...exchange, held: true });
+function holdMessage(draft: WorldDraft, exchange: Exchange): void {
+  draft.emit({ kind: 'message-held', ...toMessageRef(exchange) });
+  draft.replaceExchange(exchange, { ...exchange, held: true });
 }
 
 /** A crashed process refuses connections. */
-function refuseCall(draft: Draft, exchange: Exchange): void {
-  draft.tell({ kind: 'call-refused', ...messageRef(exchange) });
-  draft.replyWith(exchange, failed('connection-refused'));
+function refuseConnection(draft: WorldDraft, exchange: Exchange): void {
+  draft.emit({ kind: 'call-refused', ...toMessageRef(exchange) });
+  draft.replyWith(exchange, failedOutcome('connection-refused'));
 }
 
-function deliverRequest(draft: Draft, exchange: Exchange, callee: number): void {
+function deliverRequest(draft: WorldDraft, exchange: Exchange, callee: number): void {
   if (exchange.path === '/request') {
-    draft.take(exchange);
-    serveClient(draft, { ...exchange, phase: 'served' }, callee);
+    draft.removeExchange(exchange);
+    deliverClientRequest(draft, { ...exchange, phase: 'served' }, callee);
     return;
   }
   const { path, request } = exchange;
-  const served = draft.serve(callee, { kind: 'request', path, body: request } as Input & {
+  const result = draft.stepServer(callee, { kind: 'request', path, body: request } as RaftInput & {
     kind: 'request';
   });
   draft.replyWith(
     exchange,
-    served?.reply == null
-      ? failed('connection-reset')
-      : { status: 200, body: served.reply, failure: null },
+    result?.reply == null
+      ? failedOutcome('connection-reset')
+      : { status: 200, body: result.reply, failure: null },
   );
 }
 
-function deliverReply(draft: Draft, exchange: Exchange, caller: number): void {
-  draft.take(exchange);
+function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): void {
+  draft.removeExchange(exchange);
   const { reply } = exchange;
   if (reply === null) return;
   if (reply.failure !== null) {
-    draft.tell({ kind: 'call-failed', failure: reply.failure, ...messageRef(exchange) });
-    passOn(draft, exchange, failed(reply.failure));
+    draft.emit({ kind: 'call-failed', failure: reply.failure, ...toMessageRef(exchange) });
+    relayForwardedReply(draft, exchange, failedOutcome(reply.failure));
     return;
   }
   if (exchange.path === '/request') {
-    passOn(draft, exchange, reply);
+    relayForwardedReply(draft, exchange, reply);
     return;
   }
   const { to, path, request, sentAt } = exchange;
-  draft.serve(caller, {
+  draft.stepServer(caller, {
     kind: 'reply',
     from: to,
     path,
     request,
     sentAt,
     body: reply.body,
-  } as Input & { kind: 'reply' });
+  } as RaftInput & { kind: 'reply' });
 }
 
 /** Passes the result of a forwarded command to the call that it was made for. */
-function passOn(draft: Draft, exchange: Exchange, outcome: ReturnType<typeof failed>): void {
+function relayForwardedReply(
+  draft: WorldDraft,
+  exchange: Exchange,
+  outcome: ReturnType<typeof failedOutcome>,
+): void {
   if (exchange.onBehalfOf === null) return;
-  draft.answer(
+  draft.replyToCall(
     exchange.onBehalfOf,
     outcome.failure === null
       ? outcome
@@ -82,21 +86,22 @@ function passOn(draft: Draft, exchange: Exchange, outcome: ReturnType<typeof fai
 }
 
 /** A lost message is noticed when it should have arrived; its caller keeps waiting. */
-function lose(draft: Draft, exchange: Exchange, by: Loss): void {
-  draft.tell({ kind: 'message-lost', loss: by, ...messageRef(exchange) });
-  if (exchange.abandoned) draft.take(exchange);
-  else draft.replace(exchange, { ...exchange, phase: 'silent' });
+function loseMessage(draft: WorldDraft, exchange: Exchange, loss: MessageLossReason): void {
+  draft.emit({ kind: 'message-lost', loss: loss, ...toMessageRef(exchange) });
+  if (exchange.abandoned) draft.removeExchange(exchange);
+  else draft.replaceExchange(exchange, { ...exchange, phase: 'silent' });
 }
 
-function giveUp(draft: Draft, exchange: Exchange): void {
-  if (exchange.from === CLIENT) {
-    draft.replyWith(exchange, failed('timed-out'));
+function timeOutCall(draft: WorldDraft, exchange: Exchange): void {
+  if (exchange.from === CLIENT_ID) {
+    draft.replyWith(exchange, failedOutcome('timed-out'));
     // A frozen process will still read the messages in its queue.
-    if (exchange.held) draft.put({ ...exchange, abandoned: true });
+    if (exchange.held) draft.addExchange({ ...exchange, abandoned: true });
     return;
   }
-  draft.tell({ kind: 'call-failed', failure: 'timed-out', ...messageRef(exchange) });
-  passOn(draft, exchange, failed('timed-out'));
-  if (exchange.phase === 'request') draft.replace(exchange, { ...exchange, abandoned: true });
-  else draft.take(exchange);
+  draft.emit({ kind: 'call-failed', failure: 'timed-out', ...toMessageRef(exchange) });
+  relayForwardedReply(draft, exchange, failedOutcome('timed-out'));
+  if (exchange.phase === 'request')
+    draft.replaceExchange(exchange, { ...exchange, abandoned: true });
+  else draft.removeExchange(exchange);
 }

@@ -1,4 +1,4 @@
-import type { Rpcs } from '../raft/messages.js';
+import type { RpcBodies } from '../raft/messages.js';
 import type { NodeId } from '../raft/node.js';
 import type { ClientReply, ClientRequest } from '../server/server.js';
 
@@ -6,43 +6,43 @@ import type { ClientReply, ClientRequest } from '../server/server.js';
  * Reasons why a caller gets no HTTP reply: no process listens, the process crashed before it replied, the call timed
  * out, or a real process sent an invalid reply.
  */
-export type Failure = 'connection-refused' | 'connection-reset' | 'timed-out' | 'bad-answer';
+export type CallFailure = 'connection-refused' | 'connection-reset' | 'timed-out' | 'bad-answer';
 
 /** A reply: a status with its JSON body, or the failure that the caller sees. Times in ms. */
-export type Reply<Body> = { readonly sentAt: number; readonly arrivesAt: number } & (
+export type ExchangeReply<Body> = { readonly sentAt: number; readonly arrivesAt: number } & (
   | { readonly status: 200 | 503; readonly body: Body; readonly failure: null }
-  | { readonly status: null; readonly body: null; readonly failure: Failure }
+  | { readonly status: null; readonly body: null; readonly failure: CallFailure }
 );
 
 /** Reasons for a lost message: a cut link, a user who dropped it, or chance. */
-export type Loss = 'cut' | 'dropped' | 'chance';
+export type MessageLossReason = 'cut' | 'dropped' | 'chance';
 
 /** The bodies of every call by its path: those of Raft, and a client's. */
-export interface Calls extends Rpcs {
+export interface CallBodies extends RpcBodies {
   readonly '/request': {
     readonly request: ClientRequest;
     readonly reply: ClientReply;
   };
 }
 
-export type CallPath = keyof Calls;
+export type CallPath = keyof CallBodies;
 
 export interface ExchangeOf<Path extends CallPath> {
   readonly id: number;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly path: Path;
-  readonly request: Calls[Path]['request'];
+  readonly request: CallBodies[Path]['request'];
   readonly sentAt: number;
   readonly arrivesAt: number;
-  readonly reply: Reply<Calls[Path]['reply']> | null;
+  readonly reply: ExchangeReply<CallBodies[Path]['reply']> | null;
   /**
    * Progress of the exchange: request in flight, being served, reply in flight, or silent after a loss that the caller
    * has not noticed yet.
    */
   readonly phase: 'request' | 'served' | 'reply' | 'silent';
   /** The reason why the message in flight will be lost; null if it will arrive. */
-  readonly lost: Loss | null;
+  readonly lost: MessageLossReason | null;
   /** True while the message waits for a frozen process. */
   readonly held: boolean;
   /** True if the caller has timed out or crashed, so that nobody reads the reply. */
@@ -61,24 +61,24 @@ export type AppendExchange = Exchange<'/append_entries'>;
 export type ClientExchange = Exchange<'/request'>;
 
 /** The caller of exchanges from outside the cluster. */
-export const CLIENT = 'client';
+export const CLIENT_ID = 'client';
 
 /** Time in ms after which a call without a reply has failed. */
-export const CALL_TIMEOUT = 1000;
+export const CALL_TIMEOUT_MS = 1000;
 
 /**
  * The time of the exchange's next event: an arrival or the caller's timeout. While the reply waits for a frozen caller,
  * that timeout is suspended.
  */
-export function dueAt(exchange: Exchange): number {
-  const arrival = arrivalOf(exchange);
-  const isAnswered = exchange.held && exchange.phase === 'reply';
-  if (exchange.abandoned || isAnswered) return arrival;
-  return Math.min(arrival, exchange.sentAt + CALL_TIMEOUT);
+export function exchangeDueAt(exchange: Exchange): number {
+  const arrival = arrivalTimeOf(exchange);
+  const isReplyHeld = exchange.held && exchange.phase === 'reply';
+  if (exchange.abandoned || isReplyHeld) return arrival;
+  return Math.min(arrival, exchange.sentAt + CALL_TIMEOUT_MS);
 }
 
 /** The time at which the message in flight arrives; Infinity if there is none or the receiver is frozen. */
-export function arrivalOf(exchange: Exchange): number {
+export function arrivalTimeOf(exchange: Exchange): number {
   if (exchange.held) return Infinity;
   if (exchange.phase === 'request') return exchange.arrivesAt;
   if (exchange.phase === 'reply') return exchange.reply?.arrivesAt ?? Infinity;
@@ -86,17 +86,17 @@ export function arrivalOf(exchange: Exchange): number {
 }
 
 /** True if the receiver has the request and has not replied yet. */
-export function isWithReceiver({ phase, held }: Exchange): boolean {
+export function isAwaitingReceiver({ phase, held }: Exchange): boolean {
   return phase === 'served' || (phase === 'request' && held);
 }
 
 /** True if a message of this exchange is between two nodes. */
-export function isFlying(exchange: Exchange): boolean {
+export function isInFlight(exchange: Exchange): boolean {
   return !exchange.held && (exchange.phase === 'request' || exchange.phase === 'reply');
 }
 
 /** A copy whose message arrives at another time, in ms. */
-export function arrivingAt(exchange: Exchange, time: number): Exchange {
+export function withArrivalTime(exchange: Exchange, time: number): Exchange {
   if (exchange.reply === null) return { ...exchange, arrivesAt: time };
   return { ...exchange, reply: { ...exchange.reply, arrivesAt: time } } as Exchange;
 }

@@ -1,12 +1,12 @@
-import type { Edits } from '../edits/lines.js';
-import type { MistakeName } from '../edits/bugs.js';
+import type { LineEdits } from '../edits/lines.js';
+import type { BugName } from '../edits/bugs.js';
 import type { CapabilityName } from '../raft/capabilities.js';
 import type { RaftFact } from '../raft/facts.js';
 import type { NodeId } from '../raft/node.js';
-import type { ClientReply, ClientRequest, Lost } from '../server/server.js';
-import type { Actor, Link } from './command.js';
-import type { Exchange, Failure, Loss } from './exchange.js';
-import type { PresetName, Range, Settings } from './settings.js';
+import type { ClientReply, ClientRequest, DiskLoss } from '../server/server.js';
+import type { CommandSource, NetworkLink } from './command.js';
+import type { Exchange, CallFailure, MessageLossReason } from './exchange.js';
+import type { PresetName, NumberRange, SimulationSettings } from './settings.js';
 
 /** Names a message without keeping the whole exchange alive. */
 export interface MessageRef {
@@ -18,7 +18,7 @@ export interface MessageRef {
 }
 
 /** Reasons why a command was not carried out. */
-export type Refusal =
+export type CommandRefusalReason =
   | 'no-such-node'
   | 'no-such-link'
   | 'node-down'
@@ -43,8 +43,8 @@ export type Refusal =
   | 'not-applied';
 
 /** Facts about a command name its source. */
-export interface Done {
-  readonly by: Actor;
+export interface CommandFactFields {
+  readonly by: CommandSource;
 }
 
 /**
@@ -55,81 +55,107 @@ export interface Done {
 export type WorldFact =
   // Commands that were carried out
   /** `loses` lists what is lost from its disk; a term and this number of entries remain. */
-  | (Done & {
+  | (CommandFactFields & {
       readonly kind: 'killed';
       readonly node: NodeId;
-      readonly loses: readonly Lost[];
+      readonly loses: readonly DiskLoss[];
       readonly term: number;
       readonly entries: number;
       /** The lastIncludedIndex on its disk, if any. `entries` counts those that the snapshot covers too. */
       readonly snapshot?: number;
     })
-  | (Done & {
+  | (CommandFactFields & {
       readonly kind: 'restarted';
       readonly node: NodeId;
       readonly entries: number;
       readonly snapshot?: number;
     })
-  | (Done & { readonly kind: 'wiped'; readonly node: NodeId })
-  | (Done & { readonly kind: 'frozen'; readonly node: NodeId })
+  | (CommandFactFields & { readonly kind: 'wiped'; readonly node: NodeId })
+  | (CommandFactFields & { readonly kind: 'frozen'; readonly node: NodeId })
   /** `waiting` counts its queued messages. */
-  | (Done & { readonly kind: 'thawed'; readonly node: NodeId; readonly waiting: number })
-  | (Done & { readonly kind: 'timed-out-by-hand'; readonly node: NodeId })
-  | (Done & { readonly kind: 'beat-by-hand'; readonly node: NodeId })
-  | (Done & {
+  | (CommandFactFields & {
+      readonly kind: 'thawed';
+      readonly node: NodeId;
+      readonly waiting: number;
+    })
+  | (CommandFactFields & { readonly kind: 'timed-out-by-hand'; readonly node: NodeId })
+  | (CommandFactFields & { readonly kind: 'beat-by-hand'; readonly node: NodeId })
+  | (CommandFactFields & {
       readonly kind: 'transfer-by-hand';
       readonly node: NodeId;
       readonly to: NodeId;
     })
-  | (Done & { readonly kind: 'compact-by-hand'; readonly node: NodeId; readonly index: number })
-  | (Done & {
+  | (CommandFactFields & {
+      readonly kind: 'compact-by-hand';
+      readonly node: NodeId;
+      readonly index: number;
+    })
+  | (CommandFactFields & {
       readonly kind: 'reconfigure-by-hand';
       readonly node: NodeId;
       readonly voters: readonly NodeId[];
       readonly learners: readonly NodeId[];
     })
-  | (Done & { readonly kind: 'clock-set'; readonly node: NodeId; readonly rate: number })
-  | (Done & { readonly kind: 'timers-met'; readonly at: number; readonly nodes: readonly NodeId[] })
-  | (Done & { readonly kind: 'timers-spread'; readonly nodes: readonly NodeId[] })
-  | (Done & { readonly kind: 'stream-set'; readonly to: NodeId; readonly every: number | null })
-  | (Done & {
+  | (CommandFactFields & {
+      readonly kind: 'clock-set';
+      readonly node: NodeId;
+      readonly rate: number;
+    })
+  | (CommandFactFields & {
+      readonly kind: 'timers-met';
+      readonly at: number;
+      readonly nodes: readonly NodeId[];
+    })
+  | (CommandFactFields & { readonly kind: 'timers-spread'; readonly nodes: readonly NodeId[] })
+  | (CommandFactFields & {
+      readonly kind: 'stream-set';
+      readonly to: NodeId;
+      readonly every: number | null;
+    })
+  | (CommandFactFields & {
       readonly kind: 'cluster-begun';
       readonly nodes: number;
       readonly preset: PresetName;
       /** Left out if there are none. */
       readonly capabilities?: readonly CapabilityName[];
     })
-  | (Done & { readonly kind: 'settings-changed'; readonly settings: Settings })
-  | (Done & { readonly kind: 'link-cut' } & Required<Link>)
-  | (Done & { readonly kind: 'link-healed' } & Required<Link>)
-  | (Done & { readonly kind: 'partitioned'; readonly groups: readonly (readonly NodeId[])[] })
-  | (Done & { readonly kind: 'network-healed' })
-  | (Done & {
+  | (CommandFactFields & {
+      readonly kind: 'settings-changed';
+      readonly settings: SimulationSettings;
+    })
+  | (CommandFactFields & { readonly kind: 'link-cut' } & Required<NetworkLink>)
+  | (CommandFactFields & { readonly kind: 'link-healed' } & Required<NetworkLink>)
+  | (CommandFactFields & {
+      readonly kind: 'partitioned';
+      readonly groups: readonly (readonly NodeId[])[];
+    })
+  | (CommandFactFields & { readonly kind: 'network-healed' })
+  | (CommandFactFields & {
       readonly kind: 'link-set';
       readonly from: NodeId;
       readonly to: NodeId;
-      readonly latency: Range | null;
+      readonly latency: NumberRange | null;
       readonly loss: number | null;
     })
-  | (Done & { readonly kind: 'message-dropped' } & MessageRef)
-  | (Done & { readonly kind: 'message-delivered' } & MessageRef)
-  | (Done & { readonly kind: 'message-delayed'; readonly ms: number } & MessageRef)
-  | (Done & { readonly kind: 'message-duplicated' } & MessageRef)
-  | (Done & { readonly kind: 'weather-set'; readonly strength: number })
+  | (CommandFactFields & { readonly kind: 'message-dropped' } & MessageRef)
+  | (CommandFactFields & { readonly kind: 'message-delivered' } & MessageRef)
+  | (CommandFactFields & { readonly kind: 'message-delayed'; readonly ms: number } & MessageRef)
+  | (CommandFactFields & { readonly kind: 'message-duplicated' } & MessageRef)
+  | (CommandFactFields & { readonly kind: 'weather-set'; readonly strength: number })
   /** Without edits, Figure 2 is as in the paper again. */
-  | (Done & { readonly kind: 'lines-edited'; readonly edits: Edits })
-  | (Done & {
+  | (CommandFactFields & { readonly kind: 'lines-edited'; readonly edits: LineEdits })
+  | (CommandFactFields & {
       readonly kind: 'mistake-set';
-      readonly mistake: MistakeName | null;
+      readonly mistake: BugName | null;
       readonly node: NodeId | null;
     })
   // Events that no command causes directly
   | { readonly kind: 'panicked'; readonly node: NodeId; readonly message: string }
   /** A message reached a frozen process and waits. */
   | ({ readonly kind: 'message-held' } & MessageRef)
-  | ({ readonly kind: 'message-lost'; readonly loss: Loss } & MessageRef)
+  | ({ readonly kind: 'message-lost'; readonly loss: MessageLossReason } & MessageRef)
   | ({ readonly kind: 'call-refused' } & MessageRef)
-  | ({ readonly kind: 'call-failed'; readonly failure: Failure } & MessageRef)
+  | ({ readonly kind: 'call-failed'; readonly failure: CallFailure } & MessageRef)
   | (ClientRequest & {
       readonly kind: 'client-asked';
       readonly call: number;
@@ -147,7 +173,7 @@ export type WorldFact =
       readonly call: number;
       readonly node: NodeId;
       readonly command: string;
-      readonly answer: ClientReply | { readonly failure: Failure };
+      readonly answer: ClientReply | { readonly failure: CallFailure };
     }
   // Observations of real processes
   | {
@@ -169,7 +195,7 @@ export type WorldFact =
     }
   | {
       readonly kind: 'command-refused';
-      readonly reason: Refusal;
+      readonly reason: CommandRefusalReason;
       readonly node: NodeId | null;
     };
 

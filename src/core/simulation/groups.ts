@@ -5,17 +5,17 @@ import { linkName, type World } from './world.js';
  * The groups into which cut links have split the cluster. Nodes of different groups cannot reach each other, not even
  * through others. A connected cluster is one group. Groups and their members are in the order of the nodes.
  */
-export function groupsOf({ servers, cuts }: World): readonly (readonly NodeId[])[] {
-  const left = new Set(servers.map(({ id }) => id));
+export function findPartitionGroups({ servers, cuts }: World): readonly (readonly NodeId[])[] {
+  const unvisited = new Set(servers.map(({ id }) => id));
   const groups: NodeId[][] = [];
   for (const { id } of servers) {
-    if (!left.delete(id)) continue;
+    if (!unvisited.delete(id)) continue;
     const group = [id];
     // The list grows during the loop.
     for (const member of group) {
-      for (const other of left) {
-        if (!isOpen(cuts, member, other)) continue;
-        left.delete(other);
+      for (const other of unvisited) {
+        if (!isConnected(cuts, member, other)) continue;
+        unvisited.delete(other);
         group.push(other);
       }
     }
@@ -25,13 +25,13 @@ export function groupsOf({ servers, cuts }: World): readonly (readonly NodeId[])
 }
 
 /** Moves a node to the next group: after the last comes a new group of its own, then the first again. */
-export function regrouped(
+export function moveToNextGroup(
   groups: readonly (readonly NodeId[])[],
   id: NodeId,
 ): readonly (readonly NodeId[])[] {
   const from = groups.findIndex((group) => group.includes(id));
-  const alone = groups[from]?.length === 1;
-  const to = alone && from === groups.length - 1 ? 0 : from + 1;
+  const isAlone = groups[from]?.length === 1;
+  const to = isAlone && from === groups.length - 1 ? 0 : from + 1;
   return [...groups, []]
     .map((group, i) => {
       const others = group.filter((other) => other !== id);
@@ -41,6 +41,6 @@ export function regrouped(
 }
 
 /** True if a link works in at least one direction. */
-function isOpen(cuts: readonly string[], a: NodeId, b: NodeId): boolean {
+function isConnected(cuts: readonly string[], a: NodeId, b: NodeId): boolean {
   return !cuts.includes(linkName(a, b)) || !cuts.includes(linkName(b, a));
 }

@@ -4,17 +4,23 @@
  *
  * The mixing steps are those of MurmurHash3 (32 bit).
  */
-export const Purpose = {
+export const RandomPurpose = {
   electionTimeout: 1,
   latency: 2,
   loss: 3,
   duplicate: 4,
   weather: 5,
 } as const;
-export type Purpose = (typeof Purpose)[keyof typeof Purpose];
+export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose];
 
 /** From 0 (included) to 1 (excluded); equal arguments give equal values on every machine. */
-export function draw(seed: number, purpose: Purpose, a: number, b: number, time: number): number {
+export function seededRandom(
+  seed: number,
+  purpose: RandomPurpose,
+  a: number,
+  b: number,
+  time: number,
+): number {
   let hash = mix(seed, purpose);
   hash = mix(hash, a);
   hash = mix(hash, b);
@@ -35,6 +41,6 @@ function mix(hash: number, value: number): number {
 }
 
 /** Maps a random value from 0 to 1 to an integer between `min` and `max`, both included. */
-export function within([min, max]: readonly [number, number], drawn: number): number {
-  return min + Math.floor(drawn * (max - min + 1));
+export function scaleToIntegerRange([min, max]: readonly [number, number], random: number): number {
+  return min + Math.floor(random * (max - min + 1));
 }

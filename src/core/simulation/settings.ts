@@ -1,25 +1,25 @@
-import { figure2, memoryOnly, type Rules } from '../raft/rules.js';
+import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../raft/rules.js';
 
 /** A range that includes both ends. */
-export type Range = readonly [min: number, max: number];
+export type NumberRange = readonly [min: number, max: number];
 
 /** Settings that can change during a run. Times in ms. */
-export interface Settings {
+export interface SimulationSettings {
   /** Time between a leader's heartbeats (§5.2). */
   readonly heartbeatInterval: number;
   /** Range of the random election timeouts (§5.2). */
-  readonly electionTimeout: Range;
+  readonly electionTimeout: NumberRange;
   /** Travel time of a message, one way. */
-  readonly latency: Range;
+  readonly latency: NumberRange;
   /** Fraction of messages that get lost, from 0 to 1. */
   readonly loss: number;
   /** With snapshots: the number of applied entries after which a node takes one by itself; 0 for never. */
   readonly snapshotAfter?: number;
 }
 
-export const SNAPSHOT_AFTER = 20;
+export const DEFAULT_ENTRIES_PER_SNAPSHOT = 20;
 
-export const defaultSettings: Settings = {
+export const DEFAULT_SETTINGS: SimulationSettings = {
   heartbeatInterval: 100,
   electionTimeout: [150, 300],
   latency: [10, 25],
@@ -27,7 +27,7 @@ export const defaultSettings: Settings = {
 };
 
 /** Lowest and highest value of each setting. */
-export const limits = {
+export const SETTING_LIMITS = {
   nodes: [1, 9],
   heartbeatInterval: [10, 10_000],
   electionTimeout: [10, 60_000],
@@ -37,28 +37,32 @@ export const limits = {
   rate: [0.1, 10],
   strength: [0, 1],
   every: [1, 10_000],
-} as const satisfies Record<string, Range>;
+} as const satisfies Record<string, NumberRange>;
 
-export const fits = (value: number, [min, max]: Range) => value >= min && value <= max;
+export const isInRange = (value: number, [min, max]: NumberRange) => value >= min && value <= max;
 
 /** The first invalid setting: out of range, not a whole number of ms, or a range with its ends swapped. */
-export function wrongSetting(settings: Settings): keyof Settings | null {
-  const whole = (value: number, limit: Range) => Number.isInteger(value) && fits(value, limit);
-  const range = ([min, max]: Range, limit: Range) =>
-    whole(min, limit) && whole(max, limit) && min <= max;
-  if (!whole(settings.heartbeatInterval, limits.heartbeatInterval)) return 'heartbeatInterval';
-  if (!range(settings.electionTimeout, limits.electionTimeout)) return 'electionTimeout';
-  if (!range(settings.latency, limits.latency)) return 'latency';
-  if (!whole(settings.snapshotAfter ?? 0, limits.snapshotAfter)) return 'snapshotAfter';
-  return fits(settings.loss, limits.loss) ? null : 'loss';
+export function findInvalidSetting(settings: SimulationSettings): keyof SimulationSettings | null {
+  const isValidInteger = (value: number, limit: NumberRange) =>
+    Number.isInteger(value) && isInRange(value, limit);
+  const isValidRange = ([min, max]: NumberRange, limit: NumberRange) =>
+    isValidInteger(min, limit) && isValidInteger(max, limit) && min <= max;
+  if (!isValidInteger(settings.heartbeatInterval, SETTING_LIMITS.heartbeatInterval))
+    return 'heartbeatInterval';
+  if (!isValidRange(settings.electionTimeout, SETTING_LIMITS.electionTimeout))
+    return 'electionTimeout';
+  if (!isValidRange(settings.latency, SETTING_LIMITS.latency)) return 'latency';
+  if (!isValidInteger(settings.snapshotAfter ?? 0, SETTING_LIMITS.snapshotAfter))
+    return 'snapshotAfter';
+  return isInRange(settings.loss, SETTING_LIMITS.loss) ? null : 'loss';
 }
 
 /** The kinds of Raft that nodes can run. */
-export const presets = {
+export const RULE_PRESETS = {
   /** Figure 2: a restart keeps `currentTerm`, `votedFor` and `log`. */
-  'figure-2': figure2,
+  'figure-2': FIGURE_2_RULES,
   /** The smallest node. Nothing survives a restart, which is unsafe. */
-  'memory-only': memoryOnly,
+  'memory-only': MEMORY_ONLY_RULES,
 } as const satisfies Record<string, Rules>;
 
-export type PresetName = keyof typeof presets;
+export type PresetName = keyof typeof RULE_PRESETS;

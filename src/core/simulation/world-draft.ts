@@ -1,43 +1,43 @@
-import type { At, Send } from '../raft/messages.js';
+import type { StepTime, OutgoingRequest } from '../raft/messages.js';
 import type { NodeId } from '../raft/node.js';
-import type { Forward, Server, ServerInput, Served } from '../server/server.js';
-import { serve } from '../server/serve.js';
-import { crash, lostSince, withoutNewest } from '../server/server.js';
-import type { Actor } from './command.js';
+import type { ForwardedCommand, Server, ServerInput, ServerStepResult } from '../server/server.js';
+import { stepServer } from '../server/serve.js';
+import { crashServer, findDiskLosses, dropNewestEntries } from '../server/server.js';
+import type { CommandSource } from './command.js';
 import {
-  CLIENT,
-  dueAt,
-  isWithReceiver,
+  CLIENT_ID,
+  exchangeDueAt,
+  isAwaitingReceiver,
   type ClientExchange,
   type Exchange,
-  type Failure,
-  type Loss,
-  type Reply,
+  type CallFailure,
+  type MessageLossReason,
+  type ExchangeReply,
 } from './exchange.js';
 import type { Fact, MessageRef } from './facts.js';
-import { draw, Purpose, within } from './random.js';
-import { timing } from './timing.js';
-import { linkName, rulesOf, type Event, type World } from './world.js';
+import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
+import { stepTimeFor } from './timing.js';
+import { linkName, rulesOf, type WorldEvent, type World } from './world.js';
 
 /** The parts of a world that only commands change. */
-export type Changes = Partial<
+export type WorldChanges = Partial<
   Pick<World, 'edits' | 'settings' | 'cuts' | 'oddities' | 'stream' | 'weather'>
 >;
 
 /**
  * The next world under construction. It exists for one event and copies the parts that change, so worlds are immutable.
  */
-export class Draft {
+export class WorldDraft {
   readonly now: number;
   /** The source of this event's command, if it has one. */
-  readonly by: Actor;
+  readonly by: CommandSource;
   servers: readonly Server[];
   exchanges: readonly Exchange[];
   facts: readonly Fact[] = [];
   private readonly base: World;
   private nextExchangeId: number;
 
-  constructor(base: World, now: number, by: Actor = 'you') {
+  constructor(base: World, now: number, by: CommandSource = 'you') {
     this.base = base;
     this.now = now;
     this.by = by;
@@ -47,7 +47,7 @@ export class Draft {
   }
 
   /** `changes` are the parts that only commands change. */
-  world(event: Event, changes?: Changes): World {
+  toWorld(event: WorldEvent, changes?: WorldChanges): World {
     const base = this.base;
     return {
       seed: base.seed,
@@ -69,7 +69,7 @@ export class Draft {
     };
   }
 
-  tell(fact: Fact): void {
+  emit(fact: Fact): void {
     this.facts = this.facts.concat(fact);
   }
 
@@ -84,40 +84,40 @@ export class Draft {
   }
 
   /** The clock and random values for a server, by its index. */
-  timing(index: number): At {
+  stepTime(index: number): StepTime {
     const { seed, settings, oddities } = this.base;
     const { id } = this.servers[index] as Server;
-    return timing(seed, settings, index, this.now, oddities.clocks[id]);
+    return stepTimeFor(seed, settings, index, this.now, oddities.clocks[id]);
   }
 
   /** Passes an input to a server, then sends its messages and replies. */
-  serve(index: number, input: ServerInput): Served | null {
+  stepServer(index: number, input: ServerInput): ServerStepResult | null {
     const server = this.servers[index] as Server;
-    let served: Served;
+    let result: ServerStepResult;
     try {
-      served = serve(server, input, this.timing(index), rulesOf(this.base, server.id));
+      result = stepServer(server, input, this.stepTime(index), rulesOf(this.base, server.id));
     } catch (error) {
       this.panic(index, error instanceof Error ? error.message : String(error));
       return null;
     }
-    this.setServer(index, served.server);
+    this.setServer(index, result.server);
     this.facts = this.facts.concat(served.facts);
-    for (const send of served.sends) this.send(server.id, send, null);
-    for (const { call, status, body } of served.answers) {
-      this.answer(call, { status, body, failure: null });
+    for (const send of result.sends) this.send(server.id, send, null);
+    for (const { call, status, body } of result.answers) {
+      this.replyToCall(call, { status, body, failure: null });
     }
-    if (served.forward !== null) this.forward(server.id, served.forward);
-    return served;
+    if (result.forward !== null) this.forward(server.id, result.forward);
+    return result;
   }
 
   /** Crashes the process by command; its newest `entries` are lost. */
   kill(index: number, entries: number): void {
     const server = this.servers[index] as Server;
     const { id } = server;
-    const stopped = withoutNewest(crash(server, rulesOf(this.base, id)), entries);
-    const loses = lostSince(server.node, stopped.node);
+    const stopped = dropNewestEntries(crashServer(server, rulesOf(this.base, id)), entries);
+    const loses = findDiskLosses(server.node, stopped.node);
     const { currentTerm: term, log } = stopped.node;
-    this.tell({
+    this.emit({
       kind: 'killed',
       by: this.by,
       node: id,
@@ -126,33 +126,37 @@ export class Draft {
       entries: log.length,
       ...(log.start > 0 && { snapshot: log.start }),
     });
-    this.end(index, stopped);
+    this.stopServer(index, stopped);
   }
 
   /** Crashes the process through an error in its own code. */
   private panic(index: number, message: string): void {
     const server = this.servers[index] as Server;
     const { id } = server;
-    this.tell({ kind: 'panicked', node: id, message });
-    this.end(index, crash(server, rulesOf(this.base, id), message));
+    this.emit({ kind: 'panicked', node: id, message });
+    this.stopServer(index, crashServer(server, rulesOf(this.base, id), message));
   }
 
   /** Ends a process and its connections. */
-  end(index: number, stopped: Server): void {
+  stopServer(index: number, stopped: Server): void {
     const { id } = stopped;
     this.setServer(index, stopped);
     for (const exchange of this.exchanges) {
-      if (exchange.from === id) this.hangUp(exchange);
-      else if (exchange.to === id && isWithReceiver(exchange)) {
-        this.replyWith(exchange, failed('connection-reset'));
+      if (exchange.from === id) this.abandonCall(exchange);
+      else if (exchange.to === id && isAwaitingReceiver(exchange)) {
+        this.replyWith(exchange, failedOutcome('connection-reset'));
       }
     }
   }
 
   // Messages
 
-  private send(from: NodeId, { to, path, body }: Send | PassedOn, onBehalfOf: number | null): void {
-    this.put({
+  private send(
+    from: NodeId,
+    { to, path, body }: OutgoingRequest | ForwardedRequest,
+    onBehalfOf: number | null,
+  ): void {
+    this.addExchange({
       id: this.newExchangeId(),
       from,
       to,
@@ -169,23 +173,23 @@ export class Draft {
     } as Exchange);
   }
 
-  private forward(node: NodeId, { call, to, ...request }: Forward): void {
-    this.tell({ kind: 'client-forwarded', call, node, leader: to, command: request.command });
+  private forward(node: NodeId, { call, to, ...request }: ForwardedCommand): void {
+    this.emit({ kind: 'client-forwarded', call, node, leader: to, command: request.command });
     this.send(node, { to, path: '/request', body: request }, call);
   }
 
   /** Sends a reply or a failure to the caller of an exchange. */
-  replyWith(exchange: Exchange, answer: Answered): void {
-    this.take(exchange);
+  replyWith(exchange: Exchange, answer: CallOutcome): void {
+    this.removeExchange(exchange);
     if (exchange.abandoned) return;
-    if (exchange.from === CLIENT) {
-      this.tellClient(exchange, answer);
+    if (exchange.from === CLIENT_ID) {
+      this.replyToClient(exchange, answer);
       return;
     }
     const { id, from, to, path, request, sentAt, arrivesAt, onBehalfOf } = exchange;
     const { status, body, failure } = answer;
     const replyArrivesAt = this.now + this.latency(to, from);
-    this.put({
+    this.addExchange({
       id,
       from,
       to,
@@ -203,15 +207,15 @@ export class Draft {
   }
 
   /** Replies to a client's call by its number; ignores calls that nobody waits for. */
-  answer(call: number, answer: Answered): void {
+  replyToCall(call: number, answer: CallOutcome): void {
     const exchange = this.exchanges.find(({ id }) => id === call);
     if (exchange !== undefined) this.replyWith(exchange, answer);
   }
 
   /** Replies at once, because there is no network between a client and its node. */
-  private tellClient(exchange: Exchange, answer: Answered): void {
+  private replyToClient(exchange: Exchange, answer: CallOutcome): void {
     if (exchange.path !== '/request') return;
-    this.tell({
+    this.emit({
       kind: 'client-answered',
       call: exchange.id,
       node: exchange.to,
@@ -221,9 +225,10 @@ export class Draft {
   }
 
   /** Marks the caller as gone. Messages in flight still arrive, but nobody reads the reply. */
-  private hangUp(exchange: Exchange): void {
-    if (exchange.phase === 'request') this.replace(exchange, { ...exchange, abandoned: true });
-    else this.take(exchange);
+  private abandonCall(exchange: Exchange): void {
+    if (exchange.phase === 'request')
+      this.replaceExchange(exchange, { ...exchange, abandoned: true });
+    else this.removeExchange(exchange);
   }
 
   newExchangeId(): number {
@@ -231,53 +236,55 @@ export class Draft {
   }
 
   /** Inserts an exchange by its due time; at equal times, the older one comes first. */
-  put(exchange: Exchange): void {
-    const due = dueAt(exchange);
-    const position = this.exchanges.findLastIndex((other) => dueAt(other) <= due) + 1;
+  addExchange(exchange: Exchange): void {
+    const due = exchangeDueAt(exchange);
+    const position = this.exchanges.findLastIndex((other) => exchangeDueAt(other) <= due) + 1;
     this.exchanges = this.exchanges.toSpliced(position, 0, exchange);
   }
 
-  take(exchange: Exchange): void {
+  removeExchange(exchange: Exchange): void {
     const position = this.exchanges.indexOf(exchange);
     if (position >= 0) this.exchanges = this.exchanges.toSpliced(position, 1);
   }
 
-  replace(exchange: Exchange, by: Exchange): void {
-    this.take(exchange);
-    this.put(by);
+  replaceExchange(exchange: Exchange, replacement: Exchange): void {
+    this.removeExchange(exchange);
+    this.addExchange(replacement);
   }
 
   private latency(from: NodeId, to: NodeId): number {
     const { settings, oddities } = this.base;
     const latency = oddities.links[linkName(from, to)]?.latency ?? settings.latency;
-    return within(latency, this.randomOnLink(Purpose.latency, from, to));
+    return scaleToIntegerRange(latency, this.randomOnLink(RandomPurpose.latency, from, to));
   }
 
-  private lossOn(from: NodeId, to: NodeId): Loss | null {
+  private lossOn(from: NodeId, to: NodeId): MessageLossReason | null {
     const { settings, cuts, oddities } = this.base;
     const link = linkName(from, to);
     if (cuts.includes(link)) return 'cut';
     const loss = oddities.links[link]?.loss ?? settings.loss;
-    return loss > 0 && this.randomOnLink(Purpose.loss, from, to) < loss ? 'chance' : null;
+    return loss > 0 && this.randomOnLink(RandomPurpose.loss, from, to) < loss ? 'chance' : null;
   }
 
-  private randomOnLink(purpose: Purpose, from: NodeId, to: NodeId): number {
-    return draw(this.base.seed, purpose, this.indexOf(from), this.indexOf(to), this.now);
+  private randomOnLink(purpose: RandomPurpose, from: NodeId, to: NodeId): number {
+    return seededRandom(this.base.seed, purpose, this.indexOf(from), this.indexOf(to), this.now);
   }
 }
 
 /** A client's command, forwarded to the leader. */
-type PassedOn = Pick<ClientExchange, 'to' | 'path'> & { readonly body: ClientExchange['request'] };
+type ForwardedRequest = Pick<ClientExchange, 'to' | 'path'> & {
+  readonly body: ClientExchange['request'];
+};
 
 /** The result that a caller sees. */
-export type Answered = Pick<Reply<unknown>, 'status' | 'body' | 'failure'>;
+export type CallOutcome = Pick<ExchangeReply<unknown>, 'status' | 'body' | 'failure'>;
 
-export function failed(failure: Failure): Answered {
+export function failedOutcome(failure: CallFailure): CallOutcome {
   return { status: null, body: null, failure };
 }
 
 /** Refers to the exchange's current message: its request or its reply. */
-export function messageRef(exchange: Exchange): MessageRef {
+export function toMessageRef(exchange: Exchange): MessageRef {
   const { id, from, to, path, phase } = exchange;
   return { exchange: id, from, to, path, leg: phase === 'reply' ? 'reply' : 'request' };
 }

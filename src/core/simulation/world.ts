@@ -1,40 +1,40 @@
-import type { Edits } from '../edits/lines.js';
+import type { LineEdits } from '../edits/lines.js';
 import { NO_EDITS, withEdits } from '../edits/with-edits.js';
-import { withMistake, type MistakeName } from '../edits/bugs.js';
+import { withBug, type BugName } from '../edits/bugs.js';
 import {
   resolveCapabilities,
   withCapabilities,
   type CapabilityName,
 } from '../raft/capabilities.js';
-import { NO_MEMBERS } from '../raft/configuration.js';
+import { EMPTY_CONFIGURATION } from '../raft/configuration.js';
 import { nextDeadline, type NodeId } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
 import { isSnapshotDue } from '../server/serve.js';
-import { newServer, start, type Disk, type Server } from '../server/server.js';
-import type { Actor, Command, Timed } from './command.js';
-import { dueAt, type Exchange } from './exchange.js';
+import { createServer, startServer, type DiskContents, type Server } from '../server/server.js';
+import type { CommandSource, SimulationCommand, TimedCommand } from './command.js';
+import { exchangeDueAt, type Exchange } from './exchange.js';
 import type { Fact } from './facts.js';
 import {
-  defaultSettings,
-  fits,
-  limits,
-  presets,
-  SNAPSHOT_AFTER,
+  DEFAULT_SETTINGS,
+  isInRange,
+  SETTING_LIMITS,
+  RULE_PRESETS,
+  DEFAULT_ENTRIES_PER_SNAPSHOT,
   type PresetName,
-  type Range,
-  type Settings,
+  type NumberRange,
+  type SimulationSettings,
 } from './settings.js';
-import { timing } from './timing.js';
+import { stepTimeFor } from './timing.js';
 
-export { timing };
+export { stepTimeFor };
 
 /** The last event of a world, with its results. */
-export type Event = { readonly facts: readonly Fact[] } & (
+export type WorldEvent = { readonly facts: readonly Fact[] } & (
   | { readonly kind: 'start' }
   /** A node acts by itself: one of its timers expires, or it takes a snapshot. */
   | { readonly kind: 'timer'; readonly node: NodeId }
   | { readonly kind: 'message'; readonly exchange: Exchange }
-  | { readonly kind: 'command'; readonly command: Command; readonly by: Actor }
+  | { readonly kind: 'command'; readonly command: SimulationCommand; readonly by: CommandSource }
 );
 
 /**
@@ -47,8 +47,8 @@ export interface World {
   /** The cluster's additions to Figure 2. Fixed for its life. */
   readonly capabilities: readonly CapabilityName[];
   /** Edited lines of Figure 2, which all nodes follow. */
-  readonly edits: Edits;
-  readonly settings: Settings;
+  readonly edits: LineEdits;
+  readonly settings: SimulationSettings;
   readonly time: number;
   /** Number of events since the start. */
   readonly events: number;
@@ -59,31 +59,31 @@ export interface World {
   /** Links that are cut, each as `linkName(from, to)`. */
   readonly cuts: readonly string[];
   /** Differences between nodes or links: link quality, clock speed, and bugs. */
-  readonly oddities: Oddities;
+  readonly oddities: WorldOverrides;
   /** The automatic requests; null if there are none. */
-  readonly stream: Stream | null;
+  readonly stream: RequestStream | null;
   /** The random faults: their strength from 0 to 1, and the time of the next one. */
-  readonly weather: Weather | null;
+  readonly weather: RandomFaults | null;
   /** Scripted commands that are still to come, earliest first. */
-  readonly agenda: readonly Timed[];
-  readonly event: Event;
+  readonly agenda: readonly TimedCommand[];
+  readonly event: WorldEvent;
 }
 
 /** Settings for single links and nodes. Usually all empty. */
-export interface Oddities {
+export interface WorldOverrides {
   /** Links with their own latency or loss, by `linkName`. */
   readonly links: Readonly<Record<string, LinkQuality>>;
   /** Clock speeds, where 1 is normal. */
   readonly clocks: Readonly<Record<NodeId, number>>;
-  readonly mistakes: Readonly<Record<NodeId, MistakeName>>;
+  readonly mistakes: Readonly<Record<NodeId, BugName>>;
 }
 
 export interface LinkQuality {
-  readonly latency: Range | null;
+  readonly latency: NumberRange | null;
   readonly loss: number | null;
 }
 
-export interface Stream {
+export interface RequestStream {
   readonly to: NodeId;
   readonly every: number;
   readonly next: number;
@@ -91,15 +91,15 @@ export interface Stream {
   readonly sent: number;
 }
 
-export interface Weather {
+export interface RandomFaults {
   readonly strength: number;
   readonly next: number;
 }
 
-export const nothingOdd: Oddities = { links: {}, clocks: {}, mistakes: {} };
+export const NO_OVERRIDES: WorldOverrides = { links: {}, clocks: {}, mistakes: {} };
 
 /** The initial content of a node's disk. `committed` counts the entries that were committed before the run began. */
-export interface FirstDisk extends Omit<Disk, 'snapshot'> {
+export interface InitialDisk extends Omit<DiskContents, 'snapshot'> {
   readonly committed?: number;
 }
 
@@ -111,87 +111,100 @@ export interface Origin {
   readonly capabilities?: readonly CapabilityName[];
   /** The first voters. The other nodes run, and wait to be added. Default: all. */
   readonly members?: readonly NodeId[];
-  readonly edits?: Edits;
-  readonly settings?: Partial<Settings>;
+  readonly edits?: LineEdits;
+  readonly settings?: Partial<SimulationSettings>;
   /** Initial disks, S1's first. Other nodes start with empty ones. */
-  readonly disks?: readonly FirstDisk[];
-  readonly agenda?: readonly Timed[];
+  readonly disks?: readonly InitialDisk[];
+  readonly agenda?: readonly TimedCommand[];
 }
 
 /** A new cluster at time 0. Throws a RangeError for an invalid number of nodes, members or capabilities. */
 export function createWorld(origin: Origin): World {
   const { seed, nodes = 3, preset = 'figure-2', disks = [], agenda = [] } = origin;
   const { capabilities = [], edits = NO_EDITS, members } = origin;
-  const [min, max] = limits.nodes;
-  if (!isClusterSize(nodes)) {
+  const [min, max] = SETTING_LIMITS.nodes;
+  if (!isValidClusterSize(nodes)) {
     throw new RangeError(`a cluster has ${min} to ${max} nodes, not ${nodes}`);
   }
-  if (!areMembers(members, nodes))
+  if (!areValidMembers(members, nodes))
     throw new RangeError(`members must be different nodes from S1 to S${nodes}`);
-  if (!areCapabilities(capabilities))
+  if (!areValidCapabilities(capabilities))
     throw new RangeError(`a cluster cannot have the capabilities ${capabilities.join(', ')}`);
-  const settings = { ...defaultSettings, ...origin.settings };
+  const settings = { ...DEFAULT_SETTINGS, ...origin.settings };
   return {
     seed,
     settings,
     time: 0,
     events: 0,
     nextExchangeId: 1,
-    ...freshCluster(seed, settings, { nodes, preset, capabilities, edits, disks }, 0, members),
+    ...createClusterState(
+      seed,
+      settings,
+      { nodes, preset, capabilities, edits, disks },
+      0,
+      members,
+    ),
     agenda: agenda.toSorted((a, b) => a.at - b.at),
     event: { kind: 'start', facts: [] },
   };
 }
 
-export function isClusterSize(nodes: number): boolean {
-  return Number.isInteger(nodes) && fits(nodes, limits.nodes);
+export function isValidClusterSize(nodes: number): boolean {
+  return Number.isInteger(nodes) && isInRange(nodes, SETTING_LIMITS.nodes);
 }
 
 /** True for at least one node of a cluster, each named once, and for the default. */
-export function areMembers(members: readonly NodeId[] | undefined, nodes: number): boolean {
+export function areValidMembers(members: readonly NodeId[] | undefined, nodes: number): boolean {
   if (members === undefined) return true;
-  const named = NAMES.slice(0, nodes).filter((id) => members.includes(id));
+  const named = NODE_IDS.slice(0, nodes).filter((id) => members.includes(id));
   return named.length > 0 && named.length === members.length;
 }
 
-export function areCapabilities(names: readonly CapabilityName[]): boolean {
+export function areValidCapabilities(names: readonly CapabilityName[]): boolean {
   return resolveCapabilities(names) !== null;
 }
 
-const NAMES: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9'];
+const NODE_IDS: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9'];
 
 /** The parts of a world that belong to a cluster, with all nodes just started and nothing in flight. */
-export function freshCluster(
+export function createClusterState(
   seed: number,
-  settings: Settings,
+  settings: SimulationSettings,
   {
     nodes,
     preset,
     disks,
     edits,
-    ...wanted
+    ...requested
   }: Required<Pick<Origin, 'nodes' | 'preset' | 'capabilities' | 'edits' | 'disks'>>,
   now: number,
   members?: readonly NodeId[],
 ) {
-  const capabilities = resolveCapabilities(wanted.capabilities) ?? [];
-  const ids = NAMES.slice(0, nodes);
+  const capabilities = resolveCapabilities(requested.capabilities) ?? [];
+  const ids = NODE_IDS.slice(0, nodes);
   const peersOf = (id: NodeId) => ids.filter((other) => other !== id);
   const voters = ids.filter((id) => members?.includes(id) ?? true);
-  const first = voters.length === nodes ? null : { voters: [voters], learners: [] };
+  const firstConfiguration = voters.length === nodes ? null : { voters: [voters], learners: [] };
   const serverAt = (id: NodeId, i: number) =>
-    newServer(id, peersOf(id), disks[i], voters.includes(id) ? first : NO_MEMBERS);
+    createServer(
+      id,
+      peersOf(id),
+      disks[i],
+      voters.includes(id) ? firstConfiguration : EMPTY_CONFIGURATION,
+    );
   const exchanges: readonly Exchange[] = [];
   const cuts: readonly string[] = [];
-  const rules = withEdits(withCapabilities(presets[preset], capabilities), edits);
+  const rules = withEdits(withCapabilities(RULE_PRESETS[preset], capabilities), edits);
   return {
     preset,
     capabilities,
     edits,
-    servers: ids.map((id, i) => start(serverAt(id, i), timing(seed, settings, i, now, 1), rules)),
+    servers: ids.map((id, i) =>
+      startServer(serverAt(id, i), stepTimeFor(seed, settings, i, now, 1), rules),
+    ),
     exchanges,
     cuts,
-    oddities: nothingOdd,
+    oddities: NO_OVERRIDES,
     stream: null,
     weather: null,
   };
@@ -199,20 +212,20 @@ export function freshCluster(
 
 /** The rules of the cluster, or of one node, which may have a bug. */
 export function rulesOf({ preset, capabilities, edits, oddities }: World, id?: NodeId): Rules {
-  const rules = withEdits(withCapabilities(presets[preset], capabilities), edits);
-  const mistake = id === undefined ? undefined : oddities.mistakes[id];
-  return mistake === undefined ? rules : withMistake(rules, mistake);
+  const rules = withEdits(withCapabilities(RULE_PRESETS[preset], capabilities), edits);
+  const bug = id === undefined ? undefined : oddities.mistakes[id];
+  return bug === undefined ? rules : withBug(rules, bug);
 }
 
 /** The time of the next event; Infinity if there will be none. */
 export function nextEventAt(world: World): number {
-  if (compacting(world) !== undefined) return world.time;
+  if (findServerDueForSnapshot(world) !== undefined) return world.time;
   const exchange = world.exchanges[0];
   let next = Math.min(
     world.agenda[0]?.at ?? Infinity,
     world.stream?.next ?? Infinity,
     world.weather?.next ?? Infinity,
-    exchange === undefined ? Infinity : dueAt(exchange),
+    exchange === undefined ? Infinity : exchangeDueAt(exchange),
   );
   for (const server of world.servers) next = Math.min(next, deadlineOf(server));
   // Events that became due while a process was frozen happen when it resumes.
@@ -220,27 +233,33 @@ export function nextEventAt(world: World): number {
 }
 
 /** A server that is about to take a snapshot by itself. That is an event of its own, so that checks see each entry. */
-export function compacting({ capabilities, servers, settings }: World): Server | undefined {
+export function findServerDueForSnapshot({
+  capabilities,
+  servers,
+  settings,
+}: World): Server | undefined {
   if (!capabilities.includes('snapshots')) return undefined;
-  return servers.find((server) => isSnapshotDue(server, settings.snapshotAfter ?? SNAPSHOT_AFTER));
+  return servers.find((server) =>
+    isSnapshotDue(server, settings.snapshotAfter ?? DEFAULT_ENTRIES_PER_SNAPSHOT),
+  );
 }
 
 /** The time of a process's next timer. A frozen process has none. */
-export function deadlineOf({ status, node }: Server): number {
+export function serverDeadline({ status, node }: Server): number {
   return status === 'paused' ? Infinity : nextDeadline(node);
 }
 
-export function serverOf(world: World, id: NodeId): Server | undefined {
+export function findServer(world: World, id: NodeId): Server | undefined {
   return world.servers.find((server) => server.id === id);
 }
 
 /** All nodes that consider themselves leader. There can be several until an old one hears of its successor. */
-export function leadersOf(world: World): readonly Server[] {
+export function findAllLeaders(world: World): readonly Server[] {
   return world.servers.filter(({ node }) => node.leadership !== null);
 }
 
 /** The running leader with the highest term, which clients should ask. */
-export function leaderOf(world: World): Server | null {
+export function findLeader(world: World): Server | null {
   let leader: Server | null = null;
   for (const server of world.servers) {
     if (server.node.leadership === null) continue;
@@ -249,7 +268,7 @@ export function leaderOf(world: World): Server | null {
   return leader;
 }
 
-export function beginsCluster({ event }: World): boolean {
+export function startsNewCluster({ event }: World): boolean {
   return event.kind !== 'message' && event.facts[0]?.kind === 'cluster-begun';
 }
 

@@ -1,13 +1,13 @@
 import {
-  countOf,
-  firstOf,
-  itemAt,
-  pagesOf,
-  push,
-  replaced,
-  same,
-  startAlike,
-  type Pages,
+  pagedLength,
+  copyPagedPrefix,
+  pagedItemAt,
+  toPagedArray,
+  pushPagedItem,
+  copyPagedWithItem,
+  deepEqual,
+  haveSamePagedPrefix,
+  type PagedArray,
 } from './paged-array.js';
 
 /**
@@ -17,22 +17,22 @@ import {
  * The array is only copied if a different item already has that place, which means that a branch begins. So appending,
  * truncating and replacing the last item take constant time, and an old version takes almost no memory.
  */
-export class Sequence<T> implements Iterable<T> {
-  static readonly empty: Sequence<never> = new Sequence<never>([], 0, undefined);
+export class PersistentList<T> implements Iterable<T> {
+  static readonly empty: PersistentList<never> = new PersistentList<never>([], 0, undefined);
 
   /** All items, or all but the last. */
-  readonly #items: Pages<T>;
+  readonly #items: PagedArray<T>;
   readonly #last: T | undefined;
   readonly length: number;
 
-  private constructor(items: Pages<T>, length: number, last: T | undefined) {
+  private constructor(items: PagedArray<T>, length: number, last: T | undefined) {
     this.#items = items;
     this.length = length;
     this.#last = last;
   }
 
-  static of<T>(items: readonly T[]): Sequence<T> {
-    return new Sequence(pagesOf(items), items.length, items.at(-1));
+  static of<T>(items: readonly T[]): PersistentList<T> {
+    return new PersistentList(toPagedArray(items), items.length, items.at(-1));
   }
 
   /** Positions from 1 to `length`. Throws a RangeError for others. */
@@ -41,67 +41,76 @@ export class Sequence<T> implements Iterable<T> {
     if (position < 1 || position > length) {
       throw new RangeError(`no position ${position} in a sequence of ${length}`);
     }
-    return (position === length ? this.#last : itemAt(this.#items, position - 1)) as T;
+    return (position === length ? this.#last : pagedItemAt(this.#items, position - 1)) as T;
   }
 
   last(): T | undefined {
     return this.#last;
   }
 
-  append(item: T): Sequence<T> {
+  append(item: T): PersistentList<T> {
     const { length } = this;
-    const items = this.#settled();
-    const isKnown = length < countOf(items) && same(itemAt(items, length), item);
-    return new Sequence(items, length + 1, isKnown ? itemAt(items, length) : item);
+    const items = this.#itemsWithLast();
+    const isAlreadyShared =
+      length < pagedLength(items) && deepEqual(pagedItemAt(items, length), item);
+    return new PersistentList(
+      items,
+      length + 1,
+      isAlreadyShared ? pagedItemAt(items, length) : item,
+    );
   }
 
   /** The shared array, after the last item has been added to it. */
-  #settled(): Pages<T> {
+  #itemsWithLast(): PagedArray<T> {
     if (this.length === 0) return [];
     const index = this.length - 1;
     const last = this.#last as T;
-    const isTaken = index < countOf(this.#items);
-    if (isTaken && same(itemAt(this.#items, index), last)) return this.#items;
-    const items = isTaken ? firstOf(this.#items, index) : this.#items;
-    push(items, index, last);
+    const isTaken = index < pagedLength(this.#items);
+    if (isTaken && deepEqual(pagedItemAt(this.#items, index), last)) return this.#items;
+    const items = isTaken ? copyPagedPrefix(this.#items, index) : this.#items;
+    pushPagedItem(items, index, last);
     return items;
   }
 
-  truncate(length: number): Sequence<T> {
+  truncate(length: number): PersistentList<T> {
     if (length >= this.length) return this;
-    return length <= 0 ? Sequence.empty : new Sequence(this.#items, length, this.at(length));
+    return length <= 0
+      ? PersistentList.empty
+      : new PersistentList(this.#items, length, this.at(length));
   }
 
   /** Replaces an item. Copies the shared array, unless it is the last item. */
-  with(position: number, item: T): Sequence<T> {
+  with(position: number, item: T): PersistentList<T> {
     this.at(position);
-    if (position === this.length) return new Sequence(this.#items, position, item);
-    const items = replaced(this.#items, this.length - 1, position - 1, item);
-    return new Sequence(items, this.length, this.#last);
+    if (position === this.length) return new PersistentList(this.#items, position, item);
+    const items = copyPagedWithItem(this.#items, this.length - 1, position - 1, item);
+    return new PersistentList(items, this.length, this.#last);
   }
 
   /** Items from `from` to `to`, both included. */
   slice(from: number, to: number = this.length): readonly T[] {
     const last = Math.min(to, this.length);
     const first = Math.max(1, from);
-    if (first > last) return NOTHING;
+    if (first > last) return NO_ITEMS;
     const items = [this.at(first)];
     for (let position = first + 1; position <= last; position++) items.push(this.at(position));
     return items;
   }
 
   /** True if this list begins with all items of `earlier`. Takes constant time if both share their array. */
-  extends(earlier: Sequence<T>): boolean {
+  extends(earlier: PersistentList<T>): boolean {
     const { length } = earlier;
     if (length === 0 || earlier === this) return true;
-    if (length > this.length || !same(this.at(length), earlier.#last)) return false;
-    return earlier.#items === this.#items || startAlike(earlier.#items, this.#items, length - 1);
+    if (length > this.length || !deepEqual(this.at(length), earlier.#last)) return false;
+    return (
+      earlier.#items === this.#items || haveSamePagedPrefix(earlier.#items, this.#items, length - 1)
+    );
   }
 
   *[Symbol.iterator](): Iterator<T> {
-    for (let i = 0; i < this.length - 1; i++) yield itemAt(this.#items, i);
+    for (let i = 0; i < this.length - 1; i++) yield pagedItemAt(this.#items, i);
     if (this.length > 0) yield this.#last as T;
   }
 }
 
-const NOTHING: readonly never[] = [];
+const NO_ITEMS: readonly never[] = [];

@@ -1,5 +1,5 @@
 /** Runs a step-by-step computation to its end without a pause. */
-export function atOnce<Result>(work: Generator<unknown, Result>): Result {
+export function runToEnd<Result>(work: Generator<unknown, Result>): Result {
   for (;;) {
     const step = work.next();
     if (step.done === true) return step.value;
@@ -7,7 +7,7 @@ export function atOnce<Result>(work: Generator<unknown, Result>): Result {
 }
 
 /** Maps the progress of a subtask, from 0 to 1, to the range that it takes up in the overall progress. */
-export function* part<Result>(
+export function* scaleProgress<Result>(
   work: Generator<number, Result>,
   from: number,
   to: number,

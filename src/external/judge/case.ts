@@ -1,26 +1,26 @@
 import type { RaftNode } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
-import type { Detail, State, Step } from '../traces/trace.js';
+import type { RecordableField, RecordedState, TraceStep } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
-import type { Known } from './known.js';
+import type { KnownServerState } from './known.js';
 
 /** A recorded step next to the step that correct Raft would have taken. */
-export interface Case {
-  readonly before: Known;
-  readonly step: Step;
+export interface StepComparison {
+  readonly before: KnownServerState;
+  readonly step: TraceStep;
   /** The recorded state after the step. */
-  readonly is: State;
+  readonly recordedState: RecordedState;
   /** The node before the step. */
-  readonly was: RaftNode;
+  readonly previous: RaftNode;
   /** The node after the step, according to correct Raft. */
-  readonly should: RaftNode;
+  readonly expected: RaftNode;
   /** The node after the step, as recorded. */
-  readonly now: RaftNode;
+  readonly actual: RaftNode;
   /** The fields that occur anywhere in the trace. */
-  readonly tells: ReadonlySet<Detail>;
+  readonly recordedFields: ReadonlySet<RecordableField>;
   /** Used to count votes and copies. */
   readonly rules: Rules;
 }
 
 /** Compares one aspect with correct Raft; null if there is nothing to report. */
-export type Check = (one: Case) => Divergence | null;
+export type StepCheck = (comparison: StepComparison) => Divergence | null;

@@ -1,35 +1,41 @@
-import type { Detail } from '../traces/trace.js';
-import type { Case, Check } from './case.js';
-import { INPUTS, role, termOf, timer, vote } from './election-checks.js';
+import type { RecordableField } from '../traces/trace.js';
+import type { StepComparison, StepCheck } from './case.js';
+import {
+  TERM_CHANGING_EVENTS,
+  checkRole,
+  checkTerm,
+  checkElectionTimer,
+  checkVote,
+} from './election-checks.js';
 import type { Divergence } from './finding.js';
-import { applied, commit, log, matches } from './log-checks.js';
-import { compacted, installed } from './snapshot-checks.js';
+import { checkLastApplied, checkCommitIndex, checkLog, checkMatchIndex } from './log-checks.js';
+import { checkOwnSnapshot, checkInstalledSnapshot } from './snapshot-checks.js';
 
 const NONE: readonly never[] = [];
 
 /** All divergences of a step, each cause before its effect. */
-export function differencesIn(one: Case): readonly Divergence[] {
-  const term = termOf(one);
+export function findDivergences(comparison: StepComparison): readonly Divergence[] {
+  const termDivergence = checkTerm(comparison);
   // With a wrong term, all other values are meant for another term.
-  if (term !== null) return [term];
-  let differences: readonly Divergence[] = NONE;
-  for (const check of checksFor(one.tells)) {
-    const what = check(one);
-    if (what !== null) differences = [...differences, what];
+  if (termDivergence !== null) return [termDivergence];
+  let divergences: readonly Divergence[] = NONE;
+  for (const check of applicableChecks(comparison.recordedFields)) {
+    const divergence = check(comparison);
+    if (divergence !== null) divergences = [...divergences, divergence];
   }
-  return differences;
+  return divergences;
 }
 
-const chosen = new WeakMap<ReadonlySet<Detail>, readonly Check[]>();
+const checksCache = new WeakMap<ReadonlySet<RecordableField>, readonly StepCheck[]>();
 
 /** The checks for which the file records enough. */
-function checksFor(tells: ReadonlySet<Detail>): readonly Check[] {
-  let checks = chosen.get(tells);
+function applicableChecks(recordedFields: ReadonlySet<RecordableField>): readonly StepCheck[] {
+  let checks = checksCache.get(recordedFields);
   if (checks === undefined) {
-    checks = CHECKS.filter(({ needs }) => needs.every((kind) => tells.has(kind))).map(
+    checks = CHECKS.filter(({ needs }) => needs.every((kind) => recordedFields.has(kind))).map(
       ({ check }) => check,
     );
-    chosen.set(tells, checks);
+    checksCache.set(recordedFields, checks);
   }
   return checks;
 }
@@ -38,14 +44,15 @@ function checksFor(tells: ReadonlySet<Detail>): readonly Check[] {
  * Each check lists the kinds of lines that can change the values it compares. If one is not recorded, it may explain a
  * difference.
  */
-const CHECKS: readonly { readonly check: Check; readonly needs: readonly Detail[] }[] = [
-  { check: vote, needs: INPUTS },
-  { check: role, needs: INPUTS },
-  { check: log, needs: ['request', 'log'] },
-  { check: installed, needs: ['log'] },
-  { check: compacted, needs: ['request'] },
-  { check: matches, needs: ['reply'] },
-  { check: commit, needs: ['request', 'reply'] },
-  { check: applied, needs: [] },
-  { check: timer, needs: ['request', 'timeout'] },
-];
+const CHECKS: readonly { readonly check: StepCheck; readonly needs: readonly RecordableField[] }[] =
+  [
+    { check: checkVote, needs: TERM_CHANGING_EVENTS },
+    { check: checkRole, needs: TERM_CHANGING_EVENTS },
+    { check: checkLog, needs: ['request', 'log'] },
+    { check: checkInstalledSnapshot, needs: ['log'] },
+    { check: checkOwnSnapshot, needs: ['request'] },
+    { check: checkMatchIndex, needs: ['reply'] },
+    { check: checkCommitIndex, needs: ['request', 'reply'] },
+    { check: checkLastApplied, needs: [] },
+    { check: checkElectionTimer, needs: ['request', 'timeout'] },
+  ];

@@ -1,87 +1,114 @@
 import type { RaftFact } from '../../core/raft/facts.js';
-import { figure2, type Rules } from '../../core/raft/rules.js';
-import type { Step as Taken } from '../../core/raft/step-context.js';
-import type { Detail, EventName, Step } from '../traces/trace.js';
-import type { Case } from './case.js';
-import { differencesIn } from './checks.js';
+import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
+import type { StepResult as Taken } from '../../core/raft/step-context.js';
+import type { RecordableField, TraceEventName, TraceStep } from '../traces/trace.js';
+import type { StepComparison } from './case.js';
+import { findDivergences } from './checks.js';
 import type { Divergence } from './finding.js';
-import { isYes, lateVoteBy, recorded, type Known } from './known.js';
-import { committableIn } from './log-checks.js';
-import { refused, saysYes, taken } from './reference-step.js';
-import { isInstalledUnseen } from './snapshot-checks.js';
+import {
+  isAcceptingReply,
+  latestLateVote,
+  withRecordedState,
+  type KnownServerState,
+} from './known.js';
+import { maxCommittableIndex } from './log-checks.js';
+import { referenceRejection, referenceAccepts, referenceStep } from './reference-step.js';
+import { hasUnrecordedSnapshotInstall } from './snapshot-checks.js';
 
 /** A step, with the state known before it. */
-export interface Heard {
-  readonly before: Known;
-  readonly step: Step;
+export interface StepWithContext {
+  readonly before: KnownServerState;
+  readonly step: TraceStep;
 }
 
-const ALONE: readonly EventName[] = ['command', 'snapshot', 'other', 'stop'];
+const EVENTS_WITHOUT_MESSAGE: readonly TraceEventName[] = ['command', 'snapshot', 'other', 'stop'];
 
-interface Comparison {
+interface ComparisonResult {
   /** True if enough was known for the comparison. */
   readonly isJudged: boolean;
-  readonly differences: readonly Divergence[];
+  readonly divergences: readonly Divergence[];
   /** The known state after the step. */
-  readonly after: Known;
+  readonly after: KnownServerState;
 }
 
 /** Compares a step with a node that follows these rules. */
-export function compare(
-  heard: Heard,
-  tells: ReadonlySet<Detail>,
-  rules: Rules = figure2,
-): Comparison {
-  const { before, step } = heard;
+export function compareStep(
+  context: StepWithContext,
+  recordedFields: ReadonlySet<RecordableField>,
+  rules: Rules = FIGURE_2_RULES,
+): ComparisonResult {
+  const { before, step } = context;
   const { event, reply } = step;
-  const comparison = compareWith(taken(before, step, rules), heard, tells, rules);
-  const { differences } = comparison;
-  if (differences.length === 0 || event !== 'request' || reply !== null) return comparison;
+  const result = compareWith(referenceStep(before, step, rules), context, recordedFields, rules);
+  const { divergences } = result;
+  if (divergences.length === 0 || event !== 'request' || reply !== null) return result;
   // The reply, if there was one, is unknown. Some implementations don't reply when they reject a request.
-  const silent = compareWith(refused(before, step, rules), heard, tells, rules);
-  return silent.differences.length <= differences.length ? silent : comparison;
+  const ifRejected = compareWith(
+    referenceRejection(before, step, rules),
+    context,
+    recordedFields,
+    rules,
+  );
+  return ifRejected.divergences.length <= divergences.length ? ifRejected : result;
 }
 
 function compareWith(
   outcome: Taken | null,
-  { before, step }: Heard,
-  tells: ReadonlySet<Detail>,
+  { before, step }: StepWithContext,
+  recordedFields: ReadonlySet<RecordableField>,
   rules: Rules,
-): Comparison {
+): ComparisonResult {
   const { state } = step;
-  const should = outcome?.node ?? before.node;
-  const now = recorded(should, state);
-  const one: Case = { before, step, is: state, was: before.node, should, now, tells, rules };
-  const wrongYes = outcome === null ? null : wrongYesIn(one, outcome);
-  const isJudged = outcome !== null || ALONE.includes(step.event);
-  const wrong = wrongYes ?? withheldVoteIn(one);
-  const differences = isInstalledUnseen(one)
+  const expected = outcome?.node ?? before.node;
+  const actual = withRecordedState(expected, state);
+  const comparison: StepComparison = {
+    before,
+    step,
+    recordedState: state,
+    previous: before.node,
+    expected,
+    actual,
+    recordedFields,
+    rules,
+  };
+  const wrongAcceptance = outcome === null ? null : findWrongAcceptance(comparison, outcome);
+  const isJudged = outcome !== null || EVENTS_WITHOUT_MESSAGE.includes(step.event);
+  const wrongReply = wrongAcceptance ?? findWithheldVote(comparison);
+  const divergences = hasUnrecordedSnapshotInstall(comparison)
     ? []
-    : wrong !== null
-      ? [wrong]
+    : wrongReply !== null
+      ? [wrongReply]
       : isJudged
-        ? differencesIn(one)
+        ? findDivergences(comparison)
         : [];
-  const committable = Math.max(committableIn(one), now.commitIndex);
-  const lateVote = lateVoteBy(before, step, now.currentTerm);
+  const maxCommitIndex = Math.max(maxCommittableIndex(comparison), actual.commitIndex);
+  const lateVote = latestLateVote(before, step, actual.currentTerm);
   // A term that is reported for the first time may not be new.
-  const joinedIn =
-    before.joinedIn !== null && before.state.currentTerm === undefined
-      ? now.currentTerm
-      : before.joinedIn;
-  const after = { node: now, state, step, joinedIn, committable, lateVote };
-  return { isJudged, differences, after };
+  const firstSeenTerm =
+    before.firstSeenTerm !== null && before.state.currentTerm === undefined
+      ? actual.currentTerm
+      : before.firstSeenTerm;
+  const after = { node: actual, state, step, firstSeenTerm, maxCommitIndex, lateVote };
+  return { isJudged, divergences, after };
 }
 
 /** Finds a request that the server accepted although correct Raft would reject it. */
-function wrongYesIn({ step: { reply }, was, tells }: Case, outcome: Taken): Divergence | null {
-  if (reply === null || !isYes(reply) || outcome.reply === null || isYes(outcome.reply)) {
+function findWrongAcceptance(
+  { step: { reply }, previous, recordedFields }: StepComparison,
+  outcome: Taken,
+): Divergence | null {
+  if (
+    reply === null ||
+    !isAcceptingReply(reply) ||
+    outcome.reply === null ||
+    isAcceptingReply(outcome.reply)
+  ) {
     return null;
   }
-  const refusal = outcome.facts.find(isRefusal);
+  const refusal = outcome.facts.find(isRejection);
   // Its own commands may have extended its log while it led.
-  const restsOnLog = refusal?.reason !== 'stale-term' && refusal?.reason !== 'already-voted';
-  const isUnsure = restsOnLog && was.leadership !== null && !tells.has('command');
+  const dependsOnLog = refusal?.reason !== 'stale-term' && refusal?.reason !== 'already-voted';
+  const isUnsure = dependsOnLog && previous.leadership !== null && !recordedFields.has('command');
   if (refusal === undefined || isUnsure) return null;
   return refusal.kind === 'vote-refused'
     ? { kind: 'vote-given', refusal }
@@ -91,24 +118,24 @@ function wrongYesIn({ step: { reply }, was, tells }: Case, outcome: Taken): Dive
 /**
  * RequestVote 2: a candidate that asks again for a vote it already has gets it again, as long as there is no leader.
  */
-function withheldVoteIn({ before, step, was }: Case): Divergence | null {
+function findWithheldVote({ before, step, previous }: StepComparison): Divergence | null {
   const { event, request, reply } = step;
   if (event !== 'request' || request?.path !== '/request_vote' || reply === null) return null;
   const { candidateId: candidate, term } = request.body;
   const hasVote = before.state.votedFor === candidate && before.state.currentTerm === term;
-  const isOpen =
-    was.leaderId === null && before.joinedIn !== term && before.state.log !== undefined;
-  return hasVote && isOpen && !isYes(reply) && saysYes(before, step)
+  const isElectionOpen =
+    previous.leaderId === null && before.firstSeenTerm !== term && before.state.log !== undefined;
+  return hasVote && isElectionOpen && !isAcceptingReply(reply) && referenceAccepts(before, step)
     ? { kind: 'vote-withheld', candidate, term }
     : null;
 }
 
 /** A rejection by the rules of Figure 2. */
-type Refusal = Exclude<
+type RejectionFact = Exclude<
   Extract<RaftFact, { kind: 'vote-refused' | 'append-refused' }>,
   { rule: 'check-quorum' | 'learners' }
 >;
 
-const isRefusal = (fact: RaftFact): fact is Refusal =>
+const isRejection = (fact: RaftFact): fact is RejectionFact =>
   (fact.kind === 'vote-refused' && fact.rule.startsWith('request-vote')) ||
   fact.kind === 'append-refused';

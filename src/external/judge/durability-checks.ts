@@ -1,78 +1,88 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { RecordedReply, RecordedRequest, State, Step } from '../traces/trace.js';
+import type { RecordedReply, RecordedRequest, RecordedState, TraceStep } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
-import { isYes } from './known.js';
+import { isAcceptingReply } from './known.js';
 
 /** The votes and entries that servers have acknowledged to each other, which must survive a crash. */
-export class Words {
+export class AcknowledgedState {
   /** For each pair of servers, how far one has confirmed the other's requests in a term. */
-  readonly #heard = new Map<string, number>();
+  readonly #confirmedIndexes = new Map<string, number>();
 
   /** Records a reply that has arrived. */
-  hear({ event, node, peer, request, reply }: Step): void {
+  recordReply({ event, node, peer, request, reply }: TraceStep): void {
     if (event !== 'reply' || peer === null || request === null || reply === null) return;
-    if (!isYes(reply)) return;
-    const name = nameOf(peer, node, request);
-    this.#heard.set(name, Math.max(this.#heard.get(name) ?? 0, confirmedBy(request, reply)));
+    if (!isAcceptingReply(reply)) return;
+    const key = exchangeKey(peer, node, request);
+    this.#confirmedIndexes.set(
+      key,
+      Math.max(this.#confirmedIndexes.get(key) ?? 0, confirmedIndex(request, reply)),
+    );
   }
 
   /** The part of a state that another server has learned from a reply; null if there is none. */
-  heardOf({ event, node, peer, request, reply, state }: Step): State | null {
+  acknowledgedPart({ event, node, peer, request, reply, state }: TraceStep): RecordedState | null {
     if (event !== 'request' || peer === null || request === null || reply === null) return null;
     if (request.path === '/pre_vote') return null;
-    const confirmed = confirmedBy(request, reply);
-    const heard = this.#heard.get(nameOf(node, peer, request)) ?? -1;
-    if (!isYes(reply) || heard < confirmed) return null;
+    const confirmed = confirmedIndex(request, reply);
+    const acknowledged = this.#confirmedIndexes.get(exchangeKey(node, peer, request)) ?? -1;
+    if (!isAcceptingReply(reply) || acknowledged < confirmed) return null;
     return request.path === '/request_vote'
       ? { ...state, log: undefined }
       : { ...state, votedFor: undefined, log: state.log?.truncate(confirmed) };
   }
 }
 
-const nameOf = (by: NodeId, to: NodeId, { path, body }: RecordedRequest) =>
+const exchangeKey = (by: NodeId, to: NodeId, { path, body }: RecordedRequest) =>
   `${by} ${to} ${path} ${body.term}`;
 
-const confirmedBy = ({ path, body }: RecordedRequest, reply: RecordedReply) =>
+const confirmedIndex = ({ path, body }: RecordedRequest, reply: RecordedReply) =>
   path === '/append_entries' && 'matchIndex' in reply
     ? Math.min(reply.matchIndex, body.prevLogIndex + body.entries.length)
     : 0;
 
 /** Time in ms for which a killed server may continue after its disk was copied. */
-const LAST_MOMENTS = 20;
+const CRASH_GRACE_MS = 20;
 
 /**
  * Finds data that must be on disk (Figure 2, "Persistent state") but was lost in a restart. Changes from just before
  * the crash may be missing unless they were acknowledged. With `logsBeforeSaving`, this applies to all changes.
  */
-export function forgottenBy(
-  life: readonly Step[],
-  { state }: Step,
-  words: Words,
-  writesLater: boolean,
+export function findLostPersistentState(
+  stepsBeforeCrash: readonly TraceStep[],
+  { state }: TraceStep,
+  acknowledgements: AcknowledgedState,
+  logsBeforeSaving: boolean,
 ): Divergence | null {
-  const surely = writesLater ? -Infinity : (life.at(-1)?.at ?? 0) - LAST_MOMENTS;
-  for (const step of life.toReversed()) {
-    const lost = lostSince(step.state, state);
-    if (lost === null || step.at < surely) return lost;
-    const heard = words.heardOf(step);
-    const proven = heard === null ? null : lostSince(heard, state);
+  const savedBefore = logsBeforeSaving
+    ? -Infinity
+    : (stepsBeforeCrash.at(-1)?.at ?? 0) - CRASH_GRACE_MS;
+  for (const step of stepsBeforeCrash.toReversed()) {
+    const lost = findLoss(step.state, state);
+    if (lost === null || step.at < savedBefore) return lost;
+    const acknowledged = acknowledgements.acknowledgedPart(step);
+    const proven = acknowledged === null ? null : findLoss(acknowledged, state);
     if (proven !== null) return proven;
   }
   return null;
 }
 
-function lostSince(was: State, is: State): Divergence | null {
-  const term = was.currentTerm;
-  if (term !== undefined && is.currentTerm !== undefined) {
-    if (is.currentTerm < term) return { kind: 'term-forgotten', was: term, is: is.currentTerm };
-    if (is.currentTerm > term) return null;
-    const { votedFor } = is;
-    if (votedFor !== undefined && typeof was.votedFor === 'string' && votedFor !== was.votedFor) {
-      return { kind: 'vote-forgotten', term, was: was.votedFor, is: votedFor };
+function findLoss(before: RecordedState, after: RecordedState): Divergence | null {
+  const term = before.currentTerm;
+  if (term !== undefined && after.currentTerm !== undefined) {
+    if (after.currentTerm < term)
+      return { kind: 'term-forgotten', was: term, is: after.currentTerm };
+    if (after.currentTerm > term) return null;
+    const { votedFor } = after;
+    if (
+      votedFor !== undefined &&
+      typeof before.votedFor === 'string' &&
+      votedFor !== before.votedFor
+    ) {
+      return { kind: 'vote-forgotten', term, was: before.votedFor, is: votedFor };
     }
   }
-  const isUntold = was.unknownUpTo > 0 || is.unknownUpTo > 0;
-  if (was.log === undefined || is.log === undefined || isUntold) return null;
-  if (is.log.extends(was.log)) return null;
-  return { kind: 'log-forgotten', was: was.log.length, is: is.log.length };
+  const hasUnknownEntries = before.unknownUpTo > 0 || after.unknownUpTo > 0;
+  if (before.log === undefined || after.log === undefined || hasUnknownEntries) return null;
+  if (after.log.extends(before.log)) return null;
+  return { kind: 'log-forgotten', was: before.log.length, is: after.log.length };
 }

@@ -1,22 +1,22 @@
-import { RULES, type RaftFact, type RuleId } from '../../core/raft/facts.js';
-import type { LastEntry } from '../../core/raft/rules.js';
+import { PAPER_SECTION_BY_RULE, type RaftFact, type RuleId } from '../../core/raft/facts.js';
+import type { LastLogEntry } from '../../core/raft/rules.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { RecordedRequest, Step } from '../traces/trace.js';
-import type { Harm, JudgedProperty } from './violation.js';
+import type { RecordedRequest, TraceStep } from '../traces/trace.js';
+import type { TraceViolation, JudgedProperty } from './violation.js';
 
 /**
  * The worst first: `promise` can break a safety property, `time` only costs time, and `remark` is allowed but unusual.
  * The values appear in the judge's JSON.
  */
-export const WEIGHTS = ['promise', 'time', 'remark'] as const;
+export const FINDING_SEVERITIES = ['promise', 'time', 'remark'] as const;
 
-export type Weight = (typeof WEIGHTS)[number];
+export type FindingSeverity = (typeof FINDING_SEVERITIES)[number];
 
 /** A rule of Figure 2, or its box about persistent state. */
-export type JudgedRule = RuleId | 'persistent-state';
+export type JudgedRuleId = RuleId | 'persistent-state';
 
 /** A rejection by the rules of Figure 2. */
-type Refusal<Kind extends RaftFact['kind']> = Exclude<
+type RejectionFact<Kind extends RaftFact['kind']> = Exclude<
   Extract<RaftFact, { kind: Kind }>,
   { rule: 'check-quorum' | 'learners' }
 >;
@@ -25,8 +25,8 @@ type Refusal<Kind extends RaftFact['kind']> = Exclude<
 export type Divergence =
   // Replies
   /** It accepted a request that correct Raft would reject, for this reason. */
-  | { readonly kind: 'vote-given'; readonly refusal: Refusal<'vote-refused'> }
-  | { readonly kind: 'entries-accepted'; readonly refusal: Refusal<'append-refused'> }
+  | { readonly kind: 'vote-given'; readonly refusal: RejectionFact<'vote-refused'> }
+  | { readonly kind: 'entries-accepted'; readonly refusal: RejectionFact<'append-refused'> }
   /** It rejected the candidate that it had voted for. */
   | { readonly kind: 'vote-withheld'; readonly candidate: NodeId; readonly term: number }
   // Terms and votes
@@ -45,11 +45,11 @@ export type Divergence =
   | {
       readonly kind: 'term-unexplained';
       readonly before: number;
-      readonly since: Step;
+      readonly since: TraceStep;
       readonly explained: number;
       readonly term: number;
     }
-  | { readonly kind: 'log-unexplained'; readonly index: number; readonly since: Step }
+  | { readonly kind: 'log-unexplained'; readonly index: number; readonly since: TraceStep }
   // Elections
   | { readonly kind: 'term-reused'; readonly term: number }
   | {
@@ -147,7 +147,11 @@ export type Divergence =
       readonly prevLogIndex: number;
       readonly nextIndex: number;
     }
-  | { readonly kind: 'last-entry-misstated'; readonly said: LastEntry; readonly own: LastEntry }
+  | {
+      readonly kind: 'last-entry-misstated';
+      readonly said: LastLogEntry;
+      readonly own: LastLogEntry;
+    }
   | { readonly kind: 'entries-misstated'; readonly index: number; readonly term: number }
   | {
       readonly kind: 'commit-misstated';
@@ -164,20 +168,20 @@ export type Divergence =
     }
   | { readonly kind: 'log-forgotten'; readonly was: number; readonly is: number }
   // Broken properties that no single step explains
-  | { readonly kind: 'promise-broken'; readonly harm: Harm };
+  | { readonly kind: 'promise-broken'; readonly violation: TraceViolation };
 
 /** A step that correct Raft would not have taken. */
-export interface Finding {
-  readonly step: Step;
-  readonly rule: JudgedRule;
+export interface JudgeFinding {
+  readonly step: TraceStep;
+  readonly rule: JudgedRuleId;
   /** The paper's sections about the rule. */
   readonly sections: string;
-  readonly weight: Weight;
-  readonly what: Divergence;
+  readonly weight: FindingSeverity;
+  readonly divergence: Divergence;
 }
 
 /** Deviations that cannot break a safety property. */
-const LIGHTER: { readonly [Kind in Divergence['kind']]?: Weight } = {
+const LOWER_SEVERITIES: { readonly [Kind in Divergence['kind']]?: FindingSeverity } = {
   'term-ignored': 'time',
   'vote-kept': 'time',
   'term-reused': 'time',
@@ -194,24 +198,24 @@ const LIGHTER: { readonly [Kind in Divergence['kind']]?: Weight } = {
 };
 
 /** The broken rule. For replies, the one by which correct Raft rejects the request. */
-function ruleOf(what: Divergence): JudgedRule {
-  switch (what.kind) {
+function brokenRuleOf(divergence: Divergence): JudgedRuleId {
+  switch (divergence.kind) {
     case 'vote-given':
     case 'entries-accepted':
-      return what.refusal.rule;
+      return divergence.refusal.rule;
     case 'elected-by-few':
-      return what.late === null ? 'candidates-2' : 'stale-reply';
+      return divergence.late === null ? 'candidates-2' : 'stale-reply';
     case 'matched-beyond':
-      return what.late === null ? 'leaders-3' : 'stale-reply';
+      return divergence.late === null ? 'leaders-3' : 'stale-reply';
     case 'promise-broken':
-      return KEEPS[what.harm.promise];
+      return RULE_BY_PROPERTY[divergence.violation.property];
     default:
-      return RULE_OF[what.kind];
+      return RULE_BY_KIND[divergence.kind];
   }
 }
 
 /** The rule that mainly protects each property. */
-const KEEPS: Readonly<Record<JudgedProperty, JudgedRule>> = {
+const RULE_BY_PROPERTY: Readonly<Record<JudgedProperty, JudgedRuleId>> = {
   'election-safety': 'candidates-2',
   'leader-append-only': 'leaders-2',
   'log-matching': 'append-entries-2',
@@ -220,14 +224,16 @@ const KEEPS: Readonly<Record<JudgedProperty, JudgedRule>> = {
   'one-vote': 'request-vote-2',
 };
 
-type Varying =
+type KindWithSeveralRules =
   | 'vote-given'
   | 'entries-accepted'
   | 'elected-by-few'
   | 'matched-beyond'
   | 'promise-broken';
 
-const RULE_OF: Readonly<Record<Exclude<Divergence['kind'], Varying>, JudgedRule>> = {
+const RULE_BY_KIND: Readonly<
+  Record<Exclude<Divergence['kind'], KindWithSeveralRules>, JudgedRuleId>
+> = {
   'term-lowered': 'all-servers-2',
   'term-ignored': 'all-servers-2',
   'role-kept': 'all-servers-2',
@@ -270,8 +276,14 @@ const RULE_OF: Readonly<Record<Exclude<Divergence['kind'], Varying>, JudgedRule>
   'log-forgotten': 'persistent-state',
 };
 
-export function findingOf(step: Step, what: Divergence): Finding {
-  const rule = ruleOf(what);
-  const sections = rule === 'persistent-state' ? 'Figure 2' : RULES[rule];
-  return { step, rule, sections, weight: LIGHTER[what.kind] ?? 'promise', what };
+export function createFinding(step: TraceStep, divergence: Divergence): JudgeFinding {
+  const rule = brokenRuleOf(divergence);
+  const sections = rule === 'persistent-state' ? 'Figure 2' : PAPER_SECTION_BY_RULE[rule];
+  return {
+    step,
+    rule,
+    sections,
+    weight: LOWER_SEVERITIES[divergence.kind] ?? 'promise',
+    divergence,
+  };
 }

@@ -1,7 +1,7 @@
-import type { Detail } from '../traces/trace.js';
+import type { RecordableField } from '../traces/trace.js';
 
 /** Aspects that cannot be judged without certain records. */
-export type Unjudged =
+export type UncheckedAspect =
   | 'everything'
   | 'logs'
   | 'votes'
@@ -14,43 +14,52 @@ export type Unjudged =
   | 'matches';
 
 /** An aspect that was not judged, with the records it needs. */
-export interface Gap {
-  readonly of: Unjudged;
-  readonly record: readonly Detail[];
+export interface CoverageGap {
+  readonly aspect: UncheckedAspect;
+  readonly record: readonly RecordableField[];
 }
 
 /** The records for each aspect, the most important first. */
-const NEEDS: readonly Gap[] = [
-  { of: 'receivers', record: ['request', 'answer'] },
-  { of: 'logs', record: ['log'] },
-  { of: 'votes', record: ['votedFor'] },
-  { of: 'commitment', record: ['commitIndex'] },
-  { of: 'answers', record: ['reply'] },
-  { of: 'requests', record: ['send'] },
-  { of: 'matches', record: ['matchIndex', 'nextIndex'] },
-  { of: 'disks', record: ['start'] },
-  { of: 'timers', record: ['deadline'] },
+const REQUIRED_RECORDS: readonly CoverageGap[] = [
+  { aspect: 'receivers', record: ['request', 'answer'] },
+  { aspect: 'logs', record: ['log'] },
+  { aspect: 'votes', record: ['votedFor'] },
+  { aspect: 'commitment', record: ['commitIndex'] },
+  { aspect: 'answers', record: ['reply'] },
+  { aspect: 'requests', record: ['send'] },
+  { aspect: 'matches', record: ['matchIndex', 'nextIndex'] },
+  { aspect: 'disks', record: ['start'] },
+  { aspect: 'timers', record: ['deadline'] },
 ];
 
 /** At least one of these must be recorded. */
-const INPUTS: readonly Detail[] = ['request', 'reply', 'timeout'];
+const INPUT_EVENTS: readonly RecordableField[] = ['request', 'reply', 'timeout'];
 
-export function isJudgeable(tells: ReadonlySet<Detail>): boolean {
-  return tells.has('currentTerm') && tells.has('role') && INPUTS.some((input) => tells.has(input));
+export function isTraceJudgeable(recordedFields: ReadonlySet<RecordableField>): boolean {
+  return (
+    recordedFields.has('currentTerm') &&
+    recordedFields.has('role') &&
+    INPUT_EVENTS.some((input) => recordedFields.has(input))
+  );
 }
 
 /**
  * Aspects that were not judged because their records never occur in the file. Without findings there, the run can still
  * be wrong.
  */
-export function gapsIn(tells: ReadonlySet<Detail>): readonly Gap[] {
-  if (!isJudgeable(tells)) {
-    const record = ['currentTerm', 'role', ...INPUTS] as const;
-    return [{ of: 'everything', record: record.filter((detail) => !tells.has(detail)) }];
+export function findCoverageGaps(
+  recordedFields: ReadonlySet<RecordableField>,
+): readonly CoverageGap[] {
+  if (!isTraceJudgeable(recordedFields)) {
+    const record = ['currentTerm', 'role', ...INPUT_EVENTS] as const;
+    return [
+      { aspect: 'everything', record: record.filter((detail) => !recordedFields.has(detail)) },
+    ];
   }
-  return NEEDS.flatMap(({ of, record }) => {
-    const missing = record.filter((detail) => !tells.has(detail));
-    if (missing.includes('log') && tells.has('snapshot')) missing.push('lastIncludedIndex');
-    return missing.length === 0 ? [] : { of, record: missing };
+  return REQUIRED_RECORDS.flatMap(({ aspect, record }) => {
+    const missing = record.filter((detail) => !recordedFields.has(detail));
+    if (missing.includes('log') && recordedFields.has('snapshot'))
+      missing.push('lastIncludedIndex');
+    return missing.length === 0 ? [] : { aspect, record: missing };
   });
 }

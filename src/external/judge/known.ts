@@ -1,35 +1,35 @@
 import type { Configuration } from '../../core/raft/configuration.js';
 import {
-  draftOf,
-  emptyNode,
-  isAsking,
+  mutableCopyOfNode,
+  createEmptyNode,
+  isPreCandidate,
   roleOf,
-  type Indexes,
+  type IndexByNode,
   type Leadership,
   type NodeId,
   type RaftNode,
   type Timer,
 } from '../../core/raft/node.js';
-import { figure2 } from '../../core/raft/rules.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { Log } from '../../core/raft/log.js';
 import { step as take } from '../../core/raft/step.js';
-import type { Detail, State, Step } from '../traces/trace.js';
+import type { RecordableField, RecordedState, TraceStep } from '../traces/trace.js';
 import type { RaftReply } from '../../core/raft/messages.js';
 
 /** The known state of a server after one of its lines. */
-export interface Known {
+export interface KnownServerState {
   /** As recorded, with missing values as in correct Raft. */
   readonly node: RaftNode;
   /** The state in the line itself. */
-  readonly state: State;
-  readonly step: Step;
+  readonly state: RecordedState;
+  readonly step: TraceStep;
   /** The highest index that it may commit, whether or not it has done so. */
-  readonly committable: number;
+  readonly maxCommitIndex: number;
   /**
    * The term in which an already running server was first seen, or seen again after a gap: the votes and copies it had
    * counted before are unknown. Null if it has been seen from its start.
    */
-  readonly joinedIn: number | null;
+  readonly firstSeenTerm: number | null;
   /** The latest vote that arrived after its term had ended; null if there is none in this term. */
   readonly lateVote: LateVote | null;
 }
@@ -40,96 +40,109 @@ interface LateVote {
 }
 
 /** An expired timer. Its time does not matter, because only resets are compared. */
-export const TIMER: Timer = { deadline: -Infinity, duration: 0 };
+export const EXPIRED_TIMER: Timer = { deadline: -Infinity, duration: 0 };
 
-const NOTHING: Indexes = {};
+const NO_INDEXES: IndexByNode = {};
 
 /** The initial state of a new leader. Created by a cluster of one node, which elects itself. */
-const FRESH = take(
-  { ...emptyNode('', []), electionTimer: TIMER },
+const INITIAL_LEADERSHIP = take(
+  { ...createEmptyNode('', []), electionTimer: EXPIRED_TIMER },
   { kind: 'deadline' },
   { now: 0, electionTimeout: 1, heartbeatInterval: 1 },
-  figure2,
+  FIGURE_2_RULES,
 ).node.leadership as Leadership;
 
 /** The known state after a server's first line since it started. */
-export function firstKnown(step: Step, peers: readonly NodeId[]): Known {
-  const node = recorded(emptyNode(step.node, peers), step.state);
+export function initialKnownState(step: TraceStep, peers: readonly NodeId[]): KnownServerState {
+  const node = withRecordedState(createEmptyNode(step.node, peers), step.state);
   const { event, state } = step;
   // An election starts a new term.
-  const joinedIn = event === 'start' ? null : node.currentTerm - (event === 'timeout' ? 1 : 0);
-  return { node, state, step, joinedIn, committable: node.commitIndex, lateVote: null };
+  const firstSeenTerm = event === 'start' ? null : node.currentTerm - (event === 'timeout' ? 1 : 0);
+  return { node, state, step, firstSeenTerm, maxCommitIndex: node.commitIndex, lateVote: null };
 }
 
-const TOLD = ['role', 'currentTerm', 'votedFor', 'log', 'commitIndex'] as const;
+const CORE_FIELDS = ['role', 'currentTerm', 'votedFor', 'log', 'commitIndex'] as const;
 
 /**
  * True if all core fields that the trace records are known for a server. If it was seen from its start, missing fields
  * have the paper's initial values.
  */
-export const isTold = ({ joinedIn, state }: Known, tells: ReadonlySet<Detail>): boolean =>
-  joinedIn === null || TOLD.every((field) => state[field] !== undefined || !tells.has(field));
+export const isStateFullyKnown = (
+  { firstSeenTerm, state }: KnownServerState,
+  recordedFields: ReadonlySet<RecordableField>,
+): boolean =>
+  firstSeenTerm === null ||
+  CORE_FIELDS.every((field) => state[field] !== undefined || !recordedFields.has(field));
 
-export const isYes = (reply: RaftReply) =>
+export const isAcceptingReply = (reply: RaftReply) =>
   'success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted;
 
 /** The latest vote that arrived too late for a server with this term. */
-export function lateVoteBy({ node, lateVote }: Known, step: Step, term: number): LateVote | null {
+export function latestLateVote(
+  { node, lateVote }: KnownServerState,
+  step: TraceStep,
+  term: number,
+): LateVote | null {
   const { event, peer, request, reply } = step;
   if (event === 'reply' && request?.path === '/request_vote' && reply !== null && peer !== null) {
-    const asked = request.body.term;
-    if (isYes(reply) && asked < term) return { voter: peer, term: asked };
+    const requestTerm = request.body.term;
+    if (isAcceptingReply(reply) && requestTerm < term) return { voter: peer, term: requestTerm };
   }
   return node.currentTerm === term ? lateVote : null;
 }
 
 /** A node with the recorded values in place of the expected ones. `fallbackLog` is used if the trace has no log. */
-export function recorded(should: RaftNode, state: State, untold = Log.empty): RaftNode {
-  const node = draftOf(should);
-  node.currentTerm = state.currentTerm ?? should.currentTerm;
-  node.votedFor = state.votedFor === undefined ? should.votedFor : state.votedFor;
-  node.log = state.log ?? untold;
-  node.firstConfiguration = configurationIn(state, node);
+export function withRecordedState(
+  expected: RaftNode,
+  state: RecordedState,
+  fallbackLog = Log.empty,
+): RaftNode {
+  const node = mutableCopyOfNode(expected);
+  node.currentTerm = state.currentTerm ?? expected.currentTerm;
+  node.votedFor = state.votedFor === undefined ? expected.votedFor : state.votedFor;
+  node.log = state.log ?? fallbackLog;
+  node.firstConfiguration = recordedConfiguration(state, node);
   // A snapshot contains only committed entries, even if commitIndex starts at 0 again.
-  node.commitIndex = Math.max(state.commitIndex ?? should.commitIndex, node.log.start);
+  node.commitIndex = Math.max(state.commitIndex ?? expected.commitIndex, node.log.start);
   node.lastApplied = node.commitIndex;
-  const isSameTerm = node.currentTerm === should.currentTerm;
-  const role = state.role ?? roleOf(should);
+  const isSameTerm = node.currentTerm === expected.currentTerm;
+  const role = state.role ?? roleOf(expected);
   const { id } = node;
-  const asks = state.role === undefined ? isAsking(should) : state.isPreCandidate === true;
-  const term = node.currentTerm + (asks ? 1 : 0);
+  const isPreVoting =
+    state.role === undefined ? isPreCandidate(expected) : state.isPreCandidate === true;
+  const term = node.currentTerm + (isPreVoting ? 1 : 0);
   node.candidacy =
-    role === 'candidate' || asks
-      ? ((isSameTerm && should.candidacy?.term === term ? should.candidacy : null) ?? {
+    role === 'candidate' || isPreVoting
+      ? ((isSameTerm && expected.candidacy?.term === term ? expected.candidacy : null) ?? {
           term,
           granted: [id],
           refused: [],
-          retryTimer: TIMER,
+          retryTimer: EXPIRED_TIMER,
         })
       : null;
   node.leadership =
     role === 'leader'
       ? {
-          ...FRESH,
-          nextIndex: state.nextIndex ?? NOTHING,
-          matchIndex: furthest(
-            isSameTerm ? should.leadership?.matchIndex : undefined,
+          ...INITIAL_LEADERSHIP,
+          nextIndex: state.nextIndex ?? NO_INDEXES,
+          matchIndex: maxIndexes(
+            isSameTerm ? expected.leadership?.matchIndex : undefined,
             state.matchIndex,
           ),
-          heartbeatTimer: TIMER,
+          heartbeatTimer: EXPIRED_TIMER,
         }
       : null;
-  node.electionTimer = role === 'leader' ? null : TIMER;
+  node.electionTimer = role === 'leader' ? null : EXPIRED_TIMER;
   return node;
 }
 
-const NOBODY: readonly NodeId[] = [];
+const NO_LEARNERS: readonly NodeId[] = [];
 
 /**
  * The recorded members apply unless the log has configuration entries. Returns the same object if they are unchanged.
  */
-function configurationIn(
-  { voters, learners = NOBODY }: State,
+function recordedConfiguration(
+  { voters, learners = NO_LEARNERS }: RecordedState,
   { log, firstConfiguration: known }: RaftNode,
 ): Configuration | null {
   if (voters === undefined || log.configured !== null) return known;
@@ -137,11 +150,11 @@ function configurationIn(
 }
 
 /** A leader ignores replies from servers for which it has no indexes, but many files just don't record those. */
-export function awaiting(node: RaftNode, { event, peer }: Step): RaftNode {
+export function withPeerIndexes(node: RaftNode, { event, peer }: TraceStep): RaftNode {
   const { leadership } = node;
   if (event !== 'reply' || peer === null || leadership === null) return node;
   if (peer in leadership.nextIndex && peer in leadership.matchIndex) return node;
-  const leader = draftOf(node);
+  const leader = mutableCopyOfNode(node);
   leader.leadership = {
     ...leadership,
     nextIndex: { [peer]: 1, ...leadership.nextIndex },
@@ -151,10 +164,13 @@ export function awaiting(node: RaftNode, { event, peer }: Step): RaftNode {
 }
 
 /** The entries that a follower is known to have, from its replies or the leader's own state. */
-function furthest(proven: Indexes = NOTHING, told: Indexes = NOTHING): Indexes {
-  if (told === NOTHING) return proven;
-  if (proven === NOTHING) return told;
-  const all: Record<NodeId, number> = { ...told };
-  for (const [id, index] of Object.entries(proven)) all[id] = Math.max(index, all[id] ?? 0);
-  return all;
+function maxIndexes(
+  proven: IndexByNode = NO_INDEXES,
+  recordedIndexes: IndexByNode = NO_INDEXES,
+): IndexByNode {
+  if (recordedIndexes === NO_INDEXES) return proven;
+  if (proven === NO_INDEXES) return recordedIndexes;
+  const merged: Record<NodeId, number> = { ...recordedIndexes };
+  for (const [id, index] of Object.entries(proven)) merged[id] = Math.max(index, merged[id] ?? 0);
+  return merged;
 }

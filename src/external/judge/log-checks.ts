@@ -1,4 +1,4 @@
-import { afterSnapshot } from '../../core/raft/append-entries.js';
+import { trimRequestToSnapshot } from '../../core/raft/append-entries.js';
 import type { AppendEntries } from '../../core/raft/messages.js';
 import {
   lastLogIndex,
@@ -7,138 +7,182 @@ import {
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
-import { copiesOf, firstConflict, type Rules } from '../../core/raft/rules.js';
-import { deletedUpTo, isUntold, startOf, type Step, type Voters } from '../traces/trace.js';
-import type { Case, Check } from './case.js';
+import { countCopies, firstConflictIndex, type Rules } from '../../core/raft/rules.js';
+import {
+  lastUnsendableIndex,
+  isEntryUnknown,
+  lastUnavailableIndex,
+  type TraceStep,
+  type VoterSets,
+} from '../traces/trace.js';
+import type { StepComparison, StepCheck } from './case.js';
 import type { Divergence } from './finding.js';
-import { isYes } from './known.js';
-import { entryAt, isSame, offeredIn, sharedLength } from './logs.js';
-import { shortOf, votersIn } from './voters.js';
+import { isAcceptingReply } from './known.js';
+import {
+  entryAtOrNull,
+  isSameEntryOrNull,
+  snapshotReceivedIn,
+  commonPrefixLength,
+} from './logs.js';
+import { findQuorumShortfall, possibleVoterSets } from './voters.js';
 
 /** AppendEntries 3 and 4, and for a leader §5.3: it only appends, and only entries from its own term. */
-export const log: Check = (one) => {
-  const { step, is, was, should, now, before, tells } = one;
-  if (is.log === undefined || before.state.log === undefined || is.log === should.log) return null;
-  if (offeredIn(step) !== null) return null;
-  if (now.leadership !== null) return leaderLog(was.log, now);
+export const checkLog: StepCheck = (comparison) => {
+  const { step, recordedState, previous, expected, actual, before, recordedFields } = comparison;
+  if (
+    recordedState.log === undefined ||
+    before.state.log === undefined ||
+    recordedState.log === expected.log
+  )
+    return null;
+  if (snapshotReceivedIn(step) !== null) return null;
+  if (actual.leadership !== null) return checkLeaderLog(previous.log, actual);
   // Commands may have extended it while it led.
-  if (was.leadership !== null && !tells.has('command')) return null;
-  if (is.log.length === should.log.length && is.log.extends(should.log)) return null;
+  if (previous.leadership !== null && !recordedFields.has('command')) return null;
+  if (recordedState.log.length === expected.log.length && recordedState.log.extends(expected.log))
+    return null;
   if (step.event === 'request' && step.request?.path === '/append_entries') {
     const { body } = step.request;
-    const conflict = conflictWith(was.log, afterSnapshot(was.log, body));
+    const conflict = findConflictIndex(previous.log, trimRequestToSnapshot(previous.log, body));
     // Conflicting entries may be deleted before the leader sends their replacement.
-    const isCut = conflict === is.log.length + 1 && was.log.extends(is.log);
-    const isRefused = step.reply !== null && !isYes(step.reply);
-    if (isCut && isRefused && body.term >= was.currentTerm) return null;
-    return followerLog(was.log, should.log, is.log, conflict);
+    const isTruncatedAtConflict =
+      conflict === recordedState.log.length + 1 && previous.log.extends(recordedState.log);
+    const isRejected = step.reply !== null && !isAcceptingReply(step.reply);
+    if (isTruncatedAtConflict && isRejected && body.term >= previous.currentTerm) return null;
+    return classifyFollowerLogError(previous.log, expected.log, recordedState.log, conflict);
   }
-  const index = sharedLength(should.log, is.log) + 1;
+  const index = commonPrefixLength(expected.log, recordedState.log) + 1;
   return step.event === 'command'
     ? { kind: 'command-taken', index }
     : { kind: 'log-unexplained', index, since: before.step };
 };
 
 /** The first index at which a request shows that the leader has a different entry. */
-function conflictWith(
+function findConflictIndex(
   log: Log,
   { prevLogIndex, prevLogTerm, entries }: AppendEntries,
 ): number | null {
-  const isOther = prevLogIndex <= log.length && termAt(log, prevLogIndex) !== prevLogTerm;
-  return isOther ? prevLogIndex : firstConflict(log, prevLogIndex, entries);
+  const prevEntryConflicts =
+    prevLogIndex <= log.length && termAt(log, prevLogIndex) !== prevLogTerm;
+  return prevEntryConflicts ? prevLogIndex : firstConflictIndex(log, prevLogIndex, entries);
 }
 
-function leaderLog(was: Log, { log, currentTerm: term }: RaftNode): Divergence | null {
-  if (!log.extends(was)) return { kind: 'log-rewritten', index: sharedLength(was, log) + 1, term };
-  for (let index = Math.max(was.length, log.start) + 1; index <= log.length; index++) {
+function checkLeaderLog(previous: Log, { log, currentTerm: term }: RaftNode): Divergence | null {
+  if (!log.extends(previous))
+    return { kind: 'log-rewritten', index: commonPrefixLength(previous, log) + 1, term };
+  for (let index = Math.max(previous.length, log.start) + 1; index <= log.length; index++) {
     const entryTerm = termAt(log, index);
     if (entryTerm !== term) return { kind: 'entry-misdated', index, entryTerm, term };
   }
   return null;
 }
 
-function followerLog(was: Log, should: Log, is: Log, conflict: number | null): Divergence {
-  const index = sharedLength(should, is) + 1;
-  const isOld = (log: Log) =>
-    index <= was.length && isSame(entryAt(was, index), entryAt(log, index));
-  if (index > is.length) {
-    const lastLost = conflict === null ? was.length : Math.max(index, conflict - 1);
-    return isOld(should)
+function classifyFollowerLogError(
+  previous: Log,
+  expected: Log,
+  actual: Log,
+  conflict: number | null,
+): Divergence {
+  const index = commonPrefixLength(expected, actual) + 1;
+  const keepsOldEntry = (log: Log) =>
+    index <= previous.length &&
+    isSameEntryOrNull(entryAtOrNull(previous, index), entryAtOrNull(log, index));
+  if (index > actual.length) {
+    const lastLost = conflict === null ? previous.length : Math.max(index, conflict - 1);
+    return keepsOldEntry(expected)
       ? { kind: 'entries-lost', from: index, to: lastLost }
-      : { kind: 'entries-unstored', index, last: should.length };
+      : { kind: 'entries-unstored', index, last: expected.length };
   }
-  return isOld(is) && conflict !== null
-    ? { kind: 'conflict-kept', index, ownTerm: termAt(is, index), conflict }
-    : { kind: 'entries-foreign', index, term: termAt(is, index) };
+  return keepsOldEntry(actual) && conflict !== null
+    ? { kind: 'conflict-kept', index, ownTerm: termAt(actual, index), conflict }
+    : { kind: 'entries-foreign', index, term: termAt(actual, index) };
 }
 
 /** Leaders 3: a leader's matchIndex needs a confirmation from its own term. */
-export const matches: Check = ({ before, step, is, was, should, now }) => {
-  const { matchIndex } = is;
-  if (matchIndex === undefined || now.leadership === null) return null;
-  const told = was.leadership === null ? undefined : before.state.matchIndex;
-  if (told !== undefined && matchIndex === told) return null;
-  if (told === undefined && before.joinedIn === now.currentTerm) return null;
-  const answer = answeredIn(step);
-  for (const follower of now.peers) {
+export const checkMatchIndex: StepCheck = ({
+  before,
+  step,
+  recordedState,
+  previous,
+  expected,
+  actual,
+}) => {
+  const { matchIndex } = recordedState;
+  if (matchIndex === undefined || actual.leadership === null) return null;
+  const previousMatches = previous.leadership === null ? undefined : before.state.matchIndex;
+  if (previousMatches !== undefined && matchIndex === previousMatches) return null;
+  if (previousMatches === undefined && before.firstSeenTerm === actual.currentTerm) return null;
+  const confirmation = confirmationOf(step);
+  for (const follower of actual.peers) {
     const matched = matchIndex[follower];
-    const members = [...(is.voters?.flat() ?? [follower]), ...(is.learners ?? [])];
+    const members = [
+      ...(recordedState.voters?.flat() ?? [follower]),
+      ...(recordedState.learners ?? []),
+    ];
     if (matched === undefined || !members.includes(follower)) continue;
-    const known = told?.[follower] ?? 0;
-    if (matched < known && was.currentTerm === now.currentTerm) {
+    const known = previousMatches?.[follower] ?? 0;
+    if (matched < known && previous.currentTerm === actual.currentTerm) {
       return { kind: 'match-lowered', follower, from: known, to: matched };
     }
-    const isAnswer = answer?.follower === follower;
-    const isLate = isAnswer && answer.term < now.currentTerm;
+    const isFromFollower = confirmation?.follower === follower;
+    const isLate = isFromFollower && confirmation.term < actual.currentTerm;
     // It may have become leader since the previous line.
-    const confirmed = isAnswer && answer.term === now.currentTerm ? answer.confirmed : 0;
-    const proven = Math.max(confirmed, should.leadership?.matchIndex[follower] ?? 0);
+    const confirmed =
+      isFromFollower && confirmation.term === actual.currentTerm ? confirmation.confirmed : 0;
+    const proven = Math.max(confirmed, expected.leadership?.matchIndex[follower] ?? 0);
     // The reply to a snapshot may not be recorded.
-    if (matched <= Math.max(proven, deletedUpTo(is))) continue;
-    const late = isLate ? answer.term : null;
+    if (matched <= Math.max(proven, lastUnsendableIndex(recordedState))) continue;
+    const late = isLate ? confirmation.term : null;
     return { kind: 'matched-beyond', follower, matchIndex: matched, proven, late };
   }
   return null;
 };
 
 /** The index that a reply to AppendEntries confirms, and its term. */
-function answeredIn({ event, peer, request, reply }: Step) {
+function confirmationOf({ event, peer, request, reply }: TraceStep) {
   if (event !== 'reply' || request?.path !== '/append_entries' || reply === null) return null;
   const { term, prevLogIndex, entries } = request.body;
-  const confirmed = isYes(reply) ? prevLogIndex + entries.length : 0;
+  const confirmed = isAcceptingReply(reply) ? prevLogIndex + entries.length : 0;
   return { follower: peer, term, confirmed };
 }
 
 /** The highest index that a server may commit, now or earlier. */
-export function committableIn(one: Case): number {
-  const { before, is, should, now, rules } = one;
+export function maxCommittableIndex(comparison: StepComparison): number {
+  const { before, recordedState, expected, actual, rules } = comparison;
   // A leader steps down in the step in which it commits its own removal.
-  const leader = now.leadership === null ? should : now;
-  const counted = countingIn(one, leader).map((voters) => byCounting(leader, voters, rules));
-  return Math.max(before.committable, should.commitIndex, startOf(is), ...counted);
+  const leader = actual.leadership === null ? expected : actual;
+  const counted = votersForCommit(comparison, leader).map((voters) =>
+    majorityMatchIndex(leader, voters, rules),
+  );
+  return Math.max(
+    before.maxCommitIndex,
+    expected.commitIndex,
+    lastUnavailableIndex(recordedState),
+    ...counted,
+  );
 }
 
 /** §6: a leader that leaves a joint configuration because of a reply must first commit with both majorities. */
-function countingIn(one: Case, leader: RaftNode): readonly Voters[] {
-  const { step, was, rules } = one;
-  const all = votersIn(one);
-  const [, earlier = []] = all;
+function votersForCommit(comparison: StepComparison, leader: RaftNode): readonly VoterSets[] {
+  const { step, previous, rules } = comparison;
+  const candidates = possibleVoterSets(comparison);
+  const [, earlier = []] = candidates;
   const leavesJoint = step.event === 'reply' && earlier.length > 1;
-  const isSettled = (was.log.configured?.index ?? Infinity) <= was.commitIndex;
-  if (!leavesJoint || isSettled) return all;
-  return byCounting(leader, earlier, rules) > was.commitIndex ? all : [earlier];
+  const isJointCommitted = (previous.log.configured?.index ?? Infinity) <= previous.commitIndex;
+  if (!leavesJoint || isJointCommitted) return candidates;
+  return majorityMatchIndex(leader, earlier, rules) > previous.commitIndex ? candidates : [earlier];
 }
 
 /**
  * Leaders 4: the last index that a majority in each group of voters has, if its entry is from the leader's own term.
  */
-function byCounting(node: RaftNode, voters: Voters, rules: Rules): number {
+function majorityMatchIndex(node: RaftNode, voters: VoterSets, rules: Rules): number {
   const { leadership, log, currentTerm } = node;
   if (leadership === null || log.length === 0) return 0;
   const committable = voters.map((group) =>
     rules.leaderCommit(
       log.start,
-      matchesOf(node, group),
+      matchIndexesOf(node, group),
       rules.majority(group.length),
       log,
       currentTerm,
@@ -148,35 +192,48 @@ function byCounting(node: RaftNode, voters: Voters, rules: Rules): number {
 }
 
 /** The highest index up to which these servers' logs are known to match the leader's. */
-function matchesOf({ id, log, leadership }: RaftNode, group: readonly NodeId[]): readonly number[] {
+function matchIndexesOf(
+  { id, log, leadership }: RaftNode,
+  group: readonly NodeId[],
+): readonly number[] {
   const last = lastLogIndex(log);
-  return group.map((one) => (one === id ? last : Math.min(last, leadership?.matchIndex[one] ?? 0)));
+  return group.map((member) =>
+    member === id ? last : Math.min(last, leadership?.matchIndex[member] ?? 0),
+  );
 }
 
 /** AppendEntries 5 and Leaders 4: entries must not be committed too early. */
-export const commit: Check = (one) => {
-  const { is, was, should, now, rules } = one;
-  const { commitIndex: to } = now;
-  if (is.commitIndex === undefined || to === was.commitIndex) return null;
-  if (to < was.commitIndex) return { kind: 'commit-lowered', from: was.commitIndex, to };
-  const allowed = committableIn(one);
+export const checkCommitIndex: StepCheck = (item) => {
+  const { recordedState, previous, expected, actual, rules } = item;
+  const { commitIndex: to } = actual;
+  if (recordedState.commitIndex === undefined || to === previous.commitIndex) return null;
+  if (to < previous.commitIndex) return { kind: 'commit-lowered', from: previous.commitIndex, to };
+  const allowed = maxCommittableIndex(item);
   if (to <= allowed) return null;
   // It may have received more before it was first seen.
-  const { joinedIn, state } = one.before;
-  if (joinedIn === now.currentTerm || (joinedIn !== null && state.commitIndex === undefined)) {
+  const { firstSeenTerm, state } = item.before;
+  if (
+    firstSeenTerm === actual.currentTerm ||
+    (firstSeenTerm !== null && state.commitIndex === undefined)
+  ) {
     return null;
   }
-  const leader = now.leadership === null ? should : now;
+  const leader = actual.leadership === null ? expected : actual;
   if (leader.leadership === null) return { kind: 'committed-beyond', to, allowed };
-  if (is.log === undefined || isUntold(is, to)) return null;
-  const { log, currentTerm: term } = now;
-  const [groups] = countingIn(one, leader);
+  if (recordedState.log === undefined || isEntryUnknown(recordedState, to)) return null;
+  const { log, currentTerm: term } = actual;
+  const [groups] = votersForCommit(item, leader);
   if (groups === undefined) return null;
   const voters = [...new Set(groups.flat())];
-  const holders = voters.filter((one) => copiesOf(to, matchesOf(leader, [one])) > 0);
-  const short = shortOf(groups, holders, rules);
-  if (short !== null) {
-    return { kind: 'committed-by-few', index: to, copies: short.of.length, needed: short.needed };
+  const holders = voters.filter((item) => countCopies(to, matchIndexesOf(leader, [item])) > 0);
+  const shortfall = findQuorumShortfall(groups, holders, rules);
+  if (shortfall !== null) {
+    return {
+      kind: 'committed-by-few',
+      index: to,
+      copies: shortfall.of.length,
+      needed: shortfall.needed,
+    };
   }
   // A buggy count can point past the end of the log.
   const entryTerm = to <= log.length ? termAt(log, to) : term;
@@ -184,10 +241,14 @@ export const commit: Check = (one) => {
 };
 
 /** All servers 1: only committed entries are applied. */
-export const applied: Check = ({ before, is, is: { lastApplied, commitIndex } }) =>
+export const checkLastApplied: StepCheck = ({
+  before,
+  recordedState,
+  recordedState: { lastApplied, commitIndex },
+}) =>
   lastApplied === undefined ||
   commitIndex === undefined ||
-  lastApplied <= Math.max(commitIndex, startOf(is)) ||
+  lastApplied <= Math.max(commitIndex, lastUnavailableIndex(recordedState)) ||
   lastApplied === before.state.lastApplied
     ? null
     : { kind: 'applied-beyond', lastApplied, commitIndex };

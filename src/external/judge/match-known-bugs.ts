@@ -1,73 +1,89 @@
-import {
-  FIGURE_2_MISTAKES as names,
-  withMistake,
-  type MistakeName,
-} from '../../core/edits/bugs.js';
-import { figure2, type Rules } from '../../core/raft/rules.js';
-import type { Detail, Step } from '../traces/trace.js';
-import type { Finding } from './finding.js';
-import { compare, type Heard } from './compare.js';
-import type { Hearing } from './step-checker.js';
-import { isYes } from './known.js';
-import { saysYes } from './reference-step.js';
+import { FIGURE_2_BUG_NAMES as names, withBug, type BugName } from '../../core/edits/bugs.js';
+import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
+import type { RecordableField, TraceStep } from '../traces/trace.js';
+import type { JudgeFinding } from './finding.js';
+import { compareStep, type StepWithContext } from './compare.js';
+import type { StepChecker } from './step-checker.js';
+import { isAcceptingReply } from './known.js';
+import { referenceAccepts } from './reference-step.js';
 
 /** Limit for the compared steps of a kind, enough to tell bugs apart. */
-const ENOUGH = 500;
+const MAX_COMPARED_STEPS = 500;
 
 /**
  * Finds known bugs that explain the first finding of a kind and most of the others: a node with the bug would have done
  * the same. Empty if there is no such bug.
  */
-export function mistakesLike(
-  first: Finding,
-  { findings, heard }: Hearing,
-  tells: ReadonlySet<Detail>,
-): readonly MistakeName[] {
-  const { kind } = first.what;
-  const known = names.find((name) => name === kind) ?? shownLate(first);
-  if (known !== undefined) return [known];
-  const wrong = new Set(findings.filter(({ what }) => what.kind === kind).map(({ step }) => step));
-  const cases = heard.filter(({ step }) => wrong.has(step)).slice(0, ENOUGH);
+export function findMatchingBugs(
+  first: JudgeFinding,
+  { findings, comparedSteps }: StepChecker,
+  recordedFields: ReadonlySet<RecordableField>,
+): readonly BugName[] {
+  const { kind } = first.divergence;
+  const directMatch = names.find((name) => name === kind) ?? bugFromEarlierStep(first);
+  if (directMatch !== undefined) return [directMatch];
+  const wrongSteps = new Set(
+    findings.filter(({ divergence }) => divergence.kind === kind).map(({ step }) => step),
+  );
+  const cases = comparedSteps
+    .filter(({ step }) => wrongSteps.has(step))
+    .slice(0, MAX_COMPARED_STEPS);
   const [sample] = cases;
-  if (sample?.step !== first.step || isRight(sample, tells, figure2)) return [];
-  const like = names.filter((name) => isRight(sample, tells, withMistake(figure2, name)));
-  const explained = best(like, (name) => {
-    const rules = withMistake(figure2, name);
-    return cases.filter((one) => isRight(one, tells, rules)).length;
+  if (sample?.step !== first.step || behavesLike(sample, recordedFields, FIGURE_2_RULES)) return [];
+  const candidates = names.filter((name) =>
+    behavesLike(sample, recordedFields, withBug(FIGURE_2_RULES, name)),
+  );
+  const bestMatches = withHighestScore(candidates, (name) => {
+    const rules = withBug(FIGURE_2_RULES, name);
+    return cases.filter((item) => behavesLike(item, recordedFields, rules)).length;
   });
-  const alike = heard.filter(({ step }) => isAlike(step, first.step)).slice(0, ENOUGH);
-  return best(explained, (name) => -alike.filter((one) => contradicts(one, name)).length);
+  const similarSteps = comparedSteps
+    .filter(({ step }) => isSameKindOfStep(step, first.step))
+    .slice(0, MAX_COMPARED_STEPS);
+  return withHighestScore(
+    bestMatches,
+    (name) => -similarSteps.filter((item) => contradictsBug(item, name)).length,
+  );
 }
 
 /** True if a node with these rules would have done the same. */
-function isRight(one: Heard, tells: ReadonlySet<Detail>, rules: Rules): boolean {
-  const { differences, isJudged } = compare(one, tells, rules);
-  return isJudged && differences.length === 0;
+function behavesLike(
+  item: StepWithContext,
+  recordedFields: ReadonlySet<RecordableField>,
+  rules: Rules,
+): boolean {
+  const { divergences, isJudged } = compareStep(item, recordedFields, rules);
+  return isJudged && divergences.length === 0;
 }
 
 /** Recognizes bugs that take effect in an earlier step than the one that shows them. */
-function shownLate({ what, step }: Finding): MistakeName | undefined {
-  if (what.kind === 'elected-by-few' && what.late !== null) return 'late-votes-counted';
-  if (what.kind === 'matched-short' && what.matchIndex === what.confirmed - 1) {
+function bugFromEarlierStep({ divergence, step }: JudgeFinding): BugName | undefined {
+  if (divergence.kind === 'elected-by-few' && divergence.late !== null) return 'late-votes-counted';
+  if (divergence.kind === 'matched-short' && divergence.matchIndex === divergence.confirmed - 1) {
     return 'log-from-zero';
   }
-  if (what.kind !== 'matched-beyond') return undefined;
+  if (divergence.kind !== 'matched-beyond') return undefined;
   // The leader has only just been elected.
   if (step.request?.path === '/request_vote') return 'match-not-reset';
-  return what.late === null ? undefined : 'late-acks-counted';
+  return divergence.late === null ? undefined : 'late-acks-counted';
 }
 
-function best<T>(all: readonly T[], numberOf: (one: T) => number): readonly T[] {
-  if (all.length < 2) return all;
-  const numbers = all.map(numberOf);
-  const most = Math.max(...numbers);
-  return all.filter((_, i) => numbers[i] === most);
+function withHighestScore<T>(items: readonly T[], scoreOf: (item: T) => number): readonly T[] {
+  if (items.length < 2) return items;
+  const scores = items.map(scoreOf);
+  const maxScore = Math.max(...scores);
+  return items.filter((_, i) => scores[i] === maxScore);
 }
 
-const isAlike = (a: Step, b: Step) => a.event === b.event && a.request?.path === b.request?.path;
+const isSameKindOfStep = (a: TraceStep, b: TraceStep) =>
+  a.event === b.event && a.request?.path === b.request?.path;
 
 /** True if a server rejected something that a node with the bug would have accepted. */
-function contradicts({ before, step }: Heard, name: MistakeName): boolean {
+function contradictsBug({ before, step }: StepWithContext, name: BugName): boolean {
   const { reply } = step;
-  return reply !== null && !isYes(reply) && saysYes(before, step, withMistake(figure2, name));
+  return (
+    reply !== null &&
+    !isAcceptingReply(reply) &&
+    referenceAccepts(before, step, withBug(FIGURE_2_RULES, name))
+  );
 }

@@ -1,90 +1,112 @@
-import { figure2, type Rules } from '../../core/raft/rules.js';
+import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
 import { step as take } from '../../core/raft/step.js';
-import type { Step as Taken } from '../../core/raft/step-context.js';
-import { isUntold, type Step } from '../traces/trace.js';
-import { inputOf } from './input.js';
-import { awaiting, isYes, TIMER, type Known } from './known.js';
+import type { StepResult as Taken } from '../../core/raft/step-context.js';
+import { isEntryUnknown, type TraceStep } from '../traces/trace.js';
+import { raftInputOfStep } from './input.js';
+import {
+  withPeerIndexes,
+  isAcceptingReply,
+  EXPIRED_TIMER,
+  type KnownServerState,
+} from './known.js';
 
 /** Variants of the rules that allow for the choices a correct server may make. */
-interface Lenient {
+interface RuleVariants {
   /** Counts votes and copies without acting on a majority, because servers may lead or commit later than that. */
-  readonly patient: Rules;
+  readonly withoutMajority: Rules;
   /** Rejects everything, which is always safe. */
-  readonly refusing: Rules;
+  readonly alwaysRejecting: Rules;
   /** Accepts statements that only its log could verify. */
-  readonly logless: Rules;
+  readonly withoutLogChecks: Rules;
 }
 
-const lenient = new Map<Rules, Lenient>();
+const variantsCache = new Map<Rules, RuleVariants>();
 
-function lenientlyBy(rules: Rules): Lenient {
-  const known = lenient.get(rules);
-  if (known !== undefined) return known;
-  const patient: Rules = { ...rules, majority: () => Infinity };
-  const made = {
-    patient,
-    refusing: {
-      ...patient,
+function variantsOf(rules: Rules): RuleVariants {
+  const cached = variantsCache.get(rules);
+  if (cached !== undefined) return cached;
+  const withoutMajority: Rules = { ...rules, majority: () => Infinity };
+  const variants = {
+    withoutMajority,
+    alwaysRejecting: {
+      ...withoutMajority,
       mayVoteFor: () => false,
       logMatches: () => false,
       isChecked: () => true,
     },
-    logless: { ...patient, isUpToDate: () => true, logMatches: () => true },
+    withoutLogChecks: { ...withoutMajority, isUpToDate: () => true, logMatches: () => true },
   };
-  lenient.set(rules, made);
-  return made;
+  variantsCache.set(rules, variants);
+  return variants;
 }
 
 /**
  * The state of a node with these rules after the message of a step. It rejects what the server rejected, and knows only
  * what the file says. Null without a known message.
  */
-export function taken(known: Known, step: Step, rules = figure2): Taken | null {
-  if (step.reply !== null && !isYes(step.reply)) return refused(known, step, rules);
-  const { patient, logless } = lenientlyBy(rules);
-  return takenBy(known, step, step.state.log === undefined ? logless : patient);
+export function referenceStep(
+  known: KnownServerState,
+  step: TraceStep,
+  rules = FIGURE_2_RULES,
+): Taken | null {
+  if (step.reply !== null && !isAcceptingReply(step.reply))
+    return referenceRejection(known, step, rules);
+  const { withoutMajority, withoutLogChecks } = variantsOf(rules);
+  return stepWithRules(
+    known,
+    step,
+    step.state.log === undefined ? withoutLogChecks : withoutMajority,
+  );
 }
 
 /** The state of a node with these rules if it had rejected the message. */
-export function refused(known: Known, step: Step, rules = figure2): Taken | null {
-  const taken = takenBy(known, step, lenientlyBy(rules).refusing);
+export function referenceRejection(
+  known: KnownServerState,
+  step: TraceStep,
+  rules = FIGURE_2_RULES,
+): Taken | null {
+  const outcome = stepWithRules(known, step, variantsOf(rules).alwaysRejecting);
   const { request, state } = step;
   // Some implementations ignore candidates and their term while they hear from a leader (dissertation, §4.2.3).
-  const isPutOff =
-    taken !== null &&
+  const ignoresCandidate =
+    outcome !== null &&
     request?.path === '/request_vote' &&
     step.event === 'request' &&
-    (state.currentTerm ?? Infinity) < taken.node.currentTerm;
-  return isPutOff ? { ...taken, node: known.node } : taken;
+    (state.currentTerm ?? Infinity) < outcome.node.currentTerm;
+  return ignoresCandidate ? { ...outcome, node: known.node } : outcome;
 }
 
 /** True if a node with these rules would have accepted the message. */
-export function saysYes(known: Known, step: Step, rules = figure2): boolean {
-  const reply = takenBy(known, step, lenientlyBy(rules).patient)?.reply ?? null;
-  return reply !== null && isYes(reply);
+export function referenceAccepts(
+  known: KnownServerState,
+  step: TraceStep,
+  rules = FIGURE_2_RULES,
+): boolean {
+  const reply = stepWithRules(known, step, variantsOf(rules).withoutMajority)?.reply ?? null;
+  return reply !== null && isAcceptingReply(reply);
 }
 
 /** True if a request continues after an entry whose content is unknown. */
-const isBeyondTold = ({ request, state }: Step) =>
-  request?.path === '/append_entries' && isUntold(state, request.body.prevLogIndex);
+const followsUnknownEntry = ({ request, state }: TraceStep) =>
+  request?.path === '/append_entries' && isEntryUnknown(state, request.body.prevLogIndex);
 
 /** Pre-votes and transfers decide only when an election starts, which is always safe. */
-const isBeyondPaper = ({ event, request, state }: Step) =>
+const isPreVoteOrTransfer = ({ event, request, state }: TraceStep) =>
   request?.path === '/pre_vote' ||
   request?.path === '/timeout_now' ||
   (event === 'timeout' && state.isPreCandidate === true);
 
-function takenBy({ node }: Known, step: Step, rules: Rules): Taken | null {
-  const input = inputOf(step);
-  if (input === null || isBeyondTold(step) || isBeyondPaper(step)) return null;
-  const at = { now: step.at, electionTimeout: 1, heartbeatInterval: 1 };
+function stepWithRules({ node }: KnownServerState, step: TraceStep, rules: Rules): Taken | null {
+  const input = raftInputOfStep(step);
+  if (input === null || followsUnknownEntry(step) || isPreVoteOrTransfer(step)) return null;
+  const timing = { now: step.at, electionTimeout: 1, heartbeatInterval: 1 };
   // A candidate no longer leads.
-  const given =
+  const prepared =
     input.kind === 'deadline'
-      ? { ...node, leadership: null, electionTimer: TIMER }
-      : awaiting(node, step);
+      ? { ...node, leadership: null, electionTimer: EXPIRED_TIMER }
+      : withPeerIndexes(node, step);
   try {
-    return take(given, input, at, rules);
+    return take(prepared, input, timing, rules);
   } catch (error) {
     // A foreign state can be impossible, with an index past the end of the log.
     if (error instanceof RangeError) return null;

@@ -1,15 +1,20 @@
 import { lastLogIndex, lastLogTerm, termAt, type Entry, type Log } from '../../core/raft/node.js';
 import type { AppendEntries, RequestVote } from '../../core/raft/messages.js';
-import { isUntold, type Detail, type State, type Step } from '../traces/trace.js';
+import {
+  isEntryUnknown,
+  type RecordableField,
+  type RecordedState,
+  type TraceStep,
+} from '../traces/trace.js';
 import type { Divergence } from './finding.js';
 
 /**
  * Checks a sent request against the state on the same line. A request from a term or role that has since ended proves
  * nothing. `hasLed` is true if the server was ever seen leading the current term.
  */
-export function misstatementIn(
-  { node, request, state }: Step,
-  tells: ReadonlySet<Detail>,
+export function checkSentRequest(
+  { node, request, state }: TraceStep,
+  recordedFields: ReadonlySet<RecordableField>,
   hasLed: boolean,
 ): Divergence | null {
   const { log, role, currentTerm: term, votedFor } = state;
@@ -17,24 +22,25 @@ export function misstatementIn(
   const { path } = request;
   if (path === '/request_vote') {
     // A candidate has voted for itself, even if it has stepped down since.
-    const neverStood = role === 'follower' && votedFor !== undefined && votedFor !== node;
-    if (neverStood && tells.has('timeout')) return { kind: 'office-misstated', path, term };
-    const isComplete = tells.has('lastLogIndex') && tells.has('lastLogTerm');
+    const wasNeverCandidate = role === 'follower' && votedFor !== undefined && votedFor !== node;
+    if (wasNeverCandidate && recordedFields.has('timeout'))
+      return { kind: 'office-misstated', path, term };
+    const isComplete = recordedFields.has('lastLogIndex') && recordedFields.has('lastLogTerm');
     return role === 'candidate' && isComplete && log !== undefined
-      ? lastEntry(request.body, log)
+      ? checkRequestVote(request.body, log)
       : null;
   }
   if (path !== '/append_entries') return null;
   if (role !== 'leader') {
-    const isSure = role !== undefined && !hasLed && tells.has('reply');
-    return isSure ? { kind: 'office-misstated', path, term } : null;
+    const isCertain = role !== undefined && !hasLed && recordedFields.has('reply');
+    return isCertain ? { kind: 'office-misstated', path, term } : null;
   }
-  const isComplete = tells.has('prevLogIndex') && tells.has('prevLogTerm');
-  return isComplete && log !== undefined ? entries(request.body, log, state) : null;
+  const isComplete = recordedFields.has('prevLogIndex') && recordedFields.has('prevLogTerm');
+  return isComplete && log !== undefined ? checkAppendEntries(request.body, log, state) : null;
 }
 
 /** RequestVote, arguments: index and term of the candidate's last log entry (§5.4). */
-function lastEntry(
+function checkRequestVote(
   { lastLogIndex: index, lastLogTerm: term }: RequestVote,
   log: Log,
 ): Divergence | null {
@@ -44,20 +50,20 @@ function lastEntry(
 }
 
 /** AppendEntries, arguments: entries from the leader's own log, and its commitIndex (§5.3). */
-function entries(
+function checkAppendEntries(
   { prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
   log: Log,
-  state: State,
+  state: RecordedState,
 ): Divergence | null {
-  if (!isUntold(state, prevLogIndex)) {
+  if (!isEntryUnknown(state, prevLogIndex)) {
     // Position 0 precedes the first entry.
     const sent = [{ term: prevLogTerm, command: '' }, ...entries];
-    const wrong = sent.findIndex((entry, i) => !hasEntry(log, prevLogIndex + i, entry));
-    if (wrong >= 0) {
+    const firstMismatch = sent.findIndex((entry, i) => !hasEntry(log, prevLogIndex + i, entry));
+    if (firstMismatch >= 0) {
       return {
         kind: 'entries-misstated',
-        index: prevLogIndex + wrong,
-        term: sent[wrong]?.term ?? 0,
+        index: prevLogIndex + firstMismatch,
+        term: sent[firstMismatch]?.term ?? 0,
       };
     }
   }

@@ -1,36 +1,58 @@
 import { termAt } from '../../core/raft/node.js';
-import { isUntold, startOf } from '../traces/trace.js';
-import type { Case, Check } from './case.js';
-import { hasTerm, offeredIn } from './logs.js';
+import { isEntryUnknown, lastUnavailableIndex } from '../traces/trace.js';
+import type { StepComparison, StepCheck } from './case.js';
+import { logHasTermAt, snapshotReceivedIn } from './logs.js';
 
 /** True if a leader's snapshot has replaced the log since the previous line, in a step that was not recorded. */
-export function isInstalledUnseen({ before, step, is, was, should }: Case): boolean {
-  const start = startOf(is);
-  if (is.log === undefined || start <= startOf(before.state) || offeredIn(step)) return false;
-  if (step.event === 'command' && is.role === 'follower') return false;
-  const term = termAt(is.log, start);
-  return !hasTerm(was.log, start, term) && !hasTerm(should.log, start, term);
+export function hasUnrecordedSnapshotInstall({
+  before,
+  step,
+  recordedState,
+  previous,
+  expected,
+}: StepComparison): boolean {
+  const start = lastUnavailableIndex(recordedState);
+  if (
+    recordedState.log === undefined ||
+    start <= lastUnavailableIndex(before.state) ||
+    snapshotReceivedIn(step)
+  )
+    return false;
+  if (step.event === 'command' && recordedState.role === 'follower') return false;
+  const term = termAt(recordedState.log, start);
+  return !logHasTermAt(previous.log, start, term) && !logHasTermAt(expected.log, start, term);
 }
 
 /** InstallSnapshot 6 and 7: later entries stay exactly if the log has the snapshot's last entry. */
-export const installed: Check = ({ before, step, is: { log } }) => {
-  const offered = offeredIn(step);
-  const was = before.state.log;
-  if (offered === null || log === undefined || was === undefined) return null;
-  const { lastIncludedIndex: index, lastIncludedTerm: term } = offered;
-  if (index <= was.start || hasTerm(was, index, term)) {
-    const lost = { kind: 'snapshot-deletes', index, from: log.length + 1, to: was.length } as const;
-    return log.length < was.length ? lost : null;
+export const checkInstalledSnapshot: StepCheck = ({ before, step, recordedState: { log } }) => {
+  const snapshot = snapshotReceivedIn(step);
+  const previousLog = before.state.log;
+  if (snapshot === null || log === undefined || previousLog === undefined) return null;
+  const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
+  if (index <= previousLog.start || logHasTermAt(previousLog, index, term)) {
+    const lost = {
+      kind: 'snapshot-deletes',
+      index,
+      from: log.length + 1,
+      to: previousLog.length,
+    } as const;
+    return log.length < previousLog.length ? lost : null;
   }
-  const keeps = log.start === index && Math.min(log.length, was.length) > index;
-  return keeps && !isUntold(before.state, index) ? { kind: 'snapshot-keeps', index } : null;
+  const keepsLaterEntries = log.start === index && Math.min(log.length, previousLog.length) > index;
+  return keepsLaterEntries && !isEntryUnknown(before.state, index)
+    ? { kind: 'snapshot-keeps', index }
+    : null;
 };
 
 /** §7: a server's own snapshot contains only committed entries. */
-export const compacted: Check = ({ before, step, is: { log, commitIndex } }) =>
+export const checkOwnSnapshot: StepCheck = ({
+  before,
+  step,
+  recordedState: { log, commitIndex },
+}) =>
   step.event === 'snapshot' &&
   log !== undefined &&
   commitIndex !== undefined &&
-  log.start > Math.max(commitIndex, before.committable)
+  log.start > Math.max(commitIndex, before.maxCommitIndex)
     ? { kind: 'snapshot-uncommitted', index: log.start, commitIndex }
     : null;

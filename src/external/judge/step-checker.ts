@@ -1,21 +1,21 @@
-import { emptyNode, type NodeId } from '../../core/raft/node.js';
-import type { Detail, Recording, Step } from '../traces/trace.js';
-import { compare, type Heard } from './compare.js';
-import { forgottenBy, Words } from './durability-checks.js';
-import { findingOf, type Divergence, type Finding } from './finding.js';
-import type { Harm } from './violation.js';
-import { firstKnown, isTold, type Known } from './known.js';
-import { saysYes } from './reference-step.js';
-import { Promises } from './safety-monitor.js';
-import { Repetitions } from './repetitions.js';
-import { misstatementIn } from './sending.js';
-import { Timers } from './timers.js';
+import { createEmptyNode, type NodeId } from '../../core/raft/node.js';
+import type { RecordableField, ClusterRecording, TraceStep } from '../traces/trace.js';
+import { compareStep, type StepWithContext } from './compare.js';
+import { findLostPersistentState, AcknowledgedState } from './durability-checks.js';
+import { createFinding, type Divergence, type JudgeFinding } from './finding.js';
+import type { TraceViolation } from './violation.js';
+import { initialKnownState, isStateFullyKnown, type KnownServerState } from './known.js';
+import { referenceAccepts } from './reference-step.js';
+import { TraceSafetyMonitor } from './safety-monitor.js';
+import { RepeatedRequestDetector } from './repetitions.js';
+import { checkSentRequest } from './sending.js';
+import { TimerResetEvidence } from './timers.js';
 
 /** Properties shared by all recordings of a trace. */
-export interface Given {
-  readonly tells: ReadonlySet<Detail>;
+export interface StepCheckerOptions {
+  readonly recordedFields: ReadonlySet<RecordableField>;
   /** True if servers record their steps before saving them to disk. */
-  readonly writesLater: boolean;
+  readonly logsBeforeSaving: boolean;
   /** True if there is enough to compare steps. Otherwise, only leaders and their terms are checked. */
   readonly isJudgeable: boolean;
 }
@@ -24,119 +24,140 @@ export interface Given {
  * Judges a recording step by step. Each step starts from the recorded state, so one bug does not make everything after
  * it look wrong.
  */
-export class Hearing {
+export class StepChecker {
   /** In the order of the steps. */
-  findings: readonly Finding[] = [];
+  findings: readonly JudgeFinding[] = [];
   /** Comparable steps, with the state known before each. */
-  readonly heard: Heard[] = [];
-  readonly #given: Given;
+  readonly comparedSteps: StepWithContext[] = [];
+  readonly #options: StepCheckerOptions;
   readonly #servers: readonly NodeId[];
-  readonly #known = new Map<NodeId, Known>();
-  readonly #lives = new Map<NodeId, Step[]>();
-  readonly #words = new Words();
+  readonly #known = new Map<NodeId, KnownServerState>();
+  readonly #stepsSinceStart = new Map<NodeId, TraceStep[]>();
+  readonly #acknowledged = new AcknowledgedState();
   /** Pairs of a server and a term that it led, or may have led before it was first seen. */
-  readonly #led = new Set<string>();
-  readonly #promises: Promises;
-  #repetitions = new Repetitions();
-  readonly #timers = new Timers();
-  readonly #found: Finding[] = [];
+  readonly #ledTerms = new Set<string>();
+  readonly #safety: TraceSafetyMonitor;
+  #repetitions = new RepeatedRequestDetector();
+  readonly #timers = new TimerResetEvidence();
+  readonly #found: JudgeFinding[] = [];
 
-  private constructor({ servers }: Recording, given: Given) {
+  private constructor({ servers }: ClusterRecording, options: StepCheckerOptions) {
     this.#servers = servers;
-    this.#given = given;
-    this.#promises = new Promises(servers.map((id) => emptyNode(id, this.#peersOf(id))));
+    this.#options = options;
+    this.#safety = new TraceSafetyMonitor(
+      servers.map((id) => createEmptyNode(id, this.#peersOf(id))),
+    );
   }
 
   /** Judges step by step; yields after each. */
-  static *of(recording: Recording, given: Given): Generator<void, Hearing> {
-    const hearing = new Hearing(recording, given);
+  static *checkRecording(
+    recording: ClusterRecording,
+    options: StepCheckerOptions,
+  ): Generator<void, StepChecker> {
+    const checker = new StepChecker(recording, options);
     for (const step of recording.steps) {
-      hearing.#hear(step);
+      checker.#checkStep(step);
       yield;
     }
-    hearing.#conclude(recording.steps);
-    return hearing;
+    checker.#finish(recording.steps);
+    return checker;
   }
 
-  #conclude(steps: readonly Step[]): void {
+  #finish(steps: readonly TraceStep[]): void {
     // There may be too few records to find the reason.
-    const [harm] = this.harms;
-    if (harm !== undefined && !this.#found.some(({ weight }) => weight === 'promise')) {
-      this.#find(harm.step, { kind: 'promise-broken', harm });
+    const [violation] = this.violations;
+    if (violation !== undefined && !this.#found.some(({ weight }) => weight === 'promise')) {
+      this.#report(violation.step, { kind: 'promise-broken', violation });
     }
     // From outside, a rejection is seen when it arrives. A busy leader may repeat its request before it reads that.
-    const isWatched = this.#given.tells.has('estimates');
-    const found = this.#found.filter(({ what }) => !isWatched || what.kind !== 'refused-again');
-    this.findings = inOrder(this.#timers.sure(found), steps);
+    const isObservedFromOutside = this.#options.recordedFields.has('estimates');
+    const found = this.#found.filter(
+      ({ divergence }) => !isObservedFromOutside || divergence.kind !== 'refused-again',
+    );
+    this.findings = sortByStep(this.#timers.withoutCoincidences(found), steps);
   }
 
   /** Broken properties, each at its first occurrence. */
-  get harms(): readonly Harm[] {
-    return this.#promises.harms;
+  get violations(): readonly TraceViolation[] {
+    return this.#safety.violations;
   }
 
-  #hear(step: Step): void {
-    this.#words.hear(step);
+  #checkStep(step: TraceStep): void {
+    this.#acknowledged.recordReply(step);
     const { node, event, state } = step;
-    const life = this.#lives.get(node) ?? [];
+    const stepsSinceStart = this.#stepsSinceStart.get(node) ?? [];
     const before = this.#known.get(node);
-    const { isJudgeable } = this.#given;
+    const { isJudgeable } = this.#options;
     const { isAfterGap } = step;
-    if (isAfterGap) this.#repetitions = new Repetitions();
+    if (isAfterGap) this.#repetitions = new RepeatedRequestDetector();
     const isKnown =
-      isJudgeable && !isAfterGap && before !== undefined && isTold(before, this.#given.tells);
-    if (!isKnown || life.at(-1)?.life !== step.life) {
+      isJudgeable &&
+      !isAfterGap &&
+      before !== undefined &&
+      isStateFullyKnown(before, this.#options.recordedFields);
+    if (!isKnown || stepsSinceStart.at(-1)?.incarnation !== step.incarnation) {
       if (event === 'start' && !isAfterGap && isJudgeable)
-        this.#find(step, forgottenBy(life, step, this.#words, this.#given.writesLater));
-      this.#lives.set(node, [step]);
-      this.#know(firstKnown(step, this.#peersOf(node)));
+        this.#report(
+          step,
+          findLostPersistentState(
+            stepsSinceStart,
+            step,
+            this.#acknowledged,
+            this.#options.logsBeforeSaving,
+          ),
+        );
+      this.#stepsSinceStart.set(node, [step]);
+      this.#remember(initialKnownState(step, this.#peersOf(node)));
       return;
     }
-    life.push(step);
+    stepsSinceStart.push(step);
     if (event === 'send') {
       // Another step may have been in progress, which would explain changes in the state.
-      const hasLed = this.#led.has(`${node} ${state.currentTerm}`);
-      this.#find(step, misstatementIn(step, this.#given.tells, hasLed));
-      this.#found.push(...this.#repetitions.ofLeader(step, before));
-    } else this.#know(this.#judge({ before, step }));
+      const hasLed = this.#ledTerms.has(`${node} ${state.currentTerm}`);
+      this.#report(step, checkSentRequest(step, this.#options.recordedFields, hasLed));
+      this.#found.push(...this.#repetitions.checkLeader(step, before));
+    } else this.#remember(this.#compare({ before, step }));
   }
 
   /** Compares a step with correct Raft, and returns the known state after it. */
-  #judge(heard: Heard): Known {
-    const { before, step } = heard;
-    const { differences, after } = compare(heard, this.#given.tells);
-    for (const what of differences) this.#find(step, what);
+  #compare(context: StepWithContext): KnownServerState {
+    const { before, step } = context;
+    const { divergences, after } = compareStep(context, this.#options.recordedFields);
+    for (const divergence of divergences) this.#report(step, divergence);
     this.#found.push(
-      ...this.#repetitions.ofLeader(step, after),
-      ...this.#repetitions.ofFollower(step, () => saysYes(before, step)),
+      ...this.#repetitions.checkLeader(step, after),
+      ...this.#repetitions.checkFollower(step, () => referenceAccepts(before, step)),
     );
-    if (step.state.deadline !== before.state.deadline) this.#timers.restarted(step);
-    this.heard.push(heard);
+    if (step.state.deadline !== before.state.deadline) this.#timers.recordReset(step);
+    this.comparedSteps.push(context);
     return after;
   }
 
-  #know(known: Known): void {
-    const { node, joinedIn } = known;
+  #remember(known: KnownServerState): void {
+    const { node, firstSeenTerm } = known;
     // It may have led the term in which it was first seen.
-    const mayHaveLed = node.leadership !== null || joinedIn === node.currentTerm;
-    if (mayHaveLed) this.#led.add(`${node.id} ${node.currentTerm}`);
+    const mayHaveLed = node.leadership !== null || firstSeenTerm === node.currentTerm;
+    if (mayHaveLed) this.#ledTerms.add(`${node.id} ${node.currentTerm}`);
     this.#known.set(known.node.id, known);
-    this.#promises.see(known.step, known.node);
+    this.#safety.observeStep(known.step, known.node);
   }
 
   #peersOf(id: NodeId): readonly NodeId[] {
     return this.#servers.filter((other) => other !== id);
   }
 
-  #find(step: Step, what: Divergence | null): void {
-    if (what !== null) this.#found.push(findingOf(step, what));
+  #report(step: TraceStep, divergence: Divergence | null): void {
+    if (divergence !== null) this.#found.push(createFinding(step, divergence));
   }
 }
 
 /** Some findings are noticed later than they happen. */
-function inOrder(findings: readonly Finding[], steps: readonly Step[]): readonly Finding[] {
+function sortByStep(
+  findings: readonly JudgeFinding[],
+  steps: readonly TraceStep[],
+): readonly JudgeFinding[] {
   if (findings.length < 2) return findings;
-  const places = new Map(steps.map((step, i) => [step, i]));
-  const placeOf = ({ step }: Finding) => places.get(step) ?? 0;
-  return findings.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const positions = new Map(steps.map((step, i) => [step, i]));
+  const positionOf = ({ step }: JudgeFinding) => positions.get(step) ?? 0;
+  return findings.toSorted((a, b) => positionOf(a) - positionOf(b));
 }

@@ -1,22 +1,22 @@
 import type { Entry, NodeId } from '../../core/raft/node.js';
-import type { PROPERTIES } from '../../core/safety/safety.js';
-import type { Step } from '../traces/trace.js';
+import type { FIGURE_3_PROPERTIES } from '../../core/safety/safety.js';
+import type { TraceStep } from '../traces/trace.js';
 
 /** A safety property of Figure 3, or one vote per server and term. */
-export type JudgedProperty = (typeof PROPERTIES)[number] | 'one-vote';
+export type JudgedProperty = (typeof FIGURE_3_PROPERTIES)[number] | 'one-vote';
 
 /** A safety property that a trace breaks, with the evidence. */
-export interface Harm {
-  readonly promise: JudgedProperty;
+export interface TraceViolation {
+  readonly property: JudgedProperty;
   /** The step that breaks the property. */
-  readonly step: Step;
+  readonly step: TraceStep;
   /** The step that it contradicts, if there is one. */
-  readonly earlier: Step | null;
+  readonly earlierStep: TraceStep | null;
   readonly nodes: readonly NodeId[];
   readonly term: number;
   /** The log index; null if there is none. */
   readonly index: number | null;
   /** The first node's entry there, and the other node's; null if it has none. */
   readonly entry: Entry | null;
-  readonly instead: Entry | null;
+  readonly otherEntry: Entry | null;
 }

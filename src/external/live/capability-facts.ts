@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { BeyondFact } from '../../core/raft/capability-facts.js';
+import type { CapabilityFact } from '../../core/raft/capability-facts.js';
 import type { SchemaOf } from '../observed/rpc-schemas.js';
 import { finiteNumber, naturalNumber } from './checks.js';
 import {
@@ -23,7 +23,7 @@ const RECEIVED_SNAPSHOT_FIELDS = {
 
 /** The fields of each kind of fact that only capabilities cause. */
 export const CAPABILITY_FACT_SCHEMAS: {
-  readonly [K in BeyondFact['kind']]: SchemaOf<RaftFactOfKind<K>>;
+  readonly [K in CapabilityFact['kind']]: SchemaOf<RaftFactOfKind<K>>;
 } = {
   'pre-vote-started': factSchema({
     rule: v.literal('pre-vote'),

@@ -2,39 +2,42 @@
  * Events arrive late, some later than others. The page shows all of them with this delay in ms, so that their order is
  * known, and with a longer one while events arrive too late for that.
  */
-export const DELAY = 250;
-export const MOST_DELAY = 2000;
+export const MIN_DISPLAY_DELAY_MS = 250;
+export const MAX_DISPLAY_DELAY_MS = 2000;
 
 /** Added to the greatest recent lateness, in ms. */
-const SPARE = 50;
+const MARGIN_MS = 50;
 
 /** A late event counts as recent for one to two windows. */
-const STRETCH = 1000;
+const WINDOW_MS = 1000;
 
 /** Speed at which the delay shrinks again, in ms per ms: meanwhile, the run plays at double speed. */
-const CATCHING_UP = 1;
+const SHRINK_RATE = 1;
 
 /** The delay of the displayed run, as long as the slowest recent event requires. */
-export class Delay {
-  #delay = DELAY;
-  #before = DELAY;
-  #lately = DELAY;
-  #since = -Infinity;
-  #seenAt = Infinity;
+export class DisplayDelay {
+  #delay = MIN_DISPLAY_DELAY_MS;
+  #previousWindowMax = MIN_DISPLAY_DELAY_MS;
+  #currentWindowMax = MIN_DISPLAY_DELAY_MS;
+  #windowStart = -Infinity;
+  #updatedAt = Infinity;
 
-  hear(late: number): void {
-    this.#lately = Math.max(this.#lately, Math.min(late + SPARE, MOST_DELAY));
+  recordLateness(latenessMs: number): void {
+    this.#currentWindowMax = Math.max(
+      this.#currentWindowMax,
+      Math.min(latenessMs + MARGIN_MS, MAX_DISPLAY_DELAY_MS),
+    );
   }
 
-  at(now: number): number {
-    if (now - this.#since > STRETCH) {
-      this.#before = this.#lately;
-      this.#lately = DELAY;
-      this.#since = now;
+  update(now: number): number {
+    if (now - this.#windowStart > WINDOW_MS) {
+      this.#previousWindowMax = this.#currentWindowMax;
+      this.#currentWindowMax = MIN_DISPLAY_DELAY_MS;
+      this.#windowStart = now;
     }
-    const caughtUp = this.#delay - CATCHING_UP * Math.max(0, now - this.#seenAt);
-    this.#delay = Math.max(this.#before, this.#lately, caughtUp);
-    this.#seenAt = now;
+    const shrunk = this.#delay - SHRINK_RATE * Math.max(0, now - this.#updatedAt);
+    this.#delay = Math.max(this.#previousWindowMax, this.#currentWindowMax, shrunk);
+    this.#updatedAt = now;
     return this.#delay;
   }
 }

@@ -1,109 +1,116 @@
-import type { Action, Branch, Chronicle } from '../../core/history/run-source.js';
-import { beginAt, remember, type Moment } from '../../core/history/moment.js';
+import type { UserAction, Branch, RunSource } from '../../core/history/run-source.js';
+import { firstMomentOfWorld, momentFromNextWorld, type Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { firstWhere } from '../../core/util/binary-search.js';
-import type { PresetName, Settings } from '../../core/simulation/settings.js';
+import { binarySearch } from '../../core/util/binary-search.js';
+import type { PresetName, SimulationSettings } from '../../core/simulation/settings.js';
 import type { World } from '../../core/simulation/world.js';
-import { Clocks } from './clocks.js';
-import { Delay, DELAY, MOST_DELAY } from './delay.js';
-import { nodeOf, Queue, type Heard } from './queue.js';
-import type { Placing } from './replica.js';
-import type { Introduction } from './parse-events.js';
-import { Sight, type Setup } from './world-builder.js';
-import type { Ahead } from './rpc-matcher.js';
+import { ClockAligner } from './clocks.js';
+import { DisplayDelay, MIN_DISPLAY_DELAY_MS, MAX_DISPLAY_DELAY_MS } from './delay.js';
+import { nodeOfLiveEvent, LiveEventQueue, type LiveEvent } from './queue.js';
+import type { ToRunTime } from './replica.js';
+import type { LiveNodeInfo } from './parse-events.js';
+import { LiveWorldBuilder, type LiveNodeSetup } from './world-builder.js';
+import type { ExchangeLookahead } from './rpc-matcher.js';
 
 /** Limit for the kept moments. The oldest quarter is deleted when it is reached. */
-const MOST_KEPT = 50_000;
+const MAX_MOMENTS = 50_000;
 
 /**
  * A run made of the events of real processes. It has one branch, and every kept moment can be revisited. `now` is
  * always the page's clock in ms; the run's own times start at 0.
  */
-export class LiveRun implements Chronicle {
-  readonly #clocks = new Clocks();
-  readonly #queue = new Queue(this.#clocks);
-  readonly #sight: Sight;
-  readonly #mostKept: number;
-  readonly #actions: Action[] = [];
-  #kept: Moment[];
+export class LiveRun implements RunSource {
+  readonly #clocks = new ClockAligner();
+  readonly #queue = new LiveEventQueue(this.#clocks);
+  readonly #builder: LiveWorldBuilder;
+  readonly #maxMoments: number;
+  readonly #actions: UserAction[] = [];
+  #moments: Moment[];
   /** The page's time at the start of the run; null before that. */
   #origin: number | null = null;
-  readonly #delay = new Delay();
+  readonly #delay = new DisplayDelay();
   /** When the page last connected to each process. The process then replays its earlier events. */
-  readonly #reached = new Map<NodeId, number>();
+  readonly #connectedAt = new Map<NodeId, number>();
   /** When each process last reported something too old to be shown as new. */
-  readonly #caughtUp = new Map<NodeId, number>();
-  #grownAt = -Infinity;
-  #edge = 0;
+  readonly #lastOldEventAt = new Map<NodeId, number>();
+  #advancedAt = -Infinity;
+  #liveEdge = 0;
 
   /** `preset` says whether the processes save their state. */
   constructor(
     ids: readonly NodeId[],
-    settings: Settings,
-    mostKept = MOST_KEPT,
+    settings: SimulationSettings,
+    maxMoments = MAX_MOMENTS,
     preset: PresetName = 'memory-only',
   ) {
-    this.#mostKept = mostKept;
-    this.#sight = new Sight(ids, settings, this.#ahead, preset);
-    this.#kept = [beginAt(this.#sight.world)];
+    this.#maxMoments = maxMoments;
+    this.#builder = new LiveWorldBuilder(ids, settings, this.#lookahead, preset);
+    this.#moments = [firstMomentOfWorld(this.#builder.world)];
   }
 
   /** The time in ms up to which all events are known. */
-  get edge(): number {
-    return this.#edge;
+  get liveEdge(): number {
+    return this.#liveEdge;
   }
 
   get tip(): Moment {
-    return this.#kept.at(-1) as Moment;
+    return this.#moments.at(-1) as Moment;
   }
 
   /** Records a connection to a process, with its boot ID and its clock. */
-  reach(node: NodeId, met: Pick<Introduction, 'boot' | 'now'> & Setup, now: number): void {
-    this.#clocks.hear(met.boot, met.now, now);
-    this.#sight.meet(node, met);
-    this.#reached.set(node, now);
+  recordConnection(
+    node: NodeId,
+    info: Pick<LiveNodeInfo, 'boot' | 'now'> & LiveNodeSetup,
+    now: number,
+  ): void {
+    this.#clocks.recordArrival(info.boot, info.now, now);
+    this.#builder.recordSetup(node, info);
+    this.#connectedAt.set(node, now);
   }
 
   /** Adds a process that has joined the cluster. */
-  add(node: NodeId): void {
-    this.#remember(this.#sight.add(node));
+  addNode(node: NodeId): void {
+    this.#appendMoment(this.#builder.addNode(node));
   }
 
-  hear(heard: Heard, now: number): void {
-    if (heard.kind === 'step') {
-      const { boot, at } = heard.step;
-      this.#clocks.hear(boot, at, now);
+  enqueue(event: LiveEvent, now: number): void {
+    if (event.kind === 'step') {
+      const { boot, at } = event.step;
+      this.#clocks.recordArrival(boot, at, now);
       // If the page itself was busy, nothing newer has been shown yet.
-      if (this.#origin !== null && !this.#isOld(heard))
-        this.#delay.hear(this.#grownAt - this.#clocks.read(boot, at));
+      if (this.#origin !== null && !this.#predatesConnection(event))
+        this.#delay.recordLateness(this.#advancedAt - this.#clocks.toPageTime(boot, at));
     }
-    this.#queue.put(heard);
+    this.#queue.enqueue(event);
   }
 
   /**
    * Applies the events whose order is certain; returns true if there were any. The run begins when all connected
    * processes have sent events, at the first time when all of them are known.
    */
-  grow(now: number): boolean {
-    if (this.#origin === null && this.#knowsAll(now)) this.#begin();
+  processEvents(now: number): boolean {
+    if (this.#origin === null && this.#isReadyToBegin(now)) this.#begin();
     if (this.#origin === null) return false;
     const { tip } = this;
     // Everything between two regular calls has arrived. After a pause of the page, more may be on its way.
-    const present = this.#clocks.present(now);
-    const until = Math.min(present - this.#delay.at(now), Math.max(this.#grownAt, this.#origin));
-    this.#grownAt = present;
+    const present = this.#clocks.alignedNow(now);
+    const until = Math.min(
+      present - this.#delay.update(now),
+      Math.max(this.#advancedAt, this.#origin),
+    );
+    this.#advancedAt = present;
     for (;;) {
-      const next = this.#queue.take(until);
+      const next = this.#queue.dequeue(until);
       if (next === null) break;
-      this.#takeIn(next.heard, this.#place(next.at), now);
+      this.#applyEvent(next.event, this.#toRunTime(next.at), now);
     }
-    this.#showWhoCaughtUp(now);
-    this.#edge = Math.max(this.#edge, this.#place(until), this.tip.world.time);
+    this.#showCaughtUpNodes(now);
+    this.#liveEdge = Math.max(this.#liveEdge, this.#toRunTime(until), this.tip.world.time);
     return this.tip !== tip;
   }
 
   /** Records a user's action on the real processes, so that it can be found in the run. */
-  note(timed: Action['timed']): void {
+  recordAction(timed: UserAction['timed']): void {
     this.#actions.push({ after: this.tip.world.events, timed });
   }
 
@@ -120,14 +127,14 @@ export class LiveRun implements Chronicle {
   }
 
   at(_: number, events: number): Moment {
-    const moment = this.#kept[Math.max(0, events - this.#first)];
+    const moment = this.#moments[Math.max(0, events - this.#firstEventNumber)];
     if (moment === undefined) throw new RangeError(`there is no event ${events} yet`);
     return moment;
   }
 
   atTime(_: number, time: number): Moment {
-    const after = firstWhere(1, this.#kept.length, (i) => this.#timeOf(i) > time);
-    return this.#kept[after - 1] as Moment;
+    const after = binarySearch(1, this.#moments.length, (i) => this.#timeOf(i) > time);
+    return this.#moments[after - 1] as Moment;
   }
 
   nextAt(id: number, moment: Moment): number {
@@ -136,83 +143,85 @@ export class LiveRun implements Chronicle {
   }
 
   next(_: number, moment: Moment): Moment {
-    return this.#kept[Math.max(0, moment.world.events + 1 - this.#first)] ?? moment;
+    return this.#moments[Math.max(0, moment.world.events + 1 - this.#firstEventNumber)] ?? moment;
   }
 
   /** Earlier events have been dropped. */
-  get #first(): number {
-    return (this.#kept[0] as Moment).world.events;
+  get #firstEventNumber(): number {
+    return (this.#moments[0] as Moment).world.events;
   }
 
   #timeOf(at: number): number {
-    return (this.#kept[at] as Moment).world.time;
+    return (this.#moments[at] as Moment).world.time;
   }
 
   // Applying events
 
   /** True shortly after every connected process has sent an event, or after the longest delay. */
-  #knowsAll(now: number): boolean {
-    const reached = [...this.#reached];
+  #isReadyToBegin(now: number): boolean {
+    const reached = [...this.#connectedAt];
     const since = Math.max(...reached.map(([, at]) => at));
-    const heard = reached.every(([id]) => this.#queue.hasHeard(id));
-    return now > since + (heard ? DELAY : MOST_DELAY);
+    const hasHeardAll = reached.every(([id]) => this.#queue.hasEventsFrom(id));
+    return now > since + (hasHeardAll ? MIN_DISPLAY_DELAY_MS : MAX_DISPLAY_DELAY_MS);
   }
 
   #begin(): void {
-    const beginnings = this.#queue.beginnings();
-    if (beginnings.length === 0) return;
-    const origin = Math.max(...beginnings);
+    const firstTimes = this.#queue.firstEventTimes();
+    if (firstTimes.length === 0) return;
+    const origin = Math.max(...firstTimes);
     this.#origin = origin;
     for (;;) {
-      const next = this.#queue.take(origin);
+      const next = this.#queue.dequeue(origin);
       if (next === null) break;
-      this.#sight.fold(next.heard, this.#placing(next.heard));
+      this.#builder.applySilently(next.event, this.#timeConverterFor(next.event));
     }
-    for (const { id } of this.tip.world.servers) this.#remember(this.#sight.show(id, 0));
+    for (const { id } of this.tip.world.servers)
+      this.#appendMoment(this.#builder.revealNode(id, 0));
   }
 
-  #takeIn(heard: Heard, at: number, now: number): void {
+  #applyEvent(event: LiveEvent, at: number, now: number): void {
     const { time } = this.tip.world;
-    const placing = this.#placing(heard);
-    if (at < time && this.#isOld(heard)) {
-      this.#sight.fold(heard, placing);
-      this.#caughtUp.set(nodeOf(heard), now);
-    } else this.#remember(this.#sight.take(heard, Math.max(at, time), placing));
+    const toRunTime = this.#timeConverterFor(event);
+    if (at < time && this.#predatesConnection(event)) {
+      this.#builder.applySilently(event, toRunTime);
+      this.#lastOldEventAt.set(nodeOfLiveEvent(event), now);
+    } else this.#appendMoment(this.#builder.applyEvent(event, Math.max(at, time), toRunTime));
   }
 
   /** Shows the result of late events once no more arrive, since their process may have nothing new to report. */
-  #showWhoCaughtUp(now: number): void {
-    for (const [id, at] of this.#caughtUp) {
-      if (now - at < DELAY) continue;
-      this.#caughtUp.delete(id);
-      this.#remember(this.#sight.show(id, this.tip.world.time));
+  #showCaughtUpNodes(now: number): void {
+    for (const [id, at] of this.#lastOldEventAt) {
+      if (now - at < MIN_DISPLAY_DELAY_MS) continue;
+      this.#lastOldEventAt.delete(id);
+      this.#appendMoment(this.#builder.revealNode(id, this.tip.world.time));
     }
   }
 
   /** Events from before the connection are not shown as new. */
-  #isOld(heard: Heard): boolean {
-    if (heard.kind === 'gone') return false;
-    const { boot, at, node } = heard.step;
-    return this.#clocks.read(boot, at) < (this.#reached.get(node) ?? 0);
+  #predatesConnection(event: LiveEvent): boolean {
+    if (event.kind === 'gone') return false;
+    const { boot, at, node } = event.step;
+    return this.#clocks.toPageTime(boot, at) < (this.#connectedAt.get(node) ?? 0);
   }
 
-  #remember(world: World): void {
+  #appendMoment(world: World): void {
     const { tip } = this;
-    const moment = remember(tip, world);
+    const moment = momentFromNextWorld(tip, world);
     if (moment === tip) return;
-    this.#kept.push(moment);
-    if (this.#kept.length > this.#mostKept) this.#kept = this.#kept.slice(this.#mostKept / 4);
+    this.#moments.push(moment);
+    if (this.#moments.length > this.#maxMoments)
+      this.#moments = this.#moments.slice(this.#maxMoments / 4);
   }
 
-  readonly #ahead: Ahead = {
-    isOver: (name) => this.#queue.ahead.isOver(name),
-    arrivalOf: (name) => {
-      const at = this.#queue.ahead.arrivalOf(name);
-      return at === null ? null : this.#place(at);
+  readonly #lookahead: ExchangeLookahead = {
+    isFinished: (exchange) => this.#queue.lookahead.isFinished(exchange),
+    arrivalOf: (exchange) => {
+      const at = this.#queue.lookahead.arrivalOf(exchange);
+      return at === null ? null : this.#toRunTime(at);
     },
-    outcomeOf: (name) => {
-      const outcome = this.#queue.ahead.outcomeOf(name);
-      return outcome === null ? null : { ...outcome, at: this.#place(outcome.at) };
+    outcomeOf: (exchange) => {
+      const outcome = this.#queue.lookahead.outcomeOf(exchange);
+      return outcome === null ? null : { ...outcome, at: this.#toRunTime(outcome.at) };
     },
   };
 
@@ -220,13 +229,13 @@ export class LiveRun implements Chronicle {
    * Converts the page's time to the run's. Keeps hundredths of a ms, because a message on one machine takes less than a
    * ms.
    */
-  #place(at: number): number {
+  #toRunTime(at: number): number {
     return Math.round((at - (this.#origin ?? 0)) * 100) / 100;
   }
 
-  #placing(heard: Heard): Placing {
-    if (heard.kind === 'gone') return (at) => at;
-    const { boot } = heard.step;
-    return (at) => this.#place(this.#clocks.read(boot, at));
+  #timeConverterFor(event: LiveEvent): ToRunTime {
+    if (event.kind === 'gone') return (at) => at;
+    const { boot } = event.step;
+    return (at) => this.#toRunTime(this.#clocks.toPageTime(boot, at));
   }
 }

@@ -1,9 +1,13 @@
 import * as v from 'valibot';
 import type { Configuration } from '../../core/raft/configuration.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { READ_WAYS } from '../../core/server/reads.js';
-import type { Answered, Observation, Observed } from '../../core/server/event-stream.js';
-import type { CallPath, Calls } from '../../core/simulation/exchange.js';
+import { READ_MODES } from '../../core/server/reads.js';
+import type {
+  StreamEventReply,
+  StreamEvent,
+  StreamEventInput,
+} from '../../core/server/event-stream.js';
+import type { CallPath, CallBodies } from '../../core/simulation/exchange.js';
 import {
   appendEntriesSchema,
   leaderRequestSchema,
@@ -24,7 +28,7 @@ import {
 import { nodeStateSchema } from './reading-state.js';
 
 /** The parts of `GET /state` besides the node's own state. */
-export interface Introduction {
+export interface LiveNodeInfo {
   readonly id: NodeId;
   /** Changes with each start of the process. */
   readonly boot: string;
@@ -43,10 +47,10 @@ export interface Introduction {
   /** Missing if the members cannot change. */
   readonly configuration?: Configuration;
   /** For a member of etcd: its version, its ID, and the address for its clients. */
-  readonly etcd?: Etcd;
+  readonly etcd?: EtcdMemberInfo;
 }
 
-export interface Etcd {
+export interface EtcdMemberInfo {
   readonly version: string;
   readonly member: string;
   readonly client: string;
@@ -55,16 +59,16 @@ export interface Etcd {
 }
 
 /** Reads a process's reply to `GET /state`; null if it is something else. */
-export function readIntroduction(value: unknown): Introduction | null {
-  return v.is(nodeInfoSchema, value) ? (value as Introduction) : null;
+export function parseLiveNodeInfo(value: unknown): LiveNodeInfo | null {
+  return v.is(nodeInfoSchema, value) ? (value as LiveNodeInfo) : null;
 }
 
 /** Reads a step from `GET /events`; null if it is invalid. Unknown facts are left out. */
-export function readObservation(data: string): Observation | null {
+export function parseStepEvent(data: string): StreamEvent | null {
   try {
     const value: unknown = JSON.parse(data);
     if (!v.is(stepSchema, value)) return null;
-    const step = value as Observation;
+    const step = value as StreamEvent;
     return { ...step, facts: step.facts.filter((fact) => v.is(raftFactSchema, fact)) };
   } catch {
     return null;
@@ -72,13 +76,13 @@ export function readObservation(data: string): Observation | null {
 }
 
 /** Reads a process's reply to a client; null if it is invalid. */
-export function readAnswer(value: unknown): ReplyBody | null {
+export function parseReplyBody(value: unknown): ReplyBody | null {
   return v.is(anyReplySchema, value) ? (value as ReplyBody) : null;
 }
 
 const rangeSchema = v.strictTuple([finiteNumber, finiteNumber]);
 
-const nodeInfoSchema: SchemaOf<Introduction> = objectSchema({
+const nodeInfoSchema: SchemaOf<LiveNodeInfo> = objectSchema({
   id: v.string(),
   boot: v.string(),
   now: finiteNumber,
@@ -91,7 +95,7 @@ const nodeInfoSchema: SchemaOf<Introduction> = objectSchema({
   snapshotAfter: v.optional(naturalNumber),
   configuration: v.optional(lenientConfigurationSchema),
   etcd: v.optional(
-    objectSchema<Etcd>({
+    objectSchema<EtcdMemberInfo>({
       version: v.string(),
       member: v.string(),
       client: v.string(),
@@ -100,7 +104,7 @@ const nodeInfoSchema: SchemaOf<Introduction> = objectSchema({
   ),
 });
 
-type ReplyBody = Answered['body'];
+type ReplyBody = StreamEventReply['body'];
 
 /** No limits except the types, so that the page can show what a faulty node sends. */
 const LENIENT_FIELDS: RpcFieldSchemas = {
@@ -113,14 +117,14 @@ const LENIENT_FIELDS: RpcFieldSchemas = {
 
 const CLIENT_REQUEST_FIELDS = {
   command: v.string(),
-  read: v.optional(v.picklist(READ_WAYS)),
+  read: v.optional(v.picklist(READ_MODES)),
   client: v.optional(v.string()),
   sequence: v.optional(naturalNumber),
 };
 
 const leaderRequest = leaderRequestSchema(LENIENT_FIELDS, v.string());
 
-const REQUEST_BODIES: { readonly [Path in CallPath]: SchemaOf<Calls[Path]['request']> } = {
+const REQUEST_BODIES: { readonly [Path in CallPath]: SchemaOf<CallBodies[Path]['request']> } = {
   '/request_vote': voteRequestSchema(LENIENT_FIELDS, v.string()),
   '/pre_vote': voteRequestSchema(LENIENT_FIELDS, v.string()),
   '/append_entries': appendEntriesSchema(LENIENT_FIELDS, v.string()),
@@ -145,35 +149,39 @@ const requestSchema = (paths: readonly CallPath[], fields: v.ObjectEntries): Sch
 const ALL_PATHS = Object.keys(REQUEST_BODIES) as readonly CallPath[];
 const RPC_PATHS = ALL_PATHS.filter((path) => path !== '/request');
 
-type InputFields<Kind extends Observed['kind']> = Omit<Extract<Observed, { kind: Kind }>, 'kind'>;
+type InputFields<Kind extends StreamEventInput['kind']> = Omit<
+  Extract<StreamEventInput, { kind: Kind }>,
+  'kind'
+>;
 
-const INPUT_SCHEMAS: { readonly [Kind in Observed['kind']]: SchemaOf<InputFields<Kind>> } = {
-  start: v.object({}),
-  snapshot: v.object({}),
-  deadline: v.object({}),
-  request: requestSchema(RPC_PATHS, { exchange: v.string(), from: v.string() }) as SchemaOf<
-    InputFields<'request'>
-  >,
-  command: objectSchema({ exchange: v.string(), from: v.string(), ...CLIENT_REQUEST_FIELDS }),
-  transfer: objectSchema({ to: v.string() }),
-  compact: objectSchema({ index: v.optional(naturalNumber) }),
-  reconfigure: objectSchema({ members: membersSchema, catchUp: v.optional(v.boolean()) }),
-  reply: objectSchema({
-    exchange: v.string(),
-    from: v.string(),
-    status: naturalNumber,
-    body: anyReplySchema,
-  }),
-  failure: objectSchema({
-    exchange: v.string(),
-    from: v.string(),
-    failure: v.picklist(['connection-refused', 'connection-reset', 'timed-out', 'bad-answer']),
-  }),
-  fault: objectSchema({
-    fault: v.picklist(['pause', 'resume', 'cut', 'heal', 'stop', 'start']),
-    peer: v.nullable(v.string()),
-  }),
-};
+const INPUT_SCHEMAS: { readonly [Kind in StreamEventInput['kind']]: SchemaOf<InputFields<Kind>> } =
+  {
+    start: v.object({}),
+    snapshot: v.object({}),
+    deadline: v.object({}),
+    request: requestSchema(RPC_PATHS, { exchange: v.string(), from: v.string() }) as SchemaOf<
+      InputFields<'request'>
+    >,
+    command: objectSchema({ exchange: v.string(), from: v.string(), ...CLIENT_REQUEST_FIELDS }),
+    transfer: objectSchema({ to: v.string() }),
+    compact: objectSchema({ index: v.optional(naturalNumber) }),
+    reconfigure: objectSchema({ members: membersSchema, catchUp: v.optional(v.boolean()) }),
+    reply: objectSchema({
+      exchange: v.string(),
+      from: v.string(),
+      status: naturalNumber,
+      body: anyReplySchema,
+    }),
+    failure: objectSchema({
+      exchange: v.string(),
+      from: v.string(),
+      failure: v.picklist(['connection-refused', 'connection-reset', 'timed-out', 'bad-answer']),
+    }),
+    fault: objectSchema({
+      fault: v.picklist(['pause', 'resume', 'cut', 'heal', 'stop', 'start']),
+      peer: v.nullable(v.string()),
+    }),
+  };
 
 /** Leaves the facts unchecked, so that an unknown fact does not invalidate its step. */
 const stepSchema = v.object({
@@ -190,7 +198,7 @@ const stepSchema = v.object({
     }),
   ),
   answers: v.array(
-    objectSchema<Answered>({
+    objectSchema<StreamEventReply>({
       exchange: v.string(),
       status: naturalNumber,
       body: anyReplySchema,
@@ -199,4 +207,4 @@ const stepSchema = v.object({
   ),
   facts: v.array(v.unknown()),
   state: nodeStateSchema,
-} satisfies Record<keyof Observation, SchemaOf<unknown>>);
+} satisfies Record<keyof StreamEvent, SchemaOf<unknown>>);

@@ -1,144 +1,147 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Observation } from '../../core/server/event-stream.js';
-import type { Clocks } from './clocks.js';
-import type { Ahead } from './rpc-matcher.js';
+import type { StreamEvent } from '../../core/server/event-stream.js';
+import type { ClockAligner } from './clocks.js';
+import type { ExchangeLookahead } from './rpc-matcher.js';
 
 /** An event of a process: one of its steps, or the end of its connection. */
-export type Heard =
-  | { readonly kind: 'step'; readonly step: Observation }
+export type LiveEvent =
+  | { readonly kind: 'step'; readonly step: StreamEvent }
   /** `at` is the page's time. */
   | { readonly kind: 'gone'; readonly node: NodeId; readonly at: number };
 
-export function nodeOf(heard: Heard): NodeId {
-  return heard.kind === 'step' ? heard.step.node : heard.node;
+export function nodeOfLiveEvent(event: LiveEvent): NodeId {
+  return event.kind === 'step' ? event.step.node : event.node;
 }
 
-const APART = 0.01;
+const MIN_CAUSE_GAP_MS = 0.01;
 
-const MOST_OVER = 2000;
+const MAX_FINISHED_EXCHANGES = 2000;
 
 /** Correct clocks converge. After this number of tries, the times are taken as they are. */
-const MOST_TRIES = 100;
+const MAX_CLOCK_CORRECTIONS = 100;
 
 /** Received events whose order is not certain yet. All times are the page's, in ms. */
-export class Queue {
-  readonly #clocks: Clocks;
+export class LiveEventQueue {
+  readonly #clocks: ClockAligner;
   /** The waiting events of each process, in its own order. */
-  readonly #waiting = new Map<NodeId, Heard[]>();
+  readonly #waiting = new Map<NodeId, LiveEvent[]>();
   /** Waiting steps by the exchanges that they send, receive, answer or finish. */
-  readonly #sending = new Map<string, Observation>();
-  readonly #arriving = new Map<string, Observation>();
-  readonly #answering = new Map<string, Observation>();
-  readonly #ending = new Map<string, Observation>();
+  readonly #sendSteps = new Map<string, StreamEvent>();
+  readonly #arrivalSteps = new Map<string, StreamEvent>();
+  readonly #replySteps = new Map<string, StreamEvent>();
+  readonly #outcomeSteps = new Map<string, StreamEvent>();
   /** The latest exchanges that have reached their receiver. */
-  readonly #over = new Set<string>();
+  readonly #finished = new Set<string>();
 
-  constructor(clocks: Clocks) {
+  constructor(clocks: ClockAligner) {
     this.#clocks = clocks;
   }
 
-  put(heard: Heard): void {
-    const node = nodeOf(heard);
+  enqueue(event: LiveEvent): void {
+    const node = nodeOfLiveEvent(event);
     const waiting = this.#waiting.get(node);
-    if (waiting === undefined) this.#waiting.set(node, [heard]);
-    else waiting.push(heard);
-    if (heard.kind === 'gone') return;
-    const { step } = heard;
-    for (const { exchange } of step.sends) this.#sending.set(exchange, step);
-    for (const { exchange } of step.answers) this.#answering.set(exchange, step);
-    const arrival = arrivalIn(step);
-    if (arrival !== null) this.#arriving.set(arrival, step);
-    const outcome = outcomeIn(step);
-    if (outcome !== null) this.#ending.set(outcome, step);
+    if (waiting === undefined) this.#waiting.set(node, [event]);
+    else waiting.push(event);
+    if (event.kind === 'gone') return;
+    const { step } = event;
+    for (const { exchange } of step.sends) this.#sendSteps.set(exchange, step);
+    for (const { exchange } of step.answers) this.#replySteps.set(exchange, step);
+    const arrival = arrivingExchange(step);
+    if (arrival !== null) this.#arrivalSteps.set(arrival, step);
+    const outcome = endingExchange(step);
+    if (outcome !== null) this.#outcomeSteps.set(outcome, step);
   }
 
   /** Removes the first event up to a time; null if there is none. */
-  take(before: number): { readonly heard: Heard; readonly at: number } | null {
-    const first = this.#first();
+  dequeue(before: number): { readonly event: LiveEvent; readonly at: number } | null {
+    const first = this.#earliest();
     if (first === null || first.at > before) return null;
     this.#waiting.get(first.node)?.shift();
-    if (first.heard.kind === 'step') {
-      this.#clocks.settle(first.heard.step.boot);
-      this.#forget(first.heard.step);
+    if (first.event.kind === 'step') {
+      this.#clocks.fixOffset(first.event.step.boot);
+      this.#unindexStep(first.event.step);
     }
     return first;
   }
 
-  hasHeard(node: NodeId): boolean {
+  hasEventsFrom(node: NodeId): boolean {
     return this.#waiting.has(node);
   }
 
   /** The time of the first known event of each process. */
-  beginnings(): readonly number[] {
+  firstEventTimes(): readonly number[] {
     return [...this.#waiting.values()].flatMap(([first]) =>
       first === undefined ? [] : [this.#timeOf(first)],
     );
   }
 
-  readonly ahead: Ahead = {
-    isOver: (name) => this.#over.has(name),
-    arrivalOf: (name) => {
-      const step = this.#arriving.get(name);
+  readonly lookahead: ExchangeLookahead = {
+    isFinished: (exchangeName) => this.#finished.has(exchangeName),
+    arrivalOf: (exchangeName) => {
+      const step = this.#arrivalSteps.get(exchangeName);
       return step === undefined ? null : this.#timeOfStep(step);
     },
-    outcomeOf: (name) => {
-      const step = this.#ending.get(name);
+    outcomeOf: (exchangeName) => {
+      const step = this.#outcomeSteps.get(exchangeName);
       if (step === undefined) return null;
       return { at: this.#timeOfStep(step), answered: step.input.kind === 'reply' };
     },
   };
 
-  #first() {
+  #earliest() {
     for (let tries = 0; ; tries++) {
-      let first: { heard: Heard; node: NodeId; at: number } | null = null;
-      for (const [node, [heard]] of this.#waiting) {
-        if (heard === undefined) continue;
-        const at = this.#timeOf(heard);
-        if (first === null || at < first.at) first = { heard, node, at };
+      let first: { event: LiveEvent; node: NodeId; at: number } | null = null;
+      for (const [node, [event]] of this.#waiting) {
+        if (event === undefined) continue;
+        const at = this.#timeOf(event);
+        if (first === null || at < first.at) first = { event, node, at };
       }
-      const isSettled = first?.heard.kind !== 'step' || !this.#comesTooEarly(first.heard.step);
-      if (isSettled || tries === MOST_TRIES) return first;
+      const isSettled =
+        first?.event.kind !== 'step' || !this.#correctClockIfEarly(first.event.step);
+      if (isSettled || tries === MAX_CLOCK_CORRECTIONS) return first;
     }
   }
 
   /** Checks if a message would arrive before it is sent, and then sets the receiver's clock forward. */
-  #comesTooEarly(step: Observation): boolean {
+  #correctClockIfEarly(step: StreamEvent): boolean {
     const cause =
-      this.#sending.get(arrivalIn(step) ?? '') ?? this.#answering.get(outcomeIn(step) ?? '');
+      this.#sendSteps.get(arrivingExchange(step) ?? '') ??
+      this.#replySteps.get(endingExchange(step) ?? '');
     if (cause === undefined || cause.node === step.node) return false;
-    const notBefore = this.#timeOfStep(cause) + APART;
+    const notBefore = this.#timeOfStep(cause) + MIN_CAUSE_GAP_MS;
     if (this.#timeOfStep(step) >= notBefore) return false;
     return this.#clocks.setForward(step.boot, step.at, notBefore);
   }
 
-  #timeOf(heard: Heard): number {
-    return heard.kind === 'gone' ? heard.at : this.#timeOfStep(heard.step);
+  #timeOf(event: LiveEvent): number {
+    return event.kind === 'gone' ? event.at : this.#timeOfStep(event.step);
   }
 
-  #timeOfStep({ boot, at }: Observation): number {
-    return this.#clocks.read(boot, at);
+  #timeOfStep({ boot, at }: StreamEvent): number {
+    return this.#clocks.toPageTime(boot, at);
   }
 
-  #forget(step: Observation): void {
-    for (const { exchange } of step.sends) this.#sending.delete(exchange);
-    for (const { exchange } of step.answers) this.#answering.delete(exchange);
-    const [arrival, outcome] = [arrivalIn(step), outcomeIn(step)];
-    if (arrival !== null) this.#arriving.delete(arrival);
-    if (outcome !== null) this.#ending.delete(outcome);
-    for (const name of [arrival, outcome]) if (name !== null) this.#over.add(name);
-    for (const name of this.#over) {
-      if (this.#over.size <= MOST_OVER) break;
-      this.#over.delete(name);
+  #unindexStep(step: StreamEvent): void {
+    for (const { exchange } of step.sends) this.#sendSteps.delete(exchange);
+    for (const { exchange } of step.answers) this.#replySteps.delete(exchange);
+    const [arrival, outcome] = [arrivingExchange(step), endingExchange(step)];
+    if (arrival !== null) this.#arrivalSteps.delete(arrival);
+    if (outcome !== null) this.#outcomeSteps.delete(outcome);
+    for (const exchangeName of [arrival, outcome])
+      if (exchangeName !== null) this.#finished.add(exchangeName);
+    for (const exchangeName of this.#finished) {
+      if (this.#finished.size <= MAX_FINISHED_EXCHANGES) break;
+      this.#finished.delete(exchangeName);
     }
   }
 }
 
-function arrivalIn({ input }: Observation): string | null {
+function arrivingExchange({ input }: StreamEvent): string | null {
   const arrives = input.kind === 'request' || (input.kind === 'command' && input.from !== 'client');
   return arrives ? input.exchange : null;
 }
 
 /** The exchange whose result arrives in a step. */
-function outcomeIn({ input }: Observation): string | null {
+function endingExchange({ input }: StreamEvent): string | null {
   return input.kind === 'reply' || input.kind === 'failure' ? input.exchange : null;
 }

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Configuration, Members } from '../../core/raft/configuration.js';
+import type { Configuration, TargetMembers } from '../../core/raft/configuration.js';
 import type { Entry, Snapshot } from '../../core/raft/log.js';
-import type { Sessions, State } from '../../core/server/state.js';
+import type { SessionsByClient, ReplicatedState } from '../../core/server/state.js';
 import { recordSchema, type SchemaOf } from '../observed/rpc-schemas.js';
 import { naturalNumber, objectSchema, type FieldSchemas } from './checks.js';
 
@@ -14,7 +14,7 @@ const NON_VOTER_FIELDS = {
   addresses: v.optional(recordSchema(v.string())),
 };
 
-export const membersSchema: SchemaOf<Members> = objectSchema({
+export const membersSchema: SchemaOf<TargetMembers> = objectSchema({
   voters: nodeIdsSchema,
   ...NON_VOTER_FIELDS,
 });
@@ -35,7 +35,7 @@ export const logEntriesSchema = v.array(
   }),
 );
 
-export const sessionsSchema: SchemaOf<Sessions> = recordSchema(
+export const sessionsSchema: SchemaOf<SessionsByClient> = recordSchema(
   v.object({
     sequence: naturalNumber,
     index: naturalNumber,
@@ -52,5 +52,8 @@ export const LAST_INCLUDED_FIELDS = {
 export const SNAPSHOT_FIELDS: FieldSchemas<Snapshot> = {
   ...LAST_INCLUDED_FIELDS,
   lastConfig: v.nullable(lenientConfigurationSchema),
-  data: objectSchema<State>({ machine: recordSchema(v.string()), sessions: sessionsSchema }),
+  data: objectSchema<ReplicatedState>({
+    machine: recordSchema(v.string()),
+    sessions: sessionsSchema,
+  }),
 };

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Machine } from '../../core/kv/machine.js';
-import type { Beyond, Timer } from '../../core/raft/node.js';
-import type { NodeState } from '../../core/server/event-stream.js';
+import type { KvState } from '../../core/kv/machine.js';
+import type { LeaderCapabilityState, Timer } from '../../core/raft/node.js';
+import type { StreamNodeState } from '../../core/server/event-stream.js';
 import { recordSchema, type SchemaOf } from '../observed/rpc-schemas.js';
 import { finiteNumber, naturalNumber, objectSchema } from './checks.js';
 import {
@@ -19,21 +19,21 @@ const timerSchema: SchemaOf<Timer> = objectSchema({
   unsure: v.optional(finiteNumber),
 });
 const indexesSchema = recordSchema(naturalNumber);
-const logSchema: SchemaOf<NodeState['log']> = objectSchema({
+const logSchema: SchemaOf<StreamNodeState['log']> = objectSchema({
   length: naturalNumber,
   from: naturalNumber,
   entries: logEntriesSchema,
   start: v.optional(naturalNumber),
   snapshot: v.optional(v.object(SNAPSHOT_FIELDS)),
 });
-const candidacySchema: SchemaOf<NonNullable<NodeState['candidacy']>> = objectSchema({
+const candidacySchema: SchemaOf<NonNullable<StreamNodeState['candidacy']>> = objectSchema({
   term: v.optional(naturalNumber),
   isTransfer: v.optional(v.literal(true)),
   granted: nodeIdsSchema,
   refused: nodeIdsSchema,
   retryTimer: v.nullable(timerSchema),
 });
-const capabilityStateSchema: SchemaOf<Beyond> = objectSchema({
+const capabilityStateSchema: SchemaOf<LeaderCapabilityState> = objectSchema({
   since: finiteNumber,
   heardAt: recordSchema(finiteNumber),
   transfer: v.nullable(
@@ -58,15 +58,15 @@ const capabilityStateSchema: SchemaOf<Beyond> = objectSchema({
     }),
   ),
 });
-const leadershipSchema: SchemaOf<NonNullable<NodeState['leadership']>> = objectSchema({
+const leadershipSchema: SchemaOf<NonNullable<StreamNodeState['leadership']>> = objectSchema({
   beyond: v.optional(capabilityStateSchema),
   nextIndex: indexesSchema,
   matchIndex: indexesSchema,
   heartbeatTimer: v.nullable(timerSchema),
 });
-const machineSchema: SchemaOf<Machine> = recordSchema(v.string());
+const machineSchema: SchemaOf<KvState> = recordSchema(v.string());
 
-const stateFieldsSchema: SchemaOf<NodeState> = objectSchema({
+const stateFieldsSchema: SchemaOf<StreamNodeState> = objectSchema({
   currentTerm: naturalNumber,
   votedFor: v.nullable(v.string()),
   log: logSchema,
@@ -86,7 +86,7 @@ const stateFieldsSchema: SchemaOf<NodeState> = objectSchema({
 });
 
 /** Applied entries must be committed, and committed ones must be in the log, because they are processed one by one. */
-export const nodeStateSchema: SchemaOf<NodeState> = v.pipe(
+export const nodeStateSchema: SchemaOf<StreamNodeState> = v.pipe(
   stateFieldsSchema,
   v.check(
     ({ lastApplied, commitIndex, log }) => lastApplied <= commitIndex && commitIndex <= log.length,

@@ -1,24 +1,33 @@
-import type { Call, Sent as Sending, Answered as Answering } from '../observed/messages.js';
-import type { Input, Traffic } from '../observed/observed-event.js';
+import type {
+  ObservedCall,
+  ObservedRequest,
+  ObservedReply as ObservedReply,
+} from '../observed/messages.js';
+import type { ObservedInput, ObservedTraffic } from '../observed/observed-event.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Answered, Observation, Observed, Sent } from '../../core/server/event-stream.js';
+import type {
+  StreamEventReply,
+  StreamEvent,
+  StreamEventInput,
+  StreamEventRequest,
+} from '../../core/server/event-stream.js';
 import type { ClientError, ClientReply, ClientRequest } from '../../core/server/server.js';
 import {
-  arrivalOf,
-  CLIENT,
-  isFlying,
+  arrivalTimeOf,
+  CLIENT_ID,
+  isInFlight,
   type Exchange,
-  type Failure,
-  type Loss,
+  type CallFailure,
+  type MessageLossReason,
 } from '../../core/simulation/exchange.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
-import { linkName, serverOf, type World } from '../../core/simulation/world.js';
-import type { Placing } from './replica.js';
+import { linkName, findServer, type World } from '../../core/simulation/world.js';
+import type { ToRunTime } from './replica.js';
 
 /** Looks ahead in the queue for the other end of an exchange. Times in ms of the run. */
-export interface Ahead {
+export interface ExchangeLookahead {
   /** True if the exchange has arrived or its result is known, so that its sending is reported late. */
-  readonly isOver: (name: string) => boolean;
+  readonly isFinished: (name: string) => boolean;
   /** The arrival of a request; null if unknown. */
   readonly arrivalOf: (name: string) => number | null;
   /** When its caller gets the result, and whether it is a reply; null if unknown. */
@@ -26,117 +35,118 @@ export interface Ahead {
 }
 
 /** Travel time in ms for messages whose arrival is never reported. */
-const PATIENCE = 1000;
+const ASSUMED_LATENCY_MS = 1000;
 
 /** An exchange without a result expires this long after its expected arrival, or at the maximum age. */
-const OVERDUE = 500;
-const FORGOTTEN = 10_000;
+const OVERDUE_AFTER_MS = 500;
+const MAX_EXCHANGE_AGE_MS = 10_000;
 
-const MOST_MISSING = 2000;
+const MAX_EXPIRED_EXCHANGES = 2000;
 
 /** Matches the sender's and the receiver's report of each RPC by the name of their exchange. */
-export class Wire {
-  readonly #ahead: Ahead;
+export class RpcMatcher {
+  readonly #lookahead: ExchangeLookahead;
   /** The open calls by name. */
-  readonly #calls = new Map<string, Call>();
+  readonly #calls = new Map<string, ObservedCall>();
   /** The latest exchanges that were removed without a result, by name. Their messages may still arrive. */
-  readonly #missing = new Map<string, Exchange>();
+  readonly #expired = new Map<string, Exchange>();
   /** Links whose last call was refused. Further refusals are not reported. */
-  readonly #refusing = new Set<string>();
+  readonly #refusingLinks = new Set<string>();
   // State during a step
   #world: World;
   #now = 0;
-  #place: Placing = (at) => at;
+  #toRunTime: ToRunTime = (at) => at;
   #facts: Fact[] = [];
   #nextId = 1;
   #ends: number[] = [];
 
-  constructor(world: World, ahead: Ahead) {
+  constructor(world: World, lookahead: ExchangeLookahead) {
     this.#world = world;
-    this.#ahead = ahead;
+    this.#lookahead = lookahead;
   }
 
   /** The messages of a step, and all facts to report. `facts` come before the step's own. */
-  take(
-    { node, input, sends, answers, facts: told }: Observation,
+  matchStep(
+    { node, input, sends, answers, facts: stepFacts }: StreamEvent,
     now: number,
     world: World,
     facts: readonly Fact[],
-    place: Placing,
-  ): Traffic & { readonly facts: readonly Fact[] } {
+    toRunTime: ToRunTime,
+  ): ObservedTraffic & { readonly facts: readonly Fact[] } {
     this.#world = world;
     this.#now = now;
-    this.#place = place;
+    this.#toRunTime = toRunTime;
     this.#facts = [...facts];
     this.#nextId = world.nextExchangeId;
-    this.#ends = this.#forget(input);
-    const returns = this.#recall(input);
-    const asked = this.#askedBy(node, input);
-    const taken = this.#takeIn(node, input);
-    this.#facts.push(...told);
+    this.#ends = this.#expireExchanges(input);
+    const returns = this.#reviveExchange(input);
+    const clientRequests = this.#clientRequestTo(node, input);
+    const converted = this.#convertInput(node, input);
+    this.#facts.push(...stepFacts);
     return {
-      input: taken,
+      input: converted,
       returns,
-      sends: [...asked, ...sends.flatMap((sent) => this.#send(node, sent, input))],
-      answers: answers.flatMap((answered) => this.#answer(node, answered)),
+      sends: [...clientRequests, ...sends.flatMap((sent) => this.#sendRequest(node, sent, input))],
+      answers: answers.flatMap((answered) => this.#sendReply(node, answered)),
       ends: this.#ends,
       facts: this.#facts,
     };
   }
 
   /** Drops finished and overdue calls; returns the IDs of the overdue ones. */
-  #forget(input: Observed): number[] {
+  #expireExchanges(input: StreamEventInput): number[] {
     const arriving = 'exchange' in input ? this.#calls.get(input.exchange)?.id : null;
     const { exchanges } = this.#world;
     const overdue = exchanges.filter(
-      (one) => one.id !== arriving && isOverdue(one, this.#now) && !this.#isAwaited(one),
+      (exchange) =>
+        exchange.id !== arriving && isOverdue(exchange, this.#now) && !this.#isAwaited(exchange),
     );
     const open = new Set(exchanges.map(({ id }) => id));
     for (const [name, { id }] of this.#calls) {
-      const missing = overdue.find((one) => one.id === id);
-      if (missing !== undefined) this.#missing.set(name, missing);
-      if (missing !== undefined || !open.has(id)) this.#calls.delete(name);
+      const expired = overdue.find((exchange) => exchange.id === id);
+      if (expired !== undefined) this.#expired.set(name, expired);
+      if (expired !== undefined || !open.has(id)) this.#calls.delete(name);
     }
-    for (const name of this.#missing.keys()) {
-      if (this.#missing.size <= MOST_MISSING) break;
-      this.#missing.delete(name);
+    for (const name of this.#expired.keys()) {
+      if (this.#expired.size <= MAX_EXPIRED_EXCHANGES) break;
+      this.#expired.delete(name);
     }
     return overdue.map(({ id }) => id);
   }
 
   /** Opens a removed exchange again if its message arrives after all. */
-  #recall(input: Observed): readonly Exchange[] {
+  #reviveExchange(input: StreamEventInput): readonly Exchange[] {
     if (input.kind !== 'request' && input.kind !== 'reply') return [];
-    const missing = this.#missing.get(input.exchange);
-    if (missing === undefined || this.#calls.has(input.exchange)) return [];
-    this.#missing.delete(input.exchange);
-    this.#calls.set(input.exchange, missing);
-    return [missing];
+    const expired = this.#expired.get(input.exchange);
+    if (expired === undefined || this.#calls.has(input.exchange)) return [];
+    this.#expired.delete(input.exchange);
+    this.#calls.set(input.exchange, expired);
+    return [expired];
   }
 
   /** True for a message that waits for a paused process, or that is known to arrive. */
   #isAwaited({ id, phase, from, to }: Exchange): boolean {
     const isReply = phase === 'reply';
-    if (serverOf(this.#world, isReply ? from : to)?.status === 'paused') return true;
+    if (findServer(this.#world, isReply ? from : to)?.status === 'paused') return true;
     const [name = ''] = [...this.#calls].find(([, call]) => call.id === id) ?? [];
-    return (isReply ? this.#ahead.outcomeOf(name) : this.#ahead.arrivalOf(name)) !== null;
+    return (isReply ? this.#lookahead.outcomeOf(name) : this.#lookahead.arrivalOf(name)) !== null;
   }
 
   /** A client's command. Clients report no events, so its sending is made up here. */
-  #askedBy(node: NodeId, input: Observed): readonly Sending[] {
-    if (input.kind !== 'command' || input.from !== CLIENT) return [];
-    const request = requestIn(input);
-    const call = this.#open(input.exchange, {
+  #clientRequestTo(node: NodeId, input: StreamEventInput): readonly ObservedRequest[] {
+    if (input.kind !== 'command' || input.from !== CLIENT_ID) return [];
+    const request = clientRequestOf(input);
+    const call = this.#openCall(input.exchange, {
       path: '/request',
       request,
-      from: CLIENT,
+      from: CLIENT_ID,
       to: node,
     });
     this.#facts.push({ kind: 'client-asked', call: call.id, node, ...request });
     return [{ call, arrivesAt: this.#now, lost: null, isUnseen: true }];
   }
 
-  #takeIn(node: NodeId, input: Observed): Input {
+  #convertInput(node: NodeId, input: StreamEventInput): ObservedInput {
     switch (input.kind) {
       case 'start':
       case 'snapshot':
@@ -150,64 +160,75 @@ export class Wire {
       case 'compact':
         return { kind: 'timer', node };
       case 'request':
-        return this.#arrive(node, input, { path: input.path, request: input.body });
+        return this.#receiveRequest(node, input, { path: input.path, request: input.body });
       case 'command':
-        return input.from === CLIENT
+        return input.from === CLIENT_ID
           ? { kind: 'start' }
-          : this.#arrive(node, input, { path: '/request', request: requestIn(input) });
+          : this.#receiveRequest(node, input, {
+              path: '/request',
+              request: clientRequestOf(input),
+            });
       case 'reply':
-        return this.#hear(input.exchange, { ...input, failure: null });
+        return this.#receiveResult(input.exchange, { ...input, failure: null });
       case 'failure':
-        return this.#hear(input.exchange, { status: null, body: null, failure: input.failure });
+        return this.#receiveResult(input.exchange, {
+          status: null,
+          body: null,
+          failure: input.failure,
+        });
     }
   }
 
-  #arrive(
+  #receiveRequest(
     to: NodeId,
     { exchange: name, from }: { readonly exchange: string; readonly from: NodeId },
-    asked: Pick<Call, 'path' | 'request'>,
-  ): Input {
-    const call = this.#calls.get(name) ?? this.#open(name, { ...asked, from, to });
+    request: Pick<ObservedCall, 'path' | 'request'>,
+  ): ObservedInput {
+    const call = this.#calls.get(name) ?? this.#openCall(name, { ...request, from, to });
     return { kind: 'request', call };
   }
 
   /** The result of a call at its caller. */
-  #hear(
+  #receiveResult(
     name: string,
     {
       status,
       body,
       failure,
-    }: { readonly status: number | null; readonly body: unknown; readonly failure: Failure | null },
-  ): Input {
+    }: {
+      readonly status: number | null;
+      readonly body: unknown;
+      readonly failure: CallFailure | null;
+    },
+  ): ObservedInput {
     const call = this.#calls.get(name);
     if (call === undefined) return { kind: 'start' };
     const { id, from, to, path } = call;
     const link = linkName(from, to);
     if (failure !== null) {
       const leg = { exchange: id, from, to, path, leg: 'request' } as const;
-      this.#facts.push(failureFact(failure, leg, this.#refusing.has(link)));
+      this.#facts.push(failureFact(failure, leg, this.#refusingLinks.has(link)));
     }
-    if (failure === 'connection-refused') this.#refusing.add(link);
-    else this.#refusing.delete(link);
+    if (failure === 'connection-refused') this.#refusingLinks.add(link);
+    else this.#refusingLinks.delete(link);
     return { kind: 'reply', call, status, body, failure };
   }
 
-  #send(
+  #sendRequest(
     from: NodeId,
-    { exchange: name, to, path, body, arrives }: Sent,
-    input: Observed,
-  ): readonly Sending[] {
-    if (this.#calls.has(name) || this.#ahead.isOver(name)) return [];
-    const asked =
+    { exchange: name, to, path, body, arrives }: StreamEventRequest,
+    input: StreamEventInput,
+  ): readonly ObservedRequest[] {
+    if (this.#calls.has(name) || this.#lookahead.isFinished(name)) return [];
+    const clientCall =
       path === '/request' && input.kind === 'command' ? this.#calls.get(input.exchange) : undefined;
-    const onBehalfOf = asked?.id ?? null;
-    const call = this.#open(name, { path, request: body, from, to }, onBehalfOf);
-    const arrival = this.#ahead.arrivalOf(name);
-    const outcome = this.#ahead.outcomeOf(name);
+    const onBehalfOf = clientCall?.id ?? null;
+    const call = this.#openCall(name, { path, request: body, from, to }, onBehalfOf);
+    const arrival = this.#lookahead.arrivalOf(name);
+    const outcome = this.#lookahead.outcomeOf(name);
     const loss = this.#lossOn(from, to, outcome);
-    const end = outcome?.answered === false ? outcome.at : this.#planned(arrives);
-    if (asked !== undefined && path === '/request') {
+    const end = outcome?.answered === false ? outcome.at : this.#expectedArrival(arrives);
+    if (clientCall !== undefined && path === '/request') {
       const { command } = body;
       const forwarded = { call: call.id, node: from, leader: to, command };
       this.#facts.push({ kind: 'client-forwarded', ...forwarded });
@@ -224,71 +245,80 @@ export class Wire {
   }
 
   /** Uses the arrival time that the sender reports, if there is one. */
-  #planned(arrives: number | undefined): number {
-    return arrives === undefined ? this.#now + PATIENCE : Math.max(this.#now, this.#place(arrives));
+  #expectedArrival(arrives: number | undefined): number {
+    return arrives === undefined
+      ? this.#now + ASSUMED_LATENCY_MS
+      : Math.max(this.#now, this.#toRunTime(arrives));
   }
 
-  #answer(node: NodeId, { exchange: name, status, body, arrives }: Answered): readonly Answering[] {
+  #sendReply(
+    node: NodeId,
+    { exchange: name, status, body, arrives }: StreamEventReply,
+  ): readonly ObservedReply[] {
     const call = this.#calls.get(name);
     if (call === undefined) return [];
-    const outcome = this.#ahead.outcomeOf(name);
-    if (call.from === CLIENT && 'command' in call.request) {
+    const outcome = this.#lookahead.outcomeOf(name);
+    if (call.from === CLIENT_ID && 'command' in call.request) {
       const { command } = call.request;
-      const answer = clientAnswer(body);
+      const answer = toClientReply(body);
       this.#facts.push({ kind: 'client-answered', call: call.id, node, command, answer });
     } else if (outcome !== null || arrives !== undefined || this.#isReachable(call.from)) {
-      const arrivesAt = outcome?.at ?? this.#planned(arrives);
+      const arrivesAt = outcome?.at ?? this.#expectedArrival(arrives);
       return [{ call, status, body, arrivesAt, lost: this.#lossOn(node, call.from, outcome) }];
     }
     this.#ends.push(call.id);
     return [];
   }
 
-  #open(
+  #openCall(
     name: string,
-    { from, to, path, request }: Pick<Call, 'from' | 'to' | 'path' | 'request'>,
+    { from, to, path, request }: Pick<ObservedCall, 'from' | 'to' | 'path' | 'request'>,
     onBehalfOf: number | null = null,
-  ): Call {
+  ): ObservedCall {
     const call = { id: this.#nextId++, from, to, path, request, onBehalfOf };
     this.#calls.set(name, call);
     return call;
   }
 
   /** The reason for which a message is already known to be lost; null if it is not. */
-  #lossOn(from: NodeId, to: NodeId, outcome: ReturnType<Ahead['outcomeOf']>): Loss | null {
+  #lossOn(
+    from: NodeId,
+    to: NodeId,
+    outcome: ReturnType<ExchangeLookahead['outcomeOf']>,
+  ): MessageLossReason | null {
     if (this.#world.cuts.includes(linkName(from, to))) return 'cut';
     return outcome?.answered === false ? 'chance' : null;
   }
 
   #isReachable(id: NodeId): boolean {
-    return serverOf(this.#world, id)?.status === 'up';
+    return findServer(this.#world, id)?.status === 'up';
   }
 }
 
 /** True if nothing more is expected of an exchange. */
 function isOverdue(exchange: Exchange, now: number): boolean {
-  const missed = isFlying(exchange) && arrivalOf(exchange) < now - OVERDUE;
-  return missed || exchange.sentAt < now - FORGOTTEN;
+  const missed = isInFlight(exchange) && arrivalTimeOf(exchange) < now - OVERDUE_AFTER_MS;
+  return missed || exchange.sentAt < now - MAX_EXCHANGE_AGE_MS;
 }
 
 function failureFact(
-  failure: Failure,
+  failure: CallFailure,
   call: Omit<Extract<WorldFact, { kind: 'call-failed' }>, 'kind' | 'failure'>,
-  before: boolean,
+  wasRefusedBefore: boolean,
 ): Fact {
-  return failure === 'connection-refused' && !before
+  return failure === 'connection-refused' && !wasRefusedBefore
     ? { kind: 'call-refused', ...call }
     : { kind: 'call-failed', failure, ...call };
 }
 
 /** The body of a client's request. */
-function requestIn(input: Extract<Observed, { kind: 'command' }>): ClientRequest {
+function clientRequestOf(input: Extract<StreamEventInput, { kind: 'command' }>): ClientRequest {
   const { command, read, client, sequence } = input;
-  const isNumbered = client !== undefined && sequence !== undefined;
-  return { command, ...(read !== undefined && { read }), ...(isNumbered && { client, sequence }) };
+  const hasSession = client !== undefined && sequence !== undefined;
+  return { command, ...(read !== undefined && { read }), ...(hasSession && { client, sequence }) };
 }
 
-const REFUSALS: Readonly<Record<ClientError, true>> = {
+const CLIENT_ERRORS: Readonly<Record<ClientError, true>> = {
   'no-leader': true,
   'not-leader': true,
   overwritten: true,
@@ -299,12 +329,12 @@ const REFUSALS: Readonly<Record<ClientError, true>> = {
 };
 
 /** The reply to a client. If a process says anything unexpected, the result of the command is unknown. */
-export function clientAnswer(
-  body: Answered['body'] | null,
-): ClientReply | { readonly failure: Failure } {
+export function toClientReply(
+  body: StreamEventReply['body'] | null,
+): ClientReply | { readonly failure: CallFailure } {
   if (body === null) return { failure: 'timed-out' };
   if ('index' in body) return body;
-  return 'error' in body && Object.hasOwn(REFUSALS, body.error)
+  return 'error' in body && Object.hasOwn(CLIENT_ERRORS, body.error)
     ? (body as ClientReply)
     : { failure: 'timed-out' };
 }

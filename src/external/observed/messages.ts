@@ -2,44 +2,44 @@ import type {
   CallPath,
   Exchange,
   ExchangeOf,
-  Failure,
-  Loss,
+  CallFailure,
+  MessageLossReason,
 } from '../../core/simulation/exchange.js';
 import type { World } from '../../core/simulation/world.js';
 
 /** A call between processes that run elsewhere. */
-export type Call = Pick<Exchange, 'id' | 'from' | 'to' | 'path' | 'request' | 'onBehalfOf'>;
+export type ObservedCall = Pick<Exchange, 'id' | 'from' | 'to' | 'path' | 'request' | 'onBehalfOf'>;
 
 /** The arrival or loss of a message, as far as it is known. Times in ms of the run. */
-export interface Way {
+export interface MessageDelivery {
   readonly arrivesAt: number;
-  readonly lost: Loss | null;
+  readonly lost: MessageLossReason | null;
 }
 
 /** A request, when it is sent. */
-export interface Sent extends Way {
-  readonly call: Call;
+export interface ObservedRequest extends MessageDelivery {
+  readonly call: ObservedCall;
   /** True if nobody will report its arrival. It then counts as arrived. */
   readonly isUnseen: boolean;
 }
 
 /** A reply, when it is sent. */
-export interface Answered extends Way {
-  readonly call: Call;
+export interface ObservedReply extends MessageDelivery {
+  readonly call: ObservedCall;
   readonly status: number;
   readonly body: unknown;
 }
 
 /** The result of a call, when its caller gets it. */
-export interface Heard {
-  readonly call: Call;
+export interface ObservedCallResult {
+  readonly call: ObservedCall;
   readonly status: number | null;
   readonly body: unknown;
-  readonly failure: Failure | null;
+  readonly failure: CallFailure | null;
 }
 
 /** The open exchanges of an observed cluster during an event. */
-export class Messages {
+export class OpenExchanges {
   #open: readonly Exchange[];
   #nextId: number;
   readonly #now: number;
@@ -58,68 +58,76 @@ export class Messages {
     return this.#nextId;
   }
 
-  send({ call, arrivesAt, lost, isUnseen }: Sent): void {
+  sendRequest({ call, arrivesAt, lost, isUnseen }: ObservedRequest): void {
     const phase = isUnseen ? 'served' : 'request';
-    this.#put(this.#new(call), { phase, arrivesAt, lost });
+    this.#put(this.#create(call), { phase, arrivesAt, lost });
   }
 
   /** Delivers a request. If its sending was not seen, it is known from here on. */
-  arrive(call: Call): Exchange {
-    const arrived = changed(this.#of(call), { phase: 'request', arrivesAt: this.#now, lost: null });
+  deliverRequest(call: ObservedCall): Exchange {
+    const arrived = withChanges(this.#findOrCreate(call), {
+      phase: 'request',
+      arrivesAt: this.#now,
+      lost: null,
+    });
     this.#put(arrived, { phase: 'served' });
     return arrived;
   }
 
-  answer({ call, status, body, arrivesAt, lost }: Answered): void {
+  sendReply({ call, status, body, arrivesAt, lost }: ObservedReply): void {
     const reply = { status, body, failure: null, sentAt: this.#now, arrivesAt };
-    this.#put(this.#of(call), { phase: 'reply', reply: reply as Exchange['reply'], lost });
+    this.#put(this.#findOrCreate(call), {
+      phase: 'reply',
+      reply: reply as Exchange['reply'],
+      lost,
+    });
   }
 
   /** Delivers the result of a call. */
-  hear({ call, status, body, failure }: Heard): Exchange {
-    const asked = this.#of(call);
-    const sentAt = asked.reply?.sentAt ?? this.#now;
+  deliverResult({ call, status, body, failure }: ObservedCallResult): Exchange {
+    const pending = this.#findOrCreate(call);
+    const sentAt = pending.reply?.sentAt ?? this.#now;
     const reply = { status, body, failure, sentAt, arrivesAt: this.#now } as Exchange['reply'];
-    this.end(call.id);
+    this.remove(call.id);
     // The request may be waiting for a suspended process.
-    if (failure === 'timed-out' && asked.phase === 'request') {
-      this.#put(asked, { phase: 'silent', abandoned: true });
+    if (failure === 'timed-out' && pending.phase === 'request') {
+      this.#put(pending, { phase: 'silent', abandoned: true });
     }
-    return changed(asked, { phase: 'reply', lost: null, reply });
+    return withChanges(pending, { phase: 'reply', lost: null, reply });
   }
 
   /** Removes an exchange about which nothing more will be known. */
-  end(id: number): void {
-    this.#open = this.#open.filter((one) => one.id !== id);
+  remove(id: number): void {
+    this.#open = this.#open.filter((exchange) => exchange.id !== id);
   }
 
   reopen(exchange: Exchange): void {
     this.#put(exchange, {});
   }
 
-  lose(call: Call): Exchange {
-    const lost = this.#of(call);
-    this.end(call.id);
+  lose(call: ObservedCall): Exchange {
+    const lost = this.#findOrCreate(call);
+    this.remove(call.id);
     return lost;
   }
 
-  #of(call: Call): Exchange {
-    return this.#open.find(({ id }) => id === call.id) ?? this.#new(call);
+  #findOrCreate(call: ObservedCall): Exchange {
+    return this.#open.find(({ id }) => id === call.id) ?? this.#create(call);
   }
 
-  #new(call: Call): Exchange {
+  #create(call: ObservedCall): Exchange {
     this.#nextId = Math.max(this.#nextId, call.id + 1);
-    return opened(call, this.#now);
+    return newExchange(call, this.#now);
   }
 
   #put(exchange: Exchange, changes: Partial<ExchangeOf<CallPath>>): void {
     const open = this.#open.filter(({ id }) => id !== exchange.id);
-    open.push(changed(exchange, changes));
+    open.push(withChanges(exchange, changes));
     this.#open = open;
   }
 }
 
-function opened(call: Call, now: number): Exchange {
+function newExchange(call: ObservedCall, now: number): Exchange {
   return {
     id: call.id,
     from: call.from,
@@ -137,6 +145,6 @@ function opened(call: Call, now: number): Exchange {
   } as Exchange;
 }
 
-function changed(exchange: Exchange, changes: Partial<ExchangeOf<CallPath>>): Exchange {
+function withChanges(exchange: Exchange, changes: Partial<ExchangeOf<CallPath>>): Exchange {
   return { ...exchange, ...changes } as Exchange;
 }

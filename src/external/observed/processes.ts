@@ -1,19 +1,19 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { newServer, type Server } from '../../core/server/server.js';
+import { createServer, type Server } from '../../core/server/server.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 
 /** A process that was never reached. Only its name is known. */
-export function neverSeen(id: NodeId, peers: readonly NodeId[]): Server {
-  return { ...newServer(id, peers), status: 'unreachable' };
+export function neverReachedServer(id: NodeId, peers: readonly NodeId[]): Server {
+  return { ...createServer(id, peers), status: 'unreachable' };
 }
 
 /** A process that became unreachable, as last seen. Its timers and its role are unknown. */
-export function outOfReach(server: Server): Server {
-  const notKnown = { electionTimer: null, candidacy: null, leadership: null };
-  return { ...server, status: 'unreachable', node: { ...server.node, ...notKnown } };
+export function asUnreachableServer(server: Server): Server {
+  const unknownFields = { electionTimer: null, candidacy: null, leadership: null };
+  return { ...server, status: 'unreachable', node: { ...server.node, ...unknownFields } };
 }
 
-export function appears(
+export function nodeSeenFact(
   { id: node, node: { currentTerm: term, leadership, log } }: Server,
   how: Extract<WorldFact, { kind: 'node-seen' }>['how'],
 ): Fact {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Entry } from '../../core/raft/log.js';
-import type { RpcPath, Rpcs } from '../../core/raft/messages.js';
+import type { RpcPath, RpcBodies } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 
 /*
@@ -45,7 +45,7 @@ export const appendEntriesSchema = (fields: RpcFieldSchemas, sender: SchemaOf<No
   });
 
 export function rpcReplySchemas({ term, index, boolean }: RpcFieldSchemas): {
-  readonly [Path in RpcPath]: SchemaOf<Rpcs[Path]['reply']>;
+  readonly [Path in RpcPath]: SchemaOf<RpcBodies[Path]['reply']>;
 } {
   const voteReply = v.object({ term, voteGranted: boolean });
   return {

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Episode } from './episodes.js';
-import type { RecordedReply, RecordedRequest, Step } from '../traces/trace.js';
+import type { StepWithSends } from './episodes.js';
+import type { RecordedReply, RecordedRequest, TraceStep } from '../traces/trace.js';
 
 /** A request and its reply, with everything that the file says about them. Times in ms. */
-export interface Call {
+export interface RecordedCall {
   /** Must increase in the order of the run, because the search for causes relies on that. */
   id: number;
   readonly from: NodeId;
@@ -14,43 +14,45 @@ export interface Call {
   arrivedAt: number | null;
   reply: RecordedReply | null;
   /** When the reply was handled; null if no line says so. */
-  heardAt: number | null;
+  replyArrivedAt: number | null;
 }
 
 /** The calls of a recording, by the steps that send them, receive them and get their reply. */
-export type Calls = ReadonlyMap<Step, Call>;
+export type RecordedCallsByStep = ReadonlyMap<TraceStep, RecordedCall>;
 
 /** Number of recent messages on a link that are searched for a received one. */
-const MOST_OPEN = 100;
+const MAX_OPEN_CALLS = 100;
 
 /**
  * Matches sent and received messages by their content, because traces have no message IDs. A received message is the
  * latest identical one; earlier ones were lost. Yields the progress from 0 to 1.
  */
-export function* callsIn(steps: readonly Step[]): Generator<number, Calls> {
-  const calls = new Map<Step, Call>();
-  const sent = new Links();
-  const answered = new Links();
+export function* matchRecordedCalls(
+  steps: readonly TraceStep[],
+): Generator<number, RecordedCallsByStep> {
+  const calls = new Map<TraceStep, RecordedCall>();
+  const sent = new OpenCalls();
+  const replied = new OpenCalls();
   for (const [i, step] of steps.entries()) {
     yield i / steps.length;
     const { event, node, peer, request, reply, at } = step;
     if (request === null || peer === null) continue;
     if (event === 'send') {
-      const call = callOf(node, peer, request, at);
+      const call = newCall(node, peer, request, at);
       sent.put(call);
       calls.set(step, call);
     } else if (event === 'request') {
-      const call = sent.take(peer, node, request) ?? callOf(peer, node, request, at);
+      const call = sent.take(peer, node, request) ?? newCall(peer, node, request, at);
       call.arrivedAt = at;
       call.reply = reply;
-      answered.put(call);
+      replied.put(call);
       calls.set(step, call);
     } else if (event === 'reply') {
       const call =
-        answered.take(node, peer, request) ??
+        replied.take(node, peer, request) ??
         sent.take(node, peer, request) ??
-        callOf(node, peer, request, at);
-      call.heardAt = at;
+        newCall(node, peer, request, at);
+      call.replyArrivedAt = at;
       call.reply ??= reply;
       calls.set(step, call);
     }
@@ -58,15 +60,15 @@ export function* callsIn(steps: readonly Step[]): Generator<number, Calls> {
   return calls;
 }
 
-function callOf(from: NodeId, to: NodeId, request: RecordedRequest, sentAt: number): Call {
-  return { id: 0, from, to, request, sentAt, arrivedAt: null, reply: null, heardAt: null };
+function newCall(from: NodeId, to: NodeId, request: RecordedRequest, sentAt: number): RecordedCall {
+  return { id: 0, from, to, request, sentAt, arrivedAt: null, reply: null, replyArrivedAt: null };
 }
 
 /** Numbers the calls in the order of the run's events, from 1. */
-export function numberCalls(calls: Calls, episodes: readonly Episode[]): void {
+export function assignCallIds(calls: RecordedCallsByStep, groups: readonly StepWithSends[]): void {
   let count = 0;
-  for (const episode of episodes) {
-    for (const step of episode) {
+  for (const group of groups) {
+    for (const step of group) {
       const call = calls.get(step);
       if (call?.id === 0) call.id = ++count;
     }
@@ -74,24 +76,24 @@ export function numberCalls(calls: Calls, episodes: readonly Episode[]): void {
 }
 
 /** Calls on each link without a known result, the latest last. */
-class Links {
-  readonly #links = new Map<string, Call[]>();
+class OpenCalls {
+  readonly #links = new Map<string, RecordedCall[]>();
 
-  put(call: Call): void {
+  put(call: RecordedCall): void {
     const link = `${call.from}>${call.to}`;
     const open = this.#links.get(link);
     if (open === undefined) this.#links.set(link, [call]);
-    else if (open.push(call) > MOST_OPEN) open.shift();
+    else if (open.push(call) > MAX_OPEN_CALLS) open.shift();
   }
 
-  take(from: NodeId, to: NodeId, request: RecordedRequest): Call | undefined {
+  take(from: NodeId, to: NodeId, request: RecordedRequest): RecordedCall | undefined {
     const open = this.#links.get(`${from}>${to}`) ?? [];
-    const at = open.findLastIndex((call) => isSame(call.request, request));
+    const at = open.findLastIndex((call) => isSameRequest(call.request, request));
     return at < 0 ? undefined : open.splice(at, 1)[0];
   }
 }
 
-function isSame(a: RecordedRequest, b: RecordedRequest): boolean {
+function isSameRequest(a: RecordedRequest, b: RecordedRequest): boolean {
   if (a.body.term !== b.body.term) return false;
   if (a.path === '/timeout_now') return b.path === a.path;
   if (a.path === '/install_snapshot') {
@@ -108,16 +110,17 @@ function isSame(a: RecordedRequest, b: RecordedRequest): boolean {
   );
 }
 
-const SAMPLE = 5000;
+const MAX_LATENCY_SAMPLES = 5000;
 
 /** Travel times of the first messages in ms, the shortest first. */
-export function delaysIn(calls: Calls): readonly number[] {
-  const delays: number[] = [];
-  for (const [{ event }, { sentAt, arrivedAt, heardAt }] of calls) {
+export function sampleLatencies(calls: RecordedCallsByStep): readonly number[] {
+  const latencies: number[] = [];
+  for (const [{ event }, { sentAt, arrivedAt, replyArrivedAt }] of calls) {
     if (event !== 'request' || arrivedAt === null) continue;
-    if (arrivedAt > sentAt) delays.push(arrivedAt - sentAt);
-    if (heardAt !== null && heardAt > arrivedAt) delays.push(heardAt - arrivedAt);
-    if (delays.length > SAMPLE) break;
+    if (arrivedAt > sentAt) latencies.push(arrivedAt - sentAt);
+    if (replyArrivedAt !== null && replyArrivedAt > arrivedAt)
+      latencies.push(replyArrivedAt - arrivedAt);
+    if (latencies.length > MAX_LATENCY_SAMPLES) break;
   }
-  return delays.toSorted((a, b) => a - b);
+  return latencies.toSorted((a, b) => a - b);
 }

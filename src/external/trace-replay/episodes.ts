@@ -1,26 +1,30 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Step } from '../traces/trace.js';
+import type { TraceStep } from '../traces/trace.js';
 
 /** Messages sent within this many ms after a step, while the server holds its lock, belong to that step. */
-const ONE_HOLD = 1.5;
+const SAME_STEP_WITHIN_MS = 1.5;
 
 /** A step with the messages it sent. A heartbeat consists only of messages. */
-export type Episode = readonly [Step, ...Step[]];
+export type StepWithSends = readonly [TraceStep, ...TraceStep[]];
 
 /** The steps of a recording with their messages, in order. */
-export function episodesIn(steps: readonly Step[]): readonly Episode[] {
-  const episodes: [Step, ...Step[]][] = [];
-  const last = new Map<NodeId, [Step, ...Step[]]>();
+export function groupStepsWithSends(steps: readonly TraceStep[]): readonly StepWithSends[] {
+  const groups: [TraceStep, ...TraceStep[]][] = [];
+  const latestGroups = new Map<NodeId, [TraceStep, ...TraceStep[]]>();
   for (const step of steps) {
-    const open = last.get(step.node);
+    const open = latestGroups.get(step.node);
     const before = open?.at(-1);
-    if (step.event === 'send' && before !== undefined && step.at - before.at < ONE_HOLD) {
+    if (
+      step.event === 'send' &&
+      before !== undefined &&
+      step.at - before.at < SAME_STEP_WITHIN_MS
+    ) {
       open?.push(step);
       continue;
     }
-    const episode: [Step] = [step];
-    episodes.push(episode);
-    last.set(step.node, episode);
+    const group: [TraceStep] = [step];
+    groups.push(group);
+    latestGroups.set(step.node, group);
   }
-  return episodes;
+  return groups;
 }

@@ -7,17 +7,17 @@ import type { RecordedRequest, Trace } from '../traces/trace.js';
  */
 
 /** Marks an accepted heartbeat, so that its caption does not claim that the logs were compared. */
-export function uncompared(fact: RaftFact): RaftFact {
+export function markAsUncompared(fact: RaftFact): RaftFact {
   if (fact.kind !== 'append-accepted') return fact;
   const { snapshot, ...rest } = fact;
   return { ...(snapshot === fact.prevLogIndex ? rest : fact), uncompared: true };
 }
 
-export const isOfEtcd = ({ sources, tells }: Trace): boolean =>
-  tells.has('estimates') || sources.includes('etcd') || sources.includes('etcd-server');
+export const isEtcdTrace = ({ sources, recordedFields }: Trace): boolean =>
+  recordedFields.has('estimates') || sources.includes('etcd') || sources.includes('etcd-server');
 
 /** In a recording, a heartbeat looks like the empty request that passes on a new commit index. */
-export const mayBeHeartbeat = (request: RecordedRequest | null): boolean =>
+export const mayBeEtcdHeartbeat = (request: RecordedRequest | null): boolean =>
   request?.path === '/append_entries' &&
   request.body.entries.length === 0 &&
   request.body.prevLogIndex === request.body.leaderCommit;

@@ -1,125 +1,140 @@
-import type { Answered, Call as ObservedCall, Sent, Way } from '../observed/messages.js';
-import type { Traffic } from '../observed/observed-event.js';
+import type {
+  ObservedReply,
+  ObservedCall,
+  ObservedRequest,
+  MessageDelivery,
+} from '../observed/messages.js';
+import type { ObservedTraffic } from '../observed/observed-event.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Step } from '../traces/trace.js';
-import { delaysIn, type Call, type Calls } from './calls.js';
-import type { Episode } from './episodes.js';
-import { median } from './settings.js';
+import type { TraceStep } from '../traces/trace.js';
+import { sampleLatencies, type RecordedCall, type RecordedCallsByStep } from './calls.js';
+import type { StepWithSends } from './episodes.js';
+import { medianOfSorted } from './settings.js';
 
 /** A missing message counts as lost after this many median latencies. */
-const PATIENCE = 5;
+const LOST_AFTER_LATENCIES = 5;
 
 /**
  * The messages between the servers of a recording. A message that no later line receives was lost, if its receiver
  * records what it receives.
  */
-export class Post {
-  readonly #calls: Calls;
-  readonly #place: (at: number) => number;
+export class RecordedDelivery {
+  readonly #calls: RecordedCallsByStep;
+  readonly #toRunTime: (at: number) => number;
   /** Servers that record requests, and those that record replies. */
-  readonly #writes = { request: new Set<NodeId>(), reply: new Set<NodeId>() };
+  readonly #recorders = { request: new Set<NodeId>(), reply: new Set<NodeId>() };
   /** Won elections, and whether votes that arrive later are ever recorded. */
-  readonly #won = new Set<string>();
-  readonly #writesLateVotes: boolean;
-  readonly #usual: number;
+  readonly #wonElections = new Set<string>();
+  readonly #recordsLateVotes: boolean;
+  readonly #medianLatencyMs: number;
   readonly #end: number;
 
-  constructor(steps: readonly Step[], calls: Calls, place: (at: number) => number) {
+  constructor(
+    steps: readonly TraceStep[],
+    calls: RecordedCallsByStep,
+    toRunTime: (at: number) => number,
+  ) {
     this.#calls = calls;
-    this.#place = place;
-    this.#usual = median(delaysIn(calls)) ?? 1;
-    this.#end = place(steps.at(-1)?.at ?? 0);
-    let writesLateVotes = false;
+    this.#toRunTime = toRunTime;
+    this.#medianLatencyMs = medianOfSorted(sampleLatencies(calls)) ?? 1;
+    this.#end = toRunTime(steps.at(-1)?.at ?? 0);
+    let recordsLateVotes = false;
     for (const { event, node, request, state } of steps) {
-      if (event === 'request' || event === 'reply') this.#writes[event].add(node);
+      if (event === 'request' || event === 'reply') this.#recorders[event].add(node);
       const isVote = event === 'reply' && request?.path === '/request_vote';
-      if (isVote && this.#won.has(`${node} ${request.body.term}`)) writesLateVotes = true;
-      if (state.role === 'leader') this.#won.add(`${node} ${state.currentTerm}`);
+      if (isVote && this.#wonElections.has(`${node} ${request.body.term}`)) recordsLateVotes = true;
+      if (state.role === 'leader') this.#wonElections.add(`${node} ${state.currentTerm}`);
     }
-    this.#writesLateVotes = writesLateVotes;
+    this.#recordsLateVotes = recordsLateVotes;
   }
 
   /** A message sent in this step that will be lost, and when it should have arrived; null if there is none. */
-  lostBy(step: Step, now: number): { readonly at: number; readonly call: ObservedCall } | null {
+  lostMessageOf(
+    step: TraceStep,
+    now: number,
+  ): { readonly at: number; readonly call: ObservedCall } | null {
     const call = this.#calls.get(step);
-    if (call === undefined || !this.#isMissed(call, step)) return null;
-    const { arrivesAt: at, lost } = this.#missed(now);
-    return lost === null ? null : { at, call: observed(call) };
+    if (call === undefined || !this.#neverArrives(call, step)) return null;
+    const { arrivesAt: at, lost } = this.#missingDelivery(now);
+    return lost === null ? null : { at, call: toObservedCall(call) };
   }
 
   /** The messages that a step receives and sends. */
-  trafficOf(episode: Episode, now: number): Traffic {
-    const [step] = episode;
+  trafficOf(group: StepWithSends, now: number): ObservedTraffic {
+    const [step] = group;
     const { event, node } = step;
-    const sends: Sent[] = [];
-    for (const one of episode) {
-      const sent = one.event === 'send' ? this.#send(one, now) : null;
+    const sends: ObservedRequest[] = [];
+    for (const groupStep of group) {
+      const sent = groupStep.event === 'send' ? this.#sentRequest(groupStep, now) : null;
       if (sent !== null) sends.push(sent);
     }
     const recorded = this.#calls.get(step);
     if (recorded === undefined || (event !== 'request' && event !== 'reply')) {
-      const isAlone = event === 'timeout' || event === 'snapshot' || event === 'send';
-      return { input: isAlone ? { kind: 'timer', node } : { kind: 'start' }, sends };
+      const isTimerEvent = event === 'timeout' || event === 'snapshot' || event === 'send';
+      return { input: isTimerEvent ? { kind: 'timer', node } : { kind: 'start' }, sends };
     }
-    const call = observed(recorded);
+    const call = toObservedCall(recorded);
     if (event === 'reply') {
       const { reply: body } = recorded;
       return { input: { kind: 'reply', call, status: 200, body, failure: null }, sends };
     }
     const input = { kind: 'request', call } as const;
-    const answer = this.#answer(recorded, step, now);
-    return answer === null
+    const sentReply = this.#sentReply(recorded, step, now);
+    return sentReply === null
       ? { input, sends, ends: [call.id] }
-      : { input, sends, answers: [answer] };
+      : { input, sends, answers: [sentReply] };
   }
 
   /** A request, when it is sent; null if nothing more is known of it. */
-  #send(step: Step, now: number): Sent | null {
+  #sentRequest(step: TraceStep, now: number): ObservedRequest | null {
     const known = this.#calls.get(step);
     if (known === undefined) return null;
-    const { arrivedAt, heardAt } = known;
-    const call = observed(known);
+    const { arrivedAt, replyArrivedAt } = known;
+    const call = toObservedCall(known);
     if (arrivedAt !== null) {
-      const arrivesAt = Math.max(now, this.#place(arrivedAt));
+      const arrivesAt = Math.max(now, this.#toRunTime(arrivedAt));
       return { call, arrivesAt, lost: null, isUnseen: false };
     }
-    if (this.#isMissed(known, step)) {
-      const { arrivesAt, lost } = this.#missed(now);
+    if (this.#neverArrives(known, step)) {
+      const { arrivesAt, lost } = this.#missingDelivery(now);
       return { call, arrivesAt, lost, isUnseen: false };
     }
     // If the receiver logs nothing, we cannot know what arrived.
-    return heardAt === null ? null : { call, arrivesAt: now, lost: null, isUnseen: true };
+    return replyArrivedAt === null ? null : { call, arrivesAt: now, lost: null, isUnseen: true };
   }
 
   /** The reply to a request that has arrived; null if none is known. */
-  #answer(call: Call, step: Step, now: number): Answered | null {
-    const { reply: body, heardAt } = call;
-    const isMissed = this.#isMissed(call, step);
-    if (body === null || (heardAt === null && !isMissed)) return null;
-    const way = isMissed
-      ? this.#missed(now)
-      : { arrivesAt: Math.max(now, this.#place(heardAt ?? now)), lost: null };
-    return { call: observed(call), status: 200, body, ...way };
+  #sentReply(call: RecordedCall, step: TraceStep, now: number): ObservedReply | null {
+    const { reply: body, replyArrivedAt } = call;
+    const neverArrives = this.#neverArrives(call, step);
+    if (body === null || (replyArrivedAt === null && !neverArrives)) return null;
+    const delivery = neverArrives
+      ? this.#missingDelivery(now)
+      : { arrivesAt: Math.max(now, this.#toRunTime(replyArrivedAt ?? now)), lost: null };
+    return { call: toObservedCall(call), status: 200, body, ...delivery };
   }
 
   /** True if a message sent in this step never arrives, although its receiver would have recorded it. */
-  #isMissed({ from, to, request, arrivedAt, reply, heardAt }: Call, { event }: Step): boolean {
-    if (event === 'send') return arrivedAt === null && this.#writes.request.has(to);
-    const isUnheard = event === 'request' && reply !== null && heardAt === null;
-    if (!isUnheard || !this.#writes.reply.has(from)) return false;
+  #neverArrives(
+    { from, to, request, arrivedAt, reply, replyArrivedAt }: RecordedCall,
+    { event }: TraceStep,
+  ): boolean {
+    if (event === 'send') return arrivedAt === null && this.#recorders.request.has(to);
+    const isReplyMissing = event === 'request' && reply !== null && replyArrivedAt === null;
+    if (!isReplyMissing || !this.#recorders.reply.has(from)) return false;
     const mayBeLate =
-      request.path === '/request_vote' && this.#won.has(`${from} ${request.body.term}`);
-    return this.#writesLateVotes || !mayBeLate;
+      request.path === '/request_vote' && this.#wonElections.has(`${from} ${request.body.term}`);
+    return this.#recordsLateVotes || !mayBeLate;
   }
 
   /** The delivery of a message that no line receives. At the end of the file, it may still be in flight. */
-  #missed(now: number): Way {
-    const isLost = now + PATIENCE * this.#usual <= this.#end;
-    return { arrivesAt: now + this.#usual, lost: isLost ? 'chance' : null };
+  #missingDelivery(now: number): MessageDelivery {
+    const isLost = now + LOST_AFTER_LATENCIES * this.#medianLatencyMs <= this.#end;
+    return { arrivesAt: now + this.#medianLatencyMs, lost: isLost ? 'chance' : null };
   }
 }
 
-const observed = ({ id, from, to, request }: Call): ObservedCall => ({
+const toObservedCall = ({ id, from, to, request }: RecordedCall): ObservedCall => ({
   id,
   from,
   to,

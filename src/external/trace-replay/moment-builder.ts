@@ -1,170 +1,190 @@
-import { beginAt, noted, type Moment } from '../../core/history/moment.js';
-import type { Harm } from '../judge/violation.js';
-import { firstKnown } from '../judge/known.js';
-import { appears, neverSeen } from '../observed/processes.js';
-import { worldAfter } from '../observed/observed-event.js';
-import { part } from '../../core/util/run-to-end.js';
-import { draftOf, type NodeId, type RaftNode, type Timer } from '../../core/raft/node.js';
+import {
+  firstMomentOfWorld,
+  momentFromCheckedWorld,
+  type Moment,
+} from '../../core/history/moment.js';
+import type { TraceViolation } from '../judge/violation.js';
+import { initialKnownState } from '../judge/known.js';
+import { nodeSeenFact, neverReachedServer } from '../observed/processes.js';
+import { applyObservedEvent } from '../observed/observed-event.js';
+import { scaleProgress } from '../../core/util/run-to-end.js';
+import { mutableCopyOfNode, type NodeId, type RaftNode, type Timer } from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
-import { figure2 } from '../../core/raft/rules.js';
-import { nothingSeen, type Safety, type Violation } from '../../core/safety/safety.js';
-import { stateAt } from '../../core/server/checkpoints.js';
-import { crash, type Server } from '../../core/server/server.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import {
+  EMPTY_SAFETY_STATE,
+  type SafetyState,
+  type SafetyViolation,
+} from '../../core/safety/safety.js';
+import { replicatedStateAt } from '../../core/server/checkpoints.js';
+import { crashServer, type Server } from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import type { Settings } from '../../core/simulation/settings.js';
-import { createWorld, serverOf, type Event, type World } from '../../core/simulation/world.js';
-import type { Recording, Step } from '../traces/trace.js';
-import { asRecorded } from './as-recorded.js';
-import { callsIn, numberCalls } from './calls.js';
-import { episodesIn, type Episode } from './episodes.js';
-import { happeningsIn, type Happening, type Happenings } from './ordered-events.js';
-import { mayBeHeartbeat, uncompared } from './heartbeats.js';
-import { Post } from './message-delivery.js';
-import { snapshotSent } from './unexplained-changes.js';
-import { capabilitiesOf, settingsOf } from './settings.js';
+import type { SimulationSettings } from '../../core/simulation/settings.js';
+import {
+  createWorld,
+  findServer,
+  type WorldEvent,
+  type World,
+} from '../../core/simulation/world.js';
+import type { ClusterRecording, TraceStep } from '../traces/trace.js';
+import { replayRecordedStep } from './as-recorded.js';
+import { matchRecordedCalls, assignCallIds } from './calls.js';
+import { groupStepsWithSends, type StepWithSends } from './episodes.js';
+import { orderReplayEvents, type ReplayEvent, type OrderedReplayEvents } from './ordered-events.js';
+import { mayBeEtcdHeartbeat, markAsUncompared } from './heartbeats.js';
+import { RecordedDelivery } from './message-delivery.js';
+import { snapshotSentFacts } from './unexplained-changes.js';
+import { detectTraceCapabilities, estimateTraceSettings } from './settings.js';
 
 /** Prepares a recording for the page; yields the progress from 0 to 1. */
-export function* retell(
-  recording: Recording,
-  harms: readonly Harm[] = [],
-): Generator<number, Retelling> {
+export function* prepareTraceReplay(
+  recording: ClusterRecording,
+  violations: readonly TraceViolation[] = [],
+): Generator<number, TraceMomentBuilder> {
   const { steps } = recording;
-  const calls = yield* part(callsIn(steps), 0, 0.5);
-  const begins = beginningOf(steps);
-  const origin = begins?.at ?? 0;
+  const calls = yield* scaleProgress(matchRecordedCalls(steps), 0, 0.5);
+  const firstStep = findFirstStep(steps);
+  const origin = firstStep?.at ?? 0;
   // Keeps hundredths of a ms.
-  const place = (at: number) => Math.round((at - origin) * 100) / 100;
-  const post = new Post(steps, calls, place);
-  const episodes = episodesIn(steps);
-  numberCalls(calls, episodes);
-  const happenings = yield* part(happeningsIn(episodes, post, place), 0.5, 1);
-  const settings = settingsOf(recording, calls);
-  return new Retelling(recording, { harms, begins, place, post, happenings, settings });
+  const toRunTime = (at: number) => Math.round((at - origin) * 100) / 100;
+  const delivery = new RecordedDelivery(steps, calls, toRunTime);
+  const groups = groupStepsWithSends(steps);
+  assignCallIds(calls, groups);
+  const events = yield* scaleProgress(orderReplayEvents(groups, delivery, toRunTime), 0.5, 1);
+  const settings = estimateTraceSettings(recording, calls);
+  return new TraceMomentBuilder(recording, {
+    violations,
+    firstStep,
+    toRunTime,
+    delivery,
+    events,
+    settings,
+  });
 }
 
 /** Number of steps after which the run begins without servers that were not seen. */
-const FIRST = 100;
+const MAX_STEPS_BEFORE_START = 100;
 
 /** The step at which all recording servers have been seen, where the run begins. */
-function beginningOf(steps: readonly Step[]): Step | undefined {
+function findFirstStep(steps: readonly TraceStep[]): TraceStep | undefined {
   return steps
-    .slice(0, FIRST)
-    .findLast(({ node }, i, all) => all.findIndex((one) => one.node === node) === i);
+    .slice(0, MAX_STEPS_BEFORE_START)
+    .findLast(({ node }, i, all) => all.findIndex((item) => item.node === node) === i);
 }
 
-interface Findings {
-  readonly harms: readonly Harm[];
-  readonly begins: Step | undefined;
+interface Analysis {
+  readonly violations: readonly TraceViolation[];
+  readonly firstStep: TraceStep | undefined;
   /** Converts the file's times to the run's, which start at 0. */
-  readonly place: (at: number) => number;
-  readonly post: Post;
-  readonly happenings: Happenings;
-  readonly settings: Settings;
+  readonly toRunTime: (at: number) => number;
+  readonly delivery: RecordedDelivery;
+  readonly events: OrderedReplayEvents;
+  readonly settings: SimulationSettings;
 }
 
 /** Builds the moments of a recording, each from the previous one. */
-export class Retelling {
+export class TraceMomentBuilder {
   /** The initial moment of the run. */
   readonly first: Moment;
   /** True if etcd made the recording, whose heartbeats differ from the paper's. */
-  isOfEtcd = false;
+  isEtcd = false;
   readonly #servers: readonly NodeId[];
-  readonly #found: Findings;
+  readonly #analysis: Analysis;
   /** The number of events before the run begins. */
-  readonly #begun: number;
+  readonly #skippedEvents: number;
 
-  constructor({ servers, steps }: Recording, found: Findings) {
+  constructor({ servers, steps }: ClusterRecording, analysis: Analysis) {
     this.#servers = servers;
-    this.#found = found;
-    const { begins, happenings, settings } = found;
-    this.#begun = begins === undefined ? 0 : (happenings.places.get(begins) ?? 0) + 1;
-    this.first = this.#beginning({
-      ...createWorld({ seed: 0, settings, capabilities: capabilitiesOf(steps) }),
-      servers: servers.map((id) => neverSeen(id, this.#peersOf(id))),
+    this.#analysis = analysis;
+    const { firstStep, events, settings } = analysis;
+    this.#skippedEvents = firstStep === undefined ? 0 : (events.positions.get(firstStep) ?? 0) + 1;
+    this.first = this.#initialMoment({
+      ...createWorld({ seed: 0, settings, capabilities: detectTraceCapabilities(steps) }),
+      servers: servers.map((id) => neverReachedServer(id, this.#peersOf(id))),
     });
   }
 
   /** The time of the last event, in ms. */
   get end(): number {
-    return this.#found.happenings.all.at(-1)?.at ?? 0;
+    return this.#analysis.events.all.at(-1)?.at ?? 0;
   }
 
   /** Everything recorded before the run begins becomes its initial state. */
-  #beginning(unseen: World): Moment {
-    const { world, safety } = this.#found.happenings.all
-      .slice(0, this.#begun)
-      .reduce((moment, one) => this.#tell(moment, one), {
-        ...beginAt(unseen),
-        safety: nothingSeen,
+  #initialMoment(emptyWorld: World): Moment {
+    const { world, safety } = this.#analysis.events.all
+      .slice(0, this.#skippedEvents)
+      .reduce((moment, item) => this.#applyEvent(moment, item), {
+        ...firstMomentOfWorld(emptyWorld),
+        safety: EMPTY_SAFETY_STATE,
       });
-    const event: Event = { kind: 'start', facts: [] };
-    return { ...beginAt({ ...world, time: 0, events: 0, event }), safety };
+    const event: WorldEvent = { kind: 'start', facts: [] };
+    return { ...firstMomentOfWorld({ ...world, time: 0, events: 0, event }), safety };
   }
 
   /** The event number of a step; null if it is not part of this recording. */
-  eventOf(step: Step): number | null {
-    const place = this.#found.happenings.places.get(step);
-    return place === undefined ? null : Math.max(0, place + 1 - this.#begun);
+  eventNumberOf(step: TraceStep): number | null {
+    const position = this.#analysis.events.positions.get(step);
+    return position === undefined ? null : Math.max(0, position + 1 - this.#skippedEvents);
   }
 
   /** The next moment; null after the last. */
   after(moment: Moment): Moment | null {
-    const happening = this.#found.happenings.all[this.#begun + moment.world.events];
-    return happening === undefined ? null : this.#tell(moment, happening);
+    const replayEvent = this.#analysis.events.all[this.#skippedEvents + moment.world.events];
+    return replayEvent === undefined ? null : this.#applyEvent(moment, replayEvent);
   }
 
-  #tell(before: Moment, happening: Happening): Moment {
+  #applyEvent(before: Moment, replayEvent: ReplayEvent): Moment {
     const { world } = before;
-    const { at } = happening;
-    if ('call' in happening) {
-      const traffic = { input: { kind: 'loss', call: happening.call } } as const;
-      return noted(
+    const { at } = replayEvent;
+    if ('call' in replayEvent) {
+      const traffic = { input: { kind: 'loss', call: replayEvent.call } } as const;
+      return momentFromCheckedWorld(
         before,
-        worldAfter(world, { at, server: null, facts: [], traffic }),
+        applyObservedEvent(world, { at, server: null, facts: [], traffic }),
         before.safety,
       );
     }
-    const { episode } = happening;
-    const [{ node: id }] = episode;
+    const { group } = replayEvent;
+    const [{ node: id }] = group;
     const facts: Fact[] = [];
-    let server = serverOf(world, id) as Server;
-    let { last } = happening;
-    for (const step of episode) {
-      server = this.#after(server, step, last, facts);
+    let server = findServer(world, id) as Server;
+    let { last } = replayEvent;
+    for (const step of group) {
+      server = this.#applyStep(server, step, last, facts);
       last = step;
     }
-    if (facts.length === 0 && isHeartbeat(episode, server)) {
+    if (facts.length === 0 && isHeartbeat(group, server)) {
       const { currentTerm: term } = server.node;
       facts.push({ kind: 'heartbeat-sent', rule: 'leaders-1', node: id, term });
     }
-    const traffic = this.#found.post.trafficOf(episode, at);
-    const after = worldAfter(world, { at, server, facts, traffic });
-    return noted(before, after, this.#safetyAfter(before, episode, at));
+    const traffic = this.#analysis.delivery.trafficOf(group, at);
+    const after = applyObservedEvent(world, { at, server, facts, traffic });
+    return momentFromCheckedWorld(before, after, this.#safetyAfter(before, group, at));
   }
 
   /** A server after one of its steps; adds the facts to report. */
-  #after(server: Server, step: Step, last: Step | undefined, facts: Fact[]): Server {
+  #applyStep(server: Server, step: TraceStep, last: TraceStep | undefined, facts: Fact[]): Server {
     const { node: id, event } = step;
-    if (event === 'send') facts.push(...snapshotSent(server.node, step));
+    if (event === 'send') facts.push(...snapshotSentFacts(server.node, step));
     // Usually, sending changes nothing.
     if (event === 'send' && step.state === last?.state) return server;
     if (event === 'stop') {
-      const stopped = crash(server, figure2);
+      const stopped = crashServer(server, FIGURE_2_RULES);
       const { currentTerm: term, log } = stopped.node;
       const entries = log.length;
       if (server.status === 'up')
         facts.push({ kind: 'killed', by: 'script', node: id, loses: [], term, entries });
       return stopped;
     }
-    if (step.life !== last?.life) {
-      const { node } = firstKnown(step, this.#peersOf(id));
-      const started = running(node, this.#timerAfter(null, step));
+    if (step.incarnation !== last?.incarnation) {
+      const { node } = initialKnownState(step, this.#peersOf(id));
+      const started = runningServer(node, this.#timerAfter(null, step));
       const entries = node.log.length;
       // A saved event stream can repeat the whole state while the process keeps running.
       if (server.status === 'up' && event === 'other') return started;
       facts.push(
         last === undefined
-          ? appears(started, 'first')
+          ? nodeSeenFact(started, 'first')
           : { kind: 'restarted', by: 'script', node: id, entries },
       );
       return started;
@@ -173,33 +193,34 @@ export class Retelling {
     const waited =
       electionTimer === null
         ? 0
-        : this.#found.place(step.at) - electionTimer.deadline + electionTimer.duration;
+        : this.#analysis.toRunTime(step.at) - electionTimer.deadline + electionTimer.duration;
     const { deadline } = step.state;
     // A former leader restarts the timer, whatever the message.
-    const isTold = deadline !== undefined && last.state.role !== 'leader';
-    const resets = isTold ? deadline !== last.state.deadline : undefined;
-    const taken = asRecorded(server.node, step, waited, resets);
-    const isUnsure = this.isOfEtcd && mayBeHeartbeat(step.request);
-    for (const fact of taken.facts) facts.push(isUnsure ? uncompared(fact) : fact);
-    return running(taken.node, this.#timerAfter(electionTimer, step), server);
+    const recordsDeadline = deadline !== undefined && last.state.role !== 'leader';
+    const resets = recordsDeadline ? deadline !== last.state.deadline : undefined;
+    const replayed = replayRecordedStep(server.node, step, waited, resets);
+    const isPossibleHeartbeat = this.isEtcd && mayBeEtcdHeartbeat(step.request);
+    for (const fact of replayed.facts)
+      facts.push(isPossibleHeartbeat ? markAsUncompared(fact) : fact);
+    return runningServer(replayed.node, this.#timerAfter(electionTimer, step), server);
   }
 
   /** The election timer, as far as its deadline is recorded. */
-  #timerAfter(before: Timer | null, { at, state }: Step): Timer | null {
+  #timerAfter(before: Timer | null, { at, state }: TraceStep): Timer | null {
     if (state.deadline === undefined || state.role === 'leader') return null;
-    const deadline = this.#found.place(state.deadline);
+    const deadline = this.#analysis.toRunTime(state.deadline);
     if (before?.deadline === deadline) return before;
-    return { deadline, duration: Math.max(0, deadline - this.#found.place(at)) };
+    return { deadline, duration: Math.max(0, deadline - this.#analysis.toRunTime(at)) };
   }
 
   /** Uses the violations found by the judge. */
-  #safetyAfter({ safety, world }: Moment, episode: Episode, at: number): Safety {
-    const { harms } = this.#found;
-    if (harms.length === 0) return safety;
+  #safetyAfter({ safety, world }: Moment, group: StepWithSends, at: number): SafetyState {
+    const { violations } = this.#analysis;
+    if (violations.length === 0) return safety;
     const event = world.events + 1;
-    const broken = harms.flatMap(({ promise, step, nodes, term, index }): Violation[] =>
-      promise !== 'one-vote' && episode.includes(step)
-        ? [{ property: promise, at, event, nodes, term, index }]
+    const broken = violations.flatMap(({ property, step, nodes, term, index }): SafetyViolation[] =>
+      property !== 'one-vote' && group.includes(step)
+        ? [{ property: property, at, event, nodes, term, index }]
         : [],
     );
     if (broken.length === 0) return safety;
@@ -212,10 +233,10 @@ export class Retelling {
 }
 
 /** True if a leader did nothing but send empty requests. */
-function isHeartbeat(episode: Episode, { node }: Server): boolean {
+function isHeartbeat(group: StepWithSends, { node }: Server): boolean {
   return (
     node.leadership !== null &&
-    episode.every(
+    group.every(
       ({ event, request }) =>
         event === 'send' &&
         request?.path === '/append_entries' &&
@@ -224,11 +245,13 @@ function isHeartbeat(episode: Episode, { node }: Server): boolean {
   );
 }
 
-function running(given: RaftNode, electionTimer: Timer | null, before?: Server): Server {
-  const node = draftOf(given);
+function runningServer(source: RaftNode, electionTimer: Timer | null, before?: Server): Server {
+  const node = mutableCopyOfNode(source);
   const { id, log, lastApplied } = node;
   node.electionTimer = canLead(node) ? electionTimer : null;
-  const isSame = before?.node.lastApplied === lastApplied;
-  const { machine, sessions } = isSame ? before : stateAt(log, Math.min(lastApplied, log.length));
+  const isMachineUnchanged = before?.node.lastApplied === lastApplied;
+  const { machine, sessions } = isMachineUnchanged
+    ? before
+    : replicatedStateAt(log, Math.min(lastApplied, log.length));
   return { id, status: 'up', node, machine, sessions, waiting: [], panic: null };
 }

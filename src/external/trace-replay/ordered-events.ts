@@ -1,56 +1,56 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Step } from '../traces/trace.js';
-import type { Call } from '../observed/messages.js';
-import type { Episode } from './episodes.js';
-import type { Post } from './message-delivery.js';
+import type { TraceStep } from '../traces/trace.js';
+import type { ObservedCall } from '../observed/messages.js';
+import type { StepWithSends } from './episodes.js';
+import type { RecordedDelivery } from './message-delivery.js';
 
 /** An event of a recorded run: a server's step, or a lost message. `at` is in ms of the run. */
-export type Happening = Done | Missed;
+export type ReplayEvent = StepEvent | LossEvent;
 
-interface Done {
+interface StepEvent {
   readonly at: number;
-  readonly episode: Episode;
+  readonly group: StepWithSends;
   /** The same server's previous step. */
-  readonly last: Step | undefined;
+  readonly last: TraceStep | undefined;
 }
 
-interface Missed {
+interface LossEvent {
   readonly at: number;
-  readonly call: Call;
+  readonly call: ObservedCall;
 }
 
 /** All events of a recording, and the positions of each step. */
-export interface Happenings {
-  readonly all: readonly Happening[];
-  readonly places: ReadonlyMap<Step, number>;
+export interface OrderedReplayEvents {
+  readonly all: readonly ReplayEvent[];
+  readonly positions: ReadonlyMap<TraceStep, number>;
 }
 
 /** Puts the events of a recording in order; yields the progress from 0 to 1. */
-export function* happeningsIn(
-  episodes: readonly Episode[],
-  post: Post,
-  place: (at: number) => number,
-): Generator<number, Happenings> {
-  const all: Happening[] = [];
-  const places = new Map<Step, number>();
-  const last = new Map<NodeId, Step>();
-  const missed: Missed[] = [];
+export function* orderReplayEvents(
+  groups: readonly StepWithSends[],
+  delivery: RecordedDelivery,
+  toRunTime: (at: number) => number,
+): Generator<number, OrderedReplayEvents> {
+  const all: ReplayEvent[] = [];
+  const positions = new Map<TraceStep, number>();
+  const last = new Map<NodeId, TraceStep>();
+  const losses: LossEvent[] = [];
   let next = 0;
   let at = 0;
-  for (const [i, episode] of episodes.entries()) {
-    yield i / episodes.length;
-    const [{ node, at: told }] = episode;
-    at = Math.max(at, place(told));
-    for (let lost = missed[next]; lost !== undefined && lost.at <= at; lost = missed[++next]) {
+  for (const [i, group] of groups.entries()) {
+    yield i / groups.length;
+    const [{ node, at: recordedAt }] = group;
+    at = Math.max(at, toRunTime(recordedAt));
+    for (let lost = losses[next]; lost !== undefined && lost.at <= at; lost = losses[++next]) {
       all.push(lost);
     }
-    for (const step of episode) {
-      places.set(step, all.length);
-      const lost = post.lostBy(step, at);
-      if (lost !== null) missed.push(lost);
+    for (const step of group) {
+      positions.set(step, all.length);
+      const lost = delivery.lostMessageOf(step, at);
+      if (lost !== null) losses.push(lost);
     }
-    all.push({ at, episode, last: last.get(node) });
-    last.set(node, episode.at(-1) as Step);
+    all.push({ at, group, last: last.get(node) });
+    last.set(node, group.at(-1) as TraceStep);
   }
-  return { all, places };
+  return { all, positions };
 }

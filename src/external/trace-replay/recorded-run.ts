@@ -1,25 +1,25 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { Told } from '../../core/history/recorded-past.js';
+import type { RecordableField } from '../../core/history/recorded-past.js';
 import { Run } from '../../core/history/run.js';
-import type { Finding } from '../judge/finding.js';
-import { gravestOf, type Verdict } from '../judge/judge.js';
-import type { Recording, Step, Trace } from '../traces/trace.js';
-import { awaken } from './resume-simulation.js';
-import { isOfEtcd } from './heartbeats.js';
-import type { Retelling } from './moment-builder.js';
-import type { ShortNames } from './short-names.js';
+import type { JudgeFinding } from '../judge/finding.js';
+import { mostSevereFinding, type TraceVerdict } from '../judge/judge.js';
+import type { ClusterRecording, TraceStep, Trace } from '../traces/trace.js';
+import { toSimulatedMoment } from './resume-simulation.js';
+import { isEtcdTrace } from './heartbeats.js';
+import type { TraceMomentBuilder } from './moment-builder.js';
+import type { ShortServerNames } from './short-names.js';
 
 /** The files of a recorded run, and the verdict. */
-export interface Report {
+export interface TraceReport {
   readonly files: readonly string[];
   /** Servers that have another name on the page. */
-  readonly names: ShortNames;
+  readonly names: ShortServerNames;
   readonly trace: Trace;
-  readonly verdict: Verdict;
+  readonly verdict: TraceVerdict;
 }
 
 /** Values on the page that a file may not contain. */
-const SHOWN = [
+const DISPLAYED_FIELDS = [
   'currentTerm',
   'votedFor',
   'log',
@@ -27,47 +27,51 @@ const SHOWN = [
   'lastApplied',
   'nextIndex',
   'matchIndex',
-] as const satisfies readonly Told[];
+] as const satisfies readonly RecordableField[];
 
 /** A recorded run as the first branch. On all others, nodes with correct Raft continue. */
 export class RecordedRun extends Run {
-  readonly report: Report;
+  readonly report: TraceReport;
   /** The current cluster, since files can contain several. */
-  readonly recording: Recording;
-  readonly #retelling: Retelling;
+  readonly recording: ClusterRecording;
+  readonly #builder: TraceMomentBuilder;
 
-  constructor(report: Report, recording: Recording, retelling: Retelling) {
+  constructor(report: TraceReport, recording: ClusterRecording, builder: TraceMomentBuilder) {
     const { trace, verdict } = report;
-    const untold = new Set<Told>(SHOWN.filter((field) => !trace.tells.has(field)));
+    const unknownFields = new Set<RecordableField>(
+      DISPLAYED_FIELDS.filter((field) => !trace.recordedFields.has(field)),
+    );
     // Most safety properties are about logs.
-    if (untold.has('log') || verdict.gaps.some(({ of }) => of === 'everything')) {
-      untold.add('promises');
+    if (unknownFields.has('log') || verdict.gaps.some(({ aspect }) => aspect === 'everything')) {
+      unknownFields.add('promises');
     }
-    retelling.isOfEtcd = isOfEtcd(trace);
-    const { first, end } = retelling;
-    const after = (moment: Moment) => retelling.after(moment);
-    const going = (moment: Moment) => awaken(moment, after(moment));
-    super({ seed: 0 }, { first, end, after, awaken: going, untold });
+    builder.isEtcd = isEtcdTrace(trace);
+    const { first, end } = builder;
+    const after = (moment: Moment) => builder.after(moment);
+    const resume = (moment: Moment) => toSimulatedMoment(moment, after(moment));
+    super({ seed: 0 }, { first, end, after, toResumable: resume, unknownFields });
     this.report = report;
     this.recording = recording;
-    this.#retelling = retelling;
+    this.#builder = builder;
   }
 
   /** The first finding of the highest severity. */
-  get gravest(): Finding | null {
-    return gravestOf(this.report.verdict.findings);
+  get worstFinding(): JudgeFinding | null {
+    return mostSevereFinding(this.report.verdict.findings);
   }
 
   /** The most serious finding at an event; null if there is none. */
-  findingAt(event: number): Finding | null {
+  findingAt(event: number): JudgeFinding | null {
     const { findings } = this.report.verdict;
-    return gravestOf(
-      findings.filter(({ weight, step }) => weight !== 'remark' && this.eventOf(step) === event),
+    return mostSevereFinding(
+      findings.filter(
+        ({ weight, step }) => weight !== 'remark' && this.eventNumberOf(step) === event,
+      ),
     );
   }
 
   /** The event number of a step; null if it belongs to another cluster. */
-  eventOf(step: Step): number | null {
-    return this.#retelling.eventOf(step);
+  eventNumberOf(step: TraceStep): number | null {
+    return this.#builder.eventNumberOf(step);
   }
 }

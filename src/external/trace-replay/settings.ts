@@ -1,33 +1,41 @@
-import { complete, type CapabilityName } from '../../core/raft/capabilities.js';
+import { withRequiredCapabilities, type CapabilityName } from '../../core/raft/capabilities.js';
 import {
-  defaultSettings,
-  limits,
-  type Range,
-  type Settings,
+  DEFAULT_SETTINGS,
+  SETTING_LIMITS,
+  type NumberRange,
+  type SimulationSettings,
 } from '../../core/simulation/settings.js';
-import type { Recording, Step } from '../traces/trace.js';
-import { delaysIn, type Calls } from './calls.js';
+import type { ClusterRecording, TraceStep } from '../traces/trace.js';
+import { sampleLatencies, type RecordedCallsByStep } from './calls.js';
 
 /** Number of steps used to estimate the settings. */
-const SAMPLE = 10_000;
+const MAX_SAMPLED_STEPS = 10_000;
 
 /** Estimates the timer settings and the speed of the network. */
-export function settingsOf(recording: Recording, calls: Calls): Settings {
-  const steps = recording.steps.slice(0, SAMPLE);
-  const beat = median(sorted(beatsIn(steps)));
+export function estimateTraceSettings(
+  recording: ClusterRecording,
+  calls: RecordedCallsByStep,
+): SimulationSettings {
+  const steps = recording.steps.slice(0, MAX_SAMPLED_STEPS);
+  const medianInterval = medianOfSorted(sorted(heartbeatIntervals(steps)));
   const heartbeatInterval =
-    beat === undefined ? defaultSettings.heartbeatInterval : within(beat, limits.heartbeatInterval);
-  const usual: Range = [3 * heartbeatInterval, 6 * heartbeatInterval];
+    medianInterval === undefined
+      ? DEFAULT_SETTINGS.heartbeatInterval
+      : roundAndClamp(medianInterval, SETTING_LIMITS.heartbeatInterval);
+  const defaultTimeout: NumberRange = [3 * heartbeatInterval, 6 * heartbeatInterval];
   return {
     heartbeatInterval,
-    electionTimeout: middleOf(sorted(timeoutsIn(steps)), limits.electionTimeout) ?? usual,
-    latency: middleOf(delaysIn(calls), limits.latency) ?? defaultSettings.latency,
+    electionTimeout:
+      typicalRange(sorted(electionTimeouts(steps)), SETTING_LIMITS.electionTimeout) ??
+      defaultTimeout,
+    latency:
+      typicalRange(sampleLatencies(calls), SETTING_LIMITS.latency) ?? DEFAULT_SETTINGS.latency,
     loss: 0,
   };
 }
 
 /** The capabilities that are used in a recording. */
-export function capabilitiesOf(steps: readonly Step[]): readonly CapabilityName[] {
+export function detectTraceCapabilities(steps: readonly TraceStep[]): readonly CapabilityName[] {
   const seen = new Set<CapabilityName>();
   const first = steps.find(({ state }) => state.voters !== undefined)?.state.voters;
   for (const { request, state } of steps) {
@@ -46,28 +54,28 @@ export function capabilitiesOf(steps: readonly Step[]): readonly CapabilityName[
     }
   }
   if (seen.has('joint-consensus')) seen.delete('single-server');
-  return complete([...seen]);
+  return withRequiredCapabilities([...seen]);
 }
 
-export const median = (numbers: readonly number[]): number | undefined =>
+export const medianOfSorted = (numbers: readonly number[]): number | undefined =>
   numbers[Math.floor(numbers.length / 2)];
 
 const sorted = (numbers: readonly number[]) => numbers.toSorted((a, b) => a - b);
 
-const within = (value: number, [least, most]: Range) =>
-  Math.max(least, Math.min(most, Math.round(value)));
+const roundAndClamp = (value: number, [min, max]: NumberRange) =>
+  Math.max(min, Math.min(max, Math.round(value)));
 
 /** The range that contains most numbers, without outliers; null if there are none. */
-function middleOf(numbers: readonly number[], limit: Range): Range | null {
-  const at = (share: number) => numbers[Math.floor(share * (numbers.length - 1))];
-  const [least, most] = [at(0.1), at(0.9)];
-  return least === undefined || most === undefined
+function typicalRange(numbers: readonly number[], limit: NumberRange): NumberRange | null {
+  const quantile = (fraction: number) => numbers[Math.floor(fraction * (numbers.length - 1))];
+  const [min, max] = [quantile(0.1), quantile(0.9)];
+  return min === undefined || max === undefined
     ? null
-    : [within(least, limit), within(most, limit)];
+    : [roundAndClamp(min, limit), roundAndClamp(max, limit)];
 }
 
 /** Times between two messages from a leader to the same follower. */
-function beatsIn(steps: readonly Step[]): readonly number[] {
+function heartbeatIntervals(steps: readonly TraceStep[]): readonly number[] {
   const last = new Map<string, number>();
   return steps.flatMap(({ event, node, peer, request, at }) => {
     if (event !== 'send' || request?.path !== '/append_entries') return [];
@@ -78,7 +86,7 @@ function beatsIn(steps: readonly Step[]): readonly number[] {
   });
 }
 
-function timeoutsIn(steps: readonly Step[]): readonly number[] {
+function electionTimeouts(steps: readonly TraceStep[]): readonly number[] {
   const last = new Map<string, number>();
   return steps.flatMap(({ node, at, state: { deadline } }) => {
     if (deadline === undefined || last.get(node) === deadline) return [];

@@ -1,13 +1,13 @@
 import type { Log } from '../../core/raft/log.js';
 
 /** True for an etcd entry that can change keys without naming them (src/node/etcd/commands.ts). */
-export const isUnfollowed = (command: string): boolean =>
+export const isOpaqueEtcdCommand = (command: string): boolean =>
   /^(?:DEL \S+ and more|transaction|lease ends|unknown entry)$/.test(command);
 
 /** The index of the latest opaque entry up to an index, even if a snapshot has replaced it; 0 if there is none. */
-export function lastUnfollowed(log: Log, upTo: number): number {
+export function lastOpaqueEntryIndex(log: Log, upTo: number): number {
   for (let index = Math.min(upTo, log.length); index > log.start; index--) {
-    if (isUnfollowed(log.at(index).command)) return index;
+    if (isOpaqueEtcdCommand(log.at(index).command)) return index;
   }
   const { unfollowed } = (log.snapshot?.data ?? {}) as { readonly unfollowed?: unknown };
   return typeof unfollowed === 'number' ? unfollowed : 0;

@@ -1,20 +1,24 @@
-import { apartBy, onClock } from './merge-files.js';
-import type { Step } from './trace.js';
+import { estimateClockOffset, withShiftedClock } from './merge-files.js';
+import type { TraceStep } from './trace.js';
 
 /** Lines written at the same time can be out of order by this many ms. */
-const AT_ONCE = 100;
+const MAX_REORDERING_MS = 100;
 
 /** Times from this value on are dates, in ms since 1970. */
-const DATED = 1e11;
+const MIN_EPOCH_MS = 1e11;
 
 /**
  * The steps of one file, split into lists in which time never goes backwards. If dates go backwards, the file contains
  * the logs of several servers one after the other.
  */
-export function streamsIn(steps: readonly Step[]): readonly (readonly Step[])[] {
-  const runsBack = steps.some((step, i) => i > 0 && (steps[i - 1] as Step).at - step.at > AT_ONCE);
-  if (!runsBack) return [steps];
-  if ((steps[0] as Step).at < DATED) return [onOneClock(steps)];
+export function splitIntoOrderedStreams(
+  steps: readonly TraceStep[],
+): readonly (readonly TraceStep[])[] {
+  const goesBackwards = steps.some(
+    (step, i) => i > 0 && (steps[i - 1] as TraceStep).at - step.at > MAX_REORDERING_MS,
+  );
+  if (!goesBackwards) return [steps];
+  if ((steps[0] as TraceStep).at < MIN_EPOCH_MS) return [alignProcessClocks(steps)];
   const servers = new Set(steps.map(({ node }) => node));
   return [...servers].map((server) => steps.filter(({ node }) => node === server));
 }
@@ -23,49 +27,49 @@ export function streamsIn(steps: readonly Step[]): readonly (readonly Step[])[] 
  * Some programs count time from the start of each process. The order of the lines then shows the difference between two
  * clocks: the shortest gap from one process to the other is assumed to be the same in both directions.
  */
-function onOneClock(steps: readonly Step[]): readonly Step[] {
-  const ahead = aheadOf(turnsIn(steps));
+function alignProcessClocks(steps: readonly TraceStep[]): readonly TraceStep[] {
+  const offsets = clockOffsets(minGapsBetweenProcesses(steps));
   let latest = -Infinity;
   return steps.map((step) => {
-    const ms = ahead.get(processOf(step)) ?? 0;
-    latest = Math.max(latest, step.at + ms);
-    return onClock(step, latest, ms);
+    const offset = offsets.get(processKey(step)) ?? 0;
+    latest = Math.max(latest, step.at + offset);
+    return withShiftedClock(step, latest, offset);
   });
 }
 
-const processOf = ({ node, life }: Step) => `${node} ${life}`;
+const processKey = ({ node, incarnation }: TraceStep) => `${node} ${incarnation}`;
 
 /** For each pair of processes, the shortest time between two consecutive lines, by their two clocks. */
-type Turns = ReadonlyMap<string, ReadonlyMap<string, number>>;
+type MinGaps = ReadonlyMap<string, ReadonlyMap<string, number>>;
 
-function turnsIn(steps: readonly Step[]): Turns {
-  const turns = new Map<string, Map<string, number>>();
-  let before: Step | undefined;
+function minGapsBetweenProcesses(steps: readonly TraceStep[]): MinGaps {
+  const gaps = new Map<string, Map<string, number>>();
+  let before: TraceStep | undefined;
   for (const step of steps) {
-    const name = processOf(step);
-    if (!turns.has(name)) turns.set(name, new Map());
-    if (before !== undefined && processOf(before) !== name) {
-      const row = turns.get(processOf(before));
+    const name = processKey(step);
+    if (!gaps.has(name)) gaps.set(name, new Map());
+    if (before !== undefined && processKey(before) !== name) {
+      const row = gaps.get(processKey(before));
       row?.set(name, Math.min(row.get(name) ?? Infinity, step.at - before.at));
     }
     before = step;
   }
-  return turns;
+  return gaps;
 }
 
 /** The correction in ms for each process, relative to the first. */
-function aheadOf(turns: Turns): ReadonlyMap<string, number> {
-  const ahead = new Map<string, number>();
-  const queue = [...turns.keys()].slice(0, 1);
-  for (const one of queue) {
-    const known = ahead.get(one) ?? 0;
-    ahead.set(one, known);
-    for (const [other, row] of turns) {
-      const apart = apartBy(turns.get(one)?.get(other), row.get(one));
-      if (apart === undefined || ahead.has(other)) continue;
-      ahead.set(other, known + apart);
+function clockOffsets(gaps: MinGaps): ReadonlyMap<string, number> {
+  const offsets = new Map<string, number>();
+  const queue = [...gaps.keys()].slice(0, 1);
+  for (const current of queue) {
+    const known = offsets.get(current) ?? 0;
+    offsets.set(current, known);
+    for (const [other, row] of gaps) {
+      const offset = estimateClockOffset(gaps.get(current)?.get(other), row.get(current));
+      if (offset === undefined || offsets.has(other)) continue;
+      offsets.set(other, known + offset);
       queue.push(other);
     }
   }
-  return ahead;
+  return offsets;
 }

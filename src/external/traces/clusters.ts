@@ -1,46 +1,49 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Recording, Step } from './trace.js';
+import type { ClusterRecording, TraceStep } from './trace.js';
 
 /**
  * Splits a file into clusters, because a test program creates a new one for each test. A cluster begins where several
  * servers start in a row with empty disks, one of which has run before.
  */
-export function clustersIn(steps: readonly Step[]): readonly Recording[] {
-  const clusters: Step[][] = [];
-  let cluster: Step[] = [];
+export function splitIntoClusters(steps: readonly TraceStep[]): readonly ClusterRecording[] {
+  const clusters: TraceStep[][] = [];
+  let cluster: TraceStep[] = [];
   /** Servers started in this cluster; null for the first, whose start may be missing. */
   let started: Set<NodeId> | null = null;
-  let known = new Set<NodeId>();
-  let row = 0;
+  let active = new Set<NodeId>();
+  let startsEndAt = 0;
   steps.forEach((step, i) => {
-    if (i >= row && known.has(step.node) && isBlankStart(step)) {
-      const end = endOfRow(steps, i);
+    if (i >= startsEndAt && active.has(step.node) && isBlankStart(step)) {
+      const end = endOfBlankStarts(steps, i);
       if (end !== null) {
-        row = end;
+        startsEndAt = end;
         clusters.push(cluster);
         cluster = [];
         started = new Set();
-        known = new Set();
+        active = new Set();
       }
     }
     // A server that waits to be added restarts with an empty disk too.
-    if (step.state.currentTerm !== 0) known.add(step.node);
+    if (step.state.currentTerm !== 0) active.add(step.node);
     if (step.event === 'start') started?.add(step.node);
     // Servers of the previous cluster may continue for a while.
     if (started === null || started.has(step.node)) cluster.push(step);
   });
-  return [...clusters, cluster].map((all) => ({ servers: serversIn(all), steps: all }));
+  return [...clusters, cluster].map((clusterSteps) => ({
+    servers: serverIdsInSteps(clusterSteps),
+    steps: clusterSteps,
+  }));
 }
 
 /** Number of steps within which the servers of a new cluster start. */
-const ROW = 1000;
+const MAX_STARTUP_STEPS = 1000;
 
 /** The position after a series of servers that start with empty disks; null if there is none. */
-function endOfRow(steps: readonly Step[], from: number): number | null {
+function endOfBlankStarts(steps: readonly TraceStep[], from: number): number | null {
   const started = new Set<NodeId>();
   let end = from;
-  for (let i = from; i < Math.min(steps.length, from + ROW); i++) {
-    const step = steps[i] as Step;
+  for (let i = from; i < Math.min(steps.length, from + MAX_STARTUP_STEPS); i++) {
+    const step = steps[i] as TraceStep;
     if (isBlankStart(step) && !started.has(step.node)) {
       started.add(step.node);
       end = i + 1;
@@ -49,13 +52,13 @@ function endOfRow(steps: readonly Step[], from: number): number | null {
   return started.size > 1 ? end : null;
 }
 
-function isBlankStart({ event, state }: Step): boolean {
+function isBlankStart({ event, state }: TraceStep): boolean {
   const { currentTerm = 0, log } = state;
   return event === 'start' && currentTerm === 0 && (log?.length ?? 0) === 0;
 }
 
 /** All servers that act or are mentioned, sorted by name. */
-export function serversIn(steps: readonly Step[]): readonly NodeId[] {
+export function serverIdsInSteps(steps: readonly TraceStep[]): readonly NodeId[] {
   const names = new Set<NodeId>();
   for (const { node, peer, event, state } of steps) {
     names.add(node);

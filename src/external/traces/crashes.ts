@@ -1,33 +1,34 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Step } from './trace.js';
+import type { TraceStep } from './trace.js';
 
 /**
  * Adds crashes, which servers cannot record themselves. If a server starts again without having stopped, its crash is
  * placed where another server first failed to reach it.
  */
-export function withCrashes(steps: readonly Step[]): readonly Step[] {
-  const last = new Map<NodeId, Step>();
+export function withInferredCrashes(steps: readonly TraceStep[]): readonly TraceStep[] {
+  const last = new Map<NodeId, TraceStep>();
   /** For each server, the first step since its last one in which another could not reach it. */
-  const lost = new Map<NodeId, Step>();
-  const crashes = new Map<Step, Step>();
+  const firstUnreachable = new Map<NodeId, TraceStep>();
+  const crashes = new Map<TraceStep, TraceStep>();
   for (const step of steps) {
     const { node, event, peer } = step;
     const before = last.get(node);
-    const missed = lost.get(node);
+    const failedContact = firstUnreachable.get(node);
     if (
       event === 'start' &&
       before !== undefined &&
       before.event !== 'stop' &&
-      missed !== undefined
+      failedContact !== undefined
     ) {
-      const { life, state } = before;
-      const { place, at } = missed;
-      const crash = { place, at, node, life, state, event: 'stop', ...NOTHING_SAID } as const;
-      crashes.set(missed, crash);
+      const { incarnation, state } = before;
+      const { place, at } = failedContact;
+      const crash = { place, at, node, incarnation, state, event: 'stop', ...NO_MESSAGE } as const;
+      crashes.set(failedContact, crash);
     }
     last.set(node, step);
-    lost.delete(node);
-    if (event === 'other' && peer !== null && !lost.has(peer)) lost.set(peer, step);
+    firstUnreachable.delete(node);
+    if (event === 'other' && peer !== null && !firstUnreachable.has(peer))
+      firstUnreachable.set(peer, step);
   }
   if (crashes.size === 0) return steps;
   return steps.flatMap((step) => {
@@ -36,7 +37,7 @@ export function withCrashes(steps: readonly Step[]): readonly Step[] {
   });
 }
 
-const NOTHING_SAID = {
+const NO_MESSAGE = {
   isAfterGap: false,
   peer: null,
   request: null,

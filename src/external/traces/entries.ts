@@ -2,87 +2,93 @@ import type { Configuration } from '../../core/raft/configuration.js';
 import type { Entry, Snapshot } from '../../core/raft/log.js';
 import type { NodeId } from '../../core/raft/node.js';
 import {
-  bare,
-  countOf,
-  fieldOf,
-  isFields,
-  nameOf,
-  once,
-  plainName,
-  textOf,
-  type Fields,
+  unwrapTypeName,
+  parseNonNegativeInteger,
+  fieldByNormalizedName,
+  isJsonFields,
+  parseServerName,
+  memoizeBounded,
+  normalizeFieldName,
+  stringifyValue,
+  type JsonFields,
 } from './fields.js';
-import type { Voters } from './trace.js';
+import type { VoterSets } from './trace.js';
 
 /** Log entries: objects, pairs of term and command, or only terms. Undefined if one is invalid. */
-export function entriesIn(value: unknown): readonly Entry[] | undefined {
+export function parseLogEntries(value: unknown): readonly Entry[] | undefined {
   if (!Array.isArray(value)) return undefined;
-  const entries = value.map(entryOf);
+  const entries = value.map(parseEntry);
   return entries.every((entry) => entry !== null) ? entries : undefined;
 }
 
-function entryOf(given: unknown): Entry | null {
-  if (!isFields(given)) {
-    const [first, command] = Array.isArray(given) ? (given as unknown[]) : [given];
-    const term = countOf(first);
-    return term === undefined ? null : { term, command: textOf(command) };
+function parseEntry(raw: unknown): Entry | null {
+  if (!isJsonFields(raw)) {
+    const [first, command] = Array.isArray(raw) ? (raw as unknown[]) : [raw];
+    const term = parseNonNegativeInteger(first);
+    return term === undefined ? null : { term, command: stringifyValue(command) };
   }
-  const value = bare(given);
+  const value = unwrapTypeName(raw);
   let term: number | undefined;
   let command = '';
   for (const key in value) {
-    const name = plainName(key);
-    if (name === 'term') term = countOf(value[key]);
-    else if (name === 'command') command = textOf(value[key]);
+    const name = normalizeFieldName(key);
+    if (name === 'term') term = parseNonNegativeInteger(value[key]);
+    else if (name === 'command') command = stringifyValue(value[key]);
   }
   if (term === undefined) return null;
-  const configuration = configurationIn(value['configuration']);
+  const configuration = parseRecordedConfiguration(value['configuration']);
   if (configuration !== undefined) return { term, command, configuration };
-  const { client, sequence } = isFields(value['session']) ? value['session'] : {};
+  const { client, sequence } = isJsonFields(value['session']) ? value['session'] : {};
   return typeof client === 'string' && typeof sequence === 'number'
     ? { term, command, session: { client, sequence } }
     : { term, command };
 }
 
 /** A list of servers, or a set that is written as an object. Undefined if it contains anything else. */
-export function namesIn(value: unknown): readonly NodeId[] | undefined {
-  const list: unknown = isFields(value)
+export function parseServerNames(value: unknown): readonly NodeId[] | undefined {
+  const list: unknown = isJsonFields(value)
     ? Object.keys(value).filter((key) => value[key] !== false)
     : (value ?? []);
   if (!Array.isArray(list)) return undefined;
-  const names = list.map((one) => nameOf(fieldOf(one, 'id') ?? one));
+  const names = list.map((item) => parseServerName(fieldByNormalizedName(item, 'id') ?? item));
   return names.every((name) => name !== undefined) ? [...new Set(names)] : undefined;
 }
 
 /** One set of voters, or the old and the new one. Equal values give the same object. */
-export const votersIn = (value: unknown): Voters | undefined =>
-  value == null ? undefined : parsed(JSON.stringify(value));
+export const parseVoters = (value: unknown): VoterSets | undefined =>
+  value == null ? undefined : parseVotersJson(JSON.stringify(value));
 
-const parsed = once((text: string): Voters | undefined => {
+const parseVotersJson = memoizeBounded((text: string): VoterSets | undefined => {
   const value = JSON.parse(text) as unknown;
   const parts: readonly unknown[] = typeof value === 'object' ? Object.values(value ?? []) : [];
-  const sets = (parts.some(Array.isArray) ? parts : [value]).map(namesIn);
+  const sets = (parts.some(Array.isArray) ? parts : [value]).map(parseServerNames);
   if (!sets.every((set) => set !== undefined)) return undefined;
   const voters = sets.filter((set) => set.length > 0);
   return voters.length === 0 ? [[]] : voters;
 });
 
 /** An object with `voters`, and perhaps `learners`. */
-export function configurationIn(value: unknown): Configuration | undefined {
-  const voters = votersIn(fieldOf(value, 'voters'));
-  return voters && { voters, learners: namesIn(fieldOf(value, 'learners')) ?? [] };
+export function parseRecordedConfiguration(value: unknown): Configuration | undefined {
+  const voters = parseVoters(fieldByNormalizedName(value, 'voters'));
+  return (
+    voters && { voters, learners: parseServerNames(fieldByNormalizedName(value, 'learners')) ?? [] }
+  );
 }
 
 /** The parts of a snapshot besides its index. Only Raftarium's own nodes write data that can be read. */
-export function contentOf(snapshot: Fields): Partial<Snapshot> {
-  const lastIncludedTerm = countOf(fieldOf(snapshot, 'lastincludedterm'));
-  const lastConfig = configurationIn(fieldOf(snapshot, 'lastconfig'));
-  const { machine, sessions } = isFields(snapshot['data']) ? snapshot['data'] : {};
+export function parseSnapshotContent(snapshot: JsonFields): Partial<Snapshot> {
+  const lastIncludedTerm = parseNonNegativeInteger(
+    fieldByNormalizedName(snapshot, 'lastincludedterm'),
+  );
+  const lastConfig = parseRecordedConfiguration(fieldByNormalizedName(snapshot, 'lastconfig'));
+  const { machine, sessions } = isJsonFields(snapshot['data']) ? snapshot['data'] : {};
   const isState =
-    isFields(machine) &&
-    isFields(sessions) &&
-    Object.values(machine).every((one) => typeof one === 'string') &&
-    Object.values(sessions).every((one) => isFields(one) && Object.values(one).every(isPlain));
+    isJsonFields(machine) &&
+    isJsonFields(sessions) &&
+    Object.values(machine).every((item) => typeof item === 'string') &&
+    Object.values(sessions).every(
+      (item) => isJsonFields(item) && Object.values(item).every(isPrimitive),
+    );
   return {
     ...(lastIncludedTerm !== undefined && { lastIncludedTerm }),
     ...(lastConfig !== undefined && { lastConfig }),
@@ -90,4 +96,4 @@ export function contentOf(snapshot: Fields): Partial<Snapshot> {
   };
 }
 
-const isPlain = (value: unknown) => value === null || typeof value !== 'object';
+const isPrimitive = (value: unknown) => value === null || typeof value !== 'object';

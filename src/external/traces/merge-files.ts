@@ -1,36 +1,36 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { RecordedRequest, Step } from './trace.js';
+import type { RecordedRequest, TraceStep } from './trace.js';
 
 /**
  * Merges the steps of several files on the first file's clock. Two machines' clocks are aligned as if the fastest
  * messages in both directions had taken equally long. If messages went only one way, the fastest took no time. The
  * order within each file stays.
  */
-export function joined(files: readonly (readonly Step[])[]): readonly Step[] {
+export function mergeTraceFiles(files: readonly (readonly TraceStep[])[]): readonly TraceStep[] {
   const [first = []] = files;
   if (files.length <= 1) return first;
-  const origins = originsIn(files);
-  const ahead = clocksOf(files, origins);
-  const onClocks = files.map((steps, file) => {
+  const senders = findSenders(files);
+  const offsets = clockOffsets(files, senders);
+  const aligned = files.map((steps, file) => {
     let latest = -Infinity;
     return steps.map((step) => {
-      latest = Math.max(latest, step.at + (ahead[file] ?? 0));
-      return onClock(step, latest, ahead[file] ?? 0);
+      latest = Math.max(latest, step.at + (offsets[file] ?? 0));
+      return withShiftedClock(step, latest, offsets[file] ?? 0);
     });
   });
-  return merged(onClocks, (file, i) => origins.get(files[file]?.[i] as Step));
+  return interleave(aligned, (file, i) => senders.get(files[file]?.[i] as TraceStep));
 }
 
 /** Merges all files by time. Sent messages come before received ones, even if the times are too coarse. */
-function merged(
-  files: readonly (readonly Step[])[],
-  originOf: (file: number, i: number) => Sighting | undefined,
-): readonly Step[] {
-  const all: Step[] = [];
+function interleave(
+  files: readonly (readonly TraceStep[])[],
+  senderOf: (file: number, i: number) => StepPosition | undefined,
+): readonly TraceStep[] {
+  const all: TraceStep[] = [];
   const next = files.map(() => 0);
   const isWaiting = (file: number) => {
-    const origin = originOf(file, next[file] ?? 0);
-    return origin !== undefined && (next[origin.file] ?? 0) <= origin.i;
+    const sender = senderOf(file, next[file] ?? 0);
+    return sender !== undefined && (next[sender.file] ?? 0) <= sender.i;
   };
   for (;;) {
     const open = [...files.keys()].filter((file) => (next[file] ?? 0) < (files[file]?.length ?? 0));
@@ -39,7 +39,7 @@ function merged(
     if (first === undefined) return all;
     const timeOf = (file: number) => files[file]?.[next[file] ?? 0]?.at ?? Infinity;
     const file = others.reduce((a, b) => (timeOf(b) < timeOf(a) ? b : a), first);
-    const step = files[file]?.[next[file] ?? 0] as Step;
+    const step = files[file]?.[next[file] ?? 0] as TraceStep;
     next[file] = (next[file] ?? 0) + 1;
     const latest = all.at(-1)?.at ?? -Infinity;
     all.push(step.at < latest ? { ...step, at: latest } : step);
@@ -47,95 +47,101 @@ function merged(
 }
 
 /** Moves a step to a clock that is ahead by a number of ms. */
-export function onClock(step: Step, at: number, ahead: number): Step {
+export function withShiftedClock(step: TraceStep, at: number, offset: number): TraceStep {
   const { state } = step;
   if (state.deadline === undefined) return { ...step, at };
-  return { ...step, at, state: { ...state, deadline: state.deadline + ahead } };
+  return { ...step, at, state: { ...state, deadline: state.deadline + offset } };
 }
 
 /** For each pair of files, the shortest time from sending to arrival, by their two clocks. */
 type Delays = readonly (readonly (number | undefined)[])[];
 
-function clocksOf(files: readonly (readonly Step[])[], origins: Origins): readonly number[] {
-  const delays = delaysBetween(files, origins);
-  const ahead: (number | undefined)[] = files.map((_, file) => (file === 0 ? 0 : undefined));
+function clockOffsets(
+  files: readonly (readonly TraceStep[])[],
+  senders: Senders,
+): readonly number[] {
+  const delays = delaysBetween(files, senders);
+  const offsets: (number | undefined)[] = files.map((_, file) => (file === 0 ? 0 : undefined));
   const queue = [0];
   for (const file of queue) {
     for (const other of files.keys()) {
-      const apart = apartBy(delays[file]?.[other], delays[other]?.[file]);
-      if (ahead[other] !== undefined || apart === undefined) continue;
-      ahead[other] = (ahead[file] ?? 0) + apart;
+      const offset = estimateClockOffset(delays[file]?.[other], delays[other]?.[file]);
+      if (offsets[other] !== undefined || offset === undefined) continue;
+      offsets[other] = (offsets[file] ?? 0) + offset;
       queue.push(other);
     }
   }
-  return forward(
-    ahead.map((ms) => ms ?? 0),
+  return enforceCausality(
+    offsets.map((ms) => ms ?? 0),
     delays,
   );
 }
 
 /** The correction for a second machine's clock, from the shortest delays in both directions. */
-export function apartBy(there: number | undefined, back: number | undefined): number | undefined {
+export function estimateClockOffset(
+  there: number | undefined,
+  back: number | undefined,
+): number | undefined {
   if (there === undefined) return back;
   return back === undefined ? -there : (back - there) / 2;
 }
 
 /** Sets clocks forward until no message arrives before it was sent, as far as possible. */
-function forward(clocks: readonly number[], delays: Delays): readonly number[] {
-  const ahead = [...clocks];
-  for (let round = 0; round < ahead.length; round++) {
+function enforceCausality(clocks: readonly number[], delays: Delays): readonly number[] {
+  const offsets = [...clocks];
+  for (let round = 0; round < offsets.length; round++) {
     delays.forEach((row, from) =>
       row.forEach((delay, to) => {
         if (delay === undefined) return;
-        ahead[to] = Math.max(ahead[to] ?? 0, (ahead[from] ?? 0) - delay);
+        offsets[to] = Math.max(offsets[to] ?? 0, (offsets[from] ?? 0) - delay);
       }),
     );
   }
-  return ahead;
+  return offsets;
 }
 
 /** The position of a step: its file, and its index there. */
-interface Sighting {
+interface StepPosition {
   readonly file: number;
   readonly i: number;
 }
 
 /** For steps that receive a message from another file, the step that sent it. */
-type Origins = ReadonlyMap<Step, Sighting>;
+type Senders = ReadonlyMap<TraceStep, StepPosition>;
 
 /** Messages are matched by content, so only unique ones count. */
-function originsIn(files: readonly (readonly Step[])[]): Origins {
-  const sent = new Map<string, Sighting | null>();
-  const seen = (name: string, sighting: Sighting) =>
-    sent.set(name, sent.has(name) ? null : sighting);
+function findSenders(files: readonly (readonly TraceStep[])[]): Senders {
+  const sent = new Map<string, StepPosition | null>();
+  const recordSend = (name: string, position: StepPosition) =>
+    sent.set(name, sent.has(name) ? null : position);
   files.forEach((steps, file) => {
     for (const [i, { event, node, peer, request }] of steps.entries()) {
       if (request === null || peer === null) continue;
-      if (event === 'send') seen(nameOf('request', node, peer, request), { file, i });
-      if (event === 'request') seen(nameOf('reply', peer, node, request), { file, i });
+      if (event === 'send') recordSend(messageKey('request', node, peer, request), { file, i });
+      if (event === 'request') recordSend(messageKey('reply', peer, node, request), { file, i });
     }
   });
-  const origins = new Map<Step, Sighting>();
+  const senders = new Map<TraceStep, StepPosition>();
   files.forEach((steps, file) => {
     for (const step of steps) {
       const { event, node, peer, request } = step;
       if (request === null || peer === null || !(event === 'request' || event === 'reply'))
         continue;
       const [from, to] = event === 'request' ? [peer, node] : [node, peer];
-      const origin = sent.get(nameOf(event, from, to, request)) ?? null;
-      if (origin !== null && origin.file !== file) origins.set(step, origin);
+      const sender = sent.get(messageKey(event, from, to, request)) ?? null;
+      if (sender !== null && sender.file !== file) senders.set(step, sender);
     }
   });
-  return origins;
+  return senders;
 }
 
-function delaysBetween(files: readonly (readonly Step[])[], origins: Origins): Delays {
+function delaysBetween(files: readonly (readonly TraceStep[])[], senders: Senders): Delays {
   const delays: (number | undefined)[][] = files.map(() => []);
   files.forEach((steps, to) => {
     for (const step of steps) {
-      const origin = origins.get(step);
-      const sentAt = origin && files[origin.file]?.[origin.i]?.at;
-      const row = origin && delays[origin.file];
+      const sender = senders.get(step);
+      const sentAt = sender && files[sender.file]?.[sender.i]?.at;
+      const row = sender && delays[sender.file];
       if (sentAt === undefined || row === undefined) continue;
       row[to] = Math.min(row[to] ?? Infinity, step.at - sentAt);
     }
@@ -144,5 +150,9 @@ function delaysBetween(files: readonly (readonly Step[])[], origins: Origins): D
 }
 
 /** Identifies a message by direction, sender, receiver and content. */
-const nameOf = (leg: 'request' | 'reply', from: NodeId, to: NodeId, { body }: RecordedRequest) =>
-  `${leg} ${from} ${to} ${JSON.stringify(body)}`;
+const messageKey = (
+  leg: 'request' | 'reply',
+  from: NodeId,
+  to: NodeId,
+  { body }: RecordedRequest,
+) => `${leg} ${from} ${to} ${JSON.stringify(body)}`;

@@ -1,133 +1,155 @@
-import { atOnce } from '../../core/util/run-to-end.js';
-import { ccf } from './parsers/ccf.js';
-import { streamsIn } from './clocks.js';
-import { clustersIn } from './clusters.js';
-import { course } from './parsers/student-logs.js';
-import { withCrashes } from './crashes.js';
-import { etcdServer } from './parsers/etcd-server.js';
-import { etcd } from './parsers/etcd-raft.js';
-import { events } from './parsers/event-stream.js';
-import { hashicorp } from './parsers/hashicorp.js';
-import { withoutShiftedLogs } from './hidden-start.js';
-import { joined } from './merge-files.js';
-import { Notebook } from './trace-builder.js';
-import { own } from './parsers/raftarium.js';
-import { renamed, settled } from './renaming.js';
-import { sheetsIn } from './split-output.js';
-import type { Options, Source } from './source.js';
-import type { Detail, RecordedReply, SourceName, Step, Trace } from './trace.js';
+import { runToEnd } from '../../core/util/run-to-end.js';
+import { ccfTraceFormat } from './parsers/ccf.js';
+import { splitIntoOrderedStreams } from './clocks.js';
+import { splitIntoClusters } from './clusters.js';
+import { studentLogFormat } from './parsers/student-logs.js';
+import { withInferredCrashes } from './crashes.js';
+import { etcdServerLogFormat } from './parsers/etcd-server.js';
+import { etcdRaftTraceFormat } from './parsers/etcd-raft.js';
+import { eventStreamTraceFormat } from './parsers/event-stream.js';
+import { hashicorpLogFormat } from './parsers/hashicorp.js';
+import { withoutMisindexedLogs } from './hidden-start.js';
+import { mergeTraceFiles } from './merge-files.js';
+import { TraceBuilder } from './trace-builder.js';
+import { raftariumTraceFormat } from './parsers/raftarium.js';
+import { renameServersInStep, resolveRenameChains } from './renaming.js';
+import { splitOutputByProgram } from './split-output.js';
+import type { TraceParseOptions, TraceFormat } from './source.js';
+import type { RecordableField, RecordedReply, TraceFormatName, TraceStep, Trace } from './trace.js';
 
 /** The supported formats, the most reliably recognized first. */
-const SOURCES: readonly Source[] = [own, events, etcd, etcdServer, ccf, hashicorp, course];
+const FORMATS: readonly TraceFormat[] = [
+  raftariumTraceFormat,
+  eventStreamTraceFormat,
+  etcdRaftTraceFormat,
+  etcdServerLogFormat,
+  ccfTraceFormat,
+  hashicorpLogFormat,
+  studentLogFormat,
+];
 
 /** A file opened by the user. */
-export interface TraceFile {
+export interface TraceInputFile {
   readonly name: string;
   readonly text: string;
 }
 
 /** The reason why a file cannot be used. */
-export interface Unreadable {
+export interface UnreadableTraceFile {
   readonly file: string;
   readonly why: 'empty' | 'unknown' | 'damaged' | 'unanswered';
 }
 
 /** The content of the files, or the reason why there is none. */
-export type Reading =
+export type ParseTraceResult =
   | { readonly ok: true; readonly trace: Trace }
-  | { readonly ok: false; readonly problem: Unreadable };
+  | { readonly ok: false; readonly problem: UnreadableTraceFile };
 
 /** Number of non-empty lines that are searched to recognize the format. */
-const HEAD = 2000;
+const DETECTION_LINES = 2000;
 
 /** Reads the files of one run: a single file, or one for each machine. */
-export function readTrace(files: readonly TraceFile[], options: Options = {}): Reading {
-  return atOnce(readingTrace(files, options));
+export function parseTrace(
+  files: readonly TraceInputFile[],
+  options: TraceParseOptions = {},
+): ParseTraceResult {
+  return runToEnd(parseTraceWithProgress(files, options));
 }
 
 /** Like `parseTrace`, but yields the progress from 0 to 1 after each line. */
-export function* readingTrace(
-  files: readonly TraceFile[],
-  options: Options = {},
-): Generator<number, Reading> {
-  const tells = new Set<Detail>();
-  const notebooks: Notebook[] = [];
-  const sources = new Set<SourceName>();
+export function* parseTraceWithProgress(
+  files: readonly TraceInputFile[],
+  options: TraceParseOptions = {},
+): Generator<number, ParseTraceResult> {
+  const recordedFields = new Set<RecordableField>();
+  const builders: TraceBuilder[] = [];
+  const sources = new Set<TraceFormatName>();
   for (const [i, { name, text }] of files.entries()) {
-    const read: Notebook[] = [];
-    const sheets = sheetsIn(text);
-    for (const [j, { lines, places }] of sheets.entries()) {
-      const source = sourceIn(lines);
-      if (source === undefined) continue;
+    const fileBuilders: TraceBuilder[] = [];
+    const outputs = splitOutputByProgram(text);
+    for (const [j, { lines, places }] of outputs.entries()) {
+      const format = detectFormat(lines);
+      if (format === undefined) continue;
       const place = (line: number) => ({ file: i + 1, ...(places?.[line - 1] ?? { line }) });
-      const notebook = new Notebook(notebooks.length + read.length + 1, place, tells);
+      const builder = new TraceBuilder(
+        builders.length + fileBuilders.length + 1,
+        place,
+        recordedFields,
+      );
       let done = 0;
-      for (const _ of source.read(lines, notebook, options)) {
-        yield (i + (j + done++ / lines.length) / sheets.length) / files.length;
+      for (const _ of format.read(lines, builder, options)) {
+        yield (i + (j + done++ / lines.length) / outputs.length) / files.length;
       }
-      sources.add(source.name);
-      read.push(notebook);
+      sources.add(format.name);
+      fileBuilders.push(builder);
     }
-    const why = problemIn(text, read);
+    const why = findProblem(text, fileBuilders);
     if (why !== null) return { ok: false, problem: { file: name, why } };
-    notebooks.push(...read);
+    builders.push(...fileBuilders);
   }
-  const steps = withCrashes(joined(inSameNames(notebooks).flatMap(streamsIn)));
+  const steps = withInferredCrashes(
+    mergeTraceFiles(withUnifiedNames(builders).flatMap(splitIntoOrderedStreams)),
+  );
   return {
     ok: true,
     trace: {
       sources: [...sources],
-      recordings: clustersIn(withoutShiftedLogs(steps, tells)),
-      lines: notebooks.reduce((sum, { lines }) => sum + lines, 0),
-      tells,
-      unread: notebooks.flatMap(({ unread }) => unread),
+      recordings: splitIntoClusters(withoutMisindexedLogs(steps, recordedFields)),
+      lines: builders.reduce((sum, { lines }) => sum + lines, 0),
+      recordedFields,
+      unread: builders.flatMap(({ unread }) => unread),
     },
   };
 }
 
-function problemIn(text: string, read: readonly Notebook[]): Unreadable['why'] | null {
-  if (read.length === 0) return text.trim() === '' ? 'empty' : 'unknown';
-  if (read.every(({ steps }) => steps.length === 0)) return 'damaged';
-  return read.some(({ steps }) => isUnanswered(steps)) ? 'unanswered' : null;
+function findProblem(
+  text: string,
+  fileBuilders: readonly TraceBuilder[],
+): UnreadableTraceFile['why'] | null {
+  if (fileBuilders.length === 0) return text.trim() === '' ? 'empty' : 'unknown';
+  if (fileBuilders.every(({ steps }) => steps.length === 0)) return 'damaged';
+  return fileBuilders.some(({ steps }) => hasOnlyBlankReplies(steps)) ? 'unanswered' : null;
 }
 
 /** The steps of each builder. Server names learned from one file apply to all. */
-function inSameNames(notebooks: readonly Notebook[]): readonly (readonly Step[])[] {
-  const names = settled(new Map(notebooks.flatMap((notebook) => [...notebook.names])));
-  if (names.size === 0) return notebooks.map(({ steps }) => steps);
-  return notebooks.map(({ steps }) => steps.map((step) => renamed(step, names)));
+function withUnifiedNames(builders: readonly TraceBuilder[]): readonly (readonly TraceStep[])[] {
+  const names = resolveRenameChains(new Map(builders.flatMap((builder) => [...builder.names])));
+  if (names.size === 0) return builders.map(({ steps }) => steps);
+  return builders.map(({ steps }) => steps.map((step) => renameServersInStep(step, names)));
 }
 
 /** Number of replies after which at least one should be filled in. */
-const ENOUGH = 10;
+const MIN_BLANK_REPLIES = 10;
 
 /**
  * True if all replies were recorded before the request was handled, which would make every server look wrong. With
  * terms that are always 0, such replies are correct.
  */
-function isUnanswered(steps: readonly Step[]): boolean {
-  const answers = steps.flatMap(({ event, reply }) =>
+function hasOnlyBlankReplies(steps: readonly TraceStep[]): boolean {
+  const replies = steps.flatMap(({ event, reply }) =>
     event === 'request' && reply !== null ? reply : [],
   );
   const hasTerms = steps.some(({ state }) => (state.currentTerm ?? 0) > 0);
-  return hasTerms && answers.length >= ENOUGH && answers.every(isBlank);
+  return hasTerms && replies.length >= MIN_BLANK_REPLIES && replies.every(isBlank);
 }
 
 const isBlank = (reply: RecordedReply) =>
   reply.term === 0 &&
   !('success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted);
 
-const BEGINNING = 1_000_000;
+const DETECTION_CHARS = 1_000_000;
 
 /** Recognizes traces by their first lines. */
-export const isTrace = (text: string): boolean =>
-  sheetsIn(text.slice(0, BEGINNING)).some(({ lines }) => sourceIn(lines) !== undefined);
+export const looksLikeTrace = (text: string): boolean =>
+  splitOutputByProgram(text.slice(0, DETECTION_CHARS)).some(
+    ({ lines }) => detectFormat(lines) !== undefined,
+  );
 
-function sourceIn(lines: readonly string[]): Source | undefined {
+function detectFormat(lines: readonly string[]): TraceFormat | undefined {
   const head: string[] = [];
   for (const line of lines) {
     if (line !== '') head.push(line);
-    if (head.length === HEAD) break;
+    if (head.length === DETECTION_LINES) break;
   }
-  return SOURCES.find(({ isIts }) => head.some(isIts));
+  return FORMATS.find(({ matchesLine }) => head.some(matchesLine));
 }

@@ -1,26 +1,26 @@
-import type { Notebook } from './trace-builder.js';
-import type { SourceName } from './trace.js';
+import type { TraceBuilder } from './trace-builder.js';
+import type { TraceFormatName } from './trace.js';
 
 /** A file format that can be parsed as a trace. */
-export interface Source {
-  readonly name: SourceName;
-  readonly isIts: (line: string) => boolean;
+export interface TraceFormat {
+  readonly name: TraceFormatName;
+  readonly matchesLine: (line: string) => boolean;
   /** Records the content of a file's lines. Yields before each line, so that long files can be read in parts. */
   readonly read: (
     lines: readonly string[],
-    notebook: Notebook,
-    options: Options,
+    builder: TraceBuilder,
+    options: TraceParseOptions,
   ) => Generator<void, void>;
 }
 
 /** Information that a file does not contain itself. */
-export interface Options {
+export interface TraceParseOptions {
   /** The wording of a text log, if it is unusual. */
-  readonly patterns?: Partial<Patterns>;
+  readonly patterns?: Partial<RoleLogPatterns>;
 }
 
 /** Regular expressions that find a server's new role in a line of text, with the term as first group. */
-export interface Patterns {
+export interface RoleLogPatterns {
   readonly leader: RegExp;
   readonly follower: RegExp;
   readonly candidate: RegExp;

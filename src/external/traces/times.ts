@@ -3,18 +3,20 @@ const TIME =
   /(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ](?<hours>\d\d):(?<minutes>\d\d):(?<seconds>\d\d(?:[.,]\d+)?)(?:(?<sign>[+-])(?<ahead>\d\d):?(?<more>\d\d))?/;
 
 /** The first time in a text, in ms since 1970 with a fraction; undefined if there is none. */
-export function timeIn(text: string): number | undefined {
+export function parseDateTime(text: string): number | undefined {
   const groups = TIME.exec(text)?.groups;
   if (groups === undefined) return undefined;
-  const of = (name: string) => Number(groups[name] ?? 0);
-  const zone = (of('ahead') * 60 + of('more')) * (groups['sign'] === '-' ? -1 : 1);
+  const part = (name: string) => Number(groups[name] ?? 0);
+  const zone = (part('ahead') * 60 + part('more')) * (groups['sign'] === '-' ? -1 : 1);
   const minutes =
-    (daysTo(of('year'), of('month'), of('day')) * 24 + of('hours')) * 60 + of('minutes') - zone;
+    (daysSinceEpoch(part('year'), part('month'), part('day')) * 24 + part('hours')) * 60 +
+    part('minutes') -
+    zone;
   return minutes * 60_000 + Number(groups['seconds']?.replace(',', '.')) * 1000;
 }
 
 /** Days since 1970. Years start in March here, so that the leap day comes last. */
-function daysTo(year: number, month: number, day: number): number {
+function daysSinceEpoch(year: number, month: number, day: number): number {
   const years = month > 2 ? year : year - 1;
   const months = (month + 9) % 12;
   const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
@@ -25,19 +27,19 @@ function daysTo(year: number, month: number, day: number): number {
  * A time in ms, from text or a number. `perMs` is the assumed number of units in a ms. If that gives a time thousands
  * of years ahead, the number is in ms, µs or ns.
  */
-export function stampIn(value: unknown, perMs: number): number | undefined {
+export function parseTimestamp(value: unknown, perMs: number): number | undefined {
   const number = typeof value === 'string' && /^[\d.]+$/.test(value) ? Number(value) : value;
-  if (typeof number === 'string') return timeIn(number);
+  if (typeof number === 'string') return parseDateTime(number);
   if (typeof number !== 'number' || !Number.isFinite(number)) return undefined;
-  const finer = FINER.find((unit) => unit.perMs > perMs && number >= unit.from);
+  const finer = EPOCH_UNITS.find((unit) => unit.perMs > perMs && number >= unit.from);
   return number / (finer?.perMs ?? perMs);
 }
 
 /** Units, with the smallest number for a current time in each. */
-const FINER = [
+const EPOCH_UNITS = [
   { from: 1e17, perMs: 1e6 },
   { from: 1e14, perMs: 1000 },
   { from: 1e11, perMs: 1 },
 ] as const;
 
-export const PER_MS = { seconds: 0.001, ms: 1 } as const;
+export const TIME_UNITS_PER_MS = { seconds: 0.001, ms: 1 } as const;

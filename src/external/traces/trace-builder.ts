@@ -1,33 +1,44 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { firstWhere } from '../../core/util/binary-search.js';
-import { rewritten, Snapshots, type Rewrites, type ToldSnapshot } from './snapshots.js';
-import { UNTOLD, type Detail, type Place, type State, type Step } from './trace.js';
+import { binarySearch } from '../../core/util/binary-search.js';
+import {
+  applyLogRewrite,
+  SnapshotResolver,
+  type LogRewrite,
+  type RecordedSnapshot,
+} from './snapshots.js';
+import {
+  UNKNOWN_RECORDED_STATE,
+  type RecordableField,
+  type TraceFileLocation,
+  type RecordedState,
+  type TraceStep,
+} from './trace.js';
 
-export type { Rewrites };
+export type { LogRewrite };
 
 /** The content of a line without its location. The state contains only the values in the line. */
-export interface Note extends Pick<Step, 'node' | 'event'> {
+export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event'> {
   readonly at?: number | undefined;
-  readonly peer?: Step['peer'];
-  readonly request?: Step['request'];
-  readonly reply?: Step['reply'];
-  readonly command?: Step['command'];
+  readonly peer?: TraceStep['peer'];
+  readonly request?: TraceStep['request'];
+  readonly reply?: TraceStep['reply'];
+  readonly command?: TraceStep['command'];
   /** The trace's ID for this incarnation of the server. Without IDs, each `start` begins a new one. */
   readonly boot?: string | undefined;
-  readonly changes?: Changes | undefined;
-  readonly snapshot?: ToldSnapshot | undefined;
-  readonly rewrites?: Rewrites | undefined;
+  readonly changes?: RecordedStateChanges | undefined;
+  readonly snapshot?: RecordedSnapshot | undefined;
+  readonly rewrites?: LogRewrite | undefined;
 }
 
 /** Changes to a state, without the log. */
-export type Changes = Partial<Omit<State, 'log' | 'unknownUpTo'>>;
+export type RecordedStateChanges = Partial<Omit<RecordedState, 'log' | 'unknownUpTo'>>;
 
 /** The known state of a server after a line. */
-interface Page {
+interface ServerRecord {
   readonly boot: string | undefined;
-  readonly lives: number;
-  readonly life: string;
-  readonly state: State;
+  readonly incarnationCount: number;
+  readonly incarnation: string;
+  readonly state: RecordedState;
   readonly hasStopped: boolean;
   /** The last line about this server. */
   readonly line: number;
@@ -38,104 +49,136 @@ interface Page {
  * recorded since its start are unknown. Lines from an ended incarnation are ignored, because a killed instance can keep
  * running for a while in the same process.
  */
-export class Notebook {
-  readonly steps: Step[] = [];
-  readonly tells: Set<Detail>;
-  readonly unread: Place[] = [];
+export class TraceBuilder {
+  readonly steps: TraceStep[] = [];
+  readonly recordedFields: Set<RecordableField>;
+  readonly unread: TraceFileLocation[] = [];
   /** New names for servers in the file. */
   readonly names = new Map<NodeId, NodeId>();
   /** The number of lines with content. */
   lines = 0;
   /** Distinguishes this builder from those of other files. */
   readonly id: number;
-  readonly #placeOf: (line: number) => Place;
-  readonly #pages = new Map<NodeId, Page>();
-  readonly #snapshots = new Snapshots();
-  readonly #over = new Map<NodeId, Set<string>>();
+  readonly #placeOf: (line: number) => TraceFileLocation;
+  readonly #servers = new Map<NodeId, ServerRecord>();
+  readonly #snapshots = new SnapshotResolver();
+  readonly #endedBoots = new Map<NodeId, Set<string>>();
   /** The lines that could not be read, in order. */
-  readonly #missed: number[] = [];
+  readonly #unreadLines: number[] = [];
 
   /** `placeOf` converts a line number, counted from 1, to its place. */
-  constructor(id: number, placeOf: (line: number) => Place, tells = new Set<Detail>()) {
+  constructor(
+    id: number,
+    placeOf: (line: number) => TraceFileLocation,
+    recordedFields = new Set<RecordableField>(),
+  ) {
     this.id = id;
     this.#placeOf = placeOf;
-    this.tells = tells;
+    this.recordedFields = recordedFields;
   }
 
   /** The current state of a server. */
-  stateOf(node: NodeId): State {
-    return this.#pages.get(node)?.state ?? UNTOLD;
+  stateOf(node: NodeId): RecordedState {
+    return this.#servers.get(node)?.state ?? UNKNOWN_RECORDED_STATE;
   }
 
-  note(line: number, said: Note): void {
+  addLine(line: number, parsed: ParsedTraceLine): void {
     this.lines++;
-    const { node, event } = said;
-    const page = this.#pageFor(node, event, said.boot);
-    if (page === null) return;
-    const isAfterGap = this.#missedBetween(page.line, line);
+    const { node, event } = parsed;
+    const record = this.#recordFor(node, event, parsed.boot);
+    if (record === null) return;
+    const isAfterGap = this.#hasUnreadLineBetween(record.line, line);
     // Values reported before the gap may be outdated.
-    const state = this.#changed(isAfterGap ? UNTOLD : page.state, said);
-    const { boot, lives, life } = page;
-    this.#pages.set(node, { boot, lives, life, state, hasStopped: event === 'stop', line });
-    if (isWhole(said)) this.tells.add(event);
+    const state = this.#applyChanges(isAfterGap ? UNKNOWN_RECORDED_STATE : record.state, parsed);
+    const { boot, incarnationCount, incarnation } = record;
+    this.#servers.set(node, {
+      boot,
+      incarnationCount,
+      incarnation,
+      state,
+      hasStopped: event === 'stop',
+      line,
+    });
+    if (isComplete(parsed)) this.recordedFields.add(event);
     this.steps.push({
       place: this.#placeOf(line),
-      at: said.at ?? line,
+      at: parsed.at ?? line,
       node,
-      life,
+      incarnation,
       isAfterGap,
       event,
-      peer: said.peer ?? null,
-      request: said.request ?? null,
-      reply: said.reply ?? null,
-      command: said.command ?? null,
+      peer: parsed.peer ?? null,
+      request: parsed.request ?? null,
+      reply: parsed.reply ?? null,
+      command: parsed.command ?? null,
       state,
     });
   }
 
   /** Records a line that should have content but cannot be read. */
-  miss(line: number): void {
+  addUnreadableLine(line: number): void {
     this.unread.push(this.#placeOf(line));
-    this.#missed.push(line);
+    this.#unreadLines.push(line);
   }
 
-  #missedBetween(last: number, line: number): boolean {
-    const next = firstWhere(0, this.#missed.length, (i) => (this.#missed[i] ?? 0) > last);
-    return (this.#missed[next] ?? Infinity) < line;
+  #hasUnreadLineBetween(last: number, line: number): boolean {
+    const next = binarySearch(
+      0,
+      this.#unreadLines.length,
+      (i) => (this.#unreadLines[i] ?? 0) > last,
+    );
+    return (this.#unreadLines[next] ?? Infinity) < line;
   }
 
   /** The known state of a server before the line; null if the line belongs to an ended incarnation. */
-  #pageFor(node: NodeId, event: Step['event'], boot: string | undefined): Page | null {
-    const page = this.#pages.get(node);
-    const over = this.#over.get(node);
+  #recordFor(
+    node: NodeId,
+    event: TraceStep['event'],
+    boot: string | undefined,
+  ): ServerRecord | null {
+    const record = this.#servers.get(node);
+    const endedBoots = this.#endedBoots.get(node);
     const isNew =
-      page === undefined || (boot === undefined ? event === 'start' : boot !== page.boot);
-    if (!isNew) return page.hasStopped ? null : page;
-    if (boot !== undefined && over?.has(boot) === true) return null;
-    if (page?.boot !== undefined) this.#over.set(node, (over ?? new Set()).add(page.boot));
-    const lives = (page?.lives ?? 0) + 1;
-    const life = `${this.id}/${lives}`;
-    return { boot, lives, life, state: UNTOLD, hasStopped: false, line: page?.line ?? 0 };
+      record === undefined || (boot === undefined ? event === 'start' : boot !== record.boot);
+    if (!isNew) return record.hasStopped ? null : record;
+    if (boot !== undefined && endedBoots?.has(boot) === true) return null;
+    if (record?.boot !== undefined)
+      this.#endedBoots.set(node, (endedBoots ?? new Set()).add(record.boot));
+    const incarnationCount = (record?.incarnationCount ?? 0) + 1;
+    const incarnation = `${this.id}/${incarnationCount}`;
+    return {
+      boot,
+      incarnationCount,
+      incarnation,
+      state: UNKNOWN_RECORDED_STATE,
+      hasStopped: false,
+      line: record?.line ?? 0,
+    };
   }
 
-  #changed(before: State, { changes, snapshot, rewrites }: Note): State {
-    const folds = snapshot !== undefined && (rewrites ?? before.log) !== undefined;
-    const state = folds ? { ...before, ...this.#snapshots.fold(before, snapshot) } : before;
+  #applyChanges(
+    before: RecordedState,
+    { changes, snapshot, rewrites }: ParsedTraceLine,
+  ): RecordedState {
+    const appliesSnapshot = snapshot !== undefined && (rewrites ?? before.log) !== undefined;
+    const state = appliesSnapshot
+      ? { ...before, ...this.#snapshots.applySnapshot(before, snapshot) }
+      : before;
     if (changes === undefined && rewrites === undefined) return state;
     for (const name in changes) {
       const field = name as keyof typeof changes;
       // Unreadable values count as missing.
-      if (changes[field] !== undefined && changes[field] !== false) this.tells.add(field);
+      if (changes[field] !== undefined && changes[field] !== false) this.recordedFields.add(field);
     }
     if (rewrites === undefined) return { ...state, ...changes };
-    if (rewrites.isEndOnly !== true) this.tells.add('log');
-    const logged = rewritten(state, rewrites);
-    return { ...state, ...changes, ...logged, ...logged.log?.configured?.configuration };
+    if (rewrites.isEndOnly !== true) this.recordedFields.add('log');
+    const logState = applyLogRewrite(state, rewrites);
+    return { ...state, ...changes, ...logState, ...logState.log?.configured?.configuration };
   }
 }
 
 /** True if a line about a message contains everything needed to understand it. */
-function isWhole({ event, peer, request, reply }: Note): boolean {
+function isComplete({ event, peer, request, reply }: ParsedTraceLine): boolean {
   if (event === 'send' || event === 'request') return request != null;
   return event !== 'reply' || (request != null && reply != null && peer != null);
 }

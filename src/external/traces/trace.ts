@@ -1,12 +1,12 @@
-import type { Voters } from '../../core/raft/configuration.js';
+import type { VoterSets } from '../../core/raft/configuration.js';
 import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
-import type { Entry, Indexes, Log, NodeId, Role } from '../../core/raft/node.js';
+import type { Entry, IndexByNode, Log, NodeId, Role } from '../../core/raft/node.js';
 
 /**
  * Kinds of lines. `timeout`: the server became a candidate; `request`: it answered a request; `reply`: it handled a
  * reply; `snapshot`: it replaced entries with a snapshot; `other`: its state changed by itself.
  */
-export const EVENTS = [
+export const TRACE_EVENT_NAMES = [
   'start',
   'timeout',
   'send',
@@ -18,21 +18,21 @@ export const EVENTS = [
   'stop',
 ] as const;
 
-export type EventName = (typeof EVENTS)[number];
+export type TraceEventName = (typeof TRACE_EVENT_NAMES)[number];
 
 export type RecordedRequest = RaftRequest;
 export type RecordedReply = RaftReply;
-export type { Voters };
+export type { VoterSets };
 
 /** A server's known state, with the names of Figure 2. Undefined values are unknown. */
-export interface State {
+export interface RecordedState {
   readonly role: Role | undefined;
   /** True for a follower during a pre-vote (D§9.6). */
   readonly isPreCandidate?: boolean;
   readonly currentTerm: number | undefined;
   readonly votedFor: NodeId | null | undefined;
   /** Voting members. During a membership change there are two groups, and every decision needs a majority of each. */
-  readonly voters: Voters | undefined;
+  readonly voters: VoterSets | undefined;
   readonly learners?: readonly NodeId[] | undefined;
   readonly log: Log | undefined;
   /** The last index whose entries are known only by their number; 0 if all are known. */
@@ -41,14 +41,14 @@ export interface State {
   readonly repeatedAfter?: number;
   readonly commitIndex: number | undefined;
   readonly lastApplied: number | undefined;
-  readonly nextIndex: Indexes | undefined;
-  readonly matchIndex: Indexes | undefined;
+  readonly nextIndex: IndexByNode | undefined;
+  readonly matchIndex: IndexByNode | undefined;
   /** The end of its election timer, in ms of `Step.at`. */
   readonly deadline: number | undefined;
 }
 
 /** The state of a server that has just started: nothing is known. */
-export const UNTOLD: State = {
+export const UNKNOWN_RECORDED_STATE: RecordedState = {
   role: undefined,
   currentTerm: undefined,
   votedFor: undefined,
@@ -62,21 +62,21 @@ export const UNTOLD: State = {
   deadline: undefined,
 };
 
-export const UNTOLD_ENTRY: Entry = { term: -1, command: '' };
+export const UNKNOWN_LOG_ENTRY: Entry = { term: -1, command: '' };
 
-export const isUntold = ({ unknownUpTo }: State, index: number): boolean =>
+export const isEntryUnknown = ({ unknownUpTo }: RecordedState, index: number): boolean =>
   unknownUpTo > 0 && index <= unknownUpTo;
 
 /** The last index whose entry a server no longer has, or the trace does not contain. */
-export const startOf = ({ log, unknownUpTo }: State): number =>
+export const lastUnavailableIndex = ({ log, unknownUpTo }: RecordedState): number =>
   Math.max(log?.start ?? 0, unknownUpTo);
 
 /** The last index whose entry a leader may be unable to send. */
-export const deletedUpTo = (state: State): number =>
-  Math.max(startOf(state), state.repeatedAfter ?? 0);
+export const lastUnsendableIndex = (state: RecordedState): number =>
+  Math.max(lastUnavailableIndex(state), state.repeatedAfter ?? 0);
 
 /** The number of a file and of a line in it, both counted from 1. */
-export interface Place {
+export interface TraceFileLocation {
   readonly file: number;
   readonly line: number;
   /** The object's position in its line, counted from 1, if there are several. */
@@ -84,16 +84,16 @@ export interface Place {
 }
 
 /** One line of a file: a server's action, and its state afterwards. */
-export interface Step {
-  readonly place: Place;
+export interface TraceStep {
+  readonly place: TraceFileLocation;
   /** In ms, or the line number if the file has no times. */
   readonly at: number;
   readonly node: NodeId;
   /** Changes each time the server starts. */
-  readonly life: string;
+  readonly incarnation: string;
   /** True if an unreadable line since this server's previous step may have been about it. */
   readonly isAfterGap: boolean;
-  readonly event: EventName;
+  readonly event: TraceEventName;
   /** The other server: the caller, the receiver, or for `other` one that is no longer reachable. */
   readonly peer: NodeId | null;
   /** Null for other kinds of requests, and if unknown. */
@@ -101,29 +101,29 @@ export interface Step {
   /** The reply to the request; null if unknown. */
   readonly reply: RecordedReply | null;
   readonly command: string | null;
-  readonly state: State;
+  readonly state: RecordedState;
 }
 
 /** A cluster from its beginning to its end. The file of a test run can contain several in a row. */
-export interface Recording {
+export interface ClusterRecording {
   /** All servers that act or are mentioned. */
   readonly servers: readonly NodeId[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly TraceStep[];
 }
 
 /**
  * Anything that a trace can record: kinds of lines, fields of a state, fields of a message. `estimates` marks a system
  * that was observed from outside.
  */
-export type Detail =
-  | EventName
-  | Exclude<keyof State, 'unknownUpTo'>
-  | MessageField
+export type RecordableField =
+  | TraceEventName
+  | Exclude<keyof RecordedState, 'unknownUpTo'>
+  | OptionalMessageField
   | 'lastIncludedIndex'
   | 'estimates';
 
 /** Message fields that some programs omit. */
-export type MessageField =
+export type OptionalMessageField =
   | 'lastLogIndex'
   | 'lastLogTerm'
   | 'prevLogIndex'
@@ -131,16 +131,23 @@ export type MessageField =
   | 'leaderCommit'
   | 'answer';
 
-export type SourceName = 'own' | 'events' | 'etcd' | 'etcd-server' | 'ccf' | 'hashicorp' | 'course';
+export type TraceFormatName =
+  | 'own'
+  | 'events'
+  | 'etcd'
+  | 'etcd-server'
+  | 'ccf'
+  | 'hashicorp'
+  | 'course';
 
 /** The content of the opened files, which belong to one run. */
 export interface Trace {
-  readonly sources: readonly SourceName[];
-  readonly recordings: readonly Recording[];
+  readonly sources: readonly TraceFormatName[];
+  readonly recordings: readonly ClusterRecording[];
   /** The number of lines with content. */
   readonly lines: number;
   /** The fields that occur at least once. All others were not recorded. */
-  readonly tells: ReadonlySet<Detail>;
+  readonly recordedFields: ReadonlySet<RecordableField>;
   /** Lines that should have content but cannot be read. */
-  readonly unread: readonly Place[];
+  readonly unread: readonly TraceFileLocation[];
 }

@@ -1,22 +1,22 @@
 import {
   configurationOf,
   hasFixedMembers,
-  isAsking,
+  isPreCandidate,
   roleOf,
   type Entry,
   type NodeId,
   type RaftNode,
 } from '../../core/raft/node.js';
-import { firstWhere } from '../../core/util/binary-search.js';
+import { binarySearch } from '../../core/util/binary-search.js';
 import { Log } from '../../core/raft/log.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { beginsCluster, serverOf, type World } from '../../core/simulation/world.js';
-import type { EventName } from './trace.js';
+import { startsNewCluster, findServer, type World } from '../../core/simulation/world.js';
+import type { TraceEventName } from './trace.js';
 
 /** An action of a process in an event, with the names of our own format (docs/your-own-run.md). */
-interface Deed {
-  readonly ev: EventName;
+interface Action {
+  readonly ev: TraceEventName;
   readonly peer?: NodeId;
   readonly path?: string;
   readonly req?: unknown;
@@ -24,7 +24,7 @@ interface Deed {
 }
 
 /** A line of our own format as an object. */
-interface Line extends Deed {
+interface TraceLine extends Action {
   readonly t: number;
   readonly node: NodeId;
   readonly boot: number;
@@ -33,17 +33,17 @@ interface Line extends Deed {
 }
 
 /** The latest written state of a process. */
-interface Written {
+interface WrittenState {
   readonly boot: number;
   readonly state: Readonly<Record<string, unknown>>;
   readonly log: Log;
 }
 
-const NOTHING: Written = { boot: 0, state: {}, log: Log.empty };
+const NOTHING_WRITTEN: WrittenState = { boot: 0, state: {}, log: Log.empty };
 
 /** Writes a simulated run as its nodes would have recorded it, from its consecutive worlds. */
 export class TraceWriter {
-  readonly #written = new Map<NodeId, Written>();
+  readonly #written = new Map<NodeId, WrittenState>();
   #before: World | null = null;
 
   /** The lines for the event that led to this world. */
@@ -51,25 +51,29 @@ export class TraceWriter {
     const before = this.#before;
     this.#before = world;
     return world.servers.flatMap(({ id, node }) =>
-      deedsOf(id, before, world).map((deed) => JSON.stringify(this.#line(deed, node, world))),
+      actionsOf(id, before, world).map((action) => JSON.stringify(this.#line(action, node, world))),
     );
   }
 
-  #line(deed: Deed, node: RaftNode, { time: t, capabilities }: World): Line {
-    const known = this.#written.get(node.id) ?? NOTHING;
-    const isStart = deed.ev === 'start';
-    const was = isStart ? { ...NOTHING, boot: known.boot + 1 } : known;
-    const line = { t, node: node.id, boot: was.boot, ...deed };
+  #line(action: Action, node: RaftNode, { time: t, capabilities }: World): TraceLine {
+    const known = this.#written.get(node.id) ?? NOTHING_WRITTEN;
+    const isStart = action.ev === 'start';
+    const previous = isStart ? { ...NOTHING_WRITTEN, boot: known.boot + 1 } : known;
+    const line = { t, node: node.id, boot: previous.boot, ...action };
     // Its last line reports its end.
-    if (deed.ev === 'stop') return line;
-    const is = stateOf(node, capabilities.length > 0);
-    this.#written.set(node.id, { boot: was.boot, state: { ...was.state, ...is }, log: node.log });
-    const news = Object.entries(is).filter(
-      ([field, value]) => JSON.stringify(value) !== JSON.stringify(was.state[field]),
+    if (action.ev === 'stop') return line;
+    const current = recordedStateOf(node, capabilities.length > 0);
+    this.#written.set(node.id, {
+      boot: previous.boot,
+      state: { ...previous.state, ...current },
+      log: node.log,
+    });
+    const changedFields = Object.entries(current).filter(
+      ([field, value]) => JSON.stringify(value) !== JSON.stringify(previous.state[field]),
     );
     const state = {
-      ...Object.fromEntries(news),
-      ...(isStart || !isSameLog(node.log, was.log) ? rewritten(was.log, node.log) : {}),
+      ...Object.fromEntries(changedFields),
+      ...(isStart || !isSameLog(node.log, previous.log) ? logDiff(previous.log, node.log) : {}),
     };
     return Object.keys(state).length === 0 ? line : { ...line, state };
   }
@@ -78,27 +82,33 @@ export class TraceWriter {
 const isSameLog = (a: Log, b: Log) => a.length === b.length && a.start === b.start && a.extends(b);
 
 /** The first changed index of a log, and the entries from there on. */
-function rewritten(was: Log, is: Log): { readonly from: number; readonly log: readonly Entry[] } {
-  if (is.start !== was.start) return { from: is.start + 1, log: [...is] };
-  const last = Math.min(was.length, is.length);
-  const from = firstWhere(
-    is.start + 1,
+function logDiff(
+  previous: Log,
+  current: Log,
+): { readonly from: number; readonly log: readonly Entry[] } {
+  if (current.start !== previous.start) return { from: current.start + 1, log: [...current] };
+  const last = Math.min(previous.length, current.length);
+  const from = binarySearch(
+    current.start + 1,
     last + 1,
-    (index) => !is.truncate(index).extends(was.truncate(index)),
+    (index) => !current.truncate(index).extends(previous.truncate(index)),
   );
-  return { from, log: is.slice(from) };
+  return { from, log: current.slice(from) };
 }
 
-function stateOf(node: RaftNode, isBeyond: boolean): Readonly<Record<string, unknown>> {
+function recordedStateOf(
+  node: RaftNode,
+  hasCapabilities: boolean,
+): Readonly<Record<string, unknown>> {
   const { currentTerm, votedFor, commitIndex, lastApplied, electionTimer, leadership } = node;
   const { voters, learners } = configurationOf(node);
   return {
-    role: isAsking(node) ? 'pre-candidate' : roleOf(node),
+    role: isPreCandidate(node) ? 'pre-candidate' : roleOf(node),
     currentTerm,
     votedFor,
     commitIndex,
     lastApplied,
-    ...((isBeyond || !hasFixedMembers(node)) && { voters, learners }),
+    ...((hasCapabilities || !hasFixedMembers(node)) && { voters, learners }),
     ...(node.log.snapshot !== null && { snapshot: node.log.snapshot }),
     ...(electionTimer !== null && { deadline: electionTimer.deadline }),
     ...(leadership !== null && {
@@ -109,21 +119,24 @@ function stateOf(node: RaftNode, isBeyond: boolean): Readonly<Record<string, unk
 }
 
 /** The actions of a process in an event, including sent messages. */
-function deedsOf(id: NodeId, before: World | null, world: World): readonly Deed[] {
-  if (before === null || beginsCluster(world)) return [{ ev: 'start' }];
+function actionsOf(id: NodeId, before: World | null, world: World): readonly Action[] {
+  if (before === null || startsNewCluster(world)) return [{ ev: 'start' }];
   const { event } = world;
   // The network makes the copy, not the sender.
   if (event.kind === 'command' && event.command.do === 'duplicate') return [];
   const { facts } = event;
-  const done = facts.flatMap((fact) => ('node' in fact && fact.node === id ? fact : []));
+  const ownFacts = facts.flatMap((fact) => ('node' in fact && fact.node === id ? fact : []));
   // A process that panics writes nothing more.
-  if (done.some(({ kind }) => kind === 'panicked')) return [];
-  const deed = deedOf(id, before, world, done);
+  if (ownFacts.some(({ kind }) => kind === 'panicked')) return [];
+  const action = mainActionOf(id, before, world, ownFacts);
   const sent = world.exchanges
-    .filter((one) => one.from === id && one.id >= before.nextExchangeId && isRecorded(one))
+    .filter(
+      (exchange) =>
+        exchange.from === id && exchange.id >= before.nextExchangeId && isRecorded(exchange),
+    )
     .sort((a, b) => a.id - b.id)
-    .map((one): Deed => ({ ev: 'send', peer: one.to, ...requestOf(one) }));
-  return deed === null ? sent : [deed, ...sent];
+    .map((exchange): Action => ({ ev: 'send', peer: exchange.to, ...requestOf(exchange) }));
+  return action === null ? sent : [action, ...sent];
 }
 
 const isRecorded = ({ path }: Exchange) => path !== '/request';
@@ -132,26 +145,31 @@ const isRecorded = ({ path }: Exchange) => path !== '/request';
 const requestOf = ({ path, request: req }: Exchange) =>
   path === '/pre_vote' || path === '/timeout_now' ? { path, req } : { req };
 
-function deedOf(id: NodeId, before: World, world: World, done: readonly Fact[]): Deed | null {
-  const kinds = new Set(done.map(({ kind }) => kind));
+function mainActionOf(
+  id: NodeId,
+  before: World,
+  world: World,
+  ownFacts: readonly Fact[],
+): Action | null {
+  const kinds = new Set(ownFacts.map(({ kind }) => kind));
   if (kinds.has('killed') || kinds.has('wiped')) return { ev: 'stop' };
   if (kinds.has('restarted')) return { ev: 'start' };
-  const due = dueIn(before, world);
-  const is = serverOf(world, id)?.node;
-  if (due !== undefined && isRecorded(due) && is !== undefined) {
-    return arrival(due, world.event.facts, is);
+  const due = arrivingExchange(before, world);
+  const current = findServer(world, id)?.node;
+  if (due !== undefined && isRecorded(due) && current !== undefined) {
+    return receiveAction(due, world.event.facts, current);
   }
   if (kinds.has('election-started') || kinds.has('pre-vote-started')) return { ev: 'timeout' };
   if (kinds.has('snapshot-taken')) return { ev: 'snapshot' };
-  const stored = done.find((fact) => fact.kind === 'entry-stored');
+  const stored = ownFacts.find((fact) => fact.kind === 'entry-stored');
   if (stored !== undefined) return { ev: 'command', req: stored.command };
   if (kinds.has('stepped-down')) return { ev: 'other' };
-  const isUnchanged = is === serverOf(before, id)?.node;
+  const isUnchanged = current === findServer(before, id)?.node;
   return isUnchanged || world.event.kind === 'timer' ? null : { ev: 'other' };
 }
 
 /** The exchange whose message arrives in an event, on time or because the user delivered it. */
-function dueIn({ exchanges }: World, { event }: World): Exchange | undefined {
+function arrivingExchange({ exchanges }: World, { event }: World): Exchange | undefined {
   if (event.kind === 'message') return event.exchange;
   if (event.kind !== 'command' || event.command.do !== 'deliver') return undefined;
   const { exchange: due } = event.command;
@@ -159,15 +177,15 @@ function dueIn({ exchanges }: World, { event }: World): Exchange | undefined {
 }
 
 /** The action of a node that receives the arriving message; null if the message was for another node or got lost. */
-function arrival(exchange: Exchange, facts: readonly Fact[], node: RaftNode): Deed | null {
+function receiveAction(exchange: Exchange, facts: readonly Fact[], node: RaftNode): Action | null {
   const { phase, from, to, reply } = exchange;
-  if (facts.some(({ kind }) => NEVER_CAME.includes(kind))) return null;
+  if (facts.some(({ kind }) => UNDELIVERED_KINDS.includes(kind))) return null;
   if (phase === 'request' && to === node.id) {
     return {
       ev: 'request',
       peer: from,
       ...requestOf(exchange),
-      res: answerOf(exchange, facts, node),
+      res: replyOf(exchange, facts, node),
     };
   }
   return phase === 'reply' && from === node.id && reply?.status === 200
@@ -175,7 +193,7 @@ function arrival(exchange: Exchange, facts: readonly Fact[], node: RaftNode): De
     : null;
 }
 
-const NEVER_CAME: readonly Fact['kind'][] = [
+const UNDELIVERED_KINDS: readonly Fact['kind'][] = [
   'message-lost',
   'message-held',
   'call-refused',
@@ -183,9 +201,9 @@ const NEVER_CAME: readonly Fact['kind'][] = [
 ];
 
 /** The reply, even if its receiver no longer runs. */
-function answerOf({ path }: Exchange, facts: readonly Fact[], { currentTerm: term }: RaftNode) {
-  const says = (yes: Fact['kind']) => facts.some(({ kind }) => kind === yes);
-  if (path === '/request_vote') return { term, voteGranted: says('vote-granted') };
-  if (path === '/pre_vote') return { term, voteGranted: says('pre-vote-granted') };
-  return path === '/append_entries' ? { term, success: says('append-accepted') } : { term };
+function replyOf({ path }: Exchange, facts: readonly Fact[], { currentTerm: term }: RaftNode) {
+  const hasFact = (wanted: Fact['kind']) => facts.some(({ kind }) => kind === wanted);
+  if (path === '/request_vote') return { term, voteGranted: hasFact('vote-granted') };
+  if (path === '/pre_vote') return { term, voteGranted: hasFact('pre-vote-granted') };
+  return path === '/append_entries' ? { term, success: hasFact('append-accepted') } : { term };
 }

@@ -1,41 +1,44 @@
-import type { Claim, Count, CountClaim } from '../../teaching/scenarios/claim.js';
+import type { RunClaim, CounterName, CountClaim } from '../../teaching/scenarios/claim.js';
 import type { Expectation } from '../../teaching/scenarios/expectation.js';
-import { enClaims, type ClaimWords } from '../en/claims.js';
-import type { Messages } from '../en/messages.js';
+import { enExpectations, type ExpectationWords } from '../en/claims.js';
+import type { Words } from '../en/messages.js';
 import { shortCommand } from '../short.js';
 import type { Language } from '../languages.js';
-import { zhClaims } from '../zh/claims.js';
+import { zhExpectations } from '../zh/claims.js';
 
 /** Loaded with the card of a scenario. */
-export const claimWords: Readonly<Record<Language, ClaimWords>> = { en: enClaims, zh: zhClaims };
+export const expectationWords: Readonly<Record<Language, ExpectationWords>> = {
+  en: enExpectations,
+  zh: zhExpectations,
+};
 
-type Properties = Messages['safety']['properties'];
+type Properties = Words['safety']['properties'];
 
 /** An expectation in a few words, without its time. */
-export function expectationSentence(
+export function formatExpectation(
   expectation: Expectation,
-  words: ClaimWords,
+  words: ExpectationWords,
   properties: Properties,
 ): string {
-  const said = claimSentence(expectation, words, properties);
-  if (!('never' in expectation)) return said;
+  const text = formatClaim(expectation, words, properties);
+  if (!('never' in expectation)) return text;
   const isAny = 'violation' in expectation && expectation.violation === 'any';
-  return isAny ? words.noneViolated : words.never(said);
+  return isAny ? words.noneViolated : words.never(text);
 }
 
-function claimSentence(claim: Claim, words: ClaimWords, properties: Properties): string {
+function formatClaim(claim: RunClaim, words: ExpectationWords, properties: Properties): string {
   if ('leader' in claim) {
     if (claim.leader === null) return words.nobody;
-    const who = claim.leader === 'any' ? words.somebody : words.leads(claim.leader);
-    return `${who}${claim.term === undefined ? '' : words.inTerm(claim.term)}`;
+    const subject = claim.leader === 'any' ? words.somebody : words.leads(claim.leader);
+    return `${subject}${claim.term === undefined ? '' : words.inTerm(claim.term)}`;
   }
   if ('role' in claim) {
-    const who = words.role(claim.on ?? 1, words.roles[claim.role]);
-    return `${who}${claim.term === undefined ? '' : words.inTerm(claim.term)}`;
+    const subject = words.role(claim.on ?? 1, words.roles[claim.role]);
+    return `${subject}${claim.term === undefined ? '' : words.inTerm(claim.term)}`;
   }
   if ('log' in claim) {
-    const entries = claim.log.map((one) =>
-      typeof one === 'number' ? `t${one}` : shortCommand(one),
+    const entries = claim.log.map((item) =>
+      typeof item === 'number' ? `t${item}` : shortCommand(item),
     );
     return words.log(claim.on ?? 1, entries.join(' '));
   }
@@ -44,13 +47,15 @@ function claimSentence(claim: Claim, words: ClaimWords, properties: Properties):
   if ('committed' in claim) return words.committed(claim.on ?? 1, shortCommand(claim.committed));
   if ('answered' in claim) {
     const { answered, value, on } = claim;
-    const said = value === undefined ? words.answered(answered) : words.returns(answered, value);
-    return on === undefined ? said : words.at(on, said);
+    const text = value === undefined ? words.answered(answered) : words.returns(answered, value);
+    return on === undefined ? text : words.at(on, text);
   }
   if ('snapshot' in claim) return words.at(claim.on ?? 1, words.snapshot(claim.snapshot));
   if ('members' in claim) {
     const { members } = claim;
-    const [old = [], next] = members.every((one) => typeof one === 'string') ? [members] : members;
+    const [old = [], next] = members.every((item) => typeof item === 'string')
+      ? [members]
+      : members;
     return words.at(claim.on ?? 1, next ? words.joint(old, next) : words.members(old));
   }
   if ('violation' in claim) {
@@ -58,13 +63,13 @@ function claimSentence(claim: Claim, words: ClaimWords, properties: Properties):
     return violation === 'any' ? words.anyViolated : words.violated(properties[violation]);
   }
   if ('splitVotes' in claim) return words.splitVotes(claim.splitVotes);
-  return countSentence(claim, words);
+  return formatCountClaim(claim, words);
 }
 
-function countSentence(claim: CountClaim, words: ClaimWords): string {
+function formatCountClaim(claim: CountClaim, words: ExpectationWords): string {
   const { on, ...counts } = claim;
-  const [said = ''] = Object.entries(counts).flatMap(([name, amount]) =>
-    name in words.counts ? [words.counts[name as Count](amount)] : [],
+  const [text = ''] = Object.entries(counts).flatMap(([name, amount]) =>
+    name in words.counts ? [words.counts[name as CounterName](amount)] : [],
   );
-  return on === undefined ? said : words.at(on, said);
+  return on === undefined ? text : words.at(on, text);
 }

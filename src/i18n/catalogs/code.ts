@@ -1,6 +1,9 @@
-import { enCode, type CodeWords } from '../en/code.js';
+import { enPseudocode, type PseudocodeWords } from '../en/code.js';
 import type { Language } from '../languages.js';
-import { zhCode } from '../zh/code.js';
+import { zhPseudocode } from '../zh/code.js';
 
 /** Loaded with the pseudocode. */
-export const codeWords: Readonly<Record<Language, CodeWords>> = { en: enCode, zh: zhCode };
+export const pseudocodeWords: Readonly<Record<Language, PseudocodeWords>> = {
+  en: enPseudocode,
+  zh: zhPseudocode,
+};

@@ -1,10 +1,10 @@
-import { enDifferences } from '../en/differences.js';
+import { enCapabilityComparisons } from '../en/differences.js';
 import type { Language } from '../languages.js';
-import type { DifferenceWords } from '../stories.js';
-import { zhDifferences } from '../zh/differences.js';
+import type { CapabilityComparisonWords } from '../stories.js';
+import { zhCapabilityComparisons } from '../zh/differences.js';
 
 /** Loaded with the comparison of a run without and with a capability. */
-export const differenceWords: Readonly<Record<Language, DifferenceWords>> = {
-  en: enDifferences,
-  zh: zhDifferences,
+export const capabilityComparisonWords: Readonly<Record<Language, CapabilityComparisonWords>> = {
+  en: enCapabilityComparisons,
+  zh: zhCapabilityComparisons,
 };

@@ -1,6 +1,9 @@
-import { enFold, type FoldWords } from '../en/fold.js';
+import { enStateMachine, type StateMachineWords } from '../en/fold.js';
 import type { Language } from '../languages.js';
-import { zhFold } from '../zh/fold.js';
+import { zhStateMachine } from '../zh/fold.js';
 
 /** Loaded with the state machine view. */
-export const foldWords: Readonly<Record<Language, FoldWords>> = { en: enFold, zh: zhFold };
+export const stateMachineWords: Readonly<Record<Language, StateMachineWords>> = {
+  en: enStateMachine,
+  zh: zhStateMachine,
+};

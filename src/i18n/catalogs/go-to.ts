@@ -1,6 +1,9 @@
-import { enGoTo, type GoToWords } from '../en/go-to.js';
+import { enPlayback, type PlaybackWords } from '../en/go-to.js';
 import type { Language } from '../languages.js';
-import { zhGoTo } from '../zh/go-to.js';
+import { zhPlayback } from '../zh/go-to.js';
 
 /** Loaded with the controls that jump through a run. */
-export const goToWords: Readonly<Record<Language, GoToWords>> = { en: enGoTo, zh: zhGoTo };
+export const playbackWords: Readonly<Record<Language, PlaybackWords>> = {
+  en: enPlayback,
+  zh: zhPlayback,
+};

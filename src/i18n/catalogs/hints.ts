@@ -1,6 +1,9 @@
-import { enHints, type HintWords } from '../en/hints.js';
+import { enAnnouncements, type AnnouncementWords } from '../en/hints.js';
 import type { Language } from '../languages.js';
-import { zhHints } from '../zh/hints.js';
+import { zhAnnouncements } from '../zh/hints.js';
 
 /** Loaded with the announcements. */
-export const hintWords: Readonly<Record<Language, HintWords>> = { en: enHints, zh: zhHints };
+export const announcementWords: Readonly<Record<Language, AnnouncementWords>> = {
+  en: enAnnouncements,
+  zh: zhAnnouncements,
+};

@@ -2,7 +2,7 @@ import type { Language } from '../languages.js';
 
 /** One text of a catalog in every language, in the form that run files use. */
 export const inAllLanguages = <Words>(
-  topic: Readonly<Record<Language, Words>>,
-  text: (words: Words) => string,
+  catalog: Readonly<Record<Language, Words>>,
+  pick: (words: Words) => string,
 ): Readonly<Record<string, string>> =>
-  Object.fromEntries(Object.entries(topic).map(([language, words]) => [language, text(words)]));
+  Object.fromEntries(Object.entries(catalog).map(([language, words]) => [language, pick(words)]));

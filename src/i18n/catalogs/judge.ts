@@ -1,5 +1,5 @@
-import type { Divergence, Finding } from '../../external/judge/finding.js';
-import { enJudge, type JudgeWords, type Where } from '../en/judge.js';
+import type { Divergence, JudgeFinding } from '../../external/judge/finding.js';
+import { enJudge, type JudgeWords, type FormatTracePlace } from '../en/judge.js';
 import type { Language } from '../languages.js';
 import { zhJudge } from '../zh/judge.js';
 import { feedWords } from './feed.js';
@@ -7,18 +7,18 @@ import { feedWords } from './feed.js';
 /** Loaded with the verdict on a recorded run. */
 export const judgeWords: Readonly<Record<Language, JudgeWords>> = { en: enJudge, zh: zhJudge };
 
-export function citedSentence(
-  finding: Finding,
+export function formatFindingWithRule(
+  finding: JudgeFinding,
   language: Language,
-  where: Where,
-  before = '',
+  formatPlace: FormatTracePlace,
+  prefix = '',
 ): string {
-  const sentence = findingSentence(finding, language, where);
-  return judgeWords[language].cited(`${before}${sentence}`, findingRule(finding, language));
+  const sentence = formatFinding(finding, language, formatPlace);
+  return judgeWords[language].cited(`${prefix}${sentence}`, formatFindingRule(finding, language));
 }
 
 /** The broken rule, with the sections that explain it. */
-export function findingRule({ rule, sections }: Finding, language: Language): string {
+export function formatFindingRule({ rule, sections }: JudgeFinding, language: Language): string {
   const words = judgeWords[language];
   const name =
     rule === 'persistent-state' ? words.persistentState : feedWords[language].rules[rule];
@@ -26,11 +26,15 @@ export function findingRule({ rule, sections }: Finding, language: Language): st
 }
 
 /** A finding with the deciding values. */
-export function findingSentence({ what, step }: Finding, language: Language, where: Where): string {
-  const sentence = judgeWords[language].what[what.kind] as (
+export function formatFinding(
+  { divergence, step }: JudgeFinding,
+  language: Language,
+  formatPlace: FormatTracePlace,
+): string {
+  const sentence = judgeWords[language].findings[divergence.kind] as (
     what: Divergence,
     node: string,
-    where: Where,
+    formatPlace: FormatTracePlace,
   ) => string;
-  return sentence(what, step.node, where);
+  return sentence(divergence, step.node, formatPlace);
 }

@@ -1,6 +1,6 @@
-import { enLab, type LabWords } from '../en/lab.js';
+import { enBugLab, type BugLabWords } from '../en/lab.js';
 import type { Language } from '../languages.js';
-import { zhLab } from '../zh/lab.js';
+import { zhBugLab } from '../zh/lab.js';
 
 /** Loaded with the bug lab. */
-export const labWords: Readonly<Record<Language, LabWords>> = { en: enLab, zh: zhLab };
+export const bugLabWords: Readonly<Record<Language, BugLabWords>> = { en: enBugLab, zh: zhBugLab };

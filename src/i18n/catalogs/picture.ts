@@ -1,9 +1,9 @@
-import { enPicture, type PictureWords } from '../en/picture.js';
+import { enExport, type ExportWords } from '../en/picture.js';
 import type { Language } from '../languages.js';
-import { zhPicture } from '../zh/picture.js';
+import { zhExport } from '../zh/picture.js';
 
 /** Loaded with pictures and clips. */
-export const pictureWords: Readonly<Record<Language, PictureWords>> = {
-  en: enPicture,
-  zh: zhPicture,
+export const exportWords: Readonly<Record<Language, ExportWords>> = {
+  en: enExport,
+  zh: zhExport,
 };

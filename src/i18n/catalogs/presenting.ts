@@ -1,9 +1,9 @@
-import { enPresenting, type PresentingWords } from '../en/presenting.js';
+import { enPresenter, type PresenterWords } from '../en/presenting.js';
 import type { Language } from '../languages.js';
-import { zhPresenting } from '../zh/presenting.js';
+import { zhPresenter } from '../zh/presenting.js';
 
 /** Loaded with presenter mode. */
-export const presentingWords: Readonly<Record<Language, PresentingWords>> = {
-  en: enPresenting,
-  zh: zhPresenting,
+export const presenterWords: Readonly<Record<Language, PresenterWords>> = {
+  en: enPresenter,
+  zh: zhPresenter,
 };

@@ -1,20 +1,20 @@
-import type { Ignored, Problem } from '../../core/history/schema.js';
-import type { Difference } from '../../core/history/replay.js';
-import type { StepFault } from '../../teaching/scenarios/validate-lesson.js';
-import type { Notes } from '../../teaching/scenarios/notes.js';
-import { enProblems, type ProblemWords } from '../en/problems.js';
+import type { IgnoredField, ValidationProblem } from '../../core/history/schema.js';
+import type { ReplayDifference } from '../../core/history/replay.js';
+import type { LessonStepProblem } from '../../teaching/scenarios/validate-lesson.js';
+import type { LoadWarnings } from '../../teaching/scenarios/notes.js';
+import { enFileProblems, type FileProblemWords } from '../en/problems.js';
 import type { Language } from '../languages.js';
-import { zhProblems } from '../zh/problems.js';
+import { zhFileProblems } from '../zh/problems.js';
 
 /** Loaded when a link or file has problems. */
-export const problemWords: Readonly<Record<Language, ProblemWords>> = {
-  en: enProblems,
-  zh: zhProblems,
+export const fileProblemWords: Readonly<Record<Language, FileProblemWords>> = {
+  en: enFileProblems,
+  zh: zhFileProblems,
 };
 
-export function problemSentence(problem: Problem, words: ProblemWords): string {
-  const meant = (sentence: string, nearest?: string) =>
-    nearest === undefined ? sentence : words.meant(sentence, nearest);
+export function formatFileProblem(problem: ValidationProblem, words: FileProblemWords): string {
+  const withSuggestion = (sentence: string, nearest?: string) =>
+    nearest === undefined ? sentence : words.didYouMean(sentence, nearest);
   switch (problem.kind) {
     case 'not-a-run':
     case 'no-version':
@@ -29,28 +29,35 @@ export function problemSentence(problem: Problem, words: ProblemWords): string {
         problem.most >= 1e6 ? `${problem.most / 1e6} MB` : `${problem.most / 1e3} kB`,
       );
     case 'wrong':
-      return meant(words.wrong(problem.path, words.expected[problem.expected]), problem.nearest);
+      return withSuggestion(
+        words.wrong(problem.path, words.expected[problem.expected]),
+        problem.nearest,
+      );
     case 'unknown':
       return words.unknown(problem.path, problem.nearest);
     case 'line': {
       const { path, slip, nearest } = problem;
-      return words.line(path, slip.from + 1, words.slips(slip.reason, nearest));
+      return words.line(path, slip.from + 1, words.expressionError(slip.reason, nearest));
     }
     case 'out-of-range':
       return problem.least === problem.most
-        ? words.wrong(problem.path, grouped(problem.least))
-        : words.outOfRange(problem.path, grouped(problem.least), grouped(problem.most));
+        ? words.wrong(problem.path, formatNumber(problem.least))
+        : words.outOfRange(problem.path, formatNumber(problem.least), formatNumber(problem.most));
     case 'setting':
       return words.wrong(
         problem.path,
         words.settings[problem.setting](problem.least, problem.most),
       );
     case 'too-many':
-      return words.tooMany[problem.of](problem.path, grouped(problem.count), grouped(problem.most));
+      return words.tooMany[problem.of](
+        problem.path,
+        formatNumber(problem.count),
+        formatNumber(problem.most),
+      );
     case 'too-long':
-      return words.tooLong(grouped(problem.events), grouped(problem.most));
+      return words.tooLong(formatNumber(problem.events), formatNumber(problem.most));
     case 'too-far':
-      return words.tooFar(grouped(problem.most));
+      return words.tooFar(formatNumber(problem.most));
     case 'no-trace':
       return words.noTrace(problem.file, words.unreadable[problem.why]);
     case 'too-many-servers':
@@ -66,32 +73,39 @@ export function problemSentence(problem: Problem, words: ProblemWords): string {
   }
 }
 
-const MOST_NAMES = 12;
+const MAX_IGNORED_NAMES = 12;
 
-export const faultSentence = ({ run, step, fault }: StepFault, words: ProblemWords): string =>
-  words.faultAt(run, step, words.faults[fault]);
+export const formatLessonProblem = (
+  { run, step, fault }: LessonStepProblem,
+  words: FileProblemWords,
+): string => words.faultAt(run, step, words.faults[fault]);
 
 /** Warnings for the author of a file that could be opened. */
-export function notesSentences(notes: Notes, words: ProblemWords): readonly string[] {
+export function formatFileWarnings(
+  notes: LoadWarnings,
+  words: FileProblemWords,
+): readonly string[] {
   const { ignored, difference, garbled = null, faults = [] } = notes;
   return [
     ...(garbled === null ? [] : [words.garbled(garbled.line, garbled.column)]),
-    ...(ignored.length === 0 ? [] : [ignoredSentence(ignored, words)]),
-    ...(difference === null ? [] : [differenceSentence(difference, words)]),
-    ...faults.map((fault) => faultSentence(fault, words)),
+    ...(ignored.length === 0 ? [] : [formatIgnoredFields(ignored, words)]),
+    ...(difference === null ? [] : [formatReplayDifference(difference, words)]),
+    ...faults.map((fault) => formatLessonProblem(fault, words)),
   ];
 }
 
-function ignoredSentence(ignored: readonly Ignored[], words: ProblemWords): string {
+function formatIgnoredFields(ignored: readonly IgnoredField[], words: FileProblemWords): string {
   const names = ignored
-    .slice(0, MOST_NAMES)
+    .slice(0, MAX_IGNORED_NAMES)
     .map(({ path, nearest }) => words.ignoredName(path, nearest));
   const more = ignored.length - names.length;
-  return words.ignored(more > 0 ? [...names, words.andMore(grouped(more))] : names);
+  return words.ignored(more > 0 ? [...names, words.andMore(formatNumber(more))] : names);
 }
 
-const differenceSentence = ({ time, events, saved }: Difference, words: ProblemWords) =>
-  words.differs(grouped(time), grouped(events), grouped(saved));
+const formatReplayDifference = (
+  { time, events, saved }: ReplayDifference,
+  words: FileProblemWords,
+) => words.differs(formatNumber(time), formatNumber(events), formatNumber(saved));
 
 /** `1,000,000`, the same in both languages. */
-const grouped = (value: number) => value.toLocaleString('en', { maximumFractionDigits: 4 });
+const formatNumber = (value: number) => value.toLocaleString('en', { maximumFractionDigits: 4 });

@@ -1,6 +1,9 @@
-import { enProof, type ProofWords } from '../en/proof.js';
+import { enViolationProof, type ViolationProofWords } from '../en/proof.js';
 import type { Language } from '../languages.js';
-import { zhProof } from '../zh/proof.js';
+import { zhViolationProof } from '../zh/proof.js';
 
 /** Loaded when a safety property breaks. */
-export const proofWords: Readonly<Record<Language, ProofWords>> = { en: enProof, zh: zhProof };
+export const violationProofWords: Readonly<Record<Language, ViolationProofWords>> = {
+  en: enViolationProof,
+  zh: zhViolationProof,
+};

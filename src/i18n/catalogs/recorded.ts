@@ -1,9 +1,9 @@
-import { enRecorded, type RecordedWords } from '../en/recorded.js';
+import { enTraceReport, type TraceReportWords } from '../en/recorded.js';
 import type { Language } from '../languages.js';
-import { zhRecorded } from '../zh/recorded.js';
+import { zhTraceReport } from '../zh/recorded.js';
 
 /** Loaded with recorded runs. */
-export const recordedWords: Readonly<Record<Language, RecordedWords>> = {
-  en: enRecorded,
-  zh: zhRecorded,
+export const traceReportWords: Readonly<Record<Language, TraceReportWords>> = {
+  en: enTraceReport,
+  zh: zhTraceReport,
 };

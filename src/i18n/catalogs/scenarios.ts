@@ -9,6 +9,9 @@ export const scenarioWords: Readonly<Record<Language, ScenarioWords>> = {
   zh: zhScenarios,
 };
 
-export function titleOf(name: ScenarioName, { stories, tasks }: ScenarioWords): string {
-  return { ...stories, ...tasks }[name].title;
+export function scenarioTitle(
+  name: ScenarioName,
+  { descriptions, challengeDescriptions }: ScenarioWords,
+): string {
+  return { ...descriptions, ...challengeDescriptions }[name].title;
 }

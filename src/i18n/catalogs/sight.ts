@@ -1,6 +1,9 @@
-import { enSight, type SightWords } from '../en/sight.js';
+import { enNodeKnowledge, type NodeKnowledgeWords } from '../en/sight.js';
 import type { Language } from '../languages.js';
-import { zhSight } from '../zh/sight.js';
+import { zhNodeKnowledge } from '../zh/sight.js';
 
 /** Loaded when the user looks at one node's knowledge. */
-export const sightWords: Readonly<Record<Language, SightWords>> = { en: enSight, zh: zhSight };
+export const nodeKnowledgeWords: Readonly<Record<Language, NodeKnowledgeWords>> = {
+  en: enNodeKnowledge,
+  zh: zhNodeKnowledge,
+};

@@ -1,6 +1,9 @@
-import { enSlips } from '../en/slips.js';
+import { enExpressionErrors } from '../en/slips.js';
 import type { Language } from '../languages.js';
-import { zhSlips } from '../zh/slips.js';
+import { zhExpressionErrors } from '../zh/slips.js';
 
 /** Loaded when a line of Figure 2 is edited. */
-export const slipWords: Readonly<Record<Language, typeof enSlips>> = { en: enSlips, zh: zhSlips };
+export const expressionErrorWords: Readonly<Record<Language, typeof enExpressionErrors>> = {
+  en: enExpressionErrors,
+  zh: zhExpressionErrors,
+};

@@ -1,38 +1,43 @@
-import type { Deed } from '../../teaching/model-check/move.js';
-import type { PlayedStep } from '../../teaching/model-check/steps.js';
-import type { Cost, Costs } from '../../teaching/model-check/cost.js';
-import { enSurvival, type SurvivalWords } from '../en/survival.js';
+import type { ModelAction } from '../../teaching/model-check/move.js';
+import type { CounterexampleStep } from '../../teaching/model-check/steps.js';
+import type { RunCost, EditCostComparison } from '../../teaching/model-check/cost.js';
+import { enCounterexampleSearch, type CounterexampleSearchWords } from '../en/survival.js';
 import type { Language } from '../languages.js';
-import { zhSurvival } from '../zh/survival.js';
+import { zhCounterexampleSearch } from '../zh/survival.js';
 
 /** Loaded when a line of Figure 2 is edited. */
-export const survivalWords: Readonly<Record<Language, SurvivalWords>> = {
-  en: enSurvival,
-  zh: zhSurvival,
+export const counterexampleSearchWords: Readonly<Record<Language, CounterexampleSearchWords>> = {
+  en: enCounterexampleSearch,
+  zh: zhCounterexampleSearch,
 };
 
-const name = (position: number) => `S${position + 1}`;
+const nodeIdAt = (position: number) => `S${position + 1}`;
 
 /** The step's action, the nodes that it reaches, and any network fault. */
-export function stepSentences(
-  { move: { deed, node, group, delay, trips } }: Pick<PlayedStep, 'move'>,
-  words: SurvivalWords,
+export function formatSearchStep(
+  { move: { action, node, group, delay, trips } }: Pick<CounterexampleStep, 'move'>,
+  words: CounterexampleSearchWords,
 ): readonly [title: string, ...details: string[]] {
   const others = Array.from({ length: 9 }, (_, i) => i).filter(
     (i) => i !== node && (group & (1 << i)) !== 0,
   );
   return [
-    (words.happens[deed.what] as (node: string, deed: Deed) => string)(name(node), deed),
-    ...(deed.what === 'restart' || deed.what === 'compact' ? [] : [words.hear(others.map(name))]),
+    (words.actions[action.what] as (node: string, deed: ModelAction) => string)(
+      nodeIdAt(node),
+      action,
+    ),
+    ...(action.what === 'restart' || action.what === 'compact'
+      ? []
+      : [words.reachable(others.map(nodeIdAt))]),
     ...(trips === undefined ? [] : [words.fails(trips)]),
     ...(delay === null ? [] : [delay.isCopy ? words.doubled : words.delayed]),
   ];
 }
 
 /** The elections won and entries committed in a step. */
-export function resultSentences(
-  { results, lines }: PlayedStep,
-  words: SurvivalWords,
+export function formatSearchStepResults(
+  { results, lines }: CounterexampleStep,
+  words: CounterexampleSearchWords,
 ): readonly string[] {
   return [
     ...results.map((fact) =>
@@ -45,18 +50,21 @@ export function resultSentences(
 }
 
 /** In display order. */
-export const costRows: readonly (readonly [keyof Cost, (value: number) => string])[] = [
+export const COST_FORMATTERS: readonly (readonly [keyof RunCost, (value: number) => string])[] = [
   ['committed', String],
   ['leaderless', (ms) => `${(ms / 1000).toFixed(1)} s`],
   ['elections', String],
 ];
 
 /** Compares the edited rules' performance with Figure 2's. */
-export function usefulness({ figure2, edited }: Costs, words: SurvivalWords): string {
+export function formatPerformanceVerdict(
+  { figure2, edited }: EditCostComparison,
+  words: CounterexampleSearchWords,
+): string {
   if (edited.committed === 0) return words.nothing;
-  const isAlike =
+  const isComparable =
     edited.committed >= 0.9 * figure2.committed &&
     edited.leaderless <= figure2.leaderless + 500 &&
     edited.elections <= figure2.elections + 2;
-  return isAlike ? words.alike : words.worse;
+  return isComparable ? words.alike : words.worse;
 }

@@ -1,10 +1,10 @@
-import { enUncommitted } from '../en/uncommitted.js';
+import { enUncommittedEntry } from '../en/uncommitted.js';
 import type { Language } from '../languages.js';
-import type { Texts } from '../texts.js';
-import { zhUncommitted } from '../zh/uncommitted.js';
+import type { TextTable } from '../texts.js';
+import { zhUncommittedEntry } from '../zh/uncommitted.js';
 
 /** Loaded when the user asks about an entry. */
-export const uncommittedWords: Readonly<Record<Language, Texts>> = {
-  en: enUncommitted,
-  zh: zhUncommitted,
+export const uncommittedEntryWords: Readonly<Record<Language, TextTable>> = {
+  en: enUncommittedEntry,
+  zh: zhUncommittedEntry,
 };

@@ -1,6 +1,9 @@
-import { enWhy, type WhyWords } from '../en/why.js';
+import { enMessageDetails, type MessageDetailsWords } from '../en/why.js';
 import type { Language } from '../languages.js';
-import { zhWhy } from '../zh/why.js';
+import { zhMessageDetails } from '../zh/why.js';
 
 /** Loaded with the details of a message. */
-export const whyWords: Readonly<Record<Language, WhyWords>> = { en: enWhy, zh: zhWhy };
+export const messageDetailsWords: Readonly<Record<Language, MessageDetailsWords>> = {
+  en: enMessageDetails,
+  zh: zhMessageDetails,
+};

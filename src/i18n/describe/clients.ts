@@ -1,54 +1,59 @@
 import { shortCommand } from '../short.js';
-import { say } from '../texts.js';
-import type { Of } from './capabilities/parts.js';
+import { phrase } from '../texts.js';
+import type { FactOf } from './capabilities/parts.js';
 
 /** Phrases about clients and their commands. */
-export const clients = {
-  'not-leader': (f: Of<'not-leader'>) => {
-    if (f.successor !== undefined) return [say('takes-none-now', { ...f, successor: f.successor })];
-    return f.leader === null
-      ? [say('knows-no-leader', f)]
-      : [say('does-not-lead', { ...f, leader: f.leader })];
+export const clientPhrases = {
+  'not-leader': (fact: FactOf<'not-leader'>) => {
+    if (fact.successor !== undefined)
+      return [phrase('takes-none-now', { ...fact, successor: fact.successor })];
+    return fact.leader === null
+      ? [phrase('knows-no-leader', fact)]
+      : [phrase('does-not-lead', { ...fact, leader: fact.leader })];
   },
-  'client-asked': ({ client, sequence, ...f }: Of<'client-asked'>) =>
+  'client-asked': ({ client, sequence, ...fact }: FactOf<'client-asked'>) =>
     client === undefined || sequence === undefined
-      ? [say('client-asks', f)]
-      : [say('sends-numbered', { ...f, client, sequence })],
-  'client-forwarded': (f: Of<'client-forwarded'>) => [
-    say('passes-on', { ...f, command: shortCommand(f.command) }),
-    say('only-leader-takes', f),
+      ? [phrase('client-asks', fact)]
+      : [phrase('sends-numbered', { ...fact, client, sequence })],
+  'client-forwarded': (fact: FactOf<'client-forwarded'>) => [
+    phrase('passes-on', { ...fact, command: shortCommand(fact.command) }),
+    phrase('only-leader-takes', fact),
   ],
-  'client-answered': (f: Of<'client-answered'>) => {
-    const { answer } = f;
+  'client-answered': (fact: FactOf<'client-answered'>) => {
+    const { answer } = fact;
     if ('index' in answer) {
-      const values = { ...f, index: answer.index };
+      const values = { ...fact, index: answer.index };
       return answer.result === null
-        ? [say('answers-no-value', values)]
-        : [say('answers-value', { ...values, result: answer.result })];
+        ? [phrase('answers-no-value', values)]
+        : [phrase('answers-value', { ...values, result: answer.result })];
     }
     if ('failure' in answer) {
       if (answer.failure === 'connection-refused') {
-        return [say('client-finds-nothing', f), say('nobody-took', f)];
+        return [phrase('client-finds-nothing', fact), phrase('nobody-took', fact)];
       }
       return answer.failure === 'timed-out'
-        ? [say('client-gives-up', f), say('no-answer-in-time', f), say('may-still-happen', f)]
-        : [say('client-connection-broke', f), say('client-cannot-know', f)];
+        ? [
+            phrase('client-gives-up', fact),
+            phrase('no-answer-in-time', fact),
+            phrase('may-still-happen', fact),
+          ]
+        : [phrase('client-connection-broke', fact), phrase('client-cannot-know', fact)];
     }
     switch (answer.error) {
       case 'no-leader':
-        return [say('answers-no-leader', f)];
+        return [phrase('answers-no-leader', fact)];
       case 'not-leader':
-        return [say('answers-not-leader', f)];
+        return [phrase('answers-not-leader', fact)];
       case 'overwritten':
-        return [say('answers-overwritten', f), say('was-overwritten', f)];
+        return [phrase('answers-overwritten', fact), phrase('was-overwritten', fact)];
       case 'unreachable':
-        return [say('answers-unreachable', f)];
+        return [phrase('answers-unreachable', fact)];
       case 'outcome-unknown':
-        return [say('answers-unknown', f), say('may-have-happened', f)];
+        return [phrase('answers-unknown', fact), phrase('may-have-happened', fact)];
       case 'transferring':
-        return [say('answers-transferring', f)];
+        return [phrase('answers-transferring', fact)];
       case 'old-sequence':
-        return [say('answers-old-sequence', f)];
+        return [phrase('answers-old-sequence', fact)];
     }
   },
 };

@@ -1,44 +1,53 @@
-import { say } from '../texts.js';
-import type { Of } from './capabilities/parts.js';
-import { span } from './network.js';
+import { phrase } from '../texts.js';
+import type { FactOf } from './capabilities/parts.js';
+import { formatRange } from './network.js';
 
 /** Phrases about the whole run, and about rejected commands. */
-export const controls = {
-  'stream-set': (f: Of<'stream-set'>) => {
-    if (f.every === null) return [say('no-stream', f)];
-    const values = { ...f, every: f.every };
-    return [say(f.to === 'leader' ? 'stream-to-leader' : 'stream-to-node', values)];
+export const runSettingPhrases = {
+  'stream-set': (fact: FactOf<'stream-set'>) => {
+    if (fact.every === null) return [phrase('no-stream', fact)];
+    const values = { ...fact, every: fact.every };
+    return [phrase(fact.to === 'leader' ? 'stream-to-leader' : 'stream-to-node', values)];
   },
-  'cluster-begun': (f: Of<'cluster-begun'>) => {
-    const consequences = [say('new-nodes', f), say('old-cluster-stays', f)];
-    if (f.capabilities === undefined) {
-      const title = say(
-        f.preset === 'figure-2' ? 'another-cluster' : 'another-cluster-in-memory',
-        f,
+  'cluster-begun': (fact: FactOf<'cluster-begun'>) => {
+    const consequences = [phrase('new-nodes', fact), phrase('old-cluster-stays', fact)];
+    if (fact.capabilities === undefined) {
+      const title = phrase(
+        fact.preset === 'figure-2' ? 'another-cluster' : 'another-cluster-in-memory',
+        fact,
       );
       return [title, ...consequences];
     }
-    const names = f.capabilities.map((name) => say(name));
-    return [say('extended-cluster', f), say('with-capabilities', { names }), ...consequences];
-  },
-  'settings-changed': (f: Of<'settings-changed'>) => {
-    const { heartbeatInterval, electionTimeout, latency, loss } = f.settings;
+    const names = fact.capabilities.map((name) => phrase(name));
     return [
-      say(f.by === 'you' ? 'you-set' : 'is-set', {
-        ...f,
+      phrase('extended-cluster', fact),
+      phrase('with-capabilities', { names }),
+      ...consequences,
+    ];
+  },
+  'settings-changed': (fact: FactOf<'settings-changed'>) => {
+    const { heartbeatInterval, electionTimeout, latency, loss } = fact.settings;
+    return [
+      phrase(fact.by === 'you' ? 'you-set' : 'is-set', {
+        ...fact,
         heartbeat: heartbeatInterval,
-        timeout: span(electionTimeout),
-        latency: span(latency),
+        timeout: formatRange(electionTimeout),
+        latency: formatRange(latency),
         percent: Math.round(loss * 100),
       }),
     ];
   },
-  'weather-set': (f: Of<'weather-set'>) => [say(f.strength === 0 ? 'fair' : 'rough', f)],
-  'command-refused': (f: Of<'command-refused'>) => {
-    const values = { ...f, node: f.node ?? '' };
-    if (f.reason === 'node-down') return [say('node-down', values), say('restart-first', f)];
-    if (f.reason === 'node-paused') return [say('node-paused', values), say('thaw-first', f)];
-    if (f.reason === 'no-leader') return [say('no-leader', values), say('wait-or-choose', f)];
-    return [say(f.reason, values)];
+  'weather-set': (fact: FactOf<'weather-set'>) => [
+    phrase(fact.strength === 0 ? 'fair' : 'rough', fact),
+  ],
+  'command-refused': (fact: FactOf<'command-refused'>) => {
+    const values = { ...fact, node: fact.node ?? '' };
+    if (fact.reason === 'node-down')
+      return [phrase('node-down', values), phrase('restart-first', fact)];
+    if (fact.reason === 'node-paused')
+      return [phrase('node-paused', values), phrase('thaw-first', fact)];
+    if (fact.reason === 'no-leader')
+      return [phrase('no-leader', values), phrase('wait-or-choose', fact)];
+    return [phrase(fact.reason, values)];
   },
 };

@@ -1,127 +1,133 @@
-import { say } from '../texts.js';
+import { phrase } from '../texts.js';
 import {
-  countedInBoth,
-  ending,
+  jointVoteCountPhrases,
+  logEndedPhrase,
   isAmongVoters,
-  lastHeard,
-  share,
-  type Of,
+  lastHeardPhrase,
+  countOfVotersPhrase,
+  type FactOf,
 } from './capabilities/parts.js';
 
-const electionReason = (f: Of<'election-started'>) => {
-  if (f.rule === 'pre-vote') return say('has-support', f);
-  if (f.rule === 'transfer') return say('was-asked-to-lead', f);
-  const values = { ...f, ms: Math.round(f.waited) };
-  return f.rule === 'candidates-4'
-    ? say(f.waited > 0 ? 'no-majority-within' : 'no-majority-so-far', values)
-    : say(f.waited > 0 ? 'timer-ran-out' : 'timer-ran-out-at-once', values);
+const electionReason = (fact: FactOf<'election-started'>) => {
+  if (fact.rule === 'pre-vote') return phrase('has-support', fact);
+  if (fact.rule === 'transfer') return phrase('was-asked-to-lead', fact);
+  const values = { ...fact, ms: Math.round(fact.waited) };
+  return fact.rule === 'candidates-4'
+    ? phrase(fact.waited > 0 ? 'no-majority-within' : 'no-majority-so-far', values)
+    : phrase(fact.waited > 0 ? 'timer-ran-out' : 'timer-ran-out-at-once', values);
 };
 
-const winAmongVoters = (f: Of<'became-leader'>) => {
-  const title = say('wins-among', { ...f, share: share(f.votes, f.clusterSize, f) });
-  if (f.despite === 'late-vote') return [title, say('late-vote-wrong', f)];
-  return f.old === undefined
-    ? [title, say(f.despite ? 'too-few-votes-wrong' : 'is-majority', f)]
-    : [title, say(f.despite ? 'one-majority-wrong' : 'both-majorities', f)];
+const winAmongVoters = (fact: FactOf<'became-leader'>) => {
+  const title = phrase('wins-among', {
+    ...fact,
+    share: countOfVotersPhrase(fact.votes, fact.clusterSize, fact),
+  });
+  if (fact.despite === 'late-vote') return [title, phrase('late-vote-wrong', fact)];
+  return fact.old === undefined
+    ? [title, phrase(fact.despite ? 'too-few-votes-wrong' : 'is-majority', fact)]
+    : [title, phrase(fact.despite ? 'one-majority-wrong' : 'both-majorities', fact)];
 };
 
-const refusal = (f: Of<'vote-refused'>) => {
-  if (f.reason === 'not-a-voter') return [say('denies-non-voter', f), say('non-voter-wrong', f)];
-  if (f.reason === 'has-leader') {
+const rejectionPhrases = (fact: FactOf<'vote-refused'>) => {
+  if (fact.reason === 'not-a-voter')
+    return [phrase('denies-non-voter', fact), phrase('non-voter-wrong', fact)];
+  if (fact.reason === 'has-leader') {
     return [
-      f.leader === f.node
-        ? say('ignores-as-leader', f)
-        : say('ignores-for-leader', { ...f, heard: lastHeard(f) }),
-      say(f.despite === undefined ? 'cannot-depose' : 'adopts-term-wrong', f),
+      fact.leader === fact.node
+        ? phrase('ignores-as-leader', fact)
+        : phrase('ignores-for-leader', { ...fact, heard: lastHeardPhrase(fact) }),
+      phrase(fact.despite === undefined ? 'cannot-depose' : 'adopts-term-wrong', fact),
     ];
   }
-  if (f.reason === 'stale-term') return [say('vote-term-over', f), say('is-in-term', f)];
-  if (f.reason === 'already-voted') {
+  if (fact.reason === 'stale-term')
+    return [phrase('vote-term-over', fact), phrase('is-in-term', fact)];
+  if (fact.reason === 'already-voted') {
     return [
-      say(f.votedFor === f.node ? 'voted-for-itself' : 'voted-for-another', f),
-      say('one-vote', f),
+      phrase(fact.votedFor === fact.node ? 'voted-for-itself' : 'voted-for-another', fact),
+      phrase('one-vote', fact),
     ];
   }
   const logs = {
-    ...f,
-    theirs: ending(f.lastLogIndex, f.lastLogTerm),
-    own: ending(f.ownLastLogIndex, f.ownLastLogTerm),
+    ...fact,
+    theirs: logEndedPhrase(fact.lastLogIndex, fact.lastLogTerm),
+    own: logEndedPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
   };
-  return f.despite === undefined
-    ? [say('log-behind', f), say('logs-ended', logs), say('later-log', f)]
-    : [say('log-up-to-date-wrong', f), say('logs-ended-wrong', logs)];
+  return fact.despite === undefined
+    ? [phrase('log-behind', fact), phrase('logs-ended', logs), phrase('later-log', fact)]
+    : [phrase('log-up-to-date-wrong', fact), phrase('logs-ended-wrong', logs)];
 };
 
 /** Phrases about elections: a title for each fact, then its reasons. */
-export const elections = {
-  'election-started': (f: Of<'election-started'>) => [
-    say('starts-election', f),
-    electionReason(f),
-    f.term === f.before
-      ? say('same-term', f)
-      : say(f.asked === 0 ? 'new-term-alone' : 'new-term', f),
+export const electionPhrases = {
+  'election-started': (fact: FactOf<'election-started'>) => [
+    phrase('starts-election', fact),
+    electionReason(fact),
+    fact.term === fact.before
+      ? phrase('same-term', fact)
+      : phrase(fact.asked === 0 ? 'new-term-alone' : 'new-term', fact),
   ],
-  'votes-requested-again': (f: Of<'votes-requested-again'>) =>
-    f.isPreVote
-      ? [say('asks-for-support-again', f)]
-      : [say('asks-again', f), say('no-answer-yet', f)],
-  'vote-granted': (f: Of<'vote-granted'>) => {
-    const title = say(f.votedFor === f.candidate ? 'confirms-vote' : 'votes-for', f);
-    if (f.despite === 'already-voted') {
-      return [title, say('voted-already-wrong', { ...f, votedFor: f.votedFor ?? '' })];
+  'votes-requested-again': (fact: FactOf<'votes-requested-again'>) =>
+    fact.isPreVote
+      ? [phrase('asks-for-support-again', fact)]
+      : [phrase('asks-again', fact), phrase('no-answer-yet', fact)],
+  'vote-granted': (fact: FactOf<'vote-granted'>) => {
+    const title = phrase(fact.votedFor === fact.candidate ? 'confirms-vote' : 'votes-for', fact);
+    if (fact.despite === 'already-voted') {
+      return [title, phrase('voted-already-wrong', { ...fact, votedFor: fact.votedFor ?? '' })];
     }
-    if (f.despite === 'log-behind') return [title, say('log-behind-wrong', f)];
-    const why = say(f.votedFor === null ? 'vote-was-free' : 'had-asked', f);
-    return f.restartsTimer ? [title, why, say('timer-reset', f)] : [title, why];
+    if (fact.despite === 'log-behind') return [title, phrase('log-behind-wrong', fact)];
+    const why = phrase(fact.votedFor === null ? 'vote-was-free' : 'had-asked', fact);
+    return fact.restartsTimer ? [title, why, phrase('timer-reset', fact)] : [title, why];
   },
-  'vote-refused': (f: Of<'vote-refused'>) =>
-    f.resetsTimer === undefined || f.reason === 'has-leader' || f.reason === 'not-a-voter'
-      ? refusal(f)
-      : [...refusal(f), say('timer-reset-wrong', f)],
-  'vote-counted': (f: Of<'vote-counted'>) => {
-    const title = !f.granted
-      ? say('hears-refusal', f)
-      : say(f.again && f.despite !== 'twice' ? 'hears-vote-again' : 'counts-vote', f);
-    const count = countedInBoth(f) ?? [title];
-    if (f.despite === undefined) return count;
-    return f.despite === 'twice'
-      ? [...count, say('counted-twice-wrong', f)]
-      : [...count, say('old-vote-wrong', { ...f, requestTerm: f.despite.requestTerm })];
+  'vote-refused': (fact: FactOf<'vote-refused'>) =>
+    fact.resetsTimer === undefined || fact.reason === 'has-leader' || fact.reason === 'not-a-voter'
+      ? rejectionPhrases(fact)
+      : [...rejectionPhrases(fact), phrase('timer-reset-wrong', fact)],
+  'vote-counted': (fact: FactOf<'vote-counted'>) => {
+    const title = !fact.granted
+      ? phrase('hears-refusal', fact)
+      : phrase(fact.again && fact.despite !== 'twice' ? 'hears-vote-again' : 'counts-vote', fact);
+    const count = jointVoteCountPhrases(fact) ?? [title];
+    if (fact.despite === undefined) return count;
+    return fact.despite === 'twice'
+      ? [...count, phrase('counted-twice-wrong', fact)]
+      : [...count, phrase('old-vote-wrong', { ...fact, requestTerm: fact.despite.requestTerm })];
   },
-  'became-leader': (f: Of<'became-leader'>) => {
-    if (isAmongVoters(f) && (f.votes > 0 || f.despite !== undefined)) return winAmongVoters(f);
-    if (f.votes === 0) return [say('leads', f)];
-    return f.despite === undefined
-      ? [say('wins', f), say('is-majority', f)]
+  'became-leader': (fact: FactOf<'became-leader'>) => {
+    if (isAmongVoters(fact) && (fact.votes > 0 || fact.despite !== undefined))
+      return winAmongVoters(fact);
+    if (fact.votes === 0) return [phrase('leads', fact)];
+    return fact.despite === undefined
+      ? [phrase('wins', fact), phrase('is-majority', fact)]
       : [
-          say('wins-wrong', f),
-          say(f.despite === 'late-vote' ? 'late-vote-wrong' : 'too-few-votes-wrong', f),
+          phrase('wins-wrong', fact),
+          phrase(fact.despite === 'late-vote' ? 'late-vote-wrong' : 'too-few-votes-wrong', fact),
         ];
   },
-  'term-adopted': (f: Of<'term-adopted'>) => [
-    say(
-      f.role === 'follower'
+  'term-adopted': (fact: FactOf<'term-adopted'>) => [
+    phrase(
+      fact.role === 'follower'
         ? 'learns-term'
-        : f.role === 'leader'
+        : fact.role === 'leader'
           ? 'steps-down'
           : 'gives-up-candidacy',
-      f,
+      fact,
     ),
-    say('was-in-term', f),
-    say('higher-term-wins', f),
+    phrase('was-in-term', fact),
+    phrase('higher-term-wins', fact),
   ],
-  'leader-recognised': (f: Of<'leader-recognised'>) => [
-    say('follows', f),
-    say(f.bySnapshot ? 'sent-snapshot' : 'is-leader', f),
+  'leader-recognised': (fact: FactOf<'leader-recognised'>) => [
+    phrase('follows', fact),
+    phrase(fact.bySnapshot ? 'sent-snapshot' : 'is-leader', fact),
   ],
-  'reply-ignored': (f: Of<'reply-ignored'>) => {
-    switch (f.reason) {
+  'reply-ignored': (fact: FactOf<'reply-ignored'>) => {
+    switch (fact.reason) {
       case 'older-term':
-        return [say('ignores-late-reply', f), say('reply-of-older-term', f)];
+        return [phrase('ignores-late-reply', fact), phrase('reply-of-older-term', fact)];
       case 'election-over':
-        return [say('no-longer-needs-vote', f), say('late-vote', f)];
+        return [phrase('no-longer-needs-vote', fact), phrase('late-vote', fact)];
       case 'asked-already':
-        return [say('no-longer-asks', f), say('answer-is-no-vote', f)];
+        return [phrase('no-longer-asks', fact), phrase('answer-is-no-vote', fact)];
     }
   },
 };

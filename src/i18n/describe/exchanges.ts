@@ -1,69 +1,74 @@
-import type { Expected } from '../../teaching/explain/rpcs.js';
-import type { Check } from '../../teaching/explain/rpc-decision.js';
-import { say, type SayingsOf } from '../texts.js';
+import type { ExpectedReplyOutcome } from '../../teaching/explain/rpcs.js';
+import type { RpcRuleCheck } from '../../teaching/explain/rpc-decision.js';
+import { phrase, type PhrasesReturnedBy } from '../texts.js';
 
-type Asks<Kind extends Check['asks']> = Extract<Check, { asks: Kind }>;
+type CheckOf<Kind extends RpcRuleCheck['asks']> = Extract<RpcRuleCheck, { asks: Kind }>;
 
 /** The rules that decide a request, each with the values it compared. */
-const checks = {
-  term: (c: Asks<'term'>) => say(c.holds ? 'term-current' : 'term-stale', c),
-  vote: ({ votedFor, ...c }: Asks<'vote'>) =>
-    votedFor === null ? say('may-vote', c) : say('voted', { ...c, votedFor }),
-  log: ({ last, own }: Asks<'log'>) =>
+const byCheckKind = {
+  term: (check: CheckOf<'term'>) => phrase(check.holds ? 'term-current' : 'term-stale', check),
+  vote: ({ votedFor, ...check }: CheckOf<'vote'>) =>
+    votedFor === null ? phrase('may-vote', check) : phrase('voted', { ...check, votedFor }),
+  log: ({ last, own }: CheckOf<'log'>) =>
     own === null
-      ? say('log-up-to-date', last)
-      : say('log-compared', { ...last, ownIndex: own.index, ownTerm: own.term }),
-  'entry-before': ({ prev, ownTerm, ownLast, holds }: Asks<'entry-before'>) => {
-    if (prev.index === 0) return say('no-previous');
-    if (holds) return say('has-previous', prev);
-    if (ownLast === null) return say('lacks-previous', prev);
+      ? phrase('log-up-to-date', last)
+      : phrase('log-compared', { ...last, ownIndex: own.index, ownTerm: own.term }),
+  'entry-before': ({ prev, ownTerm, ownLast, holds }: CheckOf<'entry-before'>) => {
+    if (prev.index === 0) return phrase('no-previous');
+    if (holds) return phrase('has-previous', prev);
+    if (ownLast === null) return phrase('lacks-previous', prev);
     return ownTerm === null
-      ? say('log-too-short', { ...prev, ownLast })
-      : say('previous-differs', { ...prev, ownTerm });
+      ? phrase('log-too-short', { ...prev, ownLast })
+      : phrase('previous-differs', { ...prev, ownTerm });
   },
-  conflict: (c: Asks<'conflict'>) => {
-    const gone = say(c.from === c.to ? 'one' : 'several', c);
-    return c.holds
-      ? say('conflict', { ...c, gone, leaderTerm: c.leaderTerm ?? 0 })
-      : say('no-conflict', { ...c, gone });
+  conflict: (check: CheckOf<'conflict'>) => {
+    const deleted = phrase(check.from === check.to ? 'one' : 'several', check);
+    return check.holds
+      ? phrase('conflict', { ...check, gone: deleted, leaderTerm: check.leaderTerm ?? 0 })
+      : phrase('no-conflict', { ...check, gone: deleted });
   },
-  'new-entries': (c: Asks<'new-entries'>) => say(c.holds ? 'appends-new' : 'appends-again', c),
-  'in-snapshot': (c: Asks<'in-snapshot'>) => say('in-snapshot', c),
-  'new-snapshot': (c: Asks<'new-snapshot'>) => say('new-snapshot', c),
-  commit: (c: Asks<'commit'>) => say('commits', c),
-  leads: ({ leader, holds }: Asks<'leads'>) => {
-    if (holds) return say('is-leader');
-    return leader === null ? say('knows-no-leader') : say('follows', { leader });
+  'new-entries': (check: CheckOf<'new-entries'>) =>
+    phrase(check.holds ? 'appends-new' : 'appends-again', check),
+  'in-snapshot': (check: CheckOf<'in-snapshot'>) => phrase('in-snapshot', check),
+  'new-snapshot': (check: CheckOf<'new-snapshot'>) => phrase('new-snapshot', check),
+  commit: (check: CheckOf<'commit'>) => phrase('commits', check),
+  leads: ({ leader, holds }: CheckOf<'leads'>) => {
+    if (holds) return phrase('is-leader');
+    return leader === null ? phrase('knows-no-leader') : phrase('follows', { leader });
   },
 };
 
 /** The sender's expected reaction to a reply that has not arrived yet. */
-const expected = (e: Expected, from: string, to: string) => {
-  switch (e.says) {
+const chooseExpectedReply = (expectation: ExpectedReplyOutcome, from: string, to: string) => {
+  switch (expectation.says) {
     case 'later-term':
     case 'vote':
     case 'no-vote':
     case 'support':
     case 'no-support':
-      return say(e.says, { from, to, term: e.term });
+      return phrase(expectation.says, { from, to, term: expectation.term });
     case 'match':
-      return e.index === 0
-        ? say('accepted', { from, to })
-        : say('match', { from, to, index: e.index });
+      return expectation.index === 0
+        ? phrase('accepted', { from, to })
+        : phrase('match', { from, to, index: expectation.index });
     case 'no-match':
-      return say('no-match', { from, to, index: e.index });
+      return phrase('no-match', { from, to, index: expectation.index });
     case 'done':
     case 'nothing':
     case 'not-committed':
     case 'not-confirmed':
     case 'not-passed-on':
-      return say(e.says, { from, to });
+      return phrase(expectation.says, { from, to });
   }
 };
 
-export type CheckSaying = SayingsOf<typeof checks>;
-export type ExpectedSaying = SayingsOf<{ expected: typeof expected }>;
+export type RpcCheckPhrase = PhrasesReturnedBy<typeof byCheckKind>;
+export type ExpectedReplyPhrase = PhrasesReturnedBy<{ expected: typeof chooseExpectedReply }>;
 
-export const checkSaying = (check: Check): CheckSaying =>
-  (checks[check.asks] as (check: Check) => CheckSaying)(check);
-export const expectedSaying: (e: Expected, from: string, to: string) => ExpectedSaying = expected;
+export const rpcCheckPhrase = (check: RpcRuleCheck): RpcCheckPhrase =>
+  (byCheckKind[check.asks] as (check: RpcRuleCheck) => RpcCheckPhrase)(check);
+export const expectedReplyPhrase: (
+  expectation: ExpectedReplyOutcome,
+  from: string,
+  to: string,
+) => ExpectedReplyPhrase = chooseExpectedReply;

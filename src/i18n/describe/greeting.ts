@@ -1,38 +1,43 @@
-import type { AtWork } from '../../teaching/explain/latest-write.js';
-import { asValue } from '../short.js';
-import { say, type SayingsOf } from '../texts.js';
+import type { LatestWriteStatus } from '../../teaching/explain/latest-write.js';
+import { withoutSetKeyword } from '../short.js';
+import { phrase, type PhrasesReturnedBy } from '../texts.js';
 
-type Of<Kind extends AtWork['kind']> = Extract<AtWork, { kind: Kind }>;
+type WriteOf<Kind extends LatestWriteStatus['kind']> = Extract<LatestWriteStatus, { kind: Kind }>;
 
 /** The description of a running cluster for newcomers. */
-const atLength = {
-  copying: (work: Of<'copying'>) => [
-    say('copies-to', { ...work, value: asValue(work.command) }),
-    say('safe-once', work),
+const full = {
+  copying: (write: WriteOf<'copying'>) => [
+    phrase('copies-to', { ...write, value: withoutSetKeyword(write.command) }),
+    phrase('safe-once', write),
   ],
-  safe: (work: Of<'safe'>) => [
-    say(work.copies === work.nodes ? 'leads-all-have' : 'leads-some-have', {
-      ...work,
-      value: asValue(work.command),
+  safe: (write: WriteOf<'safe'>) => [
+    phrase(write.copies === write.nodes ? 'leads-all-have' : 'leads-some-have', {
+      ...write,
+      value: withoutSetKeyword(write.command),
     }),
   ],
 };
 
 /** The same for a narrow page. */
-const inBrief = {
-  copying: (work: Of<'copying'>) => [say('copies', { ...work, value: asValue(work.command) })],
-  safe: (work: Of<'safe'>) => [
-    say(work.copies === work.nodes ? 'all-have' : 'some-have', {
-      ...work,
-      value: asValue(work.command),
+const brief = {
+  copying: (write: WriteOf<'copying'>) => [
+    phrase('copies', { ...write, value: withoutSetKeyword(write.command) }),
+  ],
+  safe: (write: WriteOf<'safe'>) => [
+    phrase(write.copies === write.nodes ? 'all-have' : 'some-have', {
+      ...write,
+      value: withoutSetKeyword(write.command),
     }),
   ],
 };
 
-export type GreetingSaying = SayingsOf<typeof atLength> | SayingsOf<typeof inBrief>;
+export type GreetingPhrase = PhrasesReturnedBy<typeof full> | PhrasesReturnedBy<typeof brief>;
 
 /** The description of a running cluster, in full or in brief. */
-export function greetingSayings(work: AtWork, isBrief = false): readonly GreetingSaying[] {
-  const { copying, safe } = isBrief ? inBrief : atLength;
-  return work.kind === 'safe' ? safe(work) : copying(work);
+export function greetingPhrases(
+  write: LatestWriteStatus,
+  isBrief = false,
+): readonly GreetingPhrase[] {
+  const { copying, safe } = isBrief ? brief : full;
+  return write.kind === 'safe' ? safe(write) : copying(write);
 }

@@ -1,111 +1,132 @@
-import type { CallPath, CLIENT } from '../../core/simulation/exchange.js';
+import type { CallPath, CLIENT_ID } from '../../core/simulation/exchange.js';
 import type { MessageRef } from '../../core/simulation/facts.js';
 import { RPC_NAMES } from '../rpcs.js';
-import { say } from '../texts.js';
-import type { Of } from './capabilities/parts.js';
+import { phrase } from '../texts.js';
+import type { FactOf } from './capabilities/parts.js';
 
-const nameOf = (path: CallPath) =>
-  path === '/request' ? say('client-request') : say('rpc', { rpc: RPC_NAMES[path] });
+const callNamePhrase = (path: CallPath) =>
+  path === '/request' ? phrase('client-request') : phrase('rpc', { rpc: RPC_NAMES[path] });
 
 /** The sender's name for clients in an exchange. */
-const FROM_CLIENT: typeof CLIENT = 'client';
+const FROM_CLIENT: typeof CLIENT_ID = 'client';
 
-const sender = (from: string) => (from === FROM_CLIENT ? say('client') : from);
+const senderPhrase = (from: string) => (from === FROM_CLIENT ? phrase('client') : from);
 
 /** A message with its sender, its receiver, and its name in the paper. */
-const message = ({ path, leg, from, to }: MessageRef) =>
-  say(leg === 'reply' ? 'reply-to' : 'request-to', {
-    sender: sender(from),
+const messagePhrase = ({ path, leg, from, to }: MessageRef) =>
+  phrase(leg === 'reply' ? 'reply-to' : 'request-to', {
+    sender: senderPhrase(from),
     to,
-    name: nameOf(path),
+    name: callNamePhrase(path),
   });
 
-const called = <F extends MessageRef>(f: F) => ({
-  ...f,
-  sender: sender(f.from),
-  name: nameOf(f.path),
+const withCallNames = <F extends MessageRef>(fact: F) => ({
+  ...fact,
+  sender: senderPhrase(fact.from),
+  name: callNamePhrase(fact.path),
 });
 
-const arrow = ({ from, to, both }: { from: string; to: string; both: boolean }) =>
+const formatLink = ({ from, to, both }: { from: string; to: string; both: boolean }) =>
   `${from} ${both ? '↔' : '→'} ${to}`;
 
 /** A range of ms, or a single value if both ends are equal. */
-export const span = ([from, to]: readonly [number, number]): string =>
+export const formatRange = ([from, to]: readonly [number, number]): string =>
   from === to ? `${from}` : `${from}–${to}`;
 
-const percent = (share: number) => Math.round(share * 100);
+const percent = (fraction: number) => Math.round(fraction * 100);
 
 /** Phrases about links and messages in flight. */
-export const network = {
-  'link-cut': (f: Of<'link-cut'>) => [
-    say(f.by === 'you' ? 'you-cut-link' : 'link-is-cut', { ...f, link: arrow(f) }),
+export const networkPhrases = {
+  'link-cut': (fact: FactOf<'link-cut'>) => [
+    phrase(fact.by === 'you' ? 'you-cut-link' : 'link-is-cut', { ...fact, link: formatLink(fact) }),
   ],
-  'link-healed': (f: Of<'link-healed'>) => [
-    say(f.by === 'you' ? 'you-healed-link' : 'link-is-healed', { ...f, link: arrow(f) }),
+  'link-healed': (fact: FactOf<'link-healed'>) => [
+    phrase(fact.by === 'you' ? 'you-healed-link' : 'link-is-healed', {
+      ...fact,
+      link: formatLink(fact),
+    }),
   ],
-  partitioned: (f: Of<'partitioned'>) => {
-    if (f.groups.length === 1) return [say('one-group', f), say('no-link-cut', f)];
-    const groups = f.groups.map((ids) => ids.join(', ')).join(' | ');
+  partitioned: (fact: FactOf<'partitioned'>) => {
+    if (fact.groups.length === 1) return [phrase('one-group', fact), phrase('no-link-cut', fact)];
+    const groups = fact.groups.map((ids) => ids.join(', ')).join(' | ');
     return [
-      say(f.by === 'you' ? 'you-split-network' : 'network-is-split', {
-        ...f,
+      phrase(fact.by === 'you' ? 'you-split-network' : 'network-is-split', {
+        ...fact,
         groups,
-        among: f.groups,
+        among: fact.groups,
       }),
-      say('lost-between-groups', f),
+      phrase('lost-between-groups', fact),
     ];
   },
-  'network-healed': (f: Of<'network-healed'>) => [
-    say(f.by === 'you' ? 'you-healed-network' : 'network-is-healed', f),
-    say('no-link-cut', f),
+  'network-healed': (fact: FactOf<'network-healed'>) => [
+    phrase(fact.by === 'you' ? 'you-healed-network' : 'network-is-healed', fact),
+    phrase('no-link-cut', fact),
   ],
-  'link-set': (f: Of<'link-set'>) => {
-    const { latency, loss } = f;
+  'link-set': (fact: FactOf<'link-set'>) => {
+    const { latency, loss } = fact;
     if (latency === null) {
       return loss === null
-        ? [say('link-is-usual', f)]
-        : [say('link-loses', { ...f, percent: percent(loss) })];
+        ? [phrase('link-is-usual', fact)]
+        : [phrase('link-loses', { ...fact, percent: percent(loss) })];
     }
-    const values = { ...f, span: span(latency), latency };
+    const values = { ...fact, span: formatRange(latency), latency };
     return loss === null
-      ? [say('link-takes', values)]
-      : [say('link-takes-and-loses', { ...values, percent: percent(loss) })];
+      ? [phrase('link-takes', values)]
+      : [phrase('link-takes-and-loses', { ...values, percent: percent(loss) })];
   },
-  'message-dropped': (f: Of<'message-dropped'>) => [
-    say(f.by === 'you' ? 'you-dropped' : 'is-dropped', { ...f, message: message(f) }),
+  'message-dropped': (fact: FactOf<'message-dropped'>) => [
+    phrase(fact.by === 'you' ? 'you-dropped' : 'is-dropped', {
+      ...fact,
+      message: messagePhrase(fact),
+    }),
   ],
-  'message-delayed': (f: Of<'message-delayed'>) => [
-    say(f.by === 'you' ? 'you-delayed' : 'is-delayed', { ...f, message: message(f) }),
+  'message-delayed': (fact: FactOf<'message-delayed'>) => [
+    phrase(fact.by === 'you' ? 'you-delayed' : 'is-delayed', {
+      ...fact,
+      message: messagePhrase(fact),
+    }),
   ],
-  'message-duplicated': (f: Of<'message-duplicated'>) => [
-    say(f.by === 'you' ? 'you-duplicated' : 'is-duplicated', { ...f, message: message(f) }),
+  'message-duplicated': (fact: FactOf<'message-duplicated'>) => [
+    phrase(fact.by === 'you' ? 'you-duplicated' : 'is-duplicated', {
+      ...fact,
+      message: messagePhrase(fact),
+    }),
   ],
-  'message-delivered': (f: Of<'message-delivered'>) => [
-    say(f.by === 'you' ? 'you-delivered' : 'is-delivered', { ...f, message: message(f) }),
+  'message-delivered': (fact: FactOf<'message-delivered'>) => [
+    phrase(fact.by === 'you' ? 'you-delivered' : 'is-delivered', {
+      ...fact,
+      message: messagePhrase(fact),
+    }),
   ],
-  'message-held': (f: Of<'message-held'>) => [
-    say('is-held', { ...f, message: message(f), receiver: f.leg === 'reply' ? f.from : f.to }),
+  'message-held': (fact: FactOf<'message-held'>) => [
+    phrase('is-held', {
+      ...fact,
+      message: messagePhrase(fact),
+      receiver: fact.leg === 'reply' ? fact.from : fact.to,
+    }),
   ],
-  'message-lost': (f: Of<'message-lost'>) => [
-    say('message-lost', { ...f, message: message(f) }),
-    say(
-      ({ cut: 'link-was-cut', dropped: 'was-dropped', chance: 'lost-by-chance' } as const)[f.loss],
-      f,
+  'message-lost': (fact: FactOf<'message-lost'>) => [
+    phrase('message-lost', { ...fact, message: messagePhrase(fact) }),
+    phrase(
+      ({ cut: 'link-was-cut', dropped: 'was-dropped', chance: 'lost-by-chance' } as const)[
+        fact.loss
+      ],
+      fact,
     ),
   ],
-  'call-refused': (f: Of<'call-refused'>) => [
-    say('cannot-be-delivered', called(f)),
-    say('nothing-listens', f),
+  'call-refused': (fact: FactOf<'call-refused'>) => [
+    phrase('cannot-be-delivered', withCallNames(fact)),
+    phrase('nothing-listens', fact),
   ],
-  'call-failed': (f: Of<'call-failed'>) => [
-    say('call-failed', called(f)),
-    say(
-      f.failure === 'timed-out'
+  'call-failed': (fact: FactOf<'call-failed'>) => [
+    phrase('call-failed', withCallNames(fact)),
+    phrase(
+      fact.failure === 'timed-out'
         ? 'no-answer-in-a-second'
-        : f.failure === 'connection-refused'
+        : fact.failure === 'connection-refused'
           ? 'nothing-listened'
           : 'connection-broke',
-      f,
+      fact,
     ),
   ],
 };

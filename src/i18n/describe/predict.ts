@@ -1,97 +1,114 @@
-import type { BeyondDecided } from '../../teaching/explain/capability-questions.js';
-import type { MessageQuestion, Question } from '../../teaching/explain/question.js';
-import type { Refutation } from '../../teaching/explain/refutation.js';
-import { say, type Saying, type SayingsOf } from '../texts.js';
+import type { CapabilityDecision } from '../../teaching/explain/capability-questions.js';
+import type {
+  MessagePredictionQuestion,
+  PredictionQuestion,
+} from '../../teaching/explain/question.js';
+import type { PredictionRefutation } from '../../teaching/explain/refutation.js';
+import { phrase, type Phrase, type PhrasesReturnedBy } from '../texts.js';
 
-const ending = (index: number, term: number) =>
-  index === 0 ? say('empty') : say('ending', { index, term });
+const logEndPhrase = (index: number, term: number) =>
+  index === 0 ? phrase('empty') : phrase('ending', { index, term });
 
 /** The question about a message that is about to arrive. The user can see its contents. */
-const askAbout = ({ node, exchange }: MessageQuestion) => {
+const messageQuestionPhrase = ({ node, exchange }: MessagePredictionQuestion) => {
   if (exchange.path === '/request_vote') {
     const { from, to, request, reply } = exchange;
     if (reply?.body == null) {
-      const log = ending(request.lastLogIndex, request.lastLogTerm);
-      return say('asked-for-vote', { node, from, term: request.term, log });
+      const log = logEndPhrase(request.lastLogIndex, request.lastLogTerm);
+      return phrase('asked-for-vote', { node, from, term: request.term, log });
     }
     const { term, voteGranted } = reply.body;
-    return say(voteGranted ? 'got-vote' : 'got-no-vote', { node, to, term });
+    return phrase(voteGranted ? 'got-vote' : 'got-no-vote', { node, to, term });
   }
   if (exchange.path === '/pre_vote') {
     const { from, to, request, reply } = exchange;
     if (reply?.body == null) {
-      const log = ending(request.lastLogIndex, request.lastLogTerm);
-      return say('asked-for-support', { node, from, term: request.term, log });
+      const log = logEndPhrase(request.lastLogIndex, request.lastLogTerm);
+      return phrase('asked-for-support', { node, from, term: request.term, log });
     }
     const { term, voteGranted } = reply.body;
-    return say(voteGranted ? 'got-support' : 'got-no-support', { node, to, term });
+    return phrase(voteGranted ? 'got-support' : 'got-no-support', { node, to, term });
   }
   const { from, to, request, reply } = exchange;
   if (reply?.body == null) {
     const { length } = request.entries;
-    const entries = length === 0 ? say('a-heartbeat') : say('entries', { count: length });
-    return say('sent-entries', { ...request, node, from, entries });
+    const entries = length === 0 ? phrase('a-heartbeat') : phrase('entries', { count: length });
+    return phrase('sent-entries', { ...request, node, from, entries });
   }
   return reply.body.success
-    ? say('accepted', { node, to, index: request.prevLogIndex + request.entries.length })
-    : say('rejected', { node, to, term: reply.body.term });
+    ? phrase('accepted', { node, to, index: request.prevLogIndex + request.entries.length })
+    : phrase('rejected', { node, to, term: reply.body.term });
 };
 
-type Asking<Q> = Q extends BeyondDecided ? Saying<Q['decision'], Q['given']> : never;
+type PhraseForQuestion<Q> = Q extends CapabilityDecision
+  ? Phrase<Q['decision'], Q['given']>
+  : never;
 
-const ask = (question: Question) => {
-  if (!('given' in question)) return askAbout(question);
+const chooseQuestion = (question: PredictionQuestion) => {
+  if (!('given' in question)) return messageQuestionPhrase(question);
   if (question.decision === 'backup' && question.given.conflictIndex === 0)
-    return say('backup-short', question.given);
+    return phrase('backup-short', question.given);
   if (question.decision === 'jointVote' && !question.given.granted)
-    return say('jointVote-denied', question.given);
-  return say(question.decision, question.given) as Asking<BeyondDecided>;
+    return phrase('jointVote-denied', question.given);
+  return phrase(question.decision, question.given) as PhraseForQuestion<CapabilityDecision>;
 };
 
 /** The reason why an outcome did not happen. */
-const against = ({ node, exchange }: Question, r: Refutation) => {
+const chooseRefutation = (
+  { node, exchange }: PredictionQuestion,
+  refutation: PredictionRefutation,
+) => {
   const from = exchange?.from ?? '';
-  switch (r.kind) {
+  switch (refutation.kind) {
     case 'not-over':
-      return say(r.own === r.term ? 'still-in-term' : 'later-term', { ...r, node, from });
-    case 'up-to-date':
-      return say('up-to-date', {
+      return phrase(refutation.own === refutation.term ? 'still-in-term' : 'later-term', {
+        ...refutation,
         node,
         from,
-        last: ending(r.last.index, r.last.term),
-        own: ending(r.own.index, r.own.term),
+      });
+    case 'up-to-date':
+      return phrase('up-to-date', {
+        node,
+        from,
+        last: logEndPhrase(refutation.last.index, refutation.last.term),
+        own: logEndPhrase(refutation.own.index, refutation.own.term),
       });
     case 'matches':
-      return r.index === 0 ? say('nothing-before') : say('matches', { ...r, node });
+      return refutation.index === 0
+        ? phrase('nothing-before')
+        : phrase('matches', { ...refutation, node });
     case 'free':
     case 'same':
-      return say(r.kind, { ...r, node, from });
+      return phrase(refutation.kind, { ...refutation, node, from });
     case 'votes':
-      return say('votes', r);
+      return phrase('votes', refutation);
     case 'fewer':
-      return say('fewer', { ...r, node });
+      return phrase('fewer', { ...refutation, node });
     case 'copies':
-      return say('copies', r);
+      return phrase('copies', refutation);
     case 'own-term':
-      return say('own-term', { ...r, node });
+      return phrase('own-term', { ...refutation, node });
     case 'no-higher':
-      return say('no-higher', { ...r, node });
+      return phrase('no-higher', { ...refutation, node });
     case 'still-in-log':
     case 'not-that-far':
     case 'nothing-after':
     case 'ends-differ':
-      return say(r.kind, { ...r, node });
+      return phrase(refutation.kind, { ...refutation, node });
     case 'counts':
-      return say('counts', { ...r, node });
+      return phrase('counts', { ...refutation, node });
     case 'counts-both':
-      return say('counts-both', { ...r, node });
+      return phrase('counts-both', { ...refutation, node });
     default:
-      return say(r.kind, { node });
+      return phrase(refutation.kind, { node });
   }
 };
 
-export type AskSaying = SayingsOf<{ ask: typeof ask }>;
-export type AgainstSaying = SayingsOf<{ against: typeof against }>;
+export type QuestionPhrase = PhrasesReturnedBy<{ ask: typeof chooseQuestion }>;
+export type RefutationPhrase = PhrasesReturnedBy<{ against: typeof chooseRefutation }>;
 
-export const askSaying: (question: Question) => AskSaying = ask;
-export const againstSaying: (question: Question, refutation: Refutation) => AgainstSaying = against;
+export const questionPhrase: (question: PredictionQuestion) => QuestionPhrase = chooseQuestion;
+export const refutationPhrase: (
+  question: PredictionQuestion,
+  refutation: PredictionRefutation,
+) => RefutationPhrase = chooseRefutation;

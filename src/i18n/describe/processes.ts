@@ -1,68 +1,74 @@
-import type { Lost } from '../../core/server/server.js';
-import { say } from '../texts.js';
-import type { Of } from './capabilities/parts.js';
+import type { DiskLoss } from '../../core/server/server.js';
+import { phrase } from '../texts.js';
+import type { FactOf } from './capabilities/parts.js';
 
-const part = (what: Lost) => {
-  if (typeof what === 'string') {
-    return say(({ currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const)[what]);
+const diskPartPhrase = (part: DiskLoss) => {
+  if (typeof part === 'string') {
+    return phrase(
+      ({ currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const)[part],
+    );
   }
-  return say(what.newest === 1 ? 'newest-entry' : 'newest-entries', what);
+  return phrase(part.newest === 1 ? 'newest-entry' : 'newest-entries', part);
 };
 
-export const lost = (loses: readonly Lost[]) => {
+export const diskLossPhrase = (loses: readonly DiskLoss[]) => {
   const last = loses.at(-1);
   const count = typeof last === 'object' ? loses.length - 1 + last.newest : loses.length;
-  return say('is-lost', { loses, parts: loses.map(part), count });
+  return phrase('is-lost', { loses, parts: loses.map(diskPartPhrase), count });
 };
 
 /** Phrases about processes, their disks, clocks and timers. */
-export const processes = {
-  killed: (f: Of<'killed'>) => {
-    const title = say(f.by === 'you' ? 'you-crashed' : 'crashes', f);
-    const { snapshot } = f;
+export const processPhrases = {
+  killed: (fact: FactOf<'killed'>) => {
+    const title = phrase(fact.by === 'you' ? 'you-crashed' : 'crashes', fact);
+    const { snapshot } = fact;
     const disk =
       snapshot === undefined
-        ? say(f.entries === 0 ? 'disk-without-entries' : 'disk-with-entries', f)
-        : say('disk-with-snapshot', { ...f, snapshot, entries: f.entries - snapshot });
-    return f.loses.length === 0 ? [title, disk] : [title, lost(f.loses), disk];
+        ? phrase(fact.entries === 0 ? 'disk-without-entries' : 'disk-with-entries', fact)
+        : phrase('disk-with-snapshot', { ...fact, snapshot, entries: fact.entries - snapshot });
+    return fact.loses.length === 0 ? [title, disk] : [title, diskLossPhrase(fact.loses), disk];
   },
-  panicked: (f: Of<'panicked'>) => [say('panicked', f), say('own-error', f)],
-  restarted: (f: Of<'restarted'>) => [
-    say(f.by === 'you' ? 'you-restarted' : 'is-restarted', f),
-    f.snapshot === undefined
-      ? say(f.entries === 0 ? 'log-is-empty' : 'finds-entries', f)
-      : say('finds-snapshot', { ...f, snapshot: f.snapshot, entries: f.entries - f.snapshot }),
+  panicked: (fact: FactOf<'panicked'>) => [phrase('panicked', fact), phrase('own-error', fact)],
+  restarted: (fact: FactOf<'restarted'>) => [
+    phrase(fact.by === 'you' ? 'you-restarted' : 'is-restarted', fact),
+    fact.snapshot === undefined
+      ? phrase(fact.entries === 0 ? 'log-is-empty' : 'finds-entries', fact)
+      : phrase('finds-snapshot', {
+          ...fact,
+          snapshot: fact.snapshot,
+          entries: fact.entries - fact.snapshot,
+        }),
   ],
-  wiped: (f: Of<'wiped'>) => [
-    say(f.by === 'you' ? 'you-wiped' : 'is-wiped', f),
-    say('disk-gone', f),
-    say('not-survived', f),
+  wiped: (fact: FactOf<'wiped'>) => [
+    phrase(fact.by === 'you' ? 'you-wiped' : 'is-wiped', fact),
+    phrase('disk-gone', fact),
+    phrase('not-survived', fact),
   ],
-  frozen: (f: Of<'frozen'>) => [
-    say(f.by === 'you' ? 'you-froze' : 'is-frozen', f),
-    say('stands-still', f),
+  frozen: (fact: FactOf<'frozen'>) => [
+    phrase(fact.by === 'you' ? 'you-froze' : 'is-frozen', fact),
+    phrase('stands-still', fact),
   ],
-  thawed: (f: Of<'thawed'>) => [
-    say(f.by === 'you' ? 'you-thawed' : 'is-thawed', f),
-    say(f.waiting === 0 ? 'nothing-queued' : 'queue-arrives', f),
+  thawed: (fact: FactOf<'thawed'>) => [
+    phrase(fact.by === 'you' ? 'you-thawed' : 'is-thawed', fact),
+    phrase(fact.waiting === 0 ? 'nothing-queued' : 'queue-arrives', fact),
   ],
-  'timed-out-by-hand': (f: Of<'timed-out-by-hand'>) => [
-    say(f.by === 'you' ? 'you-expired-timer' : 'timer-expired', f),
+  'timed-out-by-hand': (fact: FactOf<'timed-out-by-hand'>) => [
+    phrase(fact.by === 'you' ? 'you-expired-timer' : 'timer-expired', fact),
   ],
 
-  'beat-by-hand': (f: Of<'beat-by-hand'>) => [
-    say(f.by === 'you' ? 'you-made-beat' : 'made-to-beat', f),
+  'beat-by-hand': (fact: FactOf<'beat-by-hand'>) => [
+    phrase(fact.by === 'you' ? 'you-made-beat' : 'made-to-beat', fact),
   ],
-  'clock-set': (f: Of<'clock-set'>) => [
-    say(f.rate === 1 ? 'clock-is-usual' : 'clock-runs-at', f),
-    say('new-timers-follow', f),
+  'clock-set': (fact: FactOf<'clock-set'>) => [
+    phrase(fact.rate === 1 ? 'clock-is-usual' : 'clock-runs-at', fact),
+    phrase('new-timers-follow', fact),
   ],
-  'timers-met': (f: Of<'timers-met'>) =>
-    f.nodes.length === 1
-      ? [say('one-timer-set', f)]
-      : [say('timers-meet', f), say('unless-reset', f)],
-  'timers-spread': (f: Of<'timers-spread'>) =>
-    f.nodes.length === 1
-      ? [say('one-timer-drawn', f)]
-      : [say('timers-spread', f), say('first-may-win', f)],
+  'timers-met': (fact: FactOf<'timers-met'>) =>
+    fact.nodes.length === 1
+      ? [phrase('one-timer-set', fact)]
+      : [phrase('timers-meet', fact), phrase('unless-reset', fact)],
+  'timers-spread': (fact: FactOf<'timers-spread'>) =>
+    fact.nodes.length === 1
+      ? [phrase('one-timer-drawn', fact)]
+      : [phrase('timers-spread', fact), phrase('first-may-win', fact)],
 };

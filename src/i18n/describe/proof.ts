@@ -1,126 +1,137 @@
-import type { Flaw } from '../../teaching/explain/proof-gap.js';
-import type { Step } from '../../teaching/explain/steps.js';
+import type { ProofGap } from '../../teaching/explain/proof-gap.js';
+import type { EvidenceStep } from '../../teaching/explain/steps.js';
 import type { Entry } from '../../core/raft/node.js';
-import type { Property } from '../../core/safety/safety.js';
+import type { SafetyProperty } from '../../core/safety/safety.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { sayingsOf } from '../facts.js';
+import { factPhrases } from '../facts.js';
 import { shortCommand } from '../short.js';
-import { say, type Saying, type SayingsOf } from '../texts.js';
-import { lost } from './processes.js';
+import { phrase, type Phrase, type PhrasesReturnedBy } from '../texts.js';
+import { diskLossPhrase } from './processes.js';
 
-type Of<Kind extends Step['kind']> = Extract<Step, { kind: Kind }>;
+type StepOf<Kind extends EvidenceStep['kind']> = Extract<EvidenceStep, { kind: Kind }>;
 
-const named = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
+const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
 
 /** A step that led to a violation. */
-const steps = {
-  mistake: (s: Of<'mistake'>) => {
-    const values = { ...s, mistake: say(s.mistake) };
-    return s.node === null
-      ? [say('all-get-bug', values)]
-      : [say('gets-bug', { ...values, node: s.node })];
+const byStepKind = {
+  mistake: (step: StepOf<'mistake'>) => {
+    const values = { ...step, mistake: phrase(step.mistake) };
+    return step.node === null
+      ? [phrase('all-get-bug', values)]
+      : [phrase('gets-bug', { ...values, node: step.node })];
   },
-  vote: (s: Of<'vote'>) => [say(s.before === null ? 'votes' : 'votes-again', s)],
-  leader: (s: Of<'leader'>) => [say(s.votes === s.voters ? 'wins' : 'counts-too-many', s)],
-  end: (s: Of<'end'>) =>
-    s.loses.length === 0 ? [say('crashes', s)] : [say('crashes', s), lost(s.loses)],
-  restart: (s: Of<'restart'>) => [
-    say(s.snapshot > 0 ? 'restarts-with-snapshot' : 'restarts', {
-      ...s,
-      votedFor: s.votedFor ?? 'null',
+  vote: (step: StepOf<'vote'>) => [phrase(step.before === null ? 'votes' : 'votes-again', step)],
+  leader: (step: StepOf<'leader'>) => [
+    phrase(step.votes === step.voters ? 'wins' : 'counts-too-many', step),
+  ],
+  end: (step: StepOf<'end'>) =>
+    step.loses.length === 0
+      ? [phrase('crashes', step)]
+      : [phrase('crashes', step), diskLossPhrase(step.loses)],
+  restart: (step: StepOf<'restart'>) => [
+    phrase(step.snapshot > 0 ? 'restarts-with-snapshot' : 'restarts', {
+      ...step,
+      votedFor: step.votedFor ?? 'null',
     }),
   ],
-  snapshot: (s: Of<'snapshot'>) => [say('compacts', s)],
-  answer: ({ result, ...s }: Of<'answer'>) => [
-    result === null ? say('answers-nothing', s) : say('answers', { ...s, result }),
+  snapshot: (step: StepOf<'snapshot'>) => [phrase('compacts', step)],
+  answer: ({ result, ...step }: StepOf<'answer'>) => [
+    result === null ? phrase('answers-nothing', step) : phrase('answers', { ...step, result }),
   ],
-  entry: ({ instead, ...s }: Of<'entry'>) => {
-    const values = { ...s, named: named(s.entry) };
+  entry: ({ instead, ...step }: StepOf<'entry'>) => {
+    const values = { ...step, named: formatEntry(step.entry) };
     return instead === null
-      ? [say('stores', values)]
-      : [say('replaces', { ...values, instead, old: named(instead) })];
+      ? [phrase('stores', values)]
+      : [phrase('replaces', { ...values, instead, old: formatEntry(instead) })];
   },
-  loss: (s: Of<'loss'>) => [say('deletes', { ...s, named: named(s.entry) })],
-  commit: (s: Of<'commit'>) => [say('commits', { ...s, named: named(s.entry) })],
-  apply: ({ entry, ...s }: Of<'apply'>) =>
+  loss: (step: StepOf<'loss'>) => [phrase('deletes', { ...step, named: formatEntry(step.entry) })],
+  commit: (step: StepOf<'commit'>) => [
+    phrase('commits', { ...step, named: formatEntry(step.entry) }),
+  ],
+  apply: ({ entry, ...step }: StepOf<'apply'>) =>
     entry === null
-      ? [say('applies-nothing', s)]
-      : [say('applies', { ...s, entry, named: named(entry) })],
+      ? [phrase('applies-nothing', step)]
+      : [phrase('applies', { ...step, entry, named: formatEntry(entry) })],
 };
 
 /** The paper's argument for each property, and where it fails here. `fixed` is the number of nodes, unless the members can change. */
-const argument = (property: Property, flaw: Flaw, fixed: number | null) => {
-  const size = fixed ?? 0;
+const chooseArgument = (property: SafetyProperty, gap: ProofGap, fixedSize: number | null) => {
+  const size = fixedSize ?? 0;
   switch (property) {
     case 'election-safety':
       return [
-        say(fixed === null ? 'majorities-overlap' : 'majorities-share', { size }),
-        ...inElection(flaw),
+        phrase(fixedSize === null ? 'majorities-overlap' : 'majorities-share', { size }),
+        ...electionGapPhrases(gap),
       ];
     case 'leader-completeness':
-      return [say('voters-have-it', { size }), ...inLog(flaw)];
+      return [phrase('voters-have-it', { size }), ...logGapPhrases(gap)];
     case 'log-matching':
-      return [say('previous-matches')];
+      return [phrase('previous-matches')];
     case 'state-machine-safety':
-      return [say(flaw.kind === 'other-state' ? 'state-follows' : 'applies-confirmed')];
+      return [phrase(gap.kind === 'other-state' ? 'state-follows' : 'applies-confirmed')];
     case 'fresh-reads':
-      return [say('reads-are-confirmed'), ...inRead(flaw)];
+      return [phrase('reads-are-confirmed'), ...readGapPhrases(gap)];
     case 'exactly-once':
-      return [say('sessions-are-state')];
+      return [phrase('sessions-are-state')];
     case 'leader-append-only':
-      return [say('accepts-from-none')];
+      return [phrase('accepts-from-none')];
   }
 };
 
-type FlawSaying<F> = F extends Flaw ? Saying<F['kind'], F> : never;
+type GapPhrase<F> = F extends ProofGap ? Phrase<F['kind'], F> : never;
 
-const wrongHere = <F extends Flaw>(flaw: F) => say(flaw.kind, flaw) as unknown as FlawSaying<F>;
+const gapPhrase = <F extends ProofGap>(gap: F) => phrase(gap.kind, gap) as unknown as GapPhrase<F>;
 
-const inElection = (flaw: Flaw) => {
-  switch (flaw.kind) {
+const electionGapPhrases = (gap: ProofGap) => {
+  switch (gap.kind) {
     case 'voted-twice':
     case 'counted-late':
     case 'too-few-voters':
     case 'miscounted':
     case 'other-voters':
-      return [wrongHere(flaw)];
+      return [gapPhrase(gap)];
     default:
       return [];
   }
 };
 
-const inLog = (flaw: Flaw) => {
-  switch (flaw.kind) {
+const logGapPhrases = (gap: ProofGap) => {
+  switch (gap.kind) {
     case 'too-few-copies':
     case 'old-term':
     case 'lost':
     case 'voted-behind':
     case 'miscounted':
     case 'other-voters':
-      return [wrongHere(flaw)];
+      return [gapPhrase(gap)];
     default:
       return [];
   }
 };
 
-const inRead = (flaw: Flaw) =>
-  flaw.kind === 'by-lease' || flaw.kind === 'unconfirmed' || flaw.kind === 'read-early'
-    ? [say(flaw.kind, flaw)]
+const readGapPhrases = (gap: ProofGap) =>
+  gap.kind === 'by-lease' || gap.kind === 'unconfirmed' || gap.kind === 'read-early'
+    ? [phrase(gap.kind, gap)]
     : [];
 
-export type StepSaying = SayingsOf<typeof steps>;
-export type ArgumentSaying = SayingsOf<{ argument: typeof argument }>;
+export type ProofStepPhrase = PhrasesReturnedBy<typeof byStepKind>;
+export type SafetyArgumentPhrase = PhrasesReturnedBy<{ argument: typeof chooseArgument }>;
 
 /** A step that carries its fact is described by that fact's headline, so it needs the headline texts. */
-export const isDescribedByFact = (step: Step): step is Step & { readonly fact: Fact } =>
-  'fact' in step && step.fact !== undefined;
+export const isDescribedByFact = (
+  step: EvidenceStep,
+): step is EvidenceStep & { readonly fact: Fact } => 'fact' in step && step.fact !== undefined;
 
-export const stepSayings = (step: Step): readonly Saying[] =>
+export const proofStepPhrases = (step: EvidenceStep): readonly Phrase[] =>
   isDescribedByFact(step)
-    ? sayingsOf(step.fact).slice(0, 1)
-    : (steps[step.kind as keyof typeof steps] as (step: Step) => readonly Saying[])(step);
-export const argumentSayings: (
-  property: Property,
-  flaw: Flaw,
-  fixed: number | null,
-) => readonly ArgumentSaying[] = argument;
+    ? factPhrases(step.fact).slice(0, 1)
+    : (
+        byStepKind[step.kind as keyof typeof byStepKind] as (
+          step: EvidenceStep,
+        ) => readonly Phrase[]
+      )(step);
+export const safetyArgumentPhrases: (
+  property: SafetyProperty,
+  gap: ProofGap,
+  fixedSize: number | null,
+) => readonly SafetyArgumentPhrase[] = chooseArgument;

@@ -1,123 +1,166 @@
-import { say } from '../texts.js';
-import { isAmongVoters, range, share, short, type Of } from './capabilities/parts.js';
+import { phrase } from '../texts.js';
+import {
+  isAmongVoters,
+  entryRangePhrase,
+  countOfVotersPhrase,
+  withShortCommand,
+  type FactOf,
+} from './capabilities/parts.js';
 
-const accepted = (f: Of<'append-accepted'>) => {
-  const sent = range(f.prevLogIndex + 1, f.prevLogIndex + f.entries);
-  if (f.entries === 0) return say('accepts-heartbeat', f);
-  return f.stored === 0
-    ? say('has-already', { ...f, range: sent })
-    : say('stores', { ...f, range: range(f.from, f.from - 1 + f.stored) });
+const acceptanceTitle = (fact: FactOf<'append-accepted'>) => {
+  const sent = entryRangePhrase(fact.prevLogIndex + 1, fact.prevLogIndex + fact.entries);
+  if (fact.entries === 0) return phrase('accepts-heartbeat', fact);
+  return fact.stored === 0
+    ? phrase('has-already', { ...fact, range: sent })
+    : phrase('stores', {
+        ...fact,
+        range: entryRangePhrase(fact.from, fact.from - 1 + fact.stored),
+      });
 };
 
-const commitTitle = (f: Of<'committed'>) => {
-  if (isAmongVoters(f))
-    return say('commits-among', { ...f, share: share(f.copies, f.clusterSize, f) });
-  if (f.clusterSize === 1) return say('commits-alone', f);
-  return say(f.to === f.from + 1 ? 'commits' : 'commits-all', f);
+const commitTitle = (fact: FactOf<'committed'>) => {
+  if (isAmongVoters(fact))
+    return phrase('commits-among', {
+      ...fact,
+      share: countOfVotersPhrase(fact.copies, fact.clusterSize, fact),
+    });
+  if (fact.clusterSize === 1) return phrase('commits-alone', fact);
+  return phrase(fact.to === fact.from + 1 ? 'commits' : 'commits-all', fact);
 };
 
 /** Phrases about logs: a title for each fact, then its reasons. */
-export const replication = {
-  'append-refused': (f: Of<'append-refused'>) => {
-    if (f.reason === 'stale-term') {
-      const said = [say('append-term-over', f), say('says-its-term', f)];
-      return f.resetsTimer === undefined ? said : [...said, say('timer-reset-wrong', f)];
+export const replicationPhrases = {
+  'append-refused': (fact: FactOf<'append-refused'>) => {
+    if (fact.reason === 'stale-term') {
+      const phrases = [phrase('append-term-over', fact), phrase('says-its-term', fact)];
+      return fact.resetsTimer === undefined
+        ? phrases
+        : [...phrases, phrase('timer-reset-wrong', fact)];
     }
-    if (f.reason === 'no-entry') {
+    if (fact.reason === 'no-entry') {
       return [
-        say('no-entry-there', f),
-        say(f.lastLogIndex === 0 ? 'log-empty-so-earlier' : 'last-index-so-earlier', f),
+        phrase('no-entry-there', fact),
+        phrase(fact.lastLogIndex === 0 ? 'log-empty-so-earlier' : 'last-index-so-earlier', fact),
       ];
     }
-    const values = { ...f, ownTerm: f.ownTerm ?? 0 };
+    const values = { ...fact, ownTerm: fact.ownTerm ?? 0 };
     return [
-      say('other-term-there', values),
-      f.conflictIndex === undefined
-        ? say('so-earlier', f)
-        : say('tells-conflict', { ...values, conflictIndex: f.conflictIndex }),
+      phrase('other-term-there', values),
+      fact.conflictIndex === undefined
+        ? phrase('so-earlier', fact)
+        : phrase('tells-conflict', { ...values, conflictIndex: fact.conflictIndex }),
     ];
   },
-  'entries-deleted': (f: Of<'entries-deleted'>) => {
-    const title = say(f.from === f.to ? 'deletes-entry' : 'deletes-entries', f);
-    if (f.despite !== undefined) {
-      return [title, say(f.despite === 'no-conflict' ? 'no-conflict-wrong' : 'tail-kept-wrong', f)];
-    }
-    const conflict = say('conflict', { ...f, leaderTerm: f.leaderTerm ?? 0 });
-    return [title, conflict, say('leader-log-wins', f)];
-  },
-  'append-accepted': (f: Of<'append-accepted'>) => {
-    const title = accepted(f);
-    const { snapshot } = f;
-    if (snapshot !== undefined && f.despite === undefined) {
+  'entries-deleted': (fact: FactOf<'entries-deleted'>) => {
+    const title = phrase(fact.from === fact.to ? 'deletes-entry' : 'deletes-entries', fact);
+    if (fact.despite !== undefined) {
       return [
-        f.entries > 0 && f.stored === 0 ? say('stores-nothing', f) : title,
-        say(f.prevLogIndex === snapshot ? 'snapshot-matches' : 'snapshot-covers', {
-          ...f,
+        title,
+        phrase(fact.despite === 'no-conflict' ? 'no-conflict-wrong' : 'tail-kept-wrong', fact),
+      ];
+    }
+    const conflict = phrase('conflict', { ...fact, leaderTerm: fact.leaderTerm ?? 0 });
+    return [title, conflict, phrase('leader-log-wins', fact)];
+  },
+  'append-accepted': (fact: FactOf<'append-accepted'>) => {
+    const title = acceptanceTitle(fact);
+    const { snapshot } = fact;
+    if (snapshot !== undefined && fact.despite === undefined) {
+      return [
+        fact.entries > 0 && fact.stored === 0 ? phrase('stores-nothing', fact) : title,
+        phrase(fact.prevLogIndex === snapshot ? 'snapshot-matches' : 'snapshot-covers', {
+          ...fact,
           snapshot,
         }),
       ];
     }
     // etcd's heartbeats compare no logs (src/external/trace-replay/heartbeats.ts).
-    if ('uncompared' in f) return [title];
-    if (f.despite === 'no-match') return [title, say('no-match-wrong', f)];
-    if (f.despite === 'stored-already') return [title, say('stored-already-wrong', f)];
-    if (f.entries > 0 && f.stored === 0) return [title, say('nothing-new', f)];
-    return [title, say(f.prevLogIndex === 0 ? 'nothing-to-compare' : 'entry-before-matches', f)];
+    if ('uncompared' in fact) return [title];
+    if (fact.despite === 'no-match') return [title, phrase('no-match-wrong', fact)];
+    if (fact.despite === 'stored-already') return [title, phrase('stored-already-wrong', fact)];
+    if (fact.entries > 0 && fact.stored === 0) return [title, phrase('nothing-new', fact)];
+    return [
+      title,
+      phrase(fact.prevLogIndex === 0 ? 'nothing-to-compare' : 'entry-before-matches', fact),
+    ];
   },
-  'heartbeat-sent': (f: Of<'heartbeat-sent'>) => [say('sends-heartbeats', f)],
-  'entry-stored': (f: Of<'entry-stored'>) => {
-    if (f.rule === 'members') return [say('stores-configuration', f)];
-    if (f.rule === 'no-op')
-      return [say('stores-no-op', f), say(f.despite ? 'no-op-term-wrong' : 'no-op-commits', f)];
-    const title = say('stores-command', short(f));
+  'heartbeat-sent': (fact: FactOf<'heartbeat-sent'>) => [phrase('sends-heartbeats', fact)],
+  'entry-stored': (fact: FactOf<'entry-stored'>) => {
+    if (fact.rule === 'members') return [phrase('stores-configuration', fact)];
+    if (fact.rule === 'no-op')
+      return [
+        phrase('stores-no-op', fact),
+        phrase(fact.despite ? 'no-op-term-wrong' : 'no-op-commits', fact),
+      ];
+    const title = phrase('stores-command', withShortCommand(fact));
     // Other systems store entries of their own, which no client has sent.
-    if (f.rule === 'leaders-2' && !/^(SET|GET|DEL|ADD) /.test(f.command)) return [title];
-    if (f.despite) return [title, say('stores-in-transfer-wrong', f)];
-    const left = f.others - f.sent;
-    if (f.others === 0) return [title, say('appends-alone', f)];
-    if (left === 0) return [title, say('appends-and-sends', f)];
-    const waits = say(left === f.others ? 'waits-for-all' : 'waits-for-some', { ...f, left });
-    return [title, say('appends', f), waits];
+    if (fact.rule === 'leaders-2' && !/^(SET|GET|DEL|ADD) /.test(fact.command)) return [title];
+    if (fact.despite) return [title, phrase('stores-in-transfer-wrong', fact)];
+    const left = fact.others - fact.sent;
+    if (fact.others === 0) return [title, phrase('appends-alone', fact)];
+    if (left === 0) return [title, phrase('appends-and-sends', fact)];
+    const waits = phrase(left === fact.others ? 'waits-for-all' : 'waits-for-some', {
+      ...fact,
+      left,
+    });
+    return [title, phrase('appends', fact), waits];
   },
-  'append-acknowledged': (f: Of<'append-acknowledged'>) => {
-    const title = say(f.matchIndex === f.before ? 'hears-from' : 'match-grows', f);
-    if (f.despite === undefined) {
-      return f.matchIndex === f.before ? [title] : [title, say('follower-said-so', f)];
+  'append-acknowledged': (fact: FactOf<'append-acknowledged'>) => {
+    const title = phrase(fact.matchIndex === fact.before ? 'hears-from' : 'match-grows', fact);
+    if (fact.despite === undefined) {
+      return fact.matchIndex === fact.before ? [title] : [title, phrase('follower-said-so', fact)];
     }
-    if (f.despite === 'refused') return [title, say('refused-wrong', f)];
-    return f.despite === 'older-term'
-      ? [title, say('older-reply-wrong', f)]
-      : [title, say('vouches-for-less-wrong', { ...f, vouched: f.despite.vouched })];
+    if (fact.despite === 'refused') return [title, phrase('refused-wrong', fact)];
+    return fact.despite === 'older-term'
+      ? [title, phrase('older-reply-wrong', fact)]
+      : [title, phrase('vouches-for-less-wrong', { ...fact, vouched: fact.despite.vouched })];
   },
-  'commit-withheld': (f: Of<'commit-withheld'>) => [
-    isAmongVoters(f)
-      ? say('withholds-among', { ...short(f), share: share(f.copies, f.clusterSize, f) })
-      : say('does-not-commit', short(f)),
-    say('from-earlier-term', f),
+  'commit-withheld': (fact: FactOf<'commit-withheld'>) => [
+    isAmongVoters(fact)
+      ? phrase('withholds-among', {
+          ...withShortCommand(fact),
+          share: countOfVotersPhrase(fact.copies, fact.clusterSize, fact),
+        })
+      : phrase('does-not-commit', withShortCommand(fact)),
+    phrase('from-earlier-term', fact),
   ],
-  'next-index-lowered': (f: Of<'next-index-lowered'>) =>
-    f.snapshot === undefined
-      ? [say('next-index-lowered', f), say('refused-from', f), say('gets-from', f)]
-      : [say('next-index-lowered', f), say('entry-is-gone', f)],
-  committed: (f: Of<'committed'>) => {
-    const title = commitTitle(f);
-    if (f.old !== undefined && f.despite !== 'earlier-term')
-      return [title, say(f.despite ? 'one-majority-wrong' : 'both-majorities', f)];
-    const count = f.to - f.from - 1;
-    const so =
+  'next-index-lowered': (fact: FactOf<'next-index-lowered'>) =>
+    fact.snapshot === undefined
+      ? [
+          phrase('next-index-lowered', fact),
+          phrase('refused-from', fact),
+          phrase('gets-from', fact),
+        ]
+      : [phrase('next-index-lowered', fact), phrase('entry-is-gone', fact)],
+  committed: (fact: FactOf<'committed'>) => {
+    const title = commitTitle(fact);
+    if (fact.old !== undefined && fact.despite !== 'earlier-term')
+      return [title, phrase(fact.despite ? 'one-majority-wrong' : 'both-majorities', fact)];
+    const count = fact.to - fact.from - 1;
+    const consequence =
       count > 0
-        ? say('commits-earlier', { ...f, count, range: range(f.from + 1, f.to - 1) })
-        : say('applied', f);
-    if (f.despite === undefined) return [title, say('majority-of-own-term', f), so];
-    return f.despite === 'earlier-term'
-      ? [title, say('earlier-term-wrong', f)]
-      : [title, say('too-few-copies-wrong', f)];
+        ? phrase('commits-earlier', {
+            ...fact,
+            count,
+            range: entryRangePhrase(fact.from + 1, fact.to - 1),
+          })
+        : phrase('applied', fact);
+    if (fact.despite === undefined)
+      return [title, phrase('majority-of-own-term', fact), consequence];
+    return fact.despite === 'earlier-term'
+      ? [title, phrase('earlier-term-wrong', fact)]
+      : [title, phrase('too-few-copies-wrong', fact)];
   },
-  'commit-learned': (f: Of<'commit-learned'>) => {
-    const title = say('learns-commit', { ...f, range: range(f.from + 1, f.to) });
-    return f.despite === undefined
-      ? [title, say('leader-commit', f), say('applies-up-to', f)]
-      : [title, say('commits-beyond-wrong', { ...f, vouched: f.despite.vouched })];
+  'commit-learned': (fact: FactOf<'commit-learned'>) => {
+    const title = phrase('learns-commit', {
+      ...fact,
+      range: entryRangePhrase(fact.from + 1, fact.to),
+    });
+    return fact.despite === undefined
+      ? [title, phrase('leader-commit', fact), phrase('applies-up-to', fact)]
+      : [title, phrase('commits-beyond-wrong', { ...fact, vouched: fact.despite.vouched })];
   },
-  applied: (f: Of<'applied'>) => [say('applies', { ...f, range: range(f.from + 1, f.to) })],
+  applied: (fact: FactOf<'applied'>) => [
+    phrase('applies', { ...fact, range: entryRangePhrase(fact.from + 1, fact.to) }),
+  ],
 };

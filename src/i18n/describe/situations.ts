@@ -1,47 +1,57 @@
-import type { Situation } from '../../teaching/explain/situation-types.js';
-import { commandInText } from '../short.js';
-import { say } from '../texts.js';
+import type { ClusterSituation } from '../../teaching/explain/situation-types.js';
+import { commandInSentence } from '../short.js';
+import { phrase } from '../texts.js';
 
-type Of<Kind extends Situation['kind']> = Extract<Situation, { kind: Kind }>;
+type SituationOf<Kind extends ClusterSituation['kind']> = Extract<ClusterSituation, { kind: Kind }>;
 
 /** Phrases about situations: a title, then its reasons. */
-export const situations = {
-  'not-begun': (s: Of<'not-begun'>) => {
-    const title = say(s.nodes === 1 ? 'one-node' : s.nodes === 3 ? 'three-nodes' : 'nodes', s);
-    return s.nodes === 1
-      ? [title, say('timer-starts-election')]
-      : [title, say('need-leader'), say('timer-starts-election')];
+export const figure2SituationPhrases = {
+  'not-begun': (situation: SituationOf<'not-begun'>) => {
+    const title = phrase(
+      situation.nodes === 1 ? 'one-node' : situation.nodes === 3 ? 'three-nodes' : 'nodes',
+      situation,
+    );
+    return situation.nodes === 1
+      ? [title, phrase('timer-starts-election')]
+      : [title, phrase('need-leader'), phrase('timer-starts-election')];
   },
-  'no-majority': (s: Of<'no-majority'>) => [say('no-majority', s), say('up-and-needed', s)],
-  split: (s: Of<'split'>) => {
-    const [only = ''] = s.candidates;
-    return s.candidates.length === 1
-      ? [say('no-winner', s), say('one-left', { ...s, candidate: only })]
-      : [say('split', s), say('votes-split', s), say('next-timer')];
+  'no-majority': (situation: SituationOf<'no-majority'>) => [
+    phrase('no-majority', situation),
+    phrase('up-and-needed', situation),
+  ],
+  split: (situation: SituationOf<'split'>) => {
+    const [only = ''] = situation.candidates;
+    return situation.candidates.length === 1
+      ? [phrase('no-winner', situation), phrase('one-left', { ...situation, candidate: only })]
+      : [phrase('split', situation), phrase('votes-split', situation), phrase('next-timer')];
   },
-  campaign: (s: Of<'campaign'>) => [say('campaign', s), say('needs', s), say('one-vote-each')],
-  'no-leader': () => [say('leaderless'), say('timer-starts-election')],
-  replicating: (s: Of<'replicating'>) => [
-    say('replicating', { ...s, command: commandInText(s.command) }),
-    say(s.copies === 1 ? 'own-copy' : 'copies', s),
+  campaign: (situation: SituationOf<'campaign'>) => [
+    phrase('campaign', situation),
+    phrase('needs', situation),
+    phrase('one-vote-each'),
   ],
-  withheld: (s: Of<'withheld'>) => [
-    say('withheld', { ...s, command: commandInText(s.command) }),
-    say('entry-from-earlier-term', s),
-    ...(s.isCommitted ? [say('committed-before', s)] : []),
+  'no-leader': () => [phrase('leaderless'), phrase('timer-starts-election')],
+  replicating: (situation: SituationOf<'replicating'>) => [
+    phrase('replicating', { ...situation, command: commandInSentence(situation.command) }),
+    phrase(situation.copies === 1 ? 'own-copy' : 'copies', situation),
   ],
-  steady: (s: Of<'steady'>) => {
-    if (s.nodes === 1) return [say('is-leading', s), say('only-node')];
-    return s.followers.length === 0
-      ? [say('is-leading', s), say('no-followers', s)]
+  withheld: (situation: SituationOf<'withheld'>) => [
+    phrase('withheld', { ...situation, command: commandInSentence(situation.command) }),
+    phrase('entry-from-earlier-term', situation),
+    ...(situation.isCommitted ? [phrase('committed-before', situation)] : []),
+  ],
+  steady: (situation: SituationOf<'steady'>) => {
+    if (situation.nodes === 1) return [phrase('is-leading', situation), phrase('only-node')];
+    return situation.followers.length === 0
+      ? [phrase('is-leading', situation), phrase('no-followers', situation)]
       : [
-          say('is-leading', s),
-          say('followers', { ...s, count: s.followers.length }),
-          say('heartbeats', s),
+          phrase('is-leading', situation),
+          phrase('followers', { ...situation, count: situation.followers.length }),
+          phrase('heartbeats', situation),
         ];
   },
-  unheard: (s: Of<'unheard'>) => [
-    say('unheard', s),
-    say(s.hearers === 0 ? 'leader-frozen' : 'hearers', s),
+  unheard: (situation: SituationOf<'unheard'>) => [
+    phrase('unheard', situation),
+    phrase(situation.hearers === 0 ? 'leader-frozen' : 'hearers', situation),
   ],
 };

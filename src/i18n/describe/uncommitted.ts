@@ -1,56 +1,70 @@
-import type { Led, Uncommitted } from '../../teaching/explain/uncommitted.js';
-import { commandInText } from '../short.js';
-import { say, type SayingsOf } from '../texts.js';
-import { counted, waitsFor } from './capabilities/situations.js';
+import type {
+  UncommittedEntryWithLeader,
+  UncommittedReason,
+} from '../../teaching/explain/uncommitted.js';
+import { commandInSentence } from '../short.js';
+import { phrase, type PhrasesReturnedBy } from '../texts.js';
+import { copyCountPhrases, awaitedVotersPhrase } from './capabilities/situations.js';
 
-type Of<Kind extends Uncommitted['kind']> = Uncommitted & { readonly kind: Kind };
+type UncommittedOf<Kind extends UncommittedReason['kind']> = UncommittedReason & {
+  readonly kind: Kind;
+};
 
-const short = <Entry extends Uncommitted>(e: Entry) => ({
-  ...e,
-  command: commandInText(e.command),
+const withEntryCommand = <Entry extends UncommittedReason>(entry: Entry) => ({
+  ...entry,
+  command: commandInSentence(entry.command),
 });
 
-const title = (e: Uncommitted) => say(e.isCommitted ? 'unaware' : 'uncommitted', short(e));
+const title = (entry: UncommittedReason) =>
+  phrase(entry.isCommitted ? 'unaware' : 'uncommitted', withEntryCommand(entry));
 
 /** Neither the selected node nor the current leader knows of an earlier leader's commit. */
-const earlier = (e: Led) => (e.isCommitted ? [say('committed-before', e)] : []);
+const earlierCommitPhrases = (entry: UncommittedEntryWithLeader) =>
+  entry.isCommitted ? [phrase('committed-before', entry)] : [];
 
 /** Why an entry is not committed: a title, then its reasons. */
-const reasons = {
-  leaderless: (e: Of<'leaderless'>) => [
-    title(e),
-    say(e.isCommitted ? 'nobody-tells' : 'leader-needed', e),
+const byReason = {
+  leaderless: (entry: UncommittedOf<'leaderless'>) => [
+    title(entry),
+    phrase(entry.isCommitted ? 'nobody-tells' : 'leader-needed', entry),
   ],
-  untold: (e: Of<'untold'>) => [title(e), say('leader-tells', e)],
-  replaced: (e: Of<'replaced'>) => [title(e), say('other-entry', e)],
-  lacking: (e: Of<'lacking'>) => [title(e), say('no-entry', e)],
-  'few-copies': (e: Of<'few-copies'>) => [
-    title(e),
-    ...earlier(e),
-    say('must-be-on', e),
-    say(e.copies === 1 ? 'own-copy' : 'copies', e),
+  untold: (entry: UncommittedOf<'untold'>) => [title(entry), phrase('leader-tells', entry)],
+  replaced: (entry: UncommittedOf<'replaced'>) => [title(entry), phrase('other-entry', entry)],
+  lacking: (entry: UncommittedOf<'lacking'>) => [title(entry), phrase('no-entry', entry)],
+  'few-copies': (entry: UncommittedOf<'few-copies'>) => [
+    title(entry),
+    ...earlierCommitPhrases(entry),
+    phrase('must-be-on', entry),
+    phrase(entry.copies === 1 ? 'own-copy' : 'copies', entry),
   ],
-  compacted: (e: Of<'compacted'>) => [title(e), say('in-snapshot', e)],
-  removed: (e: Of<'removed'>) => [title(e), say('not-a-member', e)],
-  'few-voters': (e: Of<'few-voters'>) => {
-    const isWithheld = waitsFor(e) === null && e.entryTerm < e.term;
+  compacted: (entry: UncommittedOf<'compacted'>) => [title(entry), phrase('in-snapshot', entry)],
+  removed: (entry: UncommittedOf<'removed'>) => [title(entry), phrase('not-a-member', entry)],
+  'few-voters': (entry: UncommittedOf<'few-voters'>) => {
+    const isWithheld = awaitedVotersPhrase(entry) === null && entry.entryTerm < entry.term;
     return [
-      title(e),
-      ...earlier(e),
+      title(entry),
+      ...earlierCommitPhrases(entry),
       ...(isWithheld
-        ? [say('from-earlier-term', e)]
-        : [say(e.counts.length > 1 ? 'needs-both' : 'needs-voters', e), ...counted(e)]),
+        ? [phrase('from-earlier-term', entry)]
+        : [
+            phrase(entry.counts.length > 1 ? 'needs-both' : 'needs-voters', entry),
+            ...copyCountPhrases(entry),
+          ]),
     ];
   },
-  'earlier-term': (e: Of<'earlier-term'>) => [
-    e.isCommitted ? title(e) : say('withheld', short(e)),
-    say('from-earlier-term', e),
-    ...earlier(e),
+  'earlier-term': (entry: UncommittedOf<'earlier-term'>) => [
+    entry.isCommitted ? title(entry) : phrase('withheld', withEntryCommand(entry)),
+    phrase('from-earlier-term', entry),
+    ...earlierCommitPhrases(entry),
   ],
 };
 
-export type UncommittedSaying = SayingsOf<typeof reasons>;
+export type UncommittedEntryPhrase = PhrasesReturnedBy<typeof byReason>;
 
-export function uncommittedSayings(entry: Uncommitted): readonly UncommittedSaying[] {
-  return (reasons[entry.kind] as (entry: Uncommitted) => readonly UncommittedSaying[])(entry);
+export function uncommittedEntryPhrases(
+  entry: UncommittedReason,
+): readonly UncommittedEntryPhrase[] {
+  return (byReason[entry.kind] as (entry: UncommittedReason) => readonly UncommittedEntryPhrase[])(
+    entry,
+  );
 }

@@ -1,24 +1,24 @@
 import type { HeadlinePhrase } from '../facts.js';
 import { enCapabilityNames } from './capabilities.js';
-import { leadership } from './capabilities/leadership.js';
-import { members } from './capabilities/members.js';
-import { otherRafts } from './capabilities/other-rafts.js';
-import { snapshots } from './capabilities/snapshots.js';
-import { violations } from './capabilities/violations.js';
-import { enFacts } from './facts.js';
-import { english } from './grammar.js';
-import { enMistakes } from './mistakes.js';
-import { enSituations } from './situations.js';
+import { enLeadershipHeadlines } from './capabilities/leadership.js';
+import { enMembershipHeadlines } from './capabilities/members.js';
+import { enBugAndRealNodeHeadlines } from './capabilities/other-rafts.js';
+import { enSnapshotHeadlines } from './capabilities/snapshots.js';
+import { enViolationHeadlines } from './capabilities/violations.js';
+import { enFactHeadlines } from './facts.js';
+import { defineEnglishTexts } from './grammar.js';
+import { enBugNames } from './mistakes.js';
+import { enSituationHeadlines } from './situations.js';
 
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
-export const enCaptions = english<HeadlinePhrase>()({
-  ...enFacts,
-  ...enSituations,
-  ...leadership,
-  ...snapshots,
-  ...members,
-  ...otherRafts,
-  ...violations,
+export const enHeadlines = defineEnglishTexts<HeadlinePhrase>()({
+  ...enFactHeadlines,
+  ...enSituationHeadlines,
+  ...enLeadershipHeadlines,
+  ...enSnapshotHeadlines,
+  ...enMembershipHeadlines,
+  ...enBugAndRealNodeHeadlines,
+  ...enViolationHeadlines,
   ...enCapabilityNames,
-  ...enMistakes,
+  ...enBugNames,
 });

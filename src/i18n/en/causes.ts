@@ -1,22 +1,22 @@
-import type { Matter } from '../../teaching/explain/cause-search.js';
-import type { Ending } from '../../teaching/explain/causal-chain.js';
+import type { CausalStateKind } from '../../teaching/explain/cause-search.js';
+import type { ChainEndReason } from '../../teaching/explain/causal-chain.js';
 
 /** The panel that traces an event back to its causes. */
 export const enCauses = {
   hint: 'Select an event: a line in the list, a mark on the timeline or a cell in the log. Its causes light up.',
   ask: 'Why did this happen?',
   early: 'Nothing has happened yet.',
-  led: (steps: number, ms: string) =>
+  summary: (steps: number, ms: string) =>
     steps === 0
       ? 'It has no earlier cause: it came from outside the cluster.'
       : steps === 1
         ? `It had 1 cause, ${ms} ms earlier.`
         : `It had ${steps} causes, going back ${ms} ms.`,
   stored: 'How it got there',
-  walk: 'Previous cause',
+  previous: 'Previous cause',
   next: 'Next effect',
   place: (at: number, of: number) => `${at} of ${of}`,
-  letGo: 'Close',
+  close: 'Close',
   list: 'Its causes, newest first',
   /** Separates the headlines of one event. */
   between: ' ',
@@ -25,7 +25,7 @@ export const enCauses = {
   forwarded: (ms: number) => `forwarded, ${ms} ms`,
   reply: (ms: number) => `via the reply, ${ms} ms`,
   timer: (ms: number) => `its timer ran out, ${ms} ms`,
-  matters: {
+  causeKinds: {
     act: 'the action that caused it',
     candidacy: 'it started asking for votes',
     vote: 'one of the votes',
@@ -52,14 +52,14 @@ export const enCauses = {
     down: 'so the node is down by then',
     paused: 'so the node is frozen by then',
     loss: 'so the message is lost',
-  } satisfies Record<Matter, string>,
+  } satisfies Record<CausalStateKind, string>,
   ends: {
     outside: 'This came from outside the cluster.',
     start: 'The timers are set for the first time.',
     timer: 'The timer was set here. Earlier causes are not shown.',
     routine: 'Earlier causes are not shown.',
     far: 'Earlier causes are not known.',
-  } satisfies Record<Ending, string>,
+  } satisfies Record<ChainEndReason, string>,
 };
 
 export type CausesWords = typeof enCauses;

@@ -1,26 +1,26 @@
-import type { Amount, Count, On } from '../../teaching/scenarios/claim.js';
-import type { Standing } from '../../core/server/server.js';
+import type { CountOrRange, CounterName, NodeSelector } from '../../teaching/scenarios/claim.js';
+import type { RoleOrStatus } from '../../core/server/server.js';
 
 /** An upper limit this high is worded as "or more". */
-export const MANY = 90;
+export const UNBOUNDED_COUNT = 90;
 
-const amount = (value: Amount): string => {
+const formatAmount = (value: CountOrRange): string => {
   if (typeof value === 'number') return `${value}`;
-  const [least, most] = value;
-  if (most >= MANY) return `${least} or more`;
-  return least === 0 ? `at most ${most}` : `${least} to ${most}`;
+  const [min, max] = value;
+  if (max >= UNBOUNDED_COUNT) return `${min} or more`;
+  return min === 0 ? `at most ${max}` : `${min} to ${max}`;
 };
-const times = (one: string, many: string) => (value: Amount) =>
-  value === 1 ? `1 ${one}` : `${amount(value)} ${many}`;
-const nodes = (on: On): string => {
+const countFormatter = (one: string, many: string) => (value: CountOrRange) =>
+  value === 1 ? `1 ${one}` : `${formatAmount(value)} ${many}`;
+const formatNodes = (on: NodeSelector): string => {
   if (typeof on !== 'number') return on.join(', ');
   return on === 1 ? 'a node' : `${on} nodes`;
 };
 
 /** Expectations of scenarios. */
-export const enClaims = {
+export const enExpectations = {
   never: (claim: string) => `Never: ${claim}`,
-  inTerm: (term: Amount) => ` in term ${amount(term)}`,
+  inTerm: (term: CountOrRange) => ` in term ${formatAmount(term)}`,
   nobody: 'There is no leader',
   somebody: 'There is a leader',
   leads: (id: string) => `${id} leads`,
@@ -30,38 +30,42 @@ export const enClaims = {
     follower: 'follower',
     down: 'down',
     unreachable: 'unreachable',
-  } satisfies Record<Standing, string> as Record<Standing, string>,
-  role: (on: On, role: string) => `${nodes(on)}: ${role}`,
-  log: (on: On, entries: string) => `${nodes(on)}: log ${entries === '' ? 'empty' : entries}`,
-  stored: (on: On, command: string) => `${command} on ${nodes(on)}`,
-  lacks: (on: On, command: string) => `${command} not on ${nodes(on)}`,
-  committed: (on: On, command: string) => `${command} committed on ${nodes(on)}`,
+  } satisfies Record<RoleOrStatus, string> as Record<RoleOrStatus, string>,
+  role: (on: NodeSelector, role: string) => `${formatNodes(on)}: ${role}`,
+  log: (on: NodeSelector, entries: string) =>
+    `${formatNodes(on)}: log ${entries === '' ? 'empty' : entries}`,
+  stored: (on: NodeSelector, command: string) => `${command} on ${formatNodes(on)}`,
+  lacks: (on: NodeSelector, command: string) => `${command} not on ${formatNodes(on)}`,
+  committed: (on: NodeSelector, command: string) => `${command} committed on ${formatNodes(on)}`,
   answered: (command: string) => `${command} is answered`,
   returns: (command: string, value: string | null) => `${command} returns ${value ?? 'no value'}`,
-  snapshot: (index: Amount) =>
-    index === 0 ? 'no snapshot' : `snapshot up to index ${amount(index)}`,
+  snapshot: (index: CountOrRange) =>
+    index === 0 ? 'no snapshot' : `snapshot up to index ${formatAmount(index)}`,
   members: (voters: readonly string[]) =>
-    voters.length === 0 ? 'in no cluster' : `the voters are ${nodes(voters)}`,
+    voters.length === 0 ? 'in no cluster' : `the voters are ${formatNodes(voters)}`,
   joint: (old: readonly string[], next: readonly string[]) =>
-    `uses old (${nodes(old)}) + new (${nodes(next)})`,
+    `uses old (${formatNodes(old)}) + new (${formatNodes(next)})`,
   violated: (property: string) => `${property} is violated`,
   anyViolated: 'A safety property is violated',
   noneViolated: 'All safety properties hold',
-  splitVotes: times('split vote', 'split votes in a row'),
+  splitVotes: countFormatter('split vote', 'split votes in a row'),
   counts: {
-    elections: times('election', 'elections'),
-    wins: times('election won', 'elections won'),
-    depositions: times('leader replaced', 'leaders replaced'),
-    votesRefused: times('vote denied', 'votes denied'),
-    refusals: times('AppendEntries rejected', 'AppendEntries rejected'),
-    deletions: times('deletion of entries', 'deletions of entries'),
-    acknowledged: times('request acknowledged', 'requests acknowledged'),
-    unacknowledged: times('request not acknowledged', 'requests not acknowledged'),
-    changes: times('configuration appended', 'configurations appended'),
-    changesRefused: times('membership change rejected', 'membership changes rejected'),
-    panics: times('crash caused by a bug', 'crashes caused by a bug'),
-  } satisfies Record<Count, (value: Amount) => string> as Record<Count, (value: Amount) => string>,
-  at: (on: On, claim: string) => `${nodes(on)}: ${claim}`,
+    elections: countFormatter('election', 'elections'),
+    wins: countFormatter('election won', 'elections won'),
+    depositions: countFormatter('leader replaced', 'leaders replaced'),
+    votesRefused: countFormatter('vote denied', 'votes denied'),
+    refusals: countFormatter('AppendEntries rejected', 'AppendEntries rejected'),
+    deletions: countFormatter('deletion of entries', 'deletions of entries'),
+    acknowledged: countFormatter('request acknowledged', 'requests acknowledged'),
+    unacknowledged: countFormatter('request not acknowledged', 'requests not acknowledged'),
+    changes: countFormatter('configuration appended', 'configurations appended'),
+    changesRefused: countFormatter('membership change rejected', 'membership changes rejected'),
+    panics: countFormatter('crash caused by a bug', 'crashes caused by a bug'),
+  } satisfies Record<CounterName, (value: CountOrRange) => string> as Record<
+    CounterName,
+    (value: CountOrRange) => string
+  >,
+  at: (on: NodeSelector, claim: string) => `${formatNodes(on)}: ${claim}`,
 };
 
-export type ClaimWords = typeof enClaims;
+export type ExpectationWords = typeof enExpectations;

@@ -7,7 +7,7 @@ interface ProcedureWords {
 }
 
 /** Text beside the pseudocode. */
-export interface CodeWords {
+export interface PseudocodeWords {
   readonly ran: string;
   /** For lines where the node did something else. */
   readonly otherwise: string;
@@ -18,7 +18,7 @@ export interface CodeWords {
   readonly procedures: Readonly<Record<ProcedureId, ProcedureWords>>;
 }
 
-export const enCode: CodeWords = {
+export const enPseudocode: PseudocodeWords = {
   ran: 'ran just now',
   edit: (line) => `Change: ${line}`,
   otherwise: 'not as written',

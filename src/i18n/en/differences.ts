@@ -1,7 +1,7 @@
-import type { DifferenceWords } from '../stories.js';
+import type { CapabilityComparisonWords } from '../stories.js';
 
 /** `tests/teaching/scenarios/differences.test.ts` checks these results against the runs. */
-export const enDifferences: DifferenceWords = {
+export const enCapabilityComparisons: CapabilityComparisonWords = {
   'no-op': {
     setup: 'S1 replicates x = 1 and crashes before committing it. There are no further writes.',
     without: {

@@ -1,7 +1,7 @@
-import { enLosses } from './losses.js';
+import { enDiskLosses } from './losses.js';
 
 /** Texts about the facts of Figure 2, faults and clients. */
-export const enFacts = {
+export const enFactHeadlines = {
   // Elections
   'starts-election': '{node} starts an election in term {term}.',
   'no-majority-within': 'It did not get a majority within {ms} ms.',
@@ -121,7 +121,7 @@ export const enFacts = {
   // Processes and their disks
   'you-crashed': 'You crashed {node}.',
   crashes: '{node} crashes.',
-  ...enLosses,
+  ...enDiskLosses,
   'disk-without-entries':
     'Its disk holds term {term} and no entries; commitIndex was only in memory.',
   'disk-with-entries':

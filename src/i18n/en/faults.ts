@@ -14,9 +14,9 @@ export const enFaults = {
     spread: 'Expire one at a time',
     spreadNote: 'They run out one after another.',
     noTimers: 'No election timer is running.',
-    weather: 'Random faults',
+    randomFaults: 'Random faults',
     strengths: { off: 'Off', light: 'Light', rough: 'Rough', storm: 'Storm' },
-    weatherNote:
+    randomFaultsNote:
       'The run’s seed determines the faults. “Off” stops them, heals all links and restarts any crashed nodes.',
     hand: 'By hand',
     choose: 'Choose each event',
@@ -64,7 +64,7 @@ export const enFaults = {
     loss: 'Loss',
     like: (range: string, percent: number) => `Same as the network: ${range}, ${percent}% loss.`,
     own: 'Set custom values',
-    usual: 'Use the network’s values',
+    useDefaults: 'Use the network’s values',
     quality: (range: string, percent: number) =>
       percent === 0 ? range : `${range}, ${percent}% loss`,
   },

@@ -9,8 +9,8 @@ export const enFeed = {
   topic: 'Topic',
   allTopics: 'All topics',
   topics: { elections: 'Elections', log: 'Log', clients: 'Clients', faults: 'Faults' },
-  none: (looked: number) =>
-    `Nothing like this in the last ${looked === 1 ? 'event' : `${looked} events`}.`,
+  none: (searched: number) =>
+    `Nothing like this in the last ${searched === 1 ? 'event' : `${searched} events`}.`,
   older: 'Older',
   rules: {
     'all-servers-1': 'All servers, rule 1',

@@ -1,7 +1,7 @@
-import type { FieldWords } from '../sources.js';
+import type { GlossaryWords } from '../sources.js';
 
 /** The meanings of names on the page. */
-export const enFields: FieldWords = {
+export const enGlossary: GlossaryWords = {
   source: (cited) => cited,
   meanings: {
     currentTerm: 'The latest term this node has seen. It never goes down.',

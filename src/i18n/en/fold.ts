@@ -1,8 +1,8 @@
-const counted = (count: number, one: string, many: string) =>
+const pluralize = (count: number, one: string, many: string) =>
   `${count} ${count === 1 ? one : many}`;
 
 /** The view that shows a log beside the values that it produces. */
-export const enFold = {
+export const enStateMachine = {
   name: 'Log and values',
   close: 'Back to the cluster',
   title: (node: string) => `The values that ${node}’s log produces`,
@@ -20,11 +20,11 @@ export const enFold = {
   members: 'members',
   session: (client: string) => `${client}’s last number`,
   sum: (entries: number, values: number) =>
-    `${counted(entries, 'entry', 'entries')}, ${counted(values, 'value', 'values')}.`,
+    `${pluralize(entries, 'entry', 'entries')}, ${pluralize(values, 'value', 'values')}.`,
   holds: 'It also holds:',
   point: 'Point at an entry to see the value it produced.',
   entries: (node: string) => `${node}’s entries`,
-  fate: {
+  outcomes: {
     folded: (index: number, node: string) => `${node}’s snapshot replaces entry ${index}.`,
     pending: (index: number, node: string) =>
       `Entry ${index} is stored on ${node}, but not applied.`,
@@ -51,4 +51,4 @@ export const enFold = {
   onDisk: 'on disk',
 };
 
-export type FoldWords = typeof enFold;
+export type StateMachineWords = typeof enStateMachine;

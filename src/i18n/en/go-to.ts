@@ -1,5 +1,5 @@
 /** Controls that jump through a run. */
-export const enGoTo = {
+export const enPlayback = {
   none: 'There are none in this run so far.',
   start: 'To the start',
   end: 'To the end of this branch',
@@ -13,4 +13,4 @@ export const enGoTo = {
   action: { name: 'Your action', previous: 'Your previous action', next: 'Your next action' },
 };
 
-export type GoToWords = typeof enGoTo;
+export type PlaybackWords = typeof enPlayback;

@@ -1,6 +1,6 @@
-import { textsIn, type TakeTexts } from '../texts.js';
+import { createTextDefiner, type DefineTexts } from '../texts.js';
 
-export const english: TakeTexts = textsIn({
+export const defineEnglishTexts: DefineTexts = createTextDefiner({
   gap: ' ',
   list: (items) =>
     items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`,

@@ -1,11 +1,11 @@
 /** The help dialog, its legend, and the invitations for newcomers. */
-export const enGuide = {
+export const enHelp = {
   invitation: {
     label: 'For newcomers',
     title: 'New to Raft?',
     text: (lessons: number) => `${lessons} short lessons. First: are two servers safer than one?`,
     take: 'Start lesson 1',
-    goOn: 'Continue the lessons',
+    continueLessons: 'Continue the lessons',
     decline: 'Hide for good',
   },
   teaching: {
@@ -82,7 +82,7 @@ export const enGuide = {
   },
 
   legend: {
-    beyond: {
+    capabilities: {
       title: 'What this cluster adds to Figure 2',
       noOp: 'No-op: an entry with no command, appended by a new leader. §8',
       preVote: 'Pre-vote, dashed: before starting a new term, a node asks who would vote for it.',
@@ -177,4 +177,4 @@ export const enGuide = {
   },
 };
 
-export type GuideWords = typeof enGuide;
+export type HelpWords = typeof enHelp;

@@ -1,5 +1,5 @@
 /** Announcements for screen readers. */
-export const enHints = {
+export const enAnnouncements = {
   paused: 'Paused. Press Play to continue, or the right arrow to take one step.',
   groups: (all: readonly (readonly string[])[], button: string) =>
     `${all.map((ids, i) => `Group ${i + 1}: ${ids.join(', ')}.`).join(' ')} Press ${button} to separate them.`,
@@ -15,4 +15,4 @@ export const enHints = {
   skipQuiet: 'Skipping quiet periods',
 };
 
-export type HintWords = typeof enHints;
+export type AnnouncementWords = typeof enAnnouncements;

@@ -1,53 +1,62 @@
-import type { Divergence, Weight } from '../../external/judge/finding.js';
-import type { Unjudged } from '../../external/judge/gaps.js';
-import type { Harm } from '../../external/judge/violation.js';
+import type { Divergence, FindingSeverity } from '../../external/judge/finding.js';
+import type { UncheckedAspect } from '../../external/judge/gaps.js';
+import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
-import type { Detail, Place, SourceName, Step } from '../../external/traces/trace.js';
+import type {
+  RecordableField,
+  TraceFileLocation,
+  TraceFormatName,
+  TraceStep,
+} from '../../external/traces/trace.js';
 
 /** Formats a place in a file: `line 23`. */
-export type Where = (step: Step) => string;
+export type FormatTracePlace = (step: TraceStep) => string;
 
 /** A sentence for each kind of finding, with the deciding values. */
 export type DivergenceWords = {
   readonly [Kind in Divergence['kind']]: (
     what: Extract<Divergence, { kind: Kind }>,
     node: string,
-    where: Where,
+    formatPlace: FormatTracePlace,
   ) => string;
 };
 
 /** Text about a recorded run. */
 export interface JudgeWords {
-  readonly what: DivergenceWords;
+  readonly findings: DivergenceWords;
   /** Figure 2's name for everything that must be on disk. */
   readonly persistentState: string;
   /** A rule with the sections that explain it. */
   readonly rule: (rule: string, sections: string) => string;
   /** A sentence with its rule. */
   readonly cited: (sentence: string, rule: string) => string;
-  readonly place: (place: Omit<Place, 'file'>, file: string | null) => string;
+  readonly place: (place: Omit<TraceFileLocation, 'file'>, file: string | null) => string;
   /** The beginning of a sentence about a place. */
   readonly at: (place: string) => string;
-  readonly heading: Readonly<Record<Weight, string>>;
+  readonly heading: Readonly<Record<FindingSeverity, string>>;
   /** Further places with the same problem, and the number of the rest. */
   readonly again: (places: readonly string[], more: number) => string;
-  readonly mistakes: (names: readonly string[]) => string;
-  readonly whatCameOfIt: string;
-  readonly harm: (harm: Harm, where: Where) => string;
+  readonly matchingBugs: (names: readonly string[]) => string;
+  readonly consequences: string;
+  readonly violation: (harm: TraceViolation, formatPlace: FormatTracePlace) => string;
   readonly nothing: (steps: number) => string;
   /** For files with too few details. */
-  readonly unjudged: (steps: number) => string;
+  readonly tooLittleDetail: (steps: number) => string;
   /** The logs of other programs cannot be extended, so no advice is given for them. */
-  readonly gap: (of: Unjudged, record: readonly Detail[], sources: readonly SourceName[]) => string;
+  readonly gap: (
+    of: UncheckedAspect,
+    record: readonly RecordableField[],
+    sources: readonly TraceFormatName[],
+  ) => string;
   readonly unread: (lines: number, first: string) => string;
 }
 
-const entries = (from: number, to: number) =>
+const formatEntryRange = (from: number, to: number) =>
   from === to ? `entry ${from}` : `entries ${from} to ${to}`;
 const list = (words: readonly string[]) =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
-const voted = (votedFor: string | null) => votedFor ?? 'nobody';
-const named = (entry: Entry | null) =>
+const formatVote = (votedFor: string | null) => votedFor ?? 'nobody';
+const formatEntry = (entry: Entry | null) =>
   entry === null
     ? 'nothing'
     : `${entry.command === '' ? 'an entry' : entry.command} from term ${entry.term}`;
@@ -56,8 +65,8 @@ const named = (entry: Entry | null) =>
 const UNEXPLAINED =
   'Either the lock was released in between and a step went unlogged, or the state was changed without the lock.';
 
-const what: DivergenceWords = {
-  'promise-broken': ({ harm: one }, _, where) => harm(one, where),
+const findings: DivergenceWords = {
+  'promise-broken': ({ violation: one }, _, formatPlace) => formatSafetyViolation(one, formatPlace),
   'vote-given': ({ refusal: f }, node) => {
     const votes = `${node} votes for ${f.candidate} in term ${f.term}`;
     switch (f.reason) {
@@ -87,15 +96,15 @@ const what: DivergenceWords = {
   'role-kept': ({ role, term }, node) =>
     `${node} adopts term ${term} but remains ${role}. A server that hears of a higher term must become a follower.`,
   'vote-unnoted': ({ candidate, votedFor }, node) =>
-    `${node} votes for ${candidate === node ? 'itself' : candidate}, but does not record it: its votedFor is ${voted(votedFor)}. It could vote again in this term.`,
+    `${node} votes for ${candidate === node ? 'itself' : candidate}, but does not record it: its votedFor is ${formatVote(votedFor)}. It could vote again in this term.`,
   'vote-changed': ({ term, from, to }, node) =>
-    `${node} has voted for ${from === node ? 'itself' : from} in term ${term}, but now sets votedFor to ${voted(to)} in the same term. So it can vote twice.`,
+    `${node} has voted for ${from === node ? 'itself' : from} in term ${term}, but now sets votedFor to ${formatVote(to)} in the same term. So it can vote twice.`,
   'vote-kept': ({ term, votedFor }, node) =>
     `${node} enters term ${term} but keeps votedFor = ${votedFor} from an older term. It cannot vote for any other server in this term.`,
-  'term-unexplained': ({ before, since, explained, term }, node, where) =>
-    `${node} was in term ${before} (${where(since)}) and is now in term ${term}, but this step only explains term ${explained}. ${UNEXPLAINED}`,
-  'log-unexplained': ({ index, since }, node, where) =>
-    `${node}’s log has changed since ${where(since)}, starting at index ${index}, and no message explains it. ${UNEXPLAINED}`,
+  'term-unexplained': ({ before, since, explained, term }, node, formatPlace) =>
+    `${node} was in term ${before} (${formatPlace(since)}) and is now in term ${term}, but this step only explains term ${explained}. ${UNEXPLAINED}`,
+  'log-unexplained': ({ index, since }, node, formatPlace) =>
+    `${node}’s log has changed since ${formatPlace(since)}, starting at index ${index}, and no message explains it. ${UNEXPLAINED}`,
   'term-reused': ({ term }, node) =>
     `${node} starts an election in term ${term}, but it was already in that term. Each election needs a new term.`,
   'elected-by-few': ({ term, votes, needed, late }, node) =>
@@ -111,11 +120,11 @@ const what: DivergenceWords = {
       'stepped-down': `${node} steps down with an election timer that ran out while it was leader. So it starts an election at once, instead of following the new leader.`,
     })[why],
   'entries-lost': ({ from, to }, node) =>
-    `${node} deletes ${entries(from, to)}, although the request does not conflict with ${from === to ? 'it' : 'them'}. A follower may delete entries only from the first index at which the leader’s entry has a different term.`,
+    `${node} deletes ${formatEntryRange(from, to)}, although the request does not conflict with ${from === to ? 'it' : 'them'}. A follower may delete entries only from the first index at which the leader’s entry has a different term.`,
   'conflict-kept': ({ index, ownTerm, conflict }, node) =>
     `${node} keeps its entry ${index} from term ${ownTerm}, although ${index === conflict ? 'the leader has a different one there' : `its log differs from the leader’s from index ${conflict} on`}.`,
   'entries-unstored': ({ index, last }, node) =>
-    `${node} replies with success but does not store ${entries(index, last)}.`,
+    `${node} replies with success but does not store ${formatEntryRange(index, last)}.`,
   'entries-foreign': ({ index, term }, node) =>
     `${node} now has an entry from term ${term} at index ${index}, but the request contained no such entry.`,
   'log-rewritten': ({ index, term }, node) =>
@@ -125,7 +134,7 @@ const what: DivergenceWords = {
   'command-taken': ({ index }, node) =>
     `${node} is not the leader, but stores a client’s command at index ${index}.`,
   'snapshot-deletes': ({ index, from, to }, node) =>
-    `${node} installs a snapshot up to index ${index} and loses ${entries(from, to)}. It already had everything in that snapshot, so it must keep the later entries.`,
+    `${node} installs a snapshot up to index ${index} and loses ${formatEntryRange(from, to)}. It already had everything in that snapshot, so it must keep the later entries.`,
   'snapshot-keeps': ({ index }, node) =>
     `${node} installs a snapshot up to index ${index} and keeps its later entries. But its entry ${index} and the snapshot’s last entry had different terms, so it should have discarded its whole log.`,
   'snapshot-uncommitted': ({ index, commitIndex }, node) =>
@@ -169,15 +178,19 @@ const what: DivergenceWords = {
   'term-forgotten': ({ was, is }, node) =>
     `${node} was in term ${was} but restarts in term ${is}. currentTerm must be on disk before the server replies.`,
   'vote-forgotten': ({ term, was, is }, node) =>
-    `${node} had voted for ${was === node ? 'itself' : was} in term ${term}, but restarts with votedFor = ${voted(is)} in the same term. votedFor must be on disk before the server replies.`,
+    `${node} had voted for ${was === node ? 'itself' : was} in term ${term}, but restarts with votedFor = ${formatVote(is)} in the same term. votedFor must be on disk before the server replies.`,
   'log-forgotten': ({ was, is }, node) =>
     `${node} had ${was === 1 ? 'one entry' : `${was} entries`} in its log, but restarts with ${is === 0 ? 'none' : `a different log of ${is === 1 ? 'one entry' : `${is} entries`}`}. The log must be on disk before the server replies.`,
 };
 
-function harm({ promise, nodes, term, index, entry, instead, step, earlier }: Harm, where: Where) {
+function formatSafetyViolation(
+  { property, nodes, term, index, entry, otherEntry, step, earlierStep }: TraceViolation,
+  formatPlace: FormatTracePlace,
+) {
   const [a = '', b = a, c = b] = nodes;
-  const since = earlier === null || earlier === step ? '' : ` (${where(earlier)})`;
-  switch (promise) {
+  const since =
+    earlierStep === null || earlierStep === step ? '' : ` (${formatPlace(earlierStep)})`;
+  switch (property) {
     case 'election-safety':
       return `Election Safety: ${a}${since} and ${b} both lead term ${term}.`;
     case 'leader-append-only':
@@ -185,15 +198,15 @@ function harm({ promise, nodes, term, index, entry, instead, step, earlier }: Ha
     case 'log-matching':
       return `Log Matching: two logs have an entry from term ${term} at index ${index}, but differ there or before it (${list([...new Set([a, b])])}).`;
     case 'leader-completeness':
-      return `Leader Completeness: ${b} leads without entry ${index} (${named(entry)}), which ${a} had committed${since}.`;
+      return `Leader Completeness: ${b} leads without entry ${index} (${formatEntry(entry)}), which ${a} had committed${since}.`;
     case 'state-machine-safety':
-      return `State Machine Safety: at index ${index}, ${b} has committed ${named(instead)}; ${a} has committed ${named(entry)}${since}.`;
+      return `State Machine Safety: at index ${index}, ${b} has committed ${formatEntry(otherEntry)}; ${a} has committed ${formatEntry(entry)}${since}.`;
     case 'one-vote':
       return `One vote per term: ${a} voted for both ${b}${since} and ${c} in term ${term}.`;
   }
 }
 
-const UNJUDGED: Readonly<Record<Unjudged, string>> = {
+const UNCHECKED: Readonly<Record<UncheckedAspect, string>> = {
   everything: 'everything a server does',
   receivers: 'how requests are answered',
   logs: 'the logs (§5.3, §5.4.1)',
@@ -207,7 +220,7 @@ const UNJUDGED: Readonly<Record<Unjudged, string>> = {
 };
 
 export const enJudge: JudgeWords = {
-  what,
+  findings,
   persistentState: 'Persistent state',
   rule: (rule, sections) => `${rule}, ${sections}`,
   cited: (sentence, rule) => `${sentence} (${rule})`,
@@ -222,15 +235,15 @@ export const enJudge: JudgeWords = {
     remark: 'Allowed, but odd:',
   },
   again: (places, more) => `Also on ${list(more === 0 ? places : [...places, `${more} more`])}.`,
-  mistakes: (names) => `This bug from the bug lab has the same effect: ${names.join('; or ')}.`,
-  whatCameOfIt: 'Consequences:',
-  harm,
+  matchingBugs: (names) => `This bug from the bug lab has the same effect: ${names.join('; or ')}.`,
+  consequences: 'Consequences:',
+  violation: formatSafetyViolation,
   nothing: (steps) =>
     `Nothing contradicts Figure 2 in ${steps === 1 ? 'the only step' : `${steps.toLocaleString('en')} steps`}. Another run may still show a bug.`,
-  unjudged: (steps) =>
+  tooLittleDetail: (steps) =>
     `${steps === 1 ? 'The only line contains' : `The ${steps.toLocaleString('en')} lines contain`} too little detail to be checked against Figure 2.`,
   gap: (of, record, sources) =>
-    `Not checked: ${UNJUDGED[of]}. ${sources.includes('own') ? `To check this, record ${list(record)}.` : 'This kind of log file doesn’t record that.'}`,
+    `Not checked: ${UNCHECKED[of]}. ${sources.includes('own') ? `To check this, record ${list(record)}.` : 'This kind of log file doesn’t record that.'}`,
   unread: (lines, first) =>
     lines === 1
       ? `One line could not be read and was skipped: ${first}.`

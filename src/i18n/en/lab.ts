@@ -1,44 +1,44 @@
-import type { Harm } from '../../teaching/bug-lab/repro-builders.js';
-import type { Figures } from '../../teaching/bug-lab/metrics.js';
-import type { GroupName } from '../../teaching/bug-lab/repros.js';
-import type { MistakeName } from '../../core/edits/bugs.js';
+import type { BugSymptom } from '../../teaching/bug-lab/repro-builders.js';
+import type { RunMetrics } from '../../teaching/bug-lab/metrics.js';
+import type { BugGroupName } from '../../teaching/bug-lab/repros.js';
+import type { BugName } from '../../core/edits/bugs.js';
 
-export interface LabWords {
+export interface BugLabWords {
   readonly title: string;
   readonly intro: string;
   readonly list: string;
-  readonly groups: Readonly<Record<GroupName, string>>;
+  readonly groups: Readonly<Record<BugGroupName, string>>;
   /** Each bug in two sentences. */
-  readonly what: Readonly<Record<MistakeName, string>>;
+  readonly descriptions: Readonly<Record<BugName, string>>;
   readonly needs: string;
   /** Says what adding a bug does to a cluster that lacks its capability. */
   readonly restarts: string;
   readonly breaks: string;
   /** For bugs that break no property of Figure 3. */
-  readonly harms: Readonly<Record<Extract<Harm, 'panic' | keyof Figures>, string>>;
+  readonly symptoms: Readonly<Record<Extract<BugSymptom, 'panic' | keyof RunMetrics>, string>>;
   readonly code: string;
   readonly wrong: string;
   readonly right: string;
-  readonly seen: string;
+  readonly reportedIn: string;
   readonly showIt: string;
-  readonly putOn: string;
-  readonly takeOut: string;
+  readonly addToRun: string;
+  readonly removeFromRun: string;
   readonly where: string;
   readonly everywhere: string;
   readonly on: (node: string | null) => string;
-  readonly mend: string;
-  readonly mendNote: string;
-  readonly figures: {
+  readonly rerunFixed: string;
+  readonly rerunFixedNote: string;
+  readonly metrics: {
     readonly title: string;
     readonly figure: string;
     readonly withIt: string;
     readonly without: string;
     readonly measuring: string;
-    readonly names: Readonly<Record<keyof Figures, string>>;
+    readonly names: Readonly<Record<keyof RunMetrics, string>>;
   };
 }
 
-export const enLab: LabWords = {
+export const enBugLab: BugLabWords = {
   title: 'Bug lab',
   intro: 'Common bugs in Raft implementations. Each makes the nodes break one of Raft’s rules.',
   list: 'Bugs',
@@ -52,7 +52,7 @@ export const enLab: LabWords = {
     state: 'Snapshots and sessions',
     members: 'Membership changes',
   },
-  what: {
+  descriptions: {
     'one-timer':
       'The election timeout and the heartbeat share one timer, so the leader also waits a random 150 to 300 ms between heartbeats. Now and then a follower times out before the next heartbeat.',
     'log-from-zero':
@@ -183,7 +183,7 @@ export const enLab: LabWords = {
   needs: 'Needs',
   restarts: 'Adding this bug starts a new cluster with the features it needs.',
   breaks: 'What breaks',
-  harms: {
+  symptoms: {
     panic: 'A node crashes because of its own bug',
     elections: 'Liveness: election after election',
     leaderless: 'Liveness: no leader',
@@ -196,16 +196,16 @@ export const enLab: LabWords = {
   code: 'The code',
   wrong: 'wrong',
   right: 'right',
-  seen: 'Reported in',
+  reportedIn: 'Reported in',
   showIt: 'Show it',
-  putOn: 'Add it to my run',
-  takeOut: 'Remove it',
+  addToRun: 'Add it to my run',
+  removeFromRun: 'Remove it',
   where: 'Which nodes',
   everywhere: 'all nodes',
   on: (node) => (node === null ? 'All nodes have this bug.' : `${node} has this bug.`),
-  mend: 'Fix it and run again',
-  mendNote: 'Replays the same actions on a new branch, using correct Raft.',
-  figures: {
+  rerunFixed: 'Fix it and run again',
+  rerunFixedNote: 'Replays the same actions on a new branch, using correct Raft.',
+  metrics: {
     title: 'Measured just now, over ten seconds',
     figure: 'Figure',
     withIt: 'With the bug',

@@ -1,4 +1,4 @@
-import type { Deeds } from '../deeds.js';
+import type { CommandLabels } from '../deeds.js';
 
 const times = (count: number) => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
 
@@ -13,7 +13,7 @@ export const enLesson = {
   theRight: 'the correct answer is',
   correction: 'Correct answer: ',
   skipped: 'Question skipped. The run will show which answer is correct.',
-  did: (deed: string) => `Done: ${deed}`,
+  did: (action: string) => `Done: ${action}`,
   field: 'Write your answer in the text field, then press Compare.',
   finished: 'Finished.',
   isRight: 'correct',
@@ -25,7 +25,7 @@ export const enLesson = {
   leave: 'Leave',
   inWords: 'Explain it in your own words.',
   compare: 'Compare',
-  said: 'Did you mention this?',
+  didYouMention: 'Did you mention this?',
   left: (at: number, of: number) => `at step ${at} of ${of}`,
   done: 'done',
   unknown: 'I don’t know',
@@ -70,7 +70,7 @@ export const enLesson = {
     untilNote: 'The run plays up to this point on the timeline.',
     seen: 'What we just saw',
     remove: 'Remove',
-    deeds: {
+    commandLabels: {
       request: ({ command }) => `Send ${command}`,
       stream: ({ every }) =>
         every === null ? 'Stop the automatic requests' : 'Start automatic requests',
@@ -104,9 +104,9 @@ export const enLesson = {
       edit: ({ edits }) =>
         Object.keys(edits).length === 0 ? 'Restore Figure 2' : 'Change Figure 2',
       mistake: ({ mistake }) => (mistake === null ? 'Fix the bug' : 'Switch on a bug'),
-    } satisfies Deeds as Deeds,
+    } satisfies CommandLabels as CommandLabels,
   },
-  handIn: {
+  submit: {
     restarted: (count: number) =>
       `You have started over ${times(count)}. If you submit this result, your teacher will see that.`,
     title: 'Submit your result',
@@ -155,7 +155,7 @@ export const enLesson = {
     steps: (count: number) => (count === 1 ? 'done in 1 step' : `done in ${count} steps`),
     copied: (who: string) => `same run as ${who}`,
     save: 'Save as CSV',
-    mistaken: 'Common wrong answers',
+    wrongAnswers: 'Common wrong answers',
   },
 };
 

@@ -1,5 +1,5 @@
 /** The dialog, bar and notices for real nodes. */
-export const enLive = {
+export const enAttached = {
   dialog: {
     title: 'Attach to real nodes',
     intro:
@@ -99,4 +99,4 @@ export const enLive = {
   },
 };
 
-export type LiveWords = typeof enLive;
+export type AttachedWords = typeof enAttached;

@@ -1,5 +1,5 @@
 /** The parts of its disk that a node lost. */
-export const enLosses = {
+export const enDiskLosses = {
   'is-lost': 'Its {parts} {count|is|are} lost.',
   'the-term': 'term',
   'the-vote': 'vote',

@@ -1,5 +1,5 @@
 /** The scenarios about changing the members. */
-export const enMemberStories = {
+export const enMembershipScenarios = {
   'dead-newcomer': {
     title: 'A new member that is down',
     about: 'Does a second node make a cluster safer right away?',

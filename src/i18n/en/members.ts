@@ -1,9 +1,9 @@
 type Ids = readonly string[];
 
-const listed = (word: string) => (ids: Ids) =>
+const joinWith = (word: string) => (ids: Ids) =>
   ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} ${word} ${ids.at(-1)}`;
-const [and, or] = [listed('and'), listed('or')];
-const doing = (ids: Ids, one: string, several: string) =>
+const [and, or] = [joinWith('and'), joinWith('or')];
+const withVerb = (ids: Ids, one: string, several: string) =>
   `${and(ids)} ${ids.length === 1 ? one : several}`;
 
 /** The diagrams of a membership change, the form that starts one, and the quorum quiz. */
@@ -27,10 +27,9 @@ export const enMembers = {
       `A majority of ${and(set)} is ${needed}. Counted: ${and(ids) || 'none'}.`,
   },
   both: 'in both sets',
-  goesBy: 'uses',
+  uses: 'uses',
   steps: { old: 'old', joint: 'old + new', new: 'new', none: 'none', other: 'other' },
-  goesByInWords: (sets: readonly Ids[]) =>
-    `its voters are ${sets.map(and).join(', together with ')}`,
+  usesInWords: (sets: readonly Ids[]) => `its voters are ${sets.map(and).join(', together with ')}`,
   parts: { learner: 'learner', outsider: 'outside', removed: 'removed' },
   noTimer: 'no timer',
   entries: (has: number, of: number) => `${has} of ${of} ${of === 1 ? 'entry' : 'entries'}`,
@@ -42,18 +41,18 @@ export const enMembers = {
     decide: (ids: Ids) => `${ids.join(', ')} ${ids.length === 1 ? 'decides' : 'decide'}`,
     agree: 'both sets must agree',
   },
-  acts: {
+  actions: {
     change: 'Change the members',
     bet: 'Bet: which servers are enough?',
     shutDown: (id: string) => `Shut down ${id}`,
   },
   plan: {
     headline: (leaving: Ids, joining: Ids) =>
-      `${[leaving.length > 0 && doing(leaving, 'leaves', 'leave'), joining.length > 0 && doing(joining, 'joins', 'join')].filter(Boolean).join('; ') || 'Choose the members'}.`,
+      `${[leaving.length > 0 && withVerb(leaving, 'leaves', 'leave'), joining.length > 0 && withVerb(joining, 'joins', 'join')].filter(Boolean).join('; ') || 'Choose the members'}.`,
     hint: 'Press a server to add or remove it. Nothing happens until you start the change.',
     allVote: 'Every server is already a voter. Nothing happens until you start the change.',
     tags: { stays: 'Remove', leaves: 'Keep', joins: 'Undo', outside: 'Add' },
-    told: { stays: 'stays', leaves: 'leaves', joins: 'joins', outside: 'not a voter' },
+    statusLabels: { stays: 'stays', leaves: 'leaves', joins: 'joins', outside: 'not a voter' },
     title: 'Which majorities does the change need?',
     voters: 'Choose voters',
     learners: 'Choose learners',
@@ -62,7 +61,7 @@ export const enMembers = {
     order: 'Remove unresponsive servers first, then add new ones. Remove healthy servers last.',
     phases: {
       copy: (ids: Ids) => [
-        `${doing(ids, 'receives', 'receive')} the log`,
+        `${withVerb(ids, 'receives', 'receive')} the log`,
         'a learner doesn’t count yet',
       ],
       learners: () => ['Change the learners', 'the voters stay the same'],

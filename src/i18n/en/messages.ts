@@ -1,14 +1,14 @@
-import { shortRange } from '../short.js';
-import { enCaptions } from './captions.js';
-import { enMistakes } from './mistakes.js';
+import { formatDurationRange } from '../short.js';
+import { enHeadlines } from './captions.js';
+import { enBugNames } from './mistakes.js';
 import { enGreeting } from './greeting.js';
 
 /** The text of the first screen; the rest is in `src/i18n/catalogs`. Other languages have the same structure. */
 export const en = {
   language: 'en' as 'en' | 'zh',
   title: 'Raftarium: Raft, live in your browser',
-  facts: enCaptions,
-  mistakes: enMistakes,
+  facts: enHeadlines,
+  bugNames: enBugNames,
 
   preset: {
     'memory-only': 'Minimal, memory only',
@@ -46,11 +46,11 @@ export const en = {
     present: 'Presenter mode',
     /** The short form in the bar. */
     presentWord: 'Present',
-    desk: 'Lecturer’s window',
+    presenterWindow: 'Lecturer’s window',
     help: 'Help',
     menu: 'Menu',
     /** For the link from a frame to the page itself. */
-    whole: 'Whole page',
+    wholePage: 'Whole page',
     newRun: 'New run',
     newRunNote: 'Start again with another seed',
     seed: (seed: number) => `Seed ${seed}`,
@@ -79,7 +79,7 @@ export const en = {
     nodes: 'Nodes',
     timeout: 'Timeout',
     network: 'Network',
-    range: shortRange,
+    range: formatDurationRange,
     noLoss: ', no loss',
     someLoss: (percent: number) => `, ${percent}% loss`,
   },
@@ -161,7 +161,7 @@ export const en = {
     match: 'match',
     next: 'next',
     empty: 'No entries yet.',
-    untold: 'The file does not say what is in the logs.',
+    contentsUnknown: 'The file does not say what is in the logs.',
     row: (id: string, role: string, entries: number, commit: number) =>
       `${id}, ${role}: ${entries || 'no'} ${entries === 1 ? 'entry' : 'entries'}, committed up to ${commit}`,
     /** An entry for screen readers, which do not see its row. */
@@ -172,8 +172,8 @@ export const en = {
   },
 
   safety: {
-    hold: (promises: number) => `all ${promises} safety properties hold`,
-    broken: (promises: readonly string[]) => `broken: ${promises.join(', ')}`,
+    hold: (properties: number) => `all ${properties} safety properties hold`,
+    broken: (properties: readonly string[]) => `broken: ${properties.join(', ')}`,
     properties: {
       'election-safety': 'Election Safety',
       'leader-append-only': 'Leader Append-Only',
@@ -187,7 +187,7 @@ export const en = {
     at: (ms: string) => `at ${ms} ms`,
   },
 
-  transport: {
+  playback: {
     stopped: 'stopped',
     title: 'Playback',
     play: 'Play',
@@ -199,7 +199,7 @@ export const en = {
     /** Quiet periods pass faster. */
     speedOrMore: (speed: string) => `≥ ${speed}×`,
     time: 'Simulated time',
-    timeSeen: 'Time since the nodes were first seen',
+    recordedTime: 'Time since the nodes were first seen',
     bookmarks: 'Bookmarks',
     bookmark: (letter: string, ms: string) => `Bookmark ${letter}, ${ms} ms`,
     timeline: 'The run so far',
@@ -242,7 +242,7 @@ export const en = {
   },
 
   /** Current actions. An action can include the name of its node. */
-  acts: {
+  actions: {
     title: 'Actions',
     more: 'More',
     names: {
@@ -287,4 +287,4 @@ export const en = {
   },
 };
 
-export type Messages = typeof en;
+export type Words = typeof en;

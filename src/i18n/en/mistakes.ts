@@ -1,7 +1,7 @@
-import type { MistakeName } from '../../core/edits/bugs.js';
+import type { BugName } from '../../core/edits/bugs.js';
 
 /** The names of the bugs. */
-export const enMistakes: Readonly<Record<MistakeName, string>> = {
+export const enBugNames: Readonly<Record<BugName, string>> = {
   'one-timer': 'one timer for heartbeat and election',
   'log-from-zero': 'log counted from index 0 on one side',
   'reply-term-ignored': 'term in replies ignored',

@@ -1,5 +1,5 @@
 /** Labels and controls of the capabilities. */
-export const enOperations = {
+export const enCapabilityLabels = {
   asking: (term: number) => `Pre-vote, term ${term}`,
   handing: (id: string) => `Hands over to ${id}`,
   lease: (ms: number) => (ms > 0 ? `Lease: ${ms} ms` : 'No lease'),
@@ -15,4 +15,4 @@ export const enOperations = {
   },
 };
 
-export type OperationWords = typeof enOperations;
+export type CapabilityLabelWords = typeof enCapabilityLabels;

@@ -1,5 +1,5 @@
 /** Export of pictures and clips. */
-export const enPicture = {
+export const enExport = {
   title: 'A picture for a slide',
   subject: 'Shows',
   subjects: { all: 'Everything', stage: 'Nodes', log: 'Logs', 'space-time': 'Space and time' },
@@ -14,14 +14,14 @@ export const enPicture = {
   clip: {
     title: 'A clip',
     /** The period, speed, length and size of a clip, below the title. */
-    stretch: (from: string, to: string) => `From ${from} to ${to} ms.`,
+    range: (from: string, to: string) => `From ${from} to ${to} ms.`,
     length: (seconds: string, size: string | null) =>
       `${seconds} s, ${size === null ? 'size …' : `about ${size} MB`}`,
-    tooLong: (most: number) =>
-      `The clip would be longer than ${most} s. Choose a shorter range or a higher speed.`,
+    tooLong: (max: number) =>
+      `The clip would be longer than ${max} s. Choose a shorter range or a higher speed.`,
     from: 'Start here',
     to: 'End here',
-    whole: 'Whole run',
+    wholeRun: 'Whole run',
     format: 'Format',
     formats: { gif: 'GIF', video: 'Video' },
     make: 'Make clip',
@@ -29,4 +29,4 @@ export const enPicture = {
   },
 };
 
-export type PictureWords = typeof enPicture;
+export type ExportWords = typeof enExport;

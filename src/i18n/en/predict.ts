@@ -1,14 +1,23 @@
-import type { Outcome, OutcomesOf, Question } from '../../teaching/explain/question.js';
-import type { Refutation } from '../../teaching/explain/refutation.js';
+import type {
+  DecisionOutcome,
+  PerOutcome,
+  PredictionQuestion,
+} from '../../teaching/explain/question.js';
+import type { PredictionRefutation } from '../../teaching/explain/refutation.js';
 import {
-  againstSaying,
-  askSaying,
-  type AgainstSaying,
-  type AskSaying,
+  refutationPhrase,
+  questionPhrase,
+  type RefutationPhrase,
+  type QuestionPhrase,
 } from '../describe/predict.js';
-import { inWords } from '../texts.js';
-import { outcomes, questions, reasons, refutations } from './capabilities/predict.js';
-import { english } from './grammar.js';
+import { formatPhrase } from '../texts.js';
+import {
+  enCapabilityOutcomes,
+  enCapabilityQuestions,
+  enCapabilityReasons,
+  enCapabilityRefutations,
+} from './capabilities/predict.js';
+import { defineEnglishTexts } from './grammar.js';
 
 const votes = {
   granted: 'Yes, it votes for the candidate.',
@@ -20,7 +29,7 @@ const votes = {
 const logs = { empty: 'empty', ending: 'index {index}, term {term}' } as const;
 
 /** The questions before each decision. */
-const asked = english<AskSaying>()({
+const questionTexts = defineEnglishTexts<QuestionPhrase>()({
   'asked-for-vote':
     '{from} (log: {log}) asks {node} for its vote in term {term}. What does {node} reply?',
   'asked-for-support':
@@ -36,11 +45,11 @@ const asked = english<AskSaying>()({
   'a-heartbeat': 'a heartbeat',
   entries: '{count} {count|entry|entries}',
   ...logs,
-  ...questions,
+  ...enCapabilityQuestions,
 });
 
 /** Why a prediction was wrong. */
-const refuted = english<AgainstSaying>()({
+const refutationTexts = defineEnglishTexts<RefutationPhrase>()({
   'still-in-term': 'Term {term} is not over: {node} is still in it.',
   'later-term': 'Term {term} is higher than {node}’s own, {own}.',
   free: '{node} has not voted in term {term} yet.',
@@ -54,7 +63,7 @@ const refuted = english<AgainstSaying>()({
   copies: '{count} of {size} nodes have entry {index}: a majority.',
   'own-term': 'The entry at index {index} is from {node}’s own term, {term}.',
   'no-higher': 'The reply’s term, {term}, is not higher than {node}’s own, {own}.',
-  ...refutations,
+  ...enCapabilityRefutations,
   too: 'That reason also holds, but another rule is checked first.',
   ...logs,
 });
@@ -76,17 +85,18 @@ export const enPredict = {
   shown: 'This is what happens:',
   yours: 'your answer',
   happens: 'this happens',
-  byPaper: (outcome: string | undefined, mistake: string) =>
+  correctRaft: (outcome: string | undefined, bug: string) =>
     outcome === undefined
-      ? `Correct Raft would do none of these. Here the code has a bug: ${mistake}.`
-      : `In correct Raft, the answer is “${outcome}” But this code has a bug: ${mistake}.`,
-  rightByPaper: 'True of correct Raft, but not here.',
+      ? `Correct Raft would do none of these. Here the code has a bug: ${bug}.`
+      : `In correct Raft, the answer is “${outcome}” But this code has a bug: ${bug}.`,
+  trueOfCorrectRaft: 'True of correct Raft, but not here.',
 
   /** The question about a message that is about to arrive. Its content is visible. */
-  ask: (question: Question): string => inWords(asked, askSaying(question)),
+  ask: (question: PredictionQuestion): string =>
+    formatPhrase(questionTexts, questionPhrase(question)),
 
   outcomes: {
-    ...outcomes,
+    ...enCapabilityOutcomes,
     vote: votes,
     loyalVote: {
       ...votes,
@@ -118,22 +128,22 @@ export const enPredict = {
       'tries-again': 'It lowers nextIndex and tries again.',
       'steps-down': 'It steps down, because it sees a higher term.',
     },
-  } satisfies OutcomesOf<string>,
+  } satisfies PerOutcome<string>,
 
   /** The reason why an answer was wrong. */
-  against: (question: Question, refutation: Refutation): string =>
-    inWords(refuted, againstSaying(question, refutation)),
+  whyWrong: (question: PredictionQuestion, refutation: PredictionRefutation): string =>
+    formatPhrase(refutationTexts, refutationPhrase(question, refutation)),
 
   /** The reason for an outcome, if the event itself does not say it. */
   because: {
-    ...reasons,
+    ...enCapabilityReasons,
     waits:
       'It does not have a majority of all voters yet. If it still has none when its election timer runs out, it tries again in the next term (§5.2).',
     'too-few':
       'The leader and the followers that have confirmed the entry must form a majority (§5.3).',
     'earlier-term':
       'An entry from an earlier term can be overwritten even when a majority has it (Figure 8). The leader can commit such an entry only together with one from its own term (§5.4.2).',
-  } as Readonly<Partial<Record<Outcome, string>>>,
+  } as Readonly<Partial<Record<DecisionOutcome, string>>>,
 };
 
 export type PredictWords = typeof enPredict;

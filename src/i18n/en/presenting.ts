@@ -1,6 +1,6 @@
 /** Presenter mode. */
-export const enPresenting = {
-  wayHome: {
+export const enPresenter = {
+  detour: {
     aside: 'This is a new branch.',
     toRun: 'Back to the original',
     toLesson: 'Back to the lesson',
@@ -20,15 +20,15 @@ export const enPresenting = {
     copied: 'Copied',
     start: 'Start the class',
   },
-  desk: {
+  presenterWindow: {
     title: 'Lecturer’s window · Raftarium',
     now: 'Now',
     next: 'Next',
-    acts: 'Actions',
+    actions: 'Actions',
     notes: 'Notes',
     question: 'Question',
     answer: 'Answer',
-    seen: 'What it shows',
+    whatItShows: 'What it shows',
     point: 'Summary of this scenario',
     cut: 'On the projector, click a link to cut or heal it.',
     partition: 'On the projector, click the nodes to move, then click Split.',
@@ -39,8 +39,8 @@ export const enPresenting = {
     order: 'This class',
   },
   end: 'End of class',
-  wayOut: 'Stop presenting',
+  stopPresenting: 'Stop presenting',
   black: 'Black screen. Press any key to return.',
 };
 
-export type PresentingWords = typeof enPresenting;
+export type PresenterWords = typeof enPresenter;

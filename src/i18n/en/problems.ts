@@ -1,11 +1,11 @@
-import type { JsonMistake, Problem } from '../../core/history/schema.js';
-import type { Fault } from '../../teaching/scenarios/validate-lesson.js';
-import { enSlips } from './slips.js';
+import type { JsonSyntaxErrorKind, ValidationProblem } from '../../core/history/schema.js';
+import type { LessonProblemKind } from '../../teaching/scenarios/validate-lesson.js';
+import { enExpressionErrors } from './slips.js';
 
-type TooManyServers = Extract<Problem, { readonly kind: 'too-many-servers' }>;
+type TooManyServers = Extract<ValidationProblem, { readonly kind: 'too-many-servers' }>;
 
 /** Advice for a file that is not valid JSON. */
-const jsonMistakes: Readonly<Record<JsonMistake, string>> = {
+const jsonErrors: Readonly<Record<JsonSyntaxErrorKind, string>> = {
   'extra-comma': 'there is one comma too many. Delete it.',
   'missing-comma': 'a comma is missing before this point.',
   quotes: 'this quotation mark must be a straight one: ".',
@@ -15,7 +15,7 @@ const jsonMistakes: Readonly<Record<JsonMistake, string>> = {
   unfinished: 'the file ends too early. A bracket or quotation mark is not closed.',
 };
 
-const faults: Readonly<Record<Fault, string>> = {
+const lessonProblems: Readonly<Record<LessonProblemKind, string>> = {
   'nothing-to-do': 'The student has nothing to do in this part of the run.',
   'never-there': 'The run never reaches the end of this step.',
   'half-a-question': 'A question needs answers, and answers need a question.',
@@ -28,7 +28,7 @@ const faults: Readonly<Record<Fault, string>> = {
 };
 
 /** Errors and warnings about a link or file. */
-export const enProblems = {
+export const enFileProblems = {
   title: 'Could not open this',
   dismiss: 'Dismiss',
   opening: (percent: number) => `Opening a long run: ${percent}%`,
@@ -36,19 +36,19 @@ export const enProblems = {
   'not-a-run': 'This is not a Raftarium run.',
   'no-version': 'This file has no valid version number. Add "raftarium": 1 as its first field.',
   damaged: 'This run cannot be read: it is damaged or incomplete.',
-  noJson: (line: number, column: number, mistake?: JsonMistake) =>
+  noJson: (line: number, column: number, error?: JsonSyntaxErrorKind) =>
     `Line ${line}, column ${column}: ${
-      mistake === undefined ? 'this is not valid JSON.' : jsonMistakes[mistake]
+      error === undefined ? 'this is not valid JSON.' : jsonErrors[error]
     }`,
   garbled: (line: number, column: number) =>
     `Line ${line}, column ${column}: this character cannot be read. Save the file as UTF-8, and open it again.`,
   newer: (version: number) =>
     `This run was saved by a newer version of Raftarium (file version ${version}). Open it in that version.`,
-  tooLarge: (most: string) => `This is too large to open: the limit is ${most}.`,
-  tooLong: (events: string, most: string) =>
-    `This run has ${events} events; at most ${most} can be opened.`,
-  tooFar: (most: string) =>
-    `This run cannot be opened at that point, which is more than ${most} events from the start.`,
+  tooLarge: (max: string) => `This is too large to open: the limit is ${max}.`,
+  tooLong: (events: string, max: string) =>
+    `This run has ${events} events; at most ${max} can be opened.`,
+  tooFar: (max: string) =>
+    `This run cannot be opened at that point, which is more than ${max} events from the start.`,
   noTrace: (file: string, why: string) => `${file}: ${why}`,
   unreadable: {
     empty: 'This file is empty.',
@@ -74,10 +74,10 @@ export const enProblems = {
     `Nothing could be loaded from ${address}. Either it does not exist, or that site does not let other pages read it. If it exists, download the file and open it here.`,
   wrong: (path: string, needed: string) => `${path}: ${needed} is needed here.`,
   /** Added to problems with a word from a fixed list. */
-  meant: (sentence: string, nearest: string) =>
+  didYouMean: (sentence: string, nearest: string) =>
     `${sentence.slice(0, -1)}; did you mean "${nearest}"?`,
   /** Problems with the steps of a lesson. */
-  faults,
+  faults: lessonProblems,
   faultAt: (run: number | null, step: number, fault: string) =>
     `${run === null ? 'Step' : `Run ${run}, step`} ${step}: ${fault}`,
   ignored: (names: readonly string[]) =>
@@ -88,19 +88,19 @@ export const enProblems = {
   differs: (time: string, events: string, saved: string) =>
     `This run no longer plays exactly as it did when saved. The number of events up to ${time} ms was ${saved}, and is now ${events}.`,
   /** An edited line of Figure 2; `column` counts from 1. */
-  line: (path: string, place: number, slip: string) => `${path}, character ${place}: ${slip}`,
-  slips: enSlips,
+  line: (path: string, column: number, error: string) => `${path}, character ${column}: ${error}`,
+  expressionError: enExpressionErrors,
   unknown: (path: string, nearest: string | null) =>
     `${path}: unknown name${nearest === null ? '.' : `; did you mean "${nearest}"?`}`,
-  outOfRange: (path: string, least: string, most: string) =>
-    `${path}: a number from ${least} to ${most} is needed here.`,
+  outOfRange: (path: string, min: string, max: string) =>
+    `${path}: a number from ${min} to ${max} is needed here.`,
   tooMany: {
-    items: (path: string, count: string, most: string) =>
-      `${path}: too many items (${count}); the limit is ${most}.`,
-    actions: (path: string, count: string, most: string) =>
-      `${path}: too many actions (${count} in total); the limit is ${most}.`,
-    characters: (path: string, count: string, most: string) =>
-      `${path}: too many characters (${count}); the limit is ${most}.`,
+    items: (path: string, count: string, max: string) =>
+      `${path}: too many items (${count}); the limit is ${max}.`,
+    actions: (path: string, count: string, max: string) =>
+      `${path}: too many actions (${count} in total); the limit is ${max}.`,
+    characters: (path: string, count: string, max: string) =>
+      `${path}: too many characters (${count}); the limit is ${max}.`,
   },
   expected: {
     object: 'an object, { … },',
@@ -136,15 +136,14 @@ export const enProblems = {
     goal: 'at least one goal, such as { "next": true, "role": "leader", "on": 2 },',
   },
   settings: {
-    heartbeatInterval: (least: number, most: number) =>
-      `a whole number of ms from ${least} to ${most}`,
-    electionTimeout: (least: number, most: number) =>
-      `a pair of whole numbers of ms from ${least} to ${most}, the smaller first,`,
-    latency: (least: number, most: number) =>
-      `a pair of whole numbers of ms from ${least} to ${most}, the smaller first,`,
-    snapshotAfter: (least: number, most: number) => `a number of entries from ${least} to ${most}`,
-    loss: (least: number, most: number) => `a fraction from ${least} to ${most}`,
+    heartbeatInterval: (min: number, max: number) => `a whole number of ms from ${min} to ${max}`,
+    electionTimeout: (min: number, max: number) =>
+      `a pair of whole numbers of ms from ${min} to ${max}, the smaller first,`,
+    latency: (min: number, max: number) =>
+      `a pair of whole numbers of ms from ${min} to ${max}, the smaller first,`,
+    snapshotAfter: (min: number, max: number) => `a number of entries from ${min} to ${max}`,
+    loss: (min: number, max: number) => `a fraction from ${min} to ${max}`,
   },
 };
 
-export type ProblemWords = typeof enProblems;
+export type FileProblemWords = typeof enFileProblems;

@@ -1,51 +1,55 @@
-import type { Flaw } from '../../teaching/explain/proof-gap.js';
-import type { Step } from '../../teaching/explain/steps.js';
+import type { ProofGap } from '../../teaching/explain/proof-gap.js';
+import type { EvidenceStep } from '../../teaching/explain/steps.js';
 import type { Entry } from '../../core/raft/node.js';
-import type { Property } from '../../core/safety/safety.js';
+import type { SafetyProperty } from '../../core/safety/safety.js';
 import {
-  argumentSayings,
+  safetyArgumentPhrases,
   isDescribedByFact,
-  stepSayings,
-  type ArgumentSaying,
-  type StepSaying,
+  proofStepPhrases,
+  type SafetyArgumentPhrase,
+  type ProofStepPhrase,
 } from '../describe/proof.js';
 import { shortCommand } from '../short.js';
-import { inWordsAll } from '../texts.js';
-import { enCaptions } from './captions.js';
-import { english } from './grammar.js';
-import { enLosses } from './losses.js';
-import { enMistakes } from './mistakes.js';
+import { formatPhrases } from '../texts.js';
+import { enHeadlines } from './captions.js';
+import { defineEnglishTexts } from './grammar.js';
+import { enDiskLosses } from './losses.js';
+import { enBugNames } from './mistakes.js';
 
 /** A heading with its text. */
-export interface Argument {
+export interface SafetyArgumentText {
   readonly title: string;
   readonly text: string;
 }
 
-export interface ProofWords {
+export interface ViolationProofWords {
   readonly title: string;
   readonly evidence: string;
   readonly goThere: string;
   readonly wrongStep: string;
-  readonly step: (step: Step) => string;
-  readonly mistake: (name: string) => string;
+  readonly step: (step: EvidenceStep) => string;
+  readonly bug: (name: string) => string;
   readonly memoryOnly: string;
-  readonly noMistake: string;
-  readonly noMistakeWithLeases: string;
+  readonly noBug: string;
+  readonly noBugWithLeases: string;
   readonly edited: string;
-  readonly mend: string;
+  readonly rerunFixed: string;
   readonly goTo: (ms: string) => string;
   readonly goOn: string;
   readonly more: string;
   readonly close: string;
   /** The argument why correct Raft keeps the property, and why it failed here; `nodes` is null if the members can change. */
-  readonly why: (property: Property, flaw: Flaw, nodes: number | null) => Argument;
+  readonly why: (
+    property: SafetyProperty,
+    gap: ProofGap,
+    nodes: number | null,
+  ) => SafetyArgumentText;
   readonly majority: (leader: string) => string;
   readonly voters: (ids: readonly string[]) => string;
   readonly inBoth: (ids: readonly string[]) => string;
-  readonly soTwice: string;
+  readonly countedTwice: string;
   readonly missing: (entry: Entry) => string;
-  readonly mended: {
+  readonly rerun: {
     readonly title: string;
     readonly holds: (ms: string) => string;
     readonly instead: (ms: string) => string;
@@ -61,10 +65,10 @@ export interface ProofWords {
 
 const list = (words: readonly string[]) =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
-const named = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
+const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
 
 /** The steps that led to the violation. */
-const steps = english<StepSaying>()({
+const stepTexts = defineEnglishTexts<ProofStepPhrase>()({
   'gets-bug': '{node} gets a bug: {mistake}.',
   'all-get-bug': 'Every node gets a bug: {mistake}.',
   votes: '{node} votes for {candidate} in term {term}.',
@@ -86,11 +90,11 @@ const steps = english<StepSaying>()({
   commits: '{node} commits {named}, which {copies} of {nodes} nodes have.',
   applies: '{node} applies {named} at index {index}.',
   'applies-nothing': '{node} applies index {index}, although it has no entry there.',
-  ...enLosses,
-  ...enMistakes,
+  ...enDiskLosses,
+  ...enBugNames,
 });
 
-const TITLES: Readonly<Record<Property, string>> = {
+const TITLES: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': 'Why correct Raft never has two leaders in one term',
   'leader-completeness': 'Why a leader always has every committed entry',
   'log-matching': 'Why logs match up to a shared entry',
@@ -101,7 +105,7 @@ const TITLES: Readonly<Record<Property, string>> = {
 };
 
 /** Why the property holds in Raft, and what went wrong here. */
-const reasons = english<ArgumentSaying>()({
+const argumentTexts = defineEnglishTexts<SafetyArgumentPhrase>()({
   'majorities-share': 'Any two majorities of {size} nodes share a node.',
   'voted-twice': 'Here both majorities include {nodes}, so {nodes} must have voted twice.',
   'counted-late':
@@ -140,33 +144,34 @@ const reasons = english<ArgumentSaying>()({
     'A leader never accepts entries from another node. Its entries can be overwritten only after it steps down, and only by a later leader.',
 });
 
-export const enProof: ProofWords = {
+export const enViolationProof: ViolationProofWords = {
   title: 'The violation and its proof',
   evidence: 'Evidence',
   goThere: 'click a line to go there',
   wrongStep: 'wrong step',
-  step: (step) => inWordsAll(isDescribedByFact(step) ? enCaptions : steps, stepSayings(step)),
-  mistake: (name) => `The bug: ${name}`,
+  step: (step) =>
+    formatPhrases(isDescribedByFact(step) ? enHeadlines : stepTexts, proofStepPhrases(step)),
+  bug: (name) => `The bug: ${name}`,
   memoryOnly: 'The bug: everything is kept only in memory',
-  noMistake: 'The code has no bug. Raft guarantees this property only if no node loses its disk.',
-  noMistakeWithLeases:
+  noBug: 'The code has no bug. Raft guarantees this property only if no node loses its disk.',
+  noBugWithLeases:
     'The code has no bug. But leases are safe only with reliable clocks and timers, and Raft is safe only if no disk loses data.',
   edited: 'Your change to Figure 2',
-  mend: 'Fix it and run again',
+  rerunFixed: 'Fix it and run again',
   goTo: (ms) => `Go to ${ms} ms`,
   goOn: 'Continue anyway',
   more: 'Evidence',
   close: 'Close the evidence',
-  why: (property, flaw, nodes) => ({
-    title: flaw.kind === 'other-state' ? 'Why all nodes reach the same state' : TITLES[property],
-    text: inWordsAll(reasons, argumentSayings(property, flaw, nodes)),
+  why: (property, gap, nodes) => ({
+    title: gap.kind === 'other-state' ? 'Why all nodes reach the same state' : TITLES[property],
+    text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),
   }),
   majority: (leader) => `${leader}’s majority`,
   voters: list,
   inBoth: (ids) => (ids.length === 1 ? `${ids[0]} is in both` : `${list(ids)} are in both`),
-  soTwice: 'and counted twice',
-  missing: (entry) => `${named(entry)} missing`,
-  mended: {
+  countedTwice: 'and counted twice',
+  missing: (entry) => `${formatEntry(entry)} missing`,
+  rerun: {
     title: 'Run again with correct Raft',
     holds: (ms) => `All safety properties hold up to ${ms} ms.`,
     instead: (ms) => `At ${ms} ms, this happens instead:`,

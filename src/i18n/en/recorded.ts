@@ -1,5 +1,5 @@
 /** The report on a run recorded from another implementation. */
-export const enRecorded = {
+export const enTraceReport = {
   /** Notes for the recordings that come with the page. */
   watch: {
     'real-etcd':
@@ -24,4 +24,4 @@ export const enRecorded = {
   },
 };
 
-export type RecordedWords = typeof enRecorded;
+export type TraceReportWords = typeof enTraceReport;

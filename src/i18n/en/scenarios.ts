@@ -1,12 +1,12 @@
 import type { ChallengeName, ScenarioName } from '../../teaching/scenarios/names.js';
-import type { Shortfall } from '../../teaching/scenarios/missing-quorums.js';
-import type { Told } from '../texts.js';
-import { storiesOf, type Story } from '../stories.js';
-import { enDifferences } from './differences.js';
-import { enMemberStories } from './member-stories.js';
+import type { MissingQuorum } from '../../teaching/scenarios/missing-quorums.js';
+import type { Headline } from '../texts.js';
+import { comparisonScenarioDescriptions, type ScenarioDescription } from '../stories.js';
+import { enCapabilityComparisons } from './differences.js';
+import { enMembershipScenarios } from './member-stories.js';
 
 /** The name of a challenge, its goal, and a hint. */
-export interface Task {
+export interface ChallengeDescription {
   readonly title: string;
   readonly goal: string;
   readonly hint: string;
@@ -14,7 +14,7 @@ export interface Task {
 
 /** Captions by bookmark, for some scenarios. */
 type Captions = Readonly<
-  Partial<Record<ScenarioName, Readonly<Record<string, Required<Told> | undefined>>>>
+  Partial<Record<ScenarioName, Readonly<Record<string, Required<Headline> | undefined>>>>
 >;
 
 /** The common start of all runs of Figure 8. */
@@ -44,7 +44,7 @@ export const enScenarios = {
 
   recorded: {
     title: 'Recorded from real systems',
-    stories: {
+    descriptions: {
       'real-etcd': {
         title: 'A real etcd loses its leader',
         about: 'Three etcd 3.5 members, recorded message by message. Who takes over?',
@@ -52,7 +52,7 @@ export const enScenarios = {
     },
   },
 
-  stories: {
+  descriptions: {
     'first-election': {
       title: 'First election',
       about: 'Three nodes, no leader. The first node to time out wins.',
@@ -275,11 +275,11 @@ export const enScenarios = {
         'SET x = 1 is committed, but the reply never arrives. Another client sets x to 2. After a second without a reply, the first client tries again, and x is 1 once more. To prevent this, requests need sequence numbers (§8).',
     },
 
-    ...enMemberStories,
-    ...storiesOf(enDifferences, ' '),
-  } satisfies Readonly<Record<Exclude<ScenarioName, ChallengeName>, Story>>,
+    ...enMembershipScenarios,
+    ...comparisonScenarioDescriptions(enCapabilityComparisons, ' '),
+  } satisfies Readonly<Record<Exclude<ScenarioName, ChallengeName>, ScenarioDescription>>,
 
-  tasks: {
+  challengeDescriptions: {
     'two-leaders': {
       title: 'Two leaders at once',
       goal: 'Get two nodes to lead at the same time, in different terms.',
@@ -335,7 +335,7 @@ export const enScenarios = {
       goal: 'Here the leader switches directly to the new set of members. Use a membership change to get two leaders in one term.',
       hint: 'Let the change reach two new members, but keep it from two old ones. Then get each side to hold an election. If another property breaks first, keep going.',
     },
-  } satisfies Readonly<Record<ChallengeName, Task>>,
+  } satisfies Readonly<Record<ChallengeName, ChallengeDescription>>,
 
   kept: 'Your own run is kept. The browser’s Back button takes you back to it.',
   card: {
@@ -353,7 +353,7 @@ export const enScenarios = {
     },
     is: { open: 'still to come', met: 'as expected', missed: 'not in this branch' },
     hint: 'Hint',
-    untold: 'The notes on what to watch for appear once you stop predicting.',
+    notesHidden: 'The notes on what to watch for appear once you stop predicting.',
     ended: (ms: string) =>
       `Your action at ${ms} ms ended the script. From there on, you decide what happens.`,
     compare: (title: string) => `Compare: ${title}`,
@@ -426,9 +426,9 @@ export const enScenarios = {
       old: 'There is no majority yet among the old voters.',
       new: 'There is no majority yet among the new voters.',
     },
-    votes: ({ node, needed, voters, count }: Shortfall) =>
+    votes: ({ node, needed, voters, count }: MissingQuorum) =>
       `To lead, ${node} needs votes from ${needed} of ${voters.join(', ')}. It has ${count}.`,
-    copies: ({ node, needed, voters, count }: Shortfall) =>
+    copies: ({ node, needed, voters, count }: MissingQuorum) =>
       `To commit the change, ${node} needs it on ${needed} of ${voters.join(', ')}. It knows of ${count}.`,
     none: 'Right now, no node is waiting for the old or the new majority. Use the timeline to find a moment when one is.',
     back: 'Back to the direct switch',
@@ -439,7 +439,7 @@ export const enScenarios = {
     intro:
       'Reach the goal by any means you have: requests, crashes, cut links, timers. Only actions count as steps; watching and moving through time are free.',
     take: (title: string) => `Try “${title}”`,
-    mistake: 'with a bug in the code',
+    withBug: 'with a bug in the code',
     best: (steps: string, known: string) => `Your best: ${steps}. It can be done in ${known}.`,
     open: (known: string) => `It can be done in ${known}.`,
   },

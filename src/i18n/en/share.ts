@@ -20,9 +20,9 @@ export const enShare = {
       'Use this code to embed the lesson in a course page or in slides. For large text on slides, switch to presenter mode before copying.',
   },
   /** The user's note, which is sent with the link. */
-  say: 'Your note on this moment',
+  yourNote: 'Your note on this moment',
   sayExample: 'S1 steps down here because …',
-  theirs: 'Note from the sender:',
+  sendersNote: 'Note from the sender:',
   read: 'Dismiss',
   /** Opens the phone's own share menu. */
   send: 'Send',

@@ -1,5 +1,5 @@
 /** The cluster as one node knows it. */
-export const enSight = {
+export const enNodeKnowledge = {
   title: (id: string) => `The cluster as ${id} sees it.`,
   why: 'You see this node’s state. For the others, you see only what they told it, and how long ago. Anything it cannot know is faded.',
   down: (id: string) => `${id} is down: it knows nothing.`,
@@ -44,4 +44,4 @@ export const enSight = {
   row: (id: string, what: string) => `${id}, as far as is known: ${what}`,
 };
 
-export type SightWords = typeof enSight;
+export type NodeKnowledgeWords = typeof enNodeKnowledge;

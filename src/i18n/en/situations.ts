@@ -1,5 +1,5 @@
 /** Texts about the state of a cluster without capabilities. */
-export const enSituations = {
+export const enSituationHeadlines = {
   'one-node': 'One node, no leader yet.',
   'three-nodes': 'Three nodes, no leader yet.',
   nodes: '{nodes} nodes, no leader yet.',

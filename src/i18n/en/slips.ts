@@ -1,8 +1,8 @@
-import type { Reason } from '../../core/edits/expression-error.js';
-import type { Type } from '../../core/edits/types.js';
+import type { ExpressionErrorReason } from '../../core/edits/expression-error.js';
+import type { ExpressionType } from '../../core/edits/types.js';
 
 /** Written to fit inside a sentence. */
-const types: Readonly<Record<Type, string>> = {
+const types: Readonly<Record<ExpressionType, string>> = {
   number: 'a number',
   truth: 'true or false',
   node: 'a server',
@@ -14,7 +14,10 @@ const types: Readonly<Record<Type, string>> = {
 };
 
 /** Explains the error in an edited line of Figure 2. */
-export const enSlips = (reason: Reason, nearest: string | null): string => {
+export const enExpressionErrors = (
+  reason: ExpressionErrorReason,
+  nearest: string | null,
+): string => {
   switch (reason.kind) {
     case 'empty':
       return 'This line is empty.';

@@ -1,5 +1,5 @@
-import type { Deed } from '../../teaching/model-check/move.js';
-import type { Harm } from '../../teaching/model-check/state.js';
+import type { ModelAction } from '../../teaching/model-check/move.js';
+import type { ModelViolation } from '../../teaching/model-check/state.js';
 
 /** A number of steps, with its noun. */
 const steps = (count: number) => (count === 1 ? '1 step' : `${count} steps`);
@@ -8,7 +8,7 @@ const and = (names: readonly string[]) =>
   [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(' and ');
 
 /** Shown between "No." and the number of steps. */
-const harms: Readonly<Record<Harm, string>> = {
+const violations: Readonly<Record<ModelViolation, string>> = {
   'election-safety': 'One term has two leaders',
   'leader-append-only': 'A leader rewrites its own log',
   'log-matching': 'Two logs differ despite a matching index and term',
@@ -19,11 +19,14 @@ const harms: Readonly<Record<Harm, string>> = {
   panic: 'A node crashes because of its own bug',
 };
 
-export type Happenings = {
-  readonly [What in Deed['what']]: (node: string, deed: Deed & { readonly what: What }) => string;
+export type SearchActionWords = {
+  readonly [What in ModelAction['what']]: (
+    node: string,
+    action: ModelAction & { readonly what: What },
+  ) => string;
 };
 
-const happens: Happenings = {
+const actions: SearchActionWords = {
   'time-out': (node) => `${node}’s timer runs out.`,
   request: (node) => `${node} gets a write.`,
   beat: (node) => `${node} sends heartbeats.`,
@@ -38,7 +41,7 @@ const happens: Happenings = {
   late: (node) => `The late message reaches ${node}.`,
 };
 
-export const enSurvival = {
+export const enCounterexampleSearch = {
   undo: 'Undo',
   /** Between two sentences. */
   space: ' ',
@@ -51,14 +54,15 @@ export const enSurvival = {
   what: 'The page looks for a run that breaks one of Raft’s safety properties.',
   searching: 'Looking for a run that breaks Raft …',
   shorter: 'Looking for a shorter run …',
-  so: (count: number, nodes: number, runs: string) =>
+  progress: (count: number, nodes: number, runs: string) =>
     `Nothing so far. Tried all runs of up to ${steps(count)} with ${nodes} nodes, and ${runs} random ones.`,
-  broken: (harm: Harm, count: number) => `No. ${harms[harm]}, after ${steps(count)}.`,
-  held: (count: number, nodes: number, runs: string) =>
+  broken: (violation: ModelViolation, count: number) =>
+    `No. ${violations[violation]}, after ${steps(count)}.`,
+  noneFound: (count: number, nodes: number, runs: string) =>
     `No run of up to ${steps(count)} with ${nodes} nodes breaks a safety property, nor do ${runs} longer random runs. That is not a proof.`,
   stopped: 'Stopped. Nothing found so far, but that is not a proof.',
-  happens,
-  hear: (nodes: readonly string[]) =>
+  actions,
+  reachable: (nodes: readonly string[]) =>
     nodes.length === 0 ? 'It is cut off from the others.' : `${and(nodes)} can hear it.`,
   fails: (trips: number) =>
     `The network fails after ${trips === 1 ? '1 round trip' : `${trips} round trips`}.`,
@@ -89,4 +93,4 @@ export const enSurvival = {
   worse: 'In ordinary use, your version performs worse than the original.',
 };
 
-export type SurvivalWords = typeof enSurvival;
+export type CounterexampleSearchWords = typeof enCounterexampleSearch;

@@ -1,9 +1,9 @@
-import type { UncommittedSaying } from '../describe/uncommitted.js';
-import { english } from './grammar.js';
+import type { UncommittedEntryPhrase } from '../describe/uncommitted.js';
+import { defineEnglishTexts } from './grammar.js';
 import { enVoterCounts } from './voter-counts.js';
 
 /** Why an entry is not committed. */
-export const enUncommitted = english<UncommittedSaying>()({
+export const enUncommittedEntry = defineEnglishTexts<UncommittedEntryPhrase>()({
   uncommitted: '{command} is not committed yet.',
   withheld: '{command} is not committed yet, although a majority of the servers have it.',
   unaware: '{node} does not know yet that {command} is committed.',

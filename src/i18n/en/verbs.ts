@@ -1,5 +1,5 @@
 /** Short descriptions of messages in flight. */
-export const enVerbs = {
+export const enMessageDescriptions = {
   preVote: {
     request: 'asks whether it would get a vote',
     yes: 'would vote for it',
@@ -25,4 +25,4 @@ export const enVerbs = {
   inWordsLost: (from: string, to: string, word: string) => `${from} to ${to}: ${word}, lost`,
 };
 
-export type VerbWords = typeof enVerbs;
+export type MessageDescriptionWords = typeof enMessageDescriptions;

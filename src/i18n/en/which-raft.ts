@@ -1,7 +1,7 @@
 import { enCapabilityNames } from './capabilities.js';
 
 /** The choice of capabilities, and the comparison of a run with and without one. */
-export const enWhichRaft = {
+export const enCapabilities = {
   title: 'Which Raft',
   inMenu: 'Snapshots and more',
   kinds: { minimal: 'Minimal', 'figure-2': 'Figure 2', etcd: 'As etcd runs it', own: 'My own' },
@@ -80,4 +80,4 @@ export const enWhichRaft = {
   waits: (what: string) => `${what} waits`,
 };
 
-export type WhichRaftWords = typeof enWhichRaft;
+export type CapabilityWords = typeof enCapabilities;

@@ -1,16 +1,16 @@
-import type { Check } from '../../teaching/explain/rpc-decision.js';
-import type { Expected } from '../../teaching/explain/rpcs.js';
+import type { RpcRuleCheck } from '../../teaching/explain/rpc-decision.js';
+import type { ExpectedReplyOutcome } from '../../teaching/explain/rpcs.js';
 import {
-  checkSaying,
-  expectedSaying,
-  type CheckSaying,
-  type ExpectedSaying,
+  rpcCheckPhrase,
+  expectedReplyPhrase,
+  type RpcCheckPhrase,
+  type ExpectedReplyPhrase,
 } from '../describe/exchanges.js';
-import { inWords } from '../texts.js';
-import { english } from './grammar.js';
+import { formatPhrase } from '../texts.js';
+import { defineEnglishTexts } from './grammar.js';
 
 /** The rules that decide a request. */
-const checks = english<CheckSaying>()({
+const checkTexts = defineEnglishTexts<RpcCheckPhrase>()({
   'term-current': 'term ≥ currentTerm: {term} ≥ {currentTerm}',
   'term-stale': 'term ≥ currentTerm: {term} < {currentTerm}',
   'may-vote': 'votedFor is null or {candidate}',
@@ -40,7 +40,7 @@ const checks = english<CheckSaying>()({
 });
 
 /** The sender's expected reaction to a reply. */
-const sequels = english<ExpectedSaying>()({
+const expectedReplyTexts = defineEnglishTexts<ExpectedReplyPhrase>()({
   'later-term': 'The reply tells {from} that {to} is in term {term}.',
   vote: 'With this reply, {to} votes for {from} in term {term}.',
   'no-vote': 'With this reply, {to} denies {from} its vote in term {term}.',
@@ -57,7 +57,7 @@ const sequels = english<ExpectedSaying>()({
 });
 
 /** The details of a selected request and its reply. */
-export const enWhy = {
+export const enMessageDetails = {
   sent: (sent: number, arrives: number, done: boolean) =>
     `sent ${sent}, ${done ? 'arrived' : 'arrives'} ${arrives}`,
   sentLost: (sent: number) => `sent ${sent}, lost`,
@@ -75,13 +75,13 @@ export const enWhy = {
   unanswered: 'Its sender went down or stopped waiting before it got a reply.',
   receiver: (rpc: string) => `${rpc}, receiver`,
   clientRequest: 'Client request',
-  check: (check: Check): string => inWords(checks, checkSaying(check)),
+  check: (check: RpcRuleCheck): string => formatPhrase(checkTexts, rpcCheckPhrase(check)),
   holds: 'holds',
   fails: 'does not hold',
   next: 'Next:',
   after: 'Then:',
-  expected: (e: Expected, from: string, to: string): string =>
-    inWords(sequels, expectedSaying(e, from, to)),
+  expected: (expectation: ExpectedReplyOutcome, from: string, to: string): string =>
+    formatPhrase(expectedReplyTexts, expectedReplyPhrase(expectation, from, to)),
   nothing: (from: string) => `It tells ${from} nothing new.`,
   sentences: (titles: readonly string[]) => titles.join(' '),
   differs: (changes: readonly string[]) =>
@@ -97,4 +97,4 @@ export const enWhy = {
   notCopied: 'This page cannot use the clipboard.',
 };
 
-export type WhyWords = typeof enWhy;
+export type MessageDetailsWords = typeof enMessageDetails;

@@ -4,17 +4,17 @@ export const zhCauses: CausesWords = {
   hint: '选择一个事件（列表中的一行、时间线上的标记或日志中的一格），它的原因就会高亮。',
   ask: '为什么会这样？',
   early: '还没有发生任何事件。',
-  led: (steps, ms) =>
+  summary: (steps, ms) =>
     steps === 0
       ? '这个事件来自集群之外，没有更早的原因。'
       : steps === 1
         ? `有 1 个原因，发生在该事件前 ${ms} 毫秒。`
         : `共有 ${steps} 个原因，最早的在该事件前 ${ms} 毫秒。`,
   stored: '它是怎么来的',
-  walk: '上一个原因',
+  previous: '上一个原因',
   next: '下一个结果',
   place: (at, of) => `${at} / ${of}`,
-  letGo: '关闭',
+  close: '关闭',
   list: '原因，最新在上',
   between: '；',
   start: '运行开始。',
@@ -22,7 +22,7 @@ export const zhCauses: CausesWords = {
   forwarded: (ms) => `通过转发，用时 ${ms} 毫秒`,
   reply: (ms) => `由应答触发，历时 ${ms} 毫秒`,
   timer: (ms) => `${ms} 毫秒后计时器到期`,
-  matters: {
+  causeKinds: {
     act: '由这个操作引起',
     candidacy: '候选人开始争取选票',
     vote: '其中一票',

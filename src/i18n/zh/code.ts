@@ -1,6 +1,6 @@
-import type { CodeWords } from '../en/code.js';
+import type { PseudocodeWords } from '../en/code.js';
 
-export const zhCode: CodeWords = {
+export const zhPseudocode: PseudocodeWords = {
   edit: (line) => `修改：${line}`,
   ran: '刚刚执行',
   otherwise: '没有照此执行',

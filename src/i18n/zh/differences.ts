@@ -1,6 +1,6 @@
-import type { DifferenceWords } from '../stories.js';
+import type { CapabilityComparisonWords } from '../stories.js';
 
-export const zhDifferences: DifferenceWords = {
+export const zhCapabilityComparisons: CapabilityComparisonWords = {
   'no-op': {
     setup: 'S1 复制了 x = 1，还没提交就宕机了。此后没有客户端再写入。',
     without: {

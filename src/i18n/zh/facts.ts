@@ -1,7 +1,7 @@
-import { zhLosses } from './losses.js';
+import { zhDiskLosses } from './losses.js';
 
 /** Texts about the facts of Figure 2, faults and clients. */
-export const zhFacts = {
+export const zhFactHeadlines = {
   // Elections
   'starts-election': '{node} 在任期 {term} 发起选举',
   'no-majority-within': '{ms} 毫秒内，它的得票未过半数。',
@@ -108,7 +108,7 @@ export const zhFacts = {
   // Processes and their disks
   'you-crashed': '你让 {node} 宕机',
   crashes: '{node} 宕机',
-  ...zhLosses,
+  ...zhDiskLosses,
   'disk-without-entries': '磁盘上有任期 {term}，没有条目；commitIndex 只在内存里。',
   'disk-with-entries': '磁盘上有任期 {term}，还有 {entries} 个条目；commitIndex 只在内存里。',
   panicked: '{node} 崩溃：{message}',

@@ -10,7 +10,7 @@ export const zhFeed: FeedWords = {
   topic: '哪类事件',
   allTopics: '全部事件',
   topics: { elections: '选举', log: '日志', clients: '客户端', faults: '故障' },
-  none: (looked) => `最近 ${looked} 个事件中没有这类事件。`,
+  none: (searched) => `最近 ${searched} 个事件中没有这类事件。`,
   older: '更早',
   rules: {
     'all-servers-1': '所有节点规则 1',

@@ -1,6 +1,6 @@
-import type { FieldWords } from '../sources.js';
+import type { GlossaryWords } from '../sources.js';
 
-export const zhFields: FieldWords = {
+export const zhGlossary: GlossaryWords = {
   source: (cited) =>
     cited
       .replace(/Figure (\d+), /, '图 $1，')

@@ -1,6 +1,6 @@
-import type { FoldWords } from '../en/fold.js';
+import type { StateMachineWords } from '../en/fold.js';
 
-export const zhFold: FoldWords = {
+export const zhStateMachine: StateMachineWords = {
   name: '日志与键值',
   close: '回到集群',
   title: (node) => `${node} 日志的执行结果`,
@@ -21,7 +21,7 @@ export const zhFold: FoldWords = {
   holds: '快照里还有：',
   point: '把鼠标移到条目上，查看它写入的值。',
   entries: (node) => `${node} 的条目`,
-  fate: {
+  outcomes: {
     folded: (index, node) => `${node} 的快照取代了条目 ${index}。`,
     pending: (index, node) => `条目 ${index} 在 ${node} 上已存储，但未应用。`,
     skipped: (index) => `条目 ${index} 是重复的命令，已跳过。`,

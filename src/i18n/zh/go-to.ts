@@ -1,6 +1,6 @@
-import type { GoToWords } from '../en/go-to.js';
+import type { PlaybackWords } from '../en/go-to.js';
 
-export const zhGoTo: GoToWords = {
+export const zhPlayback: PlaybackWords = {
   none: '这次运行里还没有这类事件。',
   start: '回到开头',
   end: '到这个分支的末尾',

@@ -1,9 +1,9 @@
-import { textsIn, type TakeTexts } from '../texts.js';
+import { createTextDefiner, type DefineTexts } from '../texts.js';
 
 const CHINESE = '\\u3001-\\u303f\\u4e00-\\u9fff\\uff01-\\uff5e“”';
 
 /** A space beside an inserted value only stays between Chinese characters and Latin letters or digits. */
-export const chinese: TakeTexts = textsIn({
+export const defineChineseTexts: DefineTexts = createTextDefiner({
   gap: '',
   list: (items) =>
     items.length < 2 ? items.join('') : `${items.slice(0, -1).join('、')} 和 ${items.at(-1)}`,

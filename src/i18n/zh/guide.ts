@@ -1,12 +1,12 @@
-import type { GuideWords } from '../en/guide.js';
+import type { HelpWords } from '../en/guide.js';
 
-export const zhGuide: GuideWords = {
+export const zhHelp: HelpWords = {
   invitation: {
     label: '新手指引',
     title: '第一次接触 Raft？',
     text: (lessons) => `${lessons} 节短课。第一课：两台服务器比一台更安全吗？`,
     take: '开始第一课',
-    goOn: '继续学习',
+    continueLessons: '继续学习',
     decline: '不再显示',
   },
   teaching: {
@@ -81,7 +81,7 @@ export const zhGuide: GuideWords = {
   },
 
   legend: {
-    beyond: {
+    capabilities: {
       title: '这个集群在图 2 之外增加的内容',
       noOp: '空操作条目（no-op）：新领导者追加的条目，不含命令。§8',
       preVote: '预投票（虚线）：进入新任期之前，先问对方是否愿意投票。',

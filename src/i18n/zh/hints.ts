@@ -1,6 +1,6 @@
-import type { HintWords } from '../en/hints.js';
+import type { AnnouncementWords } from '../en/hints.js';
 
-export const zhHints: HintWords = {
+export const zhAnnouncements: AnnouncementWords = {
   paused: '已暂停。按“播放”继续，按右方向键前进一步。',
   groups: (all, button) =>
     `${all.map((ids, i) => `第 ${i + 1} 组：${ids.join('、')}。`).join('')}按“${button}”把它们分开。`,

@@ -1,21 +1,21 @@
-import type { Unjudged } from '../../external/judge/gaps.js';
-import type { Harm } from '../../external/judge/violation.js';
+import type { UncheckedAspect } from '../../external/judge/gaps.js';
+import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
-import type { DivergenceWords, JudgeWords, Where } from '../en/judge.js';
+import type { DivergenceWords, JudgeWords, FormatTracePlace } from '../en/judge.js';
 
-const entries = (from: number, to: number) =>
+const formatEntryRange = (from: number, to: number) =>
   from === to ? `条目 ${from}` : `条目 ${from} 到 ${to}`;
 const list = (words: readonly string[]) =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join('、')} 和 ${words.at(-1)}`;
-const voted = (votedFor: string | null) => votedFor ?? 'null';
-const named = (entry: Entry | null) =>
+const formatVote = (votedFor: string | null) => votedFor ?? 'null';
+const formatEntry = (entry: Entry | null) =>
   entry === null ? '空' : `任期 ${entry.term} 的 ${entry.command === '' ? '条目' : entry.command}`;
 
 /** A change without a known reason has two possible explanations. */
 const UNEXPLAINED = '要么代码中途释放过锁却没有记录，要么没加锁就修改了状态。';
 
-const what: DivergenceWords = {
-  'promise-broken': ({ harm: one }, _, where) => harm(one, where),
+const findings: DivergenceWords = {
+  'promise-broken': ({ violation: one }, _, formatPlace) => formatSafetyViolation(one, formatPlace),
   'vote-given': ({ refusal: f }, node) => {
     const votes = `${node} 在任期 ${f.term} 投票给 ${f.candidate}`;
     switch (f.reason) {
@@ -44,15 +44,15 @@ const what: DivergenceWords = {
   'role-kept': ({ role, term }, node) =>
     `${node} 进入了任期 ${term}，却仍是${role === 'leader' ? '领导者' : '候选人'}。得知更高任期的节点必须转为跟随者。`,
   'vote-unnoted': ({ candidate, votedFor }, node) =>
-    `${node} 投票给${candidate === node ? '自己' : ` ${candidate}`}，之后 votedFor 却是 ${voted(votedFor)}。它在这个任期还可能再投一次票。`,
+    `${node} 投票给${candidate === node ? '自己' : ` ${candidate}`}，之后 votedFor 却是 ${formatVote(votedFor)}。它在这个任期还可能再投一次票。`,
   'vote-changed': ({ term, from, to }, node) =>
-    `${node} 在任期 ${term} 已投票给${from === node ? '自己' : ` ${from}`}，又在同一任期内把 votedFor 改为 ${voted(to)}，因此可能投出两票。`,
+    `${node} 在任期 ${term} 已投票给${from === node ? '自己' : ` ${from}`}，又在同一任期内把 votedFor 改为 ${formatVote(to)}，因此可能投出两票。`,
   'vote-kept': ({ term, votedFor }, node) =>
     `${node} 进入任期 ${term}，却保留了旧任期的 votedFor（${votedFor}），因此在这个任期不能投给别的节点。`,
-  'term-unexplained': ({ before, since, explained, term }, node, where) =>
-    `${node} 原来处于任期 ${before}（${where(since)}），现在处于任期 ${term}，但按这一步的记录，任期应是 ${explained}。${UNEXPLAINED}`,
-  'log-unexplained': ({ index, since }, node, where) =>
-    `${node} 的日志从索引 ${index} 起变了（上次记录：${where(since)}），但没有消息能解释这一变化。${UNEXPLAINED}`,
+  'term-unexplained': ({ before, since, explained, term }, node, formatPlace) =>
+    `${node} 原来处于任期 ${before}（${formatPlace(since)}），现在处于任期 ${term}，但按这一步的记录，任期应是 ${explained}。${UNEXPLAINED}`,
+  'log-unexplained': ({ index, since }, node, formatPlace) =>
+    `${node} 的日志从索引 ${index} 起变了（上次记录：${formatPlace(since)}），但没有消息能解释这一变化。${UNEXPLAINED}`,
   'term-reused': ({ term }, node) =>
     `${node} 没有增加任期，就在任期 ${term} 发起选举。每次选举都需要新的任期。`,
   'elected-by-few': ({ term, votes, needed, late }, node) =>
@@ -68,11 +68,11 @@ const what: DivergenceWords = {
       'stepped-down': `${node} 退位了，但它的选举计时器早在退位前就已到期。所以它会立刻发起选举，而不是跟随新领导者。`,
     })[why],
   'entries-lost': ({ from, to }, node) =>
-    `${node} 删除了${entries(from, to)}，但请求中没有与之冲突的条目。只有某个条目与领导者在同一索引的条目任期不同，跟随者才能从该处起删除。`,
+    `${node} 删除了${formatEntryRange(from, to)}，但请求中没有与之冲突的条目。只有某个条目与领导者在同一索引的条目任期不同，跟随者才能从该处起删除。`,
   'conflict-kept': ({ index, ownTerm, conflict }, node) =>
     `${node} 保留了索引 ${index} 处任期 ${ownTerm} 的条目，${index === conflict ? '而领导者在那里的条目不同' : `而它的日志从索引 ${conflict} 起就与领导者的不同`}。`,
   'entries-unstored': ({ index, last }, node) =>
-    `${node} 应答“成功”，却没有存储${entries(index, last)}。`,
+    `${node} 应答“成功”，却没有存储${formatEntryRange(index, last)}。`,
   'entries-foreign': ({ index, term }, node) =>
     `${node} 在索引 ${index} 存储了任期 ${term} 的条目，但请求在该索引处并没有这样的条目。`,
   'log-rewritten': ({ index, term }, node) =>
@@ -81,7 +81,7 @@ const what: DivergenceWords = {
     `${node} 是任期 ${term} 的领导者，追加的条目 ${index} 却写着任期 ${entryTerm}。新条目的任期应是领导者当前的任期。`,
   'command-taken': ({ index }, node) => `${node} 不是领导者，却把客户端的命令存到了索引 ${index}。`,
   'snapshot-deletes': ({ index, from, to }, node) =>
-    `${node} 安装了到索引 ${index} 为止的快照，却丢失了${entries(from, to)}。它本来就存有快照中的全部内容，所以必须保留之后的条目。`,
+    `${node} 安装了到索引 ${index} 为止的快照，却丢失了${formatEntryRange(from, to)}。它本来就存有快照中的全部内容，所以必须保留之后的条目。`,
   'snapshot-keeps': ({ index }, node) =>
     `${node} 安装了到索引 ${index} 为止的快照，却保留了之后的条目。它原有的条目 ${index} 与快照的最后一个条目任期不同，所以它本应丢弃整份日志。`,
   'snapshot-uncommitted': ({ index, commitIndex }, node) =>
@@ -125,15 +125,19 @@ const what: DivergenceWords = {
   'term-forgotten': ({ was, is }, node) =>
     `${node} 原来处于任期 ${was}，重启后却处于任期 ${is}。节点必须先把 currentTerm 写入磁盘再应答。`,
   'vote-forgotten': ({ term, was, is }, node) =>
-    `${node} 在任期 ${term} 已投票给${was === node ? '自己' : ` ${was}`}，在同一任期重启后 votedFor 却是 ${voted(is)}。节点必须先把 votedFor 写入磁盘再应答。`,
+    `${node} 在任期 ${term} 已投票给${was === node ? '自己' : ` ${was}`}，在同一任期重启后 votedFor 却是 ${formatVote(is)}。节点必须先把 votedFor 写入磁盘再应答。`,
   'log-forgotten': ({ was, is }, node) =>
     `${node} 的日志原有 ${was} 个条目，重启后${is === 0 ? '一个也没有' : `有 ${is} 个，且与原来不同`}。节点必须先把日志写入磁盘再应答。`,
 };
 
-function harm({ promise, nodes, term, index, entry, instead, step, earlier }: Harm, where: Where) {
+function formatSafetyViolation(
+  { property, nodes, term, index, entry, otherEntry, step, earlierStep }: TraceViolation,
+  formatPlace: FormatTracePlace,
+) {
   const [a = '', b = a, c = b] = nodes;
-  const since = earlier === null || earlier === step ? '' : `（${where(earlier)}）`;
-  switch (promise) {
+  const since =
+    earlierStep === null || earlierStep === step ? '' : `（${formatPlace(earlierStep)}）`;
+  switch (property) {
     case 'election-safety':
       return `选举安全性：${a}${since}和 ${b} 都是任期 ${term} 的领导者。`;
     case 'leader-append-only':
@@ -141,15 +145,15 @@ function harm({ promise, nodes, term, index, entry, instead, step, earlier }: Ha
     case 'log-matching':
       return `日志匹配：两份日志在索引 ${index} 都有任期 ${term} 的条目，但该处或此前的条目并不相同（${list([...new Set([a, b])])}）。`;
     case 'leader-completeness':
-      return `领导者完整性：${b} 是领导者，却缺少条目 ${index}（${named(entry)}），而 ${a} 已提交过该条目${since}。`;
+      return `领导者完整性：${b} 是领导者，却缺少条目 ${index}（${formatEntry(entry)}），而 ${a} 已提交过该条目${since}。`;
     case 'state-machine-safety':
-      return `状态机安全性：在索引 ${index}，${b} 提交的是${named(instead)}，${a} 提交的是${named(entry)}${since}。`;
+      return `状态机安全性：在索引 ${index}，${b} 提交的是${formatEntry(otherEntry)}，${a} 提交的是${formatEntry(entry)}${since}。`;
     case 'one-vote':
       return `每个任期一票：${a} 在任期 ${term} 既投给了 ${b}${since}，又投给了 ${c}。`;
   }
 }
 
-const UNJUDGED: Readonly<Record<Unjudged, string>> = {
+const UNJUDGED: Readonly<Record<UncheckedAspect, string>> = {
   everything: '节点做了什么',
   receivers: '对请求的应答',
   logs: '日志（§5.3、§5.4.1）',
@@ -163,7 +167,7 @@ const UNJUDGED: Readonly<Record<Unjudged, string>> = {
 };
 
 export const zhJudge: JudgeWords = {
-  what,
+  findings,
   persistentState: '持久状态',
   rule: (rule, sections) => `${rule}，${sections.replaceAll(', ', '、').replace('Figure', '图')}`,
   cited: (sentence, rule) => `${sentence}（${rule}）`,
@@ -179,12 +183,13 @@ export const zhJudge: JudgeWords = {
   },
   again: (places, more) =>
     `同样的问题：${places.join('、')}${more === 0 ? '' : `，以及另外 ${more} 处`}。`,
-  mistakes: (names) => `在错误实验室里，以下错误会造成同样的结果：${names.join('；或者：')}。`,
-  whatCameOfIt: '造成的后果：',
-  harm,
+  matchingBugs: (names) => `在错误实验室里，以下错误会造成同样的结果：${names.join('；或者：')}。`,
+  consequences: '造成的后果：',
+  violation: formatSafetyViolation,
   nothing: (steps) =>
     `${steps.toLocaleString('en')} 步中没有发现违反图 2 的地方，但换一次运行仍可能暴露错误。`,
-  unjudged: (steps) => `共有 ${steps.toLocaleString('en')} 行，但信息不足，无法对照图 2 检查。`,
+  tooLittleDetail: (steps) =>
+    `共有 ${steps.toLocaleString('en')} 行，但信息不足，无法对照图 2 检查。`,
   gap: (of, record, sources) =>
     `未检查：${UNJUDGED[of]}。${sources.includes('own') ? `要检查这一项，请记录 ${list(record)}。` : '这类日志不包含相关信息。'}`,
   unread: (lines, first) => `有 ${lines} 行无法读取，已跳过。第一处：${first}。`,

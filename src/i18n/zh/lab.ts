@@ -1,6 +1,6 @@
-import type { LabWords } from '../en/lab.js';
+import type { BugLabWords } from '../en/lab.js';
 
-export const zhLab: LabWords = {
+export const zhBugLab: BugLabWords = {
   title: '错误实验室',
   intro: 'Raft 实现中常见的错误。每个错误都违反 Raft 的一条规则。',
   list: '错误',
@@ -14,7 +14,7 @@ export const zhLab: LabWords = {
     state: '快照与会话',
     members: '成员变更',
   },
-  what: {
+  descriptions: {
     'one-timer':
       '选举与心跳共用一个计时器，所以心跳间隔也是随机的 150 到 300 毫秒。即使领导者正常，跟随者有时也会在心跳到来前超时。',
     'log-from-zero':
@@ -140,7 +140,7 @@ export const zhLab: LabWords = {
   needs: '需要',
   restarts: '加入这个错误会启动新集群，并启用所需的扩展。',
   breaks: '破坏了什么',
-  harms: {
+  symptoms: {
     panic: '节点因为自己代码里的错误而崩溃',
     elections: '活性：选举接连不断',
     leaderless: '活性：没有领导者',
@@ -153,16 +153,16 @@ export const zhLab: LabWords = {
   code: '代码',
   wrong: '错误',
   right: '正确',
-  seen: '见于',
+  reportedIn: '见于',
   showIt: '演示',
-  putOn: '加入我的运行',
-  takeOut: '移除',
+  addToRun: '加入我的运行',
+  removeFromRun: '移除',
   where: '哪些节点',
   everywhere: '所有节点',
   on: (node) => (node === null ? '所有节点的代码里都有这个错误。' : `${node} 的代码里有这个错误。`),
-  mend: '修正并重新运行',
-  mendNote: '在新的分支上，用正确的 Raft 重复同样的操作。',
-  figures: {
+  rerunFixed: '修正并重新运行',
+  rerunFixedNote: '在新的分支上，用正确的 Raft 重复同样的操作。',
+  metrics: {
     title: '刚刚测得，各运行十秒',
     figure: '指标',
     withIt: '有这个错误',

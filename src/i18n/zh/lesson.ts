@@ -10,7 +10,7 @@ export const zhLesson: LessonWords = {
   theRight: '正确答案是',
   correction: '正确答案：',
   skipped: '已跳过这个问题。继续往下看就能知道答案。',
-  did: (deed) => `已执行：${deed}`,
+  did: (action) => `已执行：${action}`,
   field: '请在文本框中写下答案，然后按“对照”。',
   finished: '已完成。',
   isRight: '正确',
@@ -21,7 +21,7 @@ export const zhLesson: LessonWords = {
   leave: '离开',
   inWords: '用自己的话解释。',
   compare: '对照',
-  said: '你提到这些要点了吗？',
+  didYouMention: '你提到这些要点了吗？',
   left: (at, of) => `学到第 ${at} 步，共 ${of} 步`,
   done: '已学完',
   unknown: '我不知道',
@@ -61,7 +61,7 @@ export const zhLesson: LessonWords = {
     untilNote: '这一步会播放到时间线上的当前时刻。',
     seen: '刚才看到了什么',
     remove: '删除',
-    deeds: {
+    commandLabels: {
       request: ({ command }) => `发送 ${command}`,
       stream: ({ every }) => (every === null ? '停止自动发送请求' : '开始自动发送请求'),
       kill: ({ node }) => `让 ${node} 宕机`,
@@ -93,7 +93,7 @@ export const zhLesson: LessonWords = {
       mistake: ({ mistake }) => (mistake === null ? '修复错误' : '加入一个错误'),
     },
   },
-  handIn: {
+  submit: {
     restarted: (count) => `你已重新开始 ${count} 次。上交结果后，老师也会看到这个次数。`,
     title: '上交结果',
     who: '你的姓名',
@@ -139,6 +139,6 @@ export const zhLesson: LessonWords = {
     steps: (count) => `${count} 步完成`,
     copied: (who) => `与 ${who} 的运行相同`,
     save: '存为 CSV',
-    mistaken: '常见的错误答案',
+    wrongAnswers: '常见的错误答案',
   },
 };

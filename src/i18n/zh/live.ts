@@ -1,6 +1,6 @@
-import type { LiveWords } from '../en/live.js';
+import type { AttachedWords } from '../en/live.js';
 
-export const zhLive: LiveWords = {
+export const zhAttached: AttachedWords = {
   dialog: {
     title: '连接真实节点',
     intro:

@@ -1,5 +1,5 @@
 /** The parts of its disk that a node lost. */
-export const zhLosses = {
+export const zhDiskLosses = {
   'is-lost': '{parts}已丢失。',
   'the-term': '任期',
   'the-vote': '投票记录',

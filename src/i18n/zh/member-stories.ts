@@ -1,5 +1,5 @@
 /** The scenarios about changing the members. */
-export const zhMemberStories = {
+export const zhMembershipScenarios = {
   'dead-newcomer': {
     title: '新成员没有启动',
     about: '添加第二个节点，集群立刻就更可靠吗？',

@@ -21,9 +21,9 @@ export const zhMembers: MemberWords = {
       `${and(set)} 中要有 ${needed} 个才过半数。已计入：${and(ids) || '无'}。`,
   },
   both: '同属两组',
-  goesBy: '采用',
+  uses: '采用',
   steps: { old: '旧', joint: '旧 + 新', new: '新', none: '无配置', other: '其他' },
-  goesByInWords: (sets) => `采用的配置是 ${sets.map(and).join(' 加 ')}`,
+  usesInWords: (sets) => `采用的配置是 ${sets.map(and).join(' 加 ')}`,
   parts: { learner: '学习者', outsider: '集群外', removed: '已移除' },
   noTimer: '不计时',
   entries: (has, of) => `${has}/${of} 个条目`,
@@ -34,7 +34,7 @@ export const zhMembers: MemberWords = {
     decide: (ids) => `由 ${and(ids)} 决定`,
     agree: '两组都要同意',
   },
-  acts: { change: '变更成员', bet: '猜猜提交需要哪些节点', shutDown: (id) => `关闭 ${id}` },
+  actions: { change: '变更成员', bet: '猜猜提交需要哪些节点', shutDown: (id) => `关闭 ${id}` },
   plan: {
     headline: (leaving, joining) =>
       [leaving.length > 0 && `${and(leaving)} 离开`, joining.length > 0 && `${and(joining)} 加入`]
@@ -43,7 +43,7 @@ export const zhMembers: MemberWords = {
     hint: '点击节点即可添加或移除。开始变更之前，集群不会改变。',
     allVote: '所有节点都已是投票成员。开始变更之前，集群不会改变。',
     tags: { stays: '移除', leaves: '保留', joins: '撤销', outside: '添加' },
-    told: { stays: '留下', leaves: '离开', joins: '加入', outside: '不是投票成员' },
+    statusLabels: { stays: '留下', leaves: '离开', joins: '加入', outside: '不是投票成员' },
     title: '这次变更需要哪些多数派？',
     voters: '选择投票成员',
     learners: '选择学习者',

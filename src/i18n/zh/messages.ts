@@ -1,15 +1,15 @@
-import type { Messages } from '../en/messages.js';
-import { shortRange } from '../short.js';
-import { zhCaptions } from './captions.js';
-import { zhMistakes } from './mistakes.js';
+import type { Words } from '../en/messages.js';
+import { formatDurationRange } from '../short.js';
+import { zhHeadlines } from './captions.js';
+import { zhBugNames } from './mistakes.js';
 import { zhGreeting } from './greeting.js';
 
 /** The paper's field names are not translated. */
-export const zh: Messages = {
+export const zh: Words = {
   language: 'zh',
   title: 'Raftarium：在浏览器里看 Raft 运行',
-  facts: zhCaptions,
-  mistakes: zhMistakes,
+  facts: zhHeadlines,
+  bugNames: zhBugNames,
 
   preset: {
     'memory-only': '最小实现，仅内存',
@@ -46,10 +46,10 @@ export const zh: Messages = {
     text: { title: '文字大小', smaller: '缩小文字', larger: '放大文字' },
     present: '演示模式',
     presentWord: '演示',
-    desk: '教师窗口',
+    presenterWindow: '教师窗口',
     help: '帮助',
     menu: '菜单',
-    whole: '完整页面',
+    wholePage: '完整页面',
     newRun: '新建运行',
     newRunNote: '换一个随机种子重新开始',
     seed: (seed) => `种子 ${seed}`,
@@ -78,7 +78,7 @@ export const zh: Messages = {
     nodes: '节点',
     timeout: '选举超时',
     network: '网络',
-    range: shortRange,
+    range: formatDurationRange,
     noLoss: '，无丢包',
     someLoss: (percent) => `，丢包 ${percent}%`,
   },
@@ -157,7 +157,7 @@ export const zh: Messages = {
     match: 'match',
     next: 'next',
     empty: '还没有条目。',
-    untold: '文件中没有日志内容。',
+    contentsUnknown: '文件中没有日志内容。',
     row: (id, role, entries, commit) =>
       `${id}，${role}：${entries === 0 ? '没有条目' : `${entries} 个条目`}，已提交到索引 ${commit}`,
     cellOf: (node, cell) => `${node}，${cell}`,
@@ -166,8 +166,8 @@ export const zh: Messages = {
   },
 
   safety: {
-    hold: (promises) => `${promises} 条安全性质都成立`,
-    broken: (promises) => `已违反：${promises.join('、')}`,
+    hold: (properties) => `${properties} 条安全性质都成立`,
+    broken: (properties) => `已违反：${properties.join('、')}`,
     properties: {
       'election-safety': '选举安全性',
       'leader-append-only': '领导者只追加',
@@ -181,7 +181,7 @@ export const zh: Messages = {
     at: (ms) => `${ms} ms`,
   },
 
-  transport: {
+  playback: {
     stopped: '已停止',
     title: '播放控制',
     play: '播放',
@@ -192,7 +192,7 @@ export const zh: Messages = {
     speedValue: (speed) => `${speed}×`,
     speedOrMore: (speed) => `≥ ${speed}×`,
     time: '模拟时间',
-    timeSeen: '首次连上节点后经过的时间',
+    recordedTime: '首次连上节点后经过的时间',
     bookmarks: '书签',
     bookmark: (letter, ms) => `书签 ${letter}，${ms} 毫秒`,
     timeline: '到目前为止的运行',
@@ -233,7 +233,7 @@ export const zh: Messages = {
     code: '代码',
   },
 
-  acts: {
+  actions: {
     title: '操作',
     more: '更多',
     names: {

@@ -1,6 +1,6 @@
-import type { MistakeName } from '../../core/edits/bugs.js';
+import type { BugName } from '../../core/edits/bugs.js';
 
-export const zhMistakes: Readonly<Record<MistakeName, string>> = {
+export const zhBugNames: Readonly<Record<BugName, string>> = {
   'one-timer': '心跳与选举共用一个计时器',
   'log-from-zero': '一方的日志从 0 开始编号',
   'reply-term-ignored': '忽略应答中的 term',

@@ -1,6 +1,6 @@
-import type { OperationWords } from '../en/operations.js';
+import type { CapabilityLabelWords } from '../en/operations.js';
 
-export const zhOperations: OperationWords = {
+export const zhCapabilityLabels: CapabilityLabelWords = {
   asking: (term) => `预投票：任期 ${term}`,
   handing: (id) => `正在转移给 ${id}`,
   lease: (ms) => (ms > 0 ? `租约 ${ms} ms` : '没有租约'),

@@ -1,6 +1,6 @@
-import type { PictureWords } from '../en/picture.js';
+import type { ExportWords } from '../en/picture.js';
 
-export const zhPicture: PictureWords = {
+export const zhExport: ExportWords = {
   title: '用于幻灯片的图片',
   subject: '内容',
   subjects: { all: '全部', stage: '节点', log: '日志', 'space-time': '时空图' },
@@ -13,12 +13,12 @@ export const zhPicture: PictureWords = {
   failed: '这个浏览器无法生成这种文件。',
   clip: {
     title: '短片',
-    stretch: (from, to) => `从 ${from} 到 ${to} 毫秒。`,
+    range: (from, to) => `从 ${from} 到 ${to} 毫秒。`,
     length: (seconds, size) => `${seconds} 秒，${size === null ? '大小 …' : `约 ${size} MB`}`,
-    tooLong: (most) => `短片会超过 ${most} 秒的上限。请缩短片段，或提高速度。`,
+    tooLong: (max) => `短片会超过 ${max} 秒的上限。请缩短片段，或提高速度。`,
     from: '从此处开始',
     to: '到此处结束',
-    whole: '整个运行',
+    wholeRun: '整个运行',
     format: '格式',
     formats: { gif: 'GIF', video: '视频' },
     make: '生成短片',

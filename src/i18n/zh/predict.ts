@@ -1,13 +1,18 @@
 import type { PredictWords } from '../en/predict.js';
 import {
-  againstSaying,
-  askSaying,
-  type AgainstSaying,
-  type AskSaying,
+  refutationPhrase,
+  questionPhrase,
+  type RefutationPhrase,
+  type QuestionPhrase,
 } from '../describe/predict.js';
-import { inWords } from '../texts.js';
-import { outcomes, questions, reasons, refutations } from './capabilities/predict.js';
-import { chinese } from './grammar.js';
+import { formatPhrase } from '../texts.js';
+import {
+  zhCapabilityOutcomes,
+  zhCapabilityQuestions,
+  zhCapabilityReasons,
+  zhCapabilityRefutations,
+} from './capabilities/predict.js';
+import { defineChineseTexts } from './grammar.js';
 
 const logs = { empty: '为空', ending: '止于索引 {index}、任期 {term}' } as const;
 
@@ -19,7 +24,7 @@ const votes = {
 };
 
 /** The questions before each decision. */
-const asked = chinese<AskSaying>()({
+const questionTexts = defineChineseTexts<QuestionPhrase>()({
   'asked-for-vote':
     '{from} 在任期 {term} 请求 {node} 投票，{from} 的日志{log}。{node} 会怎样应答？',
   'asked-for-support':
@@ -35,11 +40,11 @@ const asked = chinese<AskSaying>()({
   'a-heartbeat': '心跳',
   entries: '{count} 个条目',
   ...logs,
-  ...questions,
+  ...zhCapabilityQuestions,
 });
 
 /** Why a prediction was wrong. */
-const refuted = chinese<AgainstSaying>()({
+const refutationTexts = defineChineseTexts<RefutationPhrase>()({
   'still-in-term': '任期 {term} 没有过时：{node} 仍处于这个任期。',
   'later-term': '任期 {term} 高于 {node} 自己的任期 {own}。',
   free: '{node} 在任期 {term} 还没有投过票。',
@@ -53,7 +58,7 @@ const refuted = chinese<AgainstSaying>()({
   copies: '{size} 个节点中有 {count} 个存有索引 {index} 的条目，已过半数。',
   'own-term': '索引 {index} 的条目属于 {node} 自己的任期 {term}。',
   'no-higher': '应答的任期 {term} 不高于 {node} 自己的任期 {own}。',
-  ...refutations,
+  ...zhCapabilityRefutations,
   too: '这一点也成立，但先起作用的是另一条规则。',
   ...logs,
 });
@@ -74,16 +79,16 @@ export const zhPredict: PredictWords = {
   shown: '实际上是：',
   yours: '你的答案',
   happens: '实际结果',
-  byPaper: (outcome, mistake) =>
+  correctRaft: (outcome, bug) =>
     outcome === undefined
-      ? `正确的 Raft 不会出现以上任何一种结果，但这里的代码有错误：${mistake}。`
-      : `在正确的 Raft 中，结果是：“${outcome}”但这里的代码有错误：${mistake}。`,
-  rightByPaper: '按正确的 Raft，你答对了。但这里的代码有错误，所以结果不同。',
+      ? `正确的 Raft 不会出现以上任何一种结果，但这里的代码有错误：${bug}。`
+      : `在正确的 Raft 中，结果是：“${outcome}”但这里的代码有错误：${bug}。`,
+  trueOfCorrectRaft: '按正确的 Raft，你答对了。但这里的代码有错误，所以结果不同。',
 
-  ask: (question) => inWords(asked, askSaying(question)),
+  ask: (question) => formatPhrase(questionTexts, questionPhrase(question)),
 
   outcomes: {
-    ...outcomes,
+    ...zhCapabilityOutcomes,
     vote: votes,
     loyalVote: { ...votes, 'has-leader': '不理会：它还能收到领导者的消息。' },
     preVote: {
@@ -114,10 +119,11 @@ export const zhPredict: PredictWords = {
     },
   },
 
-  against: (question, refutation) => inWords(refuted, againstSaying(question, refutation)),
+  whyWrong: (question, refutation) =>
+    formatPhrase(refutationTexts, refutationPhrase(question, refutation)),
 
   because: {
-    ...reasons,
+    ...zhCapabilityReasons,
     waits: '它的得票还没有过半。如果选举计时器到期时仍未过半，它就在下一个任期重新尝试（§5.2）。',
     'too-few': '领导者只统计自己和已确认该条目的跟随者，过半数才能提交（§5.3）。',
     'earlier-term':

@@ -1,8 +1,8 @@
-import type { PresentingWords } from '../en/presenting.js';
+import type { PresenterWords } from '../en/presenting.js';
 
 /** Presenter mode. */
-export const zhPresenting: PresentingWords = {
-  wayHome: {
+export const zhPresenter: PresenterWords = {
+  detour: {
     aside: '这是新的分支',
     toRun: '回到原来的运行',
     toLesson: '回到课程',
@@ -21,15 +21,15 @@ export const zhPresenting: PresentingWords = {
     copied: '已复制',
     start: '开始上课',
   },
-  desk: {
+  presenterWindow: {
     title: '教师窗口 · Raftarium',
     now: '当前',
     next: '接下来',
-    acts: '操作',
+    actions: '操作',
     notes: '备注',
     question: '问题',
     answer: '答案',
-    seen: '说明',
+    whatItShows: '说明',
     point: '这个场景的小结',
     cut: '请在投影页面上点击链路，切断或恢复它。',
     partition: '请在投影页面上点击要移动的节点，再确认分区。',
@@ -39,6 +39,6 @@ export const zhPresenting: PresentingWords = {
     order: '这堂课',
   },
   end: '这堂课到此结束',
-  wayOut: '退出演示',
+  stopPresenting: '退出演示',
   black: '黑屏。按任意键返回。',
 };

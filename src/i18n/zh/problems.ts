@@ -1,9 +1,9 @@
-import type { JsonMistake } from '../../core/history/schema.js';
-import type { Fault } from '../../teaching/scenarios/validate-lesson.js';
-import type { ProblemWords } from '../en/problems.js';
-import { zhSlips } from './slips.js';
+import type { JsonSyntaxErrorKind } from '../../core/history/schema.js';
+import type { LessonProblemKind } from '../../teaching/scenarios/validate-lesson.js';
+import type { FileProblemWords } from '../en/problems.js';
+import { zhExpressionErrors } from './slips.js';
 
-const jsonMistakes: Readonly<Record<JsonMistake, string>> = {
+const jsonErrors: Readonly<Record<JsonSyntaxErrorKind, string>> = {
   'extra-comma': '多了一个逗号，请删掉。',
   'missing-comma': '这个位置之前少了一个逗号。',
   quotes: '这里的引号应为英文直引号 "。',
@@ -13,7 +13,7 @@ const jsonMistakes: Readonly<Record<JsonMistake, string>> = {
   unfinished: '文件提前结束，有括号或引号没有闭合。',
 };
 
-const faults: Readonly<Record<Fault, string>> = {
+const lessonProblems: Readonly<Record<LessonProblemKind, string>> = {
   'nothing-to-do': '在这段运行过程中，学生没有可执行的操作。',
   'never-there': '这一步的结束条件始终没有满足。',
   'half-a-question': '问题和选项必须同时填写。',
@@ -25,7 +25,7 @@ const faults: Readonly<Record<Fault, string>> = {
   'not-in-all-languages': '有些文字缺少某种语言的版本。',
 };
 
-export const zhProblems: ProblemWords = {
+export const zhFileProblems: FileProblemWords = {
   title: '未能打开',
   dismiss: '知道了',
   opening: (percent) => `运行记录较长，正在打开：${percent}%`,
@@ -33,17 +33,17 @@ export const zhProblems: ProblemWords = {
   'not-a-run': '这不是 Raftarium 的运行记录。',
   'no-version': '文件缺少有效的版本号。请在开头加上字段 "raftarium": 1。',
   damaged: '无法读取：内容已损坏，或者不完整。',
-  noJson: (line, column, mistake) =>
+  noJson: (line, column, error) =>
     `第 ${line} 行第 ${column} 列：${
-      mistake === undefined ? '这里不符合 JSON 语法。' : jsonMistakes[mistake]
+      error === undefined ? '这里不符合 JSON 语法。' : jsonErrors[error]
     }`,
   garbled: (line, column) =>
     `第 ${line} 行第 ${column} 列：这个字符无法识别。请把文件另存为 UTF-8，再重新打开。`,
   newer: (version) =>
     `这份记录由较新版本的 Raftarium 保存（格式版本 ${version}），请用新版本打开。`,
-  tooLarge: (most) => `内容过大，超过了 ${most} 的上限，无法打开。`,
-  tooLong: (events, most) => `这次运行有 ${events} 个事件，超过了 ${most} 个的上限，无法打开。`,
-  tooFar: (most) => `无法跳转到这一时刻：此前的事件数超过了 ${most} 个的上限。`,
+  tooLarge: (max) => `内容过大，超过了 ${max} 的上限，无法打开。`,
+  tooLong: (events, max) => `这次运行有 ${events} 个事件，超过了 ${max} 个的上限，无法打开。`,
+  tooFar: (max) => `无法跳转到这一时刻：此前的事件数超过了 ${max} 个的上限。`,
   noTrace: (file, why) => `${file}：${why}`,
   unreadable: {
     empty: '这个文件是空的。',
@@ -66,8 +66,8 @@ export const zhProblems: ProblemWords = {
   notFetched: (address) =>
     `无法从 ${address} 读取内容：也许文件不存在，也许该网站不允许其他页面读取。若是后者，请下载文件，再在这里打开。`,
   wrong: (path, needed) => `${path}：这里应为${needed}。`,
-  meant: (sentence, nearest) => `${sentence.slice(0, -1)}，是否应为 "${nearest}"？`,
-  faults,
+  didYouMean: (sentence, nearest) => `${sentence.slice(0, -1)}，是否应为 "${nearest}"？`,
+  faults: lessonProblems,
   faultAt: (run, step, fault) =>
     `${run === null ? '' : `第 ${run} 段运行，`}第 ${step} 步：${fault}`,
   ignored: (names) => `Raftarium 不认识以下字段，已忽略：${names.join('、')}。`,
@@ -75,15 +75,15 @@ export const zhProblems: ProblemWords = {
   andMore: (count) => `另有 ${count} 项`,
   differs: (time, events, saved) =>
     `这次运行的过程与保存的记录不完全相同（到 ${time} 毫秒为止的事件数：现在 ${events}，保存时 ${saved}）。`,
-  line: (path, place, slip) => `${path}，第 ${place} 个字符：${slip}`,
-  slips: zhSlips,
+  line: (path, column, error) => `${path}，第 ${column} 个字符：${error}`,
+  expressionError: zhExpressionErrors,
   unknown: (path, nearest) =>
     `${path}：无法识别这个名称${nearest === null ? '。' : `，是否应为 "${nearest}"？`}`,
-  outOfRange: (path, least, most) => `${path}：这里应为 ${least} 到 ${most} 之间的数。`,
+  outOfRange: (path, min, max) => `${path}：这里应为 ${min} 到 ${max} 之间的数。`,
   tooMany: {
-    items: (path, count, most) => `${path}：共有 ${count} 项，超过了 ${most} 项的上限。`,
-    actions: (path, count, most) => `${path}：总共有 ${count} 个操作，超过了 ${most} 个的上限。`,
-    characters: (path, count, most) => `${path}：共有 ${count} 个字符，超过了 ${most} 个的上限。`,
+    items: (path, count, max) => `${path}：共有 ${count} 项，超过了 ${max} 项的上限。`,
+    actions: (path, count, max) => `${path}：总共有 ${count} 个操作，超过了 ${max} 个的上限。`,
+    characters: (path, count, max) => `${path}：共有 ${count} 个字符，超过了 ${max} 个的上限。`,
   },
   expected: {
     object: '一个对象 { … }',
@@ -119,10 +119,10 @@ export const zhProblems: ProblemWords = {
     goal: '至少一个目标，例如 { "next": true, "role": "leader", "on": 2 }',
   },
   settings: {
-    heartbeatInterval: (least, most) => ` ${least} 到 ${most} 毫秒之间的整数`,
-    electionTimeout: (least, most) => `两个整数，都在 ${least} 到 ${most} 毫秒之间，小的在前`,
-    latency: (least, most) => `两个整数，都在 ${least} 到 ${most} 毫秒之间，小的在前`,
-    snapshotAfter: (least, most) => ` ${least} 到 ${most} 之间的条目数`,
-    loss: (least, most) => ` ${least} 到 ${most} 之间的比例`,
+    heartbeatInterval: (min, max) => ` ${min} 到 ${max} 毫秒之间的整数`,
+    electionTimeout: (min, max) => `两个整数，都在 ${min} 到 ${max} 毫秒之间，小的在前`,
+    latency: (min, max) => `两个整数，都在 ${min} 到 ${max} 毫秒之间，小的在前`,
+    snapshotAfter: (min, max) => ` ${min} 到 ${max} 之间的条目数`,
+    loss: (min, max) => ` ${min} 到 ${max} 之间的比例`,
   },
 };

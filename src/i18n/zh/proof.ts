@@ -1,26 +1,26 @@
 import type { Entry } from '../../core/raft/node.js';
-import type { Property } from '../../core/safety/safety.js';
-import type { ProofWords } from '../en/proof.js';
+import type { SafetyProperty } from '../../core/safety/safety.js';
+import type { ViolationProofWords } from '../en/proof.js';
 import {
-  argumentSayings,
+  safetyArgumentPhrases,
   isDescribedByFact,
-  stepSayings,
-  type ArgumentSaying,
-  type StepSaying,
+  proofStepPhrases,
+  type SafetyArgumentPhrase,
+  type ProofStepPhrase,
 } from '../describe/proof.js';
 import { shortCommand } from '../short.js';
-import { inWordsAll } from '../texts.js';
-import { zhCaptions } from './captions.js';
-import { chinese } from './grammar.js';
-import { zhLosses } from './losses.js';
-import { zhMistakes } from './mistakes.js';
+import { formatPhrases } from '../texts.js';
+import { zhHeadlines } from './captions.js';
+import { defineChineseTexts } from './grammar.js';
+import { zhDiskLosses } from './losses.js';
+import { zhBugNames } from './mistakes.js';
 
 const list = (words: readonly string[]) =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join('、')} 和 ${words.at(-1)}`;
-const named = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
+const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
 
 /** The steps that led to the violation. */
-const steps = chinese<StepSaying>()({
+const stepTexts = defineChineseTexts<ProofStepPhrase>()({
   'gets-bug': '给 {node} 的代码加入错误：{mistake}。',
   'all-get-bug': '给所有节点的代码加入错误：{mistake}。',
   votes: '{node} 在任期 {term} 投票给 {candidate}。',
@@ -40,11 +40,11 @@ const steps = chinese<StepSaying>()({
   commits: '{node} 提交 {named}，此时 {nodes} 个节点中有 {copies} 个存有它。',
   applies: '{node} 应用索引 {index} 的 {named}。',
   'applies-nothing': '{node} 应用到了索引 {index}，但它的日志在该处没有条目。',
-  ...zhLosses,
-  ...zhMistakes,
+  ...zhDiskLosses,
+  ...zhBugNames,
 });
 
-const TITLES: Readonly<Record<Property, string>> = {
+const TITLES: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': '为什么正确的 Raft 不会在一个任期选出两个领导者',
   'leader-completeness': '为什么领导者总是存有全部已提交的条目',
   'log-matching': '为什么两份日志只要有一个条目的索引和任期都相同，之前的部分就一致',
@@ -55,7 +55,7 @@ const TITLES: Readonly<Record<Property, string>> = {
 };
 
 /** Why the property holds in Raft, and what went wrong here. */
-const reasons = chinese<ArgumentSaying>()({
+const argumentTexts = defineChineseTexts<SafetyArgumentPhrase>()({
   'majorities-share': '{size} 个节点的任意两个多数派至少有一个共同的节点。',
   'voted-twice': '两个多数派都包含 {nodes}，所以 {nodes} 必定投了两次票。',
   'counted-late': '两个多数派都计入了 {nodes}，但 {nodes} 在这个任期只投了一票，另一票是旧任期的。',
@@ -88,36 +88,36 @@ const reasons = chinese<ArgumentSaying>()({
     '领导者不从其他节点接收条目。只有在它退位之后，更高任期的领导者才能覆盖它的条目。',
 });
 
-export const zhProof: ProofWords = {
+export const zhViolationProof: ViolationProofWords = {
   title: '违反的安全性质及证据',
   evidence: '证据',
   goThere: '点击一行，跳到那一刻',
   wrongStep: '错误的一步',
   step: (step) =>
-    inWordsAll(isDescribedByFact(step) ? zhCaptions : steps, stepSayings(step)).replace(
-      /。?$/,
-      '。',
-    ),
-  mistake: (name) => `错误：${name}`,
+    formatPhrases(
+      isDescribedByFact(step) ? zhHeadlines : stepTexts,
+      proofStepPhrases(step),
+    ).replace(/。?$/, '。'),
+  bug: (name) => `错误：${name}`,
   memoryOnly: '错误：所有状态都只保存在内存中',
-  noMistake: '代码里没有错误。但 Raft 保证这条性质的前提是磁盘上的数据不丢失。',
-  noMistakeWithLeases: '代码里没有错误。但租约依赖时钟和计时器，Raft 也要求磁盘不丢失数据。',
+  noBug: '代码里没有错误。但 Raft 保证这条性质的前提是磁盘上的数据不丢失。',
+  noBugWithLeases: '代码里没有错误。但租约依赖时钟和计时器，Raft 也要求磁盘不丢失数据。',
   edited: '你对图 2 的改动',
-  mend: '修正并重新运行',
+  rerunFixed: '修正并重新运行',
   goTo: (ms) => `跳到 ${ms} 毫秒`,
   goOn: '仍然继续',
   more: '证据',
   close: '关闭证据',
-  why: (property, flaw, nodes) => ({
-    title: flaw.kind === 'other-state' ? '为什么所有节点的状态都相同' : TITLES[property],
-    text: inWordsAll(reasons, argumentSayings(property, flaw, nodes)),
+  why: (property, gap, nodes) => ({
+    title: gap.kind === 'other-state' ? '为什么所有节点的状态都相同' : TITLES[property],
+    text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),
   }),
   majority: (leader) => `${leader} 的多数派`,
   voters: list,
   inBoth: (ids) => `${list(ids)} 同时在两个多数派中`,
-  soTwice: '被计了两次',
-  missing: (entry) => `缺少 ${named(entry)}`,
-  mended: {
+  countedTwice: '被计了两次',
+  missing: (entry) => `缺少 ${formatEntry(entry)}`,
+  rerun: {
     title: '已用正确的 Raft 重新运行',
     holds: (ms) => `到 ${ms} 毫秒为止，所有安全性质都成立。`,
     instead: (ms) => `${ms} 毫秒时，发生的是：`,

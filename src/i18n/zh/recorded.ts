@@ -1,6 +1,6 @@
-import type { RecordedWords } from '../en/recorded.js';
+import type { TraceReportWords } from '../en/recorded.js';
 
-export const zhRecorded: RecordedWords = {
+export const zhTraceReport: TraceReportWords = {
   watch: {
     'real-etcd':
       '三个真实的 etcd 成员选出领导者，随后领导者的进程被终止。注意另外两个成员如何选出新的领导者：成员先请求预投票，然后才发起选举。',

@@ -1,7 +1,7 @@
 import type { ScenarioWords } from '../en/scenarios.js';
-import { storiesOf } from '../stories.js';
-import { zhDifferences } from './differences.js';
-import { zhMemberStories } from './member-stories.js';
+import { comparisonScenarioDescriptions } from '../stories.js';
+import { zhCapabilityComparisons } from './differences.js';
+import { zhMembershipScenarios } from './member-stories.js';
 
 const figure8 = {
   a: {
@@ -28,7 +28,7 @@ export const zhScenarios: ScenarioWords = {
 
   recorded: {
     title: '真实系统的记录',
-    stories: {
+    descriptions: {
       'real-etcd': {
         title: '真实的 etcd 失去领导者',
         about: '三个 etcd 3.5 成员的完整通信记录。谁会接任领导者？',
@@ -36,7 +36,7 @@ export const zhScenarios: ScenarioWords = {
     },
   },
 
-  stories: {
+  descriptions: {
     'first-election': {
       title: '第一次选举',
       about: '三个节点，还没有领导者。计时器最先到期的节点发起选举。',
@@ -258,11 +258,11 @@ export const zhScenarios: ScenarioWords = {
         'SET x = 1 已提交，应答却一直没有到达。另一个客户端把 x 改为 2。第一个客户端等了一秒后重试，x 又变回 1。要避免这一点，每个请求都需要序列号（§8）。',
     },
 
-    ...zhMemberStories,
-    ...storiesOf(zhDifferences, ''),
+    ...zhMembershipScenarios,
+    ...comparisonScenarioDescriptions(zhCapabilityComparisons, ''),
   },
 
-  tasks: {
+  challengeDescriptions: {
     'two-leaders': {
       title: '同时有两个领导者',
       goal: '让两个节点同时当领导者，但任期不同。',
@@ -336,7 +336,7 @@ export const zhScenarios: ScenarioWords = {
     },
     is: { open: '尚未发生', met: '符合预期', missed: '在这个分支上没有发生' },
     hint: '提示',
-    untold: '结束预测之后，这里会说明该留意什么。',
+    notesHidden: '结束预测之后，这里会说明该留意什么。',
     ended: (ms) => `你在 ${ms} 毫秒时介入，预设的过程到此为止。此后发生什么，由你决定。`,
     compare: (title) => `对比：${title}`,
     again: '重新开始',
@@ -415,7 +415,7 @@ export const zhScenarios: ScenarioWords = {
     intro:
       '可以用任何操作达成目标：发送请求、让节点宕机、断开链路、让计时器到期。每个操作算一步；观看、单步前进和后退都不算。',
     take: (title) => `试试“${title}”`,
-    mistake: '代码里有一个错误',
+    withBug: '代码里有一个错误',
     best: (steps, known) => `你的最好成绩：${steps}。${known}即可完成。`,
     open: (known) => `${known}即可完成。`,
   },

@@ -19,9 +19,9 @@ export const zhShare: ShareWords = {
     frameNote:
       '可嵌入课程网页或幻灯片，打开时显示这节课。如果在演示模式下复制代码，嵌入的页面会使用适合幻灯片的大字号。',
   },
-  say: '给这一刻加一句说明',
+  yourNote: '给这一刻加一句说明',
   sayExample: 'S1 在这里退位，因为……',
-  theirs: '分享者的留言：',
+  sendersNote: '分享者的留言：',
   read: '关闭',
   send: '发送',
   ofFile: '这次运行是从你自己的文件打开的，不会上传。要分享，请直接把文件发给对方。',

@@ -1,6 +1,6 @@
-import type { SightWords } from '../en/sight.js';
+import type { NodeKnowledgeWords } from '../en/sight.js';
 
-export const zhSight: SightWords = {
+export const zhNodeKnowledge: NodeKnowledgeWords = {
   title: (id) => `${id} 所知道的集群`,
   why: '该节点自己的状态完整显示。对其他节点，只显示它从消息中得知了什么、何时得知。它无从得知的内容以浅色显示。',
   down: (id) => `${id} 已宕机，什么也不知道`,

@@ -1,5 +1,5 @@
 /** Texts about the state of a cluster without capabilities. */
-export const zhSituations = {
+export const zhSituationHeadlines = {
   'one-node': '一个节点，还没有领导者',
   'three-nodes': '三个节点，还没有领导者',
   nodes: '{nodes} 个节点，还没有领导者',

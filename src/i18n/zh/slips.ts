@@ -1,8 +1,8 @@
-import type { Reason } from '../../core/edits/expression-error.js';
-import type { Type } from '../../core/edits/types.js';
-import type { enSlips } from '../en/slips.js';
+import type { ExpressionErrorReason } from '../../core/edits/expression-error.js';
+import type { ExpressionType } from '../../core/edits/types.js';
+import type { enExpressionErrors } from '../en/slips.js';
 
-const types: Readonly<Record<Type, string>> = {
+const types: Readonly<Record<ExpressionType, string>> = {
   number: '数字',
   truth: '真假值（true 或 false）',
   node: '服务器',
@@ -13,7 +13,10 @@ const types: Readonly<Record<Type, string>> = {
   pair: '数对',
 };
 
-export const zhSlips: typeof enSlips = (reason: Reason, nearest) => {
+export const zhExpressionErrors: typeof enExpressionErrors = (
+  reason: ExpressionErrorReason,
+  nearest,
+) => {
   switch (reason.kind) {
     case 'empty':
       return '这一行是空的。';

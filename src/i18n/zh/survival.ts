@@ -1,7 +1,7 @@
-import type { Harm } from '../../teaching/model-check/state.js';
-import type { Happenings, SurvivalWords } from '../en/survival.js';
+import type { ModelViolation } from '../../teaching/model-check/state.js';
+import type { SearchActionWords, CounterexampleSearchWords } from '../en/survival.js';
 
-const harms: Readonly<Record<Harm, string>> = {
+const violations: Readonly<Record<ModelViolation, string>> = {
   'election-safety': '同一个任期有两个领导者',
   'leader-append-only': '领导者改写了自己的日志',
   'log-matching': '两份日志在同一索引处任期相同，到该处为止的内容却不一致',
@@ -12,7 +12,7 @@ const harms: Readonly<Record<Harm, string>> = {
   panic: '一个节点因自身的错误崩溃',
 };
 
-const happens: Happenings = {
+const actions: SearchActionWords = {
   'time-out': (node) => `${node} 的选举计时器到期。`,
   request: (node) => `${node} 收到一个写请求。`,
   beat: (node) => `${node} 发送心跳。`,
@@ -27,7 +27,7 @@ const happens: Happenings = {
   late: (node) => `迟到的消息到达 ${node}。`,
 };
 
-export const zhSurvival: SurvivalWords = {
+export const zhCounterexampleSearch: CounterexampleSearchWords = {
   undo: '撤销',
   space: '',
   was: '原为',
@@ -39,14 +39,14 @@ export const zhSurvival: SurvivalWords = {
   what: '页面会尝试找出一个违反安全性质的运行过程。',
   searching: '正在寻找违反安全性质的运行过程……',
   shorter: '正在寻找更短的运行……',
-  so: (count, nodes, runs) =>
+  progress: (count, nodes, runs) =>
     `已检查 ${nodes} 个节点在 ${count} 步以内所有可能的运行过程，另外随机运行了 ${runs} 次，暂未发现问题。`,
-  broken: (harm, count) => `不安全。${count} 步之后，${harms[harm]}。`,
-  held: (count, nodes, runs) =>
+  broken: (violation, count) => `不安全。${count} 步之后，${violations[violation]}。`,
+  noneFound: (count, nodes, runs) =>
     `${nodes} 个节点在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次更长的随机运行，都没有违反安全性质。但这不是证明。`,
   stopped: '已停止。目前没有发现问题，但这不能证明改动是安全的。',
-  happens,
-  hear: (nodes) =>
+  actions: actions,
+  reachable: (nodes) =>
     nodes.length === 0 ? '该节点与其他节点隔离。' : `${nodes.join('、')} 能与它通信。`,
   fails: (trips) => `消息往返 ${trips} 次后，网络中断。`,
   delayed: '有一条消息被延迟。',

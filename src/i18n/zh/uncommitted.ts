@@ -1,8 +1,8 @@
-import type { UncommittedSaying } from '../describe/uncommitted.js';
-import { chinese } from './grammar.js';
+import type { UncommittedEntryPhrase } from '../describe/uncommitted.js';
+import { defineChineseTexts } from './grammar.js';
 import { zhVoterCounts } from './voter-counts.js';
 
-export const zhUncommitted = chinese<UncommittedSaying>()({
+export const zhUncommittedEntry = defineChineseTexts<UncommittedEntryPhrase>()({
   uncommitted: '{command} 还没有提交',
   withheld: '多数派已存有 {command}，但它还没有提交',
   unaware: '{node} 还不知道 {command} 已经提交',

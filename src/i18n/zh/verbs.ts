@@ -1,6 +1,6 @@
-import type { VerbWords } from '../en/verbs.js';
+import type { MessageDescriptionWords } from '../en/verbs.js';
 
-export const zhVerbs: VerbWords = {
+export const zhMessageDescriptions: MessageDescriptionWords = {
   preVote: { request: '询问是否愿意投票', yes: '愿意投票', no: '不愿投票' },
   transfer: { request: '让它接任', yes: '应答', no: '应答' },
   snapshot: { request: '发送快照', yes: '应答', no: '拒绝' },

@@ -1,11 +1,11 @@
-import type { WhichRaftWords } from '../en/which-raft.js';
+import type { CapabilityWords } from '../en/which-raft.js';
 import { zhCapabilityNames } from './capabilities.js';
 
 /** Names are Chinese or Latin, and only Latin ones need spaces. */
 const spaced = (text: string) =>
   text.replace(/(?<=\p{Script=Han})(?=\w)|(?<=\w)(?=\p{Script=Han})/gu, ' ');
 
-export const zhWhichRaft: WhichRaftWords = {
+export const zhCapabilities: CapabilityWords = {
   title: '哪一种 Raft',
   inMenu: '快照等扩展',
   kinds: { minimal: '最简', 'figure-2': '图 2', etcd: 'etcd 的做法', own: '自定义' },

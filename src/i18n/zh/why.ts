@@ -1,15 +1,15 @@
-import type { WhyWords } from '../en/why.js';
+import type { MessageDetailsWords } from '../en/why.js';
 import {
-  checkSaying,
-  expectedSaying,
-  type CheckSaying,
-  type ExpectedSaying,
+  rpcCheckPhrase,
+  expectedReplyPhrase,
+  type RpcCheckPhrase,
+  type ExpectedReplyPhrase,
 } from '../describe/exchanges.js';
-import { inWords } from '../texts.js';
-import { chinese } from './grammar.js';
+import { formatPhrase } from '../texts.js';
+import { defineChineseTexts } from './grammar.js';
 
 /** The rules that decide a request. */
-const checks = chinese<CheckSaying>()({
+const checkTexts = defineChineseTexts<RpcCheckPhrase>()({
   'term-current': 'term ≥ currentTerm：{term} ≥ {currentTerm}',
   'term-stale': 'term ≥ currentTerm：{term} < {currentTerm}',
   'may-vote': 'votedFor 为 null 或 {candidate}',
@@ -37,7 +37,7 @@ const checks = chinese<CheckSaying>()({
 });
 
 /** The sender's expected reaction to a reply. */
-const sequels = chinese<ExpectedSaying>()({
+const expectedReplyTexts = defineChineseTexts<ExpectedReplyPhrase>()({
   'later-term': '{from} 从应答得知，{to} 处于任期 {term}。',
   vote: '应答表明：{to} 在任期 {term} 投票给 {from}。',
   'no-vote': '应答表明：{to} 在任期 {term} 不投票给 {from}。',
@@ -53,7 +53,7 @@ const sequels = chinese<ExpectedSaying>()({
   'not-passed-on': '{to} 要等领导者应答之后，才会应答请求方。',
 });
 
-export const zhWhy: WhyWords = {
+export const zhMessageDetails: MessageDetailsWords = {
   sent: (sent, arrives, done) => `${sent} 发出，${arrives} ${done ? '到达' : '将到达'}`,
   sentLost: (sent) => `${sent} 发出，已丢失`,
   inFlight: (arrives) => `在途，${arrives} 到达`,
@@ -70,12 +70,13 @@ export const zhWhy: WhyWords = {
   unanswered: '发送方在得到应答之前已宕机或不再等待。',
   receiver: (rpc) => `${rpc} 接收方`,
   clientRequest: '客户端请求',
-  check: (check) => inWords(checks, checkSaying(check)),
+  check: (check) => formatPhrase(checkTexts, rpcCheckPhrase(check)),
   holds: '成立',
   fails: '不成立',
   next: '接下来：',
   after: '随后：',
-  expected: (e, from, to) => inWords(sequels, expectedSaying(e, from, to)),
+  expected: (expectation, from, to) =>
+    formatPhrase(expectedReplyTexts, expectedReplyPhrase(expectation, from, to)),
   nothing: (from) => `${from} 没有得到新的信息。`,
   sentences: (titles) => `${titles.join('；')}。`,
   differs: (changes) => `与前一条相同，只是 ${changes.join('，')}。`,

@@ -1,101 +1,109 @@
 import { rmSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { makeFolder, optionsIn, saveOptions } from '../http/cluster-folder.js';
-import { Cluster, placesFrom, type Place } from '../http/cluster.js';
 import {
-  Complaint,
-  parsing,
-  raftOptions,
-  readRaft,
-  readNumber,
-  readPage,
-  readTiming,
-  timingOptions,
+  createClusterFolder,
+  loadClusterOptions,
+  saveClusterOptions,
+} from '../http/cluster-folder.js';
+import { LocalCluster, consecutiveEndpoints, type NodeEndpoint } from '../http/cluster.js';
+import {
+  UsageError,
+  withUsageErrors,
+  RAFT_FLAGS,
+  parseRaftFlags,
+  parseIntegerFlag,
+  parsePageUrlFlag,
+  parseTimingFlags,
+  TIMING_FLAGS,
 } from '../http/options.js';
-import { print } from '../http/printing.js';
-import { changesMembers } from '../http/settings.js';
-import { words } from '../http/words.js';
+import { printLine } from '../http/printing.js';
+import { isMembershipCapability } from '../http/settings.js';
+import { httpNodeWords } from '../http/words.js';
 
 const options = {
   nodes: { type: 'string', default: '3' },
   members: { type: 'string' },
   port: { type: 'string', default: '7001' },
   page: { type: 'string', default: 'http://localhost:5173/' },
-  ...timingOptions,
-  ...raftOptions,
+  ...TIMING_FLAGS,
+  ...RAFT_FLAGS,
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
 /** Flags that are passed on to each node, and flags that are saved in the cluster's folder. */
-const PASSED = ['heartbeat', 'election', 'capabilities', 'snapshot-after'] as const;
-const SAVED = [...PASSED, 'nodes', 'members', 'port'] as const;
+const NODE_FLAG_NAMES = ['heartbeat', 'election', 'capabilities', 'snapshot-after'] as const;
+const SAVED_FLAG_NAMES = [...NODE_FLAG_NAMES, 'nodes', 'members', 'port'] as const;
 
-const parse = (...args: string[]) => parsing(() => parseArgs({ args, options }).values);
+const parseFlags = (...args: string[]) =>
+  withUsageErrors(() => parseArgs({ args, options }).values);
 
 /** `raftarium cluster`: starts several processes on this machine, and prints the link to watch them. */
 export async function runClusterCommand(args: readonly string[], cliFile: string): Promise<number> {
-  const saved = optionsIn(parse(...args).data);
-  const values = parse(...saved, ...args);
+  const savedArgs = loadClusterOptions(parseFlags(...args).data);
+  const values = parseFlags(...savedArgs, ...args);
   if (values.help) {
-    print(words.clusterHelp);
+    printLine(httpNodeWords.clusterHelp);
     return 0;
   }
-  const nodes = readNumber('--nodes', values.nodes, 1, 9);
-  const { nodes: before } = parse(...saved);
-  if (saved.length > 0 && nodes !== Number(before))
-    throw new Complaint(words.disk.otherSize(before));
-  const port = readNumber('--port', values.port, 1, 65_536 - nodes);
-  const places = withMembers(placesFrom(port, nodes), values.members);
-  const page = readPage(values.page);
-  readTiming(values);
-  const { capabilities } = readRaft(values);
-  if (values.members !== undefined && !capabilities.some(changesMembers)) {
-    throw new Complaint(words.needsChanges('--members'));
+  const nodes = parseIntegerFlag('--nodes', values.nodes, 1, 9);
+  const { nodes: savedNodeCount } = parseFlags(...savedArgs);
+  if (savedArgs.length > 0 && nodes !== Number(savedNodeCount))
+    throw new UsageError(httpNodeWords.disk.otherSize(savedNodeCount));
+  const port = parseIntegerFlag('--port', values.port, 1, 65_536 - nodes);
+  const endpoints = markJoiningNodes(consecutiveEndpoints(port, nodes), values.members);
+  const page = parsePageUrlFlag(values.page);
+  parseTimingFlags(values);
+  const { capabilities } = parseRaftFlags(values);
+  if (values.members !== undefined && !capabilities.some(isMembershipCapability)) {
+    throw new UsageError(httpNodeWords.needsMembershipCapability('--members'));
   }
-  const lineOf = (names: readonly (typeof SAVED)[number][]) =>
+  const toArgs = (names: readonly (typeof SAVED_FLAG_NAMES)[number][]) =>
     names.flatMap((name) => (values[name] === undefined ? [] : `--${name}=${values[name]}`));
-  const nodeOptions = [...lineOf(PASSED), '--allow-faults', '--cors', page.origin];
-  const folder = makeFolder(values.data);
-  const cluster = new Cluster(cliFile, places, nodeOptions, folder);
+  const nodeArgs = [...toArgs(NODE_FLAG_NAMES), '--allow-faults', '--cors', page.origin];
+  const folder = createClusterFolder(values.data);
+  const cluster = new LocalCluster(cliFile, endpoints, nodeArgs, folder);
 
-  const lines = createInterface({ input: process.stdin });
-  const end = () => {
-    cluster.onEnd = () => undefined;
-    lines.close();
-    return cluster.endAll();
+  const input = createInterface({ input: process.stdin });
+  const shutDown = () => {
+    cluster.onExit = () => undefined;
+    input.close();
+    return cluster.stopAll();
   };
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => void end());
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => void shutDown());
   if (!(await cluster.startAll())) {
-    await end();
+    await shutDown();
     if (values.data === undefined) rmSync(folder, { recursive: true });
     return 1;
   }
-  saveOptions(folder, lineOf(SAVED));
-  cluster.onEnd = (id) => print(words.ended(id));
-  print(
-    words.clusterRuns(
-      places,
+  saveClusterOptions(folder, toArgs(SAVED_FLAG_NAMES));
+  cluster.onExit = (id) => printLine(httpNodeWords.nodeStopped(id));
+  printLine(
+    httpNodeWords.clusterStarted(
+      endpoints,
       folder,
-      `${page.href}#attach=${places.map(({ url }) => url).join(',')}`,
+      `${page.href}#attach=${endpoints.map(({ url }) => url).join(',')}`,
     ),
   );
 
-  lines.on('line', (line) => {
+  input.on('line', (line) => {
     const id = line.trim().toUpperCase();
-    if (!places.some((place) => place.id === id)) {
-      print(words.whichNode(places.map((place) => place.id)));
+    if (!endpoints.some((endpoint) => endpoint.id === id)) {
+      printLine(httpNodeWords.whichNode(endpoints.map((endpoint) => endpoint.id)));
     } else {
-      void (cluster.isRunning(id) ? cluster.end(id, 'SIGKILL') : cluster.start(id));
+      void (cluster.isRunning(id) ? cluster.stopNode(id, 'SIGKILL') : cluster.startNode(id));
     }
   });
   return 0;
 }
 
 /** Nodes that `--members` does not list wait to be added. */
-function withMembers(places: readonly Place[], list: string | undefined): readonly Place[] {
-  const ids = places.map(({ id }) => id);
+function markJoiningNodes(
+  endpoints: readonly NodeEndpoint[],
+  list: string | undefined,
+): readonly NodeEndpoint[] {
+  const ids = endpoints.map(({ id }) => id);
   const members = list?.split(',').map((id) => id.trim()) ?? ids;
-  if (!members.every((id) => ids.includes(id))) throw new Complaint(words.badMembers(ids));
-  return places.map((place) => ({ ...place, joins: !members.includes(place.id) }));
+  if (!members.every((id) => ids.includes(id))) throw new UsageError(httpNodeWords.badMembers(ids));
+  return endpoints.map((endpoint) => ({ ...endpoint, joins: !members.includes(endpoint.id) }));
 }

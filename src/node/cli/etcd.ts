@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util';
-import { parsing, readNumber, readPage } from '../http/options.js';
-import { print } from '../http/printing.js';
-import { EtcdCluster, MOST_SERVERS } from '../etcd/cluster.js';
-import { prepare } from '../etcd/places.js';
+import { withUsageErrors, parseIntegerFlag, parsePageUrlFlag } from '../http/options.js';
+import { printLine } from '../http/printing.js';
+import { EtcdCluster, MAX_ETCD_SERVERS } from '../etcd/cluster.js';
+import { prepareEtcdDataFolder } from '../etcd/places.js';
 import { findEtcd } from '../etcd/program.js';
-import { words } from '../etcd/words.js';
+import { etcdWords } from '../etcd/words.js';
 
 const options = {
   etcd: { type: 'string' },
@@ -17,42 +17,47 @@ const options = {
 } as const;
 
 /** Times in ms: etcd's own settings with a typical network, and settings slow enough to watch each message. */
-const USUAL = {
+const DEFAULT_SPEED = {
   timing: { heartbeatInterval: 100, electionTimeout: 1000 },
   latency: [12, 18],
 } as const;
-const SLOW = {
+const SLOW_SPEED = {
   timing: { heartbeatInterval: 1000, electionTimeout: 5000 },
   latency: [240, 360],
 } as const;
 
 /** `raftarium etcd`: starts real members of etcd on this machine, and prints the link to watch them. */
 export async function runEtcdCommand(args: readonly string[]): Promise<number> {
-  const { values } = parsing(() => parseArgs({ args: [...args], options }));
+  const { values } = withUsageErrors(() => parseArgs({ args: [...args], options }));
   if (values.help) {
-    print(words.help);
+    printLine(etcdWords.help);
     return 0;
   }
   const nodes =
-    values.nodes === undefined ? null : readNumber('--nodes', values.nodes, 1, MOST_SERVERS);
+    values.nodes === undefined
+      ? null
+      : parseIntegerFlag('--nodes', values.nodes, 1, MAX_ETCD_SERVERS);
   const count = values['snapshot-count'];
-  const snapshotCount = count === undefined ? null : readNumber('--snapshot-count', count, 1, 1e9);
-  const page = readPage(values.page);
+  const snapshotCount =
+    count === undefined ? null : parseIntegerFlag('--snapshot-count', count, 1, 1e9);
+  const page = parsePageUrlFlag(values.page);
   const program = await findEtcd(values.etcd ?? null);
-  const place = await prepare(values.data ?? null, nodes);
-  const speed = values.slow ? SLOW : USUAL;
-  const settings = { program, place, snapshotCount, origins: [page.origin], say: print };
+  const place = await prepareEtcdDataFolder(values.data ?? null, nodes);
+  const speed = values.slow ? SLOW_SPEED : DEFAULT_SPEED;
+  const settings = { program, place, snapshotCount, origins: [page.origin], print: printLine };
   const cluster = await EtcdCluster.start({ ...settings, ...speed });
   const link = `${page.href}#attach=${cluster.origins.join()}`;
-  const clients = cluster.members.filter((one) => one.isRunning).map(({ client }) => client);
-  print(words.runs(program.version, clients.length, link, clients.join()));
+  const clientUrls = cluster.members
+    .filter((member) => member.isRunning)
+    .map(({ client }) => client);
+  printLine(etcdWords.running(program.version, clientUrls.length, link, clientUrls.join()));
 
-  const end = async () => {
+  const shutDown = async () => {
     await cluster.end();
-    place.leave();
+    place.cleanUp();
     process.exit();
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-    process.on(signal, () => void end());
+    process.on(signal, () => void shutDown());
   return 0;
 }

@@ -5,8 +5,8 @@ import { argv, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { version } from '../../../package.json';
-import { Complaint, parsing, readNumber } from '../http/options.js';
-import { complain, print } from '../http/printing.js';
+import { UsageError, withUsageErrors, parseIntegerFlag } from '../http/options.js';
+import { printError, printLine } from '../http/printing.js';
 import { openInBrowser } from './open-browser.js';
 import type { CliOutput } from './output.js';
 
@@ -41,16 +41,16 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     return runDemoCommand(args, CLI_FILE);
   },
   async judge(args) {
-    const { judged } = await import('./judge.js');
-    return judged(args, openOutput());
+    const { runJudgeCommand } = await import('./judge.js');
+    return runJudgeCommand(args, openOutput());
   },
   async scenario(args) {
-    const { scenario } = await import('./scenario.js');
-    return scenario(args, openOutput());
+    const { runScenarioCommand } = await import('./scenario.js');
+    return runScenarioCommand(args, openOutput());
   },
   async survives(args) {
-    const { survives } = await import('./survives.js');
-    return survives(args, openOutput());
+    const { runSurvivesCommand } = await import('./survives.js');
+    return runSurvivesCommand(args, openOutput());
   },
 };
 
@@ -79,19 +79,24 @@ const options = {
 
 /** `npx raftarium` without a subcommand. */
 async function runDefaultCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parsing(() =>
+  const { values, positionals } = withUsageErrors(() =>
     parseArgs({ args: [...args], options, allowPositionals: true }),
   );
   const [unknown] = positionals;
-  if (values.help) print(help);
-  else if (values.version) print(version);
+  if (values.help) printLine(help);
+  else if (values.version) printLine(version);
   else if (unknown !== undefined) {
     const names = Object.keys(SUBCOMMANDS).join(', ');
-    throw new Complaint(`There is no program "${unknown}". Choose one of ${names}, or see --help.`);
+    throw new UsageError(
+      `There is no program "${unknown}". Choose one of ${names}, or see --help.`,
+    );
   } else {
-    const { servePage } = await import('./serve-page.js');
-    const { url } = await servePage(PAGE_FOLDER, readNumber('--port', values.port, 1, 65_000));
-    print(`Raftarium is running at ${url.href} (press Ctrl-C to stop it)`);
+    const { serveBuiltPage } = await import('./serve-page.js');
+    const { url } = await serveBuiltPage(
+      PAGE_FOLDER,
+      parseIntegerFlag('--port', values.port, 1, 65_000),
+    );
+    printLine(`Raftarium is running at ${url.href} (press Ctrl-C to stop it)`);
     if (!values['no-open']) openInBrowser(url);
   }
   return 0;
@@ -101,8 +106,8 @@ async function runDefaultCommand(args: readonly string[]): Promise<number> {
 async function servePageFor(args: readonly string[]): Promise<readonly string[]> {
   const needsPage = !args.some((arg) => /^(?:--page\b.*|--help|-h)$/.test(arg));
   if (!needsPage || !existsSync(PAGE_FOLDER)) return args;
-  const { servePage } = await import('./serve-page.js');
-  const { server, url } = await servePage(PAGE_FOLDER, PAGE_PORT);
+  const { serveBuiltPage } = await import('./serve-page.js');
+  const { server, url } = await serveBuiltPage(PAGE_FOLDER, PAGE_PORT);
   // The page is served as long as the nodes run.
   server.unref();
   return [...args, '--page', url.href];
@@ -111,7 +116,7 @@ async function servePageFor(args: readonly string[]): Promise<readonly string[]>
 function openOutput(): CliOutput {
   // A reader such as `head` closes the pipe early.
   stdout.on('error', () => process.exit());
-  return { out: print, err: complain };
+  return { out: printLine, err: printError };
 }
 
 async function main(args: readonly string[]): Promise<void> {
@@ -120,8 +125,8 @@ async function main(args: readonly string[]): Promise<void> {
   try {
     process.exitCode = await (subcommand ? subcommand(subcommandArgs) : runDefaultCommand(args));
   } catch (error) {
-    if (!(error instanceof Complaint)) throw error;
-    complain(error.message);
+    if (!(error instanceof UsageError)) throw error;
+    printError(error.message);
     process.exitCode = 1;
   }
 }

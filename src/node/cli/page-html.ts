@@ -1,57 +1,59 @@
-import { titleOf } from '../../i18n/catalogs/scenarios.js';
+import { scenarioTitle } from '../../i18n/catalogs/scenarios.js';
 import { enScenarios } from '../../i18n/en/scenarios.js';
-import { isChallenge, type ScenarioName } from '../../teaching/scenarios/names.js';
+import { isBuiltInChallenge, type ScenarioName } from '../../teaching/scenarios/names.js';
 
 /** The page's description for search engines and link previews. */
-export const ABOUT = /<meta\s+name="description"\s+content="([^"]*)"\s*\/>/;
+export const DESCRIPTION_META_PATTERN = /<meta\s+name="description"\s+content="([^"]*)"\s*\/>/;
 
 /** The HTML for `scenario/NAME/`. */
-export function scenarioPage(page: string, name: ScenarioName): string {
-  const { stories, tasks } = enScenarios;
-  const title = escaped(`${titleOf(name, enScenarios)} · Raftarium`);
-  const about = escaped(isChallenge(name) ? tasks[name].goal : stories[name].about);
-  return twoFoldersDown(page, title, about);
+export function renderScenarioPage(html: string, name: ScenarioName): string {
+  const { descriptions, challengeDescriptions } = enScenarios;
+  const title = escapeHtml(`${scenarioTitle(name, enScenarios)} · Raftarium`);
+  const description = escapeHtml(
+    isBuiltInChallenge(name) ? challengeDescriptions[name].goal : descriptions[name].about,
+  );
+  return renderNestedPage(html, title, description);
 }
 
 /** The HTML for `scenario/NAME/`, if that is a recorded run. */
 export function renderRecordedRunPage(
-  page: string,
-  { title, about }: Readonly<Record<'title' | 'about', string>>,
+  html: string,
+  { title, about: description }: Readonly<Record<'title' | 'about', string>>,
 ): string {
-  return twoFoldersDown(page, escaped(`${title} · Raftarium`), escaped(about));
+  return renderNestedPage(html, escapeHtml(`${title} · Raftarium`), escapeHtml(description));
 }
 
 /** The fields of a lesson file that link previews show. */
-export type LessonFile = Readonly<Record<'title' | 'watch', { readonly en: string }>>;
+export type LessonPageTexts = Readonly<Record<'title' | 'watch', { readonly en: string }>>;
 
 /** The HTML for `lesson/NAME/`. */
-export function lessonPage(page: string, { title, watch }: LessonFile): string {
-  return twoFoldersDown(page, escaped(`${title.en} · Raftarium`), escaped(watch.en));
+export function renderLessonPage(html: string, { title, watch }: LessonPageTexts): string {
+  return renderNestedPage(html, escapeHtml(`${title.en} · Raftarium`), escapeHtml(watch.en));
 }
 
 /** Adapts the page to an address two folders below the site's root. */
-function twoFoldersDown(page: string, title: string, about: string): string {
-  return introduced(page, title, about)
+function renderNestedPage(html: string, title: string, description: string): string {
+  return addLinkPreviewTags(html, title, description)
     .replace('<base href="./"', '<base href="../../"')
     .replace(/<title>.*<\/title>/, `<title>${title}</title>`);
 }
 
 /** `title` and `description` must already be escaped. */
-export function introduced(page: string, title: string, about: string): string {
-  const said = [
-    ['name', 'description', about],
+export function addLinkPreviewTags(html: string, title: string, description: string): string {
+  const tags = [
+    ['name', 'description', description],
     ['property', 'og:title', title],
-    ['property', 'og:description', about],
+    ['property', 'og:description', description],
     ['property', 'og:type', 'website'],
   ] as const;
-  return page.replace(
-    ABOUT,
-    said
+  return html.replace(
+    DESCRIPTION_META_PATTERN,
+    tags
       .map(([kind, key, content]) => `<meta ${kind}="${key}" content="${content}" />`)
       .join('\n    '),
   );
 }
 
-function escaped(text: string): string {
+function escapeHtml(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 }

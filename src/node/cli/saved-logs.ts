@@ -1,21 +1,21 @@
-import { compareLogs, type Comparison } from '../etcd/comparison.js';
+import { compareEtcdLogs, type EtcdLogComparison } from '../etcd/comparison.js';
 import type { Language } from '../../i18n/languages.js';
 import { savedLogsWords } from '../../i18n/catalogs/saved-logs.js';
 
 /** Compares the logs in the data directories of etcd members. Returns the report, and whether correct Raft can produce them. */
-export function judgeFolders(
+export function judgeEtcdDataFolders(
   folders: readonly string[],
   language: Language,
   { json = false, values = false },
-): { readonly lines: readonly string[]; readonly isRight: boolean } {
-  const comparison = compareLogs(folders, values);
-  const isRight = comparison.isOneCluster && !comparison.isBroken;
-  const lines = json ? [JSON.stringify(comparison)] : report(comparison, language);
-  return { lines, isRight };
+): { readonly lines: readonly string[]; readonly isConsistent: boolean } {
+  const comparison = compareEtcdLogs(folders, values);
+  const isConsistent = comparison.isOneCluster && !comparison.isBroken;
+  const lines = json ? [JSON.stringify(comparison)] : formatComparison(comparison, language);
+  return { lines, isConsistent };
 }
 
-function report(
-  { logs, isOneCluster, isBroken, differs }: Comparison,
+function formatComparison(
+  { logs, isOneCluster, isBroken, differs }: EtcdLogComparison,
   language: Language,
 ): readonly string[] {
   const words = savedLogsWords[language];

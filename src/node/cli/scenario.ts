@@ -1,29 +1,37 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { bounds } from '../../core/history/run-schema.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { Problem, Read } from '../../core/history/schema.js';
-import { calledAs } from '../http/called-as.js';
-import { notesSentences, problemSentence, problemWords } from '../../i18n/catalogs/problems.js';
-import { countOf } from '../../teaching/scenarios/claim.js';
+import type { ValidationProblem, ValidationResult } from '../../core/history/schema.js';
+import { formatCommandPrefix } from '../http/called-as.js';
 import {
-  readScenario,
+  formatFileWarnings,
+  formatFileProblem,
+  fileProblemWords,
+} from '../../i18n/catalogs/problems.js';
+import { counterNameOf } from '../../teaching/scenarios/claim.js';
+import {
+  parseScenario,
   type Lesson,
   type ScenarioDocument,
 } from '../../teaching/scenarios/document.js';
-import type { Expectation, Standing } from '../../teaching/scenarios/expectation.js';
-import { faultsIn } from '../../teaching/scenarios/validate-lesson.js';
-import { expectedOf, scenarioCalled } from '../../teaching/scenarios/library.js';
-import { lessons, questions, tests } from '../../teaching/scenarios/lessons.js';
-import { scenarioNames } from '../../teaching/scenarios/names.js';
-import type { Notes } from '../../teaching/scenarios/notes.js';
-import { play, type Ending } from '../../teaching/scenarios/play.js';
-import { stretchesOf } from '../../teaching/scenarios/step-ranges.js';
-import { messageRef } from '../../core/simulation/world-draft.js';
-import { fromFile, isMeantAsRun } from '../../formats/run-file.js';
-import { garbledIn } from '../../formats/json-errors.js';
+import type { Expectation, ExpectationStatus } from '../../teaching/scenarios/expectation.js';
+import { validateLesson } from '../../teaching/scenarios/validate-lesson.js';
+import { expectationsOfSubject, loadScenario } from '../../teaching/scenarios/library.js';
+import {
+  LESSON_LOADERS,
+  QUESTION_SET_LOADERS,
+  COURSE_TEST_LOADERS,
+} from '../../teaching/scenarios/lessons.js';
+import { SCENARIO_NAMES } from '../../teaching/scenarios/names.js';
+import type { LoadWarnings } from '../../teaching/scenarios/notes.js';
+import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play.js';
+import { computeStepRanges } from '../../teaching/scenarios/step-ranges.js';
+import { toMessageRef } from '../../core/simulation/world-draft.js';
+import { parseRunFile, looksLikeRunFile } from '../../formats/run-file.js';
+import { findUndecodableCharacter } from '../../formats/json-errors.js';
 import { TraceWriter } from '../../external/traces/writing.js';
-import { open, placeOf, STANDARD_INPUT } from './input-files.js';
+import { readInputFile, resolveInputPath, STDIN_FILE_NAME } from './input-files.js';
 import type { CliOutput } from './output.js';
 
 /*
@@ -32,27 +40,30 @@ import type { CliOutput } from './output.js';
  */
 
 /** Exit codes: all expectations were met, some were not, or there was nothing to play. */
-const MET = 0;
-const MISSED = 1;
-const WRONG = 2;
+const EXIT_MET = 0;
+const EXIT_MISSED = 1;
+const EXIT_UNUSABLE = 2;
 
 /** Returns the exit code. */
-export async function scenario(args: readonly string[], { out, err }: CliOutput): Promise<number> {
+export async function runScenarioCommand(
+  args: readonly string[],
+  { out, err }: CliOutput,
+): Promise<number> {
   let parsed;
   try {
     parsed = parseArgs({ args: [...args], options, allowPositionals: true });
   } catch (error) {
     err(`${error instanceof Error ? error.message : String(error)}\n${words.seeHelp}`);
-    return WRONG;
+    return EXIT_UNUSABLE;
   }
   const { values, positionals } = parsed;
   const until = Number(values.until ?? 0);
   if (values.help === true) out(words.help);
-  else if (values.list === true) out(scenarioNames.join('\n'));
+  else if (values.list === true) out(SCENARIO_NAMES.join('\n'));
   else if (positionals.length !== 1) err(words.oneFile);
-  else if (!(Number.isInteger(until) && until >= 0 && until <= LONGEST)) err(words.until);
+  else if (!(Number.isInteger(until) && until >= 0 && until <= MAX_UNTIL_MS)) err(words.until);
   else return playOne(positionals[0] ?? '', until, values.trace === true, { out, err });
-  return values.help === true || values.list === true ? MET : WRONG;
+  return values.help === true || values.list === true ? EXIT_MET : EXIT_UNUSABLE;
 }
 
 const options = {
@@ -62,7 +73,7 @@ const options = {
   trace: { type: 'boolean' },
 } as const;
 
-const LONGEST = 600_000;
+const MAX_UNTIL_MS = 600_000;
 
 async function playOne(
   name: string,
@@ -70,46 +81,46 @@ async function playOne(
   asTrace: boolean,
   { out, err }: CliOutput,
 ): Promise<number> {
-  const read = await find(name);
-  if ('errors' in read) {
-    for (const error of read.errors) err(`${name}: ${error}`);
-    return WRONG;
+  const found = await findScenario(name);
+  if ('errors' in found) {
+    for (const error of found.errors) err(`${name}: ${error}`);
+    return EXIT_UNUSABLE;
   }
-  const { document, ignored = [], garbled = null } = read;
-  say(name, { ignored, difference: null, garbled }, err);
+  const { document, ignored = [], garbled = null } = found;
+  printNotes(name, { ignored, difference: null, garbled }, err);
   const { subject } = document;
   if (subject?.lesson === undefined) {
-    const expectations = subject === undefined ? [] : expectedOf(subject);
+    const expectations = subject === undefined ? [] : expectationsOfSubject(subject);
     return playRun(name, document, expectations, until, asTrace, { out, err });
   }
   const { lesson } = subject;
   const codes = lesson.parts.map((part, i) => {
-    const which = lesson.parts.length === 1 ? name : `${name}, run ${i + 1}`;
-    const code = playRun(which, part, part.expect, until, asTrace, { out, err });
-    if (code !== WRONG && !asTrace) {
-      stretchesOf(part).forEach((stretch, j) => out(JSON.stringify({ step: j + 1, ...stretch })));
+    const runName = lesson.parts.length === 1 ? name : `${name}, run ${i + 1}`;
+    const code = playRun(runName, part, part.expect, until, asTrace, { out, err });
+    if (code !== EXIT_UNUSABLE && !asTrace) {
+      computeStepRanges(part).forEach((range, j) => out(JSON.stringify({ step: j + 1, ...range })));
     }
     return code;
   });
   const code = Math.max(...codes);
-  return code === WRONG || asTrace
+  return code === EXIT_UNUSABLE || asTrace
     ? code
-    : Math.max(code, checkSteps(name, lesson, garbled !== null, err));
+    : Math.max(code, checkLessonSteps(name, lesson, garbled !== null, err));
 }
 
 /** Reports problems with the steps of a lesson. Garbled letters count as one, since students would see them. */
-function checkSteps(
+function checkLessonSteps(
   name: string,
   lesson: Lesson,
   isGarbled: boolean,
   err: CliOutput['err'],
 ): number {
-  const faults = faultsIn(lesson);
-  say(name, { ignored: [], difference: null, faults }, err);
+  const problemsInSteps = validateLesson(lesson);
+  printNotes(name, { ignored: [], difference: null, faults: problemsInSteps }, err);
   const steps = lesson.parts.reduce((sum, part) => sum + part.steps.length, 0);
-  const problems = faults.length + Number(isGarbled);
-  err(words.steps(name, steps, problems));
-  return problems === 0 ? MET : MISSED;
+  const problems = problemsInSteps.length + Number(isGarbled);
+  err(words.stepSummary(name, steps, problems));
+  return problems === 0 ? EXIT_MET : EXIT_MISSED;
 }
 
 function playRun(
@@ -122,101 +133,107 @@ function playRun(
 ): number {
   const writer = new TraceWriter();
   const linesOf = (moment: Moment) =>
-    asTrace ? writer.linesOf(moment.world) : [JSON.stringify(told(moment))];
-  let ending: Ending;
+    asTrace ? writer.linesOf(moment.world) : [JSON.stringify(toEventJson(moment))];
+  let ending: ScenarioOutcome;
   try {
-    ending = play(document, expectations, (moment) => linesOf(moment).forEach(out), until);
+    ending = playScenario(document, expectations, (moment) => linesOf(moment).forEach(out), until);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    err(`${name}: ${said({ kind: 'too-far', most: bounds.events })}`);
-    return WRONG;
+    err(`${name}: ${formatProblem({ kind: 'too-far', most: RUN_FILE_LIMITS.events })}`);
+    return EXIT_UNUSABLE;
   }
-  const { standings, last, time, difference } = ending;
-  say(name, { ignored: [], difference }, err);
+  const { statuses, last, time, difference } = ending;
+  printNotes(name, { ignored: [], difference }, err);
   if (!asTrace) {
-    standings.forEach((standing, i) => out(JSON.stringify(outcome(expectations[i]!, standing))));
+    statuses.forEach((status, i) =>
+      out(JSON.stringify(toExpectationJson(expectations[i]!, status))),
+    );
   }
-  const met = standings.filter(({ is }) => is === 'met').length;
-  err(words.ending(name, met, standings.length, last.world.events, time));
-  return met === standings.length ? MET : MISSED;
+  const met = statuses.filter(({ is }) => is === 'met').length;
+  err(words.summary(name, met, statuses.length, last.world.events, time));
+  return met === statuses.length ? EXIT_MET : EXIT_MISSED;
 }
 
-function say(name: string, notes: Notes, err: CliOutput['err']): void {
-  for (const sentence of notesSentences(notes, problemWords.en)) err(`${name}: ${sentence}`);
+function printNotes(name: string, notes: LoadWarnings, err: CliOutput['err']): void {
+  for (const sentence of formatFileWarnings(notes, fileProblemWords.en))
+    err(`${name}: ${sentence}`);
 }
 
 /** A run, or the reasons why there is none. */
-type Found =
-  | ({ readonly document: ScenarioDocument } & Partial<Notes>)
+type ScenarioLookup =
+  | ({ readonly document: ScenarioDocument } & Partial<LoadWarnings>)
   | { readonly errors: readonly string[] };
 
 /** Finds a file, or a lesson or scenario by its name. */
-async function find(name: string): Promise<Found> {
-  const isFile = statSync(placeOf(name), { throwIfNoEntry: false })?.isFile() === true;
-  if (!isFile && name !== STANDARD_INPUT) {
-    const known = scenarioNames.find((one) => one === name);
-    if (known !== undefined) return { document: scenarioCalled(known) };
-    const lesson = Object.entries({ ...lessons, ...tests, ...questions }).find(
-      ([one]) => one === name,
-    );
+async function findScenario(name: string): Promise<ScenarioLookup> {
+  const isFile = statSync(resolveInputPath(name), { throwIfNoEntry: false })?.isFile() === true;
+  if (!isFile && name !== STDIN_FILE_NAME) {
+    const builtIn = SCENARIO_NAMES.find((candidate) => candidate === name);
+    if (builtIn !== undefined) return { document: loadScenario(builtIn) };
+    const lesson = Object.entries({
+      ...LESSON_LOADERS,
+      ...COURSE_TEST_LOADERS,
+      ...QUESTION_SET_LOADERS,
+    }).find(([candidate]) => candidate === name);
     return lesson === undefined
       ? { errors: [words.noFile] }
-      : documentOf(readScenario((await lesson[1]()).default));
+      : toLookup(parseScenario((await lesson[1]()).default));
   }
-  const opened = await open(name);
-  if ('error' in opened) return { errors: [opened.error] };
-  const { text, size } = opened;
-  if (!isMeantAsRun(text)) {
+  const file = await readInputFile(name);
+  if ('error' in file) return { errors: [file.error] };
+  const { text, size } = file;
+  if (!looksLikeRunFile(text)) {
     const why = text.trim() === '' ? 'empty' : 'unknown';
-    return { errors: [problemWords.en.unreadable[why]] };
+    return { errors: [fileProblemWords.en.unreadable[why]] };
   }
-  return { ...documentOf(fromFile(text, size)), garbled: garbledIn(text) };
+  return { ...toLookup(parseRunFile(text, size)), garbled: findUndecodableCharacter(text) };
 }
 
-const documentOf = (read: Read<ScenarioDocument>): Found =>
-  read.ok
-    ? { document: read.value, ...(read.ignored && { ignored: read.ignored }) }
-    : { errors: read.problems.map(said) };
+const toLookup = (parsed: ValidationResult<ScenarioDocument>): ScenarioLookup =>
+  parsed.ok
+    ? { document: parsed.value, ...(parsed.ignored && { ignored: parsed.ignored }) }
+    : { errors: parsed.problems.map(formatProblem) };
 
-const said = (problem: Problem) => problemSentence(problem, problemWords.en);
+const formatProblem = (problem: ValidationProblem) =>
+  formatFileProblem(problem, fileProblemWords.en);
 
-function told({ world: { time, events, event } }: Moment) {
+function toEventJson({ world: { time, events, event } }: Moment) {
   const { facts, ...rest } = event;
   const { exchange, ...kind } = { exchange: null, ...rest };
   return {
     event: events,
     at: time,
     ...kind,
-    ...(exchange !== null && { message: messageRef(exchange) }),
+    ...(exchange !== null && { message: toMessageRef(exchange) }),
     facts,
   };
 }
 
-function outcome(expect: Expectation, { is, event, at, count }: Standing) {
-  return { expect, outcome: is, event, at, ...(countOf(expect) !== null && { count }) };
+function toExpectationJson(expect: Expectation, { is, event, at, count }: ExpectationStatus) {
+  return { expect, outcome: is, event, at, ...(counterNameOf(expect) !== null && { count }) };
 }
 
-const counted = (count: number, what: string) => `${count} ${what}${count === 1 ? '' : 's'}`;
+const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 const words = {
   help: `Plays a scenario without the page.
 
-  ${calledAs('scenario')} FILE [--until MS] [--trace]
-  ${calledAs('scenario')} --list
+  ${formatCommandPrefix('scenario')} FILE [--until MS] [--trace]
+  ${formatCommandPrefix('scenario')} --list
 
 FILE is a scenario file (docs/scenarios.md), - for standard input, or the name of a scenario or lesson that comes with
 Raftarium; --list lists the scenarios.
 Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson (docs/lessons.md), each
 run is played and each step is checked. The run ends after its last action or expectation, or at MS, whichever is later.
---trace prints the nodes' own records instead, which ${calledAs('judge')} can read (docs/your-own-run.md).
+--trace prints the nodes' own records instead, which ${formatCommandPrefix('judge')} can read (docs/your-own-run.md).
 
 The exit code is 0 if everything is as expected, 1 if not, and 2 if there was nothing to play.`,
   seeHelp: 'See --help.',
   oneFile: 'Which scenario? Name one file, or one scenario from --list. See --help.',
-  until: `--until must be a whole number of ms, at most ${LONGEST}.`,
+  until: `--until must be a whole number of ms, at most ${MAX_UNTIL_MS}.`,
   noFile: 'there is no file or scenario with this name. --list lists the scenarios.',
-  ending: (name: string, met: number, of: number, events: number, ms: number) =>
-    `${name}: ${of === 0 ? '' : `${met} of ${counted(of, 'expectation')} met, in `}${counted(events, 'event')} up to ${ms} ms.`,
-  steps: (name: string, steps: number, faults: number) =>
-    `${name}: ${counted(steps, 'step')}, ${faults === 0 ? 'no problems' : counted(faults, 'problem')}.`,
+  summary: (name: string, met: number, of: number, events: number, ms: number) =>
+    `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,
+  stepSummary: (name: string, steps: number, problemsInSteps: number) =>
+    `${name}: ${pluralize(steps, 'step')}, ${problemsInSteps === 0 ? 'no problems' : pluralize(problemsInSteps, 'problem')}.`,
 };

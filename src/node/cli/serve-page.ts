@@ -3,51 +3,54 @@ import { join } from 'node:path';
 import { serve } from '@hono/node-server';
 import { serveStatic } from '@hono/node-server/serve-static';
 import { Hono } from 'hono';
-import { Complaint } from '../http/options.js';
+import { UsageError } from '../http/options.js';
 import { enScenarios } from '../../i18n/en/scenarios.js';
-import { lessons } from '../../teaching/scenarios/lessons.js';
-import { scenarioNames } from '../../teaching/scenarios/names.js';
-import { lessonPage, renderRecordedRunPage, scenarioPage } from './page-html.js';
+import { LESSON_LOADERS } from '../../teaching/scenarios/lessons.js';
+import { SCENARIO_NAMES } from '../../teaching/scenarios/names.js';
+import { renderLessonPage, renderRecordedRunPage, renderScenarioPage } from './page-html.js';
 
-const TRIES = 20;
+const MAX_PORT_ATTEMPTS = 20;
 
 /** Serves the package's page on loopback, from the given port or the next free one. */
-export async function servePage(folder: string, port: number) {
-  const { fetch } = addressesOf(folder);
-  for (let next = port; ; next++) {
+export async function serveBuiltPage(folder: string, port: number) {
+  const { fetch } = createPageRoutes(folder);
+  for (let candidatePort = port; ; candidatePort++) {
     try {
       // oxlint-disable-next-line no-await-in-loop
-      return { server: await listening(fetch, next), url: new URL(`http://localhost:${next}/`) };
+      return {
+        server: await listenAt(fetch, candidatePort),
+        url: new URL(`http://localhost:${candidatePort}/`),
+      };
     } catch (error) {
       const { code = '' } = error as NodeJS.ErrnoException;
-      if (code === 'EADDRINUSE' && next < port + TRIES) continue;
-      throw new Complaint(`The page cannot be served on port ${next} (${code}).`);
+      if (code === 'EADDRINUSE' && candidatePort < port + MAX_PORT_ATTEMPTS) continue;
+      throw new UsageError(`The page cannot be served on port ${candidatePort} (${code}).`);
     }
   }
 }
 
 /** Serves the same addresses as the site, where each scenario and lesson is a separate file. */
-function addressesOf(folder: string): Hono {
-  const file = (name: string) => readFileSync(join(folder, name), 'utf8');
-  const page = file('index.html');
+function createPageRoutes(folder: string): Hono {
+  const readPageFile = (name: string) => readFileSync(join(folder, name), 'utf8');
+  const page = readPageFile('index.html');
   const app = new Hono();
-  for (const name of scenarioNames) {
-    app.get(`/scenario/${name}/`, (c) => c.html(scenarioPage(page, name)));
+  for (const name of SCENARIO_NAMES) {
+    app.get(`/scenario/${name}/`, (c) => c.html(renderScenarioPage(page, name)));
   }
-  for (const [name, story] of Object.entries(enScenarios.recorded.stories)) {
+  for (const [name, story] of Object.entries(enScenarios.recorded.descriptions)) {
     app.get(`/scenario/${name}/`, (c) => c.html(renderRecordedRunPage(page, story)));
   }
-  for (const [name, fetchLesson] of Object.entries(lessons)) {
+  for (const [name, fetchLesson] of Object.entries(LESSON_LOADERS)) {
     app.get(`/lesson/${name}/`, async (c) =>
-      c.html(lessonPage(page, (await fetchLesson()).default)),
+      c.html(renderLessonPage(page, (await fetchLesson()).default)),
     );
   }
   app.use(serveStatic({ root: folder }));
-  app.notFound((c) => c.html(file('404.html'), 404));
+  app.notFound((c) => c.html(readPageFile('404.html'), 404));
   return app;
 }
 
-function listening(fetch: Hono['fetch'], port: number) {
+function listenAt(fetch: Hono['fetch'], port: number) {
   return new Promise<ReturnType<typeof serve>>((resolve, reject) => {
     const server = serve({ fetch, hostname: '127.0.0.1', port }, () => resolve(server));
     server.once('error', reject);

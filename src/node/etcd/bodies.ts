@@ -1,18 +1,18 @@
 import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
 import { termAt } from '../../core/raft/node.js';
-import type { Disk } from './disk.js';
-import { lastIndexOf, type Message } from './messages.js';
+import type { EtcdMemberDisk } from './disk.js';
+import { lastIndexOfEtcdMessage, type EtcdMessage } from './messages.js';
 
 /**
  * Converts a message to the paper's request, with entries from its sender's disk; null if the paper has no such
  * request.
  */
-export function requestOf(message: Message, disk: Disk): RaftRequest | null {
+export function toRaftRequest(message: EtcdMessage, disk: EtcdMemberDisk): RaftRequest | null {
   const { type, from, term, index, logTerm, commit } = message;
-  const led = { term, leaderId: from };
+  const leaderFields = { term, leaderId: from };
   const append = (prevLogIndex: number, prevLogTerm: number): RaftRequest => {
-    const entries = disk.entries(index + 1, lastIndexOf(message));
-    const body = { ...led, prevLogIndex, prevLogTerm, entries, leaderCommit: commit };
+    const entries = disk.entries(index + 1, lastIndexOfEtcdMessage(message));
+    const body = { ...leaderFields, prevLogIndex, prevLogTerm, entries, leaderCommit: commit };
     return { path: '/append_entries', body };
   };
   switch (type) {
@@ -31,17 +31,17 @@ export function requestOf(message: Message, disk: Disk): RaftRequest | null {
       // Its commit index is at most what the follower is known to have.
       return append(commit, termAt(disk.log, commit));
     case 'Snap':
-      return { path: '/install_snapshot', body: { ...led, ...disk.snapshotAt(index) } };
+      return { path: '/install_snapshot', body: { ...leaderFields, ...disk.snapshotAt(index) } };
     case 'TimeoutNow':
-      return { path: '/timeout_now', body: led };
+      return { path: '/timeout_now', body: leaderFields };
     default:
       return null;
   }
 }
 
-export function replyOf(
+export function toRaftReply(
   { path, body }: RaftRequest,
-  { term, reject }: Pick<Message, 'term' | 'reject'>,
+  { term, reject }: Pick<EtcdMessage, 'term' | 'reject'>,
   currentTerm: number,
 ): RaftReply {
   if (path === '/request_vote') return { term, voteGranted: !reject };
@@ -53,7 +53,10 @@ export function replyOf(
 }
 
 /** A leader's next try after a rejection. Since 3.5, it skips its entries from later terms than the follower's. */
-export function nextAfter({ index, rejectHint, logTerm }: Message, { log }: Disk): number {
+export function nextIndexAfterRejection(
+  { index, rejectHint, logTerm }: EtcdMessage,
+  { log }: EtcdMemberDisk,
+): number {
   let last = Math.min(rejectHint, log.length);
   if (logTerm > 0) while (termAt(log, last) > logTerm) last--;
   return Math.max(1, Math.min(index, last + 1));

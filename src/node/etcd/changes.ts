@@ -1,13 +1,13 @@
-import { newVoters, type Configuration, type NodeId } from '../../core/raft/configuration.js';
-import { fieldsIn } from '../../external/traces/fields.js';
-import { Fields } from './protobuf.js';
-import type { RawEntry } from './wal.js';
+import { newestVoterSet, type Configuration, type NodeId } from '../../core/raft/configuration.js';
+import { parseJsonLine } from '../../external/traces/fields.js';
+import { ProtobufFields } from './protobuf.js';
+import type { RawEtcdEntry } from './wal.js';
 
 /** Types of `raftpb.ConfChange`, in plain words. */
 const KINDS = ['joins', 'leaves', 'changes its address', 'joins as a learner'] as const;
 
 /** A change of members. The server of etcd changes one at a time. */
-export interface Change {
+export interface EtcdConfChange {
   readonly kind: (typeof KINDS)[number] | 'becomes a voter';
   readonly member: string;
   /** Empty where the entry has none. */
@@ -16,48 +16,52 @@ export interface Change {
 }
 
 /** Types of `raftpb.Entry`. */
-const NORMAL = 0;
-const ONE_CHANGE = 1;
+const ENTRY_NORMAL = 0;
+const ENTRY_CONF_CHANGE = 1;
 
 /** Null for other entries. */
-export function changeIn({ type, data }: RawEntry): Change | null {
-  if (type === NORMAL || data.length === 0) return null;
-  const fields = new Fields(data);
+export function parseConfChange({ type, data }: RawEtcdEntry): EtcdConfChange | null {
+  if (type === ENTRY_NORMAL || data.length === 0) return null;
+  const fields = new ProtobufFields(data);
   // The second version contains a list of changes.
-  const [one, first] = type === ONE_CHANGE ? [fields, 2] : [fields.message(2), 1];
-  const { name, peerURLs, isPromote } = fieldsIn(fields.text(4)) ?? {};
+  const [change, typeField] = type === ENTRY_CONF_CHANGE ? [fields, 2] : [fields.message(2), 1];
+  const { name, peerURLs, isPromote } = parseJsonLine(fields.text(4)) ?? {};
   return {
-    kind: isPromote === true ? 'becomes a voter' : (KINDS[one.number(first)] ?? KINDS[2]),
-    member: one.id(first + 1),
+    kind: isPromote === true ? 'becomes a voter' : (KINDS[change.number(typeField)] ?? KINDS[2]),
+    member: change.id(typeField + 1),
     name: typeof name === 'string' ? name : '',
     url: Array.isArray(peerURLs) ? String(peerURLs[0]) : '',
   };
 }
 
 /** etcd 3.4 and 3.5 allow no more, and later versions not by default. */
-const MOST_LEARNERS = 1;
+const MAX_LEARNERS = 1;
 
 /** etcd checks a change only when it applies the entry, so rejected ones are in the log too. */
-export function isRefused(
-  { kind, url }: Change,
+export function isConfChangeRejected(
+  { kind, url }: EtcdConfChange,
   id: NodeId,
   configuration: Configuration,
   urlOf: (id: NodeId) => string,
 ): boolean {
   const { learners } = configuration;
-  const members = [...newVoters(configuration), ...learners];
+  const members = [...newestVoterSet(configuration), ...learners];
   if (kind === 'becomes a voter') return !learners.includes(id);
   if (kind === 'leaves' || kind === 'changes its address') return !members.includes(id);
-  if (kind === 'joins as a learner' && learners.length >= MOST_LEARNERS) return true;
+  if (kind === 'joins as a learner' && learners.length >= MAX_LEARNERS) return true;
   return members.some((other) => urlOf(other) === url);
 }
 
-export function changed({ kind }: Change, id: NodeId, before: Configuration): Configuration {
+export function applyConfChange(
+  { kind }: EtcdConfChange,
+  id: NodeId,
+  before: Configuration,
+): Configuration {
   if (kind === 'changes its address') return before;
-  const set = (ids: readonly NodeId[], isIn: boolean) =>
-    [...ids.filter((other) => other !== id), ...(isIn ? [id] : [])].toSorted();
+  const withMember = (ids: readonly NodeId[], isIncluded: boolean) =>
+    [...ids.filter((other) => other !== id), ...(isIncluded ? [id] : [])].toSorted();
   return {
-    voters: [set(newVoters(before), kind === 'joins' || kind === 'becomes a voter')],
-    learners: set(before.learners, kind === 'joins as a learner'),
+    voters: [withMember(newestVoterSet(before), kind === 'joins' || kind === 'becomes a voter')],
+    learners: withMember(before.learners, kind === 'joins as a learner'),
   };
 }

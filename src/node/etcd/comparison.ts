@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { commandOf } from './commands.js';
-import { Names } from './names.js';
-import { Saved } from './saved.js';
-import { filesIn, type RawEntry } from './wal.js';
+import { describeEtcdEntry } from './commands.js';
+import { EtcdMemberNames } from './names.js';
+import { SavedEtcdLog } from './saved.js';
+import { listWalFiles, type RawEtcdEntry } from './wal.js';
 
 /** The log of a member, as its data directory has it. */
 interface SavedLog {
@@ -26,8 +26,8 @@ interface SavedEntry {
   readonly command: string;
 }
 
-/** The result of comparing the logs of several members. `judge --json` prints it as it is. */
-export interface Comparison {
+/** The result of comparing the logs of several members. `judge --json` prints it is. */
+export interface EtcdLogComparison {
   readonly logs: readonly SavedLog[];
   /** False if the directories belong to different clusters. */
   readonly isOneCluster: boolean;
@@ -37,18 +37,18 @@ export interface Comparison {
   readonly differs: { readonly index: number; readonly entries: readonly SavedEntry[] } | null;
 }
 
-const isMember = (folder: string) => filesIn(folder).length > 0;
+const isDataDirectory = (folder: string) => listWalFiles(folder).length > 0;
 
 /** The folders of members in a folder: itself, or those of a whole cluster. */
-export function membersIn(folder: string): readonly string[] {
-  if (isMember(folder)) return [folder];
+export function findEtcdDataDirectories(folder: string): readonly string[] {
+  if (isDataDirectory(folder)) return [folder];
   const parent = resolve(folder, '..');
-  if (basename(folder) === 'member' && isMember(parent)) return [parent];
+  if (basename(folder) === 'member' && isDataDirectory(parent)) return [parent];
   if (!existsSync(folder) || !statSync(folder).isDirectory()) return [];
   return readdirSync(folder, { withFileTypes: true })
-    .filter((one) => one.isDirectory())
-    .map((one) => join(folder, one.name))
-    .filter(isMember)
+    .filter((item) => item.isDirectory())
+    .map((item) => join(folder, item.name))
+    .filter(isDataDirectory)
     .toSorted();
 }
 
@@ -56,50 +56,55 @@ export function membersIn(folder: string): readonly string[] {
  * Compares the logs in the data directories of running or stopped members. Values are hidden unless `withValues` is
  * set.
  */
-export function compareLogs(folders: readonly string[], withValues: boolean): Comparison {
-  const all = folders.map((folder) => new Saved(folder));
-  const names = new Names();
+export function compareEtcdLogs(
+  folders: readonly string[],
+  withValues: boolean,
+): EtcdLogComparison {
+  const members = folders.map((folder) => new SavedEtcdLog(folder));
+  const names = new EtcdMemberNames();
   // Describing the entries fills in the members' names.
-  for (const { entries } of all) for (const entry of entries) commandOf(entry, names);
-  const nameOf = ({ member, folder }: Saved) => {
-    const isUnique = all.filter((other) => other.member === member).length === 1;
-    return isUnique && names.has(member) ? names.of(member) : folder;
+  for (const { entries } of members) for (const entry of entries) describeEtcdEntry(entry, names);
+  const nameOf = ({ member, folder }: SavedEtcdLog) => {
+    const isUnique = members.filter((other) => other.member === member).length === 1;
+    return isUnique && names.has(member) ? names.nameOf(member) : folder;
   };
   // §5.4.1
-  const best = all.reduce((a, b) => ((b.lastTerm - a.lastTerm || b.last - a.last) > 0 ? b : a));
-  const logs = all.map((one): SavedLog => {
-    const { folder, term, first, last, isDamaged } = one;
-    const from = firstDifference(one, best)?.index ?? last + 1;
-    const lacks = from <= best.last ? ([from, best.last] as const) : null;
-    return { name: nameOf(one), folder, term, first, last, lacks, isDamaged };
-  });
-  const differences = all.flatMap((a, i) =>
-    all.slice(i + 1).flatMap((b) => firstDifference(a, b) ?? []),
+  const mostUpToDate = members.reduce((a, b) =>
+    (b.lastTerm - a.lastTerm || b.last - a.last) > 0 ? b : a,
   );
-  const index = Math.min(...differences.map((one) => one.index));
-  const entries = all.flatMap((one) => {
-    const entry = one.at(index);
+  const logs = members.map((item): SavedLog => {
+    const { folder, term, first, last, isDamaged } = item;
+    const from = firstDifference(item, mostUpToDate)?.index ?? last + 1;
+    const lacks = from <= mostUpToDate.last ? ([from, mostUpToDate.last] as const) : null;
+    return { name: nameOf(item), folder, term, first, last, lacks, isDamaged };
+  });
+  const differences = members.flatMap((a, i) =>
+    members.slice(i + 1).flatMap((b) => firstDifference(a, b) ?? []),
+  );
+  const index = Math.min(...differences.map((item) => item.index));
+  const entries = members.flatMap((item) => {
+    const entry = item.at(index);
     if (entry === undefined) return [];
-    const text = commandOf(entry, names);
+    const text = describeEtcdEntry(entry, names);
     const command = withValues ? text : text.replace(/^(SET \S*) = .*$/s, '$1');
-    return [{ name: nameOf(one), term: entry.term, command }];
+    return [{ name: nameOf(item), term: entry.term, command }];
   });
   return {
     logs,
-    isOneCluster: new Set(all.flatMap(({ cluster }) => cluster || [])).size <= 1,
+    isOneCluster: new Set(members.flatMap(({ cluster }) => cluster || [])).size <= 1,
     isBroken: differences.some(({ isBroken }) => isBroken),
     differs: differences.length === 0 ? null : { index, entries },
   };
 }
 
 /** Null if two logs agree wherever both have entries. */
-function firstDifference(a: Saved, b: Saved) {
-  const entry = a.entries.find((one) => !isSame(one, b.at(one.index) ?? one));
+function firstDifference(a: SavedEtcdLog, b: SavedEtcdLog) {
+  const entry = a.entries.find((item) => !isSameEntry(item, b.at(item.index) ?? item));
   if (entry === undefined) return null;
   const { index, term } = entry;
   // A member that was cut off can still hold an old entry where the others have committed a new one.
   return { index, isBroken: term === b.at(index)?.term || index <= Math.min(a.commit, b.commit) };
 }
 
-const isSame = (a: RawEntry, b: RawEntry) =>
+const isSameEntry = (a: RawEtcdEntry, b: RawEtcdEntry) =>
   a.term === b.term && Buffer.compare(a.data, b.data) === 0;

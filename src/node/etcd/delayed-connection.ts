@@ -1,113 +1,113 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { now } from '../http/clock.js';
-import type { Frame } from './frames.js';
+import { epochNowMs } from '../http/clock.js';
+import type { RaftHttpFrame } from './frames.js';
 
 /** The callbacks through which a connection sees the faults and reports its messages. */
-export interface Traffic {
+export interface ConnectionHooks {
   /** Travel time of the next message, in ms. */
   readonly latency: () => number;
   /** Reports a sent message and its arrival time. Returns false if it cannot leave yet. */
-  readonly leaves: (message: NonNullable<Frame['message']>, arrives: number) => boolean;
-  readonly arrives: (message: NonNullable<Frame['message']>) => void;
-  readonly loses: (message: NonNullable<Frame['message']>) => void;
+  readonly onSend: (message: NonNullable<RaftHttpFrame['message']>, arrives: number) => boolean;
+  readonly onDeliver: (message: NonNullable<RaftHttpFrame['message']>) => void;
+  readonly onLoss: (message: NonNullable<RaftHttpFrame['message']>) => void;
   /** True while the receiver is paused: its messages queue up. */
-  readonly waits: () => boolean;
+  readonly isReceiverPaused: () => boolean;
   readonly isCut: () => boolean;
   /** Messages whose entries the sender has not saved are lost when it exits. */
-  readonly isOver: () => boolean;
+  readonly hasSenderExited: () => boolean;
 }
 
 /** For waiting on a disk or a paused process. */
-const AGAIN = 1;
+const POLL_INTERVAL_MS = 1;
 
 /** Passes the frames of one connection on after their travel time, in their order. */
-export class Lane {
-  readonly #traffic: Traffic;
+export class DelayedConnection {
+  readonly #hooks: ConnectionHooks;
   readonly #write: (bytes: Buffer) => void;
-  readonly #leaving: Frame[] = [];
-  readonly #flying: (Frame & { readonly at: number })[] = [];
-  #isLeaving = false;
-  #isFlying = false;
-  #last = 0;
+  readonly #outgoing: RaftHttpFrame[] = [];
+  readonly #inFlight: (RaftHttpFrame & { readonly at: number })[] = [];
+  #isSending = false;
+  #isDelivering = false;
+  #lastArrivalAt = 0;
   #closed = false;
   #onEmpty: () => void = () => undefined;
   /** True if a message got lost, so that the receiver can no longer follow the connection. */
-  hasLost = false;
+  hasLostMessage = false;
 
-  constructor(traffic: Traffic, write: (bytes: Buffer) => void) {
-    this.#traffic = traffic;
+  constructor(hooks: ConnectionHooks, write: (bytes: Buffer) => void) {
+    this.#hooks = hooks;
     this.#write = write;
   }
 
-  put(frame: Frame): void {
-    this.#leaving.push(frame);
-    if (!this.#isLeaving) void this.#leave();
+  enqueue(frame: RaftHttpFrame): void {
+    this.#outgoing.push(frame);
+    if (!this.#isSending) void this.#sendOutgoing();
   }
 
   get length(): number {
-    return this.#leaving.length + this.#flying.length;
+    return this.#outgoing.length + this.#inFlight.length;
   }
 
-  finish(then: () => void): void {
-    this.#onEmpty = then;
-    if (this.length === 0) then();
+  whenDrained(callback: () => void): void {
+    this.#onEmpty = callback;
+    if (this.length === 0) callback();
   }
 
   /** Drops all frames that have not arrived. */
   close(): void {
     this.#closed = true;
-    for (const { message } of this.#flying.splice(0)) if (message) this.#traffic.loses(message);
-    this.#leaving.splice(0);
+    for (const { message } of this.#inFlight.splice(0)) if (message) this.#hooks.onLoss(message);
+    this.#outgoing.splice(0);
   }
 
-  async #leave(): Promise<void> {
-    this.#isLeaving = true;
-    for (let frame = this.#leaving[0]; frame !== undefined; frame = this.#leaving[0]) {
+  async #sendOutgoing(): Promise<void> {
+    this.#isSending = true;
+    for (let frame = this.#outgoing[0]; frame !== undefined; frame = this.#outgoing[0]) {
       const { message } = frame;
-      const at = Math.max(this.#last, now() + this.#traffic.latency());
-      if (message !== null && !this.#traffic.leaves(message, at)) {
-        if (this.#traffic.isOver()) {
-          this.#leaving.splice(0);
+      const at = Math.max(this.#lastArrivalAt, epochNowMs() + this.#hooks.latency());
+      if (message !== null && !this.#hooks.onSend(message, at)) {
+        if (this.#hooks.hasSenderExited()) {
+          this.#outgoing.splice(0);
           break;
         }
         // One after the other, to keep their order.
         // oxlint-disable-next-line no-await-in-loop
-        await delay(AGAIN);
+        await delay(POLL_INTERVAL_MS);
         continue;
       }
-      this.#last = at;
-      this.#leaving.shift();
-      this.#flying.push({ ...frame, at });
-      if (!this.#isFlying) void this.#fly();
+      this.#lastArrivalAt = at;
+      this.#outgoing.shift();
+      this.#inFlight.push({ ...frame, at });
+      if (!this.#isDelivering) void this.#deliverInFlight();
     }
-    this.#isLeaving = false;
+    this.#isSending = false;
     if (this.length === 0) this.#onEmpty();
   }
 
-  async #fly(): Promise<void> {
-    this.#isFlying = true;
-    for (let frame = this.#flying[0]; frame !== undefined; frame = this.#flying[0]) {
-      const early = frame.at - now();
-      if (early > 0 || this.#traffic.waits()) {
+  async #deliverInFlight(): Promise<void> {
+    this.#isDelivering = true;
+    for (let frame = this.#inFlight[0]; frame !== undefined; frame = this.#inFlight[0]) {
+      const remainingMs = frame.at - epochNowMs();
+      if (remainingMs > 0 || this.#hooks.isReceiverPaused()) {
         // oxlint-disable-next-line no-await-in-loop
-        await delay(Math.max(AGAIN, early));
+        await delay(Math.max(POLL_INTERVAL_MS, remainingMs));
         continue;
       }
-      this.#flying.shift();
-      this.#land(frame);
+      this.#inFlight.shift();
+      this.#deliver(frame);
     }
-    this.#isFlying = false;
+    this.#isDelivering = false;
     if (this.length === 0) this.#onEmpty();
   }
 
-  #land({ bytes, message }: Frame): void {
+  #deliver({ bytes, message }: RaftHttpFrame): void {
     if (this.#closed) return;
-    if (message !== null && this.#traffic.isCut()) {
-      this.hasLost = true;
-      this.#traffic.loses(message);
+    if (message !== null && this.#hooks.isCut()) {
+      this.hasLostMessage = true;
+      this.#hooks.onLoss(message);
       return;
     }
     this.#write(bytes);
-    if (message !== null) this.#traffic.arrives(message);
+    if (message !== null) this.#hooks.onDeliver(message);
   }
 }

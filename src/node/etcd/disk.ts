@@ -1,17 +1,17 @@
-import { hasTerm } from '../../external/judge/logs.js';
-import { NO_MEMBERS, type NodeId } from '../../core/raft/configuration.js';
+import { logHasTermAt } from '../../external/judge/logs.js';
+import { EMPTY_CONFIGURATION, type NodeId } from '../../core/raft/configuration.js';
 import { Log, type Entry, type Snapshot } from '../../core/raft/log.js';
-import { lastUnfollowed } from '../../external/trace-replay/unfollowed.js';
-import { stateAt } from '../../core/server/checkpoints.js';
-import { changed, changeIn, isRefused } from './changes.js';
-import { commandOf } from './commands.js';
-import type { Roster } from './roster.js';
-import { WalReader, type RawEntry, type WalRecord } from './wal.js';
+import { lastOpaqueEntryIndex } from '../../external/trace-replay/unfollowed.js';
+import { replicatedStateAt } from '../../core/server/checkpoints.js';
+import { applyConfChange, parseConfChange, isConfChangeRejected } from './changes.js';
+import { describeEtcdEntry } from './commands.js';
+import type { EtcdRoster } from './roster.js';
+import { WalReader, type RawEtcdEntry, type WalRecord } from './wal.js';
 
-const NOBODY = '0';
+const NO_VOTE = '0';
 
 /** Everything that a member has saved, read while it runs. */
-export class Disk {
+export class EtcdMemberDisk {
   /** Its ID; empty until it has started for the first time. */
   member = '';
   term = 0;
@@ -23,14 +23,14 @@ export class Disk {
   /** The last index of its snapshot. */
   start = 0;
   readonly #reader: WalReader;
-  readonly #roster: Roster;
-  readonly #others: () => readonly Disk[];
+  readonly #roster: EtcdRoster;
+  readonly #others: () => readonly EtcdMemberDisk[];
   #unread: readonly WalRecord[] = [];
   /** etcd only uses a snapshot once a later record depends on it. */
   #snapshot = { index: 0, term: 0 };
 
   /** `folder` is the member's data directory. */
-  constructor(folder: string, roster: Roster, others: () => readonly Disk[]) {
+  constructor(folder: string, roster: EtcdRoster, others: () => readonly EtcdMemberDisk[]) {
     this.#reader = new WalReader(folder);
     this.#roster = roster;
     this.#others = others;
@@ -39,9 +39,9 @@ export class Disk {
   /** Reads what the member has written since the last call. Returns false if another disk must be read first. */
   update(): boolean {
     const records = [...this.#unread, ...this.#reader.read()];
-    const waits = records.findIndex((record) => !this.#take(record));
-    this.#unread = waits === -1 ? [] : records.slice(waits);
-    return waits === -1;
+    const firstBlocked = records.findIndex((record) => !this.#applyRecord(record));
+    this.#unread = firstBlocked === -1 ? [] : records.slice(firstBlocked);
+    return firstBlocked === -1;
   }
 
   close(): void {
@@ -55,26 +55,29 @@ export class Disk {
 
   snapshotAt(index: number): Snapshot {
     const { term: lastIncludedTerm } = this.log.at(index);
-    const unfollowed = lastUnfollowed(this.log, index);
-    const data = { ...stateAt(this.log, index), ...(unfollowed > 0 && { unfollowed }) };
+    const opaqueIndex = lastOpaqueEntryIndex(this.log, index);
+    const data = {
+      ...replicatedStateAt(this.log, index),
+      ...(opaqueIndex > 0 && { unfollowed: opaqueIndex }),
+    };
     return { lastIncludedIndex: index, lastIncludedTerm, lastConfig: null, data };
   }
 
-  #take(record: WalRecord): boolean {
+  #applyRecord(record: WalRecord): boolean {
     switch (record.kind) {
       case 'identity':
         this.member = record.member;
         return true;
       case 'snapshot':
         this.#snapshot = record;
-        return !hasTerm(this.log, record.index, record.term) || this.#restore();
+        return !logHasTermAt(this.log, record.index, record.term) || this.#restoreSnapshot();
       case 'state':
-        if (record.commit >= this.#snapshot.index && !this.#restore()) return false;
+        if (record.commit >= this.#snapshot.index && !this.#restoreSnapshot()) return false;
         ({ term: this.term, commit: this.commit } = record);
-        this.vote = record.vote === NOBODY ? null : this.#roster.names.of(record.vote);
+        this.vote = record.vote === NO_VOTE ? null : this.#roster.names.nameOf(record.vote);
         return true;
       case 'entry':
-        if (record.index > this.#snapshot.index && !this.#restore()) return false;
+        if (record.index > this.#snapshot.index && !this.#restoreSnapshot()) return false;
         this.log = this.log.truncate(record.index - 1);
         this.log = this.log.append(this.#entryOf(record));
         return true;
@@ -82,28 +85,30 @@ export class Disk {
   }
 
   /** By Log Matching (§5.3), a snapshot stands for the entries of any log that has its last one. */
-  #restore(): boolean {
+  #restoreSnapshot(): boolean {
     const { index, term } = this.#snapshot;
     if (index <= this.start) return true;
-    const source = [this, ...this.#others()].find(({ log }) => hasTerm(log, index, term));
+    const source = [this, ...this.#others()].find(({ log }) => logHasTermAt(log, index, term));
     if (source === undefined) return false;
     if (source !== this) this.log = source.log.truncate(index);
     this.start = index;
     return true;
   }
 
-  #entryOf(raw: RawEntry): Entry {
+  #entryOf(raw: RawEtcdEntry): Entry {
     const roster = this.#roster;
     const { names } = roster;
     const { term } = raw;
-    const change = changeIn(raw);
-    if (change === null) return { term, command: commandOf(raw, names) };
-    const before = this.log.configured?.configuration ?? NO_MEMBERS;
-    if (isRefused(change, names.of(change.member), before, (id) => roster.urlOf(id))) {
+    const change = parseConfChange(raw);
+    if (change === null) return { term, command: describeEtcdEntry(raw, names) };
+    const before = this.log.configured?.configuration ?? EMPTY_CONFIGURATION;
+    if (
+      isConfChangeRejected(change, names.nameOf(change.member), before, (id) => roster.urlOf(id))
+    ) {
       return { term, command: 'refused change' };
     }
     names.learn(change.member, change.name);
-    const configuration = changed(change, roster.admit(change.member, change.url), before);
-    return { term, command: commandOf(raw, names), configuration };
+    const configuration = applyConfChange(change, roster.admit(change.member, change.url), before);
+    return { term, command: describeEtcdEntry(raw, names), configuration };
   }
 }

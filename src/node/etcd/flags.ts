@@ -1,24 +1,24 @@
 import { join } from 'node:path';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Timing } from './timers.js';
-import type { Roster } from './roster.js';
+import type { EtcdTiming } from './timers.js';
+import type { EtcdRoster } from './roster.js';
 
-export interface Start {
+export interface EtcdMemberConfig {
   readonly id: NodeId;
   /** Contains a folder for each member. */
   readonly folder: string;
-  readonly timing: Timing;
+  readonly timing: EtcdTiming;
   /** Number of applied entries after which it takes a snapshot; null for etcd's own setting. */
   readonly snapshotCount: number | null;
   /** Its own addresses for peers and clients. */
-  readonly own: string;
+  readonly peerUrl: string;
   readonly client: string;
 }
 
 /** The member advertises the proxy's address instead of its own. */
-export function flagsOf(
-  { id, folder, timing, snapshotCount, own, client }: Start,
-  roster: Roster,
+export function etcdCommandLineFlags(
+  { id, folder, timing, snapshotCount, peerUrl, client }: EtcdMemberConfig,
+  roster: EtcdRoster,
   members: readonly NodeId[],
 ): readonly string[] {
   const isFounder = roster.founders.includes(id);
@@ -26,11 +26,13 @@ export function flagsOf(
   const flags = {
     name: id,
     'data-dir': join(folder, id),
-    'listen-peer-urls': own,
+    'listen-peer-urls': peerUrl,
     'initial-advertise-peer-urls': roster.urlOf(id),
     'listen-client-urls': client,
     'advertise-client-urls': client,
-    'initial-cluster': Array.from(initial, (one) => `${one}=${roster.urlOf(one)}`).join(','),
+    'initial-cluster': Array.from(initial, (member) => `${member}=${roster.urlOf(member)}`).join(
+      ',',
+    ),
     'initial-cluster-state': isFounder ? 'new' : 'existing',
     'heartbeat-interval': timing.heartbeatInterval,
     'election-timeout': timing.electionTimeout,

@@ -1,22 +1,22 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Names } from './names.js';
-import { lastIndexOf, readMessage, type Message } from './messages.js';
+import type { EtcdMemberNames } from './names.js';
+import { lastIndexOfEtcdMessage, decodeEtcdMessage, type EtcdMessage } from './messages.js';
 
 /** A part of a stream that must be passed on as a whole. `message` is null if it only keeps the connection alive. */
-export interface Frame {
+export interface RaftHttpFrame {
   readonly bytes: Buffer;
-  readonly message: Message | null;
+  readonly message: EtcdMessage | null;
 }
 
 /** The two kinds of streams between members, by the last part of their path. */
-export type StreamKind = 'message' | 'msgapp';
+export type RaftHttpStreamKind = 'message' | 'msgapp';
 
 /** Limit in bytes for one frame, as in etcd. */
-const MOST = 512 * 1024 * 1024;
+const MAX_FRAME_BYTES = 512 * 1024 * 1024;
 
 /** Frames of `msgapp`, by their first byte. */
-const ALIVE = 0;
-const ENTRIES = 1;
+const FRAME_KEEP_ALIVE = 0;
+const FRAME_ENTRIES = 1;
 
 interface Ends {
   readonly from: NodeId;
@@ -27,26 +27,27 @@ interface Ends {
  * Splits a stream of etcd's `rafthttp` into frames. Most messages with entries leave out the term and the index before
  * them, which follow from the frame before.
  */
-export class FrameReader {
-  readonly #kind: StreamKind;
+export class RaftHttpFrameReader {
+  readonly #kind: RaftHttpStreamKind;
   readonly #ends: Ends;
-  readonly #names: Names;
+  readonly #names: EtcdMemberNames;
   #rest: Buffer = Buffer.alloc(0);
   #term = 0;
   #index = 0;
 
-  constructor(kind: StreamKind, ends: Ends, names: Names) {
+  constructor(kind: RaftHttpStreamKind, ends: Ends, names: EtcdMemberNames) {
     this.#kind = kind;
     this.#ends = ends;
     this.#names = names;
   }
 
   /** All frames that are complete with this data. */
-  *take(data: Buffer): Generator<Frame> {
+  *push(data: Buffer): Generator<RaftHttpFrame> {
     this.#rest = this.#rest.length === 0 ? data : Buffer.concat([this.#rest, data]);
     for (;;) {
       const cursor = new Cursor(this.#rest);
-      const message = this.#kind === 'message' ? this.#message(cursor) : this.#append(cursor);
+      const message =
+        this.#kind === 'message' ? this.#readMessage(cursor) : this.#readAppend(cursor);
       if (message === undefined) return;
       yield { bytes: this.#rest.subarray(0, cursor.at), message };
       this.#rest = this.#rest.subarray(cursor.at);
@@ -54,26 +55,27 @@ export class FrameReader {
   }
 
   /** Undefined if the frame is incomplete. */
-  #message(cursor: Cursor): Message | null | undefined {
+  #readMessage(cursor: Cursor): EtcdMessage | null | undefined {
     const bytes = cursor.block();
     if (bytes === undefined) return undefined;
-    const message = readMessage(bytes, this.#names);
+    const message = decodeEtcdMessage(bytes, this.#names);
     return message?.from === this.#ends.from ? message : null;
   }
 
-  #append(cursor: Cursor): Message | null | undefined {
+  #readAppend(cursor: Cursor): EtcdMessage | null | undefined {
     const type = cursor.byte();
-    if (type === undefined || type === ALIVE) return type === undefined ? undefined : null;
-    if (type === ENTRIES) return this.#entries(cursor);
-    const message = this.#message(cursor);
+    if (type === undefined || type === FRAME_KEEP_ALIVE)
+      return type === undefined ? undefined : null;
+    if (type === FRAME_ENTRIES) return this.#readEntries(cursor);
+    const message = this.#readMessage(cursor);
     if (message) {
       this.#term = message.term;
-      this.#index = lastIndexOf(message);
+      this.#index = lastIndexOfEtcdMessage(message);
     }
     return message;
   }
 
-  #entries(cursor: Cursor): Message | undefined {
+  #readEntries(cursor: Cursor): EtcdMessage | undefined {
     const count = cursor.number();
     if (count === undefined) return undefined;
     for (let i = 0; i < count; i++) if (cursor.block() === undefined) return undefined;
@@ -121,7 +123,7 @@ class Cursor {
   block(): Buffer | undefined {
     const length = this.number();
     if (length === undefined) return undefined;
-    if (length > MOST) throw new RangeError(`a frame of ${length} bytes`);
+    if (length > MAX_FRAME_BYTES) throw new RangeError(`a frame of ${length} bytes`);
     this.at += length;
     return this.at > this.#data.length ? undefined : this.#data.subarray(this.at - length, this.at);
   }

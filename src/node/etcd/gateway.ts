@@ -1,15 +1,15 @@
-import type { Command } from '../../core/kv/command.js';
-import { newVoters } from '../../core/raft/configuration.js';
+import type { KvCommand } from '../../core/kv/command.js';
+import { newestVoterSet } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
-import type { Order } from '../../core/server/event-stream.js';
+import type { AdminInput } from '../../core/server/event-stream.js';
 
 /** A call of etcd's JSON interface, in which keys and values are in base64 and numbers are strings. */
-export type GatewayCall = readonly [path: string, body: object];
+export type EtcdGatewayCall = readonly [path: string, body: object];
 
 type Pairs = readonly { readonly value?: string }[];
 
 /** The parts of a reply that are used. */
-export interface GatewayReply {
+export interface EtcdGatewayReply {
   readonly code?: number;
   readonly message?: string;
   readonly kvs?: Pairs;
@@ -17,31 +17,34 @@ export interface GatewayReply {
 }
 
 /** Null if there is no reply within `timeoutMs`. */
-export async function ask(
+export async function callEtcdGateway(
   client: string,
-  [path, body]: GatewayCall,
-  patience: number,
-): Promise<GatewayReply | null> {
+  [path, body]: EtcdGatewayCall,
+  timeoutMs: number,
+): Promise<EtcdGatewayReply | null> {
   try {
     const reply = await fetch(`${client}/v3/${path}`, {
       method: 'POST',
       body: JSON.stringify(body),
-      signal: AbortSignal.timeout(patience),
+      signal: AbortSignal.timeout(timeoutMs),
     });
-    return (await reply.json()) as GatewayReply;
+    return (await reply.json()) as EtcdGatewayReply;
   } catch {
     return null;
   }
 }
 
-const encoded = (text: string) => Buffer.from(text).toString('base64');
+const toBase64 = (text: string) => Buffer.from(text).toString('base64');
 
 /** Null if etcd has no such command. A local read asks no other member. */
-export function callFor(command: Command, isLocal: boolean): GatewayCall | null {
-  const key = encoded(command.key);
+export function gatewayCallForCommand(
+  command: KvCommand,
+  isLocal: boolean,
+): EtcdGatewayCall | null {
+  const key = toBase64(command.key);
   switch (command.do) {
     case 'SET':
-      return ['kv/put', { key, value: encoded(command.value) }];
+      return ['kv/put', { key, value: toBase64(command.value) }];
     case 'GET':
       return ['kv/range', { key, serializable: isLocal }];
     case 'DEL':
@@ -52,9 +55,9 @@ export function callFor(command: Command, isLocal: boolean): GatewayCall | null 
 }
 
 /** The value that was written, read or deleted. */
-export function resultOf(
-  command: Command,
-  { kvs, prev_kvs: deleted }: GatewayReply,
+export function resultOfGatewayReply(
+  command: KvCommand,
+  { kvs, prev_kvs: deleted }: EtcdGatewayReply,
 ): string | null {
   if (command.do === 'SET') return command.value;
   const [pair] = kvs ?? deleted ?? [];
@@ -62,22 +65,31 @@ export function resultOf(
 }
 
 /** The call that transfers leadership, or removes or promotes one member. Null for all other admin requests. */
-export function callForOrder(
-  order: Order,
+export function gatewayCallForAdminRequest(
+  adminRequest: AdminInput,
   leader: RaftNode,
   memberOf: (id: NodeId) => string,
-): GatewayCall | null {
-  const numberOf = (id: NodeId) => BigInt(`0x0${memberOf(id)}`).toString();
-  if (order.kind === 'transfer')
-    return ['maintenance/transfer-leadership', { targetID: numberOf(order.to) }];
-  if (order.kind !== 'reconfigure') return null;
+): EtcdGatewayCall | null {
+  const decimalIdOf = (id: NodeId) => BigInt(`0x0${memberOf(id)}`).toString();
+  if (adminRequest.kind === 'transfer')
+    return ['maintenance/transfer-leadership', { targetID: decimalIdOf(adminRequest.to) }];
+  if (adminRequest.kind !== 'reconfigure') return null;
   const configuration = configurationOf(leader);
-  const [was, is] = [{ ...configuration, voters: newVoters(configuration) }, order.members];
-  const roleIn = ({ voters, learners }: typeof is, id: NodeId) =>
+  const [current, wanted] = [
+    { ...configuration, voters: newestVoterSet(configuration) },
+    adminRequest.members,
+  ];
+  const roleIn = ({ voters, learners }: typeof wanted, id: NodeId) =>
     voters.includes(id) ? 'voter' : learners.includes(id) ? 'learner' : null;
-  const all = new Set([was, is].flatMap(({ voters, learners }) => [...voters, ...learners]));
-  const [id, ...more] = [...all].filter((one) => roleIn(was, one) !== roleIn(is, one));
+  const all = new Set(
+    [current, wanted].flatMap(({ voters, learners }) => [...voters, ...learners]),
+  );
+  const [id, ...more] = [...all].filter(
+    (member) => roleIn(current, member) !== roleIn(wanted, member),
+  );
   if (id === undefined || more.length > 0) return null;
-  if (roleIn(is, id) === null) return ['cluster/member/remove', { ID: numberOf(id) }];
-  return roleIn(was, id) === 'learner' ? ['cluster/member/promote', { ID: numberOf(id) }] : null;
+  if (roleIn(wanted, id) === null) return ['cluster/member/remove', { ID: decimalIdOf(id) }];
+  return roleIn(current, id) === 'learner'
+    ? ['cluster/member/promote', { ID: decimalIdOf(id) }]
+    : null;
 }

@@ -1,23 +1,33 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Said } from '../http/clients.js';
-import { now } from '../http/clock.js';
-import type { Fault } from '../http/driver.js';
-import type { Past } from '../http/event-buffer.js';
-import type { Served } from '../http/served.js';
-import { formatCommand, parseCommand, type Command } from '../../core/kv/command.js';
-import { AS_ETCD } from '../../core/raft/capabilities.js';
+import type { JsonResponse } from '../http/clients.js';
+import { epochNowMs } from '../http/clock.js';
+import type { NodeFaultKind } from '../http/driver.js';
+import type { NodeEventBuffer } from '../http/event-buffer.js';
+import type { ServedNode } from '../http/served.js';
+import { formatKvCommand, parseKvCommand, type KvCommand } from '../../core/kv/command.js';
+import { ETCD_CAPABILITIES } from '../../core/raft/capabilities.js';
 import { termAt, type NodeId } from '../../core/raft/node.js';
-import type { Answered, Observation, Order, Wishes } from '../../core/server/event-stream.js';
+import type {
+  StreamEventReply,
+  StreamEvent,
+  AdminInput,
+  RequestOptions,
+} from '../../core/server/event-stream.js';
 import type { Server } from '../../core/server/server.js';
-import type { Account } from './member-steps.js';
-import { ask, callFor, callForOrder, resultOf } from './gateway.js';
-import type { Links } from './proxy.js';
-import type { MemberProcess } from './process.js';
-import type { Witness } from './cluster-observer.js';
-import { words } from './words.js';
+import type { EtcdMemberTracker } from './member-steps.js';
+import {
+  callEtcdGateway,
+  gatewayCallForCommand,
+  gatewayCallForAdminRequest,
+  resultOfGatewayReply,
+} from './gateway.js';
+import type { EtcdPeerProxy } from './proxy.js';
+import type { EtcdProcess } from './process.js';
+import type { EtcdClusterObserver } from './cluster-observer.js';
+import { etcdWords } from './words.js';
 
 /** A member's version and the address for its clients, such as etcdctl. */
-interface About {
+interface MemberInfo {
   readonly version: string;
   readonly client: string;
   /** Range of the travel time of a message, in ms. */
@@ -25,71 +35,76 @@ interface About {
 }
 
 /** The parts of a cluster that its members share. */
-export interface Shared {
-  readonly links: Links;
-  readonly witness: Witness;
-  readonly members: readonly Member[];
+export interface EtcdClusterContext {
+  readonly proxy: EtcdPeerProxy;
+  readonly observer: EtcdClusterObserver;
+  readonly members: readonly EtcdMember[];
   /** The ID of a member, by its name. */
   readonly memberOf: (id: NodeId) => string;
 }
 
 /** One etcd member behind the HTTP interface of a node (docs/http.md). It also responds while its process is down. */
-export class Member implements Served {
-  readonly account: Account;
-  readonly settings: Served['settings'];
+export class EtcdMember implements ServedNode {
+  readonly tracker: EtcdMemberTracker;
+  readonly settings: ServedNode['settings'];
   /** Its peers speak etcd's own protocol. */
-  readonly request = null;
-  readonly #process: MemberProcess;
-  readonly #shared: Shared;
-  readonly #about: About;
-  readonly #patience: number;
+  readonly handleRpc = null;
+  readonly #process: EtcdProcess;
+  readonly #cluster: EtcdClusterContext;
+  readonly #about: MemberInfo;
+  readonly #timeoutMs: number;
   /** The addresses of the others, for `settings`. */
   readonly #peers = new Map<NodeId, URL>();
-  #named = 0;
+  #exchangeCount = 0;
   /** The highest index in a reply to a client. */
-  #replied = 0;
+  #highestRepliedIndex = 0;
   /** True if it is to start as soon as its process has ended. */
   #startsAgain = false;
 
-  constructor(account: Account, process: MemberProcess, shared: Shared, about: About) {
-    const { heartbeatInterval, electionTimeout } = account.timers.timing;
-    this.account = account;
+  constructor(
+    tracker: EtcdMemberTracker,
+    process: EtcdProcess,
+    cluster: EtcdClusterContext,
+    about: MemberInfo,
+  ) {
+    const { heartbeatInterval, electionTimeout } = tracker.timers.timing;
+    this.tracker = tracker;
     this.#process = process;
-    this.#shared = shared;
+    this.#cluster = cluster;
     this.#about = about;
     // Long enough for a new leader.
-    this.#patience = Math.max(3000, 3 * electionTimeout);
+    this.#timeoutMs = Math.max(3000, 3 * electionTimeout);
     this.settings = {
-      id: account.id,
+      id: tracker.id,
       peers: this.#peers,
-      capabilities: AS_ETCD,
+      capabilities: ETCD_CAPABILITIES,
       heartbeatInterval,
       electionTimeout: [electionTimeout, 2 * electionTimeout],
     };
-    process.onEnd = (wasKilled) => this.#ended(wasKilled);
+    process.onExit = (wasKilled) => this.#onExit(wasKilled);
     process.onLine = (line) => {
-      if (line.includes(STEPS_DOWN)) shared.witness.stepsDown(account);
+      if (line.includes(STEP_DOWN_LOG_LINE)) cluster.observer.onStepDown(tracker);
     };
   }
 
-  meet(id: NodeId, url: URL): void {
+  addPeer(id: NodeId, url: URL): void {
     this.#peers.set(id, url);
   }
 
   get boot(): string {
-    return this.account.boot;
+    return this.tracker.boot;
   }
 
-  get past(): Past {
-    return this.account.past;
+  get eventBuffer(): NodeEventBuffer {
+    return this.tracker.past;
   }
 
   get server(): Server {
-    return this.account.server;
+    return this.tracker.server;
   }
 
-  get faults(): Served['faults'] {
-    return this.account.faults;
+  get faults(): ServedNode['faults'] {
+    return this.tracker.faults;
   }
 
   get isRunning(): boolean {
@@ -100,35 +115,35 @@ export class Member implements Served {
     return this.#about.client;
   }
 
-  get about(): object {
+  get extraStateFields(): object {
     return {
-      capabilities: AS_ETCD,
+      capabilities: ETCD_CAPABILITIES,
       disk: this.boot,
-      etcd: { ...this.#about, member: this.#shared.memberOf(this.account.id) },
+      etcd: { ...this.#about, member: this.#cluster.memberOf(this.tracker.id) },
     };
   }
 
-  snapshot(): Observation {
-    return this.account.snapshot();
+  fullStateEvent(): StreamEvent {
+    return this.tracker.snapshot();
   }
 
-  newExchange(): string {
-    return `${this.account.id}-${this.boot}-c${++this.#named}`;
+  newExchangeId(): string {
+    return `${this.tracker.id}-${this.boot}-c${++this.#exchangeCount}`;
   }
 
   start(): void {
     this.#startsAgain = this.#process.isEnding;
     if (this.#process.isRunning) return;
     this.#process.start();
-    this.account.start();
+    this.tracker.markStarting();
   }
 
   async end(): Promise<void> {
     await this.#stop();
-    this.account.disk.close();
+    this.tracker.disk.close();
   }
 
-  fault(fault: Fault, peer: NodeId | null): void {
+  applyFault(fault: NodeFaultKind, peer: NodeId | null): void {
     if (fault === 'start') this.start();
     else if (fault === 'stop') void this.#stop();
     else if (fault === 'pause' || fault === 'resume') this.#pause(fault);
@@ -143,85 +158,91 @@ export class Member implements Served {
   #pause(fault: 'pause' | 'resume'): void {
     if (this.faults.down || this.faults.paused === (fault === 'pause')) return;
     this.#process[fault]();
-    this.account.note({ kind: 'fault', fault, peer: null }, { paused: fault === 'pause' });
+    this.tracker.recordInput({ kind: 'fault', fault, peer: null }, { paused: fault === 'pause' });
   }
 
   #cut(fault: 'cut' | 'heal', peer: NodeId | null): void {
-    const { account } = this;
+    const { tracker } = this;
     const peers = peer === null ? [...this.#peers.keys()] : [peer];
-    const others = account.faults.cut.filter((one) => !peers.includes(one));
+    const others = tracker.faults.cut.filter((item) => !peers.includes(item));
     const cut = fault === 'cut' ? [...others, ...peers] : others;
-    account.note({ kind: 'fault', fault, peer }, { cut });
-    this.#shared.links.heal();
+    tracker.recordInput({ kind: 'fault', fault, peer }, { cut });
+    this.#cluster.proxy.heal();
   }
 
-  #ended(wasKilled: boolean): void {
-    this.#shared.witness.ends(this.account, wasKilled);
+  #onExit(wasKilled: boolean): void {
+    this.#cluster.observer.onExit(this.tracker, wasKilled);
     if (this.#startsAgain) this.start();
   }
 
   /** Forwards an admin request to the leader. */
-  async order(_: NodeId, order: Order): Promise<Said> {
-    const { members, memberOf } = this.#shared;
-    const leader = members.find(({ account }) => account.id === this.account.node.leaderId) ?? this;
-    const call = callForOrder(order, leader.account.node, memberOf);
-    if (call === null) return { status: 409, body: { error: words.noSuchOrder } };
-    const reply = await ask(leader.client, call, this.#patience);
+  async handleAdminRequest(_: NodeId, order: AdminInput): Promise<JsonResponse> {
+    const { members, memberOf } = this.#cluster;
+    const leader = members.find(({ tracker }) => tracker.id === this.tracker.node.leaderId) ?? this;
+    const call = gatewayCallForAdminRequest(order, leader.tracker.node, memberOf);
+    if (call === null) return { status: 409, body: { error: etcdWords.unsupportedAdminRequest } };
+    const reply = await callEtcdGateway(leader.client, call, this.#timeoutMs);
     const { code, message: error = '' } = reply ?? {};
     if (reply === null || /timed out|stopped/.test(error)) return TIMED_OUT;
     if (code !== undefined) return { status: 409, body: { error } };
-    const { commitIndex: index, currentTerm: term } = leader.account.node;
+    const { commitIndex: index, currentTerm: term } = leader.tracker.node;
     return { status: 200, body: { index, term, result: null } };
   }
 
   /** Passes a client's command on to etcd. */
-  async command(
+  async handleCommand(
     from: NodeId,
     text: string,
     exchange: string,
-    { read }: Wishes = {},
-  ): Promise<Said> {
-    const { account } = this;
-    const parsed = parseCommand(text);
-    const call = parsed.ok ? callFor(parsed.command, read === 'local') : null;
-    if (!parsed.ok || call === null) return { status: 400, body: { error: words.noSuchCommand } };
+    { read }: RequestOptions = {},
+  ): Promise<JsonResponse> {
+    const { tracker } = this;
+    const parsed = parseKvCommand(text);
+    const call = parsed.ok ? gatewayCallForCommand(parsed.command, read === 'local') : null;
+    if (!parsed.ok || call === null)
+      return { status: 400, body: { error: etcdWords.unsupportedCommand } };
     if (this.faults.down === true) return UNREACHABLE;
-    account.note({
+    tracker.recordInput({
       kind: 'command',
       exchange,
       from,
       command: text,
       ...(read === 'local' && { read }),
     });
-    const replied = read === 'local' ? [] : this.#shared.members.map((one) => one.#replied);
-    const before = Math.max(account.node.commitIndex, ...replied);
-    const asked = now();
-    const reply = await ask(this.client, call, this.#patience);
-    let said = now() - asked > this.#patience / 2 && reply === null ? TIMED_OUT : UNKNOWN;
+    const replied =
+      read === 'local' ? [] : this.#cluster.members.map((item) => item.#highestRepliedIndex);
+    const before = Math.max(tracker.node.commitIndex, ...replied);
+    const sentAt = epochNowMs();
+    const reply = await callEtcdGateway(this.client, call, this.#timeoutMs);
+    let response =
+      epochNowMs() - sentAt > this.#timeoutMs / 2 && reply === null ? TIMED_OUT : UNKNOWN;
     if (reply !== null && reply.code === undefined) {
       const index = await this.#indexOf(parsed.command, before);
-      const term = termAt(account.disk.log, index);
-      said = { status: 200, body: { index, term, result: resultOf(parsed.command, reply) } };
-      this.#replied = Math.max(this.#replied, index);
+      const term = termAt(tracker.disk.log, index);
+      response = {
+        status: 200,
+        body: { index, term, result: resultOfGatewayReply(parsed.command, reply) },
+      };
+      this.#highestRepliedIndex = Math.max(this.#highestRepliedIndex, index);
     }
-    if (!account.faults.down)
-      account.note({ kind: 'deadline' }).answers.push({ exchange, ...said });
-    return said;
+    if (!tracker.faults.down)
+      tracker.recordInput({ kind: 'deadline' }).answers.push({ exchange, ...response });
+    return response;
   }
 
   /**
    * etcd does not return the index of a command, so this looks for its entry after those committed before. A read has
    * no entry, and gets the latest index. Waits until the member's messages show that it has applied the entry.
    */
-  async #indexOf(command: Command, before: number): Promise<number> {
-    const text = formatCommand(command);
-    const end = now() + this.#patience;
+  async #indexOf(command: KvCommand, before: number): Promise<number> {
+    const text = formatKvCommand(command);
+    const end = epochNowMs() + this.#timeoutMs;
     for (;;) {
-      const { node, disk } = this.account;
-      const found = disk.log.slice(before + 1).findIndex((one) => one.command === text);
+      const { node, disk } = this.tracker;
+      const found = disk.log.slice(before + 1).findIndex((item) => item.command === text);
       const index = found === -1 ? Math.max(before, node.commitIndex) : before + 1 + found;
       const isShown = index <= node.commitIndex && (found !== -1 || command.do === 'GET');
-      if (isShown || now() > end) return Math.min(index, disk.log.length);
+      if (isShown || epochNowMs() > end) return Math.min(index, disk.log.length);
       // oxlint-disable-next-line no-await-in-loop
       await delay(2);
     }
@@ -229,10 +250,10 @@ export class Member implements Served {
 }
 
 /** A leader that hears from no majority steps down (D§6.2). Only its log output shows this. */
-const STEPS_DOWN = 'stepped down to follower since quorum is not active';
+const STEP_DOWN_LOG_LINE = 'stepped down to follower since quorum is not active';
 
-type Answer = Omit<Answered, 'exchange' | 'arrives'>;
+type ClientResponse = Omit<StreamEventReply, 'exchange' | 'arrives'>;
 
-const TIMED_OUT: Answer = { status: 503, body: { error: 'timed-out' } };
-const UNKNOWN: Answer = { status: 503, body: { error: 'outcome-unknown' } };
-const UNREACHABLE: Answer = { status: 503, body: { error: 'unreachable' } };
+const TIMED_OUT: ClientResponse = { status: 503, body: { error: 'timed-out' } };
+const UNKNOWN: ClientResponse = { status: 503, body: { error: 'outcome-unknown' } };
+const UNREACHABLE: ClientResponse = { status: 503, body: { error: 'unreachable' } };

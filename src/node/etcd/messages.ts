@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Names } from './names.js';
-import { Fields } from './protobuf.js';
+import type { EtcdMemberNames } from './names.js';
+import { ProtobufFields } from './protobuf.js';
 
 /** The names of `raftpb.MessageType`, by number. */
 const TYPES = [
@@ -26,7 +26,7 @@ const TYPES = [
 ] as const;
 
 /** A message between members, with the names of `raftpb.Message`. */
-export interface Message {
+export interface EtcdMessage {
   readonly type: (typeof TYPES)[number];
   readonly from: NodeId;
   readonly to: NodeId;
@@ -43,15 +43,15 @@ export interface Message {
 }
 
 /** Reads a `raftpb.Message`; null for types that are not known. */
-export function readMessage(bytes: Uint8Array, names: Names): Message | null {
-  const fields = new Fields(bytes);
+export function decodeEtcdMessage(bytes: Uint8Array, names: EtcdMemberNames): EtcdMessage | null {
+  const fields = new ProtobufFields(bytes);
   const type = TYPES[fields.number(1)];
   if (type === undefined) return null;
   const snapshot = type === 'Snap' ? fields.message(9).message(2) : null;
   return {
     type,
-    to: names.of(fields.id(2)),
-    from: names.of(fields.id(3)),
+    to: names.nameOf(fields.id(2)),
+    from: names.nameOf(fields.id(3)),
     term: fields.number(4),
     logTerm: snapshot?.number(3) ?? fields.number(5),
     index: snapshot?.number(2) ?? fields.number(6),
@@ -65,4 +65,4 @@ export function readMessage(bytes: Uint8Array, names: Names): Message | null {
 }
 
 /** The last index that a request with entries or a snapshot covers. */
-export const lastIndexOf = ({ index, entries }: Message): number => index + entries;
+export const lastIndexOfEtcdMessage = ({ index, entries }: EtcdMessage): number => index + entries;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 
 /** The names of members by their IDs, learned from entries in the log. */
-export class Names {
+export class EtcdMemberNames {
   readonly #names = new Map<string, NodeId>();
 
   /** The first name stays. */
@@ -14,7 +14,7 @@ export class Names {
   }
 
   /** The ID itself if the name is unknown. */
-  of(id: string): NodeId {
+  nameOf(id: string): NodeId {
     return this.#names.get(id) ?? id;
   }
 }

@@ -11,29 +11,29 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { areFree, placesFrom } from '../http/cluster.js';
-import { Complaint } from '../http/options.js';
-import { deleteAtEnd } from './process.js';
-import { placeOf } from './program.js';
-import type { Seats } from './roster.js';
-import { words } from './words.js';
+import { areEndpointsFree, consecutiveEndpoints } from '../http/cluster.js';
+import { UsageError } from '../http/options.js';
+import { deleteFolderOnExit } from './process.js';
+import { resolveUserPath } from './program.js';
+import type { RosterEntries } from './roster.js';
+import { etcdWords } from './words.js';
 
 /** The folder with the data of a cluster. */
-export interface Place {
+export interface EtcdDataFolder {
   readonly folder: string;
-  readonly seats: Seats;
+  readonly seats: RosterEntries;
   /** Remembers the announced addresses, which the members have saved too. */
-  readonly keep: (seats: Seats) => void;
+  readonly saveRoster: (seats: RosterEntries) => void;
   /** Deletes the data, unless the user named the folder. */
-  readonly leave: () => void;
+  readonly cleanUp: () => void;
 }
 
-const NODES = 3;
+const DEFAULT_NODE_COUNT = 3;
 
 /** The members remember each other's addresses, so a later start needs the same ports. */
-const MEMO = 'raftarium.json';
+const ROSTER_FILE = 'raftarium.json';
 
-const memoForm = v.pipe(
+const rosterFileSchema = v.pipe(
   v.string(),
   v.parseJson(),
   v.record(
@@ -44,46 +44,54 @@ const memoForm = v.pipe(
 );
 
 /** Prepares the folder that the user named, or a new one. `nodes` is null if the user did not choose. */
-export async function prepare(data: string | null, nodes: number | null): Promise<Place> {
+export async function prepareEtcdDataFolder(
+  data: string | null,
+  nodes: number | null,
+): Promise<EtcdDataFolder> {
   if (data === null) {
     const folder = mkdtempSync(join(tmpdir(), 'raftarium-etcd-'));
-    deleteAtEnd(folder);
-    const leave = () => rmSync(folder, { recursive: true, force: true });
-    return { folder, seats: await freeSeats(nodes), keep: () => undefined, leave };
+    deleteFolderOnExit(folder);
+    const cleanUp = () => rmSync(folder, { recursive: true, force: true });
+    return { folder, seats: await newRosterEntries(nodes), saveRoster: () => undefined, cleanUp };
   }
-  const folder = placeOf(data);
-  const memo = join(folder, MEMO);
-  const keep = (seats: Seats) => writeFileSync(memo, JSON.stringify(seats));
-  if (!existsSync(memo)) {
-    const seats = await freeSeats(nodes);
+  const folder = resolveUserPath(data);
+  const rosterFile = join(folder, ROSTER_FILE);
+  const saveRoster = (seats: RosterEntries) => writeFileSync(rosterFile, JSON.stringify(seats));
+  if (!existsSync(rosterFile)) {
+    const seats = await newRosterEntries(nodes);
     try {
       mkdirSync(folder, { recursive: true });
-      if (readdirSync(folder).length === 0) keep(seats);
+      if (readdirSync(folder).length === 0) saveRoster(seats);
     } catch {
-      throw new Complaint(words.notAFolder(folder));
+      throw new UsageError(etcdWords.notAFolder(folder));
     }
   }
-  const read = v.safeParse(memoForm, existsSync(memo) && readFileSync(memo, 'utf8'));
-  if (!read.success) throw new Complaint(words.foreignData(folder));
-  const seats = read.output;
-  const first = Object.values(seats).filter(({ member }) => member === undefined).length;
-  if (nodes !== null && nodes !== first) throw new Complaint(words.otherNodes(data, first));
-  return { folder, seats, keep, leave: () => undefined };
+  const parsed = v.safeParse(
+    rosterFileSchema,
+    existsSync(rosterFile) && readFileSync(rosterFile, 'utf8'),
+  );
+  if (!parsed.success) throw new UsageError(etcdWords.foreignData(folder));
+  const seats = parsed.output;
+  const founderCount = Object.values(seats).filter(({ member }) => member === undefined).length;
+  if (nodes !== null && nodes !== founderCount)
+    throw new UsageError(etcdWords.nodeCountMismatch(data, founderCount));
+  return { folder, seats, saveRoster, cleanUp: () => undefined };
 }
 
-async function freeSeats(nodes: number | null): Promise<Seats> {
-  const urls = await freeAddresses(nodes ?? NODES);
+async function newRosterEntries(nodes: number | null): Promise<RosterEntries> {
+  const urls = await findFreeAddresses(nodes ?? DEFAULT_NODE_COUNT);
   return Object.fromEntries(urls.map((url, i) => [`S${i + 1}`, { url }]));
 }
 
 /** A member's ports are free while it is down, but must not be given to another. */
-const given = new Set<string>();
+const assignedUrls = new Set<string>();
 
 /** Addresses on this machine with random ports where nobody listens now, below those of our own nodes. */
-export async function freeAddresses(count: number): Promise<readonly string[]> {
-  const places = placesFrom(randomInt(10_000, 14_990), count);
+export async function findFreeAddresses(count: number): Promise<readonly string[]> {
+  const places = consecutiveEndpoints(randomInt(10_000, 14_990), count);
   const urls = places.map(({ url }) => url);
-  if (!(await areFree(places)) || urls.some((url) => given.has(url))) return freeAddresses(count);
-  for (const url of urls) given.add(url);
+  if (!(await areEndpointsFree(places)) || urls.some((url) => assignedUrls.has(url)))
+    return findFreeAddresses(count);
+  for (const url of urls) assignedUrls.add(url);
   return urls;
 }

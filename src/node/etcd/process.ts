@@ -7,10 +7,10 @@ import type { Writable } from 'node:stream';
  * Starts a program that exits with this one, even after `kill -9`. A second shell waits on a pipe: if the pipe closes
  * without a line, this program has died, and the shell kills the other.
  */
-const WATCHED = '(read -r word <&3 || kill -9 $$) >/dev/null 2>&1 & exec "$@" 3<&-';
+const WATCHDOG_SCRIPT = '(read -r word <&3 || kill -9 $$) >/dev/null 2>&1 & exec "$@" 3<&-';
 
 /** Deletes a folder after this program and its members have ended, even after `kill -9`. */
-export function deleteAtEnd(folder: string): void {
+export function deleteFolderOnExit(folder: string): void {
   const child = spawn('/bin/sh', ['-c', 'read -r word; sleep 1; rm -rf "$1"', 'sh', folder], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
@@ -25,19 +25,19 @@ const env = Object.fromEntries(
 );
 
 /** The process of a member. */
-export class MemberProcess {
+export class EtcdProcess {
   readonly #program: string;
-  readonly #options: () => readonly string[];
+  readonly #args: () => readonly string[];
   #child: ChildProcess | null = null;
-  onEnd: (wasKilled: boolean) => void = () => undefined;
+  onExit: (wasKilled: boolean) => void = () => undefined;
   /** Called after `onExit` if the process was not killed. */
-  onQuit: (reason: string) => void = () => undefined;
+  onUnexpectedExit: (reason: string) => void = () => undefined;
   /** Called with each line of its log. */
   onLine: (line: string) => void = () => undefined;
 
-  constructor(program: string, options: () => readonly string[]) {
+  constructor(program: string, args: () => readonly string[]) {
     this.#program = program;
-    this.#options = options;
+    this.#args = args;
   }
 
   get isRunning(): boolean {
@@ -51,7 +51,7 @@ export class MemberProcess {
 
   start(): void {
     if (this.#child !== null) return;
-    const child = spawn('/bin/sh', ['-c', WATCHED, 'sh', this.#program, ...this.#options()], {
+    const child = spawn('/bin/sh', ['-c', WATCHDOG_SCRIPT, 'sh', this.#program, ...this.#args()], {
       // Ctrl-C is for this program, which then ends the others.
       detached: true,
       env,
@@ -64,19 +64,20 @@ export class MemberProcess {
       const lines = (rest + text).split('\n');
       rest = lines.pop() ?? '';
       for (const line of lines) {
-        reason = (line.includes('"level":"info"') ? null : reasonIn(line)) ?? (reason || line);
+        reason =
+          (line.includes('"level":"info"') ? null : errorInLogLine(line)) ?? (reason || line);
         this.onLine(line);
       }
     });
     child.on('close', () => {
-      if (!child.killed) this.onQuit(child.signalCode ?? reason);
+      if (!child.killed) this.onUnexpectedExit(child.signalCode ?? reason);
     });
     child.on('exit', () => {
       const pipe = child.stdio[3] as Writable;
       pipe.on('error', () => undefined);
       pipe.end('over\n');
       this.#child = null;
-      this.onEnd(child.killed);
+      this.onExit(child.killed);
     });
   }
 
@@ -98,11 +99,11 @@ export class MemberProcess {
   async kill(): Promise<void> {
     const child = this.#child;
     if (child === null) return;
-    const gone = once(child, 'exit');
+    const exited = once(child, 'exit');
     child.kill('SIGKILL');
-    await gone;
+    await exited;
   }
 }
 
 /** The error in a line of etcd's log, or its message. */
-const reasonIn = (line: string) => /.*"(?:msg|error)":"((?:[^"\\]|\\.)*)"/.exec(line)?.[1];
+const errorInLogLine = (line: string) => /.*"(?:msg|error)":"((?:[^"\\]|\\.)*)"/.exec(line)?.[1];

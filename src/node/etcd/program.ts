@@ -3,28 +3,30 @@ import { readFileSync } from 'node:fs';
 import { env, platform } from 'node:process';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { Complaint } from '../http/options.js';
-import { words, type System } from './words.js';
+import { UsageError } from '../http/options.js';
+import { etcdWords, type OperatingSystem } from './words.js';
 
 /** An installed etcd. */
-export interface Program {
+export interface EtcdBinary {
   readonly path: string;
   readonly version: string;
 }
 
 /** npm starts programs in the folder of package.json, but names are relative to the user's folder. */
-export const placeOf = (name: string): string => resolve(env['INIT_CWD'] ?? '', name);
+export const resolveUserPath = (name: string): string => resolve(env['INIT_CWD'] ?? '', name);
 
 /** Finds etcd and its version. `path` is null for the installed one. */
-export async function findEtcd(path: string | null): Promise<Program> {
-  if (platform === 'win32') throw new Complaint(words.windows);
-  const program = path === null ? 'etcd' : placeOf(path);
+export async function findEtcd(path: string | null): Promise<EtcdBinary> {
+  if (platform === 'win32') throw new UsageError(etcdWords.windows);
+  const program = path === null ? 'etcd' : resolveUserPath(path);
   const version = await versionOf(program);
   if (version === null) {
-    throw new Complaint(path === null ? words.notInstalled(systemHere()) : words.notEtcd(path));
+    throw new UsageError(
+      path === null ? etcdWords.notInstalled(detectSystem()) : etcdWords.notEtcd(path),
+    );
   }
   const [major = 0, minor = 0] = version.split('.').map(Number);
-  if (major < 3 || (major === 3 && minor < 4)) throw new Complaint(words.tooOld(version));
+  if (major < 3 || (major === 3 && minor < 4)) throw new UsageError(etcdWords.tooOld(version));
   return { path: program, version };
 }
 
@@ -37,7 +39,7 @@ async function versionOf(program: string): Promise<string | null> {
   }
 }
 
-function systemHere(): System {
+function detectSystem(): OperatingSystem {
   if (platform === 'darwin') return 'mac';
   try {
     const release = readFileSync('/etc/os-release', 'utf8');

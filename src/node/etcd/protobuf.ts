@@ -1,19 +1,19 @@
 /** A field's value: a number, or the bytes of a text or message. */
 type Value = bigint | Uint8Array;
 
-const NOTHING = new Uint8Array();
+const NO_BYTES = new Uint8Array();
 
-const text = new TextDecoder();
+const decoder = new TextDecoder();
 
 /** Thrown for bytes that are no valid message, for example because they are still being written. */
-export class Damaged extends Error {}
+export class ProtobufError extends Error {}
 
 /** The fields of a protobuf message, by their numbers (https://protobuf.dev/programming-guides/encoding). */
-export class Fields {
+export class ProtobufFields {
   readonly #values: readonly (readonly [field: number, value: Value])[];
 
   constructor(bytes: Uint8Array) {
-    this.#values = [...fieldsIn(bytes)];
+    this.#values = [...decodeFields(bytes)];
   }
 
   has(field: number): boolean {
@@ -32,15 +32,15 @@ export class Fields {
 
   bytes(field: number): Uint8Array {
     const value = this.#find(field);
-    return value instanceof Uint8Array ? value : NOTHING;
+    return value instanceof Uint8Array ? value : NO_BYTES;
   }
 
   text(field: number): string {
-    return text.decode(this.bytes(field));
+    return decoder.decode(this.bytes(field));
   }
 
-  message(field: number): Fields {
-    return new Fields(this.bytes(field));
+  message(field: number): ProtobufFields {
+    return new ProtobufFields(this.bytes(field));
   }
 
   /** All values of a repeated field. */
@@ -60,23 +60,23 @@ export class Fields {
   }
 }
 
-function* fieldsIn(bytes: Uint8Array): Generator<readonly [number, Value]> {
+function* decodeFields(bytes: Uint8Array): Generator<readonly [number, Value]> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;
-  const take = (length: number): number => {
+  const advance = (length: number): number => {
     const from = at;
     at += length;
-    if (!(at <= bytes.length)) throw new Damaged('a field ends after its message');
+    if (!(at <= bytes.length)) throw new ProtobufError('a field ends after its message');
     return from;
   };
   const varint = (): bigint => {
     let value = 0n;
     for (let shift = 0n; shift < 70n; shift += 7n) {
-      const byte = bytes[take(1)] ?? 0;
+      const byte = bytes[advance(1)] ?? 0;
       value |= BigInt(byte & 127) << shift;
       if (byte < 128) return BigInt.asUintN(64, value);
     }
-    throw new Damaged('a number is too long');
+    throw new ProtobufError('a number is too long');
   };
   while (at < bytes.length) {
     const key = Number(varint());
@@ -86,19 +86,19 @@ function* fieldsIn(bytes: Uint8Array): Generator<readonly [number, Value]> {
         yield [field, varint()];
         break;
       case 1:
-        yield [field, view.getBigUint64(take(8), true)];
+        yield [field, view.getBigUint64(advance(8), true)];
         break;
       case 2: {
         const length = Number(varint());
-        const from = take(length);
+        const from = advance(length);
         yield [field, bytes.subarray(from, at)];
         break;
       }
       case 5:
-        yield [field, BigInt(view.getUint32(take(4), true))];
+        yield [field, BigInt(view.getUint32(advance(4), true))];
         break;
       default:
-        throw new Damaged(`unknown wire type ${key % 8}`);
+        throw new ProtobufError(`unknown wire type ${key % 8}`);
     }
   }
 }

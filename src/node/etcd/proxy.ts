@@ -3,40 +3,40 @@ import { once } from 'node:events';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Names } from './names.js';
-import { FrameReader, type StreamKind } from './frames.js';
-import { Lane, type Traffic } from './delayed-connection.js';
-import { readMessage, type Message } from './messages.js';
+import type { EtcdMemberNames } from './names.js';
+import { RaftHttpFrameReader, type RaftHttpStreamKind } from './frames.js';
+import { DelayedConnection, type ConnectionHooks } from './delayed-connection.js';
+import { decodeEtcdMessage, type EtcdMessage } from './messages.js';
 
 /** The callbacks through which the proxy sees the members' state and reports their messages. */
-export interface Surroundings {
-  readonly names: Names;
+export interface EtcdProxyHooks {
+  readonly names: EtcdMemberNames;
   /** Reads the members' disks, which contain their names. */
-  readonly look: () => void;
+  readonly pollDisks: () => void;
   readonly isPaused: (member: NodeId) => boolean;
   readonly isRunning: (member: NodeId) => boolean;
   readonly isCut: (a: NodeId, b: NodeId) => boolean;
-  readonly leaves: (message: Message, arrives: number) => boolean;
-  readonly arrives: (message: Message) => void;
-  readonly loses: (message: Message) => void;
+  readonly onSend: (message: EtcdMessage, arrives: number) => boolean;
+  readonly onDeliver: (message: EtcdMessage) => void;
+  readonly onLoss: (message: EtcdMessage) => void;
 }
 
 /** A stream between two members, which keeps its order. */
 interface Stream {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly lane: Lane;
+  readonly connection: DelayedConnection;
   readonly end: () => void;
 }
 
 /** Number of waiting frames at which a stream is no longer read, so that its sender notices. */
-const MOST_WAITING = 1000;
+const MAX_QUEUED_FRAMES = 1000;
 
 /** Attempts to learn a member's name, and the time between them in ms. */
-const MOST_TRIES = 500;
-const AGAIN = 10;
+const MAX_NAME_LOOKUPS = 500;
+const RETRY_DELAY_MS = 10;
 
-const STREAM = /^\/raft\/stream\/(?<kind>message|msgapp)\//;
+const STREAM_PATH = /^\/raft\/stream\/(?<kind>message|msgapp)\//;
 
 const LOOPBACK = '127.0.0.1';
 
@@ -44,8 +44,8 @@ const LOOPBACK = '127.0.0.1';
  * The network between the members. Each of them announces an address of ours instead of its own, so all messages pass
  * here: they can be shown, delayed and lost.
  */
-export class Links {
-  readonly #around: Surroundings;
+export class EtcdPeerProxy {
+  readonly #hooks: EtcdProxyHooks;
   readonly #latency: readonly [number, number];
   /** The member behind each announced port, and the port where it listens itself. */
   readonly #targets = new Map<number, readonly [member: NodeId, own: number]>();
@@ -54,9 +54,9 @@ export class Links {
   readonly #servers: ReturnType<typeof createServer>[] = [];
 
   /** `latency` is the range of the travel time of a message, in ms. */
-  constructor(latency: readonly [number, number], around: Surroundings) {
+  constructor(latency: readonly [number, number], hooks: EtcdProxyHooks) {
     this.#latency = latency;
-    this.#around = around;
+    this.#hooks = hooks;
   }
 
   /** Opens the address that a member announces. Returns false if it is taken, or not on loopback. */
@@ -69,10 +69,10 @@ export class Links {
   }
 
   async #listen(port: number): Promise<boolean> {
-    const server = createServer((call, answer) => {
+    const server = createServer((incoming, response) => {
       const target = this.#targets.get(port);
-      if (target === undefined) answer.destroy();
-      else void this.#pass(...target, call, answer).catch(() => answer.destroy());
+      if (target === undefined) response.destroy();
+      else void this.#forward(...target, incoming, response).catch(() => response.destroy());
     });
     this.#servers.push(server);
     try {
@@ -94,123 +94,123 @@ export class Links {
 
   /** Ends the streams of repaired links that have lost a message. They cannot be continued, so etcd opens new ones. */
   heal(): void {
-    for (const { from, to, lane, end } of this.#streams) {
-      if (lane.hasLost && !this.#around.isCut(from, to)) end();
+    for (const { from, to, connection, end } of this.#streams) {
+      if (connection.hasLostMessage && !this.#hooks.isCut(from, to)) end();
     }
   }
 
-  async #pass(
+  async #forward(
     to: NodeId,
     port: number,
-    call: IncomingMessage,
-    answer: ServerResponse,
+    incoming: IncomingMessage,
+    response: ServerResponse,
   ): Promise<void> {
-    const { url = '', method, headers } = call;
+    const { url = '', method, headers } = incoming;
     const from = await this.#nameOf(String(headers['x-server-from'] ?? ''));
-    const kind = STREAM.exec(url)?.groups?.['kind'] as StreamKind | undefined;
-    const body = await buffer(call);
-    const bytes = messageIn(url, body);
-    const message = bytes && readMessage(bytes, this.#around.names);
-    if (message !== null && !(await this.#carry(message))) {
-      answer.destroy();
+    const kind = STREAM_PATH.exec(url)?.groups?.['kind'] as RaftHttpStreamKind | undefined;
+    const body = await buffer(incoming);
+    const bytes = messageBytesOf(url, body);
+    const message = bytes && decodeEtcdMessage(bytes, this.#hooks.names);
+    if (message !== null && !(await this.#delaySingleMessage(message))) {
+      response.destroy();
       return;
     }
-    if (message === null && kind === undefined && this.#around.isCut(from, to)) {
-      answer.destroy();
+    if (message === null && kind === undefined && this.#hooks.isCut(from, to)) {
+      response.destroy();
       return;
     }
     const agent = kind === undefined ? this.#agent : false;
-    const onward = request({ host: LOOPBACK, port, method, path: url, headers, agent });
-    onward.on('error', () => {
-      if (message !== null) this.#around.loses(message);
-      answer.destroy();
+    const forwarded = request({ host: LOOPBACK, port, method, path: url, headers, agent });
+    forwarded.on('error', () => {
+      if (message !== null) this.#hooks.onLoss(message);
+      response.destroy();
     });
-    onward.on('response', (reply) => {
-      answer.writeHead(reply.statusCode ?? 502, reply.headers);
-      answer.flushHeaders();
+    forwarded.on('response', (reply) => {
+      response.writeHead(reply.statusCode ?? 502, reply.headers);
+      response.flushHeaders();
       // The messages of a stream travel in the reply.
       if (kind !== undefined && reply.statusCode === 200) {
-        this.#stream(kind, { from: to, to: from }, reply, answer);
+        this.#forwardStream(kind, { from: to, to: from }, reply, response);
       } else {
-        reply.on('error', () => answer.destroy());
-        reply.pipe(answer);
+        reply.on('error', () => response.destroy());
+        reply.pipe(response);
       }
     });
     // The reply may leave before the call has ended.
-    if (message !== null) this.#around.arrives(message);
-    onward.end(body);
+    if (message !== null) this.#hooks.onDeliver(message);
+    forwarded.end(body);
   }
 
   /** A member can connect before it has saved the entries that contain its name. */
   async #nameOf(id: string): Promise<NodeId> {
-    const { names, look } = this.#around;
+    const { names, pollDisks } = this.#hooks;
     if (id === '') return id;
-    for (let tries = 0; !names.has(id) && tries < MOST_TRIES; tries++) {
-      look();
+    for (let tries = 0; !names.has(id) && tries < MAX_NAME_LOOKUPS; tries++) {
+      pollDisks();
       // oxlint-disable-next-line no-await-in-loop
-      await delay(AGAIN);
+      await delay(RETRY_DELAY_MS);
     }
-    return names.of(id);
+    return names.nameOf(id);
   }
 
   /** A single message, which etcd sends while it has no stream. Returns false if it is lost. */
-  #carry(message: Message): Promise<boolean> {
+  #delaySingleMessage(message: EtcdMessage): Promise<boolean> {
     return new Promise((resolve) => {
-      const traffic = {
-        ...this.#traffic(message),
-        arrives: () => undefined,
-        loses: (lost: Message) => {
-          this.#around.loses(lost);
+      const hooks = {
+        ...this.#connectionHooks(message),
+        onDeliver: () => undefined,
+        onLoss: (lost: EtcdMessage) => {
+          this.#hooks.onLoss(lost);
           resolve(false);
         },
       };
-      const lane = new Lane(traffic, () => resolve(true));
-      lane.put({ bytes: Buffer.alloc(0), message });
+      const connection = new DelayedConnection(hooks, () => resolve(true));
+      connection.enqueue({ bytes: Buffer.alloc(0), message });
       // Also if it never left.
-      lane.finish(() => resolve(false));
+      connection.whenDrained(() => resolve(false));
     });
   }
 
-  #stream(
-    kind: StreamKind,
+  #forwardStream(
+    kind: RaftHttpStreamKind,
     ends: Pick<Stream, 'from' | 'to'>,
     source: IncomingMessage,
     target: ServerResponse,
   ): void {
-    const frames = new FrameReader(kind, ends, this.#around.names);
-    const lane = new Lane(this.#traffic(ends), (bytes) => {
+    const frames = new RaftHttpFrameReader(kind, ends, this.#hooks.names);
+    const connection = new DelayedConnection(this.#connectionHooks(ends), (bytes) => {
       target.write(bytes);
-      if (source.isPaused() && lane.length < MOST_WAITING / 2) source.resume();
+      if (source.isPaused() && connection.length < MAX_QUEUED_FRAMES / 2) source.resume();
     });
     const end = () => {
       this.#streams.delete(stream);
-      lane.close();
+      connection.close();
       source.destroy();
       target.destroy();
     };
-    const stream = { ...ends, lane, end };
+    const stream = { ...ends, connection, end };
     this.#streams.add(stream);
     source.on('data', (data: Buffer) => {
-      for (const frame of frames.take(data)) lane.put(frame);
-      if (lane.length > MOST_WAITING) source.pause();
+      for (const frame of frames.push(data)) connection.enqueue(frame);
+      if (connection.length > MAX_QUEUED_FRAMES) source.pause();
     });
     // What was sent before the end still arrives. Node.js passes the last write on only after this tick.
-    const finish = () => lane.finish(() => setImmediate(end));
+    const finish = () => connection.whenDrained(() => setImmediate(end));
     source.on('close', finish).on('error', finish);
     target.on('close', end).on('error', end);
   }
 
-  #traffic({ from, to }: Pick<Stream, 'from' | 'to'>): Traffic {
-    const { leaves, arrives, loses, isPaused, isRunning } = this.#around;
-    const [least, most] = this.#latency;
+  #connectionHooks({ from, to }: Pick<Stream, 'from' | 'to'>): ConnectionHooks {
+    const { onSend, onDeliver, onLoss, isPaused, isRunning } = this.#hooks;
+    const [min, max] = this.#latency;
     return {
-      latency: () => least + (most - least) * Math.random(),
-      leaves,
-      arrives,
-      loses,
-      waits: () => isPaused(to),
-      isCut: () => this.#around.isCut(from, to),
-      isOver: () => !isRunning(from),
+      latency: () => min + (max - min) * Math.random(),
+      onSend,
+      onDeliver,
+      onLoss,
+      isReceiverPaused: () => isPaused(to),
+      isCut: () => this.#hooks.isCut(from, to),
+      hasSenderExited: () => !isRunning(from),
     };
   }
 }
@@ -219,7 +219,7 @@ const portOf = (url: string) =>
   Number(/^http:\/\/(?:127\.0\.0\.1|localhost):(\d+)$/.exec(url)?.[1]);
 
 /** The single message in a call. That of a snapshot comes after its length, and before the database. */
-function messageIn(url: string, body: Buffer): Buffer | null {
+function messageBytesOf(url: string, body: Buffer): Buffer | null {
   if (url === '/raft') return body;
   return url === '/raft/snapshot' ? body.subarray(8, 8 + Number(body.readBigUInt64BE())) : null;
 }

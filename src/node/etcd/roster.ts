@@ -1,24 +1,24 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { Names } from './names.js';
+import { EtcdMemberNames } from './names.js';
 
 /** A server that is or was a member. */
-export interface Seat {
+export interface RosterEntry {
   /** The address that it announces to its peers. */
   readonly url: string;
   /** Its ID, if it was added later. The entries of the first members contain their names. */
   readonly member?: string;
 }
 
-export type Seats = Readonly<Record<NodeId, Seat>>;
+export type RosterEntries = Readonly<Record<NodeId, RosterEntry>>;
 
 /** All servers that a cluster has ever had. */
-export class Roster {
-  readonly names = new Names();
-  seats: Seats;
+export class EtcdRoster {
+  readonly names = new EtcdMemberNames();
+  seats: RosterEntries;
   /** Called for a new server. */
-  onSeat: (id: NodeId) => void = () => undefined;
+  onNewMember: (id: NodeId) => void = () => undefined;
 
-  constructor(seats: Seats) {
+  constructor(seats: RosterEntries) {
     this.seats = seats;
     for (const [id, { member }] of Object.entries(seats)) if (member) this.names.learn(member, id);
   }
@@ -38,11 +38,11 @@ export class Roster {
 
   /** The name of an added member. `etcdctl member add` does not pass one on, so it gets the next number. */
   admit(member: string, url: string): NodeId {
-    if (this.names.has(member)) return this.names.of(member);
+    if (this.names.has(member)) return this.names.nameOf(member);
     const id = `S${this.ids.length + 1}`;
     this.names.learn(member, id);
     this.seats = { ...this.seats, [id]: { url, member } };
-    this.onSeat(id);
+    this.onNewMember(id);
     return id;
   }
 }

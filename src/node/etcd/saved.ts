@@ -1,7 +1,7 @@
-import { WalReader, type RawEntry } from './wal.js';
+import { WalReader, type RawEtcdEntry } from './wal.js';
 
 /** The content of a member's data directory, read once. */
-export class Saved {
+export class SavedEtcdLog {
   readonly folder: string;
   member = '';
   cluster = '';
@@ -10,7 +10,7 @@ export class Saved {
   commit = 0;
   /** The index of the first of `entries`. Earlier ones exist only in a snapshot. */
   first = 1;
-  readonly entries: RawEntry[] = [];
+  readonly entries: RawEtcdEntry[] = [];
   /** The term of its last entry, which may be in a snapshot. */
   lastTerm = 0;
   /** True if a damaged or incomplete record hides the rest. */
@@ -41,7 +41,7 @@ export class Saved {
     return this.first + this.entries.length - 1;
   }
 
-  at(index: number): RawEntry | undefined {
+  at(index: number): RawEtcdEntry | undefined {
     return this.entries[index - this.first];
   }
 

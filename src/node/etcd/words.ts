@@ -1,4 +1,4 @@
-import { calledAs } from '../http/called-as.js';
+import { formatCommandPrefix } from '../http/called-as.js';
 
 /** How to install etcd, by the name of the system. */
 const INSTALL = {
@@ -7,27 +7,27 @@ const INSTALL = {
   fedora: 'sudo dnf install etcd',
 } as const;
 
-export type System = keyof typeof INSTALL | 'other';
+export type OperatingSystem = keyof typeof INSTALL | 'other';
 
 const RELEASES = 'https://github.com/etcd-io/etcd/releases';
 
 /** All text of `npm run etcd`. English only, like that of the other programs. */
-export const words = {
-  notInstalled: (system: System) =>
+export const etcdWords = {
+  notInstalled: (system: OperatingSystem) =>
     system === 'other'
       ? `etcd is not installed: download it from ${RELEASES} and pass it with --etcd PATH.`
       : `etcd is not installed: run “${INSTALL[system]}”, or point to it with --etcd PATH.`,
   notEtcd: (path: string) => `“${path}” is not etcd.`,
   tooOld: (version: string) => `This is etcd ${version}. Use 3.4 or later.`,
   windows: 'etcd members cannot be paused on Windows. Run this in WSL (wsl --install).',
-  otherNodes: (folder: string, nodes: number) =>
+  nodeCountMismatch: (folder: string, nodes: number) =>
     `The cluster in ${folder} was started with ${nodes} ${nodes === 1 ? 'member' : 'members'}. Leave out --nodes.`,
   notAFolder: (folder: string) => `${folder} cannot be used as the data folder.`,
   foreignData: (folder: string) =>
     `${folder} contains something else. Choose an empty folder, or one from an earlier run.`,
   portInUse: (url: string) =>
     `The address ${url}, which this cluster used before, is taken. Stop the program that is using it, or choose another --data.`,
-  runs: (version: string, nodes: number, link: string, endpoints: string) =>
+  running: (version: string, nodes: number, link: string, endpoints: string) =>
     `${nodes === 1 ? 'One member' : `${nodes} members`} of etcd ${version} ${nodes === 1 ? 'is' : 'are'} running. Open this link to watch:
 ${link}
 
@@ -40,14 +40,14 @@ Ctrl-C stops everything.`,
   removed: (id: string) => `${id} is no longer a member, and has shut down.`,
   cannotJoin: (id: string, url: string) =>
     `${id} stays down, because ${url} is not a free port on http://127.0.0.1. Remove this member, and add it again with a free port there.`,
-  tooMany: (id: string, most: number) =>
-    `${id} was not started, because the page shows at most ${most} servers, including removed ones.`,
-  noSuchCommand: 'etcd only has SET, GET and DEL.',
-  noSuchOrder:
+  tooMany: (id: string, max: number) =>
+    `${id} was not started, because the page shows at most ${max} servers, including removed ones.`,
+  unsupportedCommand: 'etcd only has SET, GET and DEL.',
+  unsupportedAdminRequest:
     'etcd can hand over, or remove or promote one member. Add members with etcdctl, and get snapshots with --snapshot-count.',
   help: `Runs a real etcd cluster on this machine and serves the page that shows it.
 
-  ${calledAs('etcd')}
+  ${formatCommandPrefix('etcd')}
 
   --etcd PATH   the etcd to use (the installed one)
   --nodes N     the number of members, 1 to 9 (3)

@@ -2,19 +2,19 @@ import {
   formatConfiguration,
   isVoter,
   membersOf,
-  newVoters,
+  newestVoterSet,
 } from '../../core/raft/configuration.js';
-import { isChanging, objectionToChange } from '../../core/raft/members.js';
+import { isChangingMembers, whyCannotChangeMembers } from '../../core/raft/members.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
-import type { Order, Wishes } from '../../core/server/event-stream.js';
-import { hasWay } from '../../core/server/reads.js';
-import { refusal, type Said } from './clients.js';
-import type { Call } from './peers.js';
-import { words } from './words.js';
+import type { AdminInput, RequestOptions } from '../../core/server/event-stream.js';
+import { supportsReadMode } from '../../core/server/reads.js';
+import { badRequestResponse, type JsonResponse } from './clients.js';
+import type { PeerRequest } from './peers.js';
+import { httpNodeWords } from './words.js';
 
 /** The node when an admin request (`/transfer`, `/compact` or `/members`) arrives. */
-interface Situation {
+interface AdminContext {
   readonly node: RaftNode;
   readonly rules: Rules;
   readonly isForwarded: boolean;
@@ -22,104 +22,135 @@ interface Situation {
 }
 
 /** An immediate response, a request to forward to the leader, or a step to run. `findResponse` is null until that step's result is known. */
-type Plan =
-  | Said
-  | Call
-  | { readonly input: Order; readonly outcome: (node: RaftNode) => Said | null };
+type AdminPlan =
+  | JsonResponse
+  | PeerRequest
+  | { readonly input: AdminInput; readonly findResponse: (node: RaftNode) => JsonResponse | null };
 
-type Of<Kind> = Extract<Order, { kind: Kind }>;
+type AdminRequestOf<Kind> = Extract<AdminInput, { kind: Kind }>;
 
 /** Limit for old and new members together, so that their list fits into an entry. */
-const MOST_MEMBERS = 18;
+const MAX_MEMBERS = 18;
 
 /** Returns an error response if the read needs a capability that is off, and otherwise null. */
-export function objectionTo({ read }: Wishes, rules: Rules): Said | null {
-  if (read === undefined || hasWay(read, rules)) return null;
-  return refusal(words.needs(`A read by ${read}`, read === 'lease' ? 'lease-reads' : 'read-index'));
+export function rejectUnsupportedRead({ read }: RequestOptions, rules: Rules): JsonResponse | null {
+  if (read === undefined || supportsReadMode(read, rules)) return null;
+  return badRequestResponse(
+    httpNodeWords.needsCapability(
+      `A read by ${read}`,
+      read === 'lease' ? 'lease-reads' : 'read-index',
+    ),
+  );
 }
 
-export function planFor(order: Order, situation: Situation): Plan {
-  switch (order.kind) {
+export function planAdminRequest(request: AdminInput, ctx: AdminContext): AdminPlan {
+  switch (request.kind) {
     case 'transfer':
-      return transfer(order, situation);
+      return planTransfer(request, ctx);
     case 'compact':
-      return compact(order, situation);
+      return planCompaction(request, ctx);
     case 'reconfigure':
-      return reconfigure(order, situation);
+      return planMembershipChange(request, ctx);
   }
 }
 
-const notNow = (error: string, leader: NodeId | null): Said => ({
+const unavailable = (error: string, leader: NodeId | null): JsonResponse => ({
   status: 503,
   body: { error, ...(leader !== null && { leader }) },
 });
 
-function forward(path: string, body: object, { node, isForwarded }: Situation): Plan {
+function forwardToLeader(
+  path: string,
+  body: object,
+  { node, isForwarded }: AdminContext,
+): AdminPlan {
   const { leaderId: to } = node;
-  if (to === null) return notNow('no-leader', null);
-  return isForwarded ? notNow('not-leader', to) : { to, path, body };
+  if (to === null) return unavailable('no-leader', null);
+  return isForwarded ? unavailable('not-leader', to) : { to, path, body };
 }
 
-function transfer(input: Of<'transfer'>, situation: Situation): Plan {
-  const [{ to }, { node, rules }] = [input, situation];
-  if (!rules.transfers()) return refusal(words.needs('A transfer', 'transfer'));
-  if (node.leadership === null) return forward('/transfer', { to }, situation);
-  if (!isVoter(configurationOf(node), to)) return refusal(words.notAVoter(to));
-  const outcome = ({ leaderId: leader, currentTerm: term, leadership }: RaftNode): Said | null => {
+function planTransfer(input: AdminRequestOf<'transfer'>, ctx: AdminContext): AdminPlan {
+  const [{ to }, { node, rules }] = [input, ctx];
+  if (!rules.transfers())
+    return badRequestResponse(httpNodeWords.needsCapability('A transfer', 'transfer'));
+  if (node.leadership === null) return forwardToLeader('/transfer', { to }, ctx);
+  if (!isVoter(configurationOf(node), to)) return badRequestResponse(httpNodeWords.notAVoter(to));
+  const findResponse = ({
+    leaderId: leader,
+    currentTerm: term,
+    leadership,
+  }: RaftNode): JsonResponse | null => {
     if (leader === to) return { status: 200, body: { leader, term } };
-    const isUnderWay = leader === null || leadership?.beyond?.transfer?.to === to;
-    return isUnderWay ? null : notNow('given-up', leader);
+    const isInProgress = leader === null || leadership?.beyond?.transfer?.to === to;
+    return isInProgress ? null : unavailable('given-up', leader);
   };
-  return { input, outcome };
+  return { input, findResponse };
 }
 
-function compact(input: Of<'compact'>, { node: { lastApplied }, rules }: Situation): Plan {
-  if (!rules.compacts()) return refusal(words.needs('A snapshot', 'snapshots'));
-  if ((input.index ?? 0) > lastApplied) return refusal(words.notApplied(lastApplied));
-  return { input, outcome: ({ log }) => ({ status: 200, body: { lastIncludedIndex: log.start } }) };
+function planCompaction(
+  input: AdminRequestOf<'compact'>,
+  { node: { lastApplied }, rules }: AdminContext,
+): AdminPlan {
+  if (!rules.compacts())
+    return badRequestResponse(httpNodeWords.needsCapability('A snapshot', 'snapshots'));
+  if ((input.index ?? 0) > lastApplied)
+    return badRequestResponse(httpNodeWords.notApplied(lastApplied));
+  return {
+    input,
+    findResponse: ({ log }) => ({ status: 200, body: { lastIncludedIndex: log.start } }),
+  };
 }
 
-function reconfigure(order: Of<'reconfigure'>, situation: Situation): Plan {
-  const [{ members, catchUp }, { node, rules, addressOf }] = [order, situation];
+function planMembershipChange(
+  request: AdminRequestOf<'reconfigure'>,
+  ctx: AdminContext,
+): AdminPlan {
+  const [{ members, catchUp }, { node, rules, addressOf }] = [request, ctx];
   if (rules.changesVoters() === null && !rules.hasLearners())
-    return refusal(words.change['fixed-voters']);
-  const reason = objectionToChange(node, members, rules);
+    return badRequestResponse(httpNodeWords.change['fixed-voters']);
+  const reason = whyCannotChangeMembers(node, members, rules);
   switch (reason) {
     case 'not-leader':
-      return forward('/members', { ...members, catchUp }, situation);
+      return forwardToLeader('/members', { ...members, catchUp }, ctx);
     case 'unchanged':
-      return changed(node);
+      return membersResponse(node);
     case 'transferring':
     case 'under-way':
     case 'no-commit-in-term':
-      return notNow(reason, node.id);
+      return unavailable(reason, node.id);
     case null:
       break;
     default:
-      return refusal(words.change[reason]);
+      return badRequestResponse(httpNodeWords.change[reason]);
   }
   const [voters, learners] = [members.voters.toSorted(), members.learners.toSorted()];
-  const all = new Set([...membersOf(configurationOf(node)), ...voters, ...learners]);
-  if (all.size > MOST_MEMBERS) return refusal(words.tooManyMembers(MOST_MEMBERS));
+  const allMembers = new Set([...membersOf(configurationOf(node)), ...voters, ...learners]);
+  if (allMembers.size > MAX_MEMBERS)
+    return badRequestResponse(httpNodeWords.tooManyMembers(MAX_MEMBERS));
   const addresses: Record<NodeId, string> = {};
-  for (const id of all) {
+  for (const id of allMembers) {
     const address = members.addresses?.[id] ?? addressOf(id);
-    if (address === undefined) return refusal(words.noAddress(id));
+    if (address === undefined) return badRequestResponse(httpNodeWords.noAddress(id));
     const { origin } = new URL(address);
     // One process would count as two voters.
-    if (Object.values(addresses).includes(origin)) return refusal(words.sharedAddress(origin));
+    if (Object.values(addresses).includes(origin))
+      return badRequestResponse(httpNodeWords.sharedAddress(origin));
     addresses[id] = origin;
   }
-  const wanted = formatConfiguration({ voters: [voters], learners });
-  const outcome = (later: RaftNode): Said | null => {
-    if (isChanging(later)) return null;
-    if (formatConfiguration(configurationOf(later)) === wanted) return changed(later);
-    return notNow(later.leadership === null ? 'outcome-unknown' : 'given-up', later.leaderId);
+  const targetConfiguration = formatConfiguration({ voters: [voters], learners });
+  const findResponse = (laterNode: RaftNode): JsonResponse | null => {
+    if (isChangingMembers(laterNode)) return null;
+    if (formatConfiguration(configurationOf(laterNode)) === targetConfiguration)
+      return membersResponse(laterNode);
+    return unavailable(
+      laterNode.leadership === null ? 'outcome-unknown' : 'given-up',
+      laterNode.leaderId,
+    );
   };
-  return { input: { ...order, members: { voters, learners, addresses } }, outcome };
+  return { input: { ...request, members: { voters, learners, addresses } }, findResponse };
 }
 
-function changed(node: RaftNode): Said {
+function membersResponse(node: RaftNode): JsonResponse {
   const configuration = configurationOf(node);
-  return { status: 200, body: { ...configuration, voters: newVoters(configuration) } };
+  return { status: 200, body: { ...configuration, voters: newestVoterSet(configuration) } };
 }

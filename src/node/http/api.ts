@@ -3,142 +3,167 @@ import { stream } from 'hono/streaming';
 import { lazy, type GenericSchema } from 'valibot';
 import type { RaftRequest, RpcPath } from '../../core/raft/messages.js';
 import { hasFixedMembers, type NodeId } from '../../core/raft/node.js';
-import { guard, limit, type Access, type Env } from './access.js';
+import { originAndHostGuard, bodySizeGuard, type AccessRules, type HonoEnv } from './access.js';
 import { CAPABILITIES_HEADER } from './call.js';
-import { refusal, type Said } from './clients.js';
-import { eventsOf } from './events.js';
-import { anyName, isName, oneOf } from './fields.js';
-import { Assembly, type Piece } from './snapshot-chunks.js';
+import { badRequestResponse, type JsonResponse } from './clients.js';
+import { streamNodeEvents } from './events.js';
+import { anyNodeIdSchema, isValidNodeId, knownNodeIdSchema } from './fields.js';
+import { SnapshotAssembler, type SnapshotChunk } from './snapshot-chunks.js';
 import {
-  compactRequest,
-  membersRequest,
-  transferRequest,
-  clientRequest,
-  faultRequest,
-  logPart,
-  read,
-  rpcs,
+  compactRequestSchema,
+  membersRequestSchema,
+  transferRequestSchema,
+  clientRequestSchema,
+  faultRequestSchema,
+  logRangeQuerySchema,
+  parseJsonBody,
+  rpcSchemas,
 } from './schemas.js';
-import type { Served } from './served.js';
-import { stateOf } from './state.js';
-import { words } from './words.js';
+import type { ServedNode } from './served.js';
+import { buildStateResponse } from './state.js';
+import { httpNodeWords } from './words.js';
 
-type Handler = (context: Context<Env>) => Response | Promise<Response>;
+type Handler = (context: Context<HonoEnv>) => Response | Promise<Response>;
 
 /** Handles the body of a POST. Null means that the caller must get no response. */
-type Act<T> = (body: T, context: Context<Env>) => Said | null | Promise<Said | null>;
+type PostHandler<T> = (
+  body: T,
+  context: Context<HonoEnv>,
+) => JsonResponse | null | Promise<JsonResponse | null>;
 
 /** A node's HTTP interface, described in docs/http.md. `stop` ends the process. */
-export function apiOf(driver: Served, access: Access, stop: () => void): Hono<Env> {
-  const app = new Hono<Env>();
-  const peers = () => [...driver.settings.peers.keys()];
+export function createNodeRoutes(
+  servedNode: ServedNode,
+  access: AccessRules,
+  stop: () => void,
+): Hono<HonoEnv> {
+  const app = new Hono<HonoEnv>();
+  const peerIds = () => [...servedNode.settings.peers.keys()];
   // D§4.1: where members can change, a node accepts RPCs from servers that it does not know yet.
-  const isOpen = () => !hasFixedMembers(driver.server.node);
+  const acceptsUnknownPeers = () => !hasFixedMembers(servedNode.server.node);
   const isPeer = (name: unknown): name is NodeId =>
-    isName(name) && (isOpen() || driver.settings.peers.has(name));
-  const peer = lazy((name) => (isOpen() || isPeer(name) ? anyName : oneOf(peers())));
-  app.use(guard(access, isPeer));
-  app.use(limit);
-  const { id, capabilities = [] } = driver.settings;
+    isValidNodeId(name) && (acceptsUnknownPeers() || servedNode.settings.peers.has(name));
+  const peerSchema = lazy((name) =>
+    acceptsUnknownPeers() || isPeer(name) ? anyNodeIdSchema : knownNodeIdSchema(peerIds()),
+  );
+  app.use(originAndHostGuard(access, isPeer));
+  app.use(bodySizeGuard);
+  const { id, capabilities = [] } = servedNode.settings;
   const headers =
     capabilities.length === 0 ? undefined : { [CAPABILITIES_HEADER]: capabilities.join() };
 
   const route = (method: 'GET' | 'POST', path: string, handler: Handler) => {
-    const refuse: Handler = (c) => c.json({ error: words.method(method) }, 405, { Allow: method });
+    const rejectMethod: Handler = (c) =>
+      c.json({ error: httpNodeWords.methodNotAllowed(method) }, 405, { Allow: method });
     // Hono would treat HEAD as GET, and start an endless event stream that is never read.
-    app.on(method, path, (c) => (c.req.method === method ? handler(c) : refuse(c)));
-    app.all(path, refuse);
+    app.on(method, path, (c) => (c.req.method === method ? handler(c) : rejectMethod(c)));
+    app.all(path, rejectMethod);
   };
   const post = <T>(
     path: string,
     schema: GenericSchema<unknown, T>,
-    act: Act<T>,
+    handle: PostHandler<T>,
     hasQuery = false,
   ) =>
     route('POST', path, async (c) => {
       // A process that is listed under two names would count twice in a majority.
       const { 'x-to': to = id } = c.env.incoming.headers;
-      if (to !== id) return c.json({ error: words.misdirected(id) }, 421);
-      const body = read(schema, await c.req.text(), hasQuery ? c.req.query() : null);
+      if (to !== id) return c.json({ error: httpNodeWords.misdirected(id) }, 421);
+      const body = parseJsonBody(schema, await c.req.text(), hasQuery ? c.req.query() : null);
       if (!body.ok) return c.json({ error: body.error }, 400);
-      const said = await act(body.value, c);
-      return said === null ? silence(c) : c.json(said.body, said.status as 200, headers);
+      const response = await handle(body.value, c);
+      return response === null
+        ? neverRespond(c)
+        : c.json(response.body, response.status as 200, headers);
     });
 
-  const answer = <Path extends RpcPath>(
+  const handleRpc = <Path extends RpcPath>(
     path: Path,
     body: RaftRequest<Path>['body'],
-    c: Context<Env>,
+    c: Context<HonoEnv>,
   ) =>
-    driver.request?.(rpcs[path].from(body), { path, body } as RaftRequest, exchangeOf(c, driver)) ??
-    null;
-  const assembly = new Assembly();
-  const assemble: Act<Piece> = (piece, c) => {
-    if (driver.faults.cut.includes(piece.leaderId)) return null;
-    const { currentTerm: term } = driver.server.node;
-    const joined = piece.term < term ? null : assembly.add(piece);
-    if (joined?.ok === false) return refusal(joined.error);
-    return joined?.value
-      ? answer('/install_snapshot', joined.value, c)
+    servedNode.handleRpc?.(
+      rpcSchemas[path].senderOf(body),
+      { path, body } as RaftRequest,
+      exchangeIdOf(c, servedNode),
+    ) ?? null;
+  const assembler = new SnapshotAssembler();
+  const handleSnapshotChunk: PostHandler<SnapshotChunk> = (chunk, c) => {
+    if (servedNode.faults.cut.includes(chunk.leaderId)) return null;
+    const { currentTerm: term } = servedNode.server.node;
+    const assembled = chunk.term < term ? null : assembler.add(chunk);
+    if (assembled?.ok === false) return badRequestResponse(assembled.error);
+    return assembled?.value
+      ? handleRpc('/install_snapshot', assembled.value, c)
       : { status: 200, body: { term } };
   };
-  for (const path of driver.request === null ? [] : (Object.keys(rpcs) as RpcPath[])) {
-    post<RaftRequest['body'] | Piece>(path, rpcs[path].request(peer), (body, c) =>
-      'offset' in body ? assemble(body, c) : answer(path, body, c),
+  for (const path of servedNode.handleRpc === null ? [] : (Object.keys(rpcSchemas) as RpcPath[])) {
+    post<RaftRequest['body'] | SnapshotChunk>(
+      path,
+      rpcSchemas[path].request(peerSchema),
+      (body, c) => ('offset' in body ? handleSnapshotChunk(body, c) : handleRpc(path, body, c)),
     );
   }
-  const callerOf = (c: Context<Env>) => [c.env.incoming.headers['x-from']].find(isPeer) ?? 'client';
-  post('/request', clientRequest, ({ command, ...wishes }, c) =>
-    driver.command(callerOf(c), command, exchangeOf(c, driver), wishes),
+  const callerOf = (c: Context<HonoEnv>) =>
+    [c.env.incoming.headers['x-from']].find(isPeer) ?? 'client';
+  post('/request', clientRequestSchema, ({ command, ...requestOptions }, c) =>
+    servedNode.handleCommand(callerOf(c), command, exchangeIdOf(c, servedNode), requestOptions),
   );
-  const order = driver.order?.bind(driver);
-  if (order !== undefined) {
+  const handleAdminRequest = servedNode.handleAdminRequest?.bind(servedNode);
+  if (handleAdminRequest !== undefined) {
     post(
       '/compact',
-      compactRequest,
-      (body, c) => order(callerOf(c), { kind: 'compact', ...body }),
+      compactRequestSchema,
+      (body, c) => handleAdminRequest(callerOf(c), { kind: 'compact', ...body }),
       true,
     );
-    post('/members', membersRequest, ({ catchUp, ...members }, c) =>
-      order(callerOf(c), { kind: 'reconfigure', members, catchUp }),
+    post('/members', membersRequestSchema, ({ catchUp, ...members }, c) =>
+      handleAdminRequest(callerOf(c), { kind: 'reconfigure', members, catchUp }),
     );
-    post('/transfer', transferRequest(lazy(() => oneOf([id, ...peers()]))), (body, c) =>
-      order(callerOf(c), { kind: 'transfer', ...body }),
+    post(
+      '/transfer',
+      transferRequestSchema(lazy(() => knownNodeIdSchema([id, ...peerIds()]))),
+      (body, c) => handleAdminRequest(callerOf(c), { kind: 'transfer', ...body }),
     );
   }
   route('GET', '/state', (c) => {
-    const part = read(logPart, '', c.req.query());
-    if (!part.ok) return c.json({ error: part.error }, 400);
+    const range = parseJsonBody(logRangeQuerySchema, '', c.req.query());
+    if (!range.ok) return c.json({ error: range.error }, 400);
     const allowsFaults = access.faults.length > 0;
-    return c.json({ ...stateOf(driver, allowsFaults, part.value), ...driver.about });
+    return c.json({
+      ...buildStateResponse(servedNode, allowsFaults, range.value),
+      ...servedNode.extraStateFields,
+    });
   });
   route('GET', '/events', (c) => {
     const after = c.req.header('Last-Event-ID') ?? c.req.query('after');
     c.header('Content-Type', 'text/event-stream');
     c.header('Cache-Control', 'no-store');
-    return stream(c, (out) => eventsOf(driver, out, after, c.req.query('boot')));
+    return stream(c, (out) => streamNodeEvents(servedNode, out, after, c.req.query('boot')));
   });
   for (const fault of access.faults) {
-    const act: Act<{ peer?: NodeId | undefined }> = (body) => {
-      driver.fault(fault, body.peer ?? null);
+    const handle: PostHandler<{ peer?: NodeId | undefined }> = (body) => {
+      servedNode.applyFault(fault, body.peer ?? null);
       if (fault === 'stop') setImmediate(stop);
-      return { status: 200, body: driver.faults };
+      return { status: 200, body: servedNode.faults };
     };
-    post(`/fault/${fault}`, faultRequest(peer), act, true);
+    post(`/fault/${fault}`, faultRequestSchema(peerSchema), handle, true);
   }
-  app.notFound((c) => c.json({ error: words.notFound(c.req.path) }, 404));
+  app.notFound((c) => c.json({ error: httpNodeWords.notFound(c.req.path) }, 404));
   app.onError((error, c) => c.json({ error: error.message }, 500));
   return app;
 }
 
 /** The ID that the caller has given its request, or a new one. */
-function exchangeOf(c: Context<Env>, driver: Served): string {
+function exchangeIdOf(c: Context<HonoEnv>, servedNode: ServedNode): string {
   const name = c.env.incoming.headers['x-exchange'];
-  return typeof name === 'string' && /^[\w.:-]{1,64}$/.test(name) ? name : driver.newExchange();
+  return typeof name === 'string' && /^[\w.:-]{1,64}$/.test(name)
+    ? name
+    : servedNode.newExchangeId();
 }
 
 /** Sends nothing until the caller closes the connection. */
-function silence(c: Context<Env>): Promise<Response> {
+function neverRespond(c: Context<HonoEnv>): Promise<Response> {
   const { outgoing } = c.env;
   return new Promise((resolve) => {
     if (outgoing.closed) resolve(c.body(null));

@@ -1,15 +1,15 @@
 import { Agent, request } from 'node:http';
-import type { Observed } from '../../core/server/event-stream.js';
+import type { StreamEventInput } from '../../core/server/event-stream.js';
 
 /** An HTTP response, or the reason why there is none. */
-export type Outcome =
+export type HttpCallResult =
   | { readonly status: number; readonly text: string; readonly capabilities: string }
-  | Failed;
+  | HttpCallFailure;
 
-export type Failed = Pick<Extract<Observed, { kind: 'failure' }>, 'failure'>;
+export type HttpCallFailure = Pick<Extract<StreamEventInput, { kind: 'failure' }>, 'failure'>;
 
 /** Applies to requests and responses. */
-export const MAX_BODY = 1024 * 1024;
+export const MAX_BODY_BYTES = 1024 * 1024;
 
 /** The header in which a response lists its sender's capabilities, if it has any. */
 export const CAPABILITIES_HEADER = 'x-capabilities';
@@ -17,12 +17,12 @@ export const CAPABILITIES_HEADER = 'x-capabilities';
 const agent = new Agent({ keepAlive: true, noDelay: true });
 
 /** Never rejects: a failure is part of the result. */
-export function post(
+export function postJsonWithTimeout(
   url: URL,
   body: string,
   headers: Readonly<Record<string, string>>,
-  patience: number,
-): Promise<Outcome> {
+  timeoutMs: number,
+): Promise<HttpCallResult> {
   return new Promise((resolve) => {
     const call = request(url, {
       agent,
@@ -33,30 +33,30 @@ export function post(
         ...headers,
       },
     });
-    const end = (outcome: Outcome) => {
+    const finish = (result: HttpCallResult) => {
       clearTimeout(timer);
-      resolve(outcome);
-      if ('failure' in outcome) call.destroy();
+      resolve(result);
+      if ('failure' in result) call.destroy();
     };
-    const timer = setTimeout(() => end({ failure: 'timed-out' }), patience);
-    call.on('error', (error) => end({ failure: failureOf(error) }));
-    call.on('response', (answer) => {
+    const timer = setTimeout(() => finish({ failure: 'timed-out' }), timeoutMs);
+    call.on('error', (error) => finish({ failure: classifyError(error) }));
+    call.on('response', (response) => {
       let text = '';
-      answer.setEncoding('utf8');
-      answer.on('error', (error) => end({ failure: failureOf(error) }));
-      answer.on('data', (chunk: string) => {
+      response.setEncoding('utf8');
+      response.on('error', (error) => finish({ failure: classifyError(error) }));
+      response.on('data', (chunk: string) => {
         text += chunk;
-        if (text.length > MAX_BODY) end({ failure: 'bad-answer' });
+        if (text.length > MAX_BODY_BYTES) finish({ failure: 'bad-answer' });
       });
-      const capabilities = String(answer.headers[CAPABILITIES_HEADER] ?? '');
-      answer.on('end', () => end({ status: answer.statusCode ?? 0, text, capabilities }));
+      const capabilities = String(response.headers[CAPABILITIES_HEADER] ?? '');
+      response.on('end', () => finish({ status: response.statusCode ?? 0, text, capabilities }));
     });
     call.end(body);
   });
 }
 
 /** Distinguishes broken connections and invalid HTTP from connections that were never made. */
-function failureOf({ code = '' }: NodeJS.ErrnoException) {
+function classifyError({ code = '' }: NodeJS.ErrnoException) {
   if (code.startsWith('HPE_')) return 'bad-answer';
   return code === 'ECONNRESET' || code === 'EPIPE' ? 'connection-reset' : 'connection-refused';
 }

@@ -1,35 +1,35 @@
-import type { Observation } from '../../core/server/event-stream.js';
+import type { StreamEvent } from '../../core/server/event-stream.js';
 
 /** Events are kept for readers that reconnect. */
-const KEPT = 1000;
+const MAX_EVENTS = 1000;
 
 /** Limit for the keys of all kept state machines together; with large ones, fewer events are kept. */
-const KEPT_KEYS = 500_000;
+const MAX_TOTAL_KEYS = 500_000;
 
 /** The latest events of a process in order, and readers that wait for the next one. */
-export class Past {
-  #kept: Observation[] = [];
+export class NodeEventBuffer {
+  #events: StreamEvent[] = [];
   /** Number of events to keep; older ones are removed when there are twice as many. */
-  #room = KEPT / 10;
-  #last = 0;
+  #capacity = MAX_EVENTS / 10;
+  #lastSeq = 0;
   #waiting: (() => void)[] = [];
 
   /** The `seq` of the latest event, 0 before the first. */
-  get last(): number {
-    return this.#last;
+  get lastSeq(): number {
+    return this.#lastSeq;
   }
 
-  add(observations: readonly Observation[]): void {
-    const latest = observations.at(-1);
+  add(events: readonly StreamEvent[]): void {
+    const latest = events.at(-1);
     if (latest === undefined) return;
-    this.#kept.push(...observations);
-    this.#last = latest.seq;
+    this.#events.push(...events);
+    this.#lastSeq = latest.seq;
     // Removed in bulk, because removing the first item of an array moves all others.
-    if (this.#kept.length >= 2 * this.#room) {
+    if (this.#events.length >= 2 * this.#capacity) {
       const { machine, sessions = {} } = latest.state;
       const keys = Object.keys(machine).length + Object.keys(sessions).length;
-      this.#room = Math.max(1, Math.min(KEPT, Math.floor(KEPT_KEYS / (keys + 1))));
-      this.#kept = this.#kept.slice(-this.#room);
+      this.#capacity = Math.max(1, Math.min(MAX_EVENTS, Math.floor(MAX_TOTAL_KEYS / (keys + 1))));
+      this.#events = this.#events.slice(-this.#capacity);
     }
     const waiting = this.#waiting;
     this.#waiting = [];
@@ -37,12 +37,12 @@ export class Past {
   }
 
   /** Up to `limit` events after `seq`; null if they are no longer kept or have not happened yet. */
-  after(seq: number, most: number): readonly Observation[] | null {
-    const from = this.#kept.length - (this.#last - seq);
-    return from < 0 || seq > this.#last ? null : this.#kept.slice(from, from + most);
+  eventsAfter(seq: number, limit: number): readonly StreamEvent[] | null {
+    const from = this.#events.length - (this.#lastSeq - seq);
+    return from < 0 || seq > this.#lastSeq ? null : this.#events.slice(from, from + limit);
   }
 
-  next(): Promise<void> {
+  waitForNext(): Promise<void> {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 }

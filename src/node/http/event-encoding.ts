@@ -2,16 +2,16 @@ import type { RaftFact } from '../../core/raft/facts.js';
 import type { Snapshot } from '../../core/raft/log.js';
 import type { Leadership, Log, NodeId, RaftNode } from '../../core/raft/node.js';
 import type {
-  Answered,
-  NodeState,
-  Observation,
-  Observed,
-  Sent,
+  StreamEventReply,
+  StreamNodeState,
+  StreamEvent,
+  StreamEventInput,
+  StreamEventRequest,
 } from '../../core/server/event-stream.js';
 import type { Server } from '../../core/server/server.js';
-import { emptyState } from '../../core/server/state.js';
+import { EMPTY_REPLICATED_STATE } from '../../core/server/state.js';
 
-export interface Faults {
+export interface ActiveFaults {
   readonly paused: boolean;
   readonly cut: readonly NodeId[];
   /** True if the process has exited, and another one responds for it. */
@@ -19,31 +19,31 @@ export interface Faults {
 }
 
 /** A step that waits for the driver's next flush, when it is known which of `sends` were sent. */
-export interface Taken {
+export interface PendingStep {
   readonly at: number;
-  readonly input: Observed;
-  readonly sends: Sent[];
-  readonly answers: Answered[];
+  readonly input: StreamEventInput;
+  readonly sends: StreamEventRequest[];
+  readonly answers: StreamEventReply[];
   readonly facts: readonly RaftFact[];
   readonly before: RaftNode;
   readonly after: Server;
-  readonly faults: Faults;
+  readonly faults: ActiveFaults;
 }
 
-export function observationOf(taken: Taken, boot: string, seq: number): Observation {
-  const { at, input, sends, answers, facts, before, after, faults } = taken;
-  const from = lengthInCommon(before.log, after.node.log) + 1;
-  const state = stateOf(after, from, faults, before.log.snapshot);
+export function encodeStepEvent(step: PendingStep, boot: string, seq: number): StreamEvent {
+  const { at, input, sends, answers, facts, before, after, faults } = step;
+  const from = commonLogPrefixLength(before.log, after.node.log) + 1;
+  const state = encodeNodeState(after, from, faults, before.log.snapshot);
   return { seq, boot, node: after.id, at, input, sends, answers, facts, state };
 }
 
 /** Includes the log entries from index `from` on, and the snapshot unless it is `previousSnapshot`. */
-export function stateOf(
+export function encodeNodeState(
   { node, machine, sessions }: Server,
   from: number,
-  faults: Faults,
-  known: Snapshot | null = null,
-): NodeState {
+  faults: ActiveFaults,
+  previousSnapshot: Snapshot | null = null,
+): StreamNodeState {
   const { log, firstConfiguration } = node;
   const { length, start, snapshot } = log;
   return {
@@ -53,7 +53,7 @@ export function stateOf(
       length,
       from: Math.max(from, start + 1),
       entries: log.slice(from),
-      ...(snapshot && { start, ...(snapshot !== known && { snapshot }) }),
+      ...(snapshot && { start, ...(snapshot !== previousSnapshot && { snapshot }) }),
     },
     ...(firstConfiguration && { firstConfiguration }),
     commitIndex: node.commitIndex,
@@ -61,20 +61,20 @@ export function stateOf(
     leaderId: node.leaderId,
     electionTimer: node.electionTimer,
     candidacy: node.candidacy,
-    leadership: node.leadership && withoutSent(node.leadership),
+    leadership: node.leadership && encodeLeadership(node.leadership),
     ...(node.leaderHeardAt !== null && { leaderHeardAt: node.leaderHeardAt }),
     machine,
-    ...(sessions !== emptyState.sessions && { sessions }),
+    ...(sessions !== EMPTY_REPLICATED_STATE.sessions && { sessions }),
     ...faults,
   };
 }
 
-function withoutSent({ nextIndex, matchIndex, heartbeatTimer, beyond }: Leadership) {
+function encodeLeadership({ nextIndex, matchIndex, heartbeatTimer, beyond }: Leadership) {
   return { nextIndex, matchIndex, heartbeatTimer, ...(beyond !== null && { beyond }) };
 }
 
 /** By Log Matching (§5.3), two logs are equal up to any index at which their terms are equal. */
-export function lengthInCommon(before: Log, after: Log): number {
+export function commonLogPrefixLength(before: Log, after: Log): number {
   if (before.start > after.start) return 0;
   let length = Math.min(before.length, after.length);
   while (length > after.start && before.at(length).term !== after.at(length).term) length--;

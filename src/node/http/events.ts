@@ -1,13 +1,13 @@
-import { setImmediate as turn } from 'node:timers/promises';
-import type { Observation } from '../../core/server/event-stream.js';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import type { StreamEvent } from '../../core/server/event-stream.js';
 import type { EventPublisher } from './served.js';
 
-const AT_ONCE = 50;
+const EVENTS_PER_WRITE = 50;
 
-const ENTRIES_AT_ONCE = 1000;
+const ENTRIES_PER_WRITE = 1000;
 
 /** A reader's stream. A write resolves when there is room for another one. */
-interface Out {
+interface EventSink {
   readonly aborted: boolean;
   readonly write: (text: string) => Promise<unknown>;
 }
@@ -16,56 +16,56 @@ interface Out {
  * Sends a reader every event after the `seq` in `after`. Nothing is queued for a slow reader: if its next event has left
  * the buffer, it gets the whole state instead. So does a reader that names another `boot`, or no position.
  */
-export async function eventsOf(
-  driver: EventPublisher,
-  out: Out,
+export async function streamNodeEvents(
+  publisher: EventPublisher,
+  sink: EventSink,
   after: string | undefined,
-  boot = driver.boot,
+  boot = publisher.boot,
 ): Promise<void> {
-  const { past } = driver;
-  let seen = boot === driver.boot && /^\d+$/.test(after ?? '') ? Number(after) : Infinity;
-  while (!out.aborted) {
-    const news = past.after(seen, AT_ONCE);
-    const latest = news?.at(-1);
+  const { eventBuffer } = publisher;
+  let lastSentSeq = boot === publisher.boot && /^\d+$/.test(after ?? '') ? Number(after) : Infinity;
+  while (!sink.aborted) {
+    const events = eventBuffer.eventsAfter(lastSentSeq, EVENTS_PER_WRITE);
+    const latest = events?.at(-1);
     // Backpressure: the next events are looked up only when the reader has taken these.
     // oxlint-disable no-await-in-loop
-    if (news === null) {
-      seen = await tellAll(driver.snapshot(), out);
+    if (events === null) {
+      lastSentSeq = await writeFullState(publisher.fullStateEvent(), sink);
     } else if (latest === undefined) {
-      await past.next();
+      await eventBuffer.waitForNext();
     } else {
-      seen = latest.seq;
-      await out.write(news.map(asEvent).join(''));
+      lastSentSeq = latest.seq;
+      await sink.write(events.map(formatServerSentEvent).join(''));
     }
     // oxlint-enable no-await-in-loop
   }
 }
 
-function asEvent(observation: Observation): string {
-  return `id: ${observation.seq}\ndata: ${JSON.stringify(observation)}\n\n`;
+function formatServerSentEvent(event: StreamEvent): string {
+  return `id: ${event.seq}\ndata: ${JSON.stringify(event)}\n\n`;
 }
 
 /**
  * Returns the event's `seq`. A long log takes several lines of data, which the reader joins; the node can
  * do other work between them.
  */
-async function tellAll({ state, ...observation }: Observation, out: Out): Promise<number> {
+async function writeFullState({ state, ...event }: StreamEvent, sink: EventSink): Promise<number> {
   const { log, ...rest } = state;
-  const { entries, ...place } = log;
-  const { seq } = observation;
-  const END = ']}}}';
-  const bare = { ...observation, state: { ...rest, log: { ...place, entries: [] } } };
-  let text = `id: ${seq}\ndata: ${JSON.stringify(bare).slice(0, -END.length)}`;
-  for (let at = 0; at < entries.length && !out.aborted; at += ENTRIES_AT_ONCE) {
-    if (at > 0) {
+  const { entries, ...logRange } = log;
+  const { seq } = event;
+  const CLOSING_BRACKETS = ']}}}';
+  const withoutEntries = { ...event, state: { ...rest, log: { ...logRange, entries: [] } } };
+  let text = `id: ${seq}\ndata: ${JSON.stringify(withoutEntries).slice(0, -CLOSING_BRACKETS.length)}`;
+  for (let offset = 0; offset < entries.length && !sink.aborted; offset += ENTRIES_PER_WRITE) {
+    if (offset > 0) {
       // oxlint-disable no-await-in-loop
-      await out.write(`${text},\n`);
-      await turn();
+      await sink.write(`${text},\n`);
+      await yieldToEventLoop();
       // oxlint-enable no-await-in-loop
       text = 'data: ';
     }
-    text += JSON.stringify(entries.slice(at, at + ENTRIES_AT_ONCE)).slice(1, -1);
+    text += JSON.stringify(entries.slice(offset, offset + ENTRIES_PER_WRITE)).slice(1, -1);
   }
-  await out.write(`${text}${END}\n\n`);
+  await sink.write(`${text}${CLOSING_BRACKETS}\n\n`);
   return seq;
 }

@@ -1,20 +1,20 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Observed } from '../../core/server/event-stream.js';
-import type { Faults } from './event-encoding.js';
+import type { StreamEventInput } from '../../core/server/event-stream.js';
+import type { ActiveFaults } from './event-encoding.js';
 
-export type Fault = Extract<Observed, { kind: 'fault' }>['fault'];
+export type NodeFaultKind = Extract<StreamEventInput, { kind: 'fault' }>['fault'];
 
 /** Limit for messages queued for a paused process, like the operating system's limit for a frozen one. */
-const MOST_HELD = 100;
+const MAX_HELD_MESSAGES = 100;
 
 /** The faults of `--allow-faults`: holds messages while the process is paused, and drops those of cut links. */
-export class Gate {
-  #faults: Faults = { paused: false, cut: [] };
+export class FaultGate {
+  #faults: ActiveFaults = { paused: false, cut: [] };
   #resumed: Promise<void> | null = null;
   #resume: () => void = () => undefined;
-  #held = 0;
+  #heldCount = 0;
 
-  get faults(): Faults {
+  get faults(): ActiveFaults {
     return this.#faults;
   }
 
@@ -30,15 +30,15 @@ export class Gate {
   /** False for messages from a peer that is cut off. Waits while the process is paused. */
   async admits(from: NodeId): Promise<boolean> {
     if (this.#faults.paused) {
-      if (this.#held >= MOST_HELD) return false;
-      this.#held++;
+      if (this.#heldCount >= MAX_HELD_MESSAGES) return false;
+      this.#heldCount++;
       await this.#resumed;
-      this.#held--;
+      this.#heldCount--;
     }
     return !this.isCut(from);
   }
 
-  apply(fault: Fault, peers: readonly NodeId[]): void {
+  apply(fault: NodeFaultKind, peers: readonly NodeId[]): void {
     const { paused, cut } = this.#faults;
     if (fault === 'pause' && !paused) {
       this.#faults = { paused: true, cut };
@@ -50,7 +50,7 @@ export class Gate {
     } else if (fault === 'cut') {
       this.#faults = { paused, cut: [...new Set([...cut, ...peers])] };
     } else if (fault === 'heal') {
-      this.#faults = { paused, cut: cut.filter((one) => !peers.includes(one)) };
+      this.#faults = { paused, cut: cut.filter((peer) => !peers.includes(peer)) };
     }
   }
 }

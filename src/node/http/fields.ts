@@ -1,88 +1,101 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../core/raft/node.js';
-import { MAX_CLIENT_LENGTH } from '../../core/server/state.js';
+import { MAX_CLIENT_NAME_LENGTH } from '../../core/server/state.js';
 import { recordSchema } from '../../external/observed/rpc-schemas.js';
-import { latestTerm } from './clock.js';
-import { words } from './words.js';
+import { maxPlausibleTerm } from './clock.js';
+import { httpNodeWords } from './words.js';
 
 /* Schemas for the fields of bodies. The error message of each says what the field must be. */
 
-export const whole = (least: number) => {
-  const expected = words.whole(least);
-  return v.pipe(v.number(expected), v.safeInteger(expected), v.minValue(least, expected));
+export const integerSchema = (min: number) => {
+  const expected = httpNodeWords.integer(min);
+  return v.pipe(v.number(expected), v.safeInteger(expected), v.minValue(min, expected));
 };
 
-export const term = (least: number) =>
+export const termSchema = (min: number) =>
   v.pipe(
-    whole(least),
-    v.check((value) => value <= latestTerm(), words.reachedTerm),
+    integerSchema(min),
+    v.check((value) => value <= maxPlausibleTerm(), httpNodeWords.plausibleTerm),
   );
 
-export const flag = v.boolean(words.flag);
+export const booleanSchema = v.boolean(httpNodeWords.boolean);
 
-const text = (most: number) =>
-  v.pipe(v.string(words.text), v.maxLength(most, words.shortText(most)));
+const boundedStringSchema = (maxLength: number) =>
+  v.pipe(v.string(httpNodeWords.text), v.maxLength(maxLength, httpNodeWords.shortText(maxLength)));
 
-export type Name = v.GenericSchema<unknown, NodeId>;
+export type NodeIdSchema = v.GenericSchema<unknown, NodeId>;
 
-export const oneOf = (ids: readonly NodeId[]): Name => v.picklist(ids, words.oneOf(ids));
+export const knownNodeIdSchema = (ids: readonly NodeId[]): NodeIdSchema =>
+  v.picklist(ids, httpNodeWords.oneOf(ids));
 
 /** Names are keys of objects, and `client` stands for callers that are not nodes. */
-export const isName = (name: unknown): name is NodeId =>
+export const isValidNodeId = (name: unknown): name is NodeId =>
   typeof name === 'string' && /^\w{1,16}$/.test(name) && !(name in {}) && name !== 'client';
 
-export const anyName: Name = v.custom<NodeId>(isName, words.name);
-export const names = v.array(anyName, words.list);
+export const anyNodeIdSchema: NodeIdSchema = v.custom<NodeId>(isValidNodeId, httpNodeWords.name);
+export const nodeIdListSchema = v.array(anyNodeIdSchema, httpNodeWords.list);
 
-export function isAddress(address: string): boolean {
+export function isHttpOrigin(address: string): boolean {
   const url = address.length < 300 && URL.canParse(address) ? new URL(address) : null;
   return url?.protocol === 'http:' && url.href === `${url.origin}/`;
 }
 
-export const addresses = v.exactOptional(
-  recordSchema(v.pipe(v.string(), v.check(isAddress)), words.addresses),
+export const addressesSchema = v.exactOptional(
+  recordSchema(v.pipe(v.string(), v.check(isHttpOrigin)), httpNodeWords.addresses),
 );
 
-export const configuration = v.object(
+export const configurationSchema = v.object(
   {
     voters: v.pipe(
-      v.array(names, words.list),
+      v.array(nodeIdListSchema, httpNodeWords.list),
       v.check(
         (sets) => [1, 2].includes(sets.length) && sets.every((set) => set.length > 0),
-        words.voters,
+        httpNodeWords.voters,
       ),
     ),
-    learners: names,
-    addresses,
+    learners: nodeIdListSchema,
+    addresses: addressesSchema,
   },
-  words.object,
+  httpNodeWords.object,
 );
 
-export const client = v.pipe(text(MAX_CLIENT_LENGTH), v.regex(/\S/, words.client));
+export const clientIdSchema = v.pipe(
+  boundedStringSchema(MAX_CLIENT_NAME_LENGTH),
+  v.regex(/\S/, httpNodeWords.client),
+);
 
 /** Limit in characters, longer than any command of the key-value store, because Raft does not interpret commands. */
-const MAX_ENTRY = 1000;
+const MAX_ENTRY_CHARS = 1000;
 
-export const entry = v.object(
+export const logEntrySchema = v.object(
   {
-    term: whole(1),
-    command: text(MAX_ENTRY),
-    session: v.exactOptional(v.object({ client, sequence: whole(0) }, words.object)),
-    configuration: v.exactOptional(configuration),
+    term: integerSchema(1),
+    command: boundedStringSchema(MAX_ENTRY_CHARS),
+    session: v.exactOptional(
+      v.object({ client: clientIdSchema, sequence: integerSchema(0) }, httpNodeWords.object),
+    ),
+    configuration: v.exactOptional(configurationSchema),
   },
-  words.object,
+  httpNodeWords.object,
 );
 
-export const RESULT = { index: whole(0), term: term(0), result: v.nullable(v.string()) };
+export const COMMAND_RESULT_FIELDS = {
+  index: integerSchema(0),
+  term: termSchema(0),
+  result: v.nullable(v.string()),
+};
 
 /** The `data` of a snapshot. */
-export const state = v.object(
+export const snapshotDataSchema = v.object(
   {
-    machine: recordSchema(v.string(), words.machine),
+    machine: recordSchema(v.string(), httpNodeWords.machine),
     sessions: v.optional(
-      recordSchema(v.object({ sequence: whole(0), ...RESULT }), words.sessions),
+      recordSchema(
+        v.object({ sequence: integerSchema(0), ...COMMAND_RESULT_FIELDS }),
+        httpNodeWords.sessions,
+      ),
       {},
     ),
   },
-  words.object,
+  httpNodeWords.object,
 );

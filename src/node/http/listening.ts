@@ -1,29 +1,29 @@
 import { createServer, type Server } from 'node:http';
 import { hostname } from 'node:os';
 import { getRequestListener } from '@hono/node-server';
-import type { Access } from './access.js';
-import { apiOf } from './api.js';
+import type { AccessRules } from './access.js';
+import { createNodeRoutes } from './api.js';
 import { DataFolder } from './data-folder.js';
-import { Driver, type Fault } from './driver.js';
+import { NodeDriver, type NodeFaultKind } from './driver.js';
 import {
-  Complaint,
-  inFolder,
-  isAny,
-  ownAddresses,
-  type Address,
-  type NodeOptions,
+  UsageError,
+  withFolderErrors,
+  isWildcardAddress,
+  listInterfaceAddresses,
+  type ListenAddress,
+  type NodeCliOptions,
 } from './options.js';
-import { complain } from './printing.js';
-import type { Served } from './served.js';
-import { words } from './words.js';
+import { printError } from './printing.js';
+import type { ServedNode } from './served.js';
+import { httpNodeWords } from './words.js';
 
 /** Responses that were just sent get this long to arrive. */
-const LAST_WORDS = 50;
+const SHUTDOWN_GRACE_MS = 50;
 
-const FAULTS: readonly Fault[] = ['pause', 'resume', 'cut', 'heal', 'stop'];
+const ALL_FAULTS: readonly NodeFaultKind[] = ['pause', 'resume', 'cut', 'heal', 'stop'];
 
 /** Limits for untrusted callers. */
-const usual = {
+const DEFAULT_LIMITS = {
   /** In ms. Unfinished requests are dropped after this time, because their data is kept in memory. */
   requestTimeout: 5000,
   connections: 500,
@@ -32,46 +32,51 @@ const usual = {
 /**
  * Starts the HTTP server, and then the node once it has the port. Returns its addresses and a function to stop it.
  */
-export async function startNode(
-  options: NodeOptions,
-  ended: (exitCode: number) => void,
-  { requestTimeout, connections } = usual,
+export async function startHttpNode(
+  options: NodeCliOptions,
+  onExit: (exitCode: number) => void,
+  { requestTimeout, connections } = DEFAULT_LIMITS,
 ): Promise<{ readonly urls: readonly string[]; readonly stop: () => void }> {
   const { settings, listen, origins, faults, data } = options;
-  const { server, port } = await openServer(listen, { requestTimeout, connections });
+  const { server, port } = await openHttpServer(listen, { requestTimeout, connections });
   let disk: DataFolder | null = null;
   try {
-    const at = `${listen.host}:${port}`;
-    if (data !== null) disk = inFolder(data, () => new DataFolder(data, settings, at, complain));
+    const lockAddress = `${listen.host}:${port}`;
+    if (data !== null)
+      disk = withFolderErrors(data, () => new DataFolder(data, settings, lockAddress, printError));
   } catch (error) {
     server.close();
     throw error;
   }
-  const fail = (error: unknown) => {
-    complain(words.disk.failed(data ?? '', error));
-    ended(1);
+  const onDiskFailure = (error: unknown) => {
+    printError(httpNodeWords.disk.failed(data ?? '', error));
+    onExit(1);
   };
-  const urls = urlsOf({ host: listen.host, port });
-  const address = isAny(listen.host) ? undefined : urls[0];
-  const driver = new Driver(settings, { disk, address, warn: complain, fail });
+  const urls = reachableUrls({ host: listen.host, port });
+  const address = isWildcardAddress(listen.host) ? undefined : urls[0];
+  const driver = new NodeDriver(settings, { disk, address, warn: printError, onDiskFailure });
   const stop = () => {
     driver.stop();
     disk?.close();
     server.close();
     setTimeout(() => {
       server.closeAllConnections();
-      ended(0);
-    }, LAST_WORDS);
+      onExit(0);
+    }, SHUTDOWN_GRACE_MS);
   };
-  const access: Access = { origins, names: namesOf(options), faults: faults ? FAULTS : [] };
-  answerAt(server, driver, access, stop);
+  const access: AccessRules = {
+    origins,
+    hostnames: allowedHostnames(options),
+    faults: faults ? ALL_FAULTS : [],
+  };
+  serveNodeRoutes(server, driver, access, stop);
   return { urls, stop };
 }
 
 /** Listens with limits on connections and on unfinished requests, but has no routes yet. */
-export async function openServer(
-  address: Address,
-  { requestTimeout, connections } = usual,
+export async function openHttpServer(
+  address: ListenAddress,
+  { requestTimeout, connections } = DEFAULT_LIMITS,
 ): Promise<{ readonly server: Server; readonly port: number }> {
   const server = createServer({
     keepAliveTimeout: 60_000,
@@ -79,38 +84,49 @@ export async function openServer(
     connectionsCheckingInterval: requestTimeout / 5,
   });
   server.maxConnections = connections;
-  const { port } = await listening(server, address);
+  const { port } = await listenAt(server, address);
   return { server, port };
 }
 
-export function answerAt(server: Server, node: Served, access: Access, stop: () => void): void {
-  const answer = getRequestListener(apiOf(node, access, stop).fetch);
-  server.on('request', (incoming, outgoing) => void answer(incoming, outgoing));
+export function serveNodeRoutes(
+  server: Server,
+  node: ServedNode,
+  access: AccessRules,
+  stop: () => void,
+): void {
+  const listener = getRequestListener(createNodeRoutes(node, access, stop).fetch);
+  server.on('request', (incoming, outgoing) => void listener(incoming, outgoing));
 }
 
-function listening(server: Server, { host, port }: Address): Promise<Address> {
+function listenAt(server: Server, { host, port }: ListenAddress): Promise<ListenAddress> {
   return new Promise((resolve, reject) => {
     server.once('error', ({ code }: NodeJS.ErrnoException) =>
-      reject(new Complaint(words.cannotListen(host, port, code))),
+      reject(new UsageError(httpNodeWords.cannotListen(host, port, code))),
     );
-    server.listen(port, host, () => resolve(server.address() as unknown as Address));
+    server.listen(port, host, () => resolve(server.address() as unknown as ListenAddress));
   });
 }
 
 /** This machine's names, also with `.local`, and those on the command line. */
-function namesOf({ settings, listen, origins }: NodeOptions): readonly string[] {
-  const own = hostname();
-  const told = [...settings.peers.values(), ...origins.map((origin) => new URL(origin))];
-  const names = [own, `${own.replace(/\..*/, '')}.local`, listen.host];
+function allowedHostnames({ settings, listen, origins }: NodeCliOptions): readonly string[] {
+  const machineName = hostname();
+  const configuredUrls = [...settings.peers.values(), ...origins.map((origin) => new URL(origin))];
+  const names = [machineName, `${machineName.replace(/\..*/, '')}.local`, listen.host];
   return [
     'localhost',
-    ...[...names, ...told.map((url) => url.hostname)].map((name) => name.toLowerCase()),
+    ...[...names, ...configuredUrls.map((url) => url.hostname)].map((name) => name.toLowerCase()),
   ];
 }
 
-function urlsOf({ host, port }: Address): readonly string[] {
-  if (!isAny(host)) return [`http://${host.includes(':') ? `[${host}]` : host}:${port}`];
-  const outside = ownAddresses().filter(({ family, internal }) => family === 'IPv4' && !internal);
-  const hosts = outside.length === 0 ? ['127.0.0.1'] : outside.map(({ address }) => address);
-  return hosts.map((one) => `http://${one}:${port}`);
+function reachableUrls({ host, port }: ListenAddress): readonly string[] {
+  if (!isWildcardAddress(host))
+    return [`http://${host.includes(':') ? `[${host}]` : host}:${port}`];
+  const externalAddresses = listInterfaceAddresses().filter(
+    ({ family, internal }) => family === 'IPv4' && !internal,
+  );
+  const hosts =
+    externalAddresses.length === 0
+      ? ['127.0.0.1']
+      : externalAddresses.map(({ address }) => address);
+  return hosts.map((ip) => `http://${ip}:${port}`);
 }

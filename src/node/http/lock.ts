@@ -1,19 +1,19 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Complaint } from './options.js';
-import { words } from './words.js';
+import { UsageError } from './options.js';
+import { httpNodeWords } from './words.js';
 
 /**
  * Claims a folder for the process that listens at `address`, and returns a function that releases it. A killed process
  * leaves its lock behind. The lock is stale if its PID is unused, or if this process now has its address.
  */
-export function lock(folder: string, address: string): () => void {
+export function lockDataFolder(folder: string, address: string): () => void {
   const file = join(folder, 'lock');
   const release = () => rmSync(file, { force: true });
   if (existsSync(file)) {
-    const [pid, at] = readFileSync(file, 'utf8').trim().split(' ');
-    if (at !== address && isAlive(Number(pid))) {
-      throw new Complaint(words.disk.inUse(folder, Number(pid), file));
+    const [pid, ownerAddress] = readFileSync(file, 'utf8').trim().split(' ');
+    if (ownerAddress !== address && isProcessAlive(Number(pid))) {
+      throw new UsageError(httpNodeWords.disk.inUse(folder, Number(pid), file));
     }
     release();
   }
@@ -21,7 +21,7 @@ export function lock(folder: string, address: string): () => void {
   return release;
 }
 
-function isAlive(pid: number): boolean {
+function isProcessAlive(pid: number): boolean {
   try {
     return pid > 0 && process.kill(pid, 0);
   } catch (error) {

@@ -3,31 +3,31 @@ import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { parseArgs } from 'node:util';
 import {
-  areCompatible,
-  CAPABILITIES,
-  complete,
+  areCapabilitiesCompatible,
+  CAPABILITY_NAMES,
+  withRequiredCapabilities,
   type CapabilityName,
 } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { isAddress, isName } from './fields.js';
-import { changesMembers, type Settings } from './settings.js';
-import { words } from './words.js';
+import { isHttpOrigin, isValidNodeId } from './fields.js';
+import { isMembershipCapability, type HttpNodeSettings } from './settings.js';
+import { httpNodeWords } from './words.js';
 
 /** An error that the user can fix. Its message is one sentence. */
-export class Complaint extends Error {}
+export class UsageError extends Error {}
 
-function complain(sentence: string): never {
-  throw new Complaint(sentence);
+function throwUsageError(message: string): never {
+  throw new UsageError(message);
 }
 
-export interface Address {
+export interface ListenAddress {
   readonly host: string;
   readonly port: number;
 }
 
-export interface NodeOptions {
-  readonly settings: Settings;
-  readonly listen: Address;
+export interface NodeCliOptions {
+  readonly settings: HttpNodeSettings;
+  readonly listen: ListenAddress;
   /** Origins whose pages may send requests. */
   readonly origins: readonly string[];
   readonly faults: boolean;
@@ -36,78 +36,81 @@ export interface NodeOptions {
 }
 
 /** Turns file system errors into usage errors. */
-export function inFolder<T>(folder: string, act: () => T): T {
+export function withFolderErrors<T>(folder: string, action: () => T): T {
   try {
-    return act();
+    return action();
   } catch (error) {
-    if (error instanceof Complaint) throw error;
-    return complain(words.disk.failed(folder, error));
+    if (error instanceof UsageError) throw error;
+    return throwUsageError(httpNodeWords.disk.failed(folder, error));
   }
 }
 
 /** Turns errors from `parseArgs` into usage errors. */
-export function parsing<T>(parse: () => T): T {
+export function withUsageErrors<T>(parse: () => T): T {
   try {
     return parse();
   } catch (error) {
     // Node's first sentence, without its advice about arguments that start with a dash.
-    const [sentence = ''] = (error as Error).message.split('. ');
-    return complain(`${sentence.replace(/\.$/, '')}. ${words.seeHelp}`);
+    const [message = ''] = (error as Error).message.split('. ');
+    return throwUsageError(`${message.replace(/\.$/, '')}. ${httpNodeWords.seeHelp}`);
   }
 }
 
-export const timingOptions = {
+export const TIMING_FLAGS = {
   heartbeat: { type: 'string', default: '100' },
   election: { type: 'string', default: '150-300' },
 } as const;
 
-export function readTiming({
+export function parseTimingFlags({
   heartbeat,
   election,
 }: {
   readonly heartbeat: string;
   readonly election: string;
-}): Pick<Settings, 'heartbeatInterval' | 'electionTimeout'> {
+}): Pick<HttpNodeSettings, 'heartbeatInterval' | 'electionTimeout'> {
   return {
-    heartbeatInterval: readMs('--heartbeat', heartbeat),
-    electionTimeout: readRange(election),
+    heartbeatInterval: parseMs('--heartbeat', heartbeat),
+    electionTimeout: parseElectionRange(election),
   };
 }
 
-export const raftOptions = {
+export const RAFT_FLAGS = {
   capabilities: { type: 'string', default: '' },
   'snapshot-after': { type: 'string' },
   data: { type: 'string' },
 } as const;
 
 /** As in the simulation: often enough to watch it. */
-const SNAPSHOT_AFTER = '20';
+const DEFAULT_SNAPSHOT_AFTER = '20';
 
 /** Adds the capabilities that the listed ones depend on. */
-export function readRaft(values: {
+export function parseRaftFlags(values: {
   readonly capabilities: string;
   readonly 'snapshot-after'?: string | undefined;
-}): Pick<Settings, 'capabilities' | 'snapshotAfter'> {
+}): Pick<HttpNodeSettings, 'capabilities' | 'snapshotAfter'> {
   const names = values.capabilities.split(/[\s,]+/).filter((name) => name !== '');
-  const capabilities = complete(names.map(readCapability));
-  if (!areCompatible(capabilities)) complain(words.incompatible);
+  const capabilities = withRequiredCapabilities(names.map(parseCapability));
+  if (!areCapabilitiesCompatible(capabilities)) throwUsageError(httpNodeWords.incompatible);
   const compacts = capabilities.includes('snapshots');
-  const { 'snapshot-after': after = compacts ? SNAPSHOT_AFTER : '0' } = values;
-  const snapshotAfter = readNumber('--snapshot-after', after, 0, 1_000_000);
-  if (snapshotAfter > 0 && !compacts) complain(words.needsSnapshots);
+  const { 'snapshot-after': after = compacts ? DEFAULT_SNAPSHOT_AFTER : '0' } = values;
+  const snapshotAfter = parseIntegerFlag('--snapshot-after', after, 0, 1_000_000);
+  if (snapshotAfter > 0 && !compacts) throwUsageError(httpNodeWords.needsSnapshots);
   return { capabilities, snapshotAfter };
 }
 
-function readCapability(name: string): CapabilityName {
-  return CAPABILITIES.find((known) => known === name) ?? complain(words.badCapability(name));
+function parseCapability(name: string): CapabilityName {
+  return (
+    CAPABILITY_NAMES.find((capability) => capability === name) ??
+    throwUsageError(httpNodeWords.badCapability(name))
+  );
 }
 
-const nodeOptions = {
+const NODE_FLAGS = {
   id: { type: 'string' },
   listen: { type: 'string', default: '127.0.0.1:7001' },
   peers: { type: 'string', default: '' },
-  ...timingOptions,
-  ...raftOptions,
+  ...TIMING_FLAGS,
+  ...RAFT_FLAGS,
   join: { type: 'boolean', default: false },
   cors: { type: 'string', multiple: true, default: [] as string[] },
   'allow-faults': { type: 'boolean', default: false },
@@ -115,48 +118,55 @@ const nodeOptions = {
 } as const;
 
 /** Returns null for `--help`. */
-export async function readNodeOptions(args: readonly string[]): Promise<NodeOptions | null> {
-  const values = parsing(() => parseArgs({ args: [...args], options: nodeOptions }).values);
+export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOptions | null> {
+  const values = withUsageErrors(() => parseArgs({ args: [...args], options: NODE_FLAGS }).values);
   if (values.help) return null;
-  const id = readId(values.id ?? complain(words.noId));
-  const peers = readPeers(values.peers, id);
-  const listen = readAddress(values.listen);
-  const raft = readRaft(values);
-  const durable = raft.capabilities.find((name) => name === 'snapshots' || changesMembers(name));
-  if (values.data === undefined && (values.join || durable !== undefined)) {
-    complain(words.needsData(values.join ? '--join' : `--capabilities ${durable}`));
+  const id = parseNodeId(values.id ?? throwUsageError(httpNodeWords.noId));
+  const peers = parsePeers(values.peers, id);
+  const listen = parseListenAddress(values.listen);
+  const raft = parseRaftFlags(values);
+  const needsDisk = raft.capabilities.find(
+    (name) => name === 'snapshots' || isMembershipCapability(name),
+  );
+  if (values.data === undefined && (values.join || needsDisk !== undefined)) {
+    throwUsageError(
+      httpNodeWords.needsData(values.join ? '--join' : `--capabilities ${needsDisk}`),
+    );
   }
-  if (values.join && !raft.capabilities.some(changesMembers))
-    complain(words.needsChanges('--join'));
-  await findAll(peers, listen);
+  if (values.join && !raft.capabilities.some(isMembershipCapability))
+    throwUsageError(httpNodeWords.needsMembershipCapability('--join'));
+  await checkPeersReachable(peers, listen);
   return {
     settings: {
       id,
       peers,
-      ...readTiming(values),
+      ...parseTimingFlags(values),
       ...raft,
       joins: values.join,
     },
     listen,
-    origins: values.cors.map(readOrigin),
+    origins: values.cors.map(parseOrigin),
     faults: values['allow-faults'],
-    data: values.data === '' ? complain(words.disk.noName) : (values.data ?? null),
+    data: values.data === '' ? throwUsageError(httpNodeWords.disk.noName) : (values.data ?? null),
   };
 }
 
-function readId(text: string): NodeId {
-  return isName(text) ? text : complain(words.badId(text));
+function parseNodeId(text: string): NodeId {
+  return isValidNodeId(text) ? text : throwUsageError(httpNodeWords.badId(text));
 }
 
-function readPeers(text: string, self: NodeId): ReadonlyMap<NodeId, URL> {
+function parsePeers(text: string, self: NodeId): ReadonlyMap<NodeId, URL> {
   const peers = new Map<NodeId, URL>();
-  for (const part of text.split(',').filter((one) => one.trim() !== '')) {
+  for (const part of text.split(',').filter((item) => item.trim() !== '')) {
     const [, name = '', address = ''] =
-      /^([^=]*)=(.*)$/.exec(part.trim()) ?? complain(words.badPeer(part));
-    const id = readId(name);
-    if (id === self) complain(words.ownPeer(id));
-    if (peers.has(id)) complain(words.twice(id));
-    peers.set(id, isAddress(address) ? new URL(address) : complain(words.badPeer(part)));
+      /^([^=]*)=(.*)$/.exec(part.trim()) ?? throwUsageError(httpNodeWords.badPeer(part));
+    const id = parseNodeId(name);
+    if (id === self) throwUsageError(httpNodeWords.selfAsPeer(id));
+    if (peers.has(id)) throwUsageError(httpNodeWords.duplicatePeer(id));
+    peers.set(
+      id,
+      isHttpOrigin(address) ? new URL(address) : throwUsageError(httpNodeWords.badPeer(part)),
+    );
   }
   return peers;
 }
@@ -165,67 +175,78 @@ function readPeers(text: string, self: NodeId): ReadonlyMap<NodeId, URL> {
  * Looks up the peers' addresses. An unknown name is probably mistyped, not a node that starts later. A node that its
  * peers cannot reach is rejected too: it would start one election after another and keep them from having a leader.
  */
-async function findAll(peers: ReadonlyMap<NodeId, URL>, { host, port }: Address): Promise<void> {
-  const isClosed = isLoopback(await addressOf(host).catch(() => host));
+async function checkPeersReachable(
+  peers: ReadonlyMap<NodeId, URL>,
+  { host, port }: ListenAddress,
+): Promise<void> {
+  const isLoopbackOnly = isLoopback(await resolveHost(host).catch(() => host));
   await Promise.all(
     Array.from(peers, async ([id, { hostname }]) => {
       const name = hostname.replace(/^\[|\]$/g, '');
-      const address = await addressOf(name).catch(() => complain(words.unknownPeer(id, name)));
-      if (isClosed && !isHere(address)) complain(words.outOfReach(host, port, id));
+      const address = await resolveHost(name).catch(() =>
+        throwUsageError(httpNodeWords.unknownPeer(id, name)),
+      );
+      if (isLoopbackOnly && !isLocalAddress(address))
+        throwUsageError(httpNodeWords.unreachableFromPeer(host, port, id));
     }),
   );
 }
 
-async function addressOf(host: string): Promise<string> {
+async function resolveHost(host: string): Promise<string> {
   return isIP(host) === 0 ? (await lookup(host)).address : host;
 }
 
 /** `127.0.0.1:7001`, `[::1]:7001`, `localhost:7001` */
-function readAddress(text: string): Address {
+function parseListenAddress(text: string): ListenAddress {
   const [, v6, name = '', digits = ''] = /^(?:\[(.+)\]|([^:]+)):(\d{1,5})$/.exec(text) ?? [];
   const host = v6 ?? name;
   const port = Number(digits);
-  const isName = v6 === undefined ? /^[\w.-]+$/.test(host) : isIP(host) === 6;
-  return isName && digits !== '' && port <= 65_535
+  const isValidHost = v6 === undefined ? /^[\w.-]+$/.test(host) : isIP(host) === 6;
+  return isValidHost && digits !== '' && port <= 65_535
     ? { host, port }
-    : complain(words.badAddress(text));
+    : throwUsageError(httpNodeWords.badAddress(text));
 }
 
-const readMs = (option: string, text: string) => readNumber(option, text, 10, 60_000);
+const parseMs = (option: string, text: string) => parseIntegerFlag(option, text, 10, 60_000);
 
-function readRange(text: string): readonly [number, number] {
-  const [, least = '', most = ''] = /^(\d+)-(\d+)$/.exec(text) ?? complain(words.badRange(text));
-  const range = [readMs('--election', least), readMs('--election', most)] as const;
-  return range[0] <= range[1] ? range : complain(words.badRange(text));
+function parseElectionRange(text: string): readonly [number, number] {
+  const [, min = '', max = ''] =
+    /^(\d+)-(\d+)$/.exec(text) ?? throwUsageError(httpNodeWords.badRange(text));
+  const range = [parseMs('--election', min), parseMs('--election', max)] as const;
+  return range[0] <= range[1] ? range : throwUsageError(httpNodeWords.badRange(text));
 }
 
-function readOrigin(text: string): string {
+function parseOrigin(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
-  return url !== null && url.origin === text ? text : complain(words.badOrigin(text));
+  return url !== null && url.origin === text
+    ? text
+    : throwUsageError(httpNodeWords.badOrigin(text));
 }
 
-export function readNumber(option: string, text: string, least: number, most: number): number {
+export function parseIntegerFlag(option: string, text: string, min: number, max: number): number {
   const number = Number(text);
-  return /^\d+$/.test(text) && number >= least && number <= most
+  return /^\d+$/.test(text) && number >= min && number <= max
     ? number
-    : complain(words.badNumber(option, text, least, most));
+    : throwUsageError(httpNodeWords.badNumber(option, text, min, max));
 }
 
-export function readPage(text: string): URL {
-  return URL.canParse(text) ? new URL(text) : complain(words.badOrigin(text));
+export function parsePageUrlFlag(text: string): URL {
+  return URL.canParse(text) ? new URL(text) : throwUsageError(httpNodeWords.badOrigin(text));
 }
 
 /** True for addresses that only this machine can reach. */
 const isLoopback = (address: string) => address === '::1' || address.startsWith('127.');
 
 /** True for addresses that mean all of this machine's interfaces. */
-export const isAny = (address: string) => address === '0.0.0.0' || address === '::';
+export const isWildcardAddress = (address: string) => address === '0.0.0.0' || address === '::';
 
-function isHere(address: string): boolean {
+function isLocalAddress(address: string): boolean {
   return (
-    isLoopback(address) || isAny(address) || ownAddresses().some((own) => own.address === address)
+    isLoopback(address) ||
+    isWildcardAddress(address) ||
+    listInterfaceAddresses().some((own) => own.address === address)
   );
 }
 
-export const ownAddresses = () =>
+export const listInterfaceAddresses = () =>
   Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);

@@ -1,42 +1,43 @@
-import type { Send } from '../../core/raft/messages.js';
-import type { Taken } from './event-encoding.js';
+import type { OutgoingRequest } from '../../core/raft/messages.js';
+import type { PendingStep } from './event-encoding.js';
 
 /** An RPC with the step that caused it. */
-export interface Letter {
-  readonly send: Send;
-  readonly taken: Taken;
+export interface OutgoingRpc {
+  readonly send: OutgoingRequest;
+  readonly step: PendingStep;
 }
 
-const MOST_OPEN = 4;
+const MAX_IN_FLIGHT = 4;
 
 /**
  * RPCs for one peer, which wait while too many are in flight. An RPC replaces a waiting one of the same kind, which
  * Raft treats as a lost message (§5.1). Many reads thus share one heartbeat (D§6.4).
  */
-export class Outbox {
-  #letters: Letter[] = [];
-  readonly #open = new Set<Letter>();
+export class PeerOutbox {
+  #queue: OutgoingRpc[] = [];
+  readonly #inFlight = new Set<OutgoingRpc>();
 
-  put(letter: Letter): void {
-    const sort = sortOf(letter);
+  enqueue(message: OutgoingRpc): void {
+    const kind = kindOf(message);
     // A large snapshot takes longer than the leader waits, and a second one would interrupt it.
-    if (sort === '/install_snapshot' && [...this.#open].some((one) => sortOf(one) === sort)) return;
-    this.#letters = [...this.#letters.filter((one) => sortOf(one) !== sort), letter];
+    if (kind === '/install_snapshot' && [...this.#inFlight].some((other) => kindOf(other) === kind))
+      return;
+    this.#queue = [...this.#queue.filter((other) => kindOf(other) !== kind), message];
   }
 
   /** Each counts as in flight until `markFinished`. */
-  take(): readonly Letter[] {
-    const letters = this.#letters.splice(0, MOST_OPEN - this.#open.size);
-    for (const letter of letters) this.#open.add(letter);
-    return letters;
+  takeSendable(): readonly OutgoingRpc[] {
+    const messages = this.#queue.splice(0, MAX_IN_FLIGHT - this.#inFlight.size);
+    for (const message of messages) this.#inFlight.add(message);
+    return messages;
   }
 
   /** Called when an RPC has got its reply or has failed. */
-  closed(letter: Letter): void {
-    this.#open.delete(letter);
+  markFinished(message: OutgoingRpc): void {
+    this.#inFlight.delete(message);
   }
 }
 
-function sortOf({ send: { path, body } }: Letter): string {
+function kindOf({ send: { path, body } }: OutgoingRpc): string {
   return path === '/append_entries' && body.entries.length === 0 ? 'heartbeat' : path;
 }

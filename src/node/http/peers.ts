@@ -1,33 +1,33 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Configured } from '../../core/raft/log.js';
-import type { Send } from '../../core/raft/messages.js';
+import type { LoggedConfiguration } from '../../core/raft/log.js';
+import type { OutgoingRequest } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { post, type Outcome } from './call.js';
-import { PATIENCE } from './clients.js';
-import { now } from './clock.js';
-import type { Gate } from './fault-gate.js';
-import { piecesOf } from './snapshot-chunks.js';
-import { readReply } from './schemas.js';
-import type { Settings } from './settings.js';
-import { words } from './words.js';
+import { postJsonWithTimeout, type HttpCallResult } from './call.js';
+import { CLIENT_TIMEOUT_MS } from './clients.js';
+import { epochNowMs } from './clock.js';
+import type { FaultGate } from './fault-gate.js';
+import { splitSnapshotIntoChunks } from './snapshot-chunks.js';
+import { parseRpcReply } from './schemas.js';
+import type { HttpNodeSettings } from './settings.js';
+import { httpNodeWords } from './words.js';
 
-export interface Call {
+export interface PeerRequest {
   readonly to: NodeId;
   readonly path: string;
   readonly body: object;
 }
 
 /** Sends requests to the other nodes, and warns about those with other capabilities or an older release. */
-export class Peers {
+export class PeerClient {
   /** From the command line and from configurations. Removed members stay, because they may still lead. */
   readonly addresses: Map<NodeId, URL>;
-  #learnt: Configured | null = null;
-  readonly #settings: Settings;
-  readonly #gate: Gate;
-  readonly #warn: (sentence: string) => void;
+  #lastConfigured: LoggedConfiguration | null = null;
+  readonly #settings: HttpNodeSettings;
+  readonly #gate: FaultGate;
+  readonly #warn: (message: string) => void;
   readonly #warned = new Set<string>();
 
-  constructor(settings: Settings, gate: Gate, warn: (sentence: string) => void) {
+  constructor(settings: HttpNodeSettings, gate: FaultGate, warn: (message: string) => void) {
     this.#settings = settings;
     this.addresses = new Map(settings.peers);
     this.#gate = gate;
@@ -35,66 +35,77 @@ export class Peers {
   }
 
   /** Takes the addresses from a log's configurations. Later ones win. */
-  learn(configured: Configured | null): void {
-    if (configured === null || configured === this.#learnt) return;
-    this.#learnt = configured;
+  updateAddresses(configured: LoggedConfiguration | null): void {
+    if (configured === null || configured === this.#lastConfigured) return;
+    this.#lastConfigured = configured;
     const { previous, configuration } = configured;
-    const known = { ...previous?.configuration.addresses, ...configuration.addresses };
-    for (const [id, address] of Object.entries(known)) {
+    const addresses = { ...previous?.configuration.addresses, ...configuration.addresses };
+    for (const [id, address] of Object.entries(addresses)) {
       if (id !== this.#settings.id) this.addresses.set(id, new URL(address));
     }
   }
 
   /** Returns the reply as input for the node. */
-  async send(exchange: string, send: Send, sentAt: number): Promise<ReturnType<typeof readReply>> {
+  async sendRpc(
+    exchange: string,
+    send: OutgoingRequest,
+    sentAt: number,
+  ): Promise<ReturnType<typeof parseRpcReply>> {
     const [, timeout] = this.#settings.electionTimeout;
     if (send.path !== '/install_snapshot') {
-      return readReply(send, sentAt, await this.call(exchange, send, timeout));
+      return parseRpcReply(send, sentAt, await this.post(exchange, send, timeout));
     }
-    let reply: ReturnType<typeof readReply> = { failure: 'bad-answer' };
-    for (const body of piecesOf(send.body)) {
+    let reply: ReturnType<typeof parseRpcReply> = { failure: 'bad-answer' };
+    for (const body of splitSnapshotIntoChunks(send.body)) {
       // oxlint-disable-next-line no-await-in-loop
-      const outcome = await this.call(exchange, { ...send, body }, timeout + PATIENCE);
-      reply = readReply(send, sentAt, outcome);
+      const result = await this.post(exchange, { ...send, body }, timeout + CLIENT_TIMEOUT_MS);
+      reply = parseRpcReply(send, sentAt, result);
       if ('failure' in reply || reply.body.term > body.term) break;
     }
     return reply;
   }
 
-  async call(exchange: string, { to, path, body }: Call, patience: number): Promise<Outcome> {
+  async post(
+    exchange: string,
+    { to, path, body }: PeerRequest,
+    timeoutMs: number,
+  ): Promise<HttpCallResult> {
     const headers = { 'X-Exchange': exchange, 'X-From': this.#settings.id, 'X-To': to };
-    const until = now() + patience;
+    const deadline = epochNowMs() + timeoutMs;
     const address = this.addresses.get(to);
     if (address === undefined) return { failure: 'connection-refused' };
     const url = new URL(path, address);
-    const outcome = this.#gate.isCut(to)
+    const result = this.#gate.isCut(to)
       ? null
-      : await post(url, JSON.stringify(body), headers, patience);
+      : await postJsonWithTimeout(url, JSON.stringify(body), headers, timeoutMs);
     await this.#gate.resumed;
-    if (outcome !== null && !this.#gate.isCut(to)) {
-      this.#compare(to, path, outcome);
-      return outcome;
+    if (result !== null && !this.#gate.isCut(to)) {
+      this.#warnIfIncompatible(to, path, result);
+      return result;
     }
     // Nothing passes a cut link, and the caller only notices after a timeout.
-    await delay(Math.max(0, until - now()));
+    await delay(Math.max(0, deadline - epochNowMs()));
     return { failure: 'timed-out' };
   }
 
-  #compare(peer: NodeId, path: string, outcome: Outcome): void {
-    if ('failure' in outcome) return;
+  #warnIfIncompatible(peer: NodeId, path: string, result: HttpCallResult): void {
+    if ('failure' in result) return;
     const { id, capabilities } = this.#settings;
-    const own = capabilities.join();
-    if (outcome.status === 404) {
-      this.#warnOnce(`${peer} ${path}`, words.unknownCall(peer, path));
-    } else if (outcome.status === 421) {
-      this.#warnOnce(`${peer} address`, words.anotherNode(peer));
-    } else if (outcome.status === 200 && outcome.capabilities !== own) {
-      this.#warnOnce(peer, words.mixed(id, own, peer, outcome.capabilities));
+    const ownCapabilities = capabilities.join();
+    if (result.status === 404) {
+      this.#warnOnce(`${peer} ${path}`, httpNodeWords.unknownCall(peer, path));
+    } else if (result.status === 421) {
+      this.#warnOnce(`${peer} address`, httpNodeWords.wrongNodeAtAddress(peer));
+    } else if (result.status === 200 && result.capabilities !== ownCapabilities) {
+      this.#warnOnce(
+        peer,
+        httpNodeWords.capabilityMismatch(id, ownCapabilities, peer, result.capabilities),
+      );
     }
   }
 
-  #warnOnce(subject: string, sentence: string): void {
-    if (!this.#warned.has(subject)) this.#warn(sentence);
+  #warnOnce(subject: string, message: string): void {
+    if (!this.#warned.has(subject)) this.#warn(message);
     this.#warned.add(subject);
   }
 }

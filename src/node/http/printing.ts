@@ -5,11 +5,16 @@ import { stderr, stdout } from 'node:process';
  * escaped, since names in a file could otherwise change colours or the window title. They are escaped as in JSON, so
  * JSON stays valid.
  */
-export const visible = (text: string): string =>
-  text.replaceAll(COMMANDING, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+export const escapeControlCharacters = (text: string): string =>
+  text.replaceAll(
+    CONTROL_CHARACTERS,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 
-const COMMANDING = /(?![\t\n])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+const CONTROL_CHARACTERS = /(?![\t\n])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
 /** All subcommands print with these two functions. */
-export const print = (text: string): boolean => stdout.write(`${visible(text)}\n`);
-export const complain = (text: string): boolean => stderr.write(`${visible(text)}\n`);
+export const printLine = (text: string): boolean =>
+  stdout.write(`${escapeControlCharacters(text)}\n`);
+export const printError = (text: string): boolean =>
+  stderr.write(`${escapeControlCharacters(text)}\n`);

@@ -11,23 +11,23 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { Complaint } from './options.js';
-import { words } from './words.js';
+import { UsageError } from './options.js';
+import { httpNodeWords } from './words.js';
 
 /**
  * A file of JSON records, one per line, each after its checksum. Every record is synced before the next is written, so a
  * crash can only tear the last one, on which nothing has relied yet.
  */
-export class Records {
+export class RecordFile {
   readonly path: string;
-  #appending: number | null = null;
+  #appendFd: number | null = null;
 
   constructor(path: string) {
     this.path = path;
   }
 
   /** Returns all records, or none if there is no file. Removes a torn last line, and throws for any other damage. */
-  recover(warn: (sentence: string) => void): readonly unknown[] {
+  recover(warn: (message: string) => void): readonly unknown[] {
     if (!existsSync(this.path)) return [];
     const bytes = readFileSync(this.path);
     const records: unknown[] = [];
@@ -35,57 +35,57 @@ export class Records {
     do {
       const end = bytes.indexOf('\n', start) + 1 || bytes.length;
       const line = bytes.toString('utf8', start, end);
-      const json = line.slice(DIGITS + 1, -1);
-      if (json !== '' && line === lineOf(json)) records.push(JSON.parse(json));
+      const json = line.slice(CHECKSUM_DIGITS + 1, -1);
+      if (json !== '' && line === formatRecordLine(json)) records.push(JSON.parse(json));
       // The first line is never torn, because `replace` has written it.
       else if (start === 0 || end < bytes.length) {
-        throw new Complaint(words.disk.damaged(this.path, records.length + 1));
+        throw new UsageError(httpNodeWords.disk.damaged(this.path, records.length + 1));
       } else {
         truncateSync(this.path, start);
-        warn(words.disk.torn(this.path));
+        warn(httpNodeWords.disk.torn(this.path));
       }
       start = end;
     } while (start < bytes.length);
     // The previous process may have been killed between a write and its sync.
-    sync(this.path, 'r+');
-    syncFolder(dirname(this.path));
+    fsyncPath(this.path, 'r+');
+    fsyncFolder(dirname(this.path));
     return records;
   }
 
   append(record: object): void {
-    this.#appending ??= openSync(this.path, 'a');
-    writeFileSync(this.#appending, lineOf(JSON.stringify(record)));
-    fdatasyncSync(this.#appending);
+    this.#appendFd ??= openSync(this.path, 'a');
+    writeFileSync(this.#appendFd, formatRecordLine(JSON.stringify(record)));
+    fdatasyncSync(this.#appendFd);
   }
 
   /** Replaces all records with one. A crash leaves either the old file or the new one (D§5.1.3). */
   replace(record: object): void {
-    const draft = `${this.path}.new`;
-    writeFileSync(draft, lineOf(JSON.stringify(record)));
-    sync(draft, 'r+');
+    const tempPath = `${this.path}.new`;
+    writeFileSync(tempPath, formatRecordLine(JSON.stringify(record)));
+    fsyncPath(tempPath, 'r+');
     this.close();
-    renameSync(draft, this.path);
-    syncFolder(dirname(this.path));
+    renameSync(tempPath, this.path);
+    fsyncFolder(dirname(this.path));
   }
 
   close(): void {
-    if (this.#appending !== null) closeSync(this.#appending);
-    this.#appending = null;
+    if (this.#appendFd !== null) closeSync(this.#appendFd);
+    this.#appendFd = null;
   }
 }
 
-const DIGITS = 8;
+const CHECKSUM_DIGITS = 8;
 
-const lineOf = (json: string): string =>
-  `${crc32(json).toString(16).padStart(DIGITS, '0')} ${json}\n`;
+const formatRecordLine = (json: string): string =>
+  `${crc32(json).toString(16).padStart(CHECKSUM_DIGITS, '0')} ${json}\n`;
 
 /** Makes a folder's entries durable. Windows cannot sync folders. */
-export function syncFolder(path: string): void {
-  if (process.platform !== 'win32') sync(path, 'r');
+export function fsyncFolder(path: string): void {
+  if (process.platform !== 'win32') fsyncPath(path, 'r');
 }
 
-function sync(path: string, flags: 'r' | 'r+'): void {
-  const file = openSync(path, flags);
-  fsyncSync(file);
-  closeSync(file);
+function fsyncPath(path: string, flags: 'r' | 'r+'): void {
+  const fd = openSync(path, flags);
+  fsyncSync(fd);
+  closeSync(fd);
 }

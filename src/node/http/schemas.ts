@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { ReplyInput, RpcPath, Rpcs, Send } from '../../core/raft/messages.js';
+import type { ReplyInput, RpcPath, RpcBodies, OutgoingRequest } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { formatCommand, parseCommand } from '../../core/kv/command.js';
-import { READ_WAYS } from '../../core/server/reads.js';
+import { formatKvCommand, parseKvCommand } from '../../core/kv/command.js';
+import { READ_MODES } from '../../core/server/reads.js';
 import type { ClientReply } from '../../core/server/server.js';
 import {
   appendEntriesSchema,
@@ -12,72 +12,74 @@ import {
   voteRequestSchema,
   type RpcFieldSchemas,
 } from '../../external/observed/rpc-schemas.js';
-import type { Failed, Outcome } from './call.js';
-import type { Said } from './clients.js';
+import type { HttpCallFailure, HttpCallResult } from './call.js';
+import type { JsonResponse } from './clients.js';
 import {
-  addresses,
-  client,
-  configuration,
-  entry,
-  flag,
-  names,
-  RESULT,
-  state,
-  term,
-  whole,
-  type Name,
+  addressesSchema,
+  clientIdSchema,
+  configurationSchema,
+  logEntrySchema,
+  booleanSchema,
+  nodeIdListSchema,
+  COMMAND_RESULT_FIELDS,
+  snapshotDataSchema,
+  termSchema,
+  integerSchema,
+  type NodeIdSchema,
 } from './fields.js';
-import { words } from './words.js';
+import { httpNodeWords } from './words.js';
 
 /* Schemas for all data from the network. The error message of each says what the field must be. */
 
 const STRICT_FIELDS: RpcFieldSchemas = {
-  term: term(0),
-  index: whole,
-  boolean: flag,
-  onlyTrue: v.literal(true, words.flag),
-  entries: v.array(entry, words.list),
+  term: termSchema(0),
+  index: integerSchema,
+  boolean: booleanSchema,
+  onlyTrue: v.literal(true, httpNodeWords.boolean),
+  entries: v.array(logEntrySchema, httpNodeWords.list),
 };
 
 const replies = rpcReplySchemas(STRICT_FIELDS);
 
-const snapshotFields = (peer: Name) => ({
+const snapshotFields = (peer: NodeIdSchema) => ({
   ...leaderRequestSchema(STRICT_FIELDS, peer).entries,
   // Leaves room for the entries after it.
-  lastIncludedIndex: v.pipe(whole(1), v.maxValue(2 ** 52, words.reachedIndex)),
-  lastIncludedTerm: term(1),
-  lastConfig: v.optional(v.nullable(configuration), null),
+  lastIncludedIndex: v.pipe(integerSchema(1), v.maxValue(2 ** 52, httpNodeWords.plausibleIndex)),
+  lastIncludedTerm: termSchema(1),
+  lastConfig: v.optional(v.nullable(configurationSchema), null),
 });
 
 /** Body of `/install_snapshot`: a whole snapshot, or a chunk of its text. */
-const snapshotRequest = (peer: Name) => {
-  const entire = v.object({ ...snapshotFields(peer), data: state });
-  const piece = v.object({
+const snapshotRequestSchema = (peer: NodeIdSchema) => {
+  const wholeSnapshot = v.object({ ...snapshotFields(peer), data: snapshotDataSchema });
+  const chunk = v.object({
     ...snapshotFields(peer),
     data: v.string(),
-    offset: whole(0),
-    done: flag,
+    offset: integerSchema(0),
+    done: booleanSchema,
   });
   return v.pipe(
-    v.lazy((body) => (typeof (body as { data?: unknown }).data === 'string' ? piece : entire)),
+    v.lazy((body) =>
+      typeof (body as { data?: unknown }).data === 'string' ? chunk : wholeSnapshot,
+    ),
     v.forward(
-      v.check((body) => body.lastIncludedTerm <= body.term, words.notLaterTerm),
+      v.check((body) => body.lastIncludedTerm <= body.term, httpNodeWords.notLaterTerm),
       ['lastIncludedTerm'],
     ),
   );
 };
 
 /** The schemas of both bodies of each RPC, and the sender that a request names. */
-export const rpcs: {
+export const rpcSchemas: {
   readonly [Path in RpcPath]: {
-    readonly request: (peer: Name) => v.GenericSchema<unknown, Rpcs[Path]['request']>;
-    readonly from: (request: Rpcs[Path]['request']) => NodeId;
-    readonly reply: v.GenericSchema<unknown, Rpcs[Path]['reply']>;
+    readonly request: (peer: NodeIdSchema) => v.GenericSchema<unknown, RpcBodies[Path]['request']>;
+    readonly senderOf: (request: RpcBodies[Path]['request']) => NodeId;
+    readonly reply: v.GenericSchema<unknown, RpcBodies[Path]['reply']>;
   };
 } = {
   '/request_vote': {
     request: (peer) => voteRequestSchema(STRICT_FIELDS, peer),
-    from: ({ candidateId }) => candidateId,
+    senderOf: ({ candidateId }) => candidateId,
     reply: replies['/request_vote'],
   },
   '/append_entries': {
@@ -86,123 +88,136 @@ export const rpcs: {
         appendEntriesSchema(STRICT_FIELDS, peer),
         v.forward(
           v.check(
-            (request) => request.entries.every((one) => one.term <= request.term),
-            words.entriesOfLaterTerm,
+            (request) => request.entries.every((logEntry) => logEntry.term <= request.term),
+            httpNodeWords.entriesOfLaterTerm,
           ),
           ['entries'],
         ),
       ),
-    from: ({ leaderId }) => leaderId,
+    senderOf: ({ leaderId }) => leaderId,
     reply: replies['/append_entries'],
   },
   '/pre_vote': {
     request: (peer) => voteRequestSchema(STRICT_FIELDS, peer),
-    from: ({ candidateId }) => candidateId,
+    senderOf: ({ candidateId }) => candidateId,
     reply: replies['/pre_vote'],
   },
   '/timeout_now': {
     request: (peer) => leaderRequestSchema(STRICT_FIELDS, peer),
-    from: ({ leaderId }) => leaderId,
+    senderOf: ({ leaderId }) => leaderId,
     reply: replies['/timeout_now'],
   },
   '/install_snapshot': {
-    request: snapshotRequest,
-    from: ({ leaderId }) => leaderId,
+    request: snapshotRequestSchema,
+    senderOf: ({ leaderId }) => leaderId,
     reply: replies['/install_snapshot'],
   },
 };
 
 /** A client's command, converted to its log form. */
-const unnumbered = v.object({
+const plainCommandSchema = v.object({
   command: v.pipe(
-    v.string(words.text),
+    v.string(httpNodeWords.text),
     v.rawTransform(({ dataset, addIssue, NEVER }) => {
-      const parsed = parseCommand(dataset.value);
-      if (parsed.ok) return formatCommand(parsed.command);
-      addIssue({ message: words.command[parsed.error] });
+      const parsed = parseKvCommand(dataset.value);
+      if (parsed.ok) return formatKvCommand(parsed.command);
+      addIssue({ message: httpNodeWords.command[parsed.error] });
       return NEVER;
     }),
   ),
-  read: v.exactOptional(v.picklist(READ_WAYS, words.oneOf(READ_WAYS))),
+  read: v.exactOptional(v.picklist(READ_MODES, httpNodeWords.oneOf(READ_MODES))),
 });
 
-const numbered = v.object({ ...unnumbered.entries, client, sequence: whole(0) });
+const sessionCommandSchema = v.object({
+  ...plainCommandSchema.entries,
+  client: clientIdSchema,
+  sequence: integerSchema(0),
+});
 
-export const clientRequest = v.lazy((body) =>
-  isJsonObject(body) && ('client' in body || 'sequence' in body) ? numbered : unnumbered,
+export const clientRequestSchema = v.lazy((body) =>
+  isJsonObject(body) && ('client' in body || 'sequence' in body)
+    ? sessionCommandSchema
+    : plainCommandSchema,
 );
 
-export const compactRequest = v.object({ index: v.exactOptional(whole(1)) });
+export const compactRequestSchema = v.object({ index: v.exactOptional(integerSchema(1)) });
 
-export const membersRequest = v.object({
-  voters: names,
-  learners: v.optional(names, []),
-  addresses,
-  catchUp: v.optional(flag, true),
+export const membersRequestSchema = v.object({
+  voters: nodeIdListSchema,
+  learners: v.optional(nodeIdListSchema, []),
+  addresses: addressesSchema,
+  catchUp: v.optional(booleanSchema, true),
 });
 
-export function transferRequest(node: Name) {
+export function transferRequestSchema(node: NodeIdSchema) {
   return v.object({ to: node });
 }
 
 /** The peer that a fault affects; all peers if there is none. */
-export function faultRequest(peer: Name) {
+export function faultRequestSchema(peer: NodeIdSchema) {
   return v.object({ peer: v.optional(peer) });
 }
 
-const digits = (least: number) =>
-  v.pipe(v.string(), v.regex(/^\d+$/, words.whole(least)), v.transform(Number), whole(least));
+const queryIntegerSchema = (min: number) =>
+  v.pipe(
+    v.string(),
+    v.regex(/^\d+$/, httpNodeWords.integer(min)),
+    v.transform(Number),
+    integerSchema(min),
+  );
 
 /** Default limit for log entries in a reply, because writing a long log takes time. */
-const ENTRIES_TOLD = 1000;
+const DEFAULT_ENTRY_LIMIT = 1000;
 
 /** The requested part of the log. */
-export const logPart = v.object({
-  from: v.optional(digits(1), '1'),
-  limit: v.optional(digits(0), `${ENTRIES_TOLD}`),
+export const logRangeQuerySchema = v.object({
+  from: v.optional(queryIntegerSchema(1), '1'),
+  limit: v.optional(queryIntegerSchema(0), `${DEFAULT_ENTRY_LIMIT}`),
 });
 
-const clientReply = v.union([
-  v.object(RESULT),
+const clientReplySchema = v.union([
+  v.object(COMMAND_RESULT_FIELDS),
   v.object({ error: v.string(), leader: v.exactOptional(v.string()) }),
 ]);
 
 /** A peer's reply as input for the node; a failure if it is invalid. */
-export function readReply(
-  { to: from, path, body: request }: Send,
+export function parseRpcReply(
+  { to: from, path, body: request }: OutgoingRequest,
   sentAt: number,
-  outcome: Outcome,
-): ReplyInput | Failed {
+  outcome: HttpCallResult,
+): ReplyInput | HttpCallFailure {
   if ('failure' in outcome) return outcome;
-  if (outcome.status !== 200) return NONSENSE;
-  const reply = read<Rpcs[RpcPath]['reply']>(rpcs[path].reply, outcome.text);
-  if (!reply.ok) return NONSENSE;
+  if (outcome.status !== 200) return BAD_REPLY;
+  const reply = parseJsonBody<RpcBodies[RpcPath]['reply']>(rpcSchemas[path].reply, outcome.text);
+  if (!reply.ok) return BAD_REPLY;
   return { kind: 'reply', from, path, request, sentAt, body: reply.value } as ReplyInput;
 }
 
 /** A leader's reply to a forwarded command. */
-export function readClientReply(
-  outcome: Outcome,
-): { readonly status: number; readonly body: ClientReply | { readonly error: string } } | Failed {
+export function parseClientReply(
+  outcome: HttpCallResult,
+):
+  | { readonly status: number; readonly body: ClientReply | { readonly error: string } }
+  | HttpCallFailure {
   if ('failure' in outcome) return outcome;
   const { status, text } = outcome;
-  const reply = read(clientReply, text);
-  return reply.ok && PASSED_ON.has(status) ? { status, body: reply.value } : NONSENSE;
+  const reply = parseJsonBody(clientReplySchema, text);
+  return reply.ok && FORWARDED_STATUSES.has(status) ? { status, body: reply.value } : BAD_REPLY;
 }
 
 /** A leader's reply to a forwarded admin request. */
-export function readOrderReply(outcome: Outcome): Said | Failed {
+export function parseAdminReply(outcome: HttpCallResult): JsonResponse | HttpCallFailure {
   if ('failure' in outcome) return outcome;
   const { status, text } = outcome;
-  const reply = read(v.looseObject({}), text);
-  return reply.ok && PASSED_ON.has(status) ? { status, body: reply.value } : NONSENSE;
+  const reply = parseJsonBody(v.looseObject({}), text);
+  return reply.ok && FORWARDED_STATUSES.has(status) ? { status, body: reply.value } : BAD_REPLY;
 }
 
-const PASSED_ON = new Set([200, 400, 503]);
+const FORWARDED_STATUSES = new Set([200, 400, 503]);
 
-const NONSENSE: Failed = { failure: 'bad-answer' };
+const BAD_REPLY: HttpCallFailure = { failure: 'bad-answer' };
 
-export type Read<T> =
+export type ParsedJsonBody<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: string };
 
@@ -210,32 +225,39 @@ export type Read<T> =
  * Checks a JSON text; returns its value, or a sentence that names the wrong field. With a `query`, its fields replace
  * missing ones in the body, which may then be empty.
  */
-export function read<T>(
+export function parseJsonBody<T>(
   schema: v.GenericSchema<unknown, T>,
   text: string,
   query: object | null = null,
-): Read<T> {
+): ParsedJsonBody<T> {
   let value: unknown;
   try {
     value = query !== null && text === '' ? {} : JSON.parse(text);
   } catch {
-    return { ok: false, error: words.notJson };
+    return { ok: false, error: httpNodeWords.notJson };
   }
   // The schemas would accept a list as an object.
   if (!isJsonObject(value)) {
-    return { ok: false, error: words.wrong('', words.object, false) };
+    return { ok: false, error: httpNodeWords.invalidField('', httpNodeWords.object, false) };
   }
   if (query !== null) value = { ...query, ...value };
   const parsed = v.safeParse(schema, value, { abortEarly: true });
   if (parsed.success) return { ok: true, value: parsed.output };
   const [issue] = parsed.issues;
-  return { ok: false, error: words.wrong(pathOf(issue), issue.message, issue.input === undefined) };
+  return {
+    ok: false,
+    error: httpNodeWords.invalidField(
+      formatIssuePath(issue),
+      issue.message,
+      issue.input === undefined,
+    ),
+  };
 }
 
 /** `entries[0].term` */
-function pathOf({ path }: v.BaseIssue<unknown>): string {
-  return (path ?? []).reduce((so, { key }) => {
-    if (typeof key === 'number') return `${so}[${key}]`;
-    return so === '' ? String(key) : `${so}.${String(key)}`;
+function formatIssuePath({ path }: v.BaseIssue<unknown>): string {
+  return (path ?? []).reduce((text, { key }) => {
+    if (typeof key === 'number') return `${text}[${key}]`;
+    return text === '' ? String(key) : `${text}.${String(key)}`;
   }, '');
 }

@@ -1,9 +1,9 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import { NO_MEMBERS, type NodeId } from '../../core/raft/configuration.js';
-import { newServer, type Disk, type Server } from '../../core/server/server.js';
+import { EMPTY_CONFIGURATION, type NodeId } from '../../core/raft/configuration.js';
+import { createServer, type DiskContents, type Server } from '../../core/server/server.js';
 
 /** Start-up settings of a process. Times in ms. */
-export interface Settings {
+export interface HttpNodeSettings {
   readonly id: NodeId;
   /** Addresses of the other nodes. */
   readonly peers: ReadonlyMap<NodeId, URL>;
@@ -17,17 +17,26 @@ export interface Settings {
   readonly joins: boolean;
 }
 
-export const changesMembers = (name: CapabilityName): boolean =>
+export const isMembershipCapability = (name: CapabilityName): boolean =>
   name === 'learners' || name === 'joint-consensus' || name === 'single-server';
 
 /** Null if the node joins an existing cluster. */
-export const firstPeersOf = ({ peers, joins }: Settings): readonly NodeId[] | null =>
+export const initialPeerIds = ({ peers, joins }: HttpNodeSettings): readonly NodeId[] | null =>
   joins ? null : [...peers.keys()].toSorted();
 
 /** The server has not been started yet. */
-export function serverOf(settings: Settings, peers = firstPeersOf(settings), disk?: Disk): Server {
+export function createServerFromSettings(
+  settings: HttpNodeSettings,
+  peers = initialPeerIds(settings),
+  disk?: DiskContents,
+): Server {
   const { id, capabilities } = settings;
-  if (peers === null) return newServer(id, [], disk, NO_MEMBERS);
-  const first = { voters: [[id, ...peers].toSorted()], learners: [] };
-  return newServer(id, peers, disk, capabilities.some(changesMembers) ? first : null);
+  if (peers === null) return createServer(id, [], disk, EMPTY_CONFIGURATION);
+  const initialConfiguration = { voters: [[id, ...peers].toSorted()], learners: [] };
+  return createServer(
+    id,
+    peers,
+    disk,
+    capabilities.some(isMembershipCapability) ? initialConfiguration : null,
+  );
 }

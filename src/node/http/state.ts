@@ -1,10 +1,10 @@
 import { membersOf } from '../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers, roleOf } from '../../core/raft/node.js';
-import { now } from './clock.js';
-import type { Served } from './served.js';
+import { epochNowMs } from './clock.js';
+import type { ServedNode } from './served.js';
 
 /** Up to `limit` entries from the index `from` on. */
-interface LogPart {
+interface LogRange {
   readonly from: number;
   readonly limit: number;
 }
@@ -13,19 +13,19 @@ interface LogPart {
  * Body of `GET /state`: the state with the names of Figure 2, and derived values. Times in ms, deadlines relative to
  * now.
  */
-export function stateOf(
-  { server, settings, boot, past, faults }: Served,
+export function buildStateResponse(
+  { server, settings, boot, eventBuffer, faults }: ServedNode,
   allowsFaults: boolean,
-  { from, limit }: LogPart,
+  { from, limit }: LogRange,
 ) {
   const { node, machine, sessions } = server;
   const { leadership, electionTimer, log } = node;
-  const first = Math.max(from, log.start + 1);
+  const firstIndex = Math.max(from, log.start + 1);
   const configuration = configurationOf(node);
   const peers = [...settings.peers].filter(
     ([id]) => log.configured === null || membersOf(configuration).includes(id),
   );
-  const time = now();
+  const time = epochNowMs();
   const fromNow = (timer: { readonly deadline: number } | null | undefined) =>
     timer ? timer.deadline - time : null;
   return {
@@ -37,7 +37,7 @@ export function stateOf(
       lastIncludedIndex: log.start,
       lastIncludedTerm: log.snapshot.lastIncludedTerm,
     }),
-    log: log.slice(first, Math.min(first + limit - 1, log.length)),
+    log: log.slice(firstIndex, Math.min(firstIndex + limit - 1, log.length)),
     lastLogIndex: node.log.length,
     commitIndex: node.commitIndex,
     lastApplied: node.lastApplied,
@@ -55,11 +55,11 @@ export function stateOf(
     heartbeatInterval: settings.heartbeatInterval,
     electionTimeout: settings.electionTimeout,
     boot,
-    seq: past.last,
+    seq: eventBuffer.lastSeq,
     now: time,
     ...faults,
     allowsFaults,
   };
 }
 
-export type State = ReturnType<typeof stateOf>;
+export type NodeStateResponse = ReturnType<typeof buildStateResponse>;

@@ -1,21 +1,26 @@
-import { needsOf } from '../../core/edits/lines.js';
-import { mistakes, type MistakeName } from '../../core/edits/bugs.js';
-import { areCompatible, complete } from '../../core/raft/capabilities.js';
-import type { Command } from '../../core/simulation/command.js';
-import { firstMembersOf } from '../../core/simulation/first-members.js';
+import { capabilitiesNeededByEdits } from '../../core/edits/lines.js';
+import { BUG_EDITS, type BugName } from '../../core/edits/bugs.js';
+import {
+  areCapabilitiesCompatible,
+  withRequiredCapabilities,
+} from '../../core/raft/capabilities.js';
+import type { SimulationCommand } from '../../core/simulation/command.js';
+import { initialMembersOf } from '../../core/simulation/first-members.js';
 import { type World } from '../../core/simulation/world.js';
 
 /** The command that starts the same cluster with the capabilities that a bug needs; null if it has them. */
-export function clusterFor(mistake: MistakeName, world: World): Command | null {
+export function clusterCommandForBug(bug: BugName, world: World): SimulationCommand | null {
   const { servers, preset, capabilities } = world;
-  const needs = needsOf(mistakes[mistake]);
-  if (needs.every((need) => capabilities.includes(need))) return null;
-  const kept = capabilities.filter((one) => areCompatible([one, ...needs]));
+  const required = capabilitiesNeededByEdits(BUG_EDITS[bug]);
+  if (required.every((capability) => capabilities.includes(capability))) return null;
+  const kept = capabilities.filter((capability) =>
+    areCapabilitiesCompatible([capability, ...required]),
+  );
   return {
     do: 'cluster',
     nodes: servers.length,
     preset,
-    capabilities: complete([...kept, ...needs]),
-    ...firstMembersOf(world),
+    capabilities: withRequiredCapabilities([...kept, ...required]),
+    ...initialMembersOf(world),
   };
 }

@@ -1,28 +1,28 @@
-import { lines, type Edits, type LineName } from '../../core/edits/lines.js';
-import { mistakes, type MistakeName } from '../../core/edits/bugs.js';
+import { EDITABLE_LINES, type LineEdits, type EditableLineName } from '../../core/edits/lines.js';
+import { BUG_EDITS, type BugName } from '../../core/edits/bugs.js';
 
 /** A line of pseudocode: the bug (−), the correct version (+), or a line that both share. */
-export interface DiffLine {
+export interface BugDiffLine {
   readonly sign: '-' | '+' | ' ';
   readonly depth: number;
   readonly text: string;
 }
 
 /** Edited lines beside the correct ones. */
-export function diffOf(edits: Edits): readonly DiffLine[] {
-  return Object.entries(edits).flatMap(([name, text]): readonly DiffLine[] => [
-    { sign: ' ', depth: 0, text: lines[name as LineName].label },
+export function diffAgainstFigure2(edits: LineEdits): readonly BugDiffLine[] {
+  return Object.entries(edits).flatMap(([name, text]): readonly BugDiffLine[] => [
+    { sign: ' ', depth: 0, text: EDITABLE_LINES[name as EditableLineName].label },
     { sign: '-', depth: 1, text },
-    { sign: '+', depth: 1, text: lines[name as LineName].text },
+    { sign: '+', depth: 1, text: EDITABLE_LINES[name as EditableLineName].text },
   ]);
 }
 
-export const diffs = Object.fromEntries(
-  Object.entries(mistakes).map(([name, edits]) => [name, diffOf(edits)]),
-) as Readonly<Record<MistakeName, readonly DiffLine[]>>;
+export const BUG_DIFFS = Object.fromEntries(
+  Object.entries(BUG_EDITS).map(([name, edits]) => [name, diffAgainstFigure2(edits)]),
+) as Readonly<Record<BugName, readonly BugDiffLine[]>>;
 
 /** The missing line in nodes that keep everything in memory. */
-export const memoryOnlyDiff: readonly DiffLine[] = [
+export const MEMORY_ONLY_DIFF: readonly BugDiffLine[] = [
   { sign: ' ', depth: 1, text: 'votedFor ← candidateId' },
   { sign: '+', depth: 1, text: 'save(currentTerm, votedFor, log)' },
   { sign: ' ', depth: 1, text: 'return (currentTerm, true)' },

@@ -1,19 +1,19 @@
-import { atOnce } from '../../core/util/run-to-end.js';
+import { runToEnd } from '../../core/util/run-to-end.js';
 import type { Server } from '../../core/server/server.js';
-import { advance } from '../../core/simulation/advance.js';
+import { advanceWorld } from '../../core/simulation/advance.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import {
   createWorld,
-  leaderOf,
-  leadersOf,
+  findLeader,
+  findAllLeaders,
   nextEventAt,
   type Origin,
   type World,
 } from '../../core/simulation/world.js';
 
 /** Measurements of a cluster over a period of time. */
-export interface Figures {
+export interface RunMetrics {
   /** Elections after the first leader. */
   readonly elections: number;
   /** Elections won after the first. */
@@ -30,108 +30,110 @@ export interface Figures {
   readonly votes: number;
 }
 
-const STRETCH = 10_000;
+const MEASURED_PERIOD_MS = 10_000;
 
 /** Plays the first ten seconds of a run, which takes a few ms. */
-export function figuresOf(origin: Origin): Figures {
-  return atOnce(measuring(origin));
+export function measureRun(origin: Origin): RunMetrics {
+  return runToEnd(measureRunInSlices(origin));
 }
 
-const AT_ONCE = 128;
+const EVENTS_PER_SLICE = 128;
 
 /** Like `measureRun`, but yields regularly so that the page stays responsive. */
-export function* measuring(origin: Origin): Generator<undefined, Figures> {
-  const count = new Count();
+export function* measureRunInSlices(origin: Origin): Generator<undefined, RunMetrics> {
+  const collector = new MetricsCollector();
   let world = createWorld(origin);
-  while (nextEventAt(world) <= STRETCH) {
+  while (nextEventAt(world) <= MEASURED_PERIOD_MS) {
     const before = world;
-    world = advance(world);
-    count.see(before, world);
-    if (world.events % AT_ONCE === 0) yield;
+    world = advanceWorld(world);
+    collector.recordEvent(before, world);
+    if (world.events % EVENTS_PER_SLICE === 0) yield;
   }
-  count.pass(world, STRETCH);
-  return count.figures();
+  collector.recordTimeUntil(world, MEASURED_PERIOD_MS);
+  return collector.metrics();
 }
 
-class Count {
-  #begun = false;
+class MetricsCollector {
+  #hasHadLeader = false;
   #elections = 0;
   #successors = 0;
-  #repeated = 0;
-  #leaderless = 0;
-  #stale = 0;
-  #committed = 0;
+  #repeatedEntries = 0;
+  #leaderlessMs = 0;
+  #staleLeaderMs = 0;
+  #maxCommitIndex = 0;
   /** By the node that received the reply. */
-  readonly #told = new Map<string, number>();
+  readonly #highestReplyTerm = new Map<string, number>();
   /** The candidates that each voter voted for, by voter and term. */
   readonly #votes = new Map<string, Set<string>>();
 
-  see(before: World, after: World): void {
-    this.pass(before, after.time);
+  recordEvent(before: World, after: World): void {
+    this.recordTimeUntil(before, after.time);
     const { event } = after;
-    for (const fact of event.facts) this.#hear(fact);
-    if (event.kind === 'message' && !event.facts.some(isUnheard)) this.#answer(event.exchange);
-    if (leaderOf(after) !== null) this.#begun = true;
+    for (const fact of event.facts) this.#recordFact(fact);
+    if (event.kind === 'message' && !event.facts.some(isUndelivered))
+      this.#recordReply(event.exchange);
+    if (findLeader(after) !== null) this.#hasHadLeader = true;
   }
 
   /** Accounts for the time during which the world stayed the same. */
-  pass(world: World, until: number): void {
+  recordTimeUntil(world: World, until: number): void {
     const ms = until - world.time;
-    const leaders = leadersOf(world);
-    const isStale = ({ id, node }: Server) => (this.#told.get(id) ?? 0) > node.currentTerm;
-    if (leaders.length === 0) this.#leaderless += ms;
-    if (leaders.some(isStale)) this.#stale += ms;
+    const leaders = findAllLeaders(world);
+    const isStale = ({ id, node }: Server) =>
+      (this.#highestReplyTerm.get(id) ?? 0) > node.currentTerm;
+    if (leaders.length === 0) this.#leaderlessMs += ms;
+    if (leaders.some(isStale)) this.#staleLeaderMs += ms;
   }
 
   /** Records the term of a reply once it reaches the node that asked. */
-  #answer({ from, path, reply }: Exchange): void {
+  #recordReply({ from, path, reply }: Exchange): void {
     if (path === '/request' || reply === null || reply.body === null) return;
     const { body } = reply;
-    this.#told.set(from, Math.max(body.term, this.#told.get(from) ?? 0));
+    this.#highestReplyTerm.set(from, Math.max(body.term, this.#highestReplyTerm.get(from) ?? 0));
   }
 
-  #hear(fact: Fact): void {
+  #recordFact(fact: Fact): void {
     switch (fact.kind) {
       case 'election-started':
-        if (this.#begun) this.#elections++;
-        this.#vote(fact.node, fact.term, fact.node);
+        if (this.#hasHadLeader) this.#elections++;
+        this.#recordVote(fact.node, fact.term, fact.node);
         break;
       case 'became-leader':
-        if (this.#begun) this.#successors++;
+        if (this.#hasHadLeader) this.#successors++;
         break;
       case 'append-accepted':
-        this.#repeated += fact.entries - fact.stored;
+        this.#repeatedEntries += fact.entries - fact.stored;
         break;
       case 'vote-granted':
-        this.#vote(fact.node, fact.term, fact.candidate);
+        this.#recordVote(fact.node, fact.term, fact.candidate);
         break;
       case 'committed':
       case 'commit-learned':
-        this.#committed = Math.max(this.#committed, fact.to);
+        this.#maxCommitIndex = Math.max(this.#maxCommitIndex, fact.to);
         break;
       default:
     }
   }
 
-  #vote(voter: string, term: number, candidate: string): void {
+  #recordVote(voter: string, term: number, candidate: string): void {
     const ballot = `${voter} in ${term}`;
     this.#votes.set(ballot, (this.#votes.get(ballot) ?? new Set()).add(candidate));
   }
 
-  figures(): Figures {
+  metrics(): RunMetrics {
     return {
       elections: this.#elections,
       successors: this.#successors,
-      repeated: this.#repeated,
-      leaderless: this.#leaderless,
-      stale: this.#stale,
-      committed: this.#committed,
+      repeated: this.#repeatedEntries,
+      leaderless: this.#leaderlessMs,
+      stale: this.#staleLeaderMs,
+      committed: this.#maxCommitIndex,
       votes: Math.max(0, ...[...this.#votes.values()].map(({ size }) => size)),
     };
   }
 }
 
 /** True if a message was lost, came too late, or waits at a frozen process. */
-function isUnheard({ kind }: Fact): boolean {
+function isUndelivered({ kind }: Fact): boolean {
   return kind === 'message-lost' || kind === 'call-failed' || kind === 'message-held';
 }

@@ -1,17 +1,17 @@
-import type { MistakeName } from '../../core/edits/bugs.js';
+import type { BugName } from '../../core/edits/bugs.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Disk } from '../../core/server/server.js';
-import type { Command, Timed } from '../../core/simulation/command.js';
-import type { Settings } from '../../core/simulation/settings.js';
+import type { DiskContents } from '../../core/server/server.js';
+import type { SimulationCommand, TimedCommand } from '../../core/simulation/command.js';
+import type { SimulationSettings } from '../../core/simulation/settings.js';
 import type { Origin } from '../../core/simulation/world.js';
-import type { Figures } from './metrics.js';
+import type { RunMetrics } from './metrics.js';
 
 /**
  * The result of a bug: a safety property breaks, a node's code throws, or everything stays safe and a measured
  * value gets worse.
  */
-export type Harm =
+export type BugSymptom =
   | 'election-safety'
   | 'log-matching'
   | 'leader-completeness'
@@ -19,36 +19,36 @@ export type Harm =
   | 'fresh-reads'
   | 'exactly-once'
   | 'panic'
-  | keyof Figures;
+  | keyof RunMetrics;
 
 /** A command with its time in ms, as in a run file. */
-export type Act = { readonly at: number } & Command;
+export type ReproCommand = { readonly at: number } & SimulationCommand;
 
 /** The smallest run that shows a bug. Its fields are those of a run file (docs/run-file.md). */
-export interface Directed {
-  readonly breaks: Harm;
+export interface BugRepro {
+  readonly breaks: BugSymptom;
   readonly seed?: number;
   readonly nodes?: number;
   readonly capabilities?: readonly CapabilityName[];
   readonly members?: readonly NodeId[];
-  readonly settings?: Partial<Settings>;
-  readonly disks?: readonly Disk[];
-  readonly agenda?: readonly Act[];
+  readonly settings?: Partial<SimulationSettings>;
+  readonly disks?: readonly DiskContents[];
+  readonly agenda?: readonly ReproCommand[];
 }
 
 /** S1 leads from 40 ms on, and has the replies to its first heartbeats at 60. */
-export const elected = { at: 20, do: 'time-out', node: 'S1' } as const satisfies Act;
+export const ELECT_S1 = { at: 20, do: 'time-out', node: 'S1' } as const satisfies ReproCommand;
 
-export function diskWith(...terms: readonly number[]): Disk {
+export function diskWithTerms(...terms: readonly number[]): DiskContents {
   const log = terms.map((term, i) => ({ term, command: `SET x = ${term}${i + 1}` }));
   return { currentTerm: terms.at(-1) ?? 0, votedFor: null, log };
 }
 
 /** The same for every message, so that a run's times are easy to follow. */
-const LATENCY = 10;
+const LATENCY_MS = 10;
 
 /** The starting point of a run in which all nodes have the bug. Null for correct Raft. */
-export function originOf(mistake: MistakeName | null, run: Directed): Origin {
+export function originOfRepro(bug: BugName | null, repro: BugRepro): Origin {
   const {
     seed = 1,
     nodes = 3,
@@ -57,15 +57,15 @@ export function originOf(mistake: MistakeName | null, run: Directed): Origin {
     settings,
     disks = [],
     agenda = [],
-  } = run;
-  const wrong: Timed = { at: 0, command: { do: 'mistake', mistake, node: null } };
+  } = repro;
+  const enableBug: TimedCommand = { at: 0, command: { do: 'mistake', mistake: bug, node: null } };
   return {
     seed,
     nodes,
     ...(capabilities.length > 0 && { capabilities }),
     ...(members !== undefined && { members }),
-    settings: { latency: [LATENCY, LATENCY], ...settings },
+    settings: { latency: [LATENCY_MS, LATENCY_MS], ...settings },
     disks,
-    agenda: [wrong, ...agenda.map(({ at, ...command }): Timed => ({ at, command }))],
+    agenda: [enableBug, ...agenda.map(({ at, ...command }): TimedCommand => ({ at, command }))],
   };
 }

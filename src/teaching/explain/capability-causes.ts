@@ -1,131 +1,148 @@
-import type { BeyondFact } from '../../core/raft/capability-facts.js';
+import type { CapabilityFact } from '../../core/raft/capability-facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import { sessionOf } from '../../core/server/state.js';
-import { serverOf } from '../../core/simulation/world.js';
-import { does } from '../../core/history/fact-traits.js';
-import type { Cause, Effect } from './cause-search.js';
+import { findClientSession } from '../../core/server/state.js';
+import { findServer } from '../../core/simulation/world.js';
+import { hasFactRole } from '../../core/history/fact-traits.js';
+import type { EventCause, CauseSearch } from './cause-search.js';
 import {
-  committing,
-  compacted,
-  configured,
-  elected,
-  inTerm,
-  inTheWayOfVote,
-  stored,
-  type Found,
-  type More,
-  type Of,
+  findCommitInSameEvent,
+  findCompactionCause,
+  findConfigurationCause,
+  findLeadershipCause,
+  findTermCause,
+  findVoteRejectionCause,
+  findStoredEntryCause,
+  type OptionalCauses,
+  type CauseFinder,
+  type FactOfKind,
 } from './origins.js';
 
-const asked = (effect: Effect) => effect.sibling('act', 'client-asked');
+const clientRequestCause = (search: CauseSearch) => search.causeInSameEvent('act', 'client-asked');
 
 /** Causes of the facts that only capabilities emit, besides the message or timer behind the event. */
-export const BEYOND: { readonly [K in BeyondFact['kind']]: More<Of<K>> | null } = {
-  'pre-vote-started': (f, effect) => [configured(f.node, effect)],
+export const CAPABILITY_CAUSE_FINDERS: {
+  readonly [K in CapabilityFact['kind']]: CauseFinder<FactOfKind<K>> | null;
+} = {
+  'pre-vote-started': (f, search) => [findConfigurationCause(f.node, search)],
   'pre-vote-granted': null,
-  'pre-vote-refused': (f, effect) => [inTheWayOfVote(f, effect)],
-  'pre-vote-counted': (f, effect) => [f.old === undefined ? null : configured(f.node, effect)],
-  'stepped-down': (f, effect) => {
-    if (f.rule === 'members') return [committing(f.node, effect), configured(f.node, effect)];
-    const last = contacts(
+  'pre-vote-refused': (f, search) => [findVoteRejectionCause(f, search)],
+  'pre-vote-counted': (f, search) => [
+    f.old === undefined ? null : findConfigurationCause(f.node, search),
+  ],
+  'stepped-down': (f, search) => {
+    if (f.rule === 'members')
+      return [findCommitInSameEvent(f.node, search), findConfigurationCause(f.node, search)];
+    const staleContacts = findContactCauses(
       'old-contact',
       f.node,
-      effect,
-      (at) => at <= effect.world.time - f.within,
+      search,
+      (at) => at <= search.world.time - f.within,
     );
-    return [...(last.length > 0 ? last : [elected(f.node, effect)]), configured(f.node, effect)];
+    return [
+      ...(staleContacts.length > 0 ? staleContacts : [findLeadershipCause(f.node, search)]),
+      findConfigurationCause(f.node, search),
+    ];
   },
 
   'transfer-started': null,
-  'timeout-now-sent': (f, effect) => [
-    effect.sibling('transfer', 'transfer-started', f.node) ?? handingOver(f.node, effect),
+  'timeout-now-sent': (f, search) => [
+    search.causeInSameEvent('transfer', 'transfer-started', f.node) ??
+      findTransferCause(f.node, search),
   ],
-  'timeout-now-ignored': (f, effect) => [
-    f.term < f.currentTerm ? inTerm(f.node, f.currentTerm, effect) : configured(f.node, effect),
+  'timeout-now-ignored': (f, search) => [
+    f.term < f.currentTerm
+      ? findTermCause(f.node, f.currentTerm, search)
+      : findConfigurationCause(f.node, search),
   ],
-  'transfer-given-up': (f, effect) => [handingOver(f.node, effect)],
+  'transfer-given-up': (f, search) => [findTransferCause(f.node, search)],
 
-  'read-taken': (_, effect) => [asked(effect)],
-  'read-waits': (f, effect) => [asked(effect), elected(f.node, effect)],
-  'read-confirmed': confirmations,
-  'read-by-lease': (f, effect) => [
-    asked(effect),
-    ...contacts('contact', f.node, effect, () => true),
+  'read-taken': (_, search) => [clientRequestCause(search)],
+  'read-waits': (f, search) => [clientRequestCause(search), findLeadershipCause(f.node, search)],
+  'read-confirmed': findReadConfirmationCauses,
+  'read-by-lease': (f, search) => [
+    clientRequestCause(search),
+    ...findContactCauses('contact', f.node, search, () => true),
   ],
-  'read-locally': (_, effect) => [asked(effect)],
+  'read-locally': (_, search) => [clientRequestCause(search)],
 
-  'snapshot-taken': (f, effect) => [committedUpTo(f.node, f.lastIncludedIndex, effect)],
-  'snapshot-sent': (f, effect) => [compacted(f.node, f.nextIndex, effect)],
-  'snapshot-refused': (f, effect) => [inTerm(f.node, f.currentTerm, effect)],
-  'snapshot-ignored': (f, effect) => [committedUpTo(f.node, f.lastIncludedIndex, effect)],
+  'snapshot-taken': (f, search) => [findCommitIndexCause(f.node, f.lastIncludedIndex, search)],
+  'snapshot-sent': (f, search) => [findCompactionCause(f.node, f.nextIndex, search)],
+  'snapshot-refused': (f, search) => [findTermCause(f.node, f.currentTerm, search)],
+  'snapshot-ignored': (f, search) => [findCommitIndexCause(f.node, f.lastIncludedIndex, search)],
   'snapshot-installed': null,
   'snapshot-acknowledged': null,
 
-  'client-registered': (f, effect) => [
-    committing(f.node, effect),
-    stored('entry', f.node, f.index, null, effect),
+  'client-registered': (f, search) => [
+    findCommitInSameEvent(f.node, search),
+    findStoredEntryCause('entry', f.node, f.index, null, search),
   ],
-  'duplicate-skipped': (f, effect) => [
-    committing(f.node, effect),
-    stored('entry', f.node, f.index, null, effect),
-    f.first === null ? null : stored('first-try', f.node, f.first, null, effect),
-    executed(f, effect),
+  'duplicate-skipped': (f, search) => [
+    findCommitInSameEvent(f.node, search),
+    findStoredEntryCause('entry', f.node, f.index, null, search),
+    f.first === null ? null : findStoredEntryCause('first-try', f.node, f.first, null, search),
+    findFirstExecutionCause(f, search),
   ],
 
-  configured: ({ node, how, index }, effect) => [
-    how === 'applied' ? committedUpTo(node, index, effect) : null,
+  configured: ({ node, how, index }, search) => [
+    how === 'applied' ? findCommitIndexCause(node, index, search) : null,
     how === 'appended'
-      ? nextStep(node, effect)
-      : (effect.sibling('snapshot', 'snapshot-installed', node) ??
-        effect.sibling('entry', how === 'received' ? 'append-accepted' : 'entries-deleted', node)),
+      ? findMembershipStepCause(node, search)
+      : (search.causeInSameEvent('snapshot', 'snapshot-installed', node) ??
+        search.causeInSameEvent(
+          'entry',
+          how === 'received' ? 'append-accepted' : 'entries-deleted',
+          node,
+        )),
   ],
-  'configuration-refused': ({ node, reason }, effect) => {
-    if (reason === 'transferring') return [handingOver(node, effect)];
-    if (reason === 'no-commit-in-term') return [elected(node, effect)];
-    return reason === 'under-way' ? [catchingUp(node, effect) ?? configured(node, effect)] : [];
+  'configuration-refused': ({ node, reason }, search) => {
+    if (reason === 'transferring') return [findTransferCause(node, search)];
+    if (reason === 'no-commit-in-term') return [findLeadershipCause(node, search)];
+    return reason === 'under-way'
+      ? [findCatchUpCause(node, search) ?? findConfigurationCause(node, search)]
+      : [];
   },
   'catch-up-started': null,
-  'caught-up': (f, effect) => [catchingUp(f.node, effect)],
-  'catch-up-failed': (f, effect) => [catchingUp(f.node, effect)],
+  'caught-up': (f, search) => [findCatchUpCause(f.node, search)],
+  'catch-up-failed': (f, search) => [findCatchUpCause(f.node, search)],
 };
 
-const beyondOf = (node: RaftNode | undefined) => node?.leadership?.beyond;
+const capabilityStateOf = (node: RaftNode | undefined) => node?.leadership?.beyond;
 
-export function handingOver(id: NodeId, effect: Effect): Cause | null {
-  const since = beyondOf(serverOf(effect.before, id)?.node)?.transfer?.since ?? NaN;
-  const holds = (node: RaftNode) => beyondOf(node)?.transfer?.since === since;
-  return effect.since('transfer', id, holds, 'beyond', effect.before.events);
+export function findTransferCause(id: NodeId, search: CauseSearch): EventCause | null {
+  const since = capabilityStateOf(findServer(search.before, id)?.node)?.transfer?.since ?? NaN;
+  const holds = (node: RaftNode) => capabilityStateOf(node)?.transfer?.since === since;
+  return search.causeOfNodeState('transfer', id, holds, 'beyond', search.before.events);
 }
 
-function catchingUp(id: NodeId, effect: Effect): Cause | null {
-  return effect.since(
+function findCatchUpCause(id: NodeId, search: CauseSearch): EventCause | null {
+  return search.causeOfNodeState(
     'catch-up',
     id,
-    (node) => beyondOf(node)?.catchUp !== undefined,
+    (node) => capabilityStateOf(node)?.catchUp !== undefined,
     'beyond',
-    effect.before.events,
+    search.before.events,
   );
 }
 
 /** The reason why a leader continues a membership change by itself. */
-export function nextStep(node: NodeId, effect: Effect): Cause | null {
-  if (effect.act?.fact?.kind === 'reconfigure-by-hand') return null;
-  return effect.sibling('act', 'caught-up', node) ?? committing(node, effect);
+export function findMembershipStepCause(node: NodeId, search: CauseSearch): EventCause | null {
+  if (search.userActionCause?.fact?.kind === 'reconfigure-by-hand') return null;
+  return search.causeInSameEvent('act', 'caught-up', node) ?? findCommitInSameEvent(node, search);
 }
 
 /** The latest reply from each follower whose contact with a leader passes a test. */
-function contacts(
-  matter: 'contact' | 'old-contact',
+function findContactCauses(
+  stateKind: 'contact' | 'old-contact',
   id: NodeId,
-  effect: Effect,
-  counts: (at: number) => boolean,
-): Found {
+  search: CauseSearch,
+  isRelevant: (at: number) => boolean,
+): OptionalCauses {
   return (
-    Object.entries(beyondOf(serverOf(effect.before, id)?.node)?.heardAt ?? {})
-      .filter(([, at]) => counts(at))
+    Object.entries(capabilityStateOf(findServer(search.before, id)?.node)?.heardAt ?? {})
+      .filter(([, at]) => isRelevant(at))
       .map(([follower, at]) => {
-        const holds = (node: RaftNode) => beyondOf(node)?.heardAt[follower] === at;
-        return effect.since(matter, id, holds, 'nextIndex', effect.before.events);
+        const holds = (node: RaftNode) => capabilityStateOf(node)?.heardAt[follower] === at;
+        return search.causeOfNodeState(stateKind, id, holds, 'nextIndex', search.before.events);
       })
       // A late rejection is a contact too, but has no sentence.
       .filter((cause) => cause?.fact != null)
@@ -133,33 +150,42 @@ function contacts(
 }
 
 /** The arrival of a read, and the earlier replies that confirmed it. */
-function confirmations({ node, command }: Of<'read-confirmed'>, effect: Effect): Found {
-  const read = beyondOf(serverOf(effect.before, node)?.node)?.reads.find(
-    (one) => one.command === command,
+function findReadConfirmationCauses(
+  { node, command }: FactOfKind<'read-confirmed'>,
+  search: CauseSearch,
+): OptionalCauses {
+  const read = capabilityStateOf(findServer(search.before, node)?.node)?.reads.find(
+    (pending) => pending.command === command,
   );
-  if (read === undefined) return [asked(effect)];
+  if (read === undefined) return [clientRequestCause(search)];
   const holds = (leader: RaftNode) =>
-    beyondOf(leader)?.reads.some(({ call }) => call === read.call) === true;
+    capabilityStateOf(leader)?.reads.some(({ call }) => call === read.call) === true;
   return [
-    effect.since('read', node, holds, 'beyond', effect.before.events),
-    ...contacts('contact', node, effect, (at) => at >= read.askedAt),
+    search.causeOfNodeState('read', node, holds, 'beyond', search.before.events),
+    ...findContactCauses('contact', node, search, (at) => at >= read.askedAt),
   ];
 }
 
-function committedUpTo(node: NodeId, index: number, effect: Effect): Cause | null {
-  return effect.since('commit', node, ({ commitIndex }) => commitIndex >= index, 'commitIndex');
+function findCommitIndexCause(node: NodeId, index: number, search: CauseSearch): EventCause | null {
+  return search.causeOfNodeState(
+    'commit',
+    node,
+    ({ commitIndex }) => commitIndex >= index,
+    'commitIndex',
+  );
 }
 
 /** The step that recorded a client's sequence number in a node's sessions. */
-function executed(
-  { node, client, sequence }: Of<'duplicate-skipped'>,
-  effect: Effect,
-): Cause | null {
-  return effect.sinceWorld(
+function findFirstExecutionCause(
+  { node, client, sequence }: FactOfKind<'duplicate-skipped'>,
+  search: CauseSearch,
+): EventCause | null {
+  return search.causeOfWorldState(
     'session',
     (world) =>
-      (sessionOf(serverOf(world, node)?.sessions ?? {}, client)?.sequence ?? -1) >= sequence,
+      (findClientSession(findServer(world, node)?.sessions ?? {}, client)?.sequence ?? -1) >=
+      sequence,
     ({ event: { facts } }) =>
-      facts.find((fact) => does(fact, 'sets commitIndex')) ?? facts[0] ?? null,
+      facts.find((fact) => hasFactRole(fact, 'sets commitIndex')) ?? facts[0] ?? null,
   );
 }

@@ -1,4 +1,4 @@
-import { isJoint, isVoter } from '../../core/raft/configuration.js';
+import { isJointConfiguration, isVoter } from '../../core/raft/configuration.js';
 import {
   configurationOf,
   hasFixedMembers,
@@ -7,21 +7,21 @@ import {
 } from '../../core/raft/node.js';
 import {
   hasQuorum,
-  holdersOf,
+  nodesWithEntry,
   otherVotersOf,
-  votersBut,
-  votersOf,
+  votersExcept,
+  voterSetsOf,
 } from '../../core/raft/quorum.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { serverOf, timing, type World } from '../../core/simulation/world.js';
-import { countsOf, isShort } from './counts.js';
-import { entryAt } from './entries.js';
-import type { Of } from './origins.js';
+import { findServer, stepTimeFor, type World } from '../../core/simulation/world.js';
+import { tallyPerVoterSet, isShortOfMajority } from './counts.js';
+import { entryOrNullAt } from './entries.js';
+import type { FactOfKind } from './origins.js';
 
-const LACKS = ['lacks-old', 'lacks-new', 'lacks-both'] as const;
+const MISSING_MAJORITY_OUTCOMES = ['lacks-old', 'lacks-new', 'lacks-both'] as const;
 
 /** The decisions that capabilities add. Some outcomes never happen in correct Raft, but people expect them. */
-export const BEYOND_OUTCOMES = {
+export const CAPABILITY_OUTCOMES = {
   noOp: ['commits-no-op', 'commits-all', 'commits-nothing'],
   backup: ['one-back', 'skips-back'],
   quorum: ['keeps-leading', 'resigns', 'starts-election'],
@@ -36,51 +36,52 @@ export const BEYOND_OUTCOMES = {
   join: ['counts-at-once', 'learns-first'],
   learnerCopy: ['commits', 'not-a-voter'],
   voterCopy: ['commits', 'too-few-voters'],
-  jointCopy: ['commits', ...LACKS],
-  jointVote: ['leads', ...LACKS],
+  jointCopy: ['commits', ...MISSING_MAJORITY_OUTCOMES],
+  jointVote: ['leads', ...MISSING_MAJORITY_OUTCOMES],
 } as const;
 
-type Outcomes = typeof BEYOND_OUTCOMES;
+type Outcomes = typeof CAPABILITY_OUTCOMES;
 
 /** `fact` shows the outcome, and `given` has the values that the question's text mentions. */
-const decided = <D extends keyof Outcomes, Given extends object>(
+const makeDecision = <D extends keyof Outcomes, Given extends object>(
   decision: D,
   outcome: Outcomes[D][number],
   fact: Fact & { readonly node: NodeId },
   given: Given,
 ) => ({ decision, outcome, fact, node: fact.node, given: { ...given, node: fact.node } });
 
-export type BeyondDecided = NonNullable<ReturnType<typeof decidedBeyond>>;
+export type CapabilityDecision = NonNullable<ReturnType<typeof findCapabilityDecision>>;
 
-const told = <K extends Fact['kind']>({ event }: World, ...kinds: readonly K[]) =>
-  event.facts.find((fact): fact is Of<K> => kinds.includes(fact.kind as K));
+const findFact = <K extends Fact['kind']>({ event }: World, ...kinds: readonly K[]) =>
+  event.facts.find((fact): fact is FactOfKind<K> => kinds.includes(fact.kind as K));
 
 /** The most important decision of a capability in an event; null if there is none. */
-export function decidedBeyond(before: World, after: World) {
+export function findCapabilityDecision(before: World, after: World) {
   const id = after.event.facts.find((fact) => 'rule' in fact)?.node ?? '';
-  const [was, is] = [before, after].map((world) => serverOf(world, id)?.node);
-  if (after.capabilities.length === 0 || was === undefined || is === undefined) return null;
+  const [nodeBefore, nodeAfter] = [before, after].map((world) => findServer(world, id)?.node);
+  if (after.capabilities.length === 0 || nodeBefore === undefined || nodeAfter === undefined)
+    return null;
   return (
-    onSnapshot(after, was) ??
-    onSession(after, is) ??
-    onRead(after, was, is) ??
-    onChange(after, was) ??
-    onJointVote(after, is) ??
-    onCopy(after, was, is) ??
-    onRejection(after, was) ??
-    onTimeoutNow(after) ??
-    onHeartbeat(after, was)
+    snapshotDecision(after, nodeBefore) ??
+    sessionDecision(after, nodeAfter) ??
+    readDecision(after, nodeBefore, nodeAfter) ??
+    membershipDecision(after, nodeBefore) ??
+    jointVoteDecision(after, nodeAfter) ??
+    commitDecision(after, nodeBefore, nodeAfter) ??
+    rejectionDecision(after, nodeBefore) ??
+    timeoutNowDecision(after) ??
+    checkQuorumDecision(after, nodeBefore)
   );
 }
 
-function onSnapshot(world: World, { commitIndex }: RaftNode) {
-  const fact = told(world, 'snapshot-installed', 'snapshot-ignored', 'snapshot-refused');
+function snapshotDecision(world: World, { commitIndex }: RaftNode) {
+  const fact = findFact(world, 'snapshot-installed', 'snapshot-ignored', 'snapshot-refused');
   if (fact === undefined) return null;
   const { leader, term, lastIncludedIndex } = fact;
   const given = { leader, term, lastIncludedIndex, commitIndex };
   if (fact.kind === 'snapshot-installed')
-    return decided('snapshot', fact.kept > 0 ? 'keeps-newer' : 'replaces-log', fact, given);
-  return decided(
+    return makeDecision('snapshot', fact.kept > 0 ? 'keeps-newer' : 'replaces-log', fact, given);
+  return makeDecision(
     'snapshot',
     fact.kind === 'snapshot-ignored' ? 'ignores' : 'stale-term',
     fact,
@@ -89,107 +90,128 @@ function onSnapshot(world: World, { commitIndex }: RaftNode) {
 }
 
 /** Every server decides the same, so the question is only asked for the leader. */
-function onSession(world: World, { log }: RaftNode) {
-  const commit = told(world, 'committed');
-  const { session, command = '' } = entryAt(log, commit?.to ?? 0) ?? {};
+function sessionDecision(world: World, { log }: RaftNode) {
+  const commit = findFact(world, 'committed');
+  const { session, command = '' } = entryOrNullAt(log, commit?.to ?? 0) ?? {};
   if (commit === undefined || session === undefined) return null;
   const skipped = world.event.facts.findLast((fact) => fact.kind === 'duplicate-skipped');
   const given = { ...session, command, index: commit.to };
   return skipped?.index === commit.to
-    ? decided('session', 'skips', skipped, given)
-    : decided('session', 'executes', commit, given);
+    ? makeDecision('session', 'skips', skipped, given)
+    : makeDecision('session', 'executes', commit, given);
 }
 
-const READS = {
+const READ_OUTCOMES = {
   'read-by-lease': 'answers',
   'read-confirmed': 'answers',
   'read-taken': 'confirms-first',
   'read-waits': 'commits-first',
 } as const;
 
-function onRead(world: World, was: RaftNode, is: RaftNode) {
-  const confirmed = told(world, 'read-confirmed');
-  const taken = told(world, 'read-by-lease', 'read-taken', 'read-waits');
-  if (taken !== undefined) {
-    const fact = confirmed ?? taken;
-    return decided('read', READS[fact.kind], fact, { command: taken.command });
+function readDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode) {
+  const confirmed = findFact(world, 'read-confirmed');
+  const accepted = findFact(world, 'read-by-lease', 'read-taken', 'read-waits');
+  if (accepted !== undefined) {
+    const fact = confirmed ?? accepted;
+    return makeDecision('read', READ_OUTCOMES[fact.kind], fact, { command: accepted.command });
   }
-  const [read] = was.leadership?.beyond?.reads ?? [];
-  const reply = told(world, 'append-acknowledged');
+  const [read] = nodeBefore.leadership?.beyond?.reads ?? [];
+  const reply = findFact(world, 'append-acknowledged');
   if (
     read === undefined ||
     reply === undefined ||
     world.event.kind !== 'message' ||
-    is.leadership === null
+    nodeAfter.leadership === null
   )
     return null;
   const { follower } = reply;
   // Further replies from one follower change nothing.
-  if (!confirmed && (was.leadership?.beyond?.heardAt[follower] ?? -1) >= read.askedAt) return null;
+  if (!confirmed && (nodeBefore.leadership?.beyond?.heardAt[follower] ?? -1) >= read.askedAt)
+    return null;
   const given = {
     follower,
     command: read.command,
     askedAt: read.askedAt,
     sentAt: world.event.exchange.sentAt,
   };
-  return decided('confirmation', confirmed ? 'answers' : 'read-waits', confirmed ?? reply, given);
+  return makeDecision(
+    'confirmation',
+    confirmed ? 'answers' : 'read-waits',
+    confirmed ?? reply,
+    given,
+  );
 }
 
-function onChange(world: World, was: RaftNode) {
-  const wanted = told(world, 'reconfigure-by-hand');
-  const fact = told(world, 'configuration-refused', 'catch-up-started', 'configured');
+function membershipDecision(world: World, nodeBefore: RaftNode) {
+  const request = findFact(world, 'reconfigure-by-hand');
+  const fact = findFact(world, 'configuration-refused', 'catch-up-started', 'configured');
   if (fact?.kind === 'configured' && fact.how === 'received') {
-    const isOpen = (serverOf(world, was.id)?.node.commitIndex ?? 0) < fact.index;
-    return isOpen ? decided('configuration', 'at-once', fact, { index: fact.index }) : null;
+    const isUncommitted = (findServer(world, nodeBefore.id)?.node.commitIndex ?? 0) < fact.index;
+    return isUncommitted
+      ? makeDecision('configuration', 'at-once', fact, { index: fact.index })
+      : null;
   }
-  if (wanted === undefined || fact === undefined) return null;
+  if (request === undefined || fact === undefined) return null;
   if (fact.kind === 'catch-up-started')
-    return decided('join', 'learns-first', fact, { learners: fact.learners });
+    return makeDecision('join', 'learns-first', fact, { learners: fact.learners });
   const reason = 'reason' in fact ? fact.reason : 'accepts';
-  const outcome = BEYOND_OUTCOMES.change.find((one) => one === reason);
-  return outcome === undefined ? null : decided('change', outcome, fact, { voters: wanted.voters });
+  const outcome = CAPABILITY_OUTCOMES.change.find((one) => one === reason);
+  return outcome === undefined
+    ? null
+    : makeDecision('change', outcome, fact, { voters: request.voters });
 }
 
 /** Names the majorities of a joint configuration that these servers fall short of. */
-function lacksOf(node: RaftNode, ids: readonly NodeId[]) {
-  const [old, next] = countsOf(node, ids).map(isShort);
+function missingMajorityOutcome(node: RaftNode, ids: readonly NodeId[]) {
+  const [old, next] = tallyPerVoterSet(node, ids).map(isShortOfMajority);
   return old === next ? 'lacks-both' : old === true ? 'lacks-old' : 'lacks-new';
 }
 
-function onJointVote(world: World, is: RaftNode) {
-  const vote = told(world, 'vote-counted');
+function jointVoteDecision(world: World, nodeAfter: RaftNode) {
+  const vote = findFact(world, 'vote-counted');
   if (vote?.old === undefined) return null;
-  const won = told(world, 'became-leader');
-  const outcome = won ? 'leads' : lacksOf(is, is.candidacy?.granted ?? []);
-  return decided('jointVote', outcome, won ?? vote, { voter: vote.voter, granted: vote.granted });
+  const won = findFact(world, 'became-leader');
+  const outcome = won
+    ? 'leads'
+    : missingMajorityOutcome(nodeAfter, nodeAfter.candidacy?.granted ?? []);
+  return makeDecision('jointVote', outcome, won ?? vote, {
+    voter: vote.voter,
+    granted: vote.granted,
+  });
 }
 
-function onCopy(world: World, was: RaftNode, is: RaftNode) {
-  const reply = told(world, 'append-acknowledged');
-  if (reply === undefined || reply.matchIndex <= Math.max(reply.before, was.commitIndex))
+function commitDecision(world: World, nodeBefore: RaftNode, nodeAfter: RaftNode) {
+  const reply = findFact(world, 'append-acknowledged');
+  if (reply === undefined || reply.matchIndex <= Math.max(reply.before, nodeBefore.commitIndex))
     return null;
   const { follower, matchIndex: index } = reply;
-  const commit = told(world, 'committed');
+  const commit = findFact(world, 'committed');
   const [fact, given] = [commit ?? reply, { follower, index }];
-  if (hasFixedMembers(was)) {
-    const isFirst = entryAt(was.log, index)?.command === '' && index > was.commitIndex + 1;
-    if (!isFirst || (commit?.to ?? index) !== index) return null;
-    return decided('noOp', commit ? 'commits-all' : 'commits-nothing', fact, {
+  if (hasFixedMembers(nodeBefore)) {
+    const isNoOpAfterOldEntries =
+      entryOrNullAt(nodeBefore.log, index)?.command === '' && index > nodeBefore.commitIndex + 1;
+    if (!isNoOpAfterOldEntries || (commit?.to ?? index) !== index) return null;
+    return makeDecision('noOp', commit ? 'commits-all' : 'commits-nothing', fact, {
       ...given,
-      commitIndex: was.commitIndex,
+      commitIndex: nodeBefore.commitIndex,
     });
   }
-  const configuration = configurationOf(was);
+  const configuration = configurationOf(nodeBefore);
   if (!isVoter(configuration, follower))
-    return decided('learnerCopy', commit ? 'commits' : 'not-a-voter', fact, given);
-  const holders = holdersOf(is, index);
-  if (!commit && !countsOf(was, holders).some(isShort)) return null;
-  return isJoint(configuration)
-    ? decided('jointCopy', commit ? 'commits' : lacksOf(was, holders), fact, given)
-    : decided('voterCopy', commit ? 'commits' : 'too-few-voters', fact, given);
+    return makeDecision('learnerCopy', commit ? 'commits' : 'not-a-voter', fact, given);
+  const holders = nodesWithEntry(nodeAfter, index);
+  if (!commit && !tallyPerVoterSet(nodeBefore, holders).some(isShortOfMajority)) return null;
+  return isJointConfiguration(configuration)
+    ? makeDecision(
+        'jointCopy',
+        commit ? 'commits' : missingMajorityOutcome(nodeBefore, holders),
+        fact,
+        given,
+      )
+    : makeDecision('voterCopy', commit ? 'commits' : 'too-few-voters', fact, given);
 }
 
-function onRejection(world: World, { log }: RaftNode) {
+function rejectionDecision(world: World, { log }: RaftNode) {
   const { event, capabilities } = world;
   if (event.kind !== 'message' || event.exchange.path !== '/append_entries') return null;
   const {
@@ -199,26 +221,31 @@ function onRejection(world: World, { log }: RaftNode) {
   } = event.exchange;
   if (reply?.body?.success !== false) return null;
   const given = { follower, prevLogIndex, snapshot: log.start };
-  const sent = told(world, 'snapshot-sent');
-  if (sent !== undefined) return decided('compacted', 'sends-snapshot', sent, given);
-  const fact = told(world, 'next-index-lowered');
+  const sent = findFact(world, 'snapshot-sent');
+  if (sent !== undefined) return makeDecision('compacted', 'sends-snapshot', sent, given);
+  const fact = findFact(world, 'next-index-lowered');
   if (fact === undefined || fact.snapshot !== undefined) return null;
   if (!capabilities.includes('fast-backup'))
-    return log.start > 0 ? decided('compacted', 'tries-again', fact, given) : null;
+    return log.start > 0 ? makeDecision('compacted', 'tries-again', fact, given) : null;
   const { lastLogIndex = 0, conflictTerm = 0, conflictIndex = 0 } = reply.body;
   if (reply.body.lastLogIndex === undefined && conflictIndex === 0) return null;
   const outcome = fact.nextIndex === fact.before - 1 ? 'one-back' : 'skips-back';
   return fact.nextIndex > fact.before
     ? null
-    : decided('backup', outcome, fact, { ...given, lastLogIndex, conflictTerm, conflictIndex });
+    : makeDecision('backup', outcome, fact, {
+        ...given,
+        lastLogIndex,
+        conflictTerm,
+        conflictIndex,
+      });
 }
 
-function onTimeoutNow(world: World) {
+function timeoutNowDecision(world: World) {
   const { event } = world;
-  const fact = told(world, 'election-started', 'timeout-now-ignored');
+  const fact = findFact(world, 'election-started', 'timeout-now-ignored');
   if (fact === undefined || event.kind !== 'message' || event.exchange.path !== '/timeout_now')
     return null;
-  return decided(
+  return makeDecision(
     'takeOver',
     fact.kind === 'election-started' ? 'starts-election' : 'ignores',
     fact,
@@ -227,10 +254,10 @@ function onTimeoutNow(world: World) {
 }
 
 /** Asks once for each voter that falls silent. */
-function onHeartbeat(world: World, was: RaftNode) {
+function checkQuorumDecision(world: World, nodeBefore: RaftNode) {
   const { capabilities, seed, settings, time, oddities } = world;
-  const fact = told(world, 'stepped-down', 'heartbeat-sent');
-  const { beyond, heartbeatTimer } = was.leadership ?? {};
+  const fact = findFact(world, 'stepped-down', 'heartbeat-sent');
+  const { beyond, heartbeatTimer } = nodeBefore.leadership ?? {};
   if (
     !capabilities.includes('check-quorum') ||
     beyond == null ||
@@ -238,16 +265,17 @@ function onHeartbeat(world: World, was: RaftNode) {
     fact.rule === 'members'
   )
     return null;
-  const [, longest = 0] =
-    timing(seed, settings, 0, time, oddities.clocks[was.id] ?? 1).electionTimeouts ?? [];
-  const resigns = fact.kind === 'stepped-down';
-  const ms = resigns ? fact.within : longest;
-  const overdue = (id: NodeId) => time - ms - Math.max(beyond.since, beyond.heardAt[id] ?? 0);
-  const silent = otherVotersOf(was).filter((id) => overdue(id) >= 0);
+  const [, maxTimeout = 0] =
+    stepTimeFor(seed, settings, 0, time, oddities.clocks[nodeBefore.id] ?? 1).electionTimeouts ??
+    [];
+  const stepsDown = fact.kind === 'stepped-down';
+  const ms = stepsDown ? fact.within : maxTimeout;
+  const overdueMs = (id: NodeId) => time - ms - Math.max(beyond.since, beyond.heardAt[id] ?? 0);
+  const silent = otherVotersOf(nodeBefore).filter((id) => overdueMs(id) >= 0);
   // etcd counts ticks instead of ms, so after a pause it can decide otherwise than the silence suggests.
-  const hasMajority = hasQuorum(votersOf(was), votersBut(was, silent));
-  if (hasMajority === resigns && oddities.mistakes[was.id] === undefined) return null;
-  if (resigns) return decided('quorum', 'resigns', fact, { silent, ms });
-  const isNews = silent.some((id) => overdue(id) < (heartbeatTimer?.duration ?? 0));
-  return isNews ? decided('quorum', 'keeps-leading', fact, { silent, ms }) : null;
+  const hasMajority = hasQuorum(voterSetsOf(nodeBefore), votersExcept(nodeBefore, silent));
+  if (hasMajority === stepsDown && oddities.mistakes[nodeBefore.id] === undefined) return null;
+  if (stepsDown) return makeDecision('quorum', 'resigns', fact, { silent, ms });
+  const isNewlySilent = silent.some((id) => overdueMs(id) < (heartbeatTimer?.duration ?? 0));
+  return isNewlySilent ? makeDecision('quorum', 'keeps-leading', fact, { silent, ms }) : null;
 }

@@ -1,15 +1,15 @@
-import { newVoters } from '../../core/raft/configuration.js';
-import { inContact } from '../../core/raft/check-quorum.js';
-import { isChanging } from '../../core/raft/members.js';
+import { newestVoterSet } from '../../core/raft/configuration.js';
+import { nodesInContact } from '../../core/raft/check-quorum.js';
+import { isChangingMembers } from '../../core/raft/members.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
-import { holdersOf, votersBut } from '../../core/raft/quorum.js';
+import { nodesWithEntry, votersExcept } from '../../core/raft/quorum.js';
 import type { World } from '../../core/simulation/world.js';
-import { countsOf, isShort } from './counts.js';
-import { termAtCommit } from './members/contact.js';
-import type { BeyondDecided } from './capability-questions.js';
-import type { Outcome } from './question.js';
+import { tallyPerVoterSet, isShortOfMajority } from './counts.js';
+import { termAtCommitIndex } from './members/contact.js';
+import type { CapabilityDecision } from './capability-questions.js';
+import type { DecisionOutcome } from './question.js';
 
-type Plain =
+type SimpleRefutationKind =
   | 'too'
   | 'commits-in-order'
   | 'no-election-timer'
@@ -25,8 +25,8 @@ type Plain =
   | 'invited';
 
 /** The reasons that capabilities add against a predicted outcome. */
-export type BeyondRefutation =
-  | { readonly kind: Plain }
+export type CapabilityRefutation =
+  | { readonly kind: SimpleRefutationKind }
   | {
       readonly kind: 'still-in-log' | 'not-that-far' | 'nothing-after' | 'ends-differ';
       readonly index: number;
@@ -40,16 +40,16 @@ export type BeyondRefutation =
       readonly oldSize: number;
     };
 
-const hasOwnCommit = (node: RaftNode) =>
-  node.commitIndex > 0 && termAtCommit(node) === node.currentTerm;
+const hasCommitInTerm = (node: RaftNode) =>
+  node.commitIndex > 0 && termAtCommitIndex(node) === node.currentTerm;
 
 /** Why a capability did not decide as predicted; null if the actual outcome already explains it. */
-export function againstBeyond(
-  question: BeyondDecided,
+export function refuteCapabilityPrediction(
+  question: CapabilityDecision,
   before: World,
   node: RaftNode,
-  said: Outcome,
-): BeyondRefutation | null {
+  predicted: DecisionOutcome,
+): CapabilityRefutation | null {
   const { decision, outcome, given, fact } = question;
   // Edited code can decide wrongly without a named bug.
   if ('despite' in fact) return null;
@@ -57,31 +57,35 @@ export function againstBeyond(
     case 'noOp':
     case 'voterCopy':
     case 'jointCopy':
-      if (said === 'commits-no-op') return { kind: 'commits-in-order' };
+      if (predicted === 'commits-no-op') return { kind: 'commits-in-order' };
       return fact.kind === 'committed'
         ? null
-        : shortfall(node, [...holdersOf(node, given.index), given.follower]);
+        : tallyIfNoMajority(node, [...nodesWithEntry(node, given.index), given.follower]);
     case 'jointVote': {
       const granted = [...(node.candidacy?.granted ?? []), ...(given.granted ? [given.voter] : [])];
-      return outcome === 'leads' ? null : shortfall(node, granted);
+      return outcome === 'leads' ? null : tallyIfNoMajority(node, granted);
     }
     case 'quorum': {
-      if (said === 'starts-election') return { kind: 'no-election-timer' };
-      return said === 'resigns' ? counted(node, votersBut(node, given.silent)) : null;
+      if (predicted === 'starts-election') return { kind: 'no-election-timer' };
+      return predicted === 'resigns'
+        ? tallyRefutation(node, votersExcept(node, given.silent))
+        : null;
     }
     case 'takeOver':
-      return said === 'leads-at-once' ? { kind: 'needs-votes' } : null;
+      return predicted === 'leads-at-once' ? { kind: 'needs-votes' } : null;
     case 'read':
-      if (said === 'logs-it') return { kind: 'read-changes-nothing' };
-      return said === 'commits-first' && hasOwnCommit(node) ? { kind: 'has-own-commit' } : null;
+      if (predicted === 'logs-it') return { kind: 'read-changes-nothing' };
+      return predicted === 'commits-first' && hasCommitInTerm(node)
+        ? { kind: 'has-own-commit' }
+        : null;
     case 'confirmation': {
       if (outcome === 'answers') return null;
       const { askedAt, sentAt, follower } = given;
-      const heard = [
-        ...inContact(node, (at) => at >= askedAt),
+      const confirmedBy = [
+        ...nodesInContact(node, (at) => at >= askedAt),
         ...(sentAt >= askedAt ? [follower] : []),
       ];
-      return shortfall(node, heard) ?? { kind: 'no-own-commit' };
+      return tallyIfNoMajority(node, confirmedBy) ?? { kind: 'no-own-commit' };
     }
     case 'compacted':
       return fact.kind === 'next-index-lowered' && fact.nextIndex <= node.log.length
@@ -89,14 +93,16 @@ export function againstBeyond(
         : null;
     case 'snapshot': {
       const index = given.lastIncludedIndex;
-      if (said === 'ignores')
+      if (predicted === 'ignores')
         return index > node.commitIndex ? { kind: 'not-that-far', index } : { kind: 'too' };
       return outcome === 'replaces-log'
         ? { kind: node.log.length > index ? 'ends-differ' : 'nothing-after', index }
         : null;
     }
     case 'change':
-      return said === 'accepts' ? null : { kind: againstRefusal(before, node, given.voters, said) };
+      return predicted === 'accepts'
+        ? null
+        : { kind: refuteChangeRejection(before, node, given.voters, predicted) };
     case 'backup':
     case 'session':
     case 'configuration':
@@ -106,25 +112,29 @@ export function againstBeyond(
   }
 }
 
-function againstRefusal(
+function refuteChangeRejection(
   { capabilities }: World,
   node: RaftNode,
   voters: readonly NodeId[],
-  said: Outcome,
-): Plain {
-  if (said === 'under-way') return isChanging(node) ? 'too' : 'no-open-change';
+  predicted: DecisionOutcome,
+): SimpleRefutationKind {
+  if (predicted === 'under-way') return isChangingMembers(node) ? 'too' : 'no-open-change';
   if (!capabilities.includes('single-server')) return 'only-single-server';
-  if (said === 'no-commit-in-term') return hasOwnCommit(node) ? 'has-own-commit' : 'too';
-  const now = newVoters(configurationOf(node));
-  const moved = [...now, ...voters].filter((id) => now.includes(id) !== voters.includes(id));
-  return moved.length > 1 ? 'too' : 'small-change';
+  if (predicted === 'no-commit-in-term') return hasCommitInTerm(node) ? 'has-own-commit' : 'too';
+  const currentVoters = newestVoterSet(configurationOf(node));
+  const changedVoters = [...currentVoters, ...voters].filter(
+    (id) => currentVoters.includes(id) !== voters.includes(id),
+  );
+  return changedVoters.length > 1 ? 'too' : 'small-change';
 }
 
-const shortfall = (node: RaftNode, ids: readonly NodeId[]) =>
-  countsOf(node, [...new Set(ids)]).some(isShort) ? counted(node, ids) : null;
+const tallyIfNoMajority = (node: RaftNode, ids: readonly NodeId[]) =>
+  tallyPerVoterSet(node, [...new Set(ids)]).some(isShortOfMajority)
+    ? tallyRefutation(node, ids)
+    : null;
 
-function counted(node: RaftNode, ids: readonly NodeId[]): BeyondRefutation | null {
-  const [last, old] = countsOf(node, [...new Set(ids)]).toReversed();
+function tallyRefutation(node: RaftNode, ids: readonly NodeId[]): CapabilityRefutation | null {
+  const [last, old] = tallyPerVoterSet(node, [...new Set(ids)]).toReversed();
   if (last === undefined) return null;
   const { count, size } = last;
   return old === undefined

@@ -1,80 +1,97 @@
-import { isVoter, newVoters } from '../../core/raft/configuration.js';
-import { configurationOf, hasFixedMembers, isAsking, type RaftNode } from '../../core/raft/node.js';
+import { isVoter, newestVoterSet } from '../../core/raft/configuration.js';
+import {
+  configurationOf,
+  hasFixedMembers,
+  isPreCandidate,
+  type RaftNode,
+} from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
-import { leaderOf, type World } from '../../core/simulation/world.js';
-import { awaitedBy, countsOf, downIn, isShort } from './counts.js';
-import { areSameSets } from './members/change.js';
-import { hearersOf } from './reachable-nodes.js';
-import type { Situation, Standing } from './situation-types.js';
+import { findLeader, type World } from '../../core/simulation/world.js';
+import {
+  tallyPendingEntry,
+  tallyPerVoterSet,
+  findBlockingDownVoters,
+  isShortOfMajority,
+} from './counts.js';
+import { areSameVoterSets } from './members/change.js';
+import { nodesReachableFrom } from './reachable-nodes.js';
+import type { ClusterSituation, CandidateTally } from './situation-types.js';
 
 const rule = 'members';
 
 /** Null if Figure 2 alone describes the world. */
-export function capabilitySituationOf(world: World): Situation | null {
+export function findCapabilitySituation(world: World): ClusterSituation | null {
   const isFixed = world.servers.every(({ node }) => hasFixedMembers(node));
   if (isFixed && world.capabilities.length === 0) return null;
-  const leader = leaderOf(world)?.node;
+  const leader = findLeader(world)?.node;
   const to = leader?.leadership?.beyond?.transfer?.to;
   if (leader !== undefined && to !== undefined)
     return { kind: 'handing-over', rule: 'transfer', node: leader.id, to };
-  const up = world.servers.flatMap(({ status, node }) => (status === 'up' ? [node] : []));
-  const candidates = up
+  const running = world.servers.flatMap(({ status, node }) => (status === 'up' ? [node] : []));
+  const candidates = running
     .filter(({ candidacy }) => candidacy !== null)
     .toSorted((a, b) => b.currentTerm - a.currentTerm);
-  if (leader === undefined && (isFixed || allVote(world)))
-    return hasMajority(up) ? asking(candidates) : null;
+  if (leader === undefined && (isFixed || areAllServersVoters(world)))
+    return canElectLeader(running) ? preVoteSituation(candidates) : null;
   if (isFixed) return null;
   return (
-    oneMajority(candidates) ??
-    removed(world, candidates) ??
-    (leader === undefined ? leaderless(world, up, candidates) : ledBy(world, leader))
+    oneMajoritySituation(candidates) ??
+    removedCandidateSituation(world, candidates) ??
+    (leader === undefined
+      ? leaderlessSituation(world, running, candidates)
+      : leaderSituation(world, leader))
   );
 }
 
 /** Elections then work as in Figure 2. */
-function allVote({ servers }: World): boolean {
+function areAllServersVoters({ servers }: World): boolean {
   const ids = servers.map(({ id }) => id);
-  return servers.every(({ node }) => areSameSets(configurationOf(node).voters, [ids]));
+  return servers.every(({ node }) => areSameVoterSets(configurationOf(node).voters, [ids]));
 }
 
-function hasMajority(up: readonly RaftNode[]): boolean {
-  const ids = up.map(({ id }) => id);
-  return up.some((node) => canLead(node) && !countsOf(node, ids).some(isShort));
+function canElectLeader(running: readonly RaftNode[]): boolean {
+  const ids = running.map(({ id }) => id);
+  return running.some(
+    (node) => canLead(node) && !tallyPerVoterSet(node, ids).some(isShortOfMajority),
+  );
 }
 
 /** Null if a real election is in progress. */
-function asking(candidates: readonly RaftNode[]): Situation | null {
+function preVoteSituation(candidates: readonly RaftNode[]): ClusterSituation | null {
   const [first] = candidates;
-  if (first?.candidacy == null || !candidates.every(isAsking)) return null;
+  if (first?.candidacy == null || !candidates.every(isPreCandidate)) return null;
   const { id: node, currentTerm, candidacy } = first;
   return { kind: 'asking', rule: 'pre-vote', node, term: candidacy.term, currentTerm };
 }
 
-function standingOf(node: RaftNode): Standing {
+function candidateTallyOf(node: RaftNode): CandidateTally {
   return {
     node: node.id,
     term: node.currentTerm,
-    counts: countsOf(node, node.candidacy?.granted ?? []),
+    counts: tallyPerVoterSet(node, node.candidacy?.granted ?? []),
   };
 }
 
-function oneMajority(candidates: readonly RaftNode[]): Situation | null {
+function oneMajoritySituation(candidates: readonly RaftNode[]): ClusterSituation | null {
   for (const candidate of candidates) {
-    const standing = standingOf(candidate);
-    const lacking = standing.counts.find(isShort)?.lacking;
-    if (lacking === undefined || standing.counts.every(isShort)) continue;
+    const tally = candidateTallyOf(candidate);
+    const lacking = tally.counts.find(isShortOfMajority)?.lacking;
+    if (lacking === undefined || tally.counts.every(isShortOfMajority)) continue;
     const refused = lacking.filter((id) => candidate.candidacy?.refused.includes(id));
     const silent = lacking.filter((id) => !refused.includes(id));
-    return { kind: 'one-majority', rule, ...standing, refused, silent };
+    return { kind: 'one-majority', rule, ...tally, refused, silent };
   }
   return null;
 }
 
-function removed({ servers }: World, candidates: readonly RaftNode[]): Situation | null {
-  const { node: ahead } = servers.reduce((a, b) =>
+function removedCandidateSituation(
+  { servers }: World,
+  candidates: readonly RaftNode[],
+): ClusterSituation | null {
+  const { node: furthestCommitted } = servers.reduce((a, b) =>
     b.node.commitIndex > a.node.commitIndex ? b : a,
   );
-  const committed = ahead.log.truncate(ahead.commitIndex).configured;
+  const committed = furthestCommitted.log.truncate(furthestCommitted.commitIndex).configured;
   if (committed === null) return null;
   const unaware = candidates.find(
     (node) =>
@@ -85,35 +102,41 @@ function removed({ servers }: World, candidates: readonly RaftNode[]): Situation
   return unaware === undefined ? null : { kind: 'removed', rule, node: unaware.id };
 }
 
-function leaderless(
+function leaderlessSituation(
   world: World,
-  up: readonly RaftNode[],
+  running: readonly RaftNode[],
   candidates: readonly RaftNode[],
-): Situation {
-  if (!hasMajority(up)) {
-    for (const node of [...up, ...world.servers.map((server) => server.node)]) {
-      const down = downIn(world, countsOf(node, []));
+): ClusterSituation {
+  if (!canElectLeader(running)) {
+    for (const node of [...running, ...world.servers.map((server) => server.node)]) {
+      const down = findBlockingDownVoters(world, tallyPerVoterSet(node, []));
       if (down.length > 0) return { kind: 'voters-down', rule, node: node.id, down };
     }
     // The voters run, but do not know that they are voters.
-    return { kind: 'voters-down', rule, node: up[0]?.id ?? '', down: [] };
+    return { kind: 'voters-down', rule, node: running[0]?.id ?? '', down: [] };
   }
-  const candidate = candidates.find((node) => !isAsking(node));
-  if (candidate !== undefined) return { kind: 'standing', rule, ...standingOf(candidate) };
-  return asking(candidates) ?? { kind: 'no-leader' };
+  const candidate = candidates.find((node) => !isPreCandidate(node));
+  if (candidate !== undefined) return { kind: 'standing', rule, ...candidateTallyOf(candidate) };
+  return preVoteSituation(candidates) ?? { kind: 'no-leader' };
 }
 
-function ledBy(world: World, node: RaftNode): Situation {
+function leaderSituation(world: World, node: RaftNode): ClusterSituation {
   const { id: leader, log, commitIndex, currentTerm: term, leadership } = node;
   if (log.has(commitIndex + 1)) {
     const entryTerm = log.at(commitIndex + 1).term;
-    return { kind: 'waiting', rule, ...awaitedBy(world, node, commitIndex + 1), term, entryTerm };
+    return {
+      kind: 'waiting',
+      rule,
+      ...tallyPendingEntry(world, node, commitIndex + 1),
+      term,
+      entryTerm,
+    };
   }
   const catchUp = leadership?.beyond?.catchUp;
   if (catchUp !== undefined)
     return { kind: 'catching-up', rule: 'learners', leader, learners: catchUp.learners };
   const configuration = configurationOf(node);
-  const counts = countsOf(node, hearersOf(world, leader));
+  const counts = tallyPerVoterSet(node, nodesReachableFrom(world, leader));
   const { learners } = configuration;
   return {
     kind: 'leading',
@@ -121,7 +144,7 @@ function ledBy(world: World, node: RaftNode): Situation {
     leader,
     term,
     counts,
-    voters: newVoters(configuration),
+    voters: newestVoterSet(configuration),
     learners,
   };
 }

@@ -1,31 +1,35 @@
 import type { NodeId, RaftNode, Timer } from '../../core/raft/node.js';
-import { arrivalOf, type Exchange } from '../../core/simulation/exchange.js';
+import { arrivalTimeOf, type Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { serverOf, type World } from '../../core/simulation/world.js';
-import { broughtTo } from './event-exchange.js';
-import { headlineOf } from '../../core/history/fact-priority.js';
-import { does, type Deed, type Field } from '../../core/history/fact-traits.js';
-import type { Past } from './past.js';
-import { flightOf, type Flight } from './traffic.js';
-import { decisionOf } from './rpc-decision.js';
+import { findServer, type World } from '../../core/simulation/world.js';
+import { findExchangeOfEvent } from './event-exchange.js';
+import { mostImportantFact } from '../../core/history/fact-priority.js';
+import {
+  hasFactRole,
+  type FactRole,
+  type ExplainableField,
+} from '../../core/history/fact-traits.js';
+import type { BranchHistory } from './past.js';
+import { currentFlightOf, type MessageFlight } from './traffic.js';
+import { findRpcDecision } from './rpc-decision.js';
 
 /** A cause of a fact: an earlier event, and how it led there. */
-export interface Cause {
+export interface EventCause {
   /** The number of its event, or null if that is too far back. */
   readonly event: number | null;
   /** The relevant fact of that event; null for the start of the run. */
   readonly fact: Fact | null;
-  readonly way: Way;
+  readonly way: CauseMechanism;
 }
 
 /** A cause leads to its effect through a message, a timer, or a state that it created. */
-export type Way =
-  | { readonly by: 'message'; readonly flight: Flight }
+export type CauseMechanism =
+  | { readonly by: 'message'; readonly flight: MessageFlight }
   | { readonly by: 'timer' }
-  | { readonly by: 'state'; readonly matter: Matter };
+  | { readonly by: 'state'; readonly stateKind: CausalStateKind };
 
 /** The kind of value that a rule compared, and that an earlier event had set. */
-export type Matter =
+export type CausalStateKind =
   | 'act'
   | 'candidacy'
   | 'vote'
@@ -53,109 +57,114 @@ export type Matter =
   | 'paused'
   | 'loss';
 
-type Kind = Fact['kind'];
+type FactKind = Fact['kind'];
 
 /** Searches for the causes of one event: its message or timer, and the origin of the state that its rules read. */
-export class Effect {
-  readonly past: Past;
+export class CauseSearch {
+  readonly history: BranchHistory;
   readonly event: number;
   readonly before: World;
   readonly world: World;
   /** The message that arrived or the timer that ran out; null for a command from outside. */
-  readonly trigger: Cause | null;
+  readonly trigger: EventCause | null;
 
-  constructor(past: Past, event: number) {
-    this.past = past;
+  constructor(history: BranchHistory, event: number) {
+    this.history = history;
     this.event = event;
-    this.world = past.at(event);
-    this.before = past.at(Math.max(past.begin, event - 1));
-    this.trigger = this.#trigger();
+    this.world = history.worldAt(event);
+    this.before = history.worldAt(Math.max(history.firstEvent, event - 1));
+    this.trigger = this.#findTrigger();
   }
 
   /** The event in which the message was sent, or this event if there was no message. */
-  get sent(): number {
+  get sendEvent(): number {
     return this.trigger?.event ?? this.event;
   }
 
-  get act(): Cause | null {
-    const fact = this.world.event.facts.find((one) => 'by' in one);
+  get userActionCause(): EventCause | null {
+    const fact = this.world.event.facts.find((other) => 'by' in other);
     return fact === undefined
       ? null
-      : { event: this.event, fact, way: { by: 'state', matter: 'act' } };
+      : { event: this.event, fact, way: { by: 'state', stateKind: 'act' } };
   }
 
   /** Another fact of this event that caused the given one. */
-  sibling(matter: Matter, kind: Kind, node?: NodeId): Cause | null {
+  causeInSameEvent(stateKind: CausalStateKind, kind: FactKind, node?: NodeId): EventCause | null {
     const { facts } = this.world.event;
-    const fact = facts.find((one) => one.kind === kind && (node === undefined || isOf(one, node)));
-    return fact === undefined ? null : { event: this.event, fact, way: { by: 'state', matter } };
+    const fact = facts.find(
+      (other) => other.kind === kind && (node === undefined || isFactOfNode(other, node)),
+    );
+    return fact === undefined ? null : { event: this.event, fact, way: { by: 'state', stateKind } };
   }
 
   /**
    * The event that created a node's state at a given event, by default this one. Null if the state existed from the
    * start, or does not exist. `field` is the part of the node that the state is about.
    */
-  since(
-    matter: Matter,
+  causeOfNodeState(
+    stateKind: CausalStateKind,
     node: NodeId,
     holds: (node: RaftNode) => boolean,
-    field: Field,
+    field: ExplainableField,
     at = this.event,
-  ): Cause | null {
-    return this.sinceWorld(
-      matter,
+  ): EventCause | null {
+    return this.causeOfWorldState(
+      stateKind,
       (world) => {
-        const server = serverOf(world, node);
+        const server = findServer(world, node);
         return server !== undefined && holds(server.node);
       },
-      (world) => told(world, node, `sets ${field}`),
+      (world) => findFactWithTrait(world, node, `sets ${field}`),
       at,
     );
   }
 
   /** Like `causeOfNodeState`, for any condition on the world. */
-  sinceWorld(
-    matter: Matter,
+  causeOfWorldState(
+    stateKind: CausalStateKind,
     holds: (world: World) => boolean,
     factOf: (world: World) => Fact | null,
     at = this.event,
-  ): Cause | null {
-    if (!holds(this.past.at(at))) return null;
-    const event = this.past.since(at, holds);
+  ): EventCause | null {
+    if (!holds(this.history.worldAt(at))) return null;
+    const event = this.history.findStartOfCondition(at, holds);
     if (event === 0) return null;
-    const fact = event === null ? null : factOf(this.past.at(event));
-    return { event, fact, way: { by: 'state', matter } };
+    const fact = event === null ? null : factOf(this.history.worldAt(event));
+    return { event, fact, way: { by: 'state', stateKind } };
   }
 
-  #trigger(): Cause | null {
+  #findTrigger(): EventCause | null {
     const { event, time } = this.world;
     if (this.before === this.world) return null;
     if (event.kind === 'timer')
-      return event.facts[0]?.kind === 'snapshot-taken' ? null : this.#timer(event.node);
-    const exchange = broughtTo(this.before, this.world);
+      return event.facts[0]?.kind === 'snapshot-taken' ? null : this.#findTimerCause(event.node);
+    const exchange = findExchangeOfEvent(this.before, this.world);
     if (exchange === null) return null;
-    if (arrivalOf(exchange) <= time) return this.#message(exchange, this.event - 1);
+    if (arrivalTimeOf(exchange) <= time) return this.#findMessageCause(exchange, this.event - 1);
     // Nothing arrived: the caller's timeout ended, which began with the request.
-    const asked = this.#message({ ...exchange, phase: 'request' }, this.event - 1);
-    return { ...asked, way: { by: 'timer' } };
+    const requestCause = this.#findMessageCause({ ...exchange, phase: 'request' }, this.event - 1);
+    return { ...requestCause, way: { by: 'timer' } };
   }
 
   /** The step that set the expired election timer. Heartbeat timers need no explanation. */
-  #timer(id: NodeId): Cause | null {
-    const timer = timerOf(this.before, id);
+  #findTimerCause(id: NodeId): EventCause | null {
+    const timer = electionTimerOf(this.before, id);
     // An estimated timer can expire before its deadline.
-    const hasExpired = this.world.event.facts.some((fact) => does(fact, 'sets candidacy'));
+    const hasExpired = this.world.event.facts.some((fact) => hasFactRole(fact, 'sets candidacy'));
     if (
       timer === null ||
       (timer.deadline > this.world.time && !(hasExpired && timer.unsure !== undefined))
     )
       return null;
-    const event = this.past.since(this.event - 1, (world) => {
-      const other = timerOf(world, id);
+    const event = this.history.findStartOfCondition(this.event - 1, (world) => {
+      const other = electionTimerOf(world, id);
       return other?.deadline === timer.deadline && other.duration === timer.duration;
     });
-    const set = event === null ? null : this.past.at(event);
-    const fact = set === null || event === 0 ? null : told(set, id, 'sets electionTimer');
+    const worldWhenSet = event === null ? null : this.history.worldAt(event);
+    const fact =
+      worldWhenSet === null || event === 0
+        ? null
+        : findFactWithTrait(worldWhenSet, id, 'sets electionTimer');
     return { event, fact, way: { by: 'timer' } };
   }
 
@@ -163,42 +172,49 @@ export class Effect {
    * The step that sent a message that is still in flight after event `at`. For real nodes, it may not have been
    * recorded.
    */
-  #message(exchange: Exchange, at: number): Cause {
+  #findMessageCause(exchange: Exchange, at: number): EventCause {
     const { id, phase } = exchange;
     const isReply = phase === 'reply';
     const isSent = ({ exchanges, nextExchangeId }: World) =>
       isReply
-        ? exchanges.some((one) => one.id === id && one.phase === 'reply')
+        ? exchanges.some((other) => other.id === id && other.phase === 'reply')
         : nextExchangeId > id;
-    const event = isSent(this.past.at(at)) ? this.past.since(at, isSent) : null;
-    const { event: sending, exchanges } = this.past.at(event ?? 0);
+    const event = isSent(this.history.worldAt(at))
+      ? this.history.findStartOfCondition(at, isSent)
+      : null;
+    const { event: sending, exchanges } = this.history.worldAt(event ?? 0);
     if (event !== null && sending.kind === 'command' && sending.command.do === 'duplicate') {
-      const { exchange: twin } = sending.command;
-      const original = exchanges.find((one) => one.id === twin);
+      const { exchange: originalId } = sending.command;
+      const original = exchanges.find((other) => other.id === originalId);
       // A copied reply shares the original's request, and with it the caller's timeout.
-      if (original !== undefined) return this.#message({ ...original, phase }, event - 1);
+      if (original !== undefined) return this.#findMessageCause({ ...original, phase }, event - 1);
     }
-    const flight = flightOf(exchange);
-    const fact = event === null ? null : sentBy(this.past.at(event), exchange, flight.from);
+    const flight = currentFlightOf(exchange);
+    const fact =
+      event === null ? null : findSendingFact(this.history.worldAt(event), exchange, flight.from);
     return { event, fact, way: { by: 'message', flight } };
   }
 }
 
-function sentBy(world: World, { phase, path }: Exchange, from: NodeId): Fact | null {
-  if (phase !== 'reply') return told(world, from, `sends ${path}`);
-  return decisionOf(world.event.facts) ?? told(world, from, 'answers');
+function findSendingFact(world: World, { phase, path }: Exchange, from: NodeId): Fact | null {
+  if (phase !== 'reply') return findFactWithTrait(world, from, `sends ${path}`);
+  return findRpcDecision(world.event.facts) ?? findFactWithTrait(world, from, 'answers');
 }
 
 /** The node's last fact with this trait or, if there is none, the event's most important fact. */
-function told({ event: { facts } }: World, node: NodeId, deed: Deed): Fact | null {
-  const fact = facts.findLast((one) => does(one, deed) && isOf(one, node));
-  return fact ?? headlineOf(facts) ?? facts[0] ?? null;
+function findFactWithTrait(
+  { event: { facts } }: World,
+  node: NodeId,
+  trait: FactRole,
+): Fact | null {
+  const fact = facts.findLast((other) => hasFactRole(other, trait) && isFactOfNode(other, node));
+  return fact ?? mostImportantFact(facts) ?? facts[0] ?? null;
 }
 
-function isOf(fact: Fact, node: NodeId): boolean {
+function isFactOfNode(fact: Fact, node: NodeId): boolean {
   return 'node' in fact && fact.node === node;
 }
 
-function timerOf(world: World, id: NodeId): Timer | null {
-  return serverOf(world, id)?.node.electionTimer ?? null;
+function electionTimerOf(world: World, id: NodeId): Timer | null {
+  return findServer(world, id)?.node.electionTimer ?? null;
 }

@@ -1,105 +1,131 @@
-import { isAsking, type NodeId, type RaftNode } from '../../core/raft/node.js';
+import { isPreCandidate, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { otherVotersOf } from '../../core/raft/quorum.js';
-import type { Done, Fact } from '../../core/simulation/facts.js';
-import { linkName, serverOf } from '../../core/simulation/world.js';
-import { does } from '../../core/history/fact-traits.js';
-import { BEYOND, handingOver, nextStep } from './capability-causes.js';
-import { Effect, type Cause } from './cause-search.js';
+import type { CommandFactFields, Fact } from '../../core/simulation/facts.js';
+import { linkName, findServer } from '../../core/simulation/world.js';
+import { hasFactRole } from '../../core/history/fact-traits.js';
 import {
-  committing,
-  configured,
-  inTerm,
-  inTheWayOfVote,
-  leads,
-  stored,
-  type Found,
-  type More,
-  type Of,
+  CAPABILITY_CAUSE_FINDERS,
+  findTransferCause,
+  findMembershipStepCause,
+} from './capability-causes.js';
+import { CauseSearch, type EventCause } from './cause-search.js';
+import {
+  findCommitInSameEvent,
+  findConfigurationCause,
+  findTermCause,
+  findVoteRejectionCause,
+  findSenderLeadershipCause,
+  findStoredEntryCause,
+  type OptionalCauses,
+  type CauseFinder,
+  type FactOfKind,
 } from './origins.js';
-import type { Past } from './past.js';
+import type { BranchHistory } from './past.js';
 
 /**
  * The direct causes of a fact, according to the rules that decided it: the message or timer behind the event, and
  * the origin of every value that the rules compared. Causes from the same event have its number.
  */
-export function causesOf(past: Past, event: number, fact: Fact): readonly Cause[] {
-  const effect = new Effect(past, event);
-  const more = 'by' in fact ? null : (MORE[fact.kind] as More<Fact> | null);
-  const { trigger, act } = effect;
+export function findDirectCauses(
+  history: BranchHistory,
+  event: number,
+  fact: Fact,
+): readonly EventCause[] {
+  const search = new CauseSearch(history, event);
+  const finder = 'by' in fact ? null : (CAUSE_FINDERS[fact.kind] as CauseFinder<Fact> | null);
+  const { trigger, userActionCause } = search;
   // The message already explains everything that its sending caused.
-  const others = [act, ...(more?.(fact, effect) ?? [])].filter(
-    (one) => one !== null && (one.event === null || one.event !== trigger?.event),
+  const others = [userActionCause, ...(finder?.(fact, search) ?? [])].filter(
+    (cause) => cause !== null && (cause.event === null || cause.event !== trigger?.event),
   );
-  return [trigger, ...others].filter((one) => one !== null);
+  return [trigger, ...others].filter((cause) => cause !== null);
 }
 
 /**
  * Further causes of each kind of fact, besides the message or timer behind its event; null if there are none. Facts
  * about a command need no others.
  */
-const MORE: { readonly [K in Exclude<Fact, Done>['kind']]: More<Of<K>> | null } = {
-  ...BEYOND,
-  'election-started': (f, effect) => [
-    ...(f.rule === 'pre-vote' ? votesFor('support', f, effect) : []),
-    configured(f.node, effect),
+const CAUSE_FINDERS: {
+  readonly [K in Exclude<Fact, CommandFactFields>['kind']]: CauseFinder<FactOfKind<K>> | null;
+} = {
+  ...CAPABILITY_CAUSE_FINDERS,
+  'election-started': (f, search) => [
+    ...(f.rule === 'pre-vote' ? findVoteCauses('support', f, search) : []),
+    findConfigurationCause(f.node, search),
   ],
-  'votes-requested-again': (f, effect) => [candidacyOf(f, effect)],
+  'votes-requested-again': (f, search) => [findCandidacyCause(f, search)],
   'vote-granted': null,
-  'vote-refused': (f, effect) => [inTheWayOfVote(f, effect)],
-  'vote-counted': (f, effect) => [f.old === undefined ? null : configured(f.node, effect)],
-  'became-leader': (f, effect) => [
-    effect.sibling('candidacy', 'election-started', f.node),
-    ...votesFor('vote', f, effect),
-    configured(f.node, effect),
+  'vote-refused': (f, search) => [findVoteRejectionCause(f, search)],
+  'vote-counted': (f, search) => [
+    f.old === undefined ? null : findConfigurationCause(f.node, search),
+  ],
+  'became-leader': (f, search) => [
+    search.causeInSameEvent('candidacy', 'election-started', f.node),
+    ...findVoteCauses('vote', f, search),
+    findConfigurationCause(f.node, search),
   ],
   'term-adopted': null,
-  'leader-recognised': (f, effect) => [leads(f.leader, f.term, effect)],
-  'append-refused': (f, effect) => [inTheWayOfAppend(f, effect), nextIndexOf(f, effect)],
-  'entries-deleted': (f, effect) => [
-    stored('entry-in-the-way', f.node, f.from, f.ownTerm, effect, effect.before.events),
+  'leader-recognised': (f, search) => [findSenderLeadershipCause(f.leader, f.term, search)],
+  'append-refused': (f, search) => [
+    findAppendRejectionCause(f, search),
+    findNextIndexCause(f, search),
   ],
-  'append-accepted': (f, effect) => [entriesOf(f, effect)],
-  'append-acknowledged': (f, effect) => [heldBy(f, effect)],
+  'entries-deleted': (f, search) => [
+    findStoredEntryCause(
+      'entry-in-the-way',
+      f.node,
+      f.from,
+      f.ownTerm,
+      search,
+      search.before.events,
+    ),
+  ],
+  'append-accepted': (f, search) => [findAppendedEntriesCause(f, search)],
+  'append-acknowledged': (f, search) => [findHeldEntriesCause(f, search)],
   'next-index-lowered': null,
-  'heartbeat-sent': (f, effect) => [leads(f.node, f.term, effect)],
-  'entry-stored': (f, effect) => [
-    effect.sibling('act', 'client-asked') ??
-      (f.rule === 'no-op' ? leads(f.node, f.term, effect) : null),
-    f.rule === 'members' ? nextStep(f.node, effect) : null,
+  'heartbeat-sent': (f, search) => [findSenderLeadershipCause(f.node, f.term, search)],
+  'entry-stored': (f, search) => [
+    search.causeInSameEvent('act', 'client-asked') ??
+      (f.rule === 'no-op' ? findSenderLeadershipCause(f.node, f.term, search) : null),
+    f.rule === 'members' ? findMembershipStepCause(f.node, search) : null,
   ],
   'client-asked': null,
-  'client-forwarded': (_, effect) => [effect.sibling('act', 'client-asked')],
-  committed: (f, effect) => [
-    ...copiesOf(f, effect),
-    stored('entry', f.node, f.to, null, effect),
-    configured(f.node, effect),
+  'client-forwarded': (_, search) => [search.causeInSameEvent('act', 'client-asked')],
+  committed: (f, search) => [
+    ...findReplicaCauses(f, search),
+    findStoredEntryCause('entry', f.node, f.to, null, search),
+    findConfigurationCause(f.node, search),
   ],
   'commit-withheld': null,
-  'commit-learned': (f, effect) => [commitOf(f, effect)],
-  applied: (f, effect) => [committing(f.node, effect)],
-  'client-answered': (f, effect) => [
-    effect.sibling('read', 'read-confirmed') ??
-      effect.sibling('act', 'stepped-down') ??
-      effect.sibling('snapshot', 'snapshot-installed') ??
-      committing(f.node, effect) ??
-      effect.sibling('act', 'client-asked'),
+  'commit-learned': (f, search) => [findLeaderCommitCause(f, search)],
+  applied: (f, search) => [findCommitInSameEvent(f.node, search)],
+  'client-answered': (f, search) => [
+    search.causeInSameEvent('read', 'read-confirmed') ??
+      search.causeInSameEvent('act', 'stepped-down') ??
+      search.causeInSameEvent('snapshot', 'snapshot-installed') ??
+      findCommitInSameEvent(f.node, search) ??
+      search.causeInSameEvent('act', 'client-asked'),
   ],
-  'not-leader': (f, effect) => [f.successor === undefined ? null : handingOver(f.node, effect)],
-  'reply-ignored': (f, effect) => [
+  'not-leader': (f, search) => [
+    f.successor === undefined ? null : findTransferCause(f.node, search),
+  ],
+  'reply-ignored': (f, search) => [
     f.reason === 'older-term'
-      ? inTerm(f.node, f.currentTerm, effect)
-      : effect.since(
+      ? findTermCause(f.node, f.currentTerm, search)
+      : search.causeOfNodeState(
           'election-over',
           f.node,
           (node) =>
             node.candidacy?.term !== f.requestTerm ||
-            isAsking(node) !== (f.reason === 'asked-already'),
+            isPreCandidate(node) !== (f.reason === 'asked-already'),
           'leaderId',
         ),
   ],
-  'message-lost': (f, effect) => [lossOf(f, effect)],
-  'message-held': (f, effect) => [standing('paused', f.leg === 'reply' ? f.from : f.to, effect)],
-  'call-refused': (f, effect) => [standing('down', f.to, effect)],
+  'message-lost': (f, search) => [findLossCause(f, search)],
+  'message-held': (f, search) => [
+    findProcessStatusCause('paused', f.leg === 'reply' ? f.from : f.to, search),
+  ],
+  'call-refused': (f, search) => [findProcessStatusCause('down', f.to, search)],
   'call-failed': null,
   panicked: null,
   'command-refused': null,
@@ -110,118 +136,145 @@ const MORE: { readonly [K in Exclude<Fact, Done>['kind']]: More<Of<K>> | null } 
 
 // Elections
 
-function candidacyOf(
-  { node, term, isPreVote }: Of<'votes-requested-again'>,
-  effect: Effect,
-): Cause | null {
-  const stands = (one: RaftNode) =>
-    one.candidacy?.term === term && isAsking(one) === (isPreVote === true);
-  return effect.since('candidacy', node, stands, 'candidacy');
+function findCandidacyCause(
+  { node, term, isPreVote }: FactOfKind<'votes-requested-again'>,
+  search: CauseSearch,
+): EventCause | null {
+  const isCandidate = (other: RaftNode) =>
+    other.candidacy?.term === term && isPreCandidate(other) === (isPreVote === true);
+  return search.causeOfNodeState('candidacy', node, isCandidate, 'candidacy');
 }
 
 /** The votes that were counted before. */
-function votesFor(
-  matter: 'vote' | 'support',
-  { node, term }: Of<'became-leader' | 'election-started'>,
-  effect: Effect,
-): Found {
-  const granted = serverOf(effect.before, node)?.node.candidacy?.granted ?? [];
+function findVoteCauses(
+  stateKind: 'vote' | 'support',
+  { node, term }: FactOfKind<'became-leader' | 'election-started'>,
+  search: CauseSearch,
+): OptionalCauses {
+  const granted = findServer(search.before, node)?.node.candidacy?.granted ?? [];
   return granted
     .filter((voter) => voter !== node)
     .map((voter) => {
-      const has = ({ candidacy }: RaftNode) =>
+      const hasVote = ({ candidacy }: RaftNode) =>
         candidacy?.term === term && candidacy.granted.includes(voter);
-      return effect.since(matter, node, has, 'granted', effect.before.events);
+      return search.causeOfNodeState(stateKind, node, hasVote, 'granted', search.before.events);
     });
 }
 
 // Replication
 
 /** The step that added the new entries to the leader's log. */
-function entriesOf(f: Of<'append-accepted'>, effect: Effect): Cause | null {
+function findAppendedEntriesCause(
+  f: FactOfKind<'append-accepted'>,
+  search: CauseSearch,
+): EventCause | null {
   const last = f.prevLogIndex + f.entries;
-  return f.stored === 0 ? null : stored('entry', f.leader, last, null, effect, effect.sent);
+  return f.stored === 0
+    ? null
+    : findStoredEntryCause('entry', f.leader, last, null, search, search.sendEvent);
 }
 
 /** For a follower that only confirmed entries it already had: what added them. */
-function heldBy(f: Of<'append-acknowledged'>, effect: Effect): Cause | null {
-  const accepted = effect.trigger?.fact;
+function findHeldEntriesCause(
+  f: FactOfKind<'append-acknowledged'>,
+  search: CauseSearch,
+): EventCause | null {
+  const accepted = search.trigger?.fact;
   return accepted?.kind === 'append-accepted' && accepted.stored === 0
-    ? stored('entry', f.follower, f.matchIndex, null, effect, effect.sent)
+    ? findStoredEntryCause('entry', f.follower, f.matchIndex, null, search, search.sendEvent)
     : null;
 }
 
 /** The followers known to have the committed entries. */
-function copiesOf({ node, to }: Of<'committed'>, effect: Effect): Found {
+function findReplicaCauses(
+  { node, to }: FactOfKind<'committed'>,
+  search: CauseSearch,
+): OptionalCauses {
   // The same event can remove followers, or the leader itself.
-  const leader = serverOf(effect.before, node)?.node;
+  const leader = findServer(search.before, node)?.node;
   if (leader === undefined) return [];
-  const last = effect.sibling('copy', 'append-acknowledged', node);
+  const last = search.causeInSameEvent('copy', 'append-acknowledged', node);
   return otherVotersOf(leader).map((follower) => {
     const holds = ({ leadership, currentTerm }: RaftNode) =>
       currentTerm === leader.currentTerm && (leadership?.matchIndex[follower] ?? 0) >= to;
     const isLast = last?.fact?.kind === 'append-acknowledged' && last.fact.follower === follower;
     return (
-      effect.since('copy', node, holds, 'matchIndex', effect.before.events) ??
+      search.causeOfNodeState('copy', node, holds, 'matchIndex', search.before.events) ??
       (isLast ? last : null)
     );
   });
 }
 
-function commitOf({ node, to }: Of<'commit-learned'>, effect: Effect): Cause | null {
-  const { trigger } = effect;
+function findLeaderCommitCause(
+  { node, to }: FactOfKind<'commit-learned'>,
+  search: CauseSearch,
+): EventCause | null {
+  const { trigger } = search;
   if (trigger?.way.by !== 'message') return null;
   const { from } = trigger.way.flight;
   if (from === node) return null;
   const holds = ({ commitIndex }: RaftNode) => commitIndex >= to;
-  return effect.since('commit', from, holds, 'commitIndex', effect.sent);
+  return search.causeOfNodeState('commit', from, holds, 'commitIndex', search.sendEvent);
 }
 
-function inTheWayOfAppend(f: Of<'append-refused'>, effect: Effect): Cause | null {
+function findAppendRejectionCause(
+  f: FactOfKind<'append-refused'>,
+  search: CauseSearch,
+): EventCause | null {
   switch (f.reason) {
     case 'stale-term':
-      return inTerm(f.node, f.currentTerm, effect);
+      return findTermCause(f.node, f.currentTerm, search);
     case 'other-term':
-      return stored('entry-in-the-way', f.node, f.prevLogIndex, f.ownTerm, effect);
+      return findStoredEntryCause('entry-in-the-way', f.node, f.prevLogIndex, f.ownTerm, search);
     case 'no-entry':
       return null;
   }
 }
 
 /** The step that set nextIndex, and with it prevLogIndex. */
-function nextIndexOf(f: Of<'append-refused'>, effect: Effect): Cause | null {
+function findNextIndexCause(
+  f: FactOfKind<'append-refused'>,
+  search: CauseSearch,
+): EventCause | null {
   if (f.reason === 'stale-term') return null;
   const holds = ({ leadership, currentTerm }: RaftNode) =>
     currentTerm === f.term && leadership?.nextIndex[f.node] === f.prevLogIndex + 1;
-  return effect.since('next-index', f.leader, holds, 'nextIndex', effect.sent);
+  return search.causeOfNodeState('next-index', f.leader, holds, 'nextIndex', search.sendEvent);
 }
 
 // The network
 
 /** The user who dropped the message or cut its link; null if the network lost it. */
-function lossOf({ exchange, from, to, leg }: Of<'message-lost'>, effect: Effect): Cause | null {
+function findLossCause(
+  { exchange, from, to, leg }: FactOfKind<'message-lost'>,
+  search: CauseSearch,
+): EventCause | null {
   const ends = leg === 'reply' ? ([to, from] as const) : ([from, to] as const);
   const link = linkName(...ends);
-  const cut = effect.sinceWorld(
+  const cut = search.causeOfWorldState(
     'loss',
     ({ cuts }) => cuts.includes(link),
     ({ event }) => event.facts[0] ?? null,
-    effect.sent,
+    search.sendEvent,
   );
   if (cut !== null) return cut;
-  const lost = effect.sinceWorld(
+  const lost = search.causeOfWorldState(
     'loss',
     ({ exchanges }) => exchanges.some(({ id, lost: gone }) => id === exchange && gone !== null),
     ({ event }) => event.facts[0] ?? null,
-    effect.before.events,
+    search.before.events,
   );
-  return lost?.event === effect.sent ? null : lost;
+  return lost?.event === search.sendEvent ? null : lost;
 }
 
-function standing(status: 'down' | 'paused', node: NodeId, effect: Effect): Cause | null {
-  return effect.sinceWorld(
+function findProcessStatusCause(
+  status: 'down' | 'paused',
+  node: NodeId,
+  search: CauseSearch,
+): EventCause | null {
+  return search.causeOfWorldState(
     status,
-    (world) => serverOf(world, node)?.status === status,
-    ({ event }) => event.facts.findLast((fact) => does(fact, 'sets status')) ?? null,
+    (world) => findServer(world, node)?.status === status,
+    ({ event }) => event.facts.findLast((fact) => hasFactRole(fact, 'sets status')) ?? null,
   );
 }

@@ -1,45 +1,63 @@
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
-import { holdersOf, tallyIn, votersOf, type Tally } from '../../core/raft/quorum.js';
-import { serverOf, type World } from '../../core/simulation/world.js';
+import {
+  nodesWithEntry,
+  tallyVoterSet,
+  voterSetsOf,
+  type QuorumTally,
+} from '../../core/raft/quorum.js';
+import { findServer, type World } from '../../core/simulation/world.js';
 
 /** A tally in one set of voters, with the voters that it does not include. */
-export interface Count extends Tally {
+export interface VoterSetTally extends QuorumTally {
   readonly lacking: readonly NodeId[];
 }
 
 /** One tally for each set of voters in the node's configuration, the old set first. */
-export function countsOf(node: RaftNode, ids: readonly NodeId[]): readonly Count[] {
-  return votersOf(node).map((set) => ({
-    ...tallyIn(set, ids),
-    lacking: set.filter((id) => !ids.includes(id)),
+export function tallyPerVoterSet(node: RaftNode, ids: readonly NodeId[]): readonly VoterSetTally[] {
+  return voterSetsOf(node).map((voterSet) => ({
+    ...tallyVoterSet(voterSet, ids),
+    lacking: voterSet.filter((id) => !ids.includes(id)),
   }));
 }
 
-export const isShort = ({ count, needed }: Tally): boolean => count < needed;
+export const isShortOfMajority = ({ count, needed }: QuorumTally): boolean => count < needed;
 
 /** The voters that are down and not yet counted, if a majority is impossible without them. */
-export function downIn(world: World, counts: readonly Count[]): readonly NodeId[] {
+export function findBlockingDownVoters(
+  world: World,
+  counts: readonly VoterSetTally[],
+): readonly NodeId[] {
   const down = counts.flatMap(({ lacking, size, needed }) => {
-    const stopped = lacking.filter((id) => serverOf(world, id)?.status !== 'up');
+    const stopped = lacking.filter((id) => findServer(world, id)?.status !== 'up');
     return size - stopped.length < needed ? stopped : [];
   });
   return [...new Set(down)];
 }
 
 /** A leader's count of the copies of an entry. */
-export interface Awaited {
+export interface PendingEntryTally {
   readonly leader: NodeId;
   readonly index: number;
-  readonly counts: readonly Count[];
+  readonly counts: readonly VoterSetTally[];
   readonly down: readonly NodeId[];
   /** Servers that have the entry but are not voters: learners, or a leader that removes itself. */
   readonly uncounted: readonly NodeId[];
 }
 
-export function awaitedBy(world: World, leader: RaftNode, index: number): Awaited {
-  const holders = holdersOf(leader, index);
-  const counts = countsOf(leader, holders);
+export function tallyPendingEntry(
+  world: World,
+  leader: RaftNode,
+  index: number,
+): PendingEntryTally {
+  const holders = nodesWithEntry(leader, index);
+  const counts = tallyPerVoterSet(leader, holders);
   const voters = configurationOf(leader).voters.flat();
   const uncounted = holders.filter((id) => !voters.includes(id));
-  return { leader: leader.id, index, counts, down: downIn(world, counts), uncounted };
+  return {
+    leader: leader.id,
+    index,
+    counts,
+    down: findBlockingDownVoters(world, counts),
+    uncounted,
+  };
 }

@@ -1,25 +1,33 @@
-import { isJoint } from '../../core/raft/configuration.js';
-import type { ChangeRefusal } from '../../core/raft/capability-facts.js';
-import { figure2 } from '../../core/raft/rules.js';
-import { editable, enough, line, mark, ofAll, silent, type Procedure } from './pseudocode.js';
+import { isJointConfiguration } from '../../core/raft/configuration.js';
+import type { MembershipChangeRefusal } from '../../core/raft/capability-facts.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import {
+  editableLine,
+  formatMajorityCheck,
+  codeLine,
+  lineMark,
+  capabilityLines,
+  structuralLine,
+  type PseudocodeProcedure,
+} from './pseudocode.js';
 
-const VOTERS = ['joint-consensus', 'single-server'] as const;
-const ANY = ['learners', ...VOTERS] as const;
+const VOTER_CHANGE_CAPABILITIES = ['joint-consensus', 'single-server'] as const;
+const MEMBERSHIP_CAPABILITIES = ['learners', ...VOTER_CHANGE_CAPABILITIES] as const;
 
-const refusal = (text: string, ...reasons: readonly ChangeRefusal[]) =>
-  line(1, text, 'members', 'configuration-refused', (f) =>
+const rejectionLine = (text: string, ...reasons: readonly MembershipChangeRefusal[]) =>
+  codeLine(1, text, 'members', 'configuration-refused', (f) =>
     reasons.includes(f.reason) ? '' : null,
   );
 
 /** §6 and D§4. */
-export const MEMBERS: readonly Procedure[] = [
+export const MEMBERSHIP_PROCEDURES: readonly PseudocodeProcedure[] = [
   {
     id: 'members',
     head: 'to change the members:',
     lines: [
-      ...ofAll(ANY, [
-        refusal('if not leader, or handing over: refuse', 'not-leader', 'transferring'),
-        refusal(
+      ...capabilityLines(MEMBERSHIP_CAPABILITIES, [
+        rejectionLine('if not leader, or handing over: refuse', 'not-leader', 'transferring'),
+        rejectionLine(
           'if it is not a valid change: refuse',
           'no-voters',
           'named-twice',
@@ -27,29 +35,35 @@ export const MEMBERS: readonly Procedure[] = [
           'no-learners',
           'fixed-voters',
         ),
-        editable(['change-open'], refusal('if another change is under way: refuse', 'under-way')),
-      ]),
-      ...ofAll('single-server', [
-        editable(['small-change'], refusal('if more than one voter changes: refuse', 'too-many')),
-        editable(
-          ['ready-to-change'],
-          refusal('if no entry of this term is committed: refuse', 'no-commit-in-term'),
+        editableLine(
+          ['change-open'],
+          rejectionLine('if another change is under way: refuse', 'under-way'),
         ),
       ]),
-      ...ofAll('joint-consensus', [
-        editable(
+      ...capabilityLines('single-server', [
+        editableLine(
+          ['small-change'],
+          rejectionLine('if more than one voter changes: refuse', 'too-many'),
+        ),
+        editableLine(
+          ['ready-to-change'],
+          rejectionLine('if no entry of this term is committed: refuse', 'no-commit-in-term'),
+        ),
+      ]),
+      ...capabilityLines('joint-consensus', [
+        editableLine(
           ['needs-joint'],
-          line(
+          codeLine(
             1,
             'append old + new voters; wait until that is committed',
             'members',
             'configured',
-            (f) => (f.how === 'appended' && isJoint(f.configuration) ? '' : null),
+            (f) => (f.how === 'appended' && isJointConfiguration(f.configuration) ? '' : null),
           ),
         ),
-        editable(
+        editableLine(
           ['both-majorities'],
-          line(
+          codeLine(
             2,
             'votes and commits need a majority of each set',
             ['candidates-2', 'leaders-4'],
@@ -57,39 +71,39 @@ export const MEMBERS: readonly Procedure[] = [
             (f) => {
               if (f.old === undefined) return null;
               const count = f.kind === 'committed' ? f.copies : f.votes;
-              return mark(
+              return lineMark(
                 f.despite !== 'too-few',
-                enough(count, figure2.majority(f.clusterSize), f),
+                formatMajorityCheck(count, FIGURE_2_RULES.majority(f.clusterSize), f),
               );
             },
           ),
         ),
       ]),
-      ...ofAll(ANY, [
-        line(1, 'append the new configuration', 'members', 'configured', (f) =>
-          f.how === 'appended' && !isJoint(f.configuration) ? '' : null,
+      ...capabilityLines(MEMBERSHIP_CAPABILITIES, [
+        codeLine(1, 'append the new configuration', 'members', 'configured', (f) =>
+          f.how === 'appended' && !isJointConfiguration(f.configuration) ? '' : null,
         ),
       ]),
-      ...ofAll(VOTERS, [
-        editable(
+      ...capabilityLines(VOTER_CHANGE_CAPABILITIES, [
+        editableLine(
           ['outsider-counts'],
-          silent(2, 'a leader that is not a voter does not count itself'),
+          structuralLine(2, 'a leader that is not a voter does not count itself'),
         ),
-        line(2, 'and steps down once that is committed', 'members', 'stepped-down'),
+        codeLine(2, 'and steps down once that is committed', 'members', 'stepped-down'),
       ]),
-      ...ofAll(ANY, [
-        silent(1, 'on every server:'),
-        line(
+      ...capabilityLines(MEMBERSHIP_CAPABILITIES, [
+        structuralLine(1, 'on every server:'),
+        codeLine(
           2,
           'use the latest configuration in the log, committed or not',
           'members',
           ['configured', 'entry-stored'],
           (f) => ('how' in f && (f.how === 'applied' || f.how === 'reported') ? null : ''),
         ),
-        editable(
+        editableLine(
           ['considers-vote'],
-          line(2, 'consider every RequestVote, voter or not', 'learners', 'vote-refused', () =>
-            mark(false, ''),
+          codeLine(2, 'consider every RequestVote, voter or not', 'learners', 'vote-refused', () =>
+            lineMark(false, ''),
           ),
         ),
       ]),
@@ -98,14 +112,14 @@ export const MEMBERS: readonly Procedure[] = [
   {
     id: 'learners',
     head: 'before a new server becomes a voter:',
-    lines: ofAll('learners', [
-      line(1, 'replicate to it as a learner, in rounds', 'learners', 'catch-up-started', (f) =>
+    lines: capabilityLines('learners', [
+      codeLine(1, 'replicate to it as a learner, in rounds', 'learners', 'catch-up-started', (f) =>
         f.learners.join(', '),
       ),
-      editable(['counts-learners'], silent(2, 'a learner counts in no majority')),
-      editable(['learner-election'], silent(2, 'a learner starts no election')),
-      line(1, 'if a round takes less than an election timeout: go on', 'learners', 'caught-up'),
-      line(1, 'after ten rounds, or a long silence: give up', 'learners', 'catch-up-failed'),
+      editableLine(['counts-learners'], structuralLine(2, 'a learner counts in no majority')),
+      editableLine(['learner-election'], structuralLine(2, 'a learner starts no election')),
+      codeLine(1, 'if a round takes less than an election timeout: go on', 'learners', 'caught-up'),
+      codeLine(1, 'after ten rounds, or a long silence: give up', 'learners', 'catch-up-failed'),
     ]),
   },
 ];

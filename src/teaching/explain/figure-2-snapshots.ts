@@ -1,24 +1,34 @@
-import { editable, line, mark, ofAll, silent, type Procedure } from './pseudocode.js';
+import {
+  editableLine,
+  codeLine,
+  lineMark,
+  capabilityLines,
+  structuralLine,
+  type PseudocodeProcedure,
+} from './pseudocode.js';
 
 /** Snapshots (§7, Figure 13) and client sessions (D§6.3). */
-export const SNAPSHOTS: readonly Procedure[] = [
+export const SNAPSHOT_AND_SESSION_PROCEDURES: readonly PseudocodeProcedure[] = [
   {
     id: 'snapshots',
     head: 'to compact the log, on any server:',
-    lines: ofAll('snapshots', [
-      editable(
+    lines: capabilityLines('snapshots', [
+      editableLine(
         ['snapshot-state'],
-        silent(1, 'save the state as of lastIncludedIndex, with its configuration'),
+        structuralLine(1, 'save the state as of lastIncludedIndex, with its configuration'),
       ),
-      line(
+      codeLine(
         1,
         'delete the entries up to lastIncludedIndex',
         'snapshots',
         'snapshot-taken',
         (f) => `lastIncludedIndex = ${f.lastIncludedIndex}`,
       ),
-      editable(['loads-snapshot'], silent(1, 'after a restart: load the state from the snapshot')),
-      line(
+      editableLine(
+        ['loads-snapshot'],
+        structuralLine(1, 'after a restart: load the state from the snapshot'),
+      ),
+      codeLine(
         1,
         'on AppendEntries: skip what the snapshot covers',
         ['append-entries-2', 'append-entries-4'],
@@ -26,15 +36,15 @@ export const SNAPSHOTS: readonly Procedure[] = [
         ({ prevLogIndex, snapshot = 0 }) =>
           prevLogIndex < snapshot ? `${prevLogIndex} < ${snapshot}` : null,
       ),
-      silent(1, 'on the leader:'),
-      line(
+      structuralLine(1, 'on the leader:'),
+      codeLine(
         2,
         'if nextIndex ≤ lastIncludedIndex: send InstallSnapshot',
         'snapshots',
         'snapshot-sent',
         (f) => `${f.nextIndex} ≤ ${f.lastIncludedIndex}`,
       ),
-      line(
+      codeLine(
         2,
         'on reply: raise matchIndex to lastIncludedIndex',
         'snapshots',
@@ -46,48 +56,49 @@ export const SNAPSHOTS: readonly Procedure[] = [
   {
     id: 'install-snapshot',
     head: 'InstallSnapshot(term, leaderId, lastIncludedIndex, lastIncludedTerm, data):',
-    lines: ofAll('snapshots', [
-      line(
+    lines: capabilityLines('snapshots', [
+      codeLine(
         1,
         'if term < currentTerm: return',
         'snapshots',
         'snapshot-refused',
         (f) => `${f.term} < ${f.currentTerm}`,
       ),
-      line(
+      codeLine(
         1,
         'leader ← leaderId; convert to follower',
         ['followers-1', 'candidates-3'],
         'leader-recognised',
         (f) => (f.bySnapshot ? `leader = ${f.leader}` : null),
       ),
-      editable(
+      editableLine(
         ['old-snapshot'],
-        line(
+        codeLine(
           1,
           'if lastIncludedIndex ≤ commitIndex: return',
           'snapshots',
           ['snapshot-ignored', 'snapshot-installed'],
           (f) => {
             if (f.kind === 'snapshot-installed')
-              return f.despite === 'old' ? mark(false, 'true') : 'false';
+              return f.despite === 'old' ? lineMark(false, 'true') : 'false';
             return f.lastIncludedIndex <= f.commitIndex
               ? `${f.lastIncludedIndex} ≤ ${f.commitIndex}`
-              : mark(false, 'false');
+              : lineMark(false, 'false');
           },
         ),
       ),
-      editable(
+      editableLine(
         ['keeps-entries'],
-        line(
+        codeLine(
           1,
           'keep later entries only if the log has the last included one',
           'snapshots',
           'snapshot-installed',
-          (f) => (f.despite === 'old' ? null : mark(f.despite === undefined, `kept = ${f.kept}`)),
+          (f) =>
+            f.despite === 'old' ? null : lineMark(f.despite === undefined, `kept = ${f.kept}`),
         ),
       ),
-      line(
+      codeLine(
         1,
         'state ← data; commitIndex, lastApplied ← lastIncludedIndex',
         'snapshots',
@@ -99,24 +110,24 @@ export const SNAPSHOTS: readonly Procedure[] = [
   {
     id: 'sessions',
     head: 'to apply a command with (client, sequence), on every server:',
-    lines: ofAll('sessions', [
-      line(1, 'if the client has no session: open one', 'sessions', 'client-registered'),
-      editable(
+    lines: capabilityLines('sessions', [
+      codeLine(1, 'if the client has no session: open one', 'sessions', 'client-registered'),
+      editableLine(
         ['duplicate'],
-        line(
+        codeLine(
           1,
           'if sequence ≤ last sequence of the client: skip it',
           'sessions',
           'duplicate-skipped',
         ),
       ),
-      editable(
+      editableLine(
         ['records-session'],
-        silent(1, 'else: execute it; save sequence and reply in the session'),
+        structuralLine(1, 'else: execute it; save sequence and reply in the session'),
       ),
-      editable(
+      editableLine(
         ['snapshot-sessions'],
-        silent(1, 'sessions are part of the state, also in snapshots'),
+        structuralLine(1, 'sessions are part of the state, also in snapshots'),
       ),
     ]),
   },

@@ -3,13 +3,13 @@ import { Log } from '../../core/raft/log.js';
 import type {
   AppendExchange,
   Exchange,
-  Failure,
+  CallFailure,
   VoteExchange,
 } from '../../core/simulation/exchange.js';
-import { termIn } from './entries.js';
+import { termOrNullAt } from './entries.js';
 
 /** One node's knowledge about another, from the newest message and its implications. Times in ms. */
-export interface Known {
+export interface PeerKnowledge {
   readonly id: NodeId;
   /** When that message arrived and when it was sent; null if there was none. */
   readonly heard: { readonly at: number; readonly sentAt: number } | null;
@@ -24,10 +24,10 @@ export interface Known {
   readonly reaches: { readonly index: number; readonly exactly: boolean } | null;
   readonly commitIndex: number | null;
   /** The last failed call to it, if that was after the last message. Time in ms. */
-  readonly silent: { readonly at: number; readonly failure: Failure } | null;
+  readonly silent: { readonly at: number; readonly failure: CallFailure } | null;
 }
 
-export function unheard(id: NodeId): Known {
+export function emptyPeerKnowledge(id: NodeId): PeerKnowledge {
   return {
     id,
     heard: null,
@@ -42,117 +42,150 @@ export function unheard(id: NodeId): Known {
 }
 
 /** The receiver of a message: its log after handling the message, and the time in ms. */
-export interface Ear {
+export interface MessageReceiver {
   readonly log: Log;
   readonly now: number;
 }
 
 /** A candidate has voted for itself, and states the end of its log. */
-export function ofCandidate(known: Known, { from, request }: VoteExchange, { log }: Ear): Known {
+export function learnFromRequestVote(
+  peer: PeerKnowledge,
+  { from, request }: VoteExchange,
+  { log }: MessageReceiver,
+): PeerKnowledge {
   const { term, lastLogIndex: index, lastLogTerm } = request;
   return {
-    ...inTerm(known, term, 'candidate'),
+    ...withTermAndRole(peer, term, 'candidate'),
     votedFor: from,
-    log: upTo(index, lastLogTerm, log, known.log) ?? Log.empty,
+    log: findLogPrefix(index, lastLogTerm, log, peer.log) ?? Log.empty,
     reaches: { index, exactly: true },
   };
 }
 
 /** A node that asks for pre-votes states the end of its log. It is in the term before the one it asks about. */
-export function ofAsker(known: Known, { request }: Exchange<'/pre_vote'>, { log }: Ear): Known {
+export function learnFromPreVote(
+  peer: PeerKnowledge,
+  { request }: Exchange<'/pre_vote'>,
+  { log }: MessageReceiver,
+): PeerKnowledge {
   const { lastLogIndex: index, lastLogTerm } = request;
   return {
-    ...inTerm(known, request.term - 1, 'candidate'),
-    log: upTo(index, lastLogTerm, log, known.log) ?? Log.empty,
+    ...withTermAndRole(peer, request.term - 1, 'candidate'),
+    log: findLogPrefix(index, lastLogTerm, log, peer.log) ?? Log.empty,
     reaches: { index, exactly: true },
   };
 }
 
 /** A reply that states its sender's term and nothing else. */
-export function ofTerm(known: Known, { reply }: Exchange<'/pre_vote' | '/timeout_now'>): Known {
-  const term = reply?.body?.term ?? known.term;
-  return term === null ? known : inTerm(known, term, null);
+export function learnFromReplyTerm(
+  peer: PeerKnowledge,
+  { reply }: Exchange<'/pre_vote' | '/timeout_now'>,
+): PeerKnowledge {
+  const term = reply?.body?.term ?? peer.term;
+  return term === null ? peer : withTermAndRole(peer, term, null);
 }
 
 /** TimeoutNow only shows that its sender leads this term. */
-export function ofPredecessor(known: Known, { request, from }: Exchange<'/timeout_now'>): Known {
-  return { ...inTerm(known, request.term, 'leader'), votedFor: from };
+export function learnFromTimeoutNow(
+  peer: PeerKnowledge,
+  { request, from }: Exchange<'/timeout_now'>,
+): PeerKnowledge {
+  return { ...withTermAndRole(peer, request.term, 'leader'), votedFor: from };
 }
 
 /** A leader states the entry before those that it sends. During its term, its log only grows (§5.3). */
-export function ofLeader(known: Known, { from, request }: AppendExchange, { log }: Ear): Known {
+export function learnFromAppendEntries(
+  peer: PeerKnowledge,
+  { from, request }: AppendExchange,
+  { log }: MessageReceiver,
+): PeerKnowledge {
   const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
-  const before = upTo(prevLogIndex, prevLogTerm, log, known.log);
-  const told = before === null ? null : entries.reduce((all, entry) => all.append(entry), before);
-  const led = known.role === 'leader' && known.term === term;
-  const held = led && known.log.length > (told?.length ?? 0) ? known.log : (told ?? Log.empty);
-  const least = Math.max(prevLogIndex + entries.length, led ? (known.reaches?.index ?? 0) : 0);
+  const prefix = findLogPrefix(prevLogIndex, prevLogTerm, log, peer.log);
+  const sentLog =
+    prefix === null ? null : entries.reduce((all, entry) => all.append(entry), prefix);
+  const wasLeader = peer.role === 'leader' && peer.term === term;
+  const knownLog =
+    wasLeader && peer.log.length > (sentLog?.length ?? 0) ? peer.log : (sentLog ?? Log.empty);
+  const minLength = Math.max(
+    prevLogIndex + entries.length,
+    wasLeader ? (peer.reaches?.index ?? 0) : 0,
+  );
   return {
-    ...inTerm(known, term, 'leader'),
+    ...withTermAndRole(peer, term, 'leader'),
     votedFor: from,
-    log: held,
-    reaches: { index: least, exactly: false },
+    log: knownLog,
+    reaches: { index: minLength, exactly: false },
     commitIndex: leaderCommit,
   };
 }
 
 /** A snapshot is the committed beginning of the leader's log. */
-export function ofSnapshot(known: Known, { from, request }: Exchange<'/install_snapshot'>): Known {
+export function learnFromInstallSnapshot(
+  peer: PeerKnowledge,
+  { from, request }: Exchange<'/install_snapshot'>,
+): PeerKnowledge {
   const { term, leaderId: _, ...snapshot } = request;
   const { lastIncludedIndex: index } = snapshot;
-  const earlier = known.role === 'leader' && known.term === term ? known : unheard(from);
+  const earlier = peer.role === 'leader' && peer.term === term ? peer : emptyPeerKnowledge(from);
   return {
-    ...inTerm(known, term, 'leader'),
+    ...withTermAndRole(peer, term, 'leader'),
     votedFor: from,
-    log: earlier.log.after(snapshot),
+    log: earlier.log.withSnapshot(snapshot),
     reaches: { index: Math.max(index, earlier.reaches?.index ?? 0), exactly: false },
     commitIndex: Math.max(index, earlier.commitIndex ?? 0),
   };
 }
 
 /** A follower that replies to a snapshot in the same term has everything that it covers. */
-export function ofInstaller(
-  known: Known,
+export function learnFromSnapshotReply(
+  peer: PeerKnowledge,
   { request, reply }: Exchange<'/install_snapshot'>,
-): Known {
-  const { term: asked, leaderId: _, ...snapshot } = request;
-  const term = reply?.body?.term ?? asked;
-  if (term !== asked) return inTerm(known, term, null);
-  const now = inTerm(known, term, 'follower');
+): PeerKnowledge {
+  const { term: requestTerm, leaderId: _, ...snapshot } = request;
+  const term = reply?.body?.term ?? requestTerm;
+  if (term !== requestTerm) return withTermAndRole(peer, term, null);
+  const updated = withTermAndRole(peer, term, 'follower');
   const log = Log.of([], snapshot);
-  return log.length < known.log.length
-    ? now
-    : { ...now, log, reaches: { index: log.length, exactly: false } };
+  return log.length < peer.log.length
+    ? updated
+    : { ...updated, log, reaches: { index: log.length, exactly: false } };
 }
 
 /** A granted vote shows the voter's choice. A rejection only shows that it is not this candidate. */
-export function ofVoter(known: Known, { from, request, reply }: VoteExchange): Known {
+export function learnFromVoteReply(
+  peer: PeerKnowledge,
+  { from, request, reply }: VoteExchange,
+): PeerKnowledge {
   const { term, voteGranted } = reply?.body ?? { term: request.term, voteGranted: false };
-  const now = inTerm(known, term, voteGranted ? 'follower' : null);
-  return voteGranted ? { ...now, votedFor: from } : now;
+  const updated = withTermAndRole(peer, term, voteGranted ? 'follower' : null);
+  return voteGranted ? { ...updated, votedFor: from } : updated;
 }
 
 /** A follower that accepts a request has everything that the request covers. */
-export function ofFollower(known: Known, { request, reply }: AppendExchange, { log }: Ear): Known {
+export function learnFromAppendReply(
+  peer: PeerKnowledge,
+  { request, reply }: AppendExchange,
+  { log }: MessageReceiver,
+): PeerKnowledge {
   const { term, success } = reply?.body ?? { term: request.term, success: false };
-  const now = inTerm(known, term, term === request.term ? 'follower' : null);
-  if (!success) return now;
+  const updated = withTermAndRole(peer, term, term === request.term ? 'follower' : null);
+  if (!success) return updated;
   const { prevLogIndex, prevLogTerm, entries } = request;
   const index = prevLogIndex + entries.length;
-  const held = upTo(index, entries.at(-1)?.term ?? prevLogTerm, log, known.log);
-  if (held === null || held.length < known.log.length) return now;
-  return { ...now, log: held, reaches: { index, exactly: false } };
+  const knownLog = findLogPrefix(index, entries.at(-1)?.term ?? prevLogTerm, log, peer.log);
+  if (knownLog === null || knownLog.length < peer.log.length) return updated;
+  return { ...updated, log: knownLog, reaches: { index, exactly: false } };
 }
 
 /** The vote and the role from another term no longer hold. */
-function inTerm(known: Known, term: number, role: Role | null): Known {
-  const same = known.term === term;
-  return { ...known, term, role, votedFor: same ? known.votedFor : null };
+function withTermAndRole(peer: PeerKnowledge, term: number, role: Role | null): PeerKnowledge {
+  const isSameTerm = peer.term === term;
+  return { ...peer, term, role, votedFor: isSameTerm ? peer.votedFor : null };
 }
 
 /** The prefix up to this index of the first log whose entry there has this term; null if there is none. */
-function upTo(index: number, term: number, ...logs: readonly Log[]): Log | null {
+function findLogPrefix(index: number, term: number, ...logs: readonly Log[]): Log | null {
   if (index === 0) return Log.empty;
-  const log = logs.find((one) => termIn(one, index) === term);
+  const log = logs.find((candidate) => termOrNullAt(candidate, index) === term);
   return log?.truncate(index) ?? null;
 }

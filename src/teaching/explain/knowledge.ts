@@ -1,15 +1,19 @@
 import type { RpcPath } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Exchange, Failure } from '../../core/simulation/exchange.js';
-import { beginsCluster, serverOf, type World } from '../../core/simulation/world.js';
-import { takenIn } from './event-exchange.js';
-import { unheard, type Ear, type Known } from './knowledge-from-messages.js';
-import { rpcs } from './rpcs.js';
-import type { Chronicle } from '../../core/history/run-source.js';
+import type { Exchange, CallFailure } from '../../core/simulation/exchange.js';
+import { startsNewCluster, findServer, type World } from '../../core/simulation/world.js';
+import { findReceivedExchange } from './event-exchange.js';
+import {
+  emptyPeerKnowledge,
+  type MessageReceiver,
+  type PeerKnowledge,
+} from './knowledge-from-messages.js';
+import { RPC_INTERPRETERS } from './rpcs.js';
+import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 
 /** The cluster as one node knows it. */
-export interface Knowledge {
+export interface NodeKnowledge {
   readonly node: NodeId;
   /**
    * The time in ms since which its messages are known. Before that, the node was down, or it is too long ago to
@@ -17,134 +21,170 @@ export interface Knowledge {
    */
   readonly since: number;
   /** True if the node received no messages before that. */
-  readonly whole: boolean;
-  readonly others: readonly Known[];
+  readonly isComplete: boolean;
+  readonly others: readonly PeerKnowledge[];
 }
 
-export const LISTEN = 4096;
+export const MAX_KNOWLEDGE_REPLAY_EVENTS = 4096;
 
 /**
  * A node's knowledge at a moment, found by replaying its messages. A real Raft node does not store all of it, and
  * nothing of it survives a crash.
  */
-export function knowledgeOf(run: Chronicle, branch: number, node: NodeId, upTo: Moment): Knowledge {
-  const from = run.at(branch, Math.max(0, upTo.world.events - LISTEN));
-  return listen(run, branch, from, nothingHeard(node, from.world), upTo);
+export function replayNodeKnowledge(
+  run: RunSource,
+  branch: number,
+  node: NodeId,
+  upTo: Moment,
+): NodeKnowledge {
+  const from = run.at(branch, Math.max(0, upTo.world.events - MAX_KNOWLEDGE_REPLAY_EVENTS));
+  return replayMessages(run, branch, from, emptyKnowledge(node, from.world), upTo);
 }
 
 /** Returns a `replayNodeKnowledge` that continues from its last result if the run has only grown. */
-export function rememberedKnowledge(): typeof knowledgeOf {
-  let last: { run: Chronicle; branch: number; moment: Moment; known: Knowledge } | null = null;
+export function createNodeKnowledgeCache(): typeof replayNodeKnowledge {
+  let last: { run: RunSource; branch: number; moment: Moment; known: NodeKnowledge } | null = null;
   return (run, branch, node, upTo) => {
-    const since = upTo.world.events - (last?.moment.world.events ?? Infinity);
-    const goesOn =
+    const newEvents = upTo.world.events - (last?.moment.world.events ?? Infinity);
+    const canContinue =
       last?.run === run &&
       last.branch === branch &&
       last.known.node === node &&
-      since >= 0 &&
-      since < LISTEN;
+      newEvents >= 0 &&
+      newEvents < MAX_KNOWLEDGE_REPLAY_EVENTS;
     const known =
-      last !== null && goesOn
-        ? listen(run, branch, last.moment, last.known, upTo)
-        : knowledgeOf(run, branch, node, upTo);
+      last !== null && canContinue
+        ? replayMessages(run, branch, last.moment, last.known, upTo)
+        : replayNodeKnowledge(run, branch, node, upTo);
     last = { run, branch, moment: upTo, known };
     return known;
   };
 }
 
-function listen(
-  run: Chronicle,
+function replayMessages(
+  run: RunSource,
   branch: number,
   from: Moment,
-  before: Knowledge,
+  before: NodeKnowledge,
   upTo: Moment,
-): Knowledge {
+): NodeKnowledge {
   let moment = from;
-  let known = before;
+  let knowledge = before;
   while (moment.world.events < upTo.world.events) {
     const next = run.next(branch, moment);
-    known = hear(known, moment.world, next.world);
+    knowledge = applyEvent(knowledge, moment.world, next.world);
     moment = next;
   }
-  return known;
+  return knowledge;
 }
 
 /** A node that is down knows nothing. For a running node, earlier messages are unknown. */
-function nothingHeard(node: NodeId, world: World): Knowledge {
+function emptyKnowledge(node: NodeId, world: World): NodeKnowledge {
   const { time, events, servers } = world;
-  const isUp = serverOf(world, node)?.status !== 'down';
-  const others = servers.filter(({ id }) => id !== node).map(({ id }) => unheard(id));
-  return { node, since: time, whole: events === 0 || !isUp, others };
+  const isUp = findServer(world, node)?.status !== 'down';
+  const others = servers.filter(({ id }) => id !== node).map(({ id }) => emptyPeerKnowledge(id));
+  return { node, since: time, isComplete: events === 0 || !isUp, others };
 }
 
 /** The knowledge after an event. If the node starts or stops, it is empty. */
-function hear(known: Knowledge, before: World, world: World): Knowledge {
-  const { node } = known;
-  const now = serverOf(world, node);
-  const isUp = now !== undefined && now.status !== 'down';
-  const wasUp = serverOf(before, node)?.status !== 'down';
-  if (isUp !== wasUp || beginsCluster(world)) {
-    return { ...nothingHeard(node, world), whole: true };
+function applyEvent(knowledge: NodeKnowledge, before: World, world: World): NodeKnowledge {
+  const { node } = knowledge;
+  const server = findServer(world, node);
+  const isUp = server !== undefined && server.status !== 'down';
+  const wasUp = findServer(before, node)?.status !== 'down';
+  if (isUp !== wasUp || startsNewCluster(world)) {
+    return { ...emptyKnowledge(node, world), isComplete: true };
   }
-  if (!isUp) return known;
-  const ear = { log: now.node.log, now: world.time };
-  const exchange = takenIn(before, world);
+  if (!isUp) return knowledge;
+  const receiver = { log: server.node.log, now: world.time };
+  const exchange = findReceivedExchange(before, world);
   if (exchange?.phase === 'request' && exchange.to === node) {
-    return of(known, exchange.from, (other) => hearRequest(other, exchange, ear));
+    return updatePeer(knowledge, exchange.from, (other) => applyRequest(other, exchange, receiver));
   }
   if (exchange?.phase === 'reply' && exchange.from === node) {
-    return of(known, exchange.to, (other) => hearReply(other, exchange, ear));
+    return updatePeer(knowledge, exchange.to, (other) => applyReply(other, exchange, receiver));
   }
   for (const fact of world.event.facts) {
     if (fact.kind !== 'call-failed' || fact.failure !== 'timed-out' || fact.from !== node) continue;
-    return of(known, fact.to, (other) => hearNothing(other, 'timed-out', ear));
+    return updatePeer(knowledge, fact.to, (other) => applyFailure(other, 'timed-out', receiver));
   }
-  return known;
+  return knowledge;
 }
 
-function of(known: Knowledge, id: NodeId, change: (other: Known) => Known): Knowledge {
-  const others = known.others.map((other) => (other.id === id ? change(other) : other));
-  return { ...known, others };
+function updatePeer(
+  knowledge: NodeKnowledge,
+  id: NodeId,
+  change: (other: PeerKnowledge) => PeerKnowledge,
+): NodeKnowledge {
+  const others = knowledge.others.map((other) => (other.id === id ? change(other) : other));
+  return { ...knowledge, others };
 }
 
 /** Updates the knowledge about the sender of a request. A delayed request about earlier times adds nothing. */
-function hearRequest(known: Known, exchange: Exchange, ear: Ear): Known {
+function applyRequest(
+  peer: PeerKnowledge,
+  exchange: Exchange,
+  receiver: MessageReceiver,
+): PeerKnowledge {
   const { sentAt } = exchange;
-  return isOlder(sentAt, known)
-    ? known
-    : learn('request', heardAt(known, sentAt, ear), exchange, ear);
+  return isOutdated(sentAt, peer)
+    ? peer
+    : learnFromExchange('request', withContactTime(peer, sentAt, receiver), exchange, receiver);
 }
 
 /** Updates the knowledge about the receiver of a request, once its reply arrives or the call fails. */
-function hearReply(known: Known, exchange: Exchange, ear: Ear): Known {
+function applyReply(
+  peer: PeerKnowledge,
+  exchange: Exchange,
+  receiver: MessageReceiver,
+): PeerKnowledge {
   const { reply } = exchange;
-  if (reply === null || isOlder(reply.sentAt, known)) return known;
-  if (reply.failure !== null) return hearNothing(known, reply.failure, ear);
-  return learn('reply', heardAt(known, reply.sentAt, ear), exchange, ear);
+  if (reply === null || isOutdated(reply.sentAt, peer)) return peer;
+  if (reply.failure !== null) return applyFailure(peer, reply.failure, receiver);
+  return learnFromExchange(
+    'reply',
+    withContactTime(peer, reply.sentAt, receiver),
+    exchange,
+    receiver,
+  );
 }
 
-function hearNothing(known: Known, failure: Failure, { now }: Ear): Known {
-  return { ...known, silent: { at: now, failure } };
+function applyFailure(
+  peer: PeerKnowledge,
+  failure: CallFailure,
+  { now }: MessageReceiver,
+): PeerKnowledge {
+  return { ...peer, silent: { at: now, failure } };
 }
 
-const isOlder = (sentAt: number, { heard }: Known) => heard !== null && sentAt < heard.sentAt;
+const isOutdated = (sentAt: number, { heard }: PeerKnowledge) =>
+  heard !== null && sentAt < heard.sentAt;
 
-const heardAt = (known: Known, sentAt: number, { now }: Ear): Known => ({
-  ...known,
+const withContactTime = (
+  peer: PeerKnowledge,
+  sentAt: number,
+  { now }: MessageReceiver,
+): PeerKnowledge => ({
+  ...peer,
   heard: { at: now, sentAt },
   silent: null,
 });
 
 /** Clients' commands tell nothing about a node. */
-function learn(leg: 'request' | 'reply', known: Known, exchange: Exchange, ear: Ear): Known {
-  return exchange.path === '/request' ? known : learnFrom(leg, known, exchange, ear);
+function learnFromExchange(
+  leg: 'request' | 'reply',
+  peer: PeerKnowledge,
+  exchange: Exchange,
+  receiver: MessageReceiver,
+): PeerKnowledge {
+  return exchange.path === '/request' ? peer : learnFromRpc(leg, peer, exchange, receiver);
 }
 
-function learnFrom<Path extends RpcPath>(
+function learnFromRpc<Path extends RpcPath>(
   leg: 'request' | 'reply',
-  known: Known,
+  peer: PeerKnowledge,
   exchange: Exchange<Path>,
-  ear: Ear,
-): Known {
-  return rpcs[exchange.path][leg](known, exchange, ear);
+  receiver: MessageReceiver,
+): PeerKnowledge {
+  return RPC_INTERPRETERS[exchange.path][leg](peer, exchange, receiver);
 }

@@ -1,8 +1,8 @@
 import { termAt, type NodeId } from '../../core/raft/node.js';
-import { leaderOf, rulesOf, type World } from '../../core/simulation/world.js';
+import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
 
 /** The progress of a client's write, in the terms used for beginners. */
-export type AtWork =
+export type LatestWriteStatus =
   | {
       readonly kind: 'copying';
       readonly leader: NodeId;
@@ -21,29 +21,30 @@ export type AtWork =
     };
 
 /** The newest write, in progress or safe. Null if there is none, or if a problem has to be explained first. */
-export function atWork(world: World): AtWork | null {
+export function latestWriteStatus(world: World): LatestWriteStatus | null {
   const { servers, cuts, oddities, preset } = world;
-  const { id: leader, node } = leaderOf(world) ?? {};
-  const isWell =
+  const { id: leader, node } = findLeader(world) ?? {};
+  const isHealthy =
     servers.length > 1 &&
     servers.every(({ status }) => status === 'up') &&
     cuts.length === 0 &&
     Object.keys(oddities.mistakes).length === 0 &&
     preset === 'figure-2' &&
     world.capabilities.length === 0;
-  if (!isWell || leader === undefined || node === undefined || node.log.length === 0) return null;
+  if (!isHealthy || leader === undefined || node === undefined || node.log.length === 0)
+    return null;
   const { log, commitIndex, currentTerm } = node;
   const index = log.length;
   const { command, term } = log.at(index);
-  const about = { leader, command, nodes: servers.length };
+  const common = { leader, command, nodes: servers.length };
   const needed = rulesOf(world).majority(servers.length);
   if (commitIndex === index) {
     const copies = servers.filter(
       (server) => server.node.log.length >= index && termAt(server.node.log, index) === term,
     ).length;
     // Replacing a disk can remove a copy.
-    return copies < needed ? null : { kind: 'safe', ...about, copies };
+    return copies < needed ? null : { kind: 'safe', ...common, copies };
   }
   const others = servers.map(({ id }) => id).filter((id) => id !== leader);
-  return term === currentTerm ? { kind: 'copying', ...about, others, needed } : null;
+  return term === currentTerm ? { kind: 'copying', ...common, others, needed } : null;
 }

@@ -1,23 +1,28 @@
-import { configurationOf, emptyNode, hasFixedMembers, type NodeId } from '../../core/raft/node.js';
+import {
+  configurationOf,
+  createEmptyNode,
+  hasFixedMembers,
+  type NodeId,
+} from '../../core/raft/node.js';
 import type { Server } from '../../core/server/server.js';
-import { serverOf, type World } from '../../core/simulation/world.js';
-import type { Known } from './knowledge-from-messages.js';
-import { rememberedKnowledge, type Knowledge } from './knowledge.js';
-import type { Chronicle } from '../../core/history/run-source.js';
+import { findServer, type World } from '../../core/simulation/world.js';
+import type { PeerKnowledge } from './knowledge-from-messages.js';
+import { createNodeKnowledgeCache, type NodeKnowledge } from './knowledge.js';
+import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 
 /** A node's knowledge, and a world that shows only that. */
-export interface Sight {
-  readonly knowledge: Knowledge;
+export interface NodeView {
+  readonly knowledge: NodeKnowledge;
   readonly world: World;
 }
 
 /** Another node's membership in the viewing node's configuration; null if the members are fixed. */
-export function placeOf(
-  { world, knowledge }: Sight,
+export function membershipInNodeView(
+  { world, knowledge }: NodeView,
   id: NodeId,
 ): 'voter' | 'old' | 'new' | 'learner' | 'none' | null {
-  const viewer = serverOf(world, knowledge.node)?.node;
+  const viewer = findServer(world, knowledge.node)?.node;
   if (viewer === undefined || hasFixedMembers(viewer)) return null;
   const { voters, learners } = configurationOf(viewer);
   const [isOld = false, isNew = isOld] = voters.map((set) => set.includes(id));
@@ -26,17 +31,27 @@ export function placeOf(
   return learners.includes(id) ? 'learner' : 'none';
 }
 
-export type See = (run: Chronicle, branch: number, node: NodeId, moment: Moment) => Sight;
+export type NodeViewGetter = (
+  run: RunSource,
+  branch: number,
+  node: NodeId,
+  moment: Moment,
+) => NodeView;
 
 /** Caches the last view, because several panels need the same moment. */
-export function rememberedSight(): See {
-  const knowledgeOf = rememberedKnowledge();
-  let last: { readonly moment: Moment; readonly node: NodeId; readonly sight: Sight } | null = null;
+export function createNodeViewCache(): NodeViewGetter {
+  const getKnowledge = createNodeKnowledgeCache();
+  let last: { readonly moment: Moment; readonly node: NodeId; readonly view: NodeView } | null =
+    null;
   return (run, branch, node, moment) => {
-    if (last?.moment === moment && last.node === node) return last.sight;
-    const knowledge = knowledgeOf(run, branch, node, moment);
-    last = { moment, node, sight: { knowledge, world: worldAsKnown(moment.world, knowledge) } };
-    return last.sight;
+    if (last?.moment === moment && last.node === node) return last.view;
+    const knowledge = getKnowledge(run, branch, node, moment);
+    last = {
+      moment,
+      node,
+      view: { knowledge, world: worldFromKnowledge(moment.world, knowledge) },
+    };
+    return last.view;
   };
 }
 
@@ -44,12 +59,12 @@ export function rememberedSight(): See {
  * A world with only what a node knows: itself, the last messages of the others, and its own requests. It contains no
  * cut links, and no timers except its own.
  */
-function worldAsKnown(world: World, { node, others }: Knowledge): World {
+function worldFromKnowledge(world: World, { node, others }: NodeKnowledge): World {
   return {
     ...world,
     servers: world.servers.map((server) => {
-      const known = others.find(({ id }) => id === server.id);
-      return known === undefined ? server : asKnown(server, known);
+      const peer = others.find(({ id }) => id === server.id);
+      return peer === undefined ? server : serverFromKnowledge(server, peer);
     }),
     exchanges: world.exchanges.filter(({ from, phase }) => from === node && phase === 'request'),
     cuts: [],
@@ -57,14 +72,17 @@ function worldAsKnown(world: World, { node, others }: Knowledge): World {
 }
 
 /** A node without messages so far, or without a known role, counts as unreachable. */
-function asKnown({ id, node: { peers, firstConfiguration } }: Server, known: Known): Server {
-  const { heard, role, term, votedFor, log, commitIndex } = known;
+function serverFromKnowledge(
+  { id, node: { peers, firstConfiguration } }: Server,
+  peer: PeerKnowledge,
+): Server {
+  const { heard, role, term, votedFor, log, commitIndex } = peer;
   const timer = { deadline: Infinity, duration: 0 };
   return {
     id,
     status: heard === null || role === null ? 'unreachable' : 'up',
     node: {
-      ...emptyNode(id, peers, firstConfiguration),
+      ...createEmptyNode(id, peers, firstConfiguration),
       currentTerm: term ?? 0,
       votedFor,
       log,

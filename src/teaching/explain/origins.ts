@@ -1,107 +1,120 @@
 import { formatConfiguration } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { serverOf } from '../../core/simulation/world.js';
-import type { Cause, Effect } from './cause-search.js';
-import { covers, termIn } from './entries.js';
+import { findServer } from '../../core/simulation/world.js';
+import type { EventCause, CauseSearch } from './cause-search.js';
+import { hasEntryOrSnapshotAt, termOrNullAt } from './entries.js';
 
 /* Finds the events that set the values that rules compare. */
 
-export type Of<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
-export type Found = readonly (Cause | null)[];
-export type More<F extends Fact> = (fact: F, effect: Effect) => Found;
+export type FactOfKind<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
+export type OptionalCauses = readonly (EventCause | null)[];
+export type CauseFinder<F extends Fact> = (fact: F, search: CauseSearch) => OptionalCauses;
 
-export function inTheWayOfVote(
-  f: Of<'vote-refused' | 'pre-vote-refused'>,
-  effect: Effect,
-): Cause | null {
+export function findVoteRejectionCause(
+  f: FactOfKind<'vote-refused' | 'pre-vote-refused'>,
+  search: CauseSearch,
+): EventCause | null {
   switch (f.reason) {
     case 'stale-term':
-      return inTerm(f.node, f.currentTerm, effect);
+      return findTermCause(f.node, f.currentTerm, search);
     case 'already-voted': {
-      const voted = ({ votedFor, currentTerm }: RaftNode) =>
+      const hasVoted = ({ votedFor, currentTerm }: RaftNode) =>
         votedFor === f.votedFor && currentTerm === f.term;
-      return effect.since('vote-in-the-way', f.node, voted, 'votedFor');
+      return search.causeOfNodeState('vote-in-the-way', f.node, hasVoted, 'votedFor');
     }
     case 'has-leader':
-      return f.leader === f.node ? elected(f.node, effect) : lastContact(f.node, effect);
+      return f.leader === f.node
+        ? findLeadershipCause(f.node, search)
+        : findLeaderContactCause(f.node, search);
     case 'not-a-voter':
-      return configured(f.node, effect);
+      return findConfigurationCause(f.node, search);
     case 'log-behind':
-      return stored('entry-in-the-way', f.node, f.ownLastLogIndex, f.ownLastLogTerm, effect);
+      return findStoredEntryCause(
+        'entry-in-the-way',
+        f.node,
+        f.ownLastLogIndex,
+        f.ownLastLogTerm,
+        search,
+      );
   }
 }
 
 /** The latest message from a leader. */
-function lastContact(id: NodeId, effect: Effect): Cause | null {
-  const heardAt = serverOf(effect.before, id)?.node.leaderHeardAt ?? null;
+function findLeaderContactCause(id: NodeId, search: CauseSearch): EventCause | null {
+  const heardAt = findServer(search.before, id)?.node.leaderHeardAt ?? null;
   if (heardAt === null) return null;
   const holds = ({ leaderHeardAt }: RaftNode) => leaderHeardAt === heardAt;
-  return effect.since('last-contact', id, holds, 'leaderHeardAt');
+  return search.causeOfNodeState('last-contact', id, holds, 'leaderHeardAt');
 }
 
 /** The event that brought a node into a term. */
-export function inTerm(node: NodeId, term: number, effect: Effect): Cause | null {
+export function findTermCause(node: NodeId, term: number, search: CauseSearch): EventCause | null {
   const holds = ({ currentTerm }: RaftNode) => currentTerm === term;
-  return effect.since('term-in-the-way', node, holds, 'currentTerm');
+  return search.causeOfNodeState('term-in-the-way', node, holds, 'currentTerm');
 }
 
 /** The election of a node that led before this event. */
-export function elected(node: NodeId, effect: Effect): Cause | null {
-  return effect.since(
+export function findLeadershipCause(node: NodeId, search: CauseSearch): EventCause | null {
+  return search.causeOfNodeState(
     'leader',
     node,
     ({ leadership }) => leadership !== null,
     'leadership',
-    effect.before.events,
+    search.before.events,
   );
 }
 
 /** The election of a message's sender. */
-export function leads(leader: NodeId, term: number, effect: Effect): Cause | null {
+export function findSenderLeadershipCause(
+  leader: NodeId,
+  term: number,
+  search: CauseSearch,
+): EventCause | null {
   const holds = ({ leadership, currentTerm }: RaftNode) =>
     leadership !== null && currentTerm === term;
-  return effect.since('leader', leader, holds, 'leadership', effect.sent);
+  return search.causeOfNodeState('leader', leader, holds, 'leadership', search.sendEvent);
 }
 
 /** The step that added an entry to a node's log. By default, the entry is from the node's own term. */
-export function stored(
-  matter: 'entry' | 'entry-in-the-way' | 'first-try',
+export function findStoredEntryCause(
+  stateKind: 'entry' | 'entry-in-the-way' | 'first-try',
   node: NodeId,
   index: number,
   term: number | null,
-  effect: Effect,
-  at = effect.event,
-): Cause | null {
-  const log = serverOf(effect.past.at(at), node)?.node.log;
+  search: CauseSearch,
+  at = search.event,
+): EventCause | null {
+  const log = findServer(search.history.worldAt(at), node)?.node.log;
   if (log === undefined || index < 1 || index > log.length) return null;
-  const wanted = term ?? termIn(log, index);
-  if (wanted === null) return compacted(node, index, effect, at);
-  const holds = (other: RaftNode) => covers(other.log, index, wanted);
-  return effect.since(matter, node, holds, 'log', at);
+  const entryTerm = term ?? termOrNullAt(log, index);
+  if (entryTerm === null) return findCompactionCause(node, index, search, at);
+  const holds = (other: RaftNode) => hasEntryOrSnapshotAt(other.log, index, entryTerm);
+  return search.causeOfNodeState(stateKind, node, holds, 'log', at);
 }
 
-export function committing(node: NodeId, effect: Effect): Cause | null {
+export function findCommitInSameEvent(node: NodeId, search: CauseSearch): EventCause | null {
   return (
-    effect.sibling('commit', 'committed', node) ?? effect.sibling('commit', 'commit-learned', node)
+    search.causeInSameEvent('commit', 'committed', node) ??
+    search.causeInSameEvent('commit', 'commit-learned', node)
   );
 }
 
 /** The step that gave a node the configuration that it had before this event. */
-export function configured(id: NodeId, effect: Effect): Cause | null {
-  const node = serverOf(effect.before, id)?.node;
+export function findConfigurationCause(id: NodeId, search: CauseSearch): EventCause | null {
+  const node = findServer(search.before, id)?.node;
   if (node?.log.configured == null) return null;
   const members = formatConfiguration(configurationOf(node));
   const holds = (other: RaftNode) => formatConfiguration(configurationOf(other)) === members;
-  return effect.since('configuration', id, holds, 'configuration', effect.before.events);
+  return search.causeOfNodeState('configuration', id, holds, 'configuration', search.before.events);
 }
 
 /** The step in which a snapshot replaced a node's entry. */
-export function compacted(
+export function findCompactionCause(
   node: NodeId,
   index: number,
-  effect: Effect,
-  at = effect.event,
-): Cause | null {
-  return effect.since('snapshot', node, ({ log }) => log.start >= index, 'snapshot', at);
+  search: CauseSearch,
+  at = search.event,
+): EventCause | null {
+  return search.causeOfNodeState('snapshot', node, ({ log }) => log.start >= index, 'snapshot', at);
 }

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Violation } from '../../core/safety/safety.js';
-import type { Evidence } from './evidence.js';
-import type { Proof } from './proof.js';
-import { lacksMajority, losesEntries, type Step } from './steps.js';
+import type { SafetyViolation } from '../../core/safety/safety.js';
+import type { ViolationEvidence } from './evidence.js';
+import type { ViolationProof } from './proof.js';
+import { stepLacksMajority, crashLosesEntries, type EvidenceStep } from './steps.js';
 
 /** The part of the paper's argument for a property that does not hold in a run. */
-export type Flaw =
+export type ProofGap =
   /** Two majorities share these nodes, and each of them voted twice in the term. */
   | { readonly kind: 'voted-twice'; readonly nodes: readonly NodeId[] }
   /** Two majorities share these nodes, but one of their votes was from an earlier term. */
@@ -41,32 +41,32 @@ export type Flaw =
   /** Only the property itself can be stated. */
   | { readonly kind: 'plain' };
 
-type Of<K extends Step['kind']> = Extract<Step, { kind: K }>;
+type StepOfKind<K extends EvidenceStep['kind']> = Extract<EvidenceStep, { kind: K }>;
 
 /** Compares the evidence with the paper's argument for the property. */
-export function flawOf(
-  { property, nodes, differs }: Violation,
-  proof: Proof | null,
-  evidence: readonly Evidence[],
-): Flaw {
+export function findProofGap(
+  { property, nodes, differs }: SafetyViolation,
+  proof: ViolationProof | null,
+  evidence: readonly ViolationEvidence[],
+): ProofGap {
   const wrong = evidence.filter((one) => one.wrong).map(({ step }) => step);
-  if (property === 'fresh-reads') return flawOfRead(evidence);
+  if (property === 'fresh-reads') return findReadGap(evidence);
   if (differs !== undefined) return { kind: 'other-state' };
   const miscounted = wrong
     .flatMap((step) => ('fact' in step ? (step.fact ?? []) : []))
     .find((fact) => 'despite' in fact && fact.despite === 'too-few');
   if (miscounted !== undefined) return { kind: 'miscounted', node: miscounted.node };
-  if (proof?.kind === 'majorities') return flawOfElection(proof, evidence);
+  if (proof?.kind === 'majorities') return findElectionGap(proof, evidence);
   if (property !== 'leader-completeness') return { kind: 'plain' };
-  const commit = wrong.find((step): step is Of<'commit'> => step.kind === 'commit');
+  const commit = wrong.find((step): step is StepOfKind<'commit'> => step.kind === 'commit');
   if (commit !== undefined) {
     const { node, copies } = commit;
-    return lacksMajority(commit)
+    return stepLacksMajority(commit)
       ? { kind: 'too-few-copies', node, copies, size: commit.nodes }
       : { kind: 'old-term', node };
   }
   const losers = wrong.flatMap((step) =>
-    step.kind === 'loss' || (step.kind === 'end' && losesEntries(step)) ? step.node : [],
+    step.kind === 'loss' || (step.kind === 'end' && crashLosesEntries(step)) ? step.node : [],
   );
   if (losers.length > 0) return { kind: 'lost', nodes: losers };
   const voters = wrong.flatMap((step) =>
@@ -74,39 +74,44 @@ export function flawOf(
   );
   return voters.length > 0
     ? { kind: 'voted-behind', nodes: voters }
-    : flawOfVoters(nodes, evidence);
+    : findConfigurationGap(nodes, evidence);
 }
 
-function flawOfElection(
-  { term, majorities, shared }: Extract<Proof, { kind: 'majorities' }>,
-  evidence: readonly Evidence[],
-): Flaw {
+function findElectionGap(
+  { term, majorities, shared }: Extract<ViolationProof, { kind: 'majorities' }>,
+  evidence: readonly ViolationEvidence[],
+): ProofGap {
   const steps = evidence.map(({ step }) => step);
-  const votes = steps.filter((step): step is Of<'vote'> => step.kind === 'vote');
+  const votes = steps.filter((step): step is StepOfKind<'vote'> => step.kind === 'vote');
   // A leader has voted for itself, too.
   const leaders = majorities.map(({ leader }) => leader);
-  const twice = shared.filter((node) => {
-    const given = votes.filter((vote) => vote.node === node && vote.term === term);
+  const doubleVoters = shared.filter((node) => {
+    const ownVotes = votes.filter((vote) => vote.node === node && vote.term === term);
     const candidates = [
-      ...given.map(({ candidate }) => candidate),
+      ...ownVotes.map(({ candidate }) => candidate),
       ...leaders.filter((one) => one === node),
     ];
-    return new Set(candidates).size > 1 || given.some(({ before }) => before !== null);
+    return new Set(candidates).size > 1 || ownVotes.some(({ before }) => before !== null);
   });
-  if (twice.length > 0) return { kind: 'voted-twice', nodes: twice };
-  const few = steps.find(
-    (step): step is Of<'leader'> => step.kind === 'leader' && lacksMajority(step),
+  if (doubleVoters.length > 0) return { kind: 'voted-twice', nodes: doubleVoters };
+  const minorityLeader = steps.find(
+    (step): step is StepOfKind<'leader'> => step.kind === 'leader' && stepLacksMajority(step),
   );
-  if (few !== undefined)
-    return { kind: 'too-few-voters', node: few.node, voters: few.voters, size: few.nodes };
-  if (shared.length === 0) return flawOfVoters(leaders, evidence);
-  const late = shared.filter((node) =>
+  if (minorityLeader !== undefined)
+    return {
+      kind: 'too-few-voters',
+      node: minorityLeader.node,
+      voters: minorityLeader.voters,
+      size: minorityLeader.nodes,
+    };
+  if (shared.length === 0) return findConfigurationGap(leaders, evidence);
+  const lateVoters = shared.filter((node) =>
     votes.some((vote) => vote.node === node && vote.term < term),
   );
-  return late.length > 0 ? { kind: 'counted-late', nodes: late } : { kind: 'plain' };
+  return lateVoters.length > 0 ? { kind: 'counted-late', nodes: lateVoters } : { kind: 'plain' };
 }
 
-function flawOfRead(evidence: readonly Evidence[]): Flaw {
+function findReadGap(evidence: readonly ViolationEvidence[]): ProofGap {
   const fact = evidence
     .flatMap(({ step }) => (step.kind === 'beyond' ? [step.fact] : []))
     .find((one) => one.kind === 'read-by-lease' || one.kind === 'read-confirmed');
@@ -118,7 +123,10 @@ function flawOfRead(evidence: readonly Evidence[]): Flaw {
 }
 
 /** Blames a configuration that correct Raft would not have appended. */
-function flawOfVoters(nodes: readonly NodeId[], evidence: readonly Evidence[]): Flaw {
+function findConfigurationGap(
+  nodes: readonly NodeId[],
+  evidence: readonly ViolationEvidence[],
+): ProofGap {
   const isChanged = evidence.some(
     ({ step, wrong }) => wrong && step.kind === 'beyond' && step.fact.kind === 'configured',
   );

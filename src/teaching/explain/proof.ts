@@ -1,12 +1,12 @@
-import { sameEntry } from '../../core/raft/log.js';
+import { isSameEntry } from '../../core/raft/log.js';
 import type { Entry, Log, NodeId } from '../../core/raft/node.js';
-import type { Property, Safety, Violation } from '../../core/safety/safety.js';
-import { serverOf } from '../../core/simulation/world.js';
+import type { SafetyProperty, SafetyState, SafetyViolation } from '../../core/safety/safety.js';
+import { findServer } from '../../core/simulation/world.js';
 import type { Moment } from '../../core/history/moment.js';
-import { entryAt } from './entries.js';
+import { entryOrNullAt } from './entries.js';
 
 /** A section with D is in the dissertation. */
-export const SECTIONS: Readonly<Record<Property, string>> = {
+export const PAPER_SECTION_BY_PROPERTY: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': '§5.2',
   'leader-append-only': '§5.3',
   'log-matching': '§5.3',
@@ -17,17 +17,17 @@ export const SECTIONS: Readonly<Record<Property, string>> = {
 };
 
 /** The nodes whose votes elected a leader, starting with the leader. */
-export interface Majority {
+export interface ElectingMajority {
   readonly leader: NodeId;
   readonly voters: readonly NodeId[];
 }
 
 /** The proof of a violation: two majorities in one term, or two entries where only one is possible. */
-export type Proof =
+export type ViolationProof =
   | {
       readonly kind: 'majorities';
       readonly term: number;
-      readonly majorities: readonly [Majority, Majority];
+      readonly majorities: readonly [ElectingMajority, ElectingMajority];
       readonly shared: readonly NodeId[];
     }
   | {
@@ -41,61 +41,75 @@ export type Proof =
     };
 
 /** True if the logs agree, and a state or a reply is wrong. */
-export const isOfState = ({ differs, first }: Violation): boolean =>
+export const isStateMachineViolation = ({ differs, first }: SafetyViolation): boolean =>
   differs !== undefined || first !== undefined;
 
 /** The proof of a violation at the moment when it happened. */
-export function proofOf(moment: Moment, violation: Violation): Proof | null {
+export function buildViolationProof(
+  moment: Moment,
+  violation: SafetyViolation,
+): ViolationProof | null {
   const [a = '', b = a] = violation.nodes;
   if (violation.index === null) {
     const majorities = [
-      majorityOf(moment, a, violation),
-      majorityOf(moment, b, violation),
+      findElectingMajority(moment, a, violation),
+      findElectingMajority(moment, b, violation),
     ] as const;
     const shared = majorities[0].voters.filter((voter) => majorities[1].voters.includes(voter));
     return { kind: 'majorities', term: violation.term, majorities, shared };
   }
-  if (isOfState(violation)) return null;
-  const [logA, logB] = [a, b].map((id) => serverOf(moment.world, id)?.node.log);
+  if (isStateMachineViolation(violation)) return null;
+  const [logA, logB] = [a, b].map((id) => findServer(moment.world, id)?.node.log);
   if (logA === undefined || logB === undefined) return null;
-  const index = partingOf(logA, logB, violation.index);
-  const entry = rightEntry(moment.safety, violation, index) ?? entryAt(logA, index);
+  const index = firstDifferingIndex(logA, logB, violation.index);
+  const entry = expectedEntryAt(moment.safety, violation, index) ?? entryOrNullAt(logA, index);
   if (entry === null || index <= logB.start) return null;
-  return { kind: 'entries', index, holder: a, entry, other: b, instead: entryAt(logB, index) };
+  return {
+    kind: 'entries',
+    index,
+    holder: a,
+    entry,
+    other: b,
+    instead: entryOrNullAt(logB, index),
+  };
 }
 
 /** The nodes whose votes were counted when a node was elected. */
-function majorityOf({ votes, feed }: Moment, leader: NodeId, { term, at }: Violation): Majority {
-  let elected = at;
+function findElectingMajority(
+  { votes, feed }: Moment,
+  leader: NodeId,
+  { term, at }: SafetyViolation,
+): ElectingMajority {
+  let electedAt = at;
   for (let i = feed.length; i > 0; i--) {
-    const told = feed.at(i);
-    const { fact } = told;
+    const timedFact = feed.at(i);
+    const { fact } = timedFact;
     if (fact.kind === 'became-leader' && fact.node === leader && fact.term === term) {
-      elected = told.at;
+      electedAt = timedFact.at;
       break;
     }
   }
   const ballots = votes.slice(1).find((one) => one.term === term)?.ballots ?? [];
   const counted = ballots.filter(
-    (ballot) => ballot.candidate === leader && ballot.state === 'counted' && ballot.at <= elected,
+    (ballot) => ballot.candidate === leader && ballot.state === 'counted' && ballot.at <= electedAt,
   );
   const others = counted.map(({ voter }) => voter).filter((voter) => voter !== leader);
   return { leader, voters: [leader, ...others] };
 }
 
 /** The first index at which two logs differ, or `last` if they are equal up to there. */
-function partingOf(a: Log, b: Log, last: number): number {
+function firstDifferingIndex(a: Log, b: Log, last: number): number {
   for (let index = Math.max(a.start, b.start) + 1; index < last; index++) {
     if (index > a.length || index > b.length) break;
-    if (!sameEntry(a.at(index), b.at(index))) return index;
+    if (!isSameEntry(a.at(index), b.at(index))) return index;
   }
   return last;
 }
 
 /** The entry that was committed, applied or stored first at an index, depending on the property. */
-function rightEntry(
-  { committed, applied, stored }: Safety,
-  { property, term, index }: Violation,
+function expectedEntryAt(
+  { committed, applied, stored }: SafetyState,
+  { property, term, index }: SafetyViolation,
   at: number,
 ): Entry | null {
   if (at !== index) return null;

@@ -1,38 +1,38 @@
-import type { LineName } from '../../core/edits/lines.js';
+import type { EditableLineName } from '../../core/edits/lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { RaftFact, RuleId } from '../../core/raft/facts.js';
-import type { Joint } from '../../core/raft/quorum.js';
+import type { JointTallyFields } from '../../core/raft/quorum.js';
 import type { Fact } from '../../core/simulation/facts.js';
 
-type Kind = RaftFact['kind'];
-type Of<K extends Kind> = Extract<RaftFact, { kind: K }>;
+type RaftFactKind = RaftFact['kind'];
+type RaftFactOfKind<K extends RaftFactKind> = Extract<RaftFact, { kind: K }>;
 
 /** How a node executed a line: whether it did what the line says, and any values, with the names of Figure 2. */
-export interface Mark {
+export interface LineMark {
   readonly asWritten: boolean;
   readonly values: string;
 }
 
 /** A line ran if a fact cites one of its rules and `markFor` returns a mark for that fact. */
-export interface Line {
+export interface PseudocodeLine {
   readonly depth: number;
   readonly text: string;
   readonly rules: readonly RuleId[];
-  readonly told: (fact: RaftFact) => Mark | null;
+  readonly markFor: (fact: RaftFact) => LineMark | null;
   /** The line is shown only if the cluster has one of these capabilities. */
-  readonly beyond?: readonly CapabilityName[];
+  readonly requires?: readonly CapabilityName[];
   /** A capability that does something else here by design, and has its own line for that. */
-  readonly unless?: CapabilityName;
+  readonly replacedBy?: CapabilityName;
   /** The rules that the user can edit at this line. */
-  readonly editable?: readonly LineName[];
+  readonly editable?: readonly EditableLineName[];
 }
 
 /** A box of Figure 2, or a part of one. */
-export interface Procedure {
+export interface PseudocodeProcedure {
   readonly id: ProcedureId;
   /** Its name and arguments, or its trigger. */
   readonly head: string;
-  readonly lines: readonly Line[];
+  readonly lines: readonly PseudocodeLine[];
 }
 
 export type ProcedureId =
@@ -60,63 +60,80 @@ export type ProcedureId =
  * A line that runs with certain kinds of facts. `describe` returns its values, null if the line did not run after all,
  * or a mark if the node did something else.
  */
-export function line<K extends Kind>(
+export function codeLine<K extends RaftFactKind>(
   depth: number,
   text: string,
   rules: RuleId | readonly RuleId[],
   kinds: K | readonly K[],
-  told: (fact: Of<K>) => string | Mark | null = () => '',
-): Line {
+  describe: (fact: RaftFactOfKind<K>) => string | LineMark | null = () => '',
+): PseudocodeLine {
   return {
     depth,
     text,
     rules: typeof rules === 'string' ? [rules] : rules,
-    told(fact) {
-      const said = [kinds].flat().includes(fact.kind as K) ? told(fact as Of<K>) : null;
-      return typeof said === 'string' ? mark(true, said) : said;
+    markFor(fact) {
+      const result = [kinds].flat().includes(fact.kind as K)
+        ? describe(fact as RaftFactOfKind<K>)
+        : null;
+      return typeof result === 'string' ? lineMark(true, result) : result;
     },
   };
 }
 
 /** A mark with values. They belong to the line only if the node did what it says. */
-export function mark(asWritten: boolean, values: string): Mark {
+export function lineMark(asWritten: boolean, values: string): LineMark {
   return { asWritten, values };
 }
 
 /** Compares a count with a majority, and in a joint configuration also that of the old voters. */
-export function enough(count: number, needed: number, { old }: Joint = {}): string {
-  const compared = `${count} ${count >= needed ? '≥' : '<'} ${needed}`;
-  return old === undefined ? compared : `old ${enough(old.count, old.needed)}, new ${compared}`;
+export function formatMajorityCheck(
+  count: number,
+  needed: number,
+  { old }: JointTallyFields = {},
+): string {
+  const comparison = `${count} ${count >= needed ? '≥' : '<'} ${needed}`;
+  return old === undefined
+    ? comparison
+    : `old ${formatMajorityCheck(old.count, old.needed)}, new ${comparison}`;
 }
 
 /** A line of a capability, which only clusters with that capability run. */
-export function beyond(capability: CapabilityName | readonly CapabilityName[], given: Line): Line {
-  return { ...given, beyond: [capability].flat() };
+export function capabilityLine(
+  capability: CapabilityName | readonly CapabilityName[],
+  base: PseudocodeLine,
+): PseudocodeLine {
+  return { ...base, requires: [capability].flat() };
 }
 
 /** A line at which the user can edit these rules. */
-export function editable(names: readonly LineName[], base: Line): Line {
+export function editableLine(
+  names: readonly EditableLineName[],
+  base: PseudocodeLine,
+): PseudocodeLine {
   return { ...base, editable: names };
 }
 
 /** A line without facts. It only structures the lines around it. */
-export function silent(depth: number, text: string): Line {
-  return { depth, text, rules: [], told: () => null };
+export function structuralLine(depth: number, text: string): PseudocodeLine {
+  return { depth, text, rules: [], markFor: () => null };
 }
 
 /** The mark of a line for an event; null if it did not run. A node that did something else takes precedence. */
-export function markOf({ rules, told }: Line, facts: readonly Fact[]): Mark | null {
+export function markLineForFacts(
+  { rules, markFor }: PseudocodeLine,
+  facts: readonly Fact[],
+): LineMark | null {
   const marks = facts.flatMap((fact) => {
     if (!('rule' in fact) || !rules.includes(fact.rule)) return [];
-    return told(fact) ?? [];
+    return markFor(fact) ?? [];
   });
   if (marks.length === 0) return null;
   const asWritten = marks.every((one) => one.asWritten);
-  const telling = marks.filter((one) => one.asWritten === asWritten && one.values !== '');
-  return mark(asWritten, [...new Set(telling.map(({ values }) => values))].join('; '));
+  const withValues = marks.filter((one) => one.asWritten === asWritten && one.values !== '');
+  return lineMark(asWritten, [...new Set(withValues.map(({ values }) => values))].join('; '));
 }
 
-export const ofAll = (
-  capability: Parameters<typeof beyond>[0],
-  lines: readonly Line[],
-): readonly Line[] => lines.map((one) => beyond(capability, one));
+export const capabilityLines = (
+  capability: Parameters<typeof capabilityLine>[0],
+  lines: readonly PseudocodeLine[],
+): readonly PseudocodeLine[] => lines.map((one) => capabilityLine(capability, one));

@@ -1,17 +1,21 @@
 import type { RpcPath } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { hasQuorum, holdersOf, votersOf } from '../../core/raft/quorum.js';
-import { objectionTo } from '../../core/raft/rules.js';
+import { hasQuorum, nodesWithEntry, voterSetsOf } from '../../core/raft/quorum.js';
+import { whyNotCommittable } from '../../core/raft/rules.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { rulesOf, serverOf, type World } from '../../core/simulation/world.js';
-import { does } from '../../core/history/fact-traits.js';
-import { BEYOND_OUTCOMES, decidedBeyond, type BeyondDecided } from './capability-questions.js';
-import { rightStep } from './right-step.js';
-import { decisionOf } from './rpc-decision.js';
+import { rulesOf, findServer, type World } from '../../core/simulation/world.js';
+import { hasFactRole } from '../../core/history/fact-traits.js';
+import {
+  CAPABILITY_OUTCOMES,
+  findCapabilityDecision,
+  type CapabilityDecision,
+} from './capability-questions.js';
+import { replayEventWithoutBugs } from './right-step.js';
+import { findRpcDecision } from './rpc-decision.js';
 
 /** The possible outcomes of each decision that a message causes. */
-const ON_MESSAGES = {
+const MESSAGE_OUTCOMES = {
   /** A voter replies to a candidate (RequestVote 1 and 2). */
   vote: ['granted', 'stale-term', 'already-voted', 'log-behind'],
   /** The same, in a cluster whose nodes ignore candidates while they hear from a leader (D§4.2.3). */
@@ -28,71 +32,75 @@ const ON_MESSAGES = {
   refusal: ['tries-again', 'steps-down'],
 } as const;
 
-export const OUTCOMES = { ...ON_MESSAGES, ...BEYOND_OUTCOMES };
+export const OUTCOMES_BY_DECISION = { ...MESSAGE_OUTCOMES, ...CAPABILITY_OUTCOMES };
 
-export type Decision = keyof typeof OUTCOMES;
-export type Outcome = (typeof OUTCOMES)[Decision][number];
-export type OutcomesOf<T> = {
-  readonly [D in Decision]: Readonly<Record<(typeof OUTCOMES)[D][number], T>>;
+export type DecisionKind = keyof typeof OUTCOMES_BY_DECISION;
+export type DecisionOutcome = (typeof OUTCOMES_BY_DECISION)[DecisionKind][number];
+export type PerOutcome<T> = {
+  readonly [D in DecisionKind]: Readonly<Record<(typeof OUTCOMES_BY_DECISION)[D][number], T>>;
 };
 
 /** The decision of a caller that learns of a higher term from the reply. Other calls raise no questions. */
-const HIGHER_TERM = {
+const HIGHER_TERM_DECISIONS = {
   '/request_vote': 'election',
   '/append_entries': 'refusal',
   '/pre_vote': 'election',
-} as const satisfies { readonly [Path in RpcPath]?: Decision };
+} as const satisfies { readonly [Path in RpcPath]?: DecisionKind };
 
-type AskedPath = keyof typeof HIGHER_TERM;
+type QuestionPath = keyof typeof HIGHER_TERM_DECISIONS;
 
-const isAsked = (exchange: Exchange): exchange is Exchange<AskedPath> =>
-  Object.hasOwn(HIGHER_TERM, exchange.path);
+const raisesQuestion = (exchange: Exchange): exchange is Exchange<QuestionPath> =>
+  Object.hasOwn(HIGHER_TERM_DECISIONS, exchange.path);
 
 /** A question about a message right before it arrives, and its outcome. */
-export interface MessageQuestion {
-  readonly decision: keyof typeof ON_MESSAGES;
+export interface MessagePredictionQuestion {
+  readonly decision: keyof typeof MESSAGE_OUTCOMES;
   /** The node that decides, which is the receiver. */
   readonly node: NodeId;
-  readonly exchange: Exchange<AskedPath>;
-  readonly outcome: Outcome;
+  readonly exchange: Exchange<QuestionPath>;
+  readonly outcome: DecisionOutcome;
   /** The outcome in correct Raft. It differs only if a bug decided, and is null if nothing would happen. */
-  readonly byPaper: Outcome | null;
+  readonly byPaper: DecisionOutcome | null;
   /** The fact with the outcome. */
   readonly fact: Fact;
 }
 
 /** Capabilities also decide when a timer runs out or a client asks, so there may be no message. */
-export type Question =
-  | MessageQuestion
-  | (BeyondDecided & Pick<MessageQuestion, 'byPaper'> & { readonly exchange: Exchange | null });
+export type PredictionQuestion =
+  | MessagePredictionQuestion
+  | (CapabilityDecision &
+      Pick<MessagePredictionQuestion, 'byPaper'> & { readonly exchange: Exchange | null });
 
 /** The question about an event, from the worlds before and after it; null if nothing was decided. */
-export function questionOf(before: World, after: World): Question | null {
-  const decisionIn = (world: World) => decidedBeyond(before, world) ?? decidedIn(world);
+export function predictionQuestionFor(before: World, after: World): PredictionQuestion | null {
+  const decisionIn = (world: World) =>
+    findCapabilityDecision(before, world) ?? findMessageDecision(world);
   const decided = decisionIn(after);
   if (decided === null) return null;
-  const isMistaken = before.oddities.mistakes[decided.node] !== undefined;
-  const byPaper = isMistaken
-    ? (decisionIn(rightStep(before, after))?.outcome ?? null)
+  const hasBug = before.oddities.mistakes[decided.node] !== undefined;
+  const byPaper = hasBug
+    ? (decisionIn(replayEventWithoutBugs(before, after))?.outcome ?? null)
     : decided.outcome;
   const exchange = after.event.kind === 'message' ? after.event.exchange : null;
   return { exchange, ...decided, byPaper };
 }
 
-function decidedIn(world: World): Omit<MessageQuestion, 'byPaper'> | null {
+function findMessageDecision(world: World): Omit<MessagePredictionQuestion, 'byPaper'> | null {
   const { event } = world;
-  if (event.kind !== 'message' || !isAsked(event.exchange)) return null;
+  if (event.kind !== 'message' || !raisesQuestion(event.exchange)) return null;
   const { exchange, facts } = event;
   const isRequest = exchange.phase === 'request';
   const node = isRequest ? exchange.to : exchange.from;
-  const decided = isRequest ? answered(facts, world) : heard(exchange.path, facts, world);
+  const decided = isRequest
+    ? decisionOnRequest(facts, world)
+    : decisionOnReply(exchange.path, facts, world);
   return decided === null ? null : { ...decided, node, exchange };
 }
 
-type Decided = Pick<MessageQuestion, 'decision' | 'outcome' | 'fact'>;
+type MessageDecision = Pick<MessagePredictionQuestion, 'decision' | 'outcome' | 'fact'>;
 
-function answered(facts: readonly Fact[], world: World): Decided | null {
-  const fact = decisionOf(facts);
+function decisionOnRequest(facts: readonly Fact[], world: World): MessageDecision | null {
+  const fact = findRpcDecision(facts);
   const vote = rulesOf(world).ignoresCandidates() ? 'loyalVote' : 'vote';
   switch (fact?.kind) {
     case 'vote-granted':
@@ -133,12 +141,16 @@ function answered(facts: readonly Fact[], world: World): Decided | null {
 }
 
 /** The last fact about the reply is the most informative. */
-function heard(path: AskedPath, facts: readonly Fact[], world: World): Decided | null {
+function decisionOnReply(
+  path: QuestionPath,
+  facts: readonly Fact[],
+  world: World,
+): MessageDecision | null {
   for (const fact of facts.toReversed()) {
     if (fact.kind === 'commit-withheld') {
       return { decision: 'commit', outcome: 'earlier-term', fact };
     }
-    if (!does(fact, 'reacts')) continue;
+    if (!hasFactRole(fact, 'reacts')) continue;
     switch (fact.kind) {
       case 'became-leader':
         return { decision: 'election', outcome: 'leads', fact };
@@ -147,13 +159,13 @@ function heard(path: AskedPath, facts: readonly Fact[], world: World): Decided |
       case 'committed':
         return { decision: 'commit', outcome: 'commits', fact };
       case 'append-acknowledged':
-        return waiting(fact, world);
+        return decisionToWait(fact, world);
       case 'next-index-lowered':
         if (fact.snapshot !== undefined) return null;
         return { decision: 'refusal', outcome: 'tries-again', fact };
       case 'term-adopted': {
         if (fact.role === 'follower') return null;
-        return { decision: HIGHER_TERM[path], outcome: 'steps-down', fact };
+        return { decision: HIGHER_TERM_DECISIONS[path], outcome: 'steps-down', fact };
       }
       case 'reply-ignored':
       case 'pre-vote-counted':
@@ -176,14 +188,14 @@ function heard(path: AskedPath, facts: readonly Fact[], world: World): Decided |
  * Why a leader does not commit although a follower has more entries than before. Null if it commits, or if nothing
  * is waiting.
  */
-function waiting(
+function decisionToWait(
   fact: Extract<Fact, { kind: 'append-acknowledged' }>,
   world: World,
-): Decided | null {
+): MessageDecision | null {
   const { matchIndex, before } = fact;
-  const node = serverOf(world, fact.node)?.node;
+  const node = findServer(world, fact.node)?.node;
   if (!node?.leadership || matchIndex === before || matchIndex <= node.commitIndex) return null;
-  const isOlder = objectionTo(node, matchIndex, Infinity) !== null;
-  const isWithheld = isOlder && hasQuorum(votersOf(node), holdersOf(node, matchIndex));
+  const isOlder = whyNotCommittable(node, matchIndex, Infinity) !== null;
+  const isWithheld = isOlder && hasQuorum(voterSetsOf(node), nodesWithEntry(node, matchIndex));
   return { decision: 'commit', outcome: isWithheld ? 'earlier-term' : 'too-few', fact };
 }

@@ -1,19 +1,19 @@
-import { afterSnapshot } from '../../core/raft/append-entries.js';
-import { firstConflict, figure2, type LastEntry } from '../../core/raft/rules.js';
+import { trimRequestToSnapshot } from '../../core/raft/append-entries.js';
+import { firstConflictIndex, FIGURE_2_RULES, type LastLogEntry } from '../../core/raft/rules.js';
 import { lastLogTerm, type RaftNode } from '../../core/raft/node.js';
-import { serverOf, type World } from '../../core/simulation/world.js';
-import { termIn } from './entries.js';
-import type { MessageQuestion, Outcome, Question } from './question.js';
-import { againstBeyond, type BeyondRefutation } from './capability-refutations.js';
+import { findServer, type World } from '../../core/simulation/world.js';
+import { termOrNullAt } from './entries.js';
+import type { MessagePredictionQuestion, DecisionOutcome, PredictionQuestion } from './question.js';
+import { refuteCapabilityPrediction, type CapabilityRefutation } from './capability-refutations.js';
 
 /** The reason why a predicted outcome did not happen. */
-export type Refutation =
+export type PredictionRefutation =
   /** The request's term is not outdated: it is the node's own term, or higher. */
   | { readonly kind: 'not-over'; readonly term: number; readonly own: number }
   /** The node has not voted in that term yet, or it voted for this candidate. */
   | { readonly kind: 'free' | 'same'; readonly term: number }
   /** The candidate's log is at least as up to date. */
-  | { readonly kind: 'up-to-date'; readonly last: LastEntry; readonly own: LastEntry }
+  | { readonly kind: 'up-to-date'; readonly last: LastLogEntry; readonly own: LastLogEntry }
   /** The previous entry exists, or none is needed because its index is 0. */
   | { readonly kind: 'matches'; readonly index: number; readonly term: number }
   | { readonly kind: 'no-conflict' }
@@ -31,84 +31,92 @@ export type Refutation =
   | { readonly kind: 'own-term'; readonly index: number; readonly term: number }
   /** The reply's term is not higher. */
   | { readonly kind: 'no-higher'; readonly term: number; readonly own: number }
-  | BeyondRefutation;
+  | CapabilityRefutation;
 
 /** The prediction also applies, but another rule is checked first. */
-const TOO: Refutation = { kind: 'too' };
+const ALSO_APPLIES: PredictionRefutation = { kind: 'too' };
 
 /**
  * Why a predicted outcome did not happen in correct Raft; null if the actual outcome already explains it. Only
  * for questions that no bug decided.
  */
-export function refutationOf(question: Question, before: World, said: Outcome): Refutation | null {
-  const node = serverOf(before, question.node)?.node;
-  if (node === undefined || said === question.outcome) return null;
-  if (question.decision === 'snapshot' && said === 'stale-term')
+export function refutePrediction(
+  question: PredictionQuestion,
+  before: World,
+  predicted: DecisionOutcome,
+): PredictionRefutation | null {
+  const node = findServer(before, question.node)?.node;
+  if (node === undefined || predicted === question.outcome) return null;
+  if (question.decision === 'snapshot' && predicted === 'stale-term')
     return { kind: 'not-over', term: question.given.term, own: node.currentTerm };
-  if ('given' in question) return againstBeyond(question, before, node, said);
+  if ('given' in question) return refuteCapabilityPrediction(question, before, node, predicted);
   switch (question.decision) {
     case 'vote':
     case 'loyalVote':
     case 'append':
     case 'preVote':
-      return againstAnswer(question, before, node, said);
+      return refuteRequestPrediction(question, before, node, predicted);
     case 'election':
     case 'commit':
     case 'refusal':
-      return againstStep(question, node, said);
+      return refuteReplyPrediction(question, node, predicted);
   }
 }
 
-function againstAnswer(
-  { exchange, outcome }: MessageQuestion,
+function refuteRequestPrediction(
+  { exchange, outcome }: MessagePredictionQuestion,
   { settings }: World,
   node: RaftNode,
-  said: Outcome,
-): Refutation | null {
+  predicted: DecisionOutcome,
+): PredictionRefutation | null {
   const { term } = exchange.request;
-  if (said === 'stale-term') return { kind: 'not-over', term, own: node.currentTerm };
+  if (predicted === 'stale-term') return { kind: 'not-over', term, own: node.currentTerm };
   if (exchange.path !== '/append_entries') {
     const { lastLogIndex, lastLogTerm: lastTerm } = exchange.request;
-    if (said === 'already-voted') {
+    if (predicted === 'already-voted') {
       if (outcome === 'stale-term') return null;
-      const voted = term === node.currentTerm && node.votedFor !== null;
-      return { kind: voted ? 'same' : 'free', term };
+      const hasVoted = term === node.currentTerm && node.votedFor !== null;
+      return { kind: hasVoted ? 'same' : 'free', term };
     }
-    if (said === 'has-leader') {
+    if (predicted === 'has-leader') {
       if (term <= node.currentTerm)
         return outcome === 'stale-term' ? null : { kind: 'only-higher-term' };
       if ('transfer' in exchange.request) return { kind: 'invited' };
       // A real node that counts ticks may reply a little before the timeout.
-      const silence = exchange.arrivesAt - (node.leaderHeardAt ?? -Infinity);
-      return silence < settings.electionTimeout[0] ? null : { kind: 'no-recent-leader' };
+      const silenceMs = exchange.arrivesAt - (node.leaderHeardAt ?? -Infinity);
+      return silenceMs < settings.electionTimeout[0] ? null : { kind: 'no-recent-leader' };
     }
-    if (said === 'log-behind') {
+    if (predicted === 'log-behind') {
       const last = { index: lastLogIndex, term: lastTerm };
       const own = { index: node.log.length, term: lastLogTerm(node.log) };
-      return figure2.isUpToDate(last, own) ? { kind: 'up-to-date', last, own } : TOO;
+      return FIGURE_2_RULES.isUpToDate(last, own)
+        ? { kind: 'up-to-date', last, own }
+        : ALSO_APPLIES;
     }
     return null;
   }
 
-  const { prevLogIndex, prevLogTerm, entries } = afterSnapshot(node.log, exchange.request);
-  if (said === 'no-match') {
+  const { prevLogIndex, prevLogTerm, entries } = trimRequestToSnapshot(node.log, exchange.request);
+  if (predicted === 'no-match') {
     if (prevLogIndex <= node.log.start && prevLogIndex > 0) return null;
-    return figure2.logMatches(node.log, prevLogIndex, prevLogTerm)
+    return FIGURE_2_RULES.logMatches(node.log, prevLogIndex, prevLogTerm)
       ? { kind: 'matches', index: prevLogIndex, term: prevLogTerm }
-      : TOO;
+      : ALSO_APPLIES;
   }
-  if (said === 'replaced' && outcome === 'accepted') {
-    return firstConflict(node.log, prevLogIndex, entries) === null ? { kind: 'no-conflict' } : TOO;
+  if (predicted === 'replaced' && outcome === 'accepted') {
+    return firstConflictIndex(node.log, prevLogIndex, entries) === null
+      ? { kind: 'no-conflict' }
+      : ALSO_APPLIES;
   }
   return null;
 }
 
-function againstStep(
-  { exchange, fact }: MessageQuestion,
+function refuteReplyPrediction(
+  { exchange, fact }: MessagePredictionQuestion,
   { currentTerm, log }: RaftNode,
-  said: Outcome,
-): Refutation | null {
-  switch (said) {
+  predicted: DecisionOutcome,
+): PredictionRefutation | null {
+  switch (predicted) {
     case 'steps-down': {
       const term = exchange.reply?.body?.term ?? currentTerm;
       return { kind: 'no-higher', term, own: currentTerm };
@@ -128,8 +136,8 @@ function againstStep(
     case 'earlier-term': {
       const index =
         fact.kind === 'committed' ? fact.to : 'matchIndex' in fact ? fact.matchIndex : 0;
-      const term = termIn(log, index);
-      return term === currentTerm ? { kind: 'own-term', index, term } : TOO;
+      const term = termOrNullAt(log, index);
+      return term === currentTerm ? { kind: 'own-term', index, term } : ALSO_APPLIES;
     }
     default:
       return null;

@@ -2,21 +2,21 @@ import type { RuleId } from '../../core/raft/facts.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { AppendExchange, Exchange, VoteExchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { does, type Doing } from '../../core/history/fact-traits.js';
+import { hasFactRole, type FactKindWithRole } from '../../core/history/fact-traits.js';
 
 /** A rule that the receiver of a request checked: whether its condition held, and the compared values. */
-export type Check = { readonly rule: RuleId; readonly holds: boolean } & (
+export type RpcRuleCheck = { readonly rule: RuleId; readonly holds: boolean } & (
   | { readonly asks: 'term'; readonly term: number; readonly currentTerm: number }
   | { readonly asks: 'vote'; readonly candidate: NodeId; readonly votedFor: NodeId | null }
   | {
       readonly asks: 'log';
-      readonly last: Position;
+      readonly last: IndexAndTerm;
       /** The end of the voter's own log, if it decided the result. */
-      readonly own: Position | null;
+      readonly own: IndexAndTerm | null;
     }
   | {
       readonly asks: 'entry-before';
-      readonly prev: Position;
+      readonly prev: IndexAndTerm;
       /** The term of its own entry at that index and the end of its log, if they decided the result. */
       readonly ownTerm: number | null;
       readonly ownLast: number | null;
@@ -41,21 +41,26 @@ export type Check = { readonly rule: RuleId; readonly holds: boolean } & (
 );
 
 /** An index in a log, and the term of the entry there. */
-export interface Position {
+export interface IndexAndTerm {
   readonly index: number;
   readonly term: number;
 }
 
-type Of<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
+type FactOfKind<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 
 /** The fact with the decision about a request. */
-export function decisionOf(facts: readonly Fact[]): Of<Doing<'decides'>> | null {
-  return facts.find((fact) => does(fact, 'decides')) ?? null;
+export function findRpcDecision(
+  facts: readonly Fact[],
+): FactOfKind<FactKindWithRole<'decides'>> | null {
+  return facts.find((fact) => hasFactRole(fact, 'decides')) ?? null;
 }
 
 /** The receiver's rules up to the one that decided, from the facts of the event. */
-export function checksOf({ path, request }: Exchange, facts: readonly Fact[]): readonly Check[] {
-  const decision = decisionOf(facts);
+export function listRpcRuleChecks(
+  { path, request }: Exchange,
+  facts: readonly Fact[],
+): readonly RpcRuleCheck[] {
+  const decision = findRpcDecision(facts);
   switch (decision?.kind) {
     case 'vote-granted':
     case 'vote-refused':
@@ -103,7 +108,7 @@ function termCheck(
   rule: RuleId,
   decision: { readonly term: number; readonly currentTerm?: number },
   facts: readonly Fact[],
-): Check {
+): RpcRuleCheck {
   const { term } = decision;
   if (decision.currentTerm !== undefined) {
     return { rule, holds: false, asks: 'term', term, currentTerm: decision.currentTerm };
@@ -113,10 +118,10 @@ function termCheck(
 }
 
 function voteChecks(
-  decision: Of<'vote-granted' | 'vote-refused'>,
+  decision: FactOfKind<'vote-granted' | 'vote-refused'>,
   request: VoteExchange['request'],
   facts: readonly Fact[],
-): readonly Check[] {
+): readonly RpcRuleCheck[] {
   const reason = 'reason' in decision ? decision.reason : null;
   // An ignored request never gets as far as these rules.
   if (reason === 'has-leader') return [];
@@ -149,13 +154,13 @@ function voteChecks(
 }
 
 function appendChecks(
-  decision: Of<'append-accepted' | 'append-refused'>,
+  decision: FactOfKind<'append-accepted' | 'append-refused'>,
   request: AppendExchange['request'],
   facts: readonly Fact[],
-): readonly Check[] {
+): readonly RpcRuleCheck[] {
   const term = termCheck('append-entries-1', decision, facts);
   if (!term.holds) return [term];
-  if ('uncompared' in decision) return [term, ...facts.flatMap(takenOver)];
+  if ('uncompared' in decision) return [term, ...facts.flatMap(logUpdateChecks)];
   const prev = { index: request.prevLogIndex, term: request.prevLogTerm };
   const rule = 'append-entries-2';
   if ('ownTerm' in decision) {
@@ -171,16 +176,16 @@ function appendChecks(
       prevLogIndex: prev.index,
       snapshot,
     } as const;
-    return [term, covered, ...facts.flatMap(takenOver)];
+    return [term, covered, ...facts.flatMap(logUpdateChecks)];
   }
   const holds = !('despite' in decision) || decision.despite !== 'no-match';
   const undecided = { ownTerm: null, ownLast: null };
   const asks = 'entry-before';
-  return [term, { rule, holds, asks, prev, ...undecided }, ...facts.flatMap(takenOver)];
+  return [term, { rule, holds, asks, prev, ...undecided }, ...facts.flatMap(logUpdateChecks)];
 }
 
 /** Rules 3 to 5 of AppendEntries, if they changed something. */
-function takenOver(fact: Fact): readonly Check[] {
+function logUpdateChecks(fact: Fact): readonly RpcRuleCheck[] {
   switch (fact.kind) {
     case 'entries-deleted': {
       const { rule, from, to, ownTerm, leaderTerm, despite } = fact;

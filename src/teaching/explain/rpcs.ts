@@ -1,21 +1,21 @@
 import type { RpcPath } from '../../core/raft/messages.js';
-import type { Calls, Exchange } from '../../core/simulation/exchange.js';
+import type { CallBodies, Exchange } from '../../core/simulation/exchange.js';
 import {
-  ofAsker,
-  ofCandidate,
-  ofFollower,
-  ofInstaller,
-  ofLeader,
-  ofPredecessor,
-  ofSnapshot,
-  ofTerm,
-  ofVoter,
-  type Ear,
-  type Known,
+  learnFromPreVote,
+  learnFromRequestVote,
+  learnFromAppendReply,
+  learnFromSnapshotReply,
+  learnFromAppendEntries,
+  learnFromTimeoutNow,
+  learnFromInstallSnapshot,
+  learnFromReplyTerm,
+  learnFromVoteReply,
+  type MessageReceiver,
+  type PeerKnowledge,
 } from './knowledge-from-messages.js';
 
 /** The meaning of a reply that has not arrived yet, or the reason why there is none. */
-export type Expected =
+export type ExpectedReplyOutcome =
   | {
       readonly says: 'later-term' | 'vote' | 'no-vote' | 'support' | 'no-support';
       readonly term: number;
@@ -24,45 +24,52 @@ export type Expected =
   | { readonly says: 'match' | 'no-match'; readonly index: number }
   | { readonly says: 'done' | 'nothing' | 'not-committed' | 'not-confirmed' | 'not-passed-on' };
 
-type Hear<Path extends RpcPath> = (known: Known, exchange: Exchange<Path>, ear: Ear) => Known;
+type KnowledgeUpdate<Path extends RpcPath> = (
+  peer: PeerKnowledge,
+  exchange: Exchange<Path>,
+  receiver: MessageReceiver,
+) => PeerKnowledge;
 
 /** How to interpret the request and the reply of each RPC. */
-export const rpcs: {
+export const RPC_INTERPRETERS: {
   readonly [Path in RpcPath]: {
     /** A request tells its receiver about the sender, and a reply tells the caller about the receiver. */
-    readonly request: Hear<Path>;
-    readonly reply: Hear<Path>;
+    readonly request: KnowledgeUpdate<Path>;
+    readonly reply: KnowledgeUpdate<Path>;
     /** The meaning of a reply from the same term. */
-    readonly expected: (reply: Calls[Path]['reply'], request: Calls[Path]['request']) => Expected;
+    readonly expected: (
+      reply: CallBodies[Path]['reply'],
+      request: CallBodies[Path]['request'],
+    ) => ExpectedReplyOutcome;
   };
 } = {
   '/request_vote': {
-    request: ofCandidate,
-    reply: ofVoter,
+    request: learnFromRequestVote,
+    reply: learnFromVoteReply,
     expected: ({ voteGranted }, { term }) => ({ says: voteGranted ? 'vote' : 'no-vote', term }),
   },
   '/append_entries': {
-    request: ofLeader,
-    reply: ofFollower,
+    request: learnFromAppendEntries,
+    reply: learnFromAppendReply,
     expected: ({ success, matchIndex }, { prevLogIndex }) =>
       success ? { says: 'match', index: matchIndex } : { says: 'no-match', index: prevLogIndex },
   },
   '/pre_vote': {
-    request: ofAsker,
-    reply: ofTerm,
+    request: learnFromPreVote,
+    reply: learnFromReplyTerm,
     expected: ({ voteGranted }, { term }) => ({
       says: voteGranted ? 'support' : 'no-support',
       term,
     }),
   },
   '/timeout_now': {
-    request: ofPredecessor,
-    reply: ofTerm,
+    request: learnFromTimeoutNow,
+    reply: learnFromReplyTerm,
     expected: () => ({ says: 'done' }),
   },
   '/install_snapshot': {
-    request: ofSnapshot,
-    reply: ofInstaller,
+    request: learnFromInstallSnapshot,
+    reply: learnFromSnapshotReply,
     expected: (_, { lastIncludedIndex: index }) => ({ says: 'match', index }),
   },
 };

@@ -1,34 +1,34 @@
 import type { RuleId } from '../../core/raft/facts.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Awaited, Count } from './counts.js';
+import type { PendingEntryTally, VoterSetTally } from './counts.js';
 
-export interface InTerm {
+export interface HasTerm {
   readonly term: number;
 }
 
 /** A candidate with the votes that it has counted, or the support in a pre-vote. */
-export interface Standing extends InTerm {
+export interface CandidateTally extends HasTerm {
   readonly node: NodeId;
-  readonly counts: readonly Count[];
+  readonly counts: readonly VoterSetTally[];
 }
 
 /** Situations that only capabilities cause, each with its rule. */
-export type BeyondSituation = { readonly rule: RuleId } & (
-  | (InTerm & { readonly kind: 'asking'; readonly node: NodeId; readonly currentTerm: number })
+export type CapabilitySituation = { readonly rule: RuleId } & (
+  | (HasTerm & { readonly kind: 'asking'; readonly node: NodeId; readonly currentTerm: number })
   | { readonly kind: 'handing-over'; readonly node: NodeId; readonly to: NodeId }
   | { readonly kind: 'catching-up'; readonly leader: NodeId; readonly learners: readonly NodeId[] }
-  | (Awaited & InTerm & { readonly kind: 'waiting'; readonly entryTerm: number })
+  | (PendingEntryTally & HasTerm & { readonly kind: 'waiting'; readonly entryTerm: number })
   /** `counts` has the voters that the leader can reach. */
-  | (InTerm & {
+  | (HasTerm & {
       readonly kind: 'leading';
       readonly leader: NodeId;
-      readonly counts: readonly Count[];
+      readonly counts: readonly VoterSetTally[];
       readonly voters: readonly NodeId[];
       readonly learners: readonly NodeId[];
     })
-  | (Standing & { readonly kind: 'standing' })
+  | (CandidateTally & { readonly kind: 'standing' })
   /** It has one of two majorities. The voters of the other set have rejected it or not replied. */
-  | (Standing & {
+  | (CandidateTally & {
       readonly kind: 'one-majority';
       readonly refused: readonly NodeId[];
       readonly silent: readonly NodeId[];
@@ -39,18 +39,18 @@ export type BeyondSituation = { readonly rule: RuleId } & (
 );
 
 /** The overall state of a cluster, with the numbers needed to describe it. */
-export type Situation =
-  | BeyondSituation
+export type ClusterSituation =
+  | CapabilitySituation
   | { readonly kind: 'not-begun'; readonly nodes: number }
   | { readonly kind: 'no-majority'; readonly up: number; readonly needed: number }
   /** No candidate can still get the votes that it needs. */
-  | (InTerm & {
+  | (HasTerm & {
       readonly kind: 'split';
       readonly candidates: readonly NodeId[];
       readonly needed: number;
       readonly nodes: number;
     })
-  | (InTerm & {
+  | (HasTerm & {
       readonly kind: 'campaign';
       readonly candidate: NodeId;
       readonly needed: number;
@@ -65,7 +65,7 @@ export type Situation =
       readonly nodes: number;
     }
   /** A majority has an entry from an earlier term, which must wait for one from the leader's own term (§5.4.2). Of several, the last is named. */
-  | (InTerm & {
+  | (HasTerm & {
       readonly kind: 'withheld';
       readonly command: string;
       readonly entryTerm: number;
@@ -74,14 +74,14 @@ export type Situation =
       readonly isCommitted: boolean;
     })
   /** `followers` are the other running nodes that follow the leader. */
-  | (InTerm & {
+  | (HasTerm & {
       readonly kind: 'steady';
       readonly leader: NodeId;
       readonly followers: readonly NodeId[];
       readonly nodes: number;
     })
   /** There is a leader, but it can reach too few nodes. The number includes the leader. */
-  | (InTerm & {
+  | (HasTerm & {
       readonly kind: 'unheard';
       readonly leader: NodeId;
       readonly hearers: number;

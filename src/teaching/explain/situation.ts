@@ -1,40 +1,40 @@
 import { clusterSize, termAt, type Entry, type NodeId } from '../../core/raft/node.js';
-import { copiesOf } from '../../core/raft/rules.js';
-import { isRunning } from '../../core/server/server.js';
-import { leaderOf, rulesOf, type World } from '../../core/simulation/world.js';
-import { capabilitySituationOf } from './capability-situations.js';
-import { hearersOf } from './reachable-nodes.js';
-import type { Situation } from './situation-types.js';
+import { countCopies } from '../../core/raft/rules.js';
+import { isServerRunning } from '../../core/server/server.js';
+import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
+import { findCapabilitySituation } from './capability-situations.js';
+import { nodesReachableFrom } from './reachable-nodes.js';
+import type { ClusterSituation } from './situation-types.js';
 
 /**
  * Describes a world in which nothing new has happened. `wasCommitted` tells whether any leader has committed an entry,
  * which a later leader may not know.
  */
-export function situationOf(
+export function classifySituation(
   world: World,
   wasCommitted: (index: number, entry: Entry) => boolean = () => false,
-): Situation {
-  const beyond = capabilitySituationOf(world);
-  if (beyond !== null) return beyond;
+): ClusterSituation {
+  const capabilitySituation = findCapabilitySituation(world);
+  if (capabilitySituation !== null) return capabilitySituation;
   const nodes = world.servers.length;
   const needed = rulesOf(world).majority(nodes);
   const up = world.servers.filter(({ status }) => status === 'up').length;
   if (up < needed) return { kind: 'no-majority', up, needed };
-  const leader = leaderOf(world)?.node;
-  if (leader?.leadership == null) return campaignIn(world, needed);
+  const leader = findLeader(world)?.node;
+  if (leader?.leadership == null) return electionSituation(world, needed);
   const { id, log, commitIndex, currentTerm: term } = leader;
   const index = commitIndex + 1;
   if (index > log.length) {
-    const { length: hearers } = hearersOf(world, id);
+    const { length: hearers } = nodesReachableFrom(world, id);
     return hearers < needed
       ? { kind: 'unheard', leader: id, term, hearers, nodes }
-      : { kind: 'steady', leader: id, term, followers: followersOf(world, id, term), nodes };
+      : { kind: 'steady', leader: id, term, followers: activeFollowersOf(world, id, term), nodes };
   }
   const matches = [log.length, ...Object.values(leader.leadership.matchIndex)];
   const isWithheld = (at: number) =>
-    at <= log.length && copiesOf(at, matches) >= needed && termAt(log, at) < term;
+    at <= log.length && countCopies(at, matches) >= needed && termAt(log, at) < term;
   if (!isWithheld(index)) {
-    const [{ command }, copies] = [log.at(index), copiesOf(index, matches)];
+    const [{ command }, copies] = [log.at(index), countCopies(index, matches)];
     return { kind: 'replicating', command, copies, needed, nodes: clusterSize(leader) };
   }
   let last = index;
@@ -50,14 +50,14 @@ export function situationOf(
   };
 }
 
-function followersOf({ servers }: World, leader: NodeId, term: number): readonly NodeId[] {
+function activeFollowersOf({ servers }: World, leader: NodeId, term: number): readonly NodeId[] {
   return servers
-    .filter((server) => isRunning(server) && server.id !== leader)
+    .filter((server) => isServerRunning(server) && server.id !== leader)
     .filter(({ node }) => node.leaderId === leader && node.currentTerm === term)
     .map(({ id }) => id);
 }
 
-function campaignIn(world: World, needed: number): Situation {
+function electionSituation(world: World, needed: number): ClusterSituation {
   const nodes = world.servers.length;
   const term = Math.max(...world.servers.map(({ node }) => node.currentTerm));
   if (term === 0) return { kind: 'not-begun', nodes };
@@ -69,10 +69,10 @@ function campaignIn(world: World, needed: number): Situation {
   const votes = world.servers.flatMap(({ node }) =>
     node.currentTerm === term && node.votedFor !== null ? [node.votedFor] : [],
   );
-  const votesFor = (one: NodeId) => votes.filter((id) => id === one).length;
+  const votesFor = (candidate: NodeId) => votes.filter((id) => id === candidate).length;
   const canWin = candidates.some(({ id, candidacy }) => {
-    const known = Math.max(votesFor(id), candidacy?.granted.length ?? 0);
-    return known + nodes - votes.length >= needed;
+    const knownVotes = Math.max(votesFor(id), candidacy?.granted.length ?? 0);
+    return knownVotes + nodes - votes.length >= needed;
   });
   if (canWin) return { kind: 'campaign', candidate: first.id, term, needed, nodes };
   // A candidate won this term but has crashed since.

@@ -1,14 +1,14 @@
-import type { MistakeName } from '../../core/edits/bugs.js';
+import type { BugName } from '../../core/edits/bugs.js';
 import type { Entry, NodeId, RaftNode } from '../../core/raft/node.js';
-import { figure2 } from '../../core/raft/rules.js';
-import { lostSince, type Lost } from '../../core/server/server.js';
+import { FIGURE_2_RULES } from '../../core/raft/rules.js';
+import { findDiskLosses, type DiskLoss } from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { serverOf, type World } from '../../core/simulation/world.js';
-import { entryAt } from './entries.js';
+import { findServer, type World } from '../../core/simulation/world.js';
+import { entryOrNullAt } from './entries.js';
 
 /** A step that can affect a safety property, with the values needed to explain it. */
-export type Step =
-  | { readonly kind: 'mistake'; readonly mistake: MistakeName; readonly node: NodeId | null }
+export type EvidenceStep =
+  | { readonly kind: 'mistake'; readonly mistake: BugName; readonly node: NodeId | null }
   | {
       readonly kind: 'vote';
       readonly node: NodeId;
@@ -26,9 +26,9 @@ export type Step =
       readonly voters: number;
       readonly nodes: number;
       /** Its own count, if the members can change. */
-      readonly fact?: Of<'became-leader'>;
+      readonly fact?: FactOfKind<'became-leader'>;
     }
-  | { readonly kind: 'end'; readonly node: NodeId; readonly loses: readonly Lost[] }
+  | { readonly kind: 'end'; readonly node: NodeId; readonly loses: readonly DiskLoss[] }
   | {
       readonly kind: 'restart';
       readonly node: NodeId;
@@ -38,13 +38,17 @@ export type Step =
       readonly snapshot: number;
       readonly entries: number;
     }
-  | (At & { readonly kind: 'snapshot' })
-  | (At & { readonly kind: 'answer'; readonly command: string; readonly result: string | null })
+  | (NodeAndIndex & { readonly kind: 'snapshot' })
+  | (NodeAndIndex & {
+      readonly kind: 'answer';
+      readonly command: string;
+      readonly result: string | null;
+    })
   /** A step of a capability, which its fact describes. */
   | {
       readonly kind: 'beyond';
       readonly node: NodeId;
-      readonly fact: Of<
+      readonly fact: FactOfKind<
         | 'committed'
         | 'configured'
         | 'snapshot-installed'
@@ -54,32 +58,40 @@ export type Step =
       >;
     }
   /** An entry is added to a log; `instead` is the entry that it replaces. */
-  | (At & { readonly kind: 'entry'; readonly entry: Entry; readonly instead: Entry | null })
+  | (NodeAndIndex & {
+      readonly kind: 'entry';
+      readonly entry: Entry;
+      readonly instead: Entry | null;
+    })
   /** An entry is removed from a log. */
-  | (At & { readonly kind: 'loss'; readonly entry: Entry })
+  | (NodeAndIndex & { readonly kind: 'loss'; readonly entry: Entry })
   /** A leader commits an entry. The number of nodes that have it is included. */
-  | (At & {
+  | (NodeAndIndex & {
       readonly kind: 'commit';
       readonly entry: Entry;
       readonly copies: number;
       readonly nodes: number;
-      readonly fact?: Of<'committed'>;
+      readonly fact?: FactOfKind<'committed'>;
     })
   /** A follower commits and applies an entry; null if it has none. */
-  | (At & { readonly kind: 'apply'; readonly entry: Entry | null });
+  | (NodeAndIndex & { readonly kind: 'apply'; readonly entry: Entry | null });
 
-export interface At {
+export interface NodeAndIndex {
   readonly node: NodeId;
   readonly index: number;
 }
 
-type Of<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
+type FactOfKind<K extends Fact['kind']> = Extract<Fact, { kind: K }>;
 
 /** A node becomes the leader. Counted votes can be invalid, so the actual voters are included. */
-export function leaderStep(fact: Of<'became-leader'>, before: World, after: World): Step {
+export function electionWonStep(
+  fact: FactOfKind<'became-leader'>,
+  before: World,
+  after: World,
+): EvidenceStep {
   const { node, term, votes, clusterSize: nodes } = fact;
   const { event } = after;
-  const counted = serverOf(before, node)?.node.candidacy?.granted ?? [];
+  const counted = findServer(before, node)?.node.candidacy?.granted ?? [];
   const voters =
     event.kind === 'message' ? new Set([node, ...counted, event.exchange.to]) : new Set([node]);
   return {
@@ -94,64 +106,72 @@ export function leaderStep(fact: Of<'became-leader'>, before: World, after: Worl
 }
 
 /** Correct Raft loses nothing that was on its disk. */
-export function endStep(node: NodeId, before: World, after: World): Step {
-  const was = serverOf(before, node)?.node;
-  const is = serverOf(after, node)?.node;
-  const loses = was === undefined || is === undefined ? [] : lostSince(was, is);
+export function crashStep(node: NodeId, before: World, after: World): EvidenceStep {
+  const previous = findServer(before, node)?.node;
+  const current = findServer(after, node)?.node;
+  const loses =
+    previous === undefined || current === undefined ? [] : findDiskLosses(previous, current);
   return { kind: 'end', node, loses };
 }
 
 /** Either the whole log or its newest part. */
-export function losesEntries({ loses }: Extract<Step, { kind: 'end' }>): boolean {
-  return loses.some((what) => what === 'log' || typeof what === 'object');
+export function crashLosesEntries({ loses }: Extract<EvidenceStep, { kind: 'end' }>): boolean {
+  return loses.some((lost) => lost === 'log' || typeof lost === 'object');
 }
 
 /** True if a node won or committed without the majorities that it needed. */
-export function lacksMajority(step: Extract<Step, { kind: 'leader' | 'commit' }>): boolean {
+export function stepLacksMajority(
+  step: Extract<EvidenceStep, { kind: 'leader' | 'commit' }>,
+): boolean {
   if (step.fact !== undefined) return step.fact.despite === 'too-few';
-  return (step.kind === 'leader' ? step.voters : step.copies) < figure2.majority(step.nodes);
+  return (step.kind === 'leader' ? step.voters : step.copies) < FIGURE_2_RULES.majority(step.nodes);
 }
 
-export function restartStep(node: NodeId, after: World): Step {
-  const is = serverOf(after, node)?.node;
+export function restartEvidenceStep(node: NodeId, after: World): EvidenceStep {
+  const current = findServer(after, node)?.node;
   return {
     kind: 'restart',
     node,
-    term: is?.currentTerm ?? 0,
-    votedFor: is?.votedFor ?? null,
-    snapshot: is?.log.start ?? 0,
-    entries: is === undefined ? 0 : is.log.length - is.log.start,
+    term: current?.currentTerm ?? 0,
+    votedFor: current?.votedFor ?? null,
+    snapshot: current?.log.start ?? 0,
+    entries: current === undefined ? 0 : current.log.length - current.log.start,
   };
 }
 
 /** The steps of an event at one index: storing, losing, committing and applying an entry. */
-export function entrySteps(index: number, before: World, after: World): readonly Step[] {
+export function entryStepsAt(index: number, before: World, after: World): readonly EvidenceStep[] {
   return after.servers.flatMap((server, i) => {
-    const was = before.servers[i];
-    if (was === server || was === undefined) return [];
-    return stepsOf(index, was.node, server.node, after);
+    const previous = before.servers[i];
+    if (previous === server || previous === undefined) return [];
+    return entryStepsOfNode(index, previous.node, server.node, after);
   });
 }
 
-function stepsOf(index: number, was: RaftNode, is: RaftNode, after: World): readonly Step[] {
-  const at = { node: is.id, index };
-  const instead = entryAt(was.log, index);
-  const entry = entryAt(is.log, index);
-  const steps: Step[] = [];
-  if (entry !== null && !isSame(entry, instead)) {
+function entryStepsOfNode(
+  index: number,
+  previous: RaftNode,
+  current: RaftNode,
+  after: World,
+): readonly EvidenceStep[] {
+  const at = { node: current.id, index };
+  const instead = entryOrNullAt(previous.log, index);
+  const entry = entryOrNullAt(current.log, index);
+  const steps: EvidenceStep[] = [];
+  if (entry !== null && !isSameEntry(entry, instead)) {
     steps.push({ kind: 'entry', ...at, entry, instead });
-  } else if (entry === null && instead !== null && index > is.log.start) {
+  } else if (entry === null && instead !== null && index > current.log.start) {
     steps.push({ kind: 'loss', ...at, entry: instead });
   }
-  if (Math.max(was.commitIndex, is.log.start) < index && index <= is.commitIndex) {
+  if (Math.max(previous.commitIndex, current.log.start) < index && index <= current.commitIndex) {
     const holders = after.servers.filter(
-      ({ node }) => index <= node.log.start || isSame(entryAt(node.log, index), entry),
+      ({ node }) => index <= node.log.start || isSameEntry(entryOrNullAt(node.log, index), entry),
     );
     const fact = after.event.facts
       .filter((one) => one.kind === 'committed')
       .find(({ to }) => to >= index);
     steps.push(
-      (is.leadership !== null || fact !== undefined) && entry !== null
+      (current.leadership !== null || fact !== undefined) && entry !== null
         ? {
             kind: 'commit',
             ...at,
@@ -166,6 +186,6 @@ function stepsOf(index: number, was: RaftNode, is: RaftNode, after: World): read
   return steps;
 }
 
-function isSame(a: Entry | null, b: Entry | null): boolean {
+function isSameEntry(a: Entry | null, b: Entry | null): boolean {
   return a === b || (a?.term === b?.term && a?.command === b?.command);
 }

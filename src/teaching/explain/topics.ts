@@ -1,20 +1,24 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { Sequence } from '../../core/util/persistent-list.js';
+import type { PersistentList } from '../../core/util/persistent-list.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import type { Told } from '../../core/history/moment.js';
-import { does, traitOf, type Topic } from '../../core/history/fact-traits.js';
+import type { TimedFact } from '../../core/history/moment.js';
+import { hasFactRole, factTrait, type FactTopic } from '../../core/history/fact-traits.js';
 
 /** Null selects everything. */
-export interface Wanted {
+export interface FeedFilter {
   readonly node: NodeId | null;
-  readonly topic: Topic | null;
+  readonly topic: FactTopic | null;
 }
 
 /** True if a fact is about a node, or about a message or link of that node. */
-export function isAbout(fact: Fact, node: NodeId): boolean {
-  const at = ['node' in fact && fact.node, 'from' in fact && fact.from, 'to' in fact && fact.to];
+export function isFactAboutNode(fact: Fact, node: NodeId): boolean {
+  const mentioned = [
+    'node' in fact && fact.node,
+    'from' in fact && fact.from,
+    'to' in fact && fact.to,
+  ];
   return (
-    at.includes(node) ||
+    mentioned.includes(node) ||
     ('nodes' in fact && typeof fact.nodes === 'object' && fact.nodes.includes(node))
   );
 }
@@ -28,16 +32,16 @@ function isRepeated(fact: Fact, before: Fact): boolean {
   );
 }
 
-export interface Line {
+export interface FeedLine {
   readonly position: number;
-  readonly told: Told;
+  readonly timedFact: TimedFact;
   /** How often it happened without anything new in between. */
   readonly times: number;
 }
 
 /** A part of the feed, the newest first, and the position from which to continue the search. */
-export interface Found {
-  readonly lines: readonly Line[];
+export interface FeedPage {
+  readonly lines: readonly FeedLine[];
   readonly rest: number;
 }
 
@@ -45,29 +49,30 @@ export interface Found {
  * The newest matching items. Both their number and the length of the search are limited. Repetitions share the line of
  * the latest one.
  */
-export function newestOf(
-  feed: Sequence<Told>,
-  { node, topic }: Wanted,
-  most: number,
-  look: number,
-): Found {
-  const lines: { position: number; told: Told; times: number }[] = [];
+export function newestFeedLines(
+  feed: PersistentList<TimedFact>,
+  { node, topic }: FeedFilter,
+  maxLines: number,
+  maxScanned: number,
+): FeedPage {
+  const lines: { position: number; timedFact: TimedFact; times: number }[] = [];
   let recurring: typeof lines = [];
-  const end = Math.max(0, feed.length - look);
+  const end = Math.max(0, feed.length - maxScanned);
   let position = feed.length;
   for (; position > end; position--) {
-    const told = feed.at(position);
-    const { fact } = told;
-    if (node !== null && !isAbout(fact, node)) continue;
-    if (topic !== null && traitOf(fact, 'topic') !== topic) continue;
-    const isRecurring = does(fact, 'recurs');
-    const same = isRecurring && recurring.find((line) => isRepeated(fact, line.told.fact));
-    if (same) {
-      same.times++;
+    const timedFact = feed.at(position);
+    const { fact } = timedFact;
+    if (node !== null && !isFactAboutNode(fact, node)) continue;
+    if (topic !== null && factTrait(fact, 'topic') !== topic) continue;
+    const isRecurring = hasFactRole(fact, 'recurs');
+    const repeatedLine =
+      isRecurring && recurring.find((line) => isRepeated(fact, line.timedFact.fact));
+    if (repeatedLine) {
+      repeatedLine.times++;
       continue;
     }
-    if (lines.length === most) break;
-    const line = { position, told, times: 1 };
+    if (lines.length === maxLines) break;
+    const line = { position, timedFact, times: 1 };
     lines.push(line);
     recurring = isRecurring ? [...recurring, line] : [];
   }

@@ -1,13 +1,13 @@
 import type { NodeId, Timer } from '../../core/raft/node.js';
-import { isFlying, type Exchange } from '../../core/simulation/exchange.js';
+import { isInFlight, type Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
 import type { Moment } from '../../core/history/moment.js';
-import { does } from '../../core/history/fact-traits.js';
-import type { Branch, Chronicle } from '../../core/history/run-source.js';
+import { hasFactRole } from '../../core/history/fact-traits.js';
+import type { Branch, RunSource } from '../../core/history/run-source.js';
 
 /** One message: a request or a reply. Times in ms. */
-export interface Flight {
+export interface MessageFlight {
   /** The last state of the exchange while this message was in flight. */
   readonly exchange: Exchange;
   readonly from: NodeId;
@@ -21,10 +21,10 @@ export interface Flight {
 }
 
 /** The reason why an election timer was set. */
-export type TimerCause = 'vote' | 'heartbeat' | 'append' | 'election' | 'start';
+export type TimerResetCause = 'vote' | 'heartbeat' | 'append' | 'election' | 'start';
 
 /** A period, in ms, in which a node's election timer had the same deadline. */
-export interface TimerStretch {
+export interface ElectionTimerSpan {
   readonly node: NodeId;
   /** The time when it was set, or the beginning of the window if that is later. */
   readonly from: number;
@@ -32,7 +32,7 @@ export interface TimerStretch {
   readonly to: number;
   readonly deadline: number;
   /** Null if it was set before the window, or for a reason without a name. */
-  readonly cause: TimerCause | null;
+  readonly cause: TimerResetCause | null;
 }
 
 /** An event of a node: its time in ms and its event number. */
@@ -45,137 +45,146 @@ export type LaneEvent = { readonly at: number; readonly event: number; readonly 
 );
 
 /** Messages and events in a window of a branch. Each list starts with the earliest. */
-export interface Traffic {
-  readonly flights: readonly Flight[];
-  readonly timers: readonly TimerStretch[];
+export interface WindowTraffic {
+  readonly flights: readonly MessageFlight[];
+  readonly timers: readonly ElectionTimerSpan[];
   readonly events: readonly LaneEvent[];
 }
 
 /** Later events of the window are left out. */
-const MOST_EVENTS = 5000;
+const MAX_WINDOW_EVENTS = 5000;
 
-interface Known {
+interface CachedTraffic {
   readonly from: number;
   readonly to: number;
-  readonly traffic: Traffic;
+  readonly traffic: WindowTraffic;
 }
 
 /** The last result for each branch, by its newest moment. */
-const known = new WeakMap<Moment, Known>();
+const cache = new WeakMap<Moment, CachedTraffic>();
 
 /**
  * Messages and events on a branch between two times, in whole ms, both included. Messages from before the window are
  * included if they were still in flight.
  */
-export function trafficOf(run: Chronicle, branch: Branch, from: number, to: number): Traffic {
-  const last = known.get(branch.tip);
-  if (last?.from === from && last.to === to) return last.traffic;
+export function collectTraffic(
+  run: RunSource,
+  branch: Branch,
+  from: number,
+  to: number,
+): WindowTraffic {
+  const cached = cache.get(branch.tip);
+  if (cached?.from === from && cached.to === to) return cached.traffic;
   let moment = run.atTime(branch.id, from);
-  const record = new Recorder(moment.world, from);
-  for (let told = 0; told < MOST_EVENTS; told++) {
+  const recorder = new TrafficRecorder(moment.world, from);
+  for (let count = 0; count < MAX_WINDOW_EVENTS; count++) {
     if (moment.world.events >= branch.tip.world.events) break;
     moment = run.next(branch.id, moment);
     if (moment.world.time > to) break;
-    record.take(moment.world);
+    recorder.record(moment.world);
   }
-  const traffic = record.traffic();
-  known.set(branch.tip, { from, to, traffic });
+  const traffic = recorder.traffic();
+  cache.set(branch.tip, { from, to, traffic });
   return traffic;
 }
 
 /** Compares consecutive worlds and records everything that starts or ends. */
-class Recorder {
-  readonly #flights: Flight[] = [];
-  readonly #timers: TimerStretch[] = [];
+class TrafficRecorder {
+  readonly #flights: MessageFlight[] = [];
+  readonly #timers: ElectionTimerSpan[] = [];
   readonly #events: LaneEvent[] = [];
   /** The messages in flight, by exchange and direction. */
-  #flying = new Map<string, Flight>();
-  #running: readonly (Running | null)[];
+  #inFlight = new Map<string, MessageFlight>();
+  #runningTimers: readonly (RunningTimer | null)[];
   #exchanges: World['exchanges'];
 
   constructor(world: World, from: number) {
     this.#exchanges = world.exchanges;
-    this.#flying = flightsOf(world);
-    this.#running = world.servers.map(({ id, node }) =>
-      running(id, node.electionTimer, from, null),
+    this.#inFlight = flightsByKey(world);
+    this.#runningTimers = world.servers.map(({ id, node }) =>
+      runningTimer(id, node.electionTimer, from, null),
     );
   }
 
-  take(world: World): void {
-    if (world.exchanges !== this.#exchanges) this.#takeFlights(world);
-    this.#takeTimers(world);
+  record(world: World): void {
+    if (world.exchanges !== this.#exchanges) this.#recordFlights(world);
+    this.#recordTimers(world);
     for (const fact of world.event.facts) {
-      const event = laneEvent(fact, world);
+      const event = toLaneEvent(fact, world);
       if (event !== null) this.#events.push(event);
     }
   }
 
-  traffic(): Traffic {
-    const running = this.#running.flatMap((one) => (one === null ? [] : ended(one, Infinity)));
+  traffic(): WindowTraffic {
+    const openSpans = this.#runningTimers.flatMap((one) =>
+      one === null ? [] : toSpan(one, Infinity),
+    );
     return {
-      flights: [...this.#flights, ...this.#flying.values()].toSorted((a, b) => a.sentAt - b.sentAt),
-      timers: [...this.#timers, ...running].toSorted((a, b) => a.from - b.from),
+      flights: [...this.#flights, ...this.#inFlight.values()].toSorted(
+        (a, b) => a.sentAt - b.sentAt,
+      ),
+      timers: [...this.#timers, ...openSpans].toSorted((a, b) => a.from - b.from),
       events: this.#events,
     };
   }
 
-  #takeFlights(world: World): void {
-    const flying = flightsOf(world);
-    for (const [key, flight] of this.#flying) {
-      if (flying.has(key)) continue;
+  #recordFlights(world: World): void {
+    const inFlight = flightsByKey(world);
+    for (const [key, flight] of this.#inFlight) {
+      if (inFlight.has(key)) continue;
       this.#flights.push({ ...flight, endsAt: Math.min(flight.arrivesAt, world.time) });
     }
-    this.#flying = flying;
+    this.#inFlight = inFlight;
     this.#exchanges = world.exchanges;
   }
 
-  #takeTimers(world: World): void {
-    const before = this.#running;
-    this.#running = world.servers.map(({ id, node }, i) => {
-      const was = before[i] ?? null;
+  #recordTimers(world: World): void {
+    const before = this.#runningTimers;
+    this.#runningTimers = world.servers.map(({ id, node }, i) => {
+      const previous = before[i] ?? null;
       const { electionTimer } = node;
-      if (was?.timer.deadline === electionTimer?.deadline) return was;
-      if (was !== null) this.#timers.push(ended(was, world.time));
-      return running(id, electionTimer, world.time, causeOf(world.event.facts, id));
+      if (previous?.timer.deadline === electionTimer?.deadline) return previous;
+      if (previous !== null) this.#timers.push(toSpan(previous, world.time));
+      return runningTimer(id, electionTimer, world.time, timerResetCauseOf(world.event.facts, id));
     });
-    for (const gone of before.slice(world.servers.length)) {
-      if (gone !== null) this.#timers.push(ended(gone, world.time));
+    for (const removed of before.slice(world.servers.length)) {
+      if (removed !== null) this.#timers.push(toSpan(removed, world.time));
     }
   }
 }
 
-interface Running {
+interface RunningTimer {
   readonly node: NodeId;
   readonly from: number;
   readonly timer: Timer;
-  readonly cause: TimerCause | null;
+  readonly cause: TimerResetCause | null;
 }
 
-function running(
+function runningTimer(
   node: NodeId,
   timer: Timer | null,
   from: number,
-  cause: TimerCause | null,
-): Running | null {
+  cause: TimerResetCause | null,
+): RunningTimer | null {
   return timer === null ? null : { node, from, timer, cause };
 }
 
-function ended({ node, from, timer, cause }: Running, to: number): TimerStretch {
+function toSpan({ node, from, timer, cause }: RunningTimer, to: number): ElectionTimerSpan {
   return { node, from, to, deadline: timer.deadline, cause };
 }
 
-function flightsOf({ exchanges }: World): Map<string, Flight> {
-  const flights = exchanges.filter(isFlying).map(flightOf);
-  return new Map(flights.map((flight) => [legOf(flight.exchange), flight]));
+function flightsByKey({ exchanges }: World): Map<string, MessageFlight> {
+  const flights = exchanges.filter(isInFlight).map(currentFlightOf);
+  return new Map(flights.map((flight) => [messageKeyOf(flight.exchange), flight]));
 }
 
 /** A request and its reply have different keys. */
-export function legOf({ id, phase }: Exchange): string {
+export function messageKeyOf({ id, phase }: Exchange): string {
   return `${id} ${phase}`;
 }
 
 /** The message that is in flight, or was the last one. */
-export function flightOf(exchange: Exchange): Flight {
+export function currentFlightOf(exchange: Exchange): MessageFlight {
   const { from, to, reply, phase, lost } = exchange;
   const isReply = phase === 'reply' && reply !== null;
   const { sentAt, arrivesAt } = isReply ? reply : exchange;
@@ -184,8 +193,8 @@ export function flightOf(exchange: Exchange): Flight {
 }
 
 /** The reason why a node's election timer was set, from the facts of an event. */
-function causeOf(facts: readonly Fact[], node: NodeId): TimerCause | null {
-  const fact = facts.findLast((one) => does(one, 'sets electionTimer') && one.node === node);
+function timerResetCauseOf(facts: readonly Fact[], node: NodeId): TimerResetCause | null {
+  const fact = facts.findLast((one) => hasFactRole(one, 'sets electionTimer') && one.node === node);
   switch (fact?.kind) {
     case 'vote-granted':
       return 'vote';
@@ -200,7 +209,7 @@ function causeOf(facts: readonly Fact[], node: NodeId): TimerCause | null {
   }
 }
 
-function laneEvent(fact: Fact, { time: at, events: event }: World): LaneEvent | null {
+function toLaneEvent(fact: Fact, { time: at, events: event }: World): LaneEvent | null {
   switch (fact.kind) {
     case 'election-started':
       return { at, event, node: fact.node, kind: 'election', term: fact.term };

@@ -1,82 +1,83 @@
-import type { Cluster } from './cluster.js';
-import { keyOf } from './state-hash.js';
-import type { CanBeLate } from './delayed-messages.js';
-import type { Move } from './move.js';
-import { movesFrom } from './moves.js';
-import { after, firstState, type State } from './state.js';
+import type { ModelCluster } from './cluster.js';
+import { hashModelState } from './state-hash.js';
+import type { DelayFilter } from './delayed-messages.js';
+import type { ModelMove } from './move.js';
+import { listPossibleMoves } from './moves.js';
+import { applyMove, initialModelState, type ModelState } from './state.js';
 
 /** A state with the moves that lead to it, as a linked list from the last move to the first. */
-interface Reached {
-  readonly state: State;
-  readonly last: Move | null;
-  readonly before: Reached | null;
+interface SearchPath {
+  readonly state: ModelState;
+  readonly last: ModelMove | null;
+  readonly before: SearchPath | null;
 }
 
-interface Scope {
-  readonly cluster: Cluster;
+interface SearchScope {
+  readonly cluster: ModelCluster;
   /** Runs with more steps are not searched. */
   readonly steps: number;
-  readonly canBeLate: CanBeLate | null;
+  readonly canBeLate: DelayFilter | null;
 }
 
 /** About 1 ms of work. */
-const AT_ONCE = 64;
+const MOVES_PER_SLICE = 64;
 
 /** With capabilities, each move takes longer. */
-const MOST_TRIES = { figure2: 500_000, beyond: 100_000 };
+const MAX_MOVES_PER_LEVEL = { figure2: 500_000, beyond: 100_000 };
 
 /**
  * Explores all runs of a cluster, the shortest first. States that differ only in the names of nodes count as one,
  * which keeps their number manageable.
  */
-export class AllRuns {
-  readonly scope: Scope;
-  readonly #seen = new Set<number>();
-  #reached: readonly Reached[];
-  #steps = 0;
+export class BreadthFirstSearch {
+  readonly scope: SearchScope;
+  readonly #visited = new Set<number>();
+  #frontier: readonly SearchPath[];
+  #depth = 0;
 
-  constructor(scope: Scope) {
+  constructor(scope: SearchScope) {
     this.scope = scope;
-    this.#reached = [{ state: firstState(scope.cluster), last: null, before: null }];
+    this.#frontier = [{ state: initialModelState(scope.cluster), last: null, before: null }];
   }
 
   /** False once the runs are as long as they can get. */
   get canGrow(): boolean {
-    return this.#reached.length > 0;
+    return this.#frontier.length > 0;
   }
 
   /** Extends all runs by one move. Yields each run that ends in a violation, and null for a pause. */
-  *longer(): Generator<readonly Move[] | null, void> {
+  *searchNextLevel(): Generator<readonly ModelMove[] | null, void> {
     const { cluster, steps, canBeLate } = this.scope;
-    const most = MOST_TRIES[cluster.world.capabilities.length === 0 ? 'figure2' : 'beyond'];
-    let isLast = ++this.#steps === steps;
-    let [tried, toTry] = [0, 0];
-    const next: Reached[] = [];
-    for (const before of this.#reached) {
+    const maxMoves =
+      MAX_MOVES_PER_LEVEL[cluster.world.capabilities.length === 0 ? 'figure2' : 'beyond'];
+    let isLastLevel = ++this.#depth === steps;
+    let [tried, nextLevelMoves] = [0, 0];
+    const next: SearchPath[] = [];
+    for (const before of this.#frontier) {
       // A delayed message arrives in a later move, so the last move delays none.
-      for (const last of movesFrom(before.state, isLast ? null : canBeLate)) {
-        if (++tried % AT_ONCE === 0) yield null;
-        const state = after(before.state, last);
-        const reached = { state, last, before };
-        if (state.harm !== null) yield movesTo(reached);
-        else if (!isLast && this.#isNew(state)) {
-          next.push(reached);
-          toTry += movesFrom(state, null).length;
-          isLast = toTry > most;
+      for (const last of listPossibleMoves(before.state, isLastLevel ? null : canBeLate)) {
+        if (++tried % MOVES_PER_SLICE === 0) yield null;
+        const state = applyMove(before.state, last);
+        const path = { state, last, before };
+        if (state.violation !== null) yield movesTo(path);
+        else if (!isLastLevel && this.#markVisited(state)) {
+          next.push(path);
+          nextLevelMoves += listPossibleMoves(state, null).length;
+          isLastLevel = nextLevelMoves > maxMoves;
         }
       }
     }
-    this.#reached = isLast ? [] : next;
+    this.#frontier = isLastLevel ? [] : next;
   }
 
-  #isNew(state: State): boolean {
-    const key = keyOf(state);
-    if (this.#seen.has(key)) return false;
-    this.#seen.add(key);
+  #markVisited(state: ModelState): boolean {
+    const hash = hashModelState(state);
+    if (this.#visited.has(hash)) return false;
+    this.#visited.add(hash);
     return true;
   }
 }
 
-function movesTo({ last, before }: Reached): readonly Move[] {
+function movesTo({ last, before }: SearchPath): readonly ModelMove[] {
   return last === null || before === null ? [] : [...movesTo(before), last];
 }

@@ -1,12 +1,12 @@
-import type { Edits } from '../../core/edits/lines.js';
+import type { LineEdits } from '../../core/edits/lines.js';
 import { withEdits } from '../../core/edits/with-edits.js';
 import { withCapabilities, type CapabilityName } from '../../core/raft/capabilities.js';
-import { figure2, type Rules } from '../../core/raft/rules.js';
-import type { Range } from '../../core/simulation/settings.js';
+import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
+import type { NumberRange } from '../../core/simulation/settings.js';
 import { createWorld, type Origin, type World } from '../../core/simulation/world.js';
 
 /** A cluster whose runs are searched. */
-export interface Cluster {
+export interface ModelCluster {
   readonly origin: Origin;
   /** Its world at time 0. */
   readonly world: World;
@@ -16,36 +16,39 @@ export interface Cluster {
 }
 
 /** True if nodes that have heard from a leader lately support no candidate, so that time matters. */
-export const isSticky = (rules: Rules): boolean => rules.usesPreVote() || rules.ignoresCandidates();
+export const hasLeaderStickiness = (rules: Rules): boolean =>
+  rules.usesPreVote() || rules.ignoresCandidates();
 
 /** The minimum election timeout of a cluster with leader stickiness. A delayed call must outlast it. */
-export const SILENCE = 400;
+export const STICKY_TIMEOUT_MS = 400;
 
 /** The same for every message. */
-export const LATENCY = 10;
+export const MODEL_LATENCY_MS = 10;
 
-export function clusterOf(
+export function createModelCluster(
   nodes: number,
-  edits: Edits,
+  edits: LineEdits,
   capabilities: readonly CapabilityName[],
-): Cluster {
-  const correct = withCapabilities(figure2, capabilities);
+): ModelCluster {
+  const correct = withCapabilities(FIGURE_2_RULES, capabilities);
   // Long enough that elections only start when a step says so.
-  const electionTimeout: Range = isSticky(correct) ? [SILENCE, 20_000] : [1000, 2000];
-  const voters = nodes - outsidersAmong(nodes, correct);
+  const electionTimeout: NumberRange = hasLeaderStickiness(correct)
+    ? [STICKY_TIMEOUT_MS, 20_000]
+    : [1000, 2000];
+  const voters = nodes - countSpareNodes(nodes, correct);
   const origin: Origin = {
     seed: 1,
     nodes,
     capabilities,
     edits,
-    settings: { latency: [LATENCY, LATENCY], electionTimeout },
+    settings: { latency: [MODEL_LATENCY_MS, MODEL_LATENCY_MS], electionTimeout },
     ...(voters < nodes && { members: Array.from({ length: voters }, (_, i) => `S${i + 1}`) }),
   };
   return { origin, world: createWorld(origin), rules: withEdits(correct, edits), correct };
 }
 
 /** The nodes that wait to be added. A small cluster that can change its voters begins by removing some. */
-function outsidersAmong(nodes: number, rules: Rules): number {
+function countSpareNodes(nodes: number, rules: Rules): number {
   if (rules.changesVoters() !== null) return nodes >= 5 ? 2 : 0;
   return rules.hasLearners() && nodes > 1 ? 1 : 0;
 }

@@ -1,25 +1,25 @@
-import { measuring, type Figures } from '../bug-lab/metrics.js';
-import { advance } from '../../core/simulation/advance.js';
-import type { Timed } from '../../core/simulation/command.js';
-import { createWorld, leaderOf, nextEventAt, type Origin } from '../../core/simulation/world.js';
-import type { Question } from './find-counterexample.js';
+import { measureRunInSlices, type RunMetrics } from '../bug-lab/metrics.js';
+import { advanceWorld } from '../../core/simulation/advance.js';
+import type { TimedCommand } from '../../core/simulation/command.js';
+import { createWorld, findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
+import type { ModelCheckQuery } from './find-counterexample.js';
 
 /** Metrics for ten seconds of an ordinary workload. Each value is the median of several runs. */
-export type Cost = Pick<Figures, 'committed' | 'leaderless' | 'elections'>;
+export type RunCost = Pick<RunMetrics, 'committed' | 'leaderless' | 'elections'>;
 
 /** An edit can be safe because nothing ever happens, so its cost is always compared with that of Figure 2. */
-export interface Costs {
-  readonly figure2: Cost;
-  readonly edited: Cost;
+export interface EditCostComparison {
+  readonly figure2: RunCost;
+  readonly edited: RunCost;
 }
 
-const RUNS = 9;
+const RUN_COUNT = 9;
 
 /** Must equal the period that `measureRunInSlices` covers. */
-const STRETCH = 10_000;
+const MEASURED_PERIOD_MS = 10_000;
 
 /** A request every 100 ms, a crash, a link that fails and, if the cluster has transfers, one that fails too. */
-const USE: readonly Timed[] = [
+const WORKLOAD: readonly TimedCommand[] = [
   { at: 0, command: { do: 'stream', to: 'leader', every: 100 } },
   { at: 3000, command: { do: 'kill', node: 'S1' } },
   { at: 3500, command: { do: 'transfer', to: 'S1' } },
@@ -29,32 +29,35 @@ const USE: readonly Timed[] = [
 ];
 
 /** Plays ordinary runs of the smallest cluster, with the edits and without. Pauses every few ms. */
-export function* costsOf(question: Question): Generator<undefined, Costs> {
-  const cluster = { ...question, nodes: Math.min(...question.nodes) };
-  const played: { readonly [Kind in keyof Costs]: Cost[] } = { figure2: [], edited: [] };
-  for (let seed = 1; seed <= RUNS; seed++) {
-    const origin = { ...cluster, seed, settings: { loss: 0.1 }, agenda: USE };
-    played.figure2.push(yield* costOf({ ...origin, edits: {} }));
-    played.edited.push(yield* costOf(origin));
+export function* measureEditCost(query: ModelCheckQuery): Generator<undefined, EditCostComparison> {
+  const cluster = { ...query, nodes: Math.min(...query.nodes) };
+  const samples: { readonly [Kind in keyof EditCostComparison]: RunCost[] } = {
+    figure2: [],
+    edited: [],
+  };
+  for (let seed = 1; seed <= RUN_COUNT; seed++) {
+    const origin = { ...cluster, seed, settings: { loss: 0.1 }, agenda: WORKLOAD };
+    samples.figure2.push(yield* measureCost({ ...origin, edits: {} }));
+    samples.edited.push(yield* measureCost(origin));
   }
-  return { figure2: medians(played.figure2), edited: medians(played.edited) };
+  return { figure2: medians(samples.figure2), edited: medians(samples.edited) };
 }
 
 /** The lab counts elections from the first leader on. With edits there may never be one, so the earlier ones count too. */
-function* costOf(origin: Origin): Generator<undefined, Cost> {
-  const figures = yield* measuring(origin);
-  let { elections } = figures;
+function* measureCost(origin: Origin): Generator<undefined, RunCost> {
+  const metrics = yield* measureRunInSlices(origin);
+  let { elections } = metrics;
   let world = createWorld(origin);
-  while (leaderOf(world) === null && nextEventAt(world) <= STRETCH) {
-    world = advance(world);
+  while (findLeader(world) === null && nextEventAt(world) <= MEASURED_PERIOD_MS) {
+    world = advanceWorld(world);
     elections += world.event.facts.filter(({ kind }) => kind === 'election-started').length;
     if (world.events % 128 === 0) yield;
   }
-  return { ...figures, elections };
+  return { ...metrics, elections };
 }
 
-function medians(costs: readonly Cost[]): Cost {
-  const median = (key: keyof Cost) =>
+function medians(costs: readonly RunCost[]): RunCost {
+  const median = (key: keyof RunCost) =>
     costs.map((cost) => cost[key]).toSorted((a, b) => a - b)[Math.floor(costs.length / 2)] ?? 0;
   return {
     committed: median('committed'),

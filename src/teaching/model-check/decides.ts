@@ -1,24 +1,24 @@
-import type { Edits, LineName } from '../../core/edits/lines.js';
-import { advance } from '../../core/simulation/advance.js';
-import { apply } from '../../core/simulation/apply.js';
+import type { LineEdits, EditableLineName } from '../../core/edits/lines.js';
+import { advanceWorld } from '../../core/simulation/advance.js';
+import { applyUserCommand } from '../../core/simulation/apply.js';
 import type { World } from '../../core/simulation/world.js';
 
 /** The edited lines without which an event would have ended differently. */
-export function decidingLines(before: World, after: World): readonly LineName[] {
-  const result = resultOf(after);
-  return restored(before.edits).flatMap(([name, edits]) =>
-    resultOf(again({ ...before, edits }, after)) === result ? [] : [name],
+export function findDecisiveEdits(before: World, after: World): readonly EditableLineName[] {
+  const result = fingerprintOf(after);
+  return editsWithOneRemoved(before.edits).flatMap(([name, edits]) =>
+    fingerprintOf(replayEvent({ ...before, edits }, after)) === result ? [] : [name],
   );
 }
 
-function again(before: World, { event, time }: World): World {
+function replayEvent(before: World, { event, time }: World): World {
   return event.kind === 'command' && event.by === 'you'
-    ? apply(before, { at: time, command: event.command })
-    : advance(before);
+    ? applyUserCommand(before, { at: time, command: event.command })
+    : advanceWorld(before);
 }
 
 /** Leaves out the entries, because a log can be long and the facts show how it has changed. */
-const resultOf = ({ servers, event }: World) =>
+const fingerprintOf = ({ servers, event }: World) =>
   JSON.stringify([
     event.facts,
     servers.map((server) => ({
@@ -27,19 +27,19 @@ const resultOf = ({ servers, event }: World) =>
     })),
   ]);
 
-type Restored = readonly (readonly [LineName, Edits])[];
+type EditVariants = readonly (readonly [EditableLineName, LineEdits])[];
 
 /** A cache, because rules are made once for each object of edits. */
-const known = new WeakMap<Edits, Restored>();
+const cache = new WeakMap<LineEdits, EditVariants>();
 
 /** For each edited line, all the other edits. */
-function restored(edits: Edits): Restored {
-  const all =
-    known.get(edits) ??
-    (Object.keys(edits) as LineName[]).map((name) => {
+function editsWithOneRemoved(edits: LineEdits): EditVariants {
+  const variants =
+    cache.get(edits) ??
+    (Object.keys(edits) as EditableLineName[]).map((name) => {
       const { [name]: _, ...others } = edits;
       return [name, others] as const;
     });
-  known.set(edits, all);
-  return all;
+  cache.set(edits, variants);
+  return variants;
 }

@@ -1,12 +1,12 @@
-import type { LineName } from '../../core/edits/lines.js';
+import type { EditableLineName } from '../../core/edits/lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import type { Mail } from './state.js';
+import type { ModelMessage } from './state.js';
 
 /** Kinds of messages that can cause a violation only if they arrive late or twice. */
-type Kind = 'vote' | 'entries' | 'success' | 'acknowledgement' | 'timeout-now' | 'snapshot';
+type MessageKind = 'vote' | 'entries' | 'success' | 'acknowledgement' | 'timeout-now' | 'snapshot';
 
 /** The messages that each line decides about. For other lines, delays make no difference worth searching for. */
-const judged: Readonly<Partial<Record<LineName, Kind>>> = {
+const MESSAGE_KIND_BY_LINE: Readonly<Partial<Record<EditableLineName, MessageKind>>> = {
   'vote-reply': 'vote',
   'count-vote': 'vote',
   'log-matches': 'entries',
@@ -23,12 +23,12 @@ const judged: Readonly<Partial<Record<LineName, Kind>>> = {
   'confirms-read': 'success',
 };
 
-const added: Readonly<Partial<Record<CapabilityName, Kind>>> = {
+const MESSAGE_KIND_BY_CAPABILITY: Readonly<Partial<Record<CapabilityName, MessageKind>>> = {
   transfer: 'timeout-now',
   snapshots: 'snapshot',
 };
 
-const isOf: { readonly [K in Kind]: (mail: Mail) => boolean } = {
+const isOfKind: { readonly [K in MessageKind]: (message: ModelMessage) => boolean } = {
   vote: ({ reply }) => reply !== null && 'voteGranted' in reply && reply.voteGranted,
   entries: ({ request, reply }) => reply === null && request.path === '/append_entries',
   success: ({ reply }) => reply !== null && 'success' in reply && reply.success,
@@ -38,19 +38,22 @@ const isOf: { readonly [K in Kind]: (mail: Mail) => boolean } = {
 };
 
 /** Selects the messages that a search may delay. */
-export type CanBeLate = (mail: Mail) => boolean;
+export type DelayFilter = (message: ModelMessage) => boolean;
 
 /**
  * Null if there are no capabilities and no edited line decides about messages: faults within a move then make no
  * difference.
  */
-export function lateMessagesFor(
-  edited: readonly LineName[],
+export function createDelayFilter(
+  edited: readonly EditableLineName[],
   capabilities: readonly CapabilityName[],
-): CanBeLate | null {
-  const beyond = capabilities.flatMap((name) => added[name] ?? []);
-  const kinds = new Set([...edited.flatMap((name) => judged[name] ?? []), ...beyond]);
+): DelayFilter | null {
+  const capabilityKinds = capabilities.flatMap((name) => MESSAGE_KIND_BY_CAPABILITY[name] ?? []);
+  const kinds = new Set([
+    ...edited.flatMap((name) => MESSAGE_KIND_BY_LINE[name] ?? []),
+    ...capabilityKinds,
+  ]);
   return kinds.size + capabilities.length === 0
     ? null
-    : (mail) => [...kinds].some((kind) => isOf[kind](mail));
+    : (message) => [...kinds].some((kind) => isOfKind[kind](message));
 }

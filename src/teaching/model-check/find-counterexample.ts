@@ -1,20 +1,20 @@
-import type { Edits, LineName } from '../../core/edits/lines.js';
+import type { LineEdits, EditableLineName } from '../../core/edits/lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import { AllRuns } from './breadth-first.js';
-import { clusterOf } from './cluster.js';
-import { lateMessagesFor } from './delayed-messages.js';
-import { play, type Played } from './confirm-in-simulation.js';
-import { RandomRuns } from './random.js';
-import { shrink } from './shrink.js';
+import { BreadthFirstSearch } from './breadth-first.js';
+import { createModelCluster } from './cluster.js';
+import { createDelayFilter } from './delayed-messages.js';
+import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
+import { RandomSearch } from './random.js';
+import { shrinkCounterexample } from './shrink.js';
 
-export interface Question {
-  readonly edits: Edits;
+export interface ModelCheckQuery {
+  readonly edits: LineEdits;
   readonly capabilities: readonly CapabilityName[];
   /** Sizes of the clusters. */
   readonly nodes: readonly number[];
 }
 
-export interface Searched {
+export interface SearchCoverage {
   readonly nodes: readonly number[];
   /** All runs with this number of steps were played with the smallest cluster. */
   readonly steps: number;
@@ -22,112 +22,131 @@ export interface Searched {
 }
 
 /** The progress of a search, and finally its result. */
-export interface Survival {
-  readonly searched: Searched;
+export interface ModelCheckResult {
+  readonly searched: SearchCoverage;
   /** The shortest counterexample so far. */
-  readonly broken: Played | null;
+  readonly broken: Counterexample | null;
 }
 
-export const USUAL_NODES = [3, 4, 5] as const;
+export const DEFAULT_CLUSTER_SIZES = [3, 4, 5] as const;
 
-export const MOST_STEPS = 6;
+export const MAX_EXHAUSTIVE_STEPS = 6;
 
 /**
  * The depth of the exhaustive search, indexed by the number of nodes. Each further step takes 5 to 10 times as long.
  */
-const STEPS = [0, 6, 6, 6, 4, 3, 2, 2, 2, 2];
+const MAX_STEPS_BY_SIZE = [0, 6, 6, 6, 4, 3, 2, 2, 2, 2];
 
-const STEPS_WITH_LATE = [0, 5, 5, 5, 3, 3, 1, 1, 1, 1];
+const MAX_STEPS_WITH_DELAYS_BY_SIZE = [0, 5, 5, 5, 3, 3, 1, 1, 1, 1];
 
 /** Some random runs come before the exhaustive search, to find something quickly. The rest come after it. */
-const [FIRST_RUNS, RANDOM_RUNS] = [500, 10_000];
+const [INITIAL_RANDOM_RUNS, TOTAL_RANDOM_RUNS] = [500, 10_000];
 
 /** Fixed, so that the same query always has the same result. */
 const SEED = 1;
 
 /** The simulation's timers can rule out a counterexample of the model, so several are tried, up to this limit. */
-const MOST_PLAYED = 60;
+const MAX_CONFIRMATION_ATTEMPTS = 60;
 
 /**
  * Searches for the shortest run that breaks a safety property, or crashes a node. Yields the state of the search every
  * few ms.
  */
-export function* survivalOf(question: Question): Generator<Survival, Survival> {
-  const search = new Search(question);
-  for (const _ of search.work()) yield search.survival;
-  return search.survival;
+export function* searchForCounterexample(
+  query: ModelCheckQuery,
+): Generator<ModelCheckResult, ModelCheckResult> {
+  const search = new CounterexampleSearch(query);
+  for (const _ of search.run()) yield search.result;
+  return search.result;
 }
 
-class Search {
-  survival: Survival;
-  readonly #random: readonly RandomRuns[];
-  readonly #all: readonly AllRuns[];
+class CounterexampleSearch {
+  result: ModelCheckResult;
+  readonly #randomSearches: readonly RandomSearch[];
+  readonly #exhaustiveSearches: readonly BreadthFirstSearch[];
   /** Random runs with a violation in the model but not in the simulation. They count neither way. */
-  #doubtful = 0;
+  #unconfirmed = 0;
 
-  constructor({ edits, capabilities, nodes }: Question) {
-    this.survival = { searched: { nodes, steps: 0, randomRuns: 0 }, broken: null };
-    const canBeLate = lateMessagesFor(Object.keys(edits) as LineName[], capabilities);
-    const clusters = nodes.map((size) => clusterOf(size, edits, capabilities));
+  constructor({ edits, capabilities, nodes }: ModelCheckQuery) {
+    this.result = { searched: { nodes, steps: 0, randomRuns: 0 }, broken: null };
+    const canBeLate = createDelayFilter(Object.keys(edits) as EditableLineName[], capabilities);
+    const clusters = nodes.map((size) => createModelCluster(size, edits, capabilities));
     // In Figure 2, the small clusters are searched so far that random runs add little.
-    this.#random = clusters
+    this.#randomSearches = clusters
       .slice(capabilities.length === 0 ? -1 : 0)
-      .map((cluster) => new RandomRuns(cluster, canBeLate, SEED));
-    this.#all = clusters.flatMap((cluster) => {
+      .map((cluster) => new RandomSearch(cluster, canBeLate, SEED));
+    this.#exhaustiveSearches = clusters.flatMap((cluster) => {
       const size = cluster.world.servers.length;
-      const prompt = new AllRuns({ cluster, steps: STEPS[size] ?? 1, canBeLate: null });
-      const late = new AllRuns({ cluster, steps: STEPS_WITH_LATE[size] ?? 1, canBeLate });
-      return canBeLate === null ? [prompt] : [prompt, late];
+      const withoutDelays = new BreadthFirstSearch({
+        cluster,
+        steps: MAX_STEPS_BY_SIZE[size] ?? 1,
+        canBeLate: null,
+      });
+      const withDelays = new BreadthFirstSearch({
+        cluster,
+        steps: MAX_STEPS_WITH_DELAYS_BY_SIZE[size] ?? 1,
+        canBeLate,
+      });
+      return canBeLate === null ? [withoutDelays] : [withoutDelays, withDelays];
     });
   }
 
-  *work(): Generator<void, void> {
-    yield* this.#randomly(FIRST_RUNS);
+  *run(): Generator<void, void> {
+    yield* this.#searchRandomly(INITIAL_RANDOM_RUNS);
     // A run of the same length with fewer nodes is easier to follow.
-    const longest = Math.min(MOST_STEPS, this.survival.broken?.steps.length ?? Infinity);
-    for (let steps = 1; steps <= longest; steps++) {
-      for (const runs of this.#all.filter(({ canGrow }) => canGrow)) {
-        if (yield* this.#longer(runs, steps)) return;
+    const maxSteps = Math.min(MAX_EXHAUSTIVE_STEPS, this.result.broken?.steps.length ?? Infinity);
+    for (let steps = 1; steps <= maxSteps; steps++) {
+      for (const searcher of this.#exhaustiveSearches.filter(({ canGrow }) => canGrow)) {
+        if (yield* this.#searchNextLevel(searcher, steps)) return;
       }
     }
-    yield* this.#randomly(RANDOM_RUNS);
+    yield* this.#searchRandomly(TOTAL_RANDOM_RUNS);
   }
 
   /** Returns true if a run of this length is a counterexample. */
-  *#longer(runs: AllRuns, steps: number): Generator<void, boolean> {
+  *#searchNextLevel(searcher: BreadthFirstSearch, steps: number): Generator<void, boolean> {
     let found = 0;
-    for (const moves of runs.longer()) {
+    for (const moves of searcher.searchNextLevel()) {
       yield;
-      if (moves === null || ++found > MOST_PLAYED) continue;
-      const broken = yield* play(runs.scope.cluster, moves);
+      if (moves === null || ++found > MAX_CONFIRMATION_ATTEMPTS) continue;
+      const broken = yield* confirmInSimulation(searcher.scope.cluster, moves);
       if (broken === null) continue;
-      this.survival = { ...this.survival, broken };
+      this.result = { ...this.result, broken };
       return true;
     }
-    const isCleared = found === 0 && this.survival.searched.steps === steps - 1;
-    if (runs === this.#all[0] && isCleared) this.#note({ steps });
+    const isCleared = found === 0 && this.result.searched.steps === steps - 1;
+    if (searcher === this.#exhaustiveSearches[0] && isCleared) this.#updateCoverage({ steps });
     return false;
   }
 
   /** Plays random runs until there are `total` in all, or until one is a counterexample. */
-  *#randomly(total: number): Generator<void, void> {
-    let { randomRuns } = this.survival.searched;
-    while (this.survival.broken === null && randomRuns < total && this.#doubtful < MOST_PLAYED) {
+  *#searchRandomly(total: number): Generator<void, void> {
+    let { randomRuns } = this.result.searched;
+    while (
+      this.result.broken === null &&
+      randomRuns < total &&
+      this.#unconfirmed < MAX_CONFIRMATION_ATTEMPTS
+    ) {
       yield;
-      const runs = this.#random[(randomRuns + this.#doubtful) % this.#random.length] as RandomRuns;
-      const moves = runs.next();
+      const searcher = this.#randomSearches[
+        (randomRuns + this.#unconfirmed) % this.#randomSearches.length
+      ] as RandomSearch;
+      const moves = searcher.next();
       if (moves === null) {
-        if (++randomRuns % FIRST_RUNS === 0) this.#note({ randomRuns });
+        if (++randomRuns % INITIAL_RANDOM_RUNS === 0) this.#updateCoverage({ randomRuns });
         continue;
       }
-      const broken = yield* play(runs.cluster, yield* shrink(runs.cluster, moves));
-      if (broken === null) this.#doubtful++;
-      else this.survival = { ...this.survival, broken };
+      const broken = yield* confirmInSimulation(
+        searcher.cluster,
+        yield* shrinkCounterexample(searcher.cluster, moves),
+      );
+      if (broken === null) this.#unconfirmed++;
+      else this.result = { ...this.result, broken };
     }
-    this.#note({ randomRuns });
+    this.#updateCoverage({ randomRuns });
   }
 
-  #note(progress: Partial<Searched>): void {
-    this.survival = { ...this.survival, searched: { ...this.survival.searched, ...progress } };
+  #updateCoverage(progress: Partial<SearchCoverage>): void {
+    this.result = { ...this.result, searched: { ...this.result.searched, ...progress } };
   }
 }

@@ -1,33 +1,33 @@
-import type { Members } from '../../core/raft/configuration.js';
+import type { TargetMembers } from '../../core/raft/configuration.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
 import type { ClientRequest } from '../../core/server/server.js';
 
 /** Something that happens to a node. */
-export type Deed =
+export type ModelAction =
   /** `silence` is a timeout after no node has received anything for an election timeout. */
   | { readonly what: 'time-out' | 'silence' | 'beat' | 'restart' | 'late' }
   | { readonly what: 'request' | 'retry' | 'read' }
   | { readonly what: 'transfer'; readonly to: NodeId }
   | { readonly what: 'compact'; readonly index: number }
-  | { readonly what: 'reconfigure'; readonly members: Members };
+  | { readonly what: 'reconfigure'; readonly members: TargetMembers };
 
 /**
  * One step of the model: an action at a node, and all messages that follow from it within a group of nodes. Messages
  * to the others are lost.
  */
-export interface Move {
-  readonly deed: Deed;
+export interface ModelMove {
+  readonly action: ModelAction;
   readonly node: number;
   /** A bit for each node that can be reached, including the acting node. */
   readonly group: number;
   /** The message of this step that arrives in a later one; null if there is none. */
-  readonly delay: Delay | null;
+  readonly delay: MessageDelay | null;
   /** Set if the network fails after this number of round trips. */
   readonly trips?: number;
 }
 
-interface Delay {
+interface MessageDelay {
   /** Its position among the messages of the step. */
   readonly message: number;
   /** True if it arrives now as well. */
@@ -35,12 +35,13 @@ interface Delay {
 }
 
 /** True if an action sends no messages. */
-export const isSolitary = ({ what }: Deed): boolean => what === 'restart' || what === 'compact';
+export const isLocalAction = ({ what }: ModelAction): boolean =>
+  what === 'restart' || what === 'compact';
 
 /**
  * The request that follows a number of writes. It uses ADD if a command could be executed twice, so that this shows.
  */
-export function requestFor(
+export function modelClientRequest(
   what: 'request' | 'retry' | 'read',
   writes: number,
   rules: Rules,

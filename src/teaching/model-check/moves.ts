@@ -1,66 +1,77 @@
 import { Log } from '../../core/raft/log.js';
-import { objectionToChange } from '../../core/raft/members.js';
+import { whyCannotChangeMembers } from '../../core/raft/members.js';
 import type { RaftNode } from '../../core/raft/node.js';
 import { otherVotersOf } from '../../core/raft/quorum.js';
 import type { Rules } from '../../core/raft/rules.js';
-import { isSticky, SILENCE } from './cluster.js';
-import type { CanBeLate } from './delayed-messages.js';
-import { isSolitary, type Deed, type Move } from './move.js';
-import { mailOf, nodeAt, receiverOf, type State } from './state.js';
+import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './cluster.js';
+import type { DelayFilter } from './delayed-messages.js';
+import { isLocalAction, type ModelAction, type ModelMove } from './move.js';
+import { messagesOfMove, modelNodeAt, receiverIndexOf, type ModelState } from './state.js';
 
 /** At most one message of a run is delayed at a time. */
-export function movesFrom(state: State, canBeLate: CanBeLate | null): readonly Move[] {
-  const moves: Move[] = [];
+export function listPossibleMoves(
+  state: ModelState,
+  canBeLate: DelayFilter | null,
+): readonly ModelMove[] {
+  const moves: ModelMove[] = [];
   for (let node = 0; node < state.servers.length; node++) {
-    const own = 1 << node;
-    const deeds = deedsOf(state, node);
-    for (let group = own; group < 1 << state.servers.length; group = (group + 1) | own) {
-      for (const deed of deeds) {
-        if (group === own ? deed.what === 'beat' : isSolitary(deed)) continue;
-        moves.push({ deed, node, group, delay: null });
+    const ownBit = 1 << node;
+    const actions = listPossibleActions(state, node);
+    for (let group = ownBit; group < 1 << state.servers.length; group = (group + 1) | ownBit) {
+      for (const action of actions) {
+        if (group === ownBit ? action.what === 'beat' : isLocalAction(action)) continue;
+        moves.push({ action, node, group, delay: null });
       }
     }
   }
   return canBeLate === null
     ? moves
-    : moves.flatMap((move) => [move, ...mishapsOf(state, move, canBeLate)]);
+    : moves.flatMap((move) => [move, ...listFaultyVariants(state, move, canBeLate)]);
 }
 
-export function deedsOf(state: State, at: number): readonly Deed[] {
-  const node = nodeAt(state, at);
-  const deeds = node.leadership === null ? timeoutsOf(state, node) : dutiesOf(state, node);
-  deeds.push({ what: 'restart' });
+export function listPossibleActions(state: ModelState, position: number): readonly ModelAction[] {
+  const node = modelNodeAt(state, position);
+  const actions =
+    node.leadership === null ? timeoutActions(state, node) : leaderActions(state, node);
+  actions.push({ what: 'restart' });
   if (state.cluster.rules.compacts()) {
     for (const index of [node.lastApplied, node.lastApplied - 1]) {
-      if (node.log.has(index)) deeds.push({ what: 'compact', index });
+      if (node.log.has(index)) actions.push({ what: 'compact', index });
     }
   }
-  if (state.late !== null && receiverOf(state.late) === at) deeds.push({ what: 'late' });
-  return deeds;
+  if (state.late !== null && receiverIndexOf(state.late) === position)
+    actions.push({ what: 'late' });
+  return actions;
 }
 
 /** A timer never runs out early in a sticky cluster: that would be a fast clock, which breaks even a correct lease. */
-function timeoutsOf({ cluster, servers, now }: State, node: RaftNode): Deed[] {
+function timeoutActions({ cluster, servers, now }: ModelState, node: RaftNode): ModelAction[] {
   if (node.electionTimer === null) return [];
-  const hears = ({ leaderHeardAt }: RaftNode) => now - (leaderHeardAt ?? -Infinity) < SILENCE;
-  if (!isSticky(cluster.rules) || !servers.some((one) => hears(one.node)))
+  const hasRecentLeader = ({ leaderHeardAt }: RaftNode) =>
+    now - (leaderHeardAt ?? -Infinity) < STICKY_TIMEOUT_MS;
+  if (
+    !hasLeaderStickiness(cluster.rules) ||
+    !servers.some((server) => hasRecentLeader(server.node))
+  )
     return [{ what: 'time-out' }];
-  return hears(node) ? [{ what: 'silence' }] : [{ what: 'time-out' }, { what: 'silence' }];
+  return hasRecentLeader(node)
+    ? [{ what: 'silence' }]
+    : [{ what: 'time-out' }, { what: 'silence' }];
 }
 
-function dutiesOf(state: State, leader: RaftNode): Deed[] {
+function leaderActions(state: ModelState, leader: RaftNode): ModelAction[] {
   const { rules } = state.cluster;
-  const deeds: Deed[] = [{ what: 'request' }, { what: 'beat' }];
-  if (state.writes > 0 && rules.readsByIndex()) deeds.push({ what: 'read' });
-  if (state.writes > 0 && rules.hasSessions()) deeds.push({ what: 'retry' });
-  if (rules.transfers()) deeds.push(...transfersOf(state, leader));
+  const actions: ModelAction[] = [{ what: 'request' }, { what: 'beat' }];
+  if (state.writes > 0 && rules.readsByIndex()) actions.push({ what: 'read' });
+  if (state.writes > 0 && rules.hasSessions()) actions.push({ what: 'retry' });
+  if (rules.transfers()) actions.push(...transferActions(state, leader));
   if (rules.hasLearners() || rules.changesVoters() !== null)
-    deeds.push(...changesOf(state, leader));
-  return deeds;
+    actions.push(...reconfigureActions(state, leader));
+  return actions;
 }
 
 /** The command `transfer` always goes to the latest leader. */
-function transfersOf({ servers }: State, leader: RaftNode): readonly Deed[] {
+function transferActions({ servers }: ModelState, leader: RaftNode): readonly ModelAction[] {
   const isReplaced = servers.some(
     ({ node }) => node.leadership !== null && node.currentTerm > leader.currentTerm,
   );
@@ -68,36 +79,46 @@ function transfersOf({ servers }: State, leader: RaftNode): readonly Deed[] {
 }
 
 /** Each set of voters that the leader accepts, with and without all other nodes as learners. */
-function changesOf({ servers, cluster: { rules } }: State, leader: RaftNode): readonly Deed[] {
+function reconfigureActions(
+  { servers, cluster: { rules } }: ModelState,
+  leader: RaftNode,
+): readonly ModelAction[] {
   const ids = servers.map(({ id }) => id);
-  const deeds: Deed[] = [];
+  const actions: ModelAction[] = [];
   for (let set = 1; set < 1 << ids.length; set++) {
     const voters = ids.filter((_, i) => (set & (1 << i)) !== 0);
     const others = rules.hasLearners() ? ids.filter((id) => !voters.includes(id)) : [];
     for (const learners of others.length === 0 ? [[]] : [[], others]) {
       const members = { voters, learners };
-      if (objectionToChange(leader, members, rules) === null)
-        deeds.push({ what: 'reconfigure', members });
+      if (whyCannotChangeMembers(leader, members, rules) === null)
+        actions.push({ what: 'reconfigure', members });
     }
   }
-  return deeds;
+  return actions;
 }
 
 /** Variants of a move in which the network fails or delays a message midway. */
-export function mishapsOf(state: State, move: Move, canBeLate: CanBeLate): readonly Move[] {
+export function listFaultyVariants(
+  state: ModelState,
+  move: ModelMove,
+  canBeLate: DelayFilter,
+): readonly ModelMove[] {
   if (move.group === 1 << move.node) return [];
-  const cuts = Array.from({ length: phasesOf(move.deed, state.cluster.rules) - 1 }, (_, i) => ({
-    ...move,
-    trips: i + 1,
-  }));
-  return state.late === null ? [...cuts, ...delaysOf(state, move, canBeLate)] : cuts;
+  const cuts = Array.from(
+    { length: countRoundTrips(move.action, state.cluster.rules) - 1 },
+    (_, i) => ({
+      ...move,
+      trips: i + 1,
+    }),
+  );
+  return state.late === null ? [...cuts, ...delayedVariants(state, move, canBeLate)] : cuts;
 }
 
 /**
  * With capabilities, one move can go through several phases, such as pre-vote, election and no-op. Each is a round
  * trip.
  */
-function phasesOf({ what }: Deed, rules: Rules): number {
+function countRoundTrips({ what }: ModelAction, rules: Rules): number {
   if (what === 'reconfigure')
     return 1 + Number(rules.hasLearners()) + Number(rules.changesVoters() === 'joint');
   if (what !== 'time-out' && what !== 'silence') return 1;
@@ -105,9 +126,13 @@ function phasesOf({ what }: Deed, rules: Rules): number {
 }
 
 /** Variants of a move in which one of its messages is delayed or duplicated. */
-function delaysOf(state: State, move: Move, canBeLate: CanBeLate): readonly Move[] {
-  return mailOf(state, move).flatMap((mail, message) =>
-    (move.group & (1 << receiverOf(mail))) !== 0 && canBeLate(mail)
+function delayedVariants(
+  state: ModelState,
+  move: ModelMove,
+  canBeLate: DelayFilter,
+): readonly ModelMove[] {
+  return messagesOfMove(state, move).flatMap((sent, message) =>
+    (move.group & (1 << receiverIndexOf(sent))) !== 0 && canBeLate(sent)
       ? [false, true].map((isCopy) => ({ ...move, delay: { message, isCopy } }))
       : [],
   );

@@ -1,34 +1,34 @@
 import type { RaftReply } from '../../core/raft/messages.js';
 import type { RaftNode } from '../../core/raft/node.js';
-import { hasQuorum, votersOf } from '../../core/raft/quorum.js';
-import { holds } from '../../core/safety/safety-state.js';
-import type { State } from './state.js';
+import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
+import { logContainsEntry } from '../../core/safety/safety-state.js';
+import type { ModelState } from './state.js';
 
 /** How close a state is to a violation. It guides the random search. */
-export type Danger = 0 | 1 | 2 | 3;
+export type RiskScore = 0 | 1 | 2 | 3;
 
 /**
  * Raft's proof rests on acknowledgements: an acknowledged entry is in the follower's log, and a committed one is on a
  * majority. Runs that continue from a state in which this is false soon violate a property.
  */
-export function dangerOf({ servers, late, safety }: State): Danger {
+export function riskScoreOf({ servers, late, safety }: ModelState): RiskScore {
   const nodes = servers.map(({ node }) => node);
   const { committed } = safety;
   if (committed.length > 0) {
     const last = committed.at(committed.length);
-    const lacking = nodes.filter(({ log }) => !holds(log, committed.length, last));
+    const lacking = nodes.filter(({ log }) => !logContainsEntry(log, committed.length, last));
     const ids = lacking.map(({ id }) => id);
-    if (lacking.some((node) => hasQuorum(votersOf(node), ids))) return 3;
+    if (lacking.some((node) => hasQuorum(voterSetsOf(node), ids))) return 3;
   }
-  if (nodes.some((leader) => believesWrongly(leader, nodes))) return 2;
+  if (nodes.some((leader) => hasWrongMatchIndex(leader, nodes))) return 2;
   if (nodes.some((one) => nodes.some((other) => areRivals(one, other)))) return 2;
-  const remembers = nodes.some(({ rememberedMatch, log }) =>
+  const hasStaleMatchIndex = nodes.some(({ rememberedMatch, log }) =>
     Object.values(rememberedMatch ?? {}).some((match) => match > log.length),
   );
   // An acknowledgement that comes after its receiver has lost those entries.
-  const confirmed = late === null ? 0 : confirmedBy(late.reply);
+  const confirmed = late === null ? 0 : confirmedIndexOf(late.reply);
   const isOutdated = confirmed > (nodes[late?.from ?? 0]?.log.length ?? 0);
-  return remembers || isOutdated || late?.request.path === '/timeout_now' ? 1 : 0;
+  return hasStaleMatchIndex || isOutdated || late?.request.path === '/timeout_now' ? 1 : 0;
 }
 
 /** True if a leader has not heard that its transfer worked, or if two nodes each lack the other's change of members. */
@@ -40,19 +40,20 @@ function areRivals(one: RaftNode, other: RaftNode): boolean {
 
 function lacksChangeOf(node: RaftNode, other: RaftNode): boolean {
   const index = other.log.configured?.index ?? 0;
-  return index > node.log.start && termIn(node, index) !== termIn(other, index);
+  return index > node.log.start && entryTermAt(node, index) !== entryTermAt(other, index);
 }
 
 /** The last index that a reply confirms; 0 if it confirms none. */
-const confirmedBy = (reply: RaftReply | null) =>
+const confirmedIndexOf = (reply: RaftReply | null) =>
   reply !== null && 'matchIndex' in reply && typeof reply.matchIndex === 'number'
     ? reply.matchIndex
     : 0;
 
-const termIn = ({ log }: RaftNode, index: number) => (log.has(index) ? log.at(index).term : null);
+const entryTermAt = ({ log }: RaftNode, index: number) =>
+  log.has(index) ? log.at(index).term : null;
 
 /** True if a leader could commit an entry because it thinks that a follower has it. */
-function believesWrongly(leader: RaftNode, nodes: readonly RaftNode[]): boolean {
+function hasWrongMatchIndex(leader: RaftNode, nodes: readonly RaftNode[]): boolean {
   const { leadership, currentTerm } = leader;
   return (
     leadership !== null &&
@@ -63,8 +64,8 @@ function believesWrongly(leader: RaftNode, nodes: readonly RaftNode[]): boolean 
         follower.currentTerm > currentTerm
       )
         return false;
-      const term = termIn(leader, match);
-      return term === null || (term === currentTerm && termIn(follower, match) !== term);
+      const term = entryTermAt(leader, match);
+      return term === null || (term === currentTerm && entryTermAt(follower, match) !== term);
     })
   );
 }

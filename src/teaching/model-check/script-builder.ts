@@ -1,103 +1,114 @@
 import type { RaftNode } from '../../core/raft/node.js';
-import { nothingSeen, observe, type Safety } from '../../core/safety/safety.js';
-import { advance } from '../../core/simulation/advance.js';
-import { obey } from '../../core/simulation/apply.js';
-import type { Command, Timed } from '../../core/simulation/command.js';
-import { CLIENT, isFlying, type Exchange } from '../../core/simulation/exchange.js';
+import { EMPTY_SAFETY_STATE, checkSafety, type SafetyState } from '../../core/safety/safety.js';
+import { advanceWorld } from '../../core/simulation/advance.js';
+import { applyCommand } from '../../core/simulation/apply.js';
+import type { SimulationCommand, TimedCommand } from '../../core/simulation/command.js';
+import { CLIENT_ID, isInFlight, type Exchange } from '../../core/simulation/exchange.js';
 import { createWorld, nextEventAt, type Origin, type World } from '../../core/simulation/world.js';
-import { requestFor, type Move } from './move.js';
-import type { Harm, Mail, State } from './state.js';
+import { modelClientRequest, type ModelMove } from './move.js';
+import type { ModelViolation, ModelMessage, ModelState } from './state.js';
 
 /** Time for all messages that follow from a move. */
-const LONGEST = 150;
+const MAX_MOVE_DURATION_MS = 150;
 
-const LATE = 900;
+const LATE_MESSAGE_DELAY_MS = 900;
 
-interface Parts {
+interface ScriptState {
   readonly world: World;
-  readonly safety: Safety;
+  readonly safety: SafetyState;
   /** The commands so far. */
-  readonly agenda: readonly Timed[];
-  readonly harm: Harm | null;
+  readonly agenda: readonly TimedCommand[];
+  readonly violation: ModelViolation | null;
   /** The id of the delayed exchange. */
   readonly late: number | null;
 }
 
 /** A simulated run up to a moment, with the commands that lead there. Immutable. */
-export class Scene {
+export class ScriptBuilder {
   readonly world: World;
-  readonly agenda: readonly Timed[];
-  readonly harm: Harm | null;
-  readonly #parts: Parts;
+  readonly agenda: readonly TimedCommand[];
+  readonly violation: ModelViolation | null;
+  readonly #state: ScriptState;
 
-  private constructor(parts: Parts) {
-    this.#parts = parts;
-    this.world = parts.world;
-    this.agenda = parts.agenda;
-    this.harm = parts.harm;
+  private constructor(state: ScriptState) {
+    this.#state = state;
+    this.world = state.world;
+    this.agenda = state.agenda;
+    this.violation = state.violation;
   }
 
-  static first(origin: Origin): Scene {
+  static create(origin: Origin): ScriptBuilder {
     const world = createWorld(origin);
-    return new Scene({ world, safety: nothingSeen, agenda: [], harm: null, late: null });
+    return new ScriptBuilder({
+      world,
+      safety: EMPTY_SAFETY_STATE,
+      agenda: [],
+      violation: null,
+      late: null,
+    });
   }
 
-  #after(world: World, changed: Partial<Parts> = {}): Scene {
-    const safety = observe(this.#parts.safety, this.world, world);
+  #withWorld(world: World, changed: Partial<ScriptState> = {}): ScriptBuilder {
+    const safety = checkSafety(this.#state.safety, this.world, world);
     const hasPanicked = world.event.facts.some(({ kind }) => kind === 'panicked');
-    const harm = this.harm ?? safety.violations[0]?.property ?? (hasPanicked ? 'panic' : null);
-    return new Scene({ ...this.#parts, world, safety, harm, ...changed });
+    const violation =
+      this.violation ?? safety.violations[0]?.property ?? (hasPanicked ? 'panic' : null);
+    return new ScriptBuilder({ ...this.#state, world, safety, violation, ...changed });
   }
 
   /** Plays everything before a time. */
-  until(time: number): Scene {
-    let scene = new Scene(this.#parts);
-    while (nextEventAt(scene.world) < time) scene = scene.#after(advance(scene.world));
-    return scene;
+  advanceUntil(time: number): ScriptBuilder {
+    let script = new ScriptBuilder(this.#state);
+    while (nextEventAt(script.world) < time) script = script.#withWorld(advanceWorld(script.world));
+    return script;
   }
 
   /** Carries out commands, as the script of a run does. */
-  doing(at: number, commands: readonly Command[]): Scene {
-    return commands.reduce<Scene>((scene, command) => {
+  withCommands(at: number, commands: readonly SimulationCommand[]): ScriptBuilder {
+    return commands.reduce<ScriptBuilder>((script, command) => {
       const timed = { at, command };
-      const agenda = [...scene.agenda, timed];
-      return scene.#after(obey(scene.world, timed, 'script'), { agenda });
+      const agenda = [...script.agenda, timed];
+      return script.#withWorld(applyCommand(script.world, timed, 'script'), { agenda });
     }, this);
   }
 
   /** In ms; null unless the node leads. */
-  nextBeatOf(node: number): number | null {
+  nextHeartbeatAt(node: number): number | null {
     return this.world.servers[node]?.node.leadership?.heartbeatTimer.deadline ?? null;
   }
 
-  with({ deed, node: position }: Move, { writes, cluster }: State, at: number): Scene {
+  startMove(
+    { action, node: position }: ModelMove,
+    { writes, cluster }: ModelState,
+    at: number,
+  ): ScriptBuilder {
     const node = this.world.servers[position]?.id ?? '';
-    const { late } = this.#parts;
-    switch (deed.what) {
+    const { late } = this.#state;
+    switch (action.what) {
       case 'request':
       case 'retry':
       case 'read':
-        return this.doing(at, [
-          { do: 'request', to: node, ...requestFor(deed.what, writes, cluster.rules) },
+        return this.withCommands(at, [
+          { do: 'request', to: node, ...modelClientRequest(action.what, writes, cluster.rules) },
         ]);
       case 'transfer':
-        return this.doing(at, [{ do: 'transfer', to: deed.to }]);
+        return this.withCommands(at, [{ do: 'transfer', to: action.to }]);
       case 'compact':
-        return this.doing(at, [{ do: 'compact', node, index: deed.index }]);
+        return this.withCommands(at, [{ do: 'compact', node, index: action.index }]);
       case 'reconfigure':
-        return this.doing(at, [{ do: 'reconfigure', to: node, ...deed.members }]);
+        return this.withCommands(at, [{ do: 'reconfigure', to: node, ...action.members }]);
       case 'restart':
-        return this.doing(at, [
+        return this.withCommands(at, [
           { do: 'kill', node },
           { do: 'restart', node },
         ]);
       case 'late':
-        return this.doing(at, [{ do: 'deliver', exchange: late ?? 0 }]);
+        return this.withCommands(at, [{ do: 'deliver', exchange: late ?? 0 }]);
       case 'beat':
-        return this.doing(at, [{ do: 'beat', node }]);
+        return this.withCommands(at, [{ do: 'beat', node }]);
       case 'time-out':
       case 'silence':
-        return this.doing(at, [{ do: 'time-out', node }]);
+        return this.withCommands(at, [{ do: 'time-out', node }]);
     }
   }
 
@@ -105,93 +116,103 @@ export class Scene {
    * Plays until no message is in flight, except for one that the move delays. `first` is the id of the move's first
    * exchange.
    */
-  settled({ delay }: Move, mail: readonly Mail[], first: number): Scene {
-    const awaited = delay === null ? undefined : mail[delay.message];
-    const before = mail.slice(0, delay?.message ?? 0);
-    const known = new Set<number>();
-    let scene = this.until(0);
-    const end = scene.world.time + LONGEST;
-    let isKept = awaited === undefined;
-    while (scene.harm === null && scene.world.time <= end) {
-      for (const { id } of isKept ? [] : scene.#like(awaited)) if (id >= first) known.add(id);
-      const found = isKept ? undefined : scene.#inFlight(awaited, before, [...known]);
+  settle({ delay }: ModelMove, messages: readonly ModelMessage[], first: number): ScriptBuilder {
+    const toDelay = delay === null ? undefined : messages[delay.message];
+    const before = messages.slice(0, delay?.message ?? 0);
+    const matchingIds = new Set<number>();
+    let script = this.advanceUntil(0);
+    const end = script.world.time + MAX_MOVE_DURATION_MS;
+    let isDelayed = toDelay === undefined;
+    while (script.violation === null && script.world.time <= end) {
+      for (const { id } of isDelayed ? [] : script.#matchingExchanges(toDelay))
+        if (id >= first) matchingIds.add(id);
+      const found = isDelayed ? undefined : script.#findInFlight(toDelay, before, [...matchingIds]);
       if (found !== undefined) {
-        scene = scene.#keepingBack(found, delay?.isCopy === true);
-        isKept = true;
+        script = script.#delayExchange(found, delay?.isCopy === true);
+        isDelayed = true;
       }
-      if (scene.#isQuiet()) break;
-      scene = scene.#after(advance(scene.world));
+      if (script.#isQuiet()) break;
+      script = script.#withWorld(advanceWorld(script.world));
     }
-    return scene;
+    return script;
   }
 
   #isQuiet(): boolean {
-    const { late } = this.#parts;
+    const { late } = this.#state;
     return !this.world.exchanges.some(
-      (one) => one.from !== CLIENT && isFlying(one) && one.lost === null && one.id !== late,
+      (exchange) =>
+        exchange.from !== CLIENT_ID &&
+        isInFlight(exchange) &&
+        exchange.lost === null &&
+        exchange.id !== late,
     );
   }
 
   /** The open exchanges with the same sender, receiver and path as a message of the model. */
-  #like(mail: Mail | undefined): readonly Exchange[] {
+  #matchingExchanges(message: ModelMessage | undefined): readonly Exchange[] {
     const { servers, exchanges } = this.world;
     return exchanges.filter(
       ({ from, to, path }) =>
-        mail !== undefined &&
-        from === servers[mail.from]?.id &&
-        to === servers[mail.to]?.id &&
-        path === mail.request.path,
+        message !== undefined &&
+        from === servers[message.from]?.id &&
+        to === servers[message.to]?.id &&
+        path === message.request.path,
     );
   }
 
   /**
    * The exchange for a message of the model, while that message is in flight. `matchingIds` has all exchanges like it.
    */
-  #inFlight(
-    mail: Mail | undefined,
-    before: readonly Mail[],
-    known: readonly number[],
+  #findInFlight(
+    message: ModelMessage | undefined,
+    before: readonly ModelMessage[],
+    matchingIds: readonly number[],
   ): Exchange | undefined {
-    if (mail === undefined) return undefined;
-    const isReply = mail.reply !== null;
+    if (message === undefined) return undefined;
+    const isReply = message.reply !== null;
     const nth = before.filter(
       ({ from, to, request, reply }) =>
         (reply !== null) === isReply &&
-        from === mail.from &&
-        to === mail.to &&
-        request.path === mail.request.path,
+        from === message.from &&
+        to === message.to &&
+        request.path === message.request.path,
     ).length;
-    const id = known.toSorted((a, b) => a - b)[nth];
+    const id = matchingIds.toSorted((a, b) => a - b)[nth];
     const phase = isReply ? 'reply' : 'request';
-    return this.#like(mail).find((one) => one.id === id && one.phase === phase);
+    return this.#matchingExchanges(message).find(
+      (exchange) => exchange.id === id && exchange.phase === phase,
+    );
   }
 
-  #keepingBack({ id }: Exchange, isCopy: boolean): Scene {
+  #delayExchange({ id }: Exchange, isCopy: boolean): ScriptBuilder {
     // A command comes before everything else at its time, so the message would not be there yet.
     const at = this.world.time + 1;
-    const now = this.until(at);
-    if (!isCopy) return now.doing(at, [{ do: 'delay', exchange: id, by: LATE }]).#keeping(id);
+    const now = this.advanceUntil(at);
+    if (!isCopy)
+      return now
+        .withCommands(at, [{ do: 'delay', exchange: id, by: LATE_MESSAGE_DELAY_MS }])
+        .#withLateExchange(id);
     const copy = now.world.nextExchangeId;
     const commands = [
       { do: 'duplicate', exchange: id },
-      { do: 'delay', exchange: copy, by: LATE },
+      { do: 'delay', exchange: copy, by: LATE_MESSAGE_DELAY_MS },
     ] as const;
-    return now.doing(at, commands).#keeping(copy);
+    return now.withCommands(at, commands).#withLateExchange(copy);
   }
 
-  #keeping(late: number): Scene {
-    return new Scene({ ...this.#parts, late });
+  #withLateExchange(late: number): ScriptBuilder {
+    return new ScriptBuilder({ ...this.#state, late });
   }
 
   /** Timers can differ. */
-  isLike({ servers }: State): boolean {
+  matchesModel({ servers }: ModelState): boolean {
     return servers.every(
-      ({ node }, i) => detailsOf(node) === detailsOf(this.world.servers[i]?.node),
+      ({ node }, i) => fingerprintOf(node) === fingerprintOf(this.world.servers[i]?.node),
     );
   }
 }
 
-function detailsOf(node: RaftNode | undefined): string {
+function fingerprintOf(node: RaftNode | undefined): string {
   if (node === undefined) return '';
   const { currentTerm, votedFor, log, commitIndex, candidacy, leadership } = node;
   return JSON.stringify([

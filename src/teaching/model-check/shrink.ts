@@ -1,45 +1,49 @@
-import type { Cluster } from './cluster.js';
-import type { Move } from './move.js';
-import { deedsOf } from './moves.js';
-import { after, firstState } from './state.js';
+import type { ModelCluster } from './cluster.js';
+import type { ModelMove } from './move.js';
+import { listPossibleActions } from './moves.js';
+import { applyMove, initialModelState } from './state.js';
 
 /** Removes moves, delays and receivers as long as a violation still occurs. */
-export function* shrink(
-  cluster: Cluster,
-  moves: readonly Move[],
-): Generator<void, readonly Move[]> {
-  for (const variant of variantsOf(moves)) {
+export function* shrinkCounterexample(
+  cluster: ModelCluster,
+  moves: readonly ModelMove[],
+): Generator<void, readonly ModelMove[]> {
+  for (const variant of simplerVariantsOf(moves)) {
     yield;
-    const shorter = untilHarm(cluster, variant);
-    if (shorter !== null) return yield* shrink(cluster, shorter);
+    const shorter = movesUntilViolation(cluster, variant);
+    if (shorter !== null) return yield* shrinkCounterexample(cluster, shorter);
   }
   return moves;
 }
 
 /** Null if no violation occurs, or if a move is not possible. */
-function untilHarm(cluster: Cluster, moves: readonly Move[]): readonly Move[] | null {
-  let state = firstState(cluster);
+function movesUntilViolation(
+  cluster: ModelCluster,
+  moves: readonly ModelMove[],
+): readonly ModelMove[] | null {
+  let state = initialModelState(cluster);
   for (const [i, move] of moves.entries()) {
-    const deed = JSON.stringify(move.deed);
-    if (!deedsOf(state, move.node).some((one) => JSON.stringify(one) === deed)) return null;
+    const actionJson = JSON.stringify(move.action);
+    if (!listPossibleActions(state, move.node).some((one) => JSON.stringify(one) === actionJson))
+      return null;
     if (move.delay !== null && state.late !== null) return null;
-    state = after(state, move);
-    if (state.harm !== null) return moves.slice(0, i + 1);
+    state = applyMove(state, move);
+    if (state.violation !== null) return moves.slice(0, i + 1);
   }
   return null;
 }
 
-function* variantsOf(moves: readonly Move[]): Generator<readonly Move[]> {
+function* simplerVariantsOf(moves: readonly ModelMove[]): Generator<readonly ModelMove[]> {
   for (const i of moves.keys()) yield moves.toSpliced(i, 1);
   for (const i of moves.keys()) {
     for (let k = 0; k < i; k++) yield moves.toSpliced(i, 1).toSpliced(k, 1);
   }
   for (const [i, move] of moves.entries()) {
-    const { trips, ...whole } = move;
-    if (move.delay !== null || trips !== undefined) yield moves.with(i, { ...whole, delay: null });
+    const { trips, ...uncut } = move;
+    if (move.delay !== null || trips !== undefined) yield moves.with(i, { ...uncut, delay: null });
     for (let bit = 1; bit <= move.group; bit *= 2) {
-      const isListener = (move.group & bit) !== 0 && bit !== 1 << move.node;
-      if (isListener) yield moves.with(i, { ...move, group: move.group - bit });
+      const isReceiver = (move.group & bit) !== 0 && bit !== 1 << move.node;
+      if (isReceiver) yield moves.with(i, { ...move, group: move.group - bit });
     }
   }
 }

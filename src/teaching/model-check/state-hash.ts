@@ -1,26 +1,28 @@
 import { hasFixedMembers, type RaftNode } from '../../core/raft/node.js';
 import type { Server } from '../../core/server/server.js';
-import { isSticky, SILENCE } from './cluster.js';
-import type { State } from './state.js';
+import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './cluster.js';
+import type { ModelState } from './state.js';
 
 /**
  * The hash ignores the names of nodes, so that runs that differ only in names are searched once. With 53 bits,
  * collisions are negligible.
  */
-export function keyOf(state: State): number {
+export function hashModelState(state: ModelState): number {
   const nodes = state.servers.map(({ node }) => node);
-  const isBeyond = state.cluster.world.capabilities.length > 0;
-  const own = nodes.map((node) => ownPart(node));
+  const hasCapabilities = state.cluster.world.capabilities.length > 0;
+  const localKeys = nodes.map((node) => localKeyOf(node));
   const order = nodes
     .map((_, i) => i)
-    .sort((a, b) => ((own[a] ?? '') < (own[b] ?? '') ? -1 : own[a] === own[b] ? 0 : 1));
-  const places = new Map(order.map((at, place) => [(nodes[at] as RaftNode).id, place]));
-  const place = (id: string | null) => (id === null ? '-' : String(places.get(id)));
+    .sort((a, b) =>
+      (localKeys[a] ?? '') < (localKeys[b] ?? '') ? -1 : localKeys[a] === localKeys[b] ? 0 : 1,
+    );
+  const ranks = new Map(order.map((at, rankOf) => [(nodes[at] as RaftNode).id, rankOf]));
+  const rankOf = (id: string | null) => (id === null ? '-' : String(ranks.get(id)));
   let text = '';
   for (const at of order) {
     const node = nodes[at] as RaftNode;
-    text += `${own[at]}|${place(node.votedFor)}${place(node.leaderId)}`;
-    if (node.candidacy !== null) text += node.candidacy.granted.map(place).sort().join('');
+    text += `${localKeys[at]}|${rankOf(node.votedFor)}${rankOf(node.leaderId)}`;
+    if (node.candidacy !== null) text += node.candidacy.granted.map(rankOf).sort().join('');
     const { leadership } = node;
     if (leadership !== null) {
       for (const other of order) {
@@ -28,7 +30,7 @@ export function keyOf(state: State): number {
         text += `${leadership.nextIndex[id] ?? ''},${leadership.matchIndex[id] ?? ''};`;
       }
     }
-    if (isBeyond) text += beyondPart(state, state.servers[at] as Server, place);
+    if (hasCapabilities) text += capabilityKeyOf(state, state.servers[at] as Server, rankOf);
     const { rememberedMatch } = node;
     if (rememberedMatch !== null) {
       for (const other of order) text += `r${rememberedMatch[(nodes[other] as RaftNode).id] ?? ''}`;
@@ -36,21 +38,21 @@ export function keyOf(state: State): number {
   }
   const { leaders, committed, clients } = state.safety;
   const last = leaders.last();
-  if (last !== undefined) text += `L${last.term}${place(last.node)}`;
+  if (last !== undefined) text += `L${last.term}${rankOf(last.node)}`;
   text += `C${committed.length},${clients.newest.index}`;
   const { late } = state;
   if (late !== null) {
-    text += `${late.request.path}${place(nodes[late.from]?.id ?? null)}${place(nodes[late.to]?.id ?? null)}`;
+    text += `${late.request.path}${rankOf(nodes[late.from]?.id ?? null)}${rankOf(nodes[late.to]?.id ?? null)}`;
     text += `${JSON.stringify(late.reply)}${late.request.body.term}`;
     if ('entries' in late.request.body)
       text += `${late.request.body.prevLogIndex},${late.request.body.entries.length},${late.request.body.leaderCommit}`;
     if ('data' in late.request.body) text += `,${late.request.body.lastIncludedIndex}`;
-    if (isBeyond) text += ageOf(state, late.sentAt);
+    if (hasCapabilities) text += ageOf(state, late.sentAt);
   }
   return hash(text);
 }
 
-function ownPart(node: RaftNode): string {
+function localKeyOf(node: RaftNode): string {
   let text = `${node.currentTerm}${node.leadership === null ? (node.candidacy === null ? 'f' : 'c') : 'l'}${node.commitIndex}`;
   for (const { term, command, configuration } of node.log) {
     text += `.${term}${configuration === undefined ? command.slice(-1) : command}`;
@@ -60,14 +62,16 @@ function ownPart(node: RaftNode): string {
 }
 
 /** The number of election timeouts since a time. It only matters with leader stickiness. */
-const ageOf = ({ cluster, now }: State, time: number | null) =>
-  time === null || !isSticky(cluster.rules) ? '' : String(Math.floor((now - time) / SILENCE));
+const ageOf = ({ cluster, now }: ModelState, time: number | null) =>
+  time === null || !hasLeaderStickiness(cluster.rules)
+    ? ''
+    : String(Math.floor((now - time) / STICKY_TIMEOUT_MS));
 
 /** The state that capabilities add to a server. */
-function beyondPart(
-  state: State,
+function capabilityKeyOf(
+  state: ModelState,
   { node, machine, sessions }: Server,
-  place: (id: string | null) => string,
+  rankOf: (id: string | null) => string,
 ): string {
   const { log, leaderHeardAt, candidacy, leadership } = node;
   const beyond = leadership?.beyond;
@@ -79,9 +83,9 @@ function beyondPart(
     ageOf(state, leaderHeardAt) === '0',
     beyond && [
       Object.entries(beyond.heardAt)
-        .map(([id, at]) => place(id) + ageOf(state, at))
+        .map(([id, at]) => rankOf(id) + ageOf(state, at))
         .toSorted(),
-      place(beyond.transfer?.to ?? null),
+      rankOf(beyond.transfer?.to ?? null),
       beyond.transfer?.isTold,
       beyond.hasYielded,
       beyond.reads.map(({ readIndex }) => readIndex),

@@ -1,15 +1,25 @@
-import type { At, RaftReply, RaftRequest } from '../../core/raft/messages.js';
-import { draftOf, type RaftNode } from '../../core/raft/node.js';
+import type { StepTime, RaftReply, RaftRequest } from '../../core/raft/messages.js';
+import { mutableCopyOfNode, type RaftNode } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
-import { nothingSeen, observe, type Property, type Safety } from '../../core/safety/safety.js';
-import { serve } from '../../core/server/serve.js';
-import { crash, start, type Server, type ServerInput } from '../../core/server/server.js';
+import {
+  EMPTY_SAFETY_STATE,
+  checkSafety,
+  type SafetyProperty,
+  type SafetyState,
+} from '../../core/safety/safety.js';
+import { stepServer } from '../../core/server/serve.js';
+import {
+  crashServer,
+  startServer,
+  type Server,
+  type ServerInput,
+} from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { SILENCE, type Cluster } from './cluster.js';
-import { requestFor, type Move } from './move.js';
+import { STICKY_TIMEOUT_MS, type ModelCluster } from './cluster.js';
+import { modelClientRequest, type ModelMove } from './move.js';
 
 /** A message in flight, with the positions of both nodes. Without a `reply`, it is the request. */
-export interface Mail {
+export interface ModelMessage {
   readonly request: RaftRequest;
   readonly from: number;
   readonly to: number;
@@ -18,61 +28,75 @@ export interface Mail {
 }
 
 /** The position of the node that the message in flight goes to. */
-export const receiverOf = ({ reply, from, to }: Mail): number => (reply === null ? to : from);
+export const receiverIndexOf = ({ reply, from, to }: ModelMessage): number =>
+  reply === null ? to : from;
 
 /** A cluster between two moves. Nothing is in flight, except for one delayed message. */
-export interface State {
-  readonly cluster: Cluster;
+export interface ModelState {
+  readonly cluster: ModelCluster;
   readonly servers: readonly Server[];
-  readonly safety: Safety;
-  readonly late: Mail | null;
+  readonly safety: SafetyState;
+  readonly late: ModelMessage | null;
   /** The number of writes so far, so that each writes something else. */
   readonly writes: number;
   /** The time of the last move in ms. */
   readonly now: number;
-  readonly harm: Harm | null;
+  readonly violation: ModelViolation | null;
 }
 
 /** A broken property, or a node that crashes through its own error. */
-export type Harm = Property | 'panic';
+export type ModelViolation = SafetyProperty | 'panic';
 
 /** Also the heartbeat interval, after which a leader sends entries again. */
-const STEP = 30;
+const MOVE_DURATION_MS = 30;
 
 /** A move that exceeds these limits would never end. */
-const [MOST_MESSAGES, MOST_TRIPS] = [200, 20];
+const [MAX_MESSAGES, MAX_ROUND_TRIPS] = [200, 20];
 
-export const nodeAt = ({ servers }: State, at: number): RaftNode => (servers[at] as Server).node;
+export const modelNodeAt = ({ servers }: ModelState, position: number): RaftNode =>
+  (servers[position] as Server).node;
 
-export function firstState(cluster: Cluster): State {
+export function initialModelState(cluster: ModelCluster): ModelState {
   const { servers } = cluster.world;
-  return { cluster, servers, safety: nothingSeen, late: null, writes: 0, now: 0, harm: null };
+  return {
+    cluster,
+    servers,
+    safety: EMPTY_SAFETY_STATE,
+    late: null,
+    writes: 0,
+    now: 0,
+    violation: null,
+  };
 }
 
 /** Plays one move, with all messages that follow from it. */
-export function after(state: State, move: Move, rules: Rules = state.cluster.rules): State {
-  return new Playing(state, move, rules).state();
+export function applyMove(
+  state: ModelState,
+  move: ModelMove,
+  rules: Rules = state.cluster.rules,
+): ModelState {
+  return new MoveExecution(state, move, rules).run();
 }
 
 /** In the order in which they were sent. */
-export function mailOf(state: State, move: Move): readonly Mail[] {
-  const playing = new Playing(state, move, state.cluster.rules);
-  playing.state();
-  return playing.mail;
+export function messagesOfMove(state: ModelState, move: ModelMove): readonly ModelMessage[] {
+  const execution = new MoveExecution(state, move, state.cluster.rules);
+  execution.run();
+  return execution.messages;
 }
 
-class Playing {
-  readonly mail: Mail[] = [];
-  readonly #before: State;
-  readonly #move: Move;
+class MoveExecution {
+  readonly messages: ModelMessage[] = [];
+  readonly #before: ModelState;
+  readonly #move: ModelMove;
   readonly #rules: Rules;
   readonly #servers: Server[];
-  readonly #at: At;
-  #safety: Safety;
-  #late: Mail | null;
-  #harm: Harm | null = null;
+  readonly #timing: StepTime;
+  #safety: SafetyState;
+  #late: ModelMessage | null;
+  #violation: ModelViolation | null = null;
 
-  constructor(before: State, move: Move, rules: Rules) {
+  constructor(before: ModelState, move: ModelMove, rules: Rules) {
     this.#before = before;
     this.#move = move;
     this.#rules = rules;
@@ -80,64 +104,66 @@ class Playing {
     this.#safety = before.safety;
     this.#late = before.late;
     const electionTimeouts = before.cluster.world.settings.electionTimeout;
-    this.#at = {
-      now: before.now + (move.deed.what === 'silence' ? SILENCE : STEP),
+    this.#timing = {
+      now: before.now + (move.action.what === 'silence' ? STICKY_TIMEOUT_MS : MOVE_DURATION_MS),
       electionTimeout: electionTimeouts[1],
-      heartbeatInterval: STEP,
+      heartbeatInterval: MOVE_DURATION_MS,
       electionTimeouts,
     };
   }
 
-  state(): State {
+  run(): ModelState {
     const { cluster, writes } = this.#before;
-    this.#begin();
+    this.#startAction();
     let i = 0;
     for (
-      let hops = 2 * (this.#move.trips ?? MOST_TRIPS);
-      hops > 0 && i < this.mail.length;
+      let hops = 2 * (this.#move.trips ?? MAX_ROUND_TRIPS);
+      hops > 0 && i < this.messages.length;
       hops--
     ) {
-      const sent = Math.min(this.mail.length, MOST_MESSAGES);
-      for (; i < sent && this.#harm === null; i++) this.#arrive(this.mail[i] as Mail, i);
+      const sent = Math.min(this.messages.length, MAX_MESSAGES);
+      for (; i < sent && this.#violation === null; i++)
+        this.#deliverOrDelay(this.messages[i] as ModelMessage, i);
     }
     return {
       cluster,
       servers: this.#servers,
       safety: this.#safety,
       late: this.#late,
-      writes: writes + (this.#move.deed.what === 'request' ? 1 : 0),
-      now: this.#at.now,
-      harm: this.#harm,
+      writes: writes + (this.#move.action.what === 'request' ? 1 : 0),
+      now: this.#timing.now,
+      violation: this.#violation,
     };
   }
 
-  #begin(): void {
-    const { deed, node } = this.#move;
-    switch (deed.what) {
+  #startAction(): void {
+    const { action, node } = this.#move;
+    switch (action.what) {
       case 'time-out':
       case 'silence':
-        this.#expire(node);
+        this.#expireElectionTimer(node);
         break;
       case 'beat':
-        this.#take(node, { kind: 'deadline' });
+        this.#serve(node, { kind: 'deadline' });
         break;
       case 'request':
       case 'retry':
       case 'read': {
-        const request = requestFor(deed.what, this.#before.writes, this.#rules);
-        const [call, { id }] = [this.#at.now, this.#server(node)];
-        if (deed.what === 'read') this.#tell({ kind: 'client-asked', call, node: id, ...request });
-        this.#take(node, { kind: 'command', call, forwarded: false, ...request });
+        const request = modelClientRequest(action.what, this.#before.writes, this.#rules);
+        const [call, { id }] = [this.#timing.now, this.#server(node)];
+        if (action.what === 'read')
+          this.#checkFact({ kind: 'client-asked', call, node: id, ...request });
+        this.#serve(node, { kind: 'command', call, forwarded: false, ...request });
         break;
       }
       case 'transfer':
-        this.#take(node, { kind: 'transfer', to: deed.to });
+        this.#serve(node, { kind: 'transfer', to: action.to });
         break;
       case 'compact':
-        this.#take(node, { kind: 'compact', index: deed.index });
+        this.#serve(node, { kind: 'compact', index: action.index });
         break;
       case 'reconfigure':
-        this.#take(node, { kind: 'reconfigure', members: deed.members });
+        this.#serve(node, { kind: 'reconfigure', members: action.members });
         break;
       case 'restart':
         this.#restart(node);
@@ -151,49 +177,49 @@ class Playing {
     }
   }
 
-  #server(at: number): Server {
-    return this.#servers[at] as Server;
+  #server(position: number): Server {
+    return this.#servers[position] as Server;
   }
 
-  #expire(at: number): void {
-    const node = draftOf(this.#server(at).node);
-    node.electionTimer = { deadline: this.#at.now, duration: 0 };
-    this.#servers[at] = { ...this.#server(at), node };
-    this.#take(at, { kind: 'deadline' });
+  #expireElectionTimer(position: number): void {
+    const node = mutableCopyOfNode(this.#server(position).node);
+    node.electionTimer = { deadline: this.#timing.now, duration: 0 };
+    this.#servers[position] = { ...this.#server(position), node };
+    this.#serve(position, { kind: 'deadline' });
   }
 
-  #restart(at: number): void {
-    this.#set(at, crash(this.#server(at), this.#rules));
-    this.#set(at, start(this.#server(at), this.#at, this.#rules));
+  #restart(position: number): void {
+    this.#setServer(position, crashServer(this.#server(position), this.#rules));
+    this.#setServer(position, startServer(this.#server(position), this.#timing, this.#rules));
     // A process that crashes loses its connections.
     const late = this.#late;
-    if (late !== null && receiverOf(late) === at) this.#late = null;
+    if (late !== null && receiverIndexOf(late) === position) this.#late = null;
   }
 
   /** Drops a message whose receiver is outside the move's group. */
-  #arrive(mail: Mail, position: number): void {
+  #deliverOrDelay(message: ModelMessage, messageIndex: number): void {
     const { delay, group } = this.#move;
-    if ((group & (1 << receiverOf(mail))) === 0) return;
-    if (delay?.message === position) {
-      this.#late = mail;
+    if ((group & (1 << receiverIndexOf(message))) === 0) return;
+    if (delay?.message === messageIndex) {
+      this.#late = message;
       if (!delay.isCopy) return;
     }
-    this.#deliver(mail);
+    this.#deliver(message);
   }
 
-  #deliver(mail: Mail): void {
-    const { request, from, to, sentAt, reply } = mail;
+  #deliver(message: ModelMessage): void {
+    const { request, from, to, sentAt, reply } = message;
     if (reply === null) {
-      const answer = this.#take(to, {
+      const response = this.#serve(to, {
         kind: 'request',
         path: request.path,
         body: request.body,
       } as ServerInput);
-      if (answer !== null) this.mail.push({ request, from, to, sentAt, reply: answer });
+      if (response !== null) this.messages.push({ request, from, to, sentAt, reply: response });
     } else {
       const { path, body } = request;
       const callee = this.#server(to).id;
-      this.#take(from, {
+      this.#serve(from, {
         kind: 'reply',
         from: callee,
         path,
@@ -205,23 +231,23 @@ class Playing {
   }
 
   /** Takes a server through one input, and returns its reply. */
-  #take(at: number, input: ServerInput): RaftReply | null {
+  #serve(position: number, input: ServerInput): RaftReply | null {
     let served;
     try {
-      served = serve(this.#server(at), input, this.#at, this.#rules);
+      served = stepServer(this.#server(position), input, this.#timing, this.#rules);
     } catch {
       // As in the simulation, any error in a node's code crashes it.
-      this.#harm ??= 'panic';
+      this.#violation ??= 'panic';
       return null;
     }
-    this.#set(at, served.server);
+    this.#setServer(position, served.server);
     for (const request of served.sends) {
       const to = this.#servers.findIndex(({ id }) => id === request.to);
-      this.mail.push({ request, from: at, to, sentAt: this.#at.now, reply: null });
+      this.messages.push({ request, from: position, to, sentAt: this.#timing.now, reply: null });
     }
     for (const { call, body: answer } of served.answers) {
       // The check only looks at the command of a call that it knows as a read.
-      this.#tell({
+      this.#checkFact({
         kind: 'client-answered',
         call,
         node: served.server.id,
@@ -232,24 +258,28 @@ class Playing {
     return served.reply;
   }
 
-  #set(at: number, is: Server): void {
-    const was = this.#server(at);
-    this.#servers[at] = is;
-    if (is !== was) this.#check([was], [is], []);
+  #setServer(position: number, server: Server): void {
+    const previous = this.#server(position);
+    this.#servers[position] = server;
+    if (server !== previous) this.#checkSafety([previous], [server], []);
   }
 
-  #tell(fact: Fact): void {
-    this.#check([], [], [fact]);
+  #checkFact(fact: Fact): void {
+    this.#checkSafety([], [], [fact]);
   }
 
   /** Checks every property after a change of servers, or after a fact about a client. */
-  #check(were: readonly Server[], servers: readonly Server[], facts: readonly Fact[]): void {
+  #checkSafety(
+    previous: readonly Server[],
+    servers: readonly Server[],
+    facts: readonly Fact[],
+  ): void {
     const { capabilities } = this.#before.cluster.world;
-    this.#safety = observe(
+    this.#safety = checkSafety(
       this.#safety,
-      { servers: were, time: 0, events: 0 },
+      { servers: previous, time: 0, events: 0 },
       { servers, time: 0, events: 0, capabilities, event: { facts } },
     );
-    this.#harm ??= this.#safety.violations[0]?.property ?? null;
+    this.#violation ??= this.#safety.violations[0]?.property ?? null;
   }
 }

@@ -33,7 +33,7 @@ import withoutSingleServer from './library/without-single-server.json';
 import withoutSnapshots from './library/without-snapshots.json';
 import withoutTransfer from './library/without-transfer.json';
 
-export const filesBeyond = {
+export const CAPABILITY_SCENARIO_FILES = {
   'without-no-op': withoutNoOp,
   'with-no-op': withNoOp,
   'without-fast-backup': withoutFastBackup,

@@ -1,24 +1,24 @@
 import type { Moment } from '../../core/history/moment.js';
-import { isSplit } from '../../core/history/split-vote.js';
-import type { Votes } from '../../core/history/votes.js';
-import type { Voters } from '../../core/raft/configuration.js';
+import { isSplitVote } from '../../core/history/split-vote.js';
+import type { VoteHistory } from '../../core/history/votes.js';
+import type { VoterSets } from '../../core/raft/configuration.js';
 import { configurationOf, type Entry, type NodeId } from '../../core/raft/node.js';
-import type { Property, Safety } from '../../core/safety/safety.js';
-import { standingOf, type Server, type Standing } from '../../core/server/server.js';
+import type { SafetyProperty, SafetyState } from '../../core/safety/safety.js';
+import { roleOrStatusOf, type Server, type RoleOrStatus } from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { leaderOf, rulesOf, type World } from '../../core/simulation/world.js';
+import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';
 
 /** An exact count or an inclusive range. */
-export type Amount = number | readonly [least: number, most: number];
+export type CountOrRange = number | readonly [least: number, most: number];
 
 /** All of these nodes, or at least this number of any nodes. Default: at least one. */
-export type On = readonly NodeId[] | number;
+export type NodeSelector = readonly NodeId[] | number;
 
 /** Any node, or any property. */
-export const ANY = 'any';
+export const CLAIM_WILDCARD = 'any';
 
 /** Things that can be counted in a run. */
-export type Count =
+export type CounterName =
   | 'elections'
   | 'wins'
   | 'depositions'
@@ -32,7 +32,7 @@ export type Count =
   | 'changesRefused';
 
 /** The facts that each counter includes. */
-export const counted: Readonly<Record<Count, (fact: Fact) => boolean>> = {
+export const COUNTER_PREDICATES: Readonly<Record<CounterName, (fact: Fact) => boolean>> = {
   elections: (fact: Fact) => fact.kind === 'election-started',
   wins: (fact: Fact) => fact.kind === 'became-leader',
   depositions: (fact: Fact) => fact.kind === 'term-adopted' && fact.role === 'leader',
@@ -48,31 +48,31 @@ export const counted: Readonly<Record<Count, (fact: Fact) => boolean>> = {
 };
 
 /** A statement about a moment of a run, named by its first field. Commands are in log form: `SET x = 5`. */
-export type Claim =
+export type RunClaim =
   /** This node leads the highest term; `any`: there is a leader; null: there is none. */
-  | { readonly leader: NodeId | null; readonly term?: Amount }
+  | { readonly leader: NodeId | null; readonly term?: CountOrRange }
   /** Several leaders at once have different terms. */
-  | { readonly role: Standing; readonly on?: On; readonly term?: Amount }
+  | { readonly role: RoleOrStatus; readonly on?: NodeSelector; readonly term?: CountOrRange }
   /** The exact log, each entry given by its term or command. */
-  | { readonly log: readonly (number | string)[]; readonly on?: On }
+  | { readonly log: readonly (number | string)[]; readonly on?: NodeSelector }
   /** The log contains this command. */
-  | { readonly stored: string; readonly on?: On }
+  | { readonly stored: string; readonly on?: NodeSelector }
   /** The log does not contain this command. */
-  | { readonly lacks: string; readonly on?: On }
+  | { readonly lacks: string; readonly on?: NodeSelector }
   /** The node knows that this command is committed. */
-  | { readonly committed: string; readonly on?: On }
+  | { readonly committed: string; readonly on?: NodeSelector }
   | AnswerClaim
   /** The snapshot's `lastIncludedIndex`; 0 if there is none. */
-  | { readonly snapshot: Amount; readonly on?: On }
+  | { readonly snapshot: CountOrRange; readonly on?: NodeSelector }
   /**
    * The voters in the node's configuration, in any order. Two lists are the old and the new voters of a joint
    * configuration; one list also matches their union.
    */
-  | { readonly members: readonly NodeId[] | Voters; readonly on?: On }
+  | { readonly members: readonly NodeId[] | VoterSets; readonly on?: NodeSelector }
   /** This property has been broken; `any`: at least one has. */
-  | { readonly violation: Property | typeof ANY }
+  | { readonly violation: SafetyProperty | typeof CLAIM_WILDCARD }
   /** The longest series of consecutive split votes. */
-  | { readonly splitVotes: Amount }
+  | { readonly splitVotes: CountOrRange }
   /** The number of such events since the run began, at these nodes or at all. */
   | CountClaim;
 
@@ -84,26 +84,28 @@ interface AnswerClaim {
 }
 
 export type CountClaim = {
-  readonly [Name in Count]: { readonly [Key in Name]: Amount } & {
+  readonly [Name in CounterName]: { readonly [Key in Name]: CountOrRange } & {
     readonly on?: readonly NodeId[];
   };
-}[Count];
+}[CounterName];
 
 /** Null if the claim is only about the current moment. */
-export function countOf(claim: Claim): Count | null {
-  return (Object.keys(counted) as Count[]).find((name) => name in claim) ?? null;
+export function counterNameOf(claim: RunClaim): CounterName | null {
+  return (Object.keys(COUNTER_PREDICATES) as CounterName[]).find((name) => name in claim) ?? null;
 }
 
-export function countedIn(claim: Claim, facts: readonly Fact[]): number {
-  const name = countOf(claim);
-  const counts = 'answered' in claim ? answers(claim) : name && counted[name];
-  if (counts === null) return 0;
+export function countFactsForClaim(claim: RunClaim, facts: readonly Fact[]): number {
+  const name = counterNameOf(claim);
+  const isCounted =
+    'answered' in claim ? isMatchingAnswer(claim) : name && COUNTER_PREDICATES[name];
+  if (isCounted === null) return 0;
   const { on } = claim as CountClaim;
-  const here = (fact: Fact) => on === undefined || ('node' in fact && on.includes(fact.node ?? ''));
-  return facts.filter((fact) => counts(fact) && here(fact)).length;
+  const isAtNodes = (fact: Fact) =>
+    on === undefined || ('node' in fact && on.includes(fact.node ?? ''));
+  return facts.filter((fact) => isCounted(fact) && isAtNodes(fact)).length;
 }
 
-const answers =
+const isMatchingAnswer =
   ({ answered, value }: AnswerClaim) =>
   (fact: Fact): boolean =>
     fact.kind === 'client-answered' &&
@@ -112,81 +114,104 @@ const answers =
     (value === undefined || fact.answer.result === value);
 
 /** Checks a claim at a moment, at which its count has reached `count`. */
-export function holds(claim: Claim, { world, safety, votes }: Moment, count: number): boolean {
+export function claimHolds(
+  claim: RunClaim,
+  { world, safety, votes }: Moment,
+  count: number,
+): boolean {
   if ('leader' in claim) {
-    const leader = leaderOf(world);
+    const leader = findLeader(world);
     if (leader === null || claim.leader === null) return leader === claim.leader;
-    const isMeant = claim.leader === ANY || claim.leader === leader.id;
-    return isMeant && amounts(claim.term, leader.node.currentTerm);
+    const isNamed = claim.leader === CLAIM_WILDCARD || claim.leader === leader.id;
+    return isNamed && isInRange(claim.term, leader.node.currentTerm);
   }
   if ('role' in claim) {
     const { role, term } = claim;
-    const isSo = (one: Server) => standingOf(one) === role && amounts(term, one.node.currentTerm);
-    return on(claim.on, world, isSo);
+    const predicate = (server: Server) =>
+      roleOrStatusOf(server) === role && isInRange(term, server.node.currentTerm);
+    return holdsOnNodes(claim.on, world, predicate);
   }
-  const indexOf = (one: Server, command: string) =>
-    entriesOf(one, safety).findIndex((entry) => entry.command === command) + 1;
-  if ('log' in claim) return on(claim.on, world, (one) => isLog(entriesOf(one, safety), claim.log));
-  if ('stored' in claim) return on(claim.on, world, (one) => indexOf(one, claim.stored) > 0);
-  if ('lacks' in claim) return on(claim.on, world, (one) => indexOf(one, claim.lacks) === 0);
+  const indexOf = (server: Server, command: string) =>
+    entriesOf(server, safety).findIndex((entry) => entry.command === command) + 1;
+  if ('log' in claim)
+    return holdsOnNodes(claim.on, world, (server) =>
+      logMatches(entriesOf(server, safety), claim.log),
+    );
+  if ('stored' in claim)
+    return holdsOnNodes(claim.on, world, (server) => indexOf(server, claim.stored) > 0);
+  if ('lacks' in claim)
+    return holdsOnNodes(claim.on, world, (server) => indexOf(server, claim.lacks) === 0);
   if ('committed' in claim) {
-    return on(claim.on, world, (one) => {
-      const index = indexOf(one, claim.committed);
-      return index > 0 && index <= one.node.commitIndex;
+    return holdsOnNodes(claim.on, world, (server) => {
+      const index = indexOf(server, claim.committed);
+      return index > 0 && index <= server.node.commitIndex;
     });
   }
   if ('answered' in claim) return count > 0;
   if ('snapshot' in claim)
-    return on(claim.on, world, ({ node }) => amounts(claim.snapshot, node.log.start));
-  if ('members' in claim) return on(claim.on, world, (one) => goesBy(one, claim.members));
+    return holdsOnNodes(claim.on, world, ({ node }) => isInRange(claim.snapshot, node.log.start));
+  if ('members' in claim)
+    return holdsOnNodes(claim.on, world, (server) => hasVoters(server, claim.members));
   if ('violation' in claim) {
     const { violation } = claim;
-    return safety.violations.some(({ property }) => violation === ANY || property === violation);
+    return safety.violations.some(
+      ({ property }) => violation === CLAIM_WILDCARD || property === violation,
+    );
   }
-  if ('splitVotes' in claim) return amounts(claim.splitVotes, longestSplit(votes, world));
-  return amounts((claim as Record<Count, Amount>)[countOf(claim) as Count], count);
+  if ('splitVotes' in claim)
+    return isInRange(claim.splitVotes, longestSplitVoteStreak(votes, world));
+  return isInRange(
+    (claim as Record<CounterName, CountOrRange>)[counterNameOf(claim) as CounterName],
+    count,
+  );
 }
 
-function amounts(wanted: Amount | undefined, is: number): boolean {
-  if (wanted === undefined) return true;
-  return typeof wanted === 'number' ? is === wanted : is >= wanted[0] && is <= wanted[1];
+function isInRange(expected: CountOrRange | undefined, value: number): boolean {
+  if (expected === undefined) return true;
+  return typeof expected === 'number'
+    ? value === expected
+    : value >= expected[0] && value <= expected[1];
 }
 
 /** Checks a condition for all listed nodes, or for enough of them. */
-function on(nodes: On = 1, { servers }: World, isSo: (server: Server) => boolean): boolean {
-  if (typeof nodes === 'number') return servers.filter(isSo).length >= nodes;
-  return nodes.every((id) => servers.some((server) => server.id === id && isSo(server)));
+function holdsOnNodes(
+  nodes: NodeSelector = 1,
+  { servers }: World,
+  predicate: (server: Server) => boolean,
+): boolean {
+  if (typeof nodes === 'number') return servers.filter(predicate).length >= nodes;
+  return nodes.every((id) => servers.some((server) => server.id === id && predicate(server)));
 }
 
-function isLog(log: readonly Entry[], wanted: readonly (number | string)[]): boolean {
+function logMatches(log: readonly Entry[], expected: readonly (number | string)[]): boolean {
   return (
-    log.length === wanted.length &&
-    log.every(({ term, command }, i) => wanted[i] === term || wanted[i] === command)
+    log.length === expected.length &&
+    log.every(({ term, command }, i) => expected[i] === term || expected[i] === command)
   );
 }
 
 /** A node's entries from index 1 on, including those that its snapshot has replaced. */
-function entriesOf({ node: { log } }: Server, { applied }: Safety): readonly Entry[] {
+function entriesOf({ node: { log } }: Server, { applied }: SafetyState): readonly Entry[] {
   return [...applied.slice(1, log.start).map(({ entry }) => entry), ...log];
 }
 
-const inOrder = (all: Voters) => all.map((set) => [...new Set(set)].toSorted()).join('+');
+const votersKey = (all: VoterSets) => all.map((set) => [...new Set(set)].toSorted()).join('+');
 
-function goesBy({ node }: Server, members: readonly NodeId[] | Voters): boolean {
+function hasVoters({ node }: Server, members: readonly NodeId[] | VoterSets): boolean {
   const { voters } = configurationOf(node);
   return members.every((one) => typeof one === 'string')
-    ? inOrder([voters.flat()]) === inOrder([members])
-    : inOrder(voters) === inOrder(members);
+    ? votersKey([voters.flat()]) === votersKey([members])
+    : votersKey(voters) === votersKey(members);
 }
 
-function longestSplit(votes: Votes, world: World): number {
+function longestSplitVoteStreak(votes: VoteHistory, world: World): number {
   const nodes = world.servers.length;
   const needed = rulesOf(world).majority(nodes);
   let longest = 0;
-  let row = 0;
+  let streak = 0;
   for (const term of votes) {
-    row = isSplit(term, nodes, needed) ? row + 1 : 0;
-    longest = Math.max(longest, row);
+    streak = isSplitVote(term, nodes, needed) ? streak + 1 : 0;
+    longest = Math.max(longest, streak);
   }
   return longest;
 }

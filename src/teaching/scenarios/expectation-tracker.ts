@@ -1,24 +1,29 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { Run } from '../../core/history/run.js';
-import { begin, follow, type Expectation, type Standings } from './expectation.js';
+import {
+  initialExpectationStatuses,
+  updateExpectationStatuses,
+  type Expectation,
+  type ExpectationStatuses,
+} from './expectation.js';
 
 /** A branch, as far as it has been checked. */
-interface Followed {
+interface TrackedBranch {
   readonly parent: number | null;
   readonly fork: number;
   last: Moment;
   /** The status of the expectations after each event that changed it, starting at the fork. */
-  readonly changes: { readonly events: number; readonly standings: Standings }[];
+  readonly changes: { readonly events: number; readonly statuses: ExpectationStatuses }[];
 }
 
 /**
  * The status of a run's expectations at any moment of any branch. Only changes are stored, and a branch continues from
  * its parent's status.
  */
-export class Following {
+export class ExpectationTracker {
   readonly #run: Run;
   readonly #expectations: readonly Expectation[];
-  readonly #branches = new Map<number, Followed>();
+  readonly #branches = new Map<number, TrackedBranch>();
 
   constructor(run: Run, expectations: readonly Expectation[]) {
     this.#run = run;
@@ -26,33 +31,37 @@ export class Following {
   }
 
   /** The status after a number of events of a branch, or at its end if it is shorter. */
-  at(id: number, events: number): Standings {
-    const followed = this.#branches.get(id) ?? this.#begin(id);
-    const { parent, fork, changes } = followed;
+  at(id: number, events: number): ExpectationStatuses {
+    const tracked = this.#branches.get(id) ?? this.#startBranch(id);
+    const { parent, fork, changes } = tracked;
     if (parent !== null && events < fork) return this.at(parent, events);
-    if (followed.last.world.events < events) this.#followTo(id, followed, events);
-    return changes.findLast((change) => change.events <= events)?.standings ?? [];
+    if (tracked.last.world.events < events) this.#trackUntil(id, tracked, events);
+    return changes.findLast((change) => change.events <= events)?.statuses ?? [];
   }
 
-  #followTo(id: number, followed: Followed, events: number): void {
+  #trackUntil(id: number, tracked: TrackedBranch, events: number): void {
     const end = Math.min(events, this.#run.branch(id).tip.world.events);
-    let { last } = followed;
+    let { last } = tracked;
     while (last.world.events < end) {
-      const standings = followed.changes.at(-1)?.standings ?? [];
+      const statuses = tracked.changes.at(-1)?.statuses ?? [];
       const moment = this.#run.next(id, last);
-      const now = follow(this.#expectations, standings, last, moment);
+      const updated = updateExpectationStatuses(this.#expectations, statuses, last, moment);
       last = moment;
-      if (now !== standings) followed.changes.push({ events: last.world.events, standings: now });
+      if (updated !== statuses)
+        tracked.changes.push({ events: last.world.events, statuses: updated });
     }
-    followed.last = last;
+    tracked.last = last;
   }
 
-  #begin(id: number): Followed {
+  #startBranch(id: number): TrackedBranch {
     const { parent, fork } = this.#run.branch(id);
     const last = this.#run.at(id, fork);
-    const standings = parent === null ? begin(this.#expectations, last) : this.at(parent, fork);
-    const followed = { parent, fork, last, changes: [{ events: fork, standings }] };
-    this.#branches.set(id, followed);
-    return followed;
+    const statuses =
+      parent === null
+        ? initialExpectationStatuses(this.#expectations, last)
+        : this.at(parent, fork);
+    const tracked = { parent, fork, last, changes: [{ events: fork, statuses }] };
+    this.#branches.set(id, tracked);
+    return tracked;
   }
 }

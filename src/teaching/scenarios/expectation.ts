@@ -1,8 +1,8 @@
 import type { Moment } from '../../core/history/moment.js';
-import { countedIn, holds, type Claim } from './claim.js';
+import { countFactsForClaim, claimHolds, type RunClaim } from './claim.js';
 
 /** The time of an expectation: exactly one of these. In ms since the run began. */
-export type When =
+export type ExpectationTiming =
   /** At this time, after all its events. */
   | { readonly at: number }
   /** At some moment up to this time. */
@@ -12,10 +12,10 @@ export type When =
   /** At some moment after the previous expectation was met. */
   | { readonly next: true };
 
-export type Expectation = When & Claim;
+export type Expectation = ExpectationTiming & RunClaim;
 
 /** The status of an expectation. `met` and `missed` are final. */
-export interface Standing {
+export interface ExpectationStatus {
   readonly is: 'open' | 'met' | 'missed';
   /** Number of counted events so far. */
   readonly count: number;
@@ -25,88 +25,106 @@ export interface Standing {
 }
 
 /** The status of each expectation, in order. */
-export type Standings = readonly Standing[];
+export type ExpectationStatuses = readonly ExpectationStatus[];
 
-const OPEN: Standing = { is: 'open', count: 0, event: null, at: null };
+const OPEN: ExpectationStatus = { is: 'open', count: 0, event: null, at: null };
 
 /** The status at the first moment of a run. */
-export function begin(expectations: readonly Expectation[], first: Moment): Standings {
-  return each(expectations, (expectation, before) => seen(expectation, OPEN, before, first));
+export function initialExpectationStatuses(
+  expectations: readonly Expectation[],
+  first: Moment,
+): ExpectationStatuses {
+  return mapWithPrevious(expectations, (expectation, previous) =>
+    applyMoment(expectation, OPEN, previous, first),
+  );
 }
 
 /** The status after another event; the same object if nothing changed. */
-export function follow(
+export function updateExpectationStatuses(
   expectations: readonly Expectation[],
-  standings: Standings,
+  statuses: ExpectationStatuses,
   last: Moment,
   moment: Moment,
-): Standings {
-  const next = each(expectations, (expectation, before, i) => {
-    const standing = standings[i] as Standing;
-    if (standing.is !== 'open') return standing;
-    const open = passed(expectation, standing, last, moment.world.time);
-    return open.is === 'open' ? seen(expectation, open, before, moment) : open;
+): ExpectationStatuses {
+  const next = mapWithPrevious(expectations, (expectation, previous, i) => {
+    const status = statuses[i] as ExpectationStatus;
+    if (status.is !== 'open') return status;
+    const open = applyElapsedTime(expectation, status, last, moment.world.time);
+    return open.is === 'open' ? applyMoment(expectation, open, previous, moment) : open;
   });
-  return next.every((standing, i) => standing === standings[i]) ? standings : next;
+  return next.every((status, i) => status === statuses[i]) ? statuses : next;
 }
 
 /** The status at the end of a run, at a time in ms; `last` is its last moment. */
-export function conclude(
+export function finalizeExpectationStatuses(
   expectations: readonly Expectation[],
-  standings: Standings,
+  statuses: ExpectationStatuses,
   last: Moment,
   time: number,
-): Standings {
-  return each(expectations, (expectation, _, i) => {
-    const standing = standings[i] as Standing;
-    if (standing.is !== 'open') return standing;
+): ExpectationStatuses {
+  return mapWithPrevious(expectations, (expectation, _, i) => {
+    const status = statuses[i] as ExpectationStatus;
+    if (status.is !== 'open') return status;
     return 'next' in expectation
-      ? decided(standing, 'missed', last)
-      : passed(expectation, standing, last, time + 1);
+      ? decide(status, 'missed', last)
+      : applyElapsedTime(expectation, status, last, time + 1);
   });
 }
 
 /** The latest time in ms at which an expectation is decided; 0 if there is none. */
-export function dueAt(when: When): number {
+export function expectationDeadline(when: ExpectationTiming): number {
   if ('at' in when) return when.at;
   if ('by' in when) return when.by;
   return 'never' in when ? when.never : 0;
 }
 
 /** Each status can depend on that of the previous expectation. */
-function each(
+function mapWithPrevious(
   expectations: readonly Expectation[],
-  standingOf: (expectation: Expectation, before: Standing | undefined, i: number) => Standing,
-): Standings {
-  const all: Standing[] = [];
+  statusOf: (
+    expectation: Expectation,
+    previous: ExpectationStatus | undefined,
+    i: number,
+  ) => ExpectationStatus,
+): ExpectationStatuses {
+  const all: ExpectationStatus[] = [];
   for (const expectation of expectations) {
-    all.push(standingOf(expectation, all.at(-1), all.length));
+    all.push(statusOf(expectation, all.at(-1), all.length));
   }
   return all;
 }
 
 /** Applies a moment within the deadline to an open expectation. */
-function seen(
+function applyMoment(
   expectation: Expectation,
-  standing: Standing,
-  before: Standing | undefined,
+  status: ExpectationStatus,
+  previous: ExpectationStatus | undefined,
   moment: Moment,
-): Standing {
-  const count = standing.count + countedIn(expectation, moment.world.event.facts);
-  const now = count === standing.count ? standing : { ...standing, count };
-  const isEarly = 'at' in expectation || ('next' in expectation && before?.is === 'open');
-  if (isEarly || !holds(expectation, moment, count)) return now;
-  return decided(now, 'never' in expectation ? 'missed' : 'met', moment);
+): ExpectationStatus {
+  const count = status.count + countFactsForClaim(expectation, moment.world.event.facts);
+  const counted = count === status.count ? status : { ...status, count };
+  const isEarly = 'at' in expectation || ('next' in expectation && previous?.is === 'open');
+  if (isEarly || !claimHolds(expectation, moment, count)) return counted;
+  return decide(counted, 'never' in expectation ? 'missed' : 'met', moment);
 }
 
 /** Applies time without events since `last` to an open expectation. */
-function passed(expectation: Expectation, standing: Standing, last: Moment, now: number): Standing {
-  if ('next' in expectation || now <= dueAt(expectation)) return standing;
-  if ('by' in expectation) return decided(standing, 'missed', last);
-  const isMet = 'never' in expectation || holds(expectation, last, standing.count);
-  return decided(standing, isMet ? 'met' : 'missed', last);
+function applyElapsedTime(
+  expectation: Expectation,
+  status: ExpectationStatus,
+  last: Moment,
+  now: number,
+): ExpectationStatus {
+  if ('next' in expectation || now <= expectationDeadline(expectation)) return status;
+  if ('by' in expectation) return decide(status, 'missed', last);
+  const isMet = 'never' in expectation || claimHolds(expectation, last, status.count);
+  return decide(status, isMet ? 'met' : 'missed', last);
 }
 
-function decided(standing: Standing, is: 'met' | 'missed', { world }: Moment): Standing {
-  return { ...standing, is, event: world.events, at: world.time };
+function decide(
+  status: ExpectationStatus,
+  is: 'met' | 'missed',
+  { world }: Moment,
+): ExpectationStatus {
+  return { ...status, is, event: world.events, at: world.time };
 }

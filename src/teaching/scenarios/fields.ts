@@ -1,28 +1,34 @@
 import {
-  field,
-  list,
-  object,
-  oneOf,
-  oneOfThese,
-  orNull,
-  some,
-  text,
-  together,
-  whole,
-  wrong,
-  type Expected,
-  type Reader,
+  ownField,
+  listOf,
+  objectWith,
+  oneOfWords,
+  discriminatedUnion,
+  nullable,
+  optionalFields,
+  stringUpTo,
+  mergeValidators,
+  integerBetween,
+  throwExpected,
+  type ExpectedValueKind,
+  type Validator,
 } from '../../core/history/schema.js';
-import { bounds, clientCommand, idsOf } from '../../core/history/run-schema.js';
-import { formatCommand } from '../../core/kv/command.js';
-import { CAPABILITIES } from '../../core/raft/capabilities.js';
-import { propertiesOf, type Property } from '../../core/safety/safety-state.js';
-import type { Standing as Role } from '../../core/server/server.js';
-import { ANY, counted, type Amount, type Claim, type On } from './claim.js';
-import type { Expectation, When } from './expectation.js';
+import { RUN_FILE_LIMITS, kvCommandSchema, nodeIdsForSize } from '../../core/history/run-schema.js';
+import { formatKvCommand } from '../../core/kv/command.js';
+import { CAPABILITY_NAMES } from '../../core/raft/capabilities.js';
+import { checkedProperties, type SafetyProperty } from '../../core/safety/safety-state.js';
+import type { RoleOrStatus as Role } from '../../core/server/server.js';
+import {
+  CLAIM_WILDCARD,
+  COUNTER_PREDICATES,
+  type CountOrRange,
+  type RunClaim,
+  type NodeSelector,
+} from './claim.js';
+import type { Expectation, ExpectationTiming } from './expectation.js';
 
 /** Limits for the fields of a scenario file: items, characters, ms, and log entries in a figure. */
-export const most = {
+export const SCENARIO_LIMITS = {
   expectations: 100,
   title: 100,
   watch: 1000,
@@ -33,86 +39,110 @@ export const most = {
 } as const;
 
 const ROLES: readonly Role[] = ['leader', 'candidate', 'follower', 'down'];
-const time = whole(0, most.time);
-const term = whole(0, bounds.term);
+const time = integerBetween(0, SCENARIO_LIMITS.time);
+const term = integerBetween(0, RUN_FILE_LIMITS.term);
 
-const amount: Reader<Amount> = (value, path, ctx) => {
-  if (!Array.isArray(value)) return aCount(value, path, ctx);
-  const [from, to] = [0, 1].map((i) => aCount(value[i], path, ctx)) as [number, number];
-  return value.length === 2 && from <= to ? [from, to] : wrong(path, 'amount');
+const amount: Validator<CountOrRange> = (value, path, ctx) => {
+  if (!Array.isArray(value)) return countReader(value, path, ctx);
+  const [from, to] = [0, 1].map((i) => countReader(value[i], path, ctx)) as [number, number];
+  return value.length === 2 && from <= to ? [from, to] : throwExpected(path, 'amount');
 };
 
-const aCount: Reader<number> = (value, path) =>
-  Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : wrong(path, 'amount');
+const countReader: Validator<number> = (value, path) =>
+  Number.isSafeInteger(value) && (value as number) >= 0
+    ? (value as number)
+    : throwExpected(path, 'amount');
 
 /** A client's command, converted to its log form. */
-const command: Reader<string> = (value, path, ctx) =>
-  formatCommand(clientCommand(value, path, ctx));
+const command: Validator<string> = (value, path, ctx) =>
+  formatKvCommand(kvCommandSchema(value, path, ctx));
 
-const logEntry: Reader<number | string> = (value, path, ctx) =>
+const logEntry: Validator<number | string> = (value, path, ctx) =>
   typeof value === 'number' ? term(value, path, ctx) : command(value, path, ctx);
 
-const whens: Readonly<Record<string, Reader<When>>> = {
-  at: object({ at: time }),
-  by: object({ by: time }),
-  never: object({ never: time }),
-  next: object<{ next: true }>({
-    next: (value, path) => (value === true ? value : wrong(path, 'when')),
+const TIMING_READERS: Readonly<Record<string, Validator<ExpectationTiming>>> = {
+  at: objectWith({ at: time }),
+  by: objectWith({ by: time }),
+  never: objectWith({ never: time }),
+  next: objectWith<{ next: true }>({
+    next: (value, path) => (value === true ? value : throwExpected(path, 'when')),
   }),
 };
 
 /** Chooses the reader whose name is a field of the object. */
-const theOne = <T extends object>(
-  readers: Readonly<Record<string, Reader<T>>>,
-  expected: Expected,
-): Reader<T> =>
-  oneOfThese(readers, (value, path) => {
-    const named = Object.keys(readers).filter((name) => field(value as object, name) !== undefined);
-    const [name = '', ...others] = named;
-    return name !== '' && others.length === 0 ? name : wrong(path, expected);
+const oneOfByField = <T extends object>(
+  readers: Readonly<Record<string, Validator<T>>>,
+  expected: ExpectedValueKind,
+): Validator<T> =>
+  discriminatedUnion(readers, (value, path) => {
+    const presentFields = Object.keys(readers).filter(
+      (name) => ownField(value as object, name) !== undefined,
+    );
+    const [name = '', ...others] = presentFields;
+    return name !== '' && others.length === 0 ? name : throwExpected(path, expected);
   });
 
-const saying = <A extends object, B extends object>(needed: Readers<A>, more: Readers<B>) =>
-  together(object(needed), some(more));
+const objectWithOptional = <A extends object, B extends object>(
+  required: Readers<A>,
+  optional: Readers<B>,
+) => mergeValidators(objectWith(required), optionalFields(optional));
 
-type Readers<T> = { readonly [Key in keyof T]: Reader<T[Key]> };
-
-/** `nodes` is the size of the run's largest cluster. */
-export const expectationsOf = (nodes: number): Reader<readonly Expectation[]> =>
-  list(most.expectations, together(theOne(whens, 'when'), claimOf(nodes)));
+type Readers<T> = { readonly [Key in keyof T]: Validator<T[Key]> };
 
 /** `nodes` is the size of the run's largest cluster. */
-export function claimOf(nodes: number): Reader<Claim> {
-  const ids = idsOf(nodes);
-  const these = list(nodes, oneOf(ids, 'node'));
-  const on: Reader<On> = (value, path, ctx) => {
-    if (Array.isArray(value)) return these(value, path, ctx);
-    return Number.isSafeInteger(value) ? whole(1, nodes)(value, path, ctx) : wrong(path, 'nodes');
-  };
-  const voters: Reader<readonly string[] | readonly (readonly string[])[]> = (value, path, ctx) =>
-    Array.isArray(value) && value.length === 2 && Array.isArray(value[0])
-      ? list(2, these)(value, path, ctx)
-      : these(value, path, ctx);
-  const leader = orNull(oneOf([...ids, ANY], 'leader'));
-  const counts = Object.keys(counted).map(
-    (name) =>
-      [name, saying({ [name]: amount }, { on: these }) as unknown as Reader<Claim>] as const,
+export const expectationsReader = (nodes: number): Validator<readonly Expectation[]> =>
+  listOf(
+    SCENARIO_LIMITS.expectations,
+    mergeValidators(oneOfByField(TIMING_READERS, 'when'), claimReader(nodes)),
   );
-  return theOne<Claim>(
+
+/** `nodes` is the size of the run's largest cluster. */
+export function claimReader(nodes: number): Validator<RunClaim> {
+  const ids = nodeIdsForSize(nodes);
+  const nodeList = listOf(nodes, oneOfWords(ids, 'node'));
+  const on: Validator<NodeSelector> = (value, path, ctx) => {
+    if (Array.isArray(value)) return nodeList(value, path, ctx);
+    return Number.isSafeInteger(value)
+      ? integerBetween(1, nodes)(value, path, ctx)
+      : throwExpected(path, 'nodes');
+  };
+  const voters: Validator<readonly string[] | readonly (readonly string[])[]> = (
+    value,
+    path,
+    ctx,
+  ) =>
+    Array.isArray(value) && value.length === 2 && Array.isArray(value[0])
+      ? listOf(2, nodeList)(value, path, ctx)
+      : nodeList(value, path, ctx);
+  const leader = nullable(oneOfWords([...ids, CLAIM_WILDCARD], 'leader'));
+  const counts = Object.keys(COUNTER_PREDICATES).map(
+    (name) =>
+      [
+        name,
+        objectWithOptional({ [name]: amount }, { on: nodeList }) as unknown as Validator<RunClaim>,
+      ] as const,
+  );
+  return oneOfByField<RunClaim>(
     {
-      leader: saying({ leader }, { term: amount }),
-      role: saying({ role: oneOf(ROLES, 'role') }, { on, term: amount }),
-      log: saying({ log: list(bounds.entries, logEntry) }, { on }),
-      stored: saying({ stored: command }, { on }),
-      lacks: saying({ lacks: command }, { on }),
-      committed: saying({ committed: command }, { on }),
-      answered: saying({ answered: command }, { value: orNull(text(most.watch)), on: these }),
-      snapshot: saying({ snapshot: amount }, { on }),
-      members: saying({ members: voters }, { on }),
-      violation: object({
-        violation: oneOf<Property | typeof ANY>([...propertiesOf(CAPABILITIES), ANY], 'property'),
+      leader: objectWithOptional({ leader }, { term: amount }),
+      role: objectWithOptional({ role: oneOfWords(ROLES, 'role') }, { on, term: amount }),
+      log: objectWithOptional({ log: listOf(RUN_FILE_LIMITS.entries, logEntry) }, { on }),
+      stored: objectWithOptional({ stored: command }, { on }),
+      lacks: objectWithOptional({ lacks: command }, { on }),
+      committed: objectWithOptional({ committed: command }, { on }),
+      answered: objectWithOptional(
+        { answered: command },
+        { value: nullable(stringUpTo(SCENARIO_LIMITS.watch)), on: nodeList },
+      ),
+      snapshot: objectWithOptional({ snapshot: amount }, { on }),
+      members: objectWithOptional({ members: voters }, { on }),
+      violation: objectWith({
+        violation: oneOfWords<SafetyProperty | typeof CLAIM_WILDCARD>(
+          [...checkedProperties(CAPABILITY_NAMES), CLAIM_WILDCARD],
+          'property',
+        ),
       }),
-      splitVotes: object({ splitVotes: amount }),
+      splitVotes: objectWith({ splitVotes: amount }),
       ...Object.fromEntries(counts),
     },
     'claim',

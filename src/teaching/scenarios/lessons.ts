@@ -1,5 +1,5 @@
 /** The lessons of the course, in order. Each file is loaded when someone starts the lesson. */
-const course = {
+const COURSE_LOADERS = {
   'one-two': () => import('./lessons/one-two.json'),
   majority: () => import('./lessons/majority.json'),
   leader: () => import('./lessons/leader.json'),
@@ -12,8 +12,8 @@ const course = {
 } as const;
 
 /** The course, followed by optional lessons about what real systems add to Figure 2. */
-export const lessons = {
-  ...course,
+export const LESSON_LOADERS = {
+  ...COURSE_LOADERS,
   'came-back': () => import('./lessons/came-back.json'),
   'still-true': () => import('./lessons/still-true.json'),
   'handing-over': () => import('./lessons/handing-over.json'),
@@ -23,19 +23,19 @@ export const lessons = {
 } as const;
 
 /** The test for before and after the course, in two forms. */
-export const tests = {
+export const COURSE_TEST_LOADERS = {
   'test-a': () => import('./tests/test-a.json'),
   'test-b': () => import('./tests/test-b.json'),
 } as const;
 
 /** Questions about topics beyond the course. */
-export const questions = {
+export const QUESTION_SET_LOADERS = {
   'edit-figure-2': () => import('./questions/edit-figure-2.json'),
 } as const;
 
-export type LessonName = keyof typeof lessons;
+export type LessonName = keyof typeof LESSON_LOADERS;
 
-export const lessonNames = Object.keys(lessons) as LessonName[];
+export const LESSON_NAMES = Object.keys(LESSON_LOADERS) as LessonName[];
 
 /** The lessons that are not optional. The test covers only these. */
-export const courseNames = Object.keys(course) as LessonName[];
+export const CORE_LESSON_NAMES = Object.keys(COURSE_LOADERS) as LessonName[];

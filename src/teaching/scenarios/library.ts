@@ -1,7 +1,7 @@
 import type { ScenarioName } from './names.js';
-import { readScenario, type ScenarioDocument, type Subject } from './document.js';
+import { parseScenario, type ScenarioDocument, type RunSubject } from './document.js';
 import type { Expectation } from './expectation.js';
-import { filesBeyond } from './capability-library.js';
+import { CAPABILITY_SCENARIO_FILES } from './capability-library.js';
 import changeTheMembers from './challenges/change-the-members.json';
 import lostAndFound from './challenges/lost-and-found.json';
 import lostWrite from './challenges/lost-write.json';
@@ -51,7 +51,7 @@ import wipedFollower from './library/wiped-follower.json';
 import wipedVoter from './library/wiped-voter.json';
 
 /** The library's files, which users can also open by hand. */
-const files: Readonly<Record<ScenarioName, unknown>> = {
+const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'first-election': firstElection,
   'split-vote': splitVote,
   'two-candidates': twoCandidates,
@@ -88,7 +88,7 @@ const files: Readonly<Record<ScenarioName, unknown>> = {
   'two-votes': twoVotes,
   'ask-anyone': askAnyone,
   retry: retry,
-  ...filesBeyond,
+  ...CAPABILITY_SCENARIO_FILES,
   'two-leaders': twoLeaders,
   'three-splits': threeSplits,
   'lost-write': lostWrite,
@@ -102,14 +102,14 @@ const files: Readonly<Record<ScenarioName, unknown>> = {
   'change-the-members': changeTheMembers,
 };
 
-export function scenarioCalled(name: ScenarioName): ScenarioDocument {
-  const read = readScenario(files[name]);
-  if (!read.ok) throw new Error(`${name}: ${JSON.stringify(read.problems)}`);
-  return read.value;
+export function loadScenario(name: ScenarioName): ScenarioDocument {
+  const parsed = parseScenario(SCENARIO_FILES[name]);
+  if (!parsed.ok) throw new Error(`${name}: ${JSON.stringify(parsed.problems)}`);
+  return parsed.value;
 }
 
 /** The run's own expectations, or those of its scenario in the library. */
-export function expectedOf({ name, expect }: Subject): readonly Expectation[] {
+export function expectationsOfSubject({ name, expect }: RunSubject): readonly Expectation[] {
   if (expect !== null) return expect;
-  return name === null ? [] : (scenarioCalled(name).subject?.expect ?? []);
+  return name === null ? [] : (loadScenario(name).subject?.expect ?? []);
 }

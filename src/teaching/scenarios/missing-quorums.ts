@@ -1,10 +1,10 @@
-import { isJoint } from '../../core/raft/configuration.js';
+import { isJointConfiguration } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
-import { holdersOf, tallyIn, type Tally } from '../../core/raft/quorum.js';
+import { nodesWithEntry, tallyVoterSet, type QuorumTally } from '../../core/raft/quorum.js';
 import type { World } from '../../core/simulation/world.js';
 
 /** One of the two majorities of a joint configuration (§6) that a node lacks. */
-export interface Shortfall extends Tally {
+export interface MissingQuorum extends QuorumTally {
   readonly node: NodeId;
   /** A candidate needs votes, and a leader needs copies of the configuration's entry. */
   readonly of: 'votes' | 'copies';
@@ -14,20 +14,20 @@ export interface Shortfall extends Tally {
 }
 
 /** The majorities that candidates and leaders in a joint configuration lack at this moment. */
-export function shortfallsIn({ servers }: World): readonly Shortfall[] {
+export function findMissingQuorums({ servers }: World): readonly MissingQuorum[] {
   return servers.flatMap(({ node }) => {
     const configuration = configurationOf(node);
     const supporters = supportersOf(node);
-    if (supporters === undefined || !isJoint(configuration)) return [];
+    if (supporters === undefined || !isJointConfiguration(configuration)) return [];
     const of = node.leadership === null ? 'votes' : 'copies';
     return configuration.voters
-      .map((voters, i): Shortfall => ({
+      .map((voters, i): MissingQuorum => ({
         node: node.id,
         of,
         set: i === 0 ? 'old' : 'new',
         voters,
         supporters,
-        ...tallyIn(voters, supporters),
+        ...tallyVoterSet(voters, supporters),
       }))
       .filter(({ count, needed }) => count < needed);
   });
@@ -35,5 +35,7 @@ export function shortfallsIn({ servers }: World): readonly Shortfall[] {
 
 function supportersOf(node: RaftNode): readonly NodeId[] | undefined {
   const { leadership, candidacy, log } = node;
-  return leadership === null ? candidacy?.granted : holdersOf(node, log.configured?.index ?? 0);
+  return leadership === null
+    ? candidacy?.granted
+    : nodesWithEntry(node, log.configured?.index ?? 0);
 }

@@ -1,7 +1,7 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 
 /** Repeats `CAPABILITIES`, whose module would bring their code into the page's first download. */
-const COMPARED: readonly CapabilityName[] = [
+const COMPARED_CAPABILITIES: readonly CapabilityName[] = [
   'no-op',
   'fast-backup',
   'pre-vote',
@@ -17,13 +17,13 @@ const COMPARED: readonly CapabilityName[] = [
 ];
 
 /** Each capability has two scenarios on one seed: the problem without it, and the fix with it. */
-const HALVES = ['without', 'with'] as const;
+const COMPARISON_SIDES = ['without', 'with'] as const;
 
-export type Half = (typeof HALVES)[number];
-export type HalfName = `${Half}-${CapabilityName}`;
+export type WithOrWithout = (typeof COMPARISON_SIDES)[number];
+export type ComparisonScenarioName = `${WithOrWithout}-${CapabilityName}`;
 
 /** All scenarios by topic, in the order in which to watch them. */
-export const topics = {
+export const SCENARIOS_BY_TOPIC = {
   elections: [
     'first-election',
     'split-vote',
@@ -59,7 +59,9 @@ export const topics = {
   ],
   disks: ['no-majority', 'restart-of-all', 'wiped-follower', 'wiped-voter', 'two-votes'],
   clients: ['ask-anyone', 'retry'],
-  beyond: COMPARED.flatMap((name) => HALVES.map((half): HalfName => `${half}-${name}`)),
+  beyond: COMPARED_CAPABILITIES.flatMap((name) =>
+    COMPARISON_SIDES.map((side): ComparisonScenarioName => `${side}-${name}`),
+  ),
   members: [
     'dead-newcomer',
     'remove-the-dead',
@@ -75,7 +77,7 @@ export const topics = {
 } as const;
 
 /** These are the shortest known solutions, not proven minimums. */
-export const challenges = {
+export const FEWEST_STEPS_BY_CHALLENGE = {
   'two-leaders': 1,
   'three-splits': 3,
   'lost-write': 4,
@@ -89,23 +91,23 @@ export const challenges = {
   'change-the-members': 1,
 } as const;
 
-export type Topic = keyof typeof topics;
-export type ChallengeName = keyof typeof challenges;
-export type ScenarioName = (typeof topics)[Topic][number] | ChallengeName;
+export type ScenarioTopic = keyof typeof SCENARIOS_BY_TOPIC;
+export type ChallengeName = keyof typeof FEWEST_STEPS_BY_CHALLENGE;
+export type ScenarioName = (typeof SCENARIOS_BY_TOPIC)[ScenarioTopic][number] | ChallengeName;
 
-export const scenarioNames: readonly ScenarioName[] = [
-  ...Object.values(topics).flat(),
-  ...(Object.keys(challenges) as ChallengeName[]),
+export const SCENARIO_NAMES: readonly ScenarioName[] = [
+  ...Object.values(SCENARIOS_BY_TOPIC).flat(),
+  ...(Object.keys(FEWEST_STEPS_BY_CHALLENGE) as ChallengeName[]),
 ];
 
-export function isChallenge(name: ScenarioName | null): name is ChallengeName {
-  return name !== null && Object.hasOwn(challenges, name);
+export function isBuiltInChallenge(name: ScenarioName | null): name is ChallengeName {
+  return name !== null && Object.hasOwn(FEWEST_STEPS_BY_CHALLENGE, name);
 }
 
 /** True for a built-in challenge, and for one from a file. */
-export function isTask(subject: {
+export function hasChallengeGoal(subject: {
   readonly name: ScenarioName | null;
   readonly challenge?: object;
 }): boolean {
-  return subject.challenge !== undefined || isChallenge(subject.name);
+  return subject.challenge !== undefined || isBuiltInChallenge(subject.name);
 }

@@ -1,46 +1,59 @@
 import type { Moment } from '../../core/history/moment.js';
-import { atOnce } from '../../core/util/run-to-end.js';
-import { Replay, type Difference } from '../../core/history/replay.js';
+import { runToEnd } from '../../core/util/run-to-end.js';
+import { SavedRunReplay, type ReplayDifference } from '../../core/history/replay.js';
 import type { ScenarioDocument } from './document.js';
-import { begin, conclude, dueAt, follow, type Expectation, type Standings } from './expectation.js';
+import {
+  initialExpectationStatuses,
+  finalizeExpectationStatuses,
+  expectationDeadline,
+  updateExpectationStatuses,
+  type Expectation,
+  type ExpectationStatuses,
+} from './expectation.js';
 
 /** The end of a scenario: its expectations, last moment, and time in ms. */
-export interface Ending {
-  readonly standings: Standings;
+export interface ScenarioOutcome {
+  readonly statuses: ExpectationStatuses;
   readonly last: Moment;
   readonly time: number;
   /** The first difference from the saved run. */
-  readonly difference: Difference | null;
+  readonly difference: ReplayDifference | null;
 }
 
 /**
  * Plays a scenario and passes on every moment. Ends after the last command and expectation, or at a later time in ms.
  * Throws a RangeError if that takes too many events.
  */
-export function play(
+export function playScenario(
   { run: data, view, from = 0 }: ScenarioDocument,
   expectations: readonly Expectation[],
-  show: (moment: Moment) => void = () => {},
+  onMoment: (moment: Moment) => void = () => {},
   until = 0,
-): Ending {
-  const replay = Replay.of(data);
+): ScenarioOutcome {
+  const replay = SavedRunReplay.of(data);
   const { run } = replay;
   const { id, tip } = run.branches[view.branch] ?? run.branch(0);
-  const script = data.origin.agenda?.map(({ at }) => at) ?? [];
-  const time = Math.max(until, from, tip.world.time, ...script, ...expectations.map(dueAt));
+  const commandTimes = data.origin.agenda?.map(({ at }) => at) ?? [];
+  const time = Math.max(
+    until,
+    from,
+    tip.world.time,
+    ...commandTimes,
+    ...expectations.map(expectationDeadline),
+  );
   // Observing the run can reveal that it differs.
-  atOnce(replay.look(view));
+  runToEnd(replay.findViewMoment(view));
   let last = run.at(id, 0);
-  let standings = begin(expectations, last);
-  show(last);
+  let statuses = initialExpectationStatuses(expectations, last);
+  onMoment(last);
   while (run.nextAt(id, last) <= time) {
     const moment = run.next(id, last);
-    standings = follow(expectations, standings, last, moment);
+    statuses = updateExpectationStatuses(expectations, statuses, last, moment);
     last = moment;
-    show(last);
+    onMoment(last);
   }
   return {
-    standings: conclude(expectations, standings, last, time),
+    statuses: finalizeExpectationStatuses(expectations, statuses, last, time),
     last,
     time,
     difference: replay.difference,

@@ -1,12 +1,12 @@
 import type { Moment } from '../../core/history/moment.js';
-import { Replay } from '../../core/history/replay.js';
+import { SavedRunReplay } from '../../core/history/replay.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { countedIn, holds } from './claim.js';
-import type { Part } from './document.js';
-import type { Until } from './steps.js';
+import { countFactsForClaim, claimHolds } from './claim.js';
+import type { LessonPart } from './document.js';
+import type { StepEndCondition } from './steps.js';
 
 /** The start, action and end of a step, in events since the run began. */
-export interface Stretch {
+export interface LessonStepRange {
   readonly begins: number;
   /** The event of the learner's action; null if there is none. */
   readonly acts: number | null;
@@ -19,60 +19,68 @@ export interface Stretch {
 }
 
 /** In simulated time. */
-const LONGEST_STEP = 10_000;
+const MAX_STEP_DURATION_MS = 10_000;
 
 /**
  * Plays a run of a lesson and finds the range of each step. Each begins at the end of the previous one. A step whose
  * end condition never holds ends after its action. Throws a RangeError if that takes too many events.
  */
-export function stretchesOf({ run: data, view, from, steps }: Part): readonly Stretch[] {
-  const run = Replay.of(data).run;
+export function computeStepRanges({
+  run: data,
+  view,
+  from,
+  steps,
+}: LessonPart): readonly LessonStepRange[] {
+  const run = SavedRunReplay.of(data).run;
   const { id } = run.branches[view.branch] ?? run.branch(0);
   const facts: Fact[] = [];
   let moment = run.at(id, 0);
 
-  function goOn(): void {
+  function advanceOneEvent(): void {
     moment = run.next(id, moment);
     facts.push(...moment.world.event.facts);
   }
 
-  function goOnTo(time: number): void {
-    while (run.nextAt(id, moment) <= time) goOn();
+  function advanceToTime(time: number): void {
+    while (run.nextAt(id, moment) <= time) advanceOneEvent();
   }
 
   /** Advances until `predicate` holds. If it does not by the deadline, returns to where it was. */
-  function goOnUntil(isSo: (moment: Moment) => boolean, latest: number): boolean {
+  function advanceUntil(predicate: (moment: Moment) => boolean, deadline: number): boolean {
     const before = moment;
-    const known = facts.length;
-    while (!isSo(moment)) {
-      if (run.nextAt(id, moment) > latest) {
+    const factCount = facts.length;
+    while (!predicate(moment)) {
+      if (run.nextAt(id, moment) > deadline) {
         moment = before;
-        facts.length = known;
+        facts.length = factCount;
         return false;
       }
-      goOn();
+      advanceOneEvent();
     }
     return true;
   }
 
-  goOnUntil(({ world }) => world.events >= view.events, Infinity);
-  goOnTo(from);
-  return steps.map(({ do: deed, until }) => {
+  advanceUntil(({ world }) => world.events >= view.events, Infinity);
+  advanceToTime(from);
+  return steps.map(({ do: action, until }) => {
     const { events: begins, time } = moment.world;
-    const latest = time + LONGEST_STEP;
-    const isDone = ({ world: { event, events } }: Moment) =>
+    const deadline = time + MAX_STEP_DURATION_MS;
+    const isActionEvent = ({ world: { event, events } }: Moment) =>
       events > begins && event.kind === 'command';
-    const isActed = deed === undefined || goOnUntil(isDone, latest);
-    const acts = deed === undefined || !isActed ? null : moment.world.events;
-    const isThere = isActed && (until === undefined || reaches(until));
+    const hasActed = action === undefined || advanceUntil(isActionEvent, deadline);
+    const acts = action === undefined || !hasActed ? null : moment.world.events;
+    const hasEnded = hasActed && (until === undefined || advanceToEnd(until));
     const { events: ends, time: at } = moment.world;
-    return { begins, acts, ends, at, lacks: isThere ? null : isActed ? 'until' : 'do' };
+    return { begins, acts, ends, at, lacks: hasEnded ? null : hasActed ? 'until' : 'do' };
 
-    function reaches(end: Until): boolean {
+    function advanceToEnd(end: StepEndCondition): boolean {
       if (!('at' in end)) {
-        return goOnUntil((now) => holds(end, now, countedIn(end, facts)), latest);
+        return advanceUntil(
+          (now) => claimHolds(end, now, countFactsForClaim(end, facts)),
+          deadline,
+        );
       }
-      goOnTo(end.at);
+      advanceToTime(end.at);
       return true;
     }
   });

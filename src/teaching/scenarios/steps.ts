@@ -1,133 +1,134 @@
 import {
-  flag,
-  isObject,
-  list,
-  nothing,
-  object,
-  oneOf,
-  refuse,
-  some,
-  text,
-  together,
-  usually,
-  whole,
-  type Reader,
+  anyBoolean,
+  isJsonObject,
+  listOf,
+  onlyNull,
+  objectWith,
+  oneOfWords,
+  throwProblems,
+  optionalFields,
+  stringUpTo,
+  mergeValidators,
+  withDefault,
+  integerBetween,
+  type Validator,
 } from '../../core/history/schema.js';
-import { bounds } from '../../core/history/run-schema.js';
-import type { Claim } from './claim.js';
-import { PARTS, type PagePart } from './hidden-parts.js';
-import { claimOf, most } from './fields.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
+import type { RunClaim } from './claim.js';
+import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-parts.js';
+import { claimReader, SCENARIO_LIMITS } from './fields.js';
 
 /** A text, or one for each language: `{ "en": …, "zh": … }`. */
-export type Wording = string | Readonly<Record<string, string>>;
+export type LocalizedText = string | Readonly<Record<string, string>>;
 
-export const firstText = (wording: Wording): string =>
-  typeof wording === 'string' ? wording : (Object.values(wording)[0] ?? '');
+export const textInFirstLanguage = (localized: LocalizedText): string =>
+  typeof localized === 'string' ? localized : (Object.values(localized)[0] ?? '');
 
 /** An answer to a question, with the feedback for a learner who chooses it. */
-export interface Answer {
+export interface LessonAnswer {
   /** Identifies the answer in results when it is reworded or moved. Default: its position. */
   readonly id?: number;
-  readonly say: Wording;
+  readonly say: LocalizedText;
   readonly right: boolean;
   /** Empty in a test. */
-  readonly reply: Wording;
+  readonly reply: LocalizedText;
 }
 
 /** A node's log in a figure: each entry by its term, null for a gap. */
-export interface FigureRow {
+export interface LogFigureRow {
   readonly name: string;
   readonly log: readonly (number | null)[];
 }
 
 /** The end of a step: a claim that becomes true, or a time in ms. */
-export type Until = Claim | { readonly at: number };
+export type StepEndCondition = RunClaim | { readonly at: number };
 
 /**
  * One idea of a lesson. It gives background and asks a question; after the answer and the learner's action, the run
  * continues until the result is visible.
  */
-export interface Step {
+export interface LessonStep {
   /** Identifies the question in results. Default: its position among the questions. */
   readonly id?: number;
   /** The last visible part of the page. Later parts are still hidden. */
   readonly shows?: PagePart;
-  readonly say?: Wording;
+  readonly say?: LocalizedText;
   /** Logs shown instead of the run's. */
-  readonly figure?: readonly FigureRow[];
+  readonly figure?: readonly LogFigureRow[];
   /** Instead of a question: the learner presses the servers that are enough to commit a joint configuration. */
   readonly bet?: boolean;
-  readonly ask?: Wording;
-  readonly answers?: readonly Answer[];
+  readonly ask?: LocalizedText;
+  readonly answers?: readonly LessonAnswer[];
   /** Points for comparing an answer in the learner's own words. Replaces `answers`. */
-  readonly points?: readonly Wording[];
+  readonly points?: readonly LocalizedText[];
   /** The words on a button for the next command of the agenda, which waits for the learner. */
-  readonly do?: Wording;
+  readonly do?: LocalizedText;
   /** Default: the step ends after the learner's action. */
-  readonly until?: Until;
+  readonly until?: StepEndCondition;
   /** A summary, shown at the end of the step. */
-  readonly seen?: Wording;
+  readonly seen?: LocalizedText;
 }
 
 /** Limits for a lesson: runs, steps in a run, answers or points of a question, rows of a figure. */
 const LIMITS = { parts: 9, steps: 50, answers: 4, rows: 9 } as const;
 
 /** A text with a limit in characters, or one for each language. */
-export const wording =
-  (characters: number): Reader<Wording> =>
+export const localizedTextReader =
+  (maxLength: number): Validator<LocalizedText> =>
   (value, path, ctx) => {
-    if (!isObject(value)) return text(characters)(value, path, ctx);
+    if (!isJsonObject(value)) return stringUpTo(maxLength)(value, path, ctx);
     const languages = Object.keys(value);
-    if (languages.length === 0) refuse({ kind: 'wrong', path, expected: 'text' });
-    return object(Object.fromEntries(languages.map((one) => [one, text(characters)])))(
-      value,
-      path,
-      ctx,
-    );
+    if (languages.length === 0) throwProblems({ kind: 'wrong', path, expected: 'text' });
+    return objectWith(
+      Object.fromEntries(languages.map((language) => [language, stringUpTo(maxLength)])),
+    )(value, path, ctx);
   };
 
-const words = wording(most.watch);
+const longText = localizedTextReader(SCENARIO_LIMITS.watch);
 
-const id = whole(0, 999);
+const id = integerBetween(0, 999);
 
-const answer: Reader<Answer> = together(
-  some({ id }) as Reader<Pick<Answer, 'id'>>,
-  object<Omit<Answer, 'id'>>({
-    say: words,
-    right: usually(false, flag),
-    reply: usually('', words),
+const answer: Validator<LessonAnswer> = mergeValidators(
+  optionalFields({ id }) as Validator<Pick<LessonAnswer, 'id'>>,
+  objectWith<Omit<LessonAnswer, 'id'>>({
+    say: longText,
+    right: withDefault(false, anyBoolean),
+    reply: withDefault('', longText),
   }),
 );
 
-const row = object<FigureRow>({
-  name: text(most.title),
-  log: list(most.columns, (value, path, ctx) =>
-    value === null ? nothing(value, path, ctx) : whole(1, bounds.term)(value, path, ctx),
+const figureRow = objectWith<LogFigureRow>({
+  name: stringUpTo(SCENARIO_LIMITS.title),
+  log: listOf(SCENARIO_LIMITS.columns, (value, path, ctx) =>
+    value === null
+      ? onlyNull(value, path, ctx)
+      : integerBetween(1, RUN_FILE_LIMITS.term)(value, path, ctx),
   ),
 });
 
 /** `nodes` is the size of the run's largest cluster. */
-export function stepsOf(nodes: number): Reader<readonly Step[]> {
-  const claim = claimOf(nodes);
-  const time = object({ at: whole(0, most.time) });
-  const until: Reader<Until> = (value, path, ctx) =>
-    isObject(value) && Object.hasOwn(value, 'at')
+export function lessonStepsReader(nodes: number): Validator<readonly LessonStep[]> {
+  const claim = claimReader(nodes);
+  const time = objectWith({ at: integerBetween(0, SCENARIO_LIMITS.time) });
+  const until: Validator<StepEndCondition> = (value, path, ctx) =>
+    isJsonObject(value) && Object.hasOwn(value, 'at')
       ? time(value, path, ctx)
       : claim(value, path, ctx);
-  const step = some<Required<Step>>({
+  const step = optionalFields<Required<LessonStep>>({
     id,
-    shows: oneOf(PARTS, 'page-part'),
-    say: words,
-    figure: list(LIMITS.rows, row),
-    bet: flag,
-    ask: words,
-    answers: list(LIMITS.answers, answer),
-    points: list(LIMITS.answers, words),
-    do: words,
+    shows: oneOfWords(PAGE_PARTS_IN_COURSE_ORDER, 'page-part'),
+    say: longText,
+    figure: listOf(LIMITS.rows, figureRow),
+    bet: anyBoolean,
+    ask: longText,
+    answers: listOf(LIMITS.answers, answer),
+    points: listOf(LIMITS.answers, longText),
+    do: longText,
     until,
-    seen: words,
-  }) as Reader<Step>;
-  return list(LIMITS.steps, step);
+    seen: longText,
+  }) as Validator<LessonStep>;
+  return listOf(LIMITS.steps, step);
 }
 
-export const parts = <T>(part: Reader<T>): Reader<readonly T[]> => list(LIMITS.parts, part);
+export const lessonPartsReader = <T>(part: Validator<T>): Validator<readonly T[]> =>
+  listOf(LIMITS.parts, part);

@@ -1,10 +1,10 @@
-import type { Lesson, Part } from './document.js';
-import { questionsIn } from './questions.js';
-import type { Step, Wording } from './steps.js';
-import { stretchesOf, type Stretch } from './step-ranges.js';
+import type { Lesson, LessonPart } from './document.js';
+import { listLessonQuestions } from './questions.js';
+import type { LessonStep, LocalizedText } from './steps.js';
+import { computeStepRanges, type LessonStepRange } from './step-ranges.js';
 
 /** Problems with a step whose format is valid. */
-export type Fault =
+export type LessonProblemKind =
   /** The agenda has no further command for the learner. */
   | 'nothing-to-do'
   /** The run never reaches the end of the step. */
@@ -25,8 +25,8 @@ export type Fault =
   | 'not-in-all-languages';
 
 /** A problem and its place. */
-export interface StepFault {
-  readonly fault: Fault;
+export interface LessonStepProblem {
+  readonly fault: LessonProblemKind;
   /** Counted from 1; null if the lesson has only one run. */
   readonly run: number | null;
   /** Counted from 1 within its run. */
@@ -34,21 +34,21 @@ export interface StepFault {
 }
 
 /** All problems with a lesson. To find them, each of its runs is played. */
-export function faultsIn(
+export function validateLesson(
   lesson: Pick<Lesson, 'parts' | 'test'>,
-  stretchesIn: (part: Part) => readonly Stretch[] = stretchesOf,
-): readonly StepFault[] {
+  rangesOf: (part: LessonPart) => readonly LessonStepRange[] = computeStepRanges,
+): readonly LessonStepProblem[] {
   const { parts, test } = lesson;
-  const mixedUp = stepsWithSameId(lesson);
-  let before = 0;
+  const duplicates = stepsWithSameId(lesson);
+  let stepsSoFar = 0;
   return parts.flatMap((part, i) => {
-    const first = before;
-    before += part.steps.length;
-    const stretches = stretchesIn(part);
+    const firstStep = stepsSoFar;
+    stepsSoFar += part.steps.length;
+    const ranges = rangesOf(part);
     return part.steps.flatMap((step, j) => {
-      const faults = [...faultsOf(step, stretches[j] as Stretch, test)];
-      if (mixedUp.has(first + j)) faults.push('same-id');
-      return faults.map((fault) => ({
+      const problems = [...validateLessonStep(step, ranges[j] as LessonStepRange, test)];
+      if (duplicates.has(firstStep + j)) problems.push('same-id');
+      return problems.map((fault) => ({
         fault,
         run: parts.length === 1 ? null : i + 1,
         step: j + 1,
@@ -59,36 +59,48 @@ export function faultsIn(
 
 /** The numbers of steps whose question repeats an earlier number, or has answers with the same number. */
 function stepsWithSameId(lesson: Pick<Lesson, 'parts'>): ReadonlySet<number> {
-  const known = new Set<number>();
-  const repeated = questionsIn(lesson).filter(({ id, answers }) => {
-    const isRepeated = known.has(id) || new Set(answers.map((one) => one.id)).size < answers.length;
-    known.add(id);
+  const usedIds = new Set<number>();
+  const repeated = listLessonQuestions(lesson).filter(({ id, answers }) => {
+    const isRepeated =
+      usedIds.has(id) || new Set(answers.map((one) => one.id)).size < answers.length;
+    usedIds.add(id);
     return isRepeated;
   });
   return new Set(repeated.map(({ step }) => step));
 }
 
 /** Answers in a test need no replies. */
-export function faultsOf(step: Step, { lacks }: Stretch, isTest = false): readonly Fault[] {
-  const { ask, answers, points, do: deed } = step;
-  const faults: readonly (readonly [Fault, boolean])[] = [
+export function validateLessonStep(
+  step: LessonStep,
+  { lacks }: LessonStepRange,
+  isTest = false,
+): readonly LessonProblemKind[] {
+  const { ask, answers, points, do: action } = step;
+  const problems: readonly (readonly [LessonProblemKind, boolean])[] = [
     ['nothing-to-do', lacks === 'do'],
     ['never-there', lacks === 'until'],
     ['half-a-question', (ask === undefined) !== (answers === undefined && points === undefined)],
     ['one-answer', answers?.length === 1],
     ['not-one-right', answers?.filter(({ right }) => right).length !== (answers && 1)],
     ['no-reply', !isTest && answers?.some(({ reply }) => reply === '') === true],
-    ['only-says', ask === undefined && deed === undefined && step.bet !== true],
-    ['not-in-all-languages', new Set(wordingsOf(step).map(languagesOf)).size > 1],
+    ['only-says', ask === undefined && action === undefined && step.bet !== true],
+    ['not-in-all-languages', new Set(textsOf(step).map(languagesOf)).size > 1],
   ];
-  return faults.filter(([, isSo]) => isSo).map(([fault]) => fault);
+  return problems.filter(([, applies]) => applies).map(([fault]) => fault);
 }
 
-function wordingsOf({ say, ask, answers = [], points = [], do: deed, seen }: Step): Wording[] {
+function textsOf({
+  say,
+  ask,
+  answers = [],
+  points = [],
+  do: action,
+  seen,
+}: LessonStep): LocalizedText[] {
   const replies = answers.flatMap((answer) => [answer.say, answer.reply]);
-  const all = [say, ask, deed, seen, ...replies, ...points];
-  return all.filter((one) => one !== undefined && one !== '') as Wording[];
+  const all = [say, ask, action, seen, ...replies, ...points];
+  return all.filter((one) => one !== undefined && one !== '') as LocalizedText[];
 }
 
-const languagesOf = (wording: Wording) =>
-  typeof wording === 'string' ? '' : Object.keys(wording).toSorted().join(' ');
+const languagesOf = (text: LocalizedText) =>
+  typeof text === 'string' ? '' : Object.keys(text).toSorted().join(' ');

@@ -1,26 +1,30 @@
-import { PROPERTIES } from '../../core/safety/safety-state.js';
-import { ANY } from './claim.js';
-import { topics, type ScenarioName } from './names.js';
-import type { Step, Until } from './steps.js';
+import { FIGURE_3_PROPERTIES } from '../../core/safety/safety-state.js';
+import { CLAIM_WILDCARD } from './claim.js';
+import { SCENARIOS_BY_TOPIC, type ScenarioName } from './names.js';
+import type { LessonStep, StepEndCondition } from './steps.js';
 
 /* Parts of a scenario that the first release does not know. A file with any of them needs the second version. */
 
-export const LATER_NAMES: ReadonlySet<ScenarioName | null> = new Set([
-  ...topics.beyond,
-  ...topics.members,
+export const VERSION_2_SCENARIO_NAMES: ReadonlySet<ScenarioName | null> = new Set([
+  ...SCENARIOS_BY_TOPIC.beyond,
+  ...SCENARIOS_BY_TOPIC.members,
   'change-the-members',
 ] as const);
-const LATER_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];
+const VERSION_2_CLAIMS = ['answered', 'snapshot', 'members', 'changes', 'changesRefused'];
 
-export function isLaterStep({ id, bet, answers = [], until }: Step): boolean {
-  const later = [id, bet, ...answers.map((answer) => answer.id)];
-  return later.some((one) => one !== undefined) || (until !== undefined && isLaterClaim(until));
+export function stepNeedsVersion2({ id, bet, answers = [], until }: LessonStep): boolean {
+  const version2Fields = [id, bet, ...answers.map((answer) => answer.id)];
+  return (
+    version2Fields.some((one) => one !== undefined) ||
+    (until !== undefined && claimNeedsVersion2(until))
+  );
 }
 
-export function isLaterClaim(claim: Until): boolean {
-  if ('violation' in claim) return ![ANY, ...PROPERTIES].includes(claim.violation);
-  const isAdding = Object.values(claim)
+export function claimNeedsVersion2(claim: StepEndCondition): boolean {
+  if ('violation' in claim)
+    return ![CLAIM_WILDCARD, ...FIGURE_3_PROPERTIES].includes(claim.violation);
+  const usesAddCommand = Object.values(claim)
     .flat()
     .some((value) => typeof value === 'string' && value.startsWith('ADD '));
-  return isAdding || LATER_CLAIMS.some((name) => name in claim);
+  return usesAddCommand || VERSION_2_CLAIMS.some((name) => name in claim);
 }

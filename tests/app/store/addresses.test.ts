@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Introduction } from '../../../src/external/live/parse-events.js';
-import { leadsAway, nodesAt, readAddresses } from '../../../src/app/store/attached/addresses.js';
+import type { LiveNodeInfo } from '../../../src/external/live/parse-events.js';
+import {
+  hasRemoteAddress,
+  resolveClusterNodes,
+  parseNodeAddresses,
+} from '../../../src/app/store/attached/addresses.js';
 
 describe('Parsing node addresses', () => {
   it.each([
@@ -9,13 +13,13 @@ describe('Parsing node addresses', () => {
     ['with spaces and trailing slashes', ' http://127.0.0.1:7001/  http://127.0.0.1:7002/ '],
     ['with duplicates', '127.0.0.1:7001 127.0.0.1:7002 http://127.0.0.1:7001'],
   ])('accepts addresses %s', (_, text) => {
-    expect(readAddresses(text)).toEqual({
+    expect(parseNodeAddresses(text)).toEqual({
       origins: ['http://127.0.0.1:7001', 'http://127.0.0.1:7002'],
     });
   });
 
   it('accepts host names and IPv6 addresses', () => {
-    expect(readAddresses('localhost:7001 [::1]:7002 https://node.example')).toEqual({
+    expect(parseNodeAddresses('localhost:7001 [::1]:7002 https://node.example')).toEqual({
       origins: ['http://localhost:7001', 'http://[::1]:7002', 'https://node.example'],
     });
   });
@@ -28,8 +32,8 @@ describe('Parsing node addresses', () => {
     ['https://node.example', true],
     ['127.0.0.1.node.example:7001', true],
     ['localhost.example:7001', true],
-  ])('detects whether “%s” contains a remote address', (text, away) => {
-    expect(leadsAway(text)).toBe(away);
+  ])('detects whether “%s” contains a remote address', (text, isRemote) => {
+    expect(hasRemoteAddress(text)).toBe(isRemote);
   });
 
   it.each([
@@ -43,19 +47,19 @@ describe('Parsing node addresses', () => {
     ['javascript:alert(1)', { kind: 'bad-address', text: 'javascript:alert(1)' }],
     ['ftp://127.0.0.1:21', { kind: 'bad-address', text: 'ftp://127.0.0.1:21' }],
   ])('rejects “%s”, which is not a list of addresses', (text, problem) => {
-    expect(readAddresses(text)).toEqual(problem);
+    expect(parseNodeAddresses(text)).toEqual(problem);
   });
 
   it('rejects more addresses than the page can show', () => {
     const text = Array.from({ length: 10 }, (_, i) => `127.0.0.1:700${i}`).join(' ');
-    expect(readAddresses(text)).toEqual({ kind: 'too-many', most: 9 });
+    expect(parseNodeAddresses(text)).toEqual({ kind: 'too-many', most: 9 });
   });
 });
 
 const origin = (i: number) => `http://127.0.0.1:700${i}`;
 const ids = ['S1', 'S2', 'S3'];
 
-function introduction(id: string, peers = ids): Introduction {
+function nodeInfo(id: string, peers = ids): LiveNodeInfo {
   return {
     id,
     boot: `boot of ${id}`,
@@ -71,28 +75,28 @@ function introduction(id: string, peers = ids): Introduction {
 
 describe('Resolving the nodes of a cluster', () => {
   it('lists the nodes that replied, sorted by name', () => {
-    const found = nodesAt(
+    const found = resolveClusterNodes(
       [origin(2), origin(1), origin(3)],
-      ['S2', 'S1', 'S3'].map((id) => introduction(id)),
+      ['S2', 'S1', 'S3'].map((id) => nodeInfo(id)),
     );
     expect(found).toMatchObject({
-      nodes: ids.map((id, i) => ({ id, origin: origin(i + 1), met: { id } })),
+      nodes: ids.map((id, i) => ({ id, origin: origin(i + 1), info: { id } })),
     });
   });
 
   it('finds all peers from a single address', () => {
-    expect(nodesAt([origin(2)], [introduction('S2')])).toMatchObject({
+    expect(resolveClusterNodes([origin(2)], [nodeInfo('S2')])).toMatchObject({
       nodes: [
-        { id: 'S1', origin: origin(1), met: null },
+        { id: 'S1', origin: origin(1), info: null },
         { id: 'S2', origin: origin(2) },
-        { id: 'S3', origin: origin(3), met: null },
+        { id: 'S3', origin: origin(3), info: null },
       ],
     });
   });
 
   it('names a node that does not reply as its peers do', () => {
-    expect(nodesAt([origin(1), origin(2)], [null, introduction('S2')])).toMatchObject({
-      nodes: [{ id: 'S1', origin: origin(1), met: null }, { id: 'S2' }, { id: 'S3' }],
+    expect(resolveClusterNodes([origin(1), origin(2)], [null, nodeInfo('S2')])).toMatchObject({
+      nodes: [{ id: 'S1', origin: origin(1), info: null }, { id: 'S2' }, { id: 'S3' }],
     });
   });
 
@@ -101,28 +105,28 @@ describe('Resolving the nodes of a cluster', () => {
     [
       'a server replies that is not a node',
       [origin(1), origin(5)],
-      [introduction('S1'), undefined],
+      [nodeInfo('S1'), undefined],
       { kind: 'no-node', address: origin(5) },
     ],
     [
       'two nodes have the same name',
       [origin(1), 'http://localhost:7001'],
-      [introduction('S1'), introduction('S1')],
+      [nodeInfo('S1'), nodeInfo('S1')],
       { kind: 'same-node', id: 'S1', addresses: [origin(1), 'http://localhost:7001'] },
     ],
     [
       'a node belongs to another cluster',
       [origin(1), origin(4)],
-      [introduction('S1'), introduction('S4', ['S4', 'S5'])],
+      [nodeInfo('S1'), nodeInfo('S4', ['S4', 'S5'])],
       { kind: 'stranger', address: origin(4) },
     ],
     [
       'an address does not reply and no node lists it as a peer',
       [origin(1), origin(8)],
-      [introduction('S1'), null],
+      [nodeInfo('S1'), null],
       { kind: 'stranger', address: origin(8) },
     ],
-  ])('fails when %s', (_, origins, answers, problem) => {
-    expect(nodesAt(origins, answers)).toEqual(problem);
+  ])('fails when %s', (_, origins, replies, problem) => {
+    expect(resolveClusterNodes(origins, replies)).toEqual(problem);
   });
 });

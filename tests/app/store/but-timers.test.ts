@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { draftOf, emptyNode } from '../../../src/core/raft/node.js';
-import type { Command } from '../../../src/core/simulation/command.js';
-import { command, led, pass } from '../../support/moments.js';
-import { looksTheSame, sameButTimers } from '../../../src/app/store/equal-ignoring-timers.js';
+import { mutableCopyOfNode, createEmptyNode } from '../../../src/core/raft/node.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import { applyUserCommand, firstLeaderMoment, playFor } from '../../support/moments.js';
+import {
+  areWorldsEqualIgnoringTimers,
+  arePropsEqualIgnoringTimers,
+} from '../../../src/app/store/equal-ignoring-timers.js';
 
 describe('Comparing a node’s props while ignoring timers', () => {
-  const node = emptyNode('S1', ['S2', 'S3']);
+  const node = createEmptyNode('S1', ['S2', 'S3']);
   const server = { id: 'S1', status: 'up', node };
   const led = {
     nextIndex: { S2: 1 },
@@ -13,47 +16,58 @@ describe('Comparing a node’s props while ignoring timers', () => {
     heartbeatTimer: { deadline: 100, duration: 100 },
   };
   const withNode = (changed: object) => ({
-    server: { ...server, node: { ...draftOf(node), ...changed } },
+    server: { ...server, node: { ...mutableCopyOfNode(node), ...changed } },
   });
 
   it('finds them equal when only a timer changed', () => {
     const later = { deadline: 900, duration: 300 };
-    expect(sameButTimers({ server }, withNode({ electionTimer: later }))).toBe(true);
-    const beating = { ...led, heartbeatTimer: later };
-    expect(sameButTimers(withNode({ leadership: led }), withNode({ leadership: beating }))).toBe(
-      true,
-    );
+    expect(arePropsEqualIgnoringTimers({ server }, withNode({ electionTimer: later }))).toBe(true);
+    const withNewTimer = { ...led, heartbeatTimer: later };
+    expect(
+      arePropsEqualIgnoringTimers(
+        withNode({ leadership: led }),
+        withNode({ leadership: withNewTimer }),
+      ),
+    ).toBe(true);
   });
 
   it('finds them different when the term, log, role or matchIndex changed', () => {
-    expect(sameButTimers({ server }, withNode({ currentTerm: 1 }))).toBe(false);
+    expect(arePropsEqualIgnoringTimers({ server }, withNode({ currentTerm: 1 }))).toBe(false);
     expect(
-      sameButTimers({ server }, withNode({ log: node.log.append({ term: 1, command: '' }) })),
+      arePropsEqualIgnoringTimers(
+        { server },
+        withNode({ log: node.log.append({ term: 1, command: '' }) }),
+      ),
     ).toBe(false);
-    expect(sameButTimers({ server }, withNode({ leadership: led }))).toBe(false);
-    const ahead = { ...led, matchIndex: { S2: 1 } };
-    expect(sameButTimers(withNode({ leadership: led }), withNode({ leadership: ahead }))).toBe(
-      false,
-    );
+    expect(arePropsEqualIgnoringTimers({ server }, withNode({ leadership: led }))).toBe(false);
+    const withNewMatchIndex = { ...led, matchIndex: { S2: 1 } };
+    expect(
+      arePropsEqualIgnoringTimers(
+        withNode({ leadership: led }),
+        withNode({ leadership: withNewMatchIndex }),
+      ),
+    ).toBe(false);
   });
 
   it('finds them different when another prop is changed or added', () => {
-    expect(sameButTimers({ server, cell: 98 }, { server, cell: 72 })).toBe(false);
-    expect(sameButTimers<object>({ server }, { server, children: 'a mark' })).toBe(false);
+    expect(arePropsEqualIgnoringTimers({ server, cell: 98 }, { server, cell: 72 })).toBe(false);
+    expect(arePropsEqualIgnoringTimers<object>({ server }, { server, children: 'a mark' })).toBe(
+      false,
+    );
   });
 });
 
 describe('Comparing worlds while ignoring timers', () => {
-  const before = pass(led(), 50);
+  const before = playFor(firstLeaderMoment(), 50);
 
   it('finds them equal when only heartbeats were exchanged', () => {
-    const later = pass(before, 1000);
+    const later = playFor(before, 1000);
     expect(later.world.events).toBeGreaterThan(before.world.events + 40);
     expect(later.world.exchanges).not.toBe(before.world.exchanges);
-    expect(looksTheSame(before.world, later.world)).toBe(true);
+    expect(areWorldsEqualIgnoringTimers(before.world, later.world)).toBe(true);
   });
 
-  const deeds: readonly Command[] = [
+  const commands: readonly SimulationCommand[] = [
     { do: 'kill', node: 'S1' },
     { do: 'freeze', node: 'S1' },
     { do: 'time-out', node: 'S1' },
@@ -66,10 +80,12 @@ describe('Comparing worlds while ignoring timers', () => {
     { do: 'cluster', nodes: 5, preset: 'figure-2' },
   ];
 
-  it.each(deeds.map((deed) => [deed.do, deed] as const))(
+  it.each(commands.map((action) => [action.do, action] as const))(
     'finds them different after the command %s',
-    (_, deed) => {
-      expect(looksTheSame(before.world, command(before, deed).world)).toBe(false);
+    (_, action) => {
+      expect(
+        areWorldsEqualIgnoringTimers(before.world, applyUserCommand(before, action).world),
+      ).toBe(false);
     },
   );
 });

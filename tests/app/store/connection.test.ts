@@ -1,21 +1,21 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Connection } from '../../../src/app/store/attached/connection.js';
-import type { Introduction } from '../../../src/external/live/parse-events.js';
-import { Processes } from '../../support/processes.js';
+import { NodeConnection } from '../../../src/app/store/attached/connection.js';
+import type { LiveNodeInfo } from '../../../src/external/live/parse-events.js';
+import { SimulatedProcesses } from '../../support/processes.js';
 
 /** A browser's event stream with messages from a test. */
-class Stream extends EventTarget {
-  static opened: Stream[] = [];
-  readonly asked: string;
+class FakeEventSource extends EventTarget {
+  static opened: FakeEventSource[] = [];
+  readonly query: string;
   isClosed = false;
 
   constructor(url: string) {
     super();
-    this.asked = new URL(url).search;
-    Stream.opened.push(this);
+    this.query = new URL(url).search;
+    FakeEventSource.opened.push(this);
   }
 
-  tell(data: string): void {
+  emit(data: string): void {
     this.dispatchEvent(new MessageEvent('message', { data }));
   }
 
@@ -24,7 +24,7 @@ class Stream extends EventTarget {
   }
 }
 
-const met: Introduction = {
+const nodeInfo: LiveNodeInfo = {
   id: 'S1',
   boot: 'S1-1',
   now: 0,
@@ -34,16 +34,16 @@ const met: Introduction = {
   allowsFaults: false,
 };
 
-const steps = new Processes({ seed: 1 })
-  .pass(2000)
+const steps = new SimulatedProcesses({ seed: 1 })
+  .advanceBy(2000)
   .arrivals.flatMap(({ heard }) =>
     heard.kind === 'step' && heard.step.node === 'S1' ? [heard.step] : [],
   );
 
 beforeEach(() => {
   vi.useFakeTimers();
-  vi.stubGlobal('EventSource', Stream);
-  Stream.opened = [];
+  vi.stubGlobal('EventSource', FakeEventSource);
+  FakeEventSource.opened = [];
 });
 
 afterEach(() => {
@@ -54,27 +54,27 @@ afterEach(() => {
 describe('The connection to a real node', () => {
   it('requests the full state after an invalid step, and disconnects when that is invalid too', () => {
     const heard: number[] = [];
-    let gone = 0;
+    let disconnects = 0;
     const listener = {
-      onMet: () => undefined,
+      onConnected: () => undefined,
       onStep: ({ seq }: { readonly seq: number }) => heard.push(seq),
-      onGone: () => gone++,
+      onDisconnected: () => disconnects++,
     };
-    const connection = new Connection('S1', 'http://127.0.0.1:7001', listener, met);
-    const [first] = Stream.opened;
-    expect(first?.asked).toBe('?boot=S1-1&after=0');
-    first?.tell(JSON.stringify(steps[0]));
-    first?.tell('{"seq":2}');
+    const connection = new NodeConnection('S1', 'http://127.0.0.1:7001', listener, nodeInfo);
+    const [first] = FakeEventSource.opened;
+    expect(first?.query).toBe('?boot=S1-1&after=0');
+    first?.emit(JSON.stringify(steps[0]));
+    first?.emit('{"seq":2}');
     expect(first?.isClosed).toBe(true);
-    const second = Stream.opened[1];
-    expect(second?.asked).toBe('?boot=S1-1');
-    second?.tell(JSON.stringify({ ...steps[3], input: { kind: 'snapshot' } }));
-    second?.tell(JSON.stringify(steps[4]));
+    const second = FakeEventSource.opened[1];
+    expect(second?.query).toBe('?boot=S1-1');
+    second?.emit(JSON.stringify({ ...steps[3], input: { kind: 'snapshot' } }));
+    second?.emit(JSON.stringify(steps[4]));
     expect(heard).toEqual([1, 4, 5]);
-    expect(gone).toBe(0);
-    second?.tell('nonsense');
-    Stream.opened[2]?.tell('nonsense');
-    expect([gone, Stream.opened.length]).toEqual([1, 3]);
+    expect(disconnects).toBe(0);
+    second?.emit('nonsense');
+    FakeEventSource.opened[2]?.emit('nonsense');
+    expect([disconnects, FakeEventSource.opened.length]).toEqual([1, 3]);
     connection.close();
   });
 });

@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
-import { documentOf, openDocument } from '../../../src/app/store/run-document.js';
-import { opening } from '../../../src/app/store/default-run.js';
+import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { leave } from '../../../src/app/shell/escape-key.js';
-import { preferences } from '../../support/preferences.js';
+import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 
-const own = () => createRaftarium(opening, preferences);
+const openOwnRun = () => createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
 
-function scenario(): Raftarium {
-  const raftarium = own();
-  const document = scenarioCalled('replication');
+function openScenario(): Raftarium {
+  const raftarium = openOwnRun();
+  const document = loadScenario('replication');
   const subject = { name: 'replication', title: null, watch: null, expect: null } as const;
-  openDocument(raftarium, { ...document, subject });
+  openRunDocument(raftarium, { ...document, subject });
   return raftarium;
 }
 
-function lecture(): Raftarium {
-  const raftarium = own();
-  raftarium.present(true);
+function openLecture(): Raftarium {
+  const raftarium = openOwnRun();
+  raftarium.setPresenting(true);
   return raftarium;
 }
 
-const place = (raftarium: Raftarium) => ({
+const positionOf = (raftarium: Raftarium) => ({
   branch: raftarium.branch().id,
   time: raftarium.playhead().time,
   events: raftarium.playhead().moment.world.events,
@@ -34,73 +34,76 @@ const step = (raftarium: Raftarium, times: number, direction: 1 | -1 = 1) => {
 };
 
 describe('A detour', () => {
-  const ways = {
-    Escape: (raftarium: Raftarium) => leave(raftarium),
+  const exits = {
+    Escape: (raftarium: Raftarium) => handleEscapeKey(raftarium),
     'a step back past its start': (raftarium: Raftarium) => {
       while (raftarium.branch().parent !== null) raftarium.stepOver(-1);
     },
   };
-  const runs = { 'a scenario': scenario, 'a lecture': lecture };
-  const all = Object.entries(runs).flatMap(([run, open]) =>
-    Object.entries(ways).map(([way, goBack]) => ({ run, open, way, goBack })),
+  const runs = { 'a scenario': openScenario, 'a lecture': openLecture };
+  const cases = Object.entries(runs).flatMap(([run, open]) =>
+    Object.entries(exits).map(([way, goBack]) => ({ run, open, way, goBack })),
   );
 
-  it.each(all)('from $run ends with $way, and the run continues unchanged', ({ open, goBack }) => {
-    const [raftarium, other] = [open(), open()];
-    step(raftarium, 4);
-    // Between two events
-    raftarium.moveBy(0.5);
-    const before = place(raftarium);
-    raftarium.inspect({ kind: 'node', id: 'S1' });
-    raftarium.dispatch({ do: 'kill', node: 'S1' });
-    step(raftarium, 3);
-    raftarium.dispatch({ do: 'kill', node: 'S2' });
-    step(raftarium, 2);
-    goBack(raftarium);
-    expect(place(raftarium)).toEqual(before);
+  it.each(cases)(
+    'from $run ends with $way, and the run continues unchanged',
+    ({ open, goBack }) => {
+      const [raftarium, other] = [open(), open()];
+      step(raftarium, 4);
+      // Between two events
+      raftarium.seekBy(0.5);
+      const before = positionOf(raftarium);
+      raftarium.inspect({ kind: 'node', id: 'S1' });
+      raftarium.dispatch({ do: 'kill', node: 'S1' });
+      step(raftarium, 3);
+      raftarium.dispatch({ do: 'kill', node: 'S2' });
+      step(raftarium, 2);
+      goBack(raftarium);
+      expect(positionOf(raftarium)).toEqual(before);
 
-    step(raftarium, 5);
-    step(other, 9);
-    expect(raftarium.playhead().moment.world).toEqual(other.playhead().moment.world);
-    // The detour stays.
-    expect(raftarium.run().branches.map(({ actions }) => actions.length)).toEqual([0, 2]);
-  });
+      step(raftarium, 5);
+      step(other, 9);
+      expect(raftarium.playhead().moment.world).toEqual(other.playhead().moment.world);
+      // The detour stays.
+      expect(raftarium.run().branches.map(({ actions }) => actions.length)).toEqual([0, 2]);
+    },
+  );
 
   it('from the past of the user’s own run returns to its start on Escape', () => {
-    const raftarium = own();
+    const raftarium = openOwnRun();
     step(raftarium, 4);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
-    expect(raftarium.store.getState().left).toBeNull();
+    expect(raftarium.store.getState().detourStart).toBeNull();
     step(raftarium, 4);
     step(raftarium, 6, -1);
-    const before = place(raftarium);
+    const before = positionOf(raftarium);
     raftarium.dispatch({ do: 'kill', node: 'S2' });
     // Stepping back shows your own run again, not the one before.
     step(raftarium, 2, -1);
     expect(raftarium.branch().id).not.toBe(before.branch);
-    leave(raftarium);
-    expect(place(raftarium)).toEqual(before);
+    handleEscapeKey(raftarium);
+    expect(positionOf(raftarium)).toEqual(before);
   });
 
   it('can still be ended after switching to another run and back', () => {
-    const raftarium = scenario();
+    const raftarium = openScenario();
     step(raftarium, 4);
-    const before = place(raftarium);
+    const before = positionOf(raftarium);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
-    raftarium.begin(opening);
-    raftarium.comeBack();
-    leave(raftarium);
-    expect(place(raftarium)).toEqual(before);
+    raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
+    raftarium.returnToPreviousRun();
+    handleEscapeKey(raftarium);
+    expect(positionOf(raftarium)).toEqual(before);
   });
 
   it('is saved with its run', () => {
-    const raftarium = scenario();
+    const raftarium = openScenario();
     step(raftarium, 4);
     raftarium.dispatch({ do: 'kill', node: 'S1' });
     step(raftarium, 3);
-    const again = own();
-    expect(openDocument(again, documentOf(raftarium))).toEqual([]);
-    expect(again.playhead().moment.world).toEqual(raftarium.playhead().moment.world);
-    expect(again.run().data()).toEqual(raftarium.run().data());
+    const reopened = openOwnRun();
+    expect(openRunDocument(reopened, toRunDocument(raftarium))).toEqual([]);
+    expect(reopened.playhead().moment.world).toEqual(raftarium.playhead().moment.world);
+    expect(reopened.run().toData()).toEqual(raftarium.run().toData());
   });
 });

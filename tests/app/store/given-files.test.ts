@@ -4,41 +4,41 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { openFiles } from '../../../src/app/features/share/open-files.js';
-import { preferences } from '../../support/preferences.js';
+import { openUserFiles } from '../../../src/app/features/share/open-files.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const trace = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8');
 const run = '{ "raftarium": 1, "seed": 5 }';
 const lesson = readFileSync('src/teaching/scenarios/lessons/one-two.json', 'utf8');
 
 /** A page that received a file, and its error message. */
-async function given(name: string, bytes: string | Uint8Array<ArrayBuffer>) {
-  const raftarium = createRaftarium({ seed: 1 }, preferences);
-  const isOpen = await openFiles(raftarium, [new File([bytes], name)]);
+async function openFile(name: string, bytes: string | Uint8Array<ArrayBuffer>) {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  const isOpen = await openUserFiles(raftarium, [new File([bytes], name)]);
   return { raftarium, isOpen, problems: raftarium.store.getState().problems };
 }
 
-const PACKINGS = {
+const ENCODINGS = {
   'in UTF-16, as PowerShell saves it': (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
   'compressed with gzip': (text: string) => gzipSync(text),
 };
 
-describe.each(Object.entries(PACKINGS))('A file %s', (_, pack) => {
-  const packed = (text: string) => new Uint8Array(pack(text));
+describe.each(Object.entries(ENCODINGS))('A file %s', (_, encode) => {
+  const encoded = (text: string) => new Uint8Array(encode(text));
 
   it('opens as a trace', async () => {
-    const { isOpen, raftarium } = await given('run.ndjson', packed(trace));
+    const { isOpen, raftarium } = await openFile('run.ndjson', encoded(trace));
     expect([isOpen, raftarium.run() instanceof RecordedRun]).toEqual([true, true]);
   });
 
   it('opens as a saved run', async () => {
-    const { raftarium } = await given('run.json', packed(run));
+    const { raftarium } = await openFile('run.json', encoded(run));
     expect(raftarium.run().origin.seed).toBe(5);
   });
 
   it('opens as a lesson', async () => {
-    const learning = await given('lesson.json', packed(lesson));
-    expect(learning.raftarium.store.getState().subject?.lesson?.parts).not.toHaveLength(0);
+    const withLesson = await openFile('lesson.json', encoded(lesson));
+    expect(withLesson.raftarium.store.getState().subject?.lesson?.parts).not.toHaveLength(0);
   });
 });
 
@@ -49,11 +49,11 @@ it.each([
   ['', 'empty'],
   [new Uint8Array([0x1f, 0x8b, 8, 0, 1, 2, 3]), 'packed'],
 ] as const)('Opening %j fails with the reason %s', async (bytes, why) => {
-  const { isOpen, problems } = await given('x', bytes);
+  const { isOpen, problems } = await openFile('x', bytes);
   expect([isOpen, problems]).toEqual([false, [{ kind: 'no-trace', file: 'x', why }]]);
 });
 
 it('Opening a run with a JSON syntax error reports its line and column', async () => {
-  const { problems } = await given('x', '{\n  "raftarium": 1\n  "seed": 5\n}');
+  const { problems } = await openFile('x', '{\n  "raftarium": 1\n  "seed": 5\n}');
   expect(problems).toEqual([{ kind: 'no-json', line: 3, column: 3, mistake: 'missing-comma' }]);
 });

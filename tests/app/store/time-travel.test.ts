@@ -1,47 +1,47 @@
 import { words } from '../../support/words.js';
 import { describe, expect, it } from 'vitest';
-import { readDocument, toDocument } from '../../../src/core/history/run-file.js';
-import type { Command } from '../../../src/core/simulation/command.js';
-import { consoleApi } from '../../../src/app/store/console.js';
-import { documentOf, openDocument } from '../../../src/app/store/run-document.js';
+import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import { createConsoleApi } from '../../../src/app/store/console.js';
+import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { preferences } from '../../support/preferences.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 
-const { expected } = words.problems;
+const { expected } = words.fileProblems;
 
-const fresh = () => createRaftarium({ seed: 1 }, preferences);
+const createStore = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 const state = (raftarium: Raftarium) => raftarium.store.getState();
 const eventsOf = (raftarium: Raftarium) => state(raftarium).moment.world.events;
-const kill: Command = { do: 'kill', node: 'S1' };
-const request: Command = { do: 'request', to: 'leader', command: 'SET x = 1' };
+const kill: SimulationCommand = { do: 'kill', node: 'S1' };
+const request: SimulationCommand = { do: 'request', to: 'leader', command: 'SET x = 1' };
 
 /** A run of 900 ms with a request at 500 ms, and the playhead at its end. */
-function told(): Raftarium {
-  const raftarium = fresh();
-  raftarium.moveBy(500);
+function runWithRequest(): Raftarium {
+  const raftarium = createStore();
+  raftarium.seekBy(500);
   raftarium.dispatch(request);
-  raftarium.moveBy(400);
+  raftarium.seekBy(400);
   return raftarium;
 }
 
 describe('Going back and forward', () => {
   it('visits the same moments when stepping back and then forward', () => {
-    const raftarium = told();
-    const seen = [];
+    const raftarium = runWithRequest();
+    const visited = [];
     for (let i = 0; i < 30; i++) {
-      seen.push(state(raftarium).moment);
-      raftarium.stepBack();
+      visited.push(state(raftarium).moment);
+      raftarium.stepBackEvent();
     }
-    while (seen.length > 0) {
-      raftarium.step();
-      expect(state(raftarium).moment).toEqual(seen.pop());
+    while (visited.length > 0) {
+      raftarium.stepEvent();
+      expect(state(raftarium).moment).toEqual(visited.pop());
     }
   });
 
   it('skips heartbeats and lost messages, and stops at the same events in both directions', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     raftarium.dispatch({ do: 'configure', settings: { loss: 0.2 } });
-    raftarium.moveBy(600);
+    raftarium.seekBy(600);
     const { feed } = state(raftarium).moment;
     const minor = ['message-lost', 'call-refused', 'reply-ignored'];
     const stops = feed.slice(1).filter(({ fact }) => !minor.includes(fact.kind));
@@ -49,12 +49,12 @@ describe('Going back and forward', () => {
     const end = state(raftarium).moment.world.events;
     expect(expected.length).toBeLessThan(end / 3);
 
-    raftarium.toStart();
-    const there = expected.map(() => {
+    raftarium.seekStart();
+    const forward = expected.map(() => {
       raftarium.stepOver(1);
       return state(raftarium).moment.world.events;
     });
-    expect(there).toEqual(expected);
+    expect(forward).toEqual(expected);
     const back = expected.map(() => {
       raftarium.stepOver(-1);
       return state(raftarium).moment.world.events;
@@ -63,48 +63,48 @@ describe('Going back and forward', () => {
   });
 
   it('steps by one event when only heartbeats follow', () => {
-    const raftarium = fresh();
-    raftarium.moveBy(900);
+    const raftarium = createStore();
+    raftarium.seekBy(900);
     const { events } = state(raftarium).moment.world;
     raftarium.stepOver(1);
     expect(state(raftarium).moment.world.events).toBe(events + 1);
   });
 
   it('steps through every event when the user prefers that', () => {
-    const raftarium = fresh();
-    raftarium.moveBy(900);
-    raftarium.toStart();
-    raftarium.prefer({ everyEvent: true });
-    const seen = [1, 1, 1, -1, -1].map((direction) => {
+    const raftarium = createStore();
+    raftarium.seekBy(900);
+    raftarium.seekStart();
+    raftarium.updatePreferences({ everyEvent: true });
+    const visited = [1, 1, 1, -1, -1].map((direction) => {
       raftarium.stepOver(direction as 1 | -1);
       return state(raftarium).moment.world.events;
     });
-    expect(seen).toEqual([1, 2, 3, 2, 1]);
+    expect(visited).toEqual([1, 2, 3, 2, 1]);
   });
 
   it('never goes before the start', () => {
-    const raftarium = fresh();
-    raftarium.stepBack();
-    raftarium.moveBy(-10);
+    const raftarium = createStore();
+    raftarium.stepBackEvent();
+    raftarium.seekBy(-10);
     expect(raftarium.playhead()).toMatchObject({ time: 0, moment: { world: { events: 0 } } });
   });
 
   it('returns to the same playhead after moving 10 ms back and forward', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     const before = raftarium.playhead();
-    raftarium.moveBy(-10);
+    raftarium.seekBy(-10);
     expect(raftarium.playhead().time).toBe(before.time - 10);
     expect(raftarium.playhead().moment.world.time).toBeLessThanOrEqual(before.time - 10);
-    raftarium.moveBy(10);
+    raftarium.seekBy(10);
     expect(raftarium.playhead()).toEqual(before);
   });
 
   it('goes to the start, to the end, and to any time between', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     const end = eventsOf(raftarium);
-    raftarium.toStart();
+    raftarium.seekStart();
     expect(eventsOf(raftarium)).toBe(0);
-    raftarium.toEnd();
+    raftarium.seekEnd();
     expect(eventsOf(raftarium)).toBe(end);
     raftarium.seekTime(333);
     expect(raftarium.playhead().time).toBe(333);
@@ -113,36 +113,36 @@ describe('Going back and forward', () => {
   });
 
   it('jumps to elections, commits and user actions, and stays put when there is none', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     const kinds = () => state(raftarium).moment.world.event.facts.map(({ kind }) => kind);
-    expect(raftarium.jump('action', -1)).toBe(true);
+    expect(raftarium.jumpToLandmark('action', -1)).toBe(true);
     expect(kinds()).toContain('client-asked');
-    expect(raftarium.jump('commit', 1)).toBe(true);
+    expect(raftarium.jumpToLandmark('commit', 1)).toBe(true);
     expect(kinds()).toContain('committed');
-    expect(raftarium.jump('election', -1)).toBe(true);
+    expect(raftarium.jumpToLandmark('election', -1)).toBe(true);
     expect(kinds()).toContain('election-started');
-    const here = raftarium.playhead();
-    expect(raftarium.jump('election', -1)).toBe(false);
-    expect(raftarium.playhead()).toBe(here);
+    const playhead = raftarium.playhead();
+    expect(raftarium.jumpToLandmark('election', -1)).toBe(false);
+    expect(raftarium.playhead()).toBe(playhead);
   });
 
   it('replays the same run, without a new branch, when playing from the past', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     const { moment } = state(raftarium);
-    raftarium.toStart();
+    raftarium.seekStart();
     raftarium.setSpeed(1);
     raftarium.play();
     for (let now = 0; eventsOf(raftarium) < moment.world.events; now += 100)
       raftarium.tick(16, now);
     expect(state(raftarium).branches).toHaveLength(1);
-    raftarium.seek(moment.world.events);
+    raftarium.seekEvent(moment.world.events);
     expect(state(raftarium).moment).toEqual(moment);
   });
 });
 
 describe('A branch', () => {
   it('is created by a command in the past, and the original stays unchanged', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     const { moment } = state(raftarium);
     raftarium.seekTime(400);
     raftarium.dispatch(kill);
@@ -150,23 +150,23 @@ describe('A branch', () => {
     expect(state(raftarium).branch.id).toBe(second?.id);
     expect(second).toMatchObject({ parent: first?.id, fork: eventsOf(raftarium) - 1 });
     raftarium.goToBranch(first?.id ?? -1);
-    raftarium.toEnd();
+    raftarium.seekEnd();
     expect(state(raftarium).moment).toEqual(moment);
   });
 
   it('is not created by a command at the end of the run', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     raftarium.dispatch(kill);
-    raftarium.step();
+    raftarium.stepEvent();
     raftarium.dispatch({ do: 'restart', node: 'S1' });
     expect(state(raftarium).branches).toHaveLength(1);
   });
 
   it('opens at the current time, or at its end when it is shorter', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     raftarium.seekTime(400);
     raftarium.dispatch(kill);
-    raftarium.moveBy(1000);
+    raftarium.seekBy(1000);
     raftarium.goToBranch(0);
     expect(raftarium.playhead().time).toBe(raftarium.branch().tip.world.time);
     raftarium.seekTime(450);
@@ -176,7 +176,7 @@ describe('A branch', () => {
   });
 
   it('can be renamed', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     raftarium.seekTime(400);
     raftarium.dispatch(kill);
     raftarium.renameBranch(1, 'without S1');
@@ -184,7 +184,7 @@ describe('A branch', () => {
   });
 
   it('opens its parent at the fork when it is deleted while open', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     raftarium.seekTime(400);
     raftarium.dispatch(kill);
     const { fork } = raftarium.branch();
@@ -199,19 +199,19 @@ describe('A branch', () => {
 
 describe('A saved run', () => {
   it('reopens with the same branch, playhead, speed and selection', () => {
-    const raftarium = told();
+    const raftarium = runWithRequest();
     raftarium.seekTime(400);
     raftarium.dispatch(kill);
-    raftarium.moveBy(37);
+    raftarium.seekBy(37);
     raftarium.setSpeed(1 / 10);
     raftarium.select({ kind: 'node', id: 'S3' });
-    const { run, view } = documentOf(raftarium);
-    const read = readDocument(JSON.parse(JSON.stringify(toDocument(run, view))));
+    const { run, view } = toRunDocument(raftarium);
+    const read = parseRunDocument(JSON.parse(JSON.stringify(toRunFileJson(run, view))));
     if (!read.ok) throw new Error(JSON.stringify(read.problems));
-    const other = fresh();
-    expect(openDocument(other, read.value)).toEqual([]);
+    const other = createStore();
+    expect(openRunDocument(other, read.value)).toEqual([]);
     expect(other.playhead()).toEqual(raftarium.playhead());
-    expect(other.run().data()).toEqual(raftarium.run().data());
+    expect(other.run().toData()).toEqual(raftarium.run().toData());
     expect(state(other)).toMatchObject({
       speed: 1 / 10,
       selection: { kind: 'node', id: 'S3' },
@@ -223,8 +223,8 @@ describe('A saved run', () => {
 
 describe('window.raftarium', () => {
   it('advances, seeks, dispatches, plays and pauses the run', async () => {
-    const raftarium = fresh();
-    const api = consoleApi(raftarium);
+    const raftarium = createStore();
+    const api = createConsoleApi(raftarium);
     await api.advance(1000);
     expect(api.span()).toEqual([0, 1000]);
     expect(api.world().servers.some(({ node }) => node.leadership !== null)).toBe(true);
@@ -241,13 +241,15 @@ describe('window.raftarium', () => {
   });
 
   it.each([-1, NaN, Infinity])('rejects a duration of %d ms', (ms) => {
-    const api = consoleApi(fresh());
+    const api = createConsoleApi(createStore());
     expect(() => api.advance(ms)).toThrow(RangeError);
     expect(() => api.seek(ms)).toThrow(RangeError);
   });
 
   it('rejects a duration above the limit', () => {
-    expect(() => consoleApi(fresh()).advance(1e12)).toThrow('at most 100000000 ms at once');
+    expect(() => createConsoleApi(createStore()).advance(1e12)).toThrow(
+      'at most 100000000 ms at once',
+    );
   });
 
   it.each([
@@ -257,9 +259,9 @@ describe('window.raftarium', () => {
     ['kill', expected.object],
     [null, expected.object],
   ])('rejects the command %j with a reason, and changes nothing', (command, why) => {
-    const raftarium = fresh();
+    const raftarium = createStore();
     const before = raftarium.playhead();
-    expect(() => consoleApi(raftarium).dispatch(command as Command)).toThrow(why);
+    expect(() => createConsoleApi(raftarium).dispatch(command as SimulationCommand)).toThrow(why);
     expect(raftarium.playhead()).toBe(before);
     expect(raftarium.branch().actions).toEqual([]);
   });

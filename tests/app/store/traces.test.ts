@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { goToCluster, goToStep, openTraces } from '../../../src/app/store/traces.js';
-import { playRight } from '../../../src/app/features/trace-report/play-right.js';
-import { leftFiles } from '../../../src/app/features/share/kept-files.js';
-import { openFiles } from '../../../src/app/features/share/open-files.js';
-import { reopen } from '../../../src/app/features/share/reopen.js';
+import { goToTraceCluster, goToTraceStep, openTraceFiles } from '../../../src/app/store/traces.js';
+import { openCorrectedBranch } from '../../../src/app/features/trace-report/play-right.js';
+import { traceFilesToStore } from '../../../src/app/features/share/kept-files.js';
+import { openUserFiles } from '../../../src/app/features/share/open-files.js';
+import { restoreSavedTab } from '../../../src/app/features/share/reopen.js';
 import type { SavedTab } from '../../../src/app/features/share/saved-tab.js';
-import { preferences } from '../../support/preferences.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 
-const page = () => createRaftarium({ seed: 1 }, preferences);
+const createStore = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 const savedTab = (run: SavedTab['run']) => ({
   playing: false,
   run,
@@ -23,10 +23,10 @@ const sample = (name: string) =>
   readFileSync(`tests/external/judge/samples/${name}.ndjson`, 'utf8');
 
 /** Opens these texts on a page, and returns the recorded run. */
-async function opened(...texts: readonly string[]) {
-  const raftarium = page();
+async function openTexts(...texts: readonly string[]) {
+  const raftarium = createStore();
   const files = texts.map((text, i) => ({ name: `${i}.ndjson`, text }));
-  const problems = await openTraces(raftarium, files);
+  const problems = await openTraceFiles(raftarium, files);
   const run = raftarium.run();
   if (!(run instanceof RecordedRun)) throw new Error(JSON.stringify(problems));
   const world = () => raftarium.playhead().moment.world;
@@ -35,14 +35,14 @@ async function opened(...texts: readonly string[]) {
 
 describe('A trace of another Raft implementation', () => {
   it('opens at its first wrong step, and plays to its end but no further', async () => {
-    const { raftarium, run, world } = await opened(sample('always-truncates'));
+    const { raftarium, run, world } = await openTexts(sample('always-truncates'));
     expect(world().event.facts).toContainEqual(
       expect.objectContaining({ kind: 'entries-deleted', node: 'S0', despite: 'no-conflict' }),
     );
-    const here = world();
-    raftarium.stepBack();
-    raftarium.step();
-    expect(world()).toEqual(here);
+    const atWrongStep = world();
+    raftarium.stepBackEvent();
+    raftarium.stepEvent();
+    expect(world()).toEqual(atWrongStep);
 
     const { tip } = run.branch(0);
     raftarium.setSpeed(20);
@@ -53,17 +53,17 @@ describe('A trace of another Raft implementation', () => {
     }
     raftarium.tick(1000, Infinity);
     expect([world(), raftarium.playhead().time]).toEqual([tip.world, tip.world.time]);
-    raftarium.step();
+    raftarium.stepEvent();
     expect(world()).toEqual(tip.world);
   });
 
   it('continues as a simulated branch after a command, and the recording stays unchanged', async () => {
-    const { raftarium, run, world } = await opened(sample('right'));
-    raftarium.toEnd();
+    const { raftarium, run, world } = await openTexts(sample('right'));
+    raftarium.seekEnd();
     const { tip } = run.branch(0);
     raftarium.dispatch({ do: 'kill', node: 'S2' });
     expect(world().servers[2]).toMatchObject({ id: 'S2', status: 'down' });
-    raftarium.moveBy(3000);
+    raftarium.seekBy(3000);
     // Unrecorded timers run too.
     expect(world().events).toBeGreaterThan(tip.world.events + 20);
     expect(run.branch(0).tip).toBe(tip);
@@ -71,99 +71,105 @@ describe('A trace of another Raft implementation', () => {
   });
 
   it('replays a wrong step correctly on a branch, with the same message', async () => {
-    const { raftarium, run, world } = await opened(sample('always-truncates'));
-    const { step } = run.gravest!;
-    const [own] = world().servers;
-    playRight(raftarium, run, step, 'right');
+    const { raftarium, run, world } = await openTexts(sample('always-truncates'));
+    const { step } = run.worstFinding!;
+    const [recordedServer] = world().servers;
+    openCorrectedBranch(raftarium, run, step, 'right');
     const { event, servers, time } = world();
     expect(event).toMatchObject({ kind: 'message', exchange: { to: 'S0', from: step.peer } });
-    expect(time).toBe(run.at(0, run.eventOf(step)!).world.time);
-    expect(servers[0]!.node.log.length).toBeGreaterThan(own!.node.log.length);
+    expect(time).toBe(run.at(0, run.eventNumberOf(step)!).world.time);
+    expect(servers[0]!.node.log.length).toBeGreaterThan(recordedServer!.node.log.length);
     // The second time, it is the same branch.
-    playRight(raftarium, run, step, 'right');
+    openCorrectedBranch(raftarium, run, step, 'right');
     expect(run.branches).toHaveLength(2);
   });
 
   it('delivers that message in the corrected replay even when its sending was not recorded', async () => {
     const [, text = ''] =
       /```json\n(.*?)```/s.exec(readFileSync('docs/your-own-run.md', 'utf8')) ?? [];
-    const { raftarium, run, world } = await opened(text);
-    playRight(raftarium, run, run.gravest!.step, 'right');
+    const { raftarium, run, world } = await openTexts(text);
+    openCorrectedBranch(raftarium, run, run.worstFinding!.step, 'right');
     expect(world().event.facts).toContainEqual(
       expect.objectContaining({ kind: 'vote-refused', node: 'S3', candidate: 'S1' }),
     );
   });
 
   it('repeats the later client requests in the corrected replay, whatever their commands are', async () => {
-    const { raftarium, run } = await opened(sample('always-truncates'));
-    playRight(raftarium, run, run.gravest!.step, 'right');
+    const { raftarium, run } = await openTexts(sample('always-truncates'));
+    openCorrectedBranch(raftarium, run, run.worstFinding!.step, 'right');
     const { servers } = raftarium.branch().tip.world;
     const logs = servers.map(({ node }) => [...node.log].map(({ command }) => command));
     expect(logs).toEqual(servers.map(() => ['101', '102', '103', '105']));
   });
 
   it('repeats the later crashes and restarts in the corrected replay', async () => {
-    const { raftarium, run } = await opened(sample('always-truncates'));
-    playRight(raftarium, run, run.gravest!.step, 'right');
+    const { raftarium, run } = await openTexts(sample('always-truncates'));
+    openCorrectedBranch(raftarium, run, run.worstFinding!.step, 'right');
     const { feed, safety } = raftarium.branch().tip;
     // A restarted server applies entries again that others have applied before.
     expect(safety.violations).toEqual([]);
-    const fates = [...feed].flatMap(({ at, fact }) =>
+    const crashesAndRestarts = [...feed].flatMap(({ at, fact }) =>
       fact.kind === 'killed' || fact.kind === 'restarted' ? [[at, fact.kind, fact.node]] : [],
     );
-    expect(fates).toEqual([
+    expect(crashesAndRestarts).toEqual([
       [500, 'killed', 'S1'],
       [729, 'restarted', 'S1'],
     ]);
   });
 
   it('restarts a server with its persistent state in the corrected replay', async () => {
-    const { raftarium, run, world } = await opened(sample('vote-forgotten'));
-    const { step, rule } = run.gravest!;
+    const { raftarium, run, world } = await openTexts(sample('vote-forgotten'));
+    const { step, rule } = run.worstFinding!;
     expect(rule).toBe('persistent-state');
     const votedFor = () => world().servers.find(({ id }) => id === step.node)!.node.votedFor;
     const forgotten = votedFor();
-    playRight(raftarium, run, step, 'right');
+    openCorrectedBranch(raftarium, run, step, 'right');
     expect(world().event.facts).toContainEqual(expect.objectContaining({ kind: 'restarted' }));
     expect([forgotten, votedFor()]).toEqual([null, expect.any(String)]);
   });
 
   it('goes to a step of another cluster in the same file', async () => {
-    const two = `${sample('half')}${sample('right')}`;
-    const { raftarium, run } = await opened(two);
+    const twoClusters = `${sample('half')}${sample('right')}`;
+    const { raftarium, run } = await openTexts(twoClusters);
     const [, other] = run.report.trace.recordings;
-    await goToStep(raftarium, run, other!.steps.at(-1)!);
+    await goToTraceStep(raftarium, run, other!.steps.at(-1)!);
     expect(raftarium.run()).toMatchObject({ recording: other });
-    raftarium.comeBack();
+    raftarium.returnToPreviousRun();
     expect(raftarium.run()).toBe(run);
   });
 
   it('is restored after a reload with its cluster, position and branches', async () => {
-    const before = page();
+    const before = createStore();
     const text = `${sample('half')}${sample('right')}`;
-    expect(await openFiles(before, [new File([text], 'two.ndjson')])).toBe(true);
+    expect(await openUserFiles(before, [new File([text], 'two.ndjson')])).toBe(true);
     const cluster = 1;
-    await goToCluster(before, before.run() as RecordedRun, cluster);
-    before.seek(7);
+    await goToTraceCluster(before, before.run() as RecordedRun, cluster);
+    before.seekEvent(7);
     before.dispatch({ do: 'kill', node: 'S2' });
-    before.moveBy(500);
+    before.seekBy(500);
     const tried = before.branch().tip.world;
-    before.seek(tried.events - 3);
-    await expect.poll(() => leftFiles(before)?.packed).toHaveLength(1);
+    before.seekEvent(tried.events - 3);
+    await expect.poll(() => traceFilesToStore(before)?.packed).toHaveLength(1);
 
-    const left = leftFiles(before)!;
-    const after = page();
-    expect(await reopen(after, savedTab(left))).toBe(true);
-    expect(leftFiles(after)).toMatchObject({ cluster, branch: 1, events: tried.events - 3 });
+    const saved = traceFilesToStore(before)!;
+    const after = createStore();
+    expect(await restoreSavedTab(after, savedTab(saved))).toBe(true);
+    expect(traceFilesToStore(after)).toMatchObject({
+      cluster,
+      branch: 1,
+      events: tried.events - 3,
+    });
     expect(after.branch().tip.world).toEqual(tried);
 
-    const other = page();
-    expect(await reopen(other, savedTab({ ...left, packed: null }))).toBe(false);
+    const other = createStore();
+    expect(await restoreSavedTab(other, savedTab({ ...saved, packed: null }))).toBe(false);
     expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
   });
 
   it('marks the fields that the file lacks as unrecorded', async () => {
-    const { run } = await opened('000100 TERM S1 Converting to Leader at T1\n000200 TERM S2 T1');
-    expect([...run.untoldOn(0)]).toEqual(expect.arrayContaining(['log', 'votedFor', 'promises']));
+    const { run } = await openTexts('000100 TERM S1 Converting to Leader at T1\n000200 TERM S2 T1');
+    expect([...run.unknownFieldsOn(0)]).toEqual(
+      expect.arrayContaining(['log', 'votedFor', 'promises']),
+    );
   });
 });

@@ -1,97 +1,100 @@
 import { describe, expect, it } from 'vitest';
 import { LiveRun } from '../../../src/external/live/live-run.js';
-import type { Command } from '../../../src/core/simulation/command.js';
-import { defaultSettings } from '../../../src/core/simulation/settings.js';
-import { leaderOf } from '../../../src/core/simulation/world.js';
-import { opening } from '../../../src/app/store/default-run.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import type { Watched } from '../../../src/app/store/live-source.js';
-import { Processes } from '../../support/processes.js';
-import { preferences } from '../../support/preferences.js';
+import type { LiveSource } from '../../../src/app/store/live-source.js';
+import { SimulatedProcesses } from '../../support/processes.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 
 /** A page that receives the events of a cluster. `pass` lets real time pass, frame by frame. */
-function watching() {
-  const raftarium = createRaftarium({ ...opening, agenda: [] }, preferences);
-  const processes = new Processes({ seed: 1 })
-    .until((world) => leaderOf(world) !== null)
-    .pass(9000);
-  const chronicle = new LiveRun(['S1', 'S2', 'S3'], defaultSettings);
-  const did: Command[] = [];
+function createLivePage() {
+  const raftarium = createRaftarium(
+    { ...DEFAULT_RUN_ORIGIN, agenda: [] },
+    returningVisitorPreferences,
+  );
+  const processes = new SimulatedProcesses({ seed: 1 })
+    .advanceUntil((world) => findLeader(world) !== null)
+    .advanceBy(9000);
+  const liveRun = new LiveRun(['S1', 'S2', 'S3'], DEFAULT_SETTINGS);
+  const dispatched: SimulationCommand[] = [];
   const calls = { refused: 0, closed: 0 };
   let now = 0;
   let next = 0;
-  const watched: Watched = {
-    chronicle,
-    edge() {
-      chronicle.grow(now);
-      return chronicle.edge;
+  const liveSource: LiveSource = {
+    run: liveRun,
+    latestTime() {
+      liveRun.processEvents(now);
+      return liveRun.liveEdge;
     },
-    act: (command) => did.push(command),
-    refuse: () => calls.refused++,
+    dispatch: (command) => dispatched.push(command),
+    showUnsupportedNotice: () => calls.refused++,
     close: () => calls.closed++,
   };
   function pass(ms: number): void {
     for (const until = now + ms; now < until; now += 16) {
       for (; (processes.arrivals[next]?.now ?? Infinity) <= now; next++) {
         const arrival = processes.arrivals[next];
-        if (arrival !== undefined) chronicle.hear(arrival.heard, arrival.now);
+        if (arrival !== undefined) liveRun.enqueue(arrival.heard, arrival.now);
       }
-      watched.edge();
+      liveSource.latestTime();
       raftarium.tick(16, now);
     }
   }
-  return { raftarium, chronicle, watched, pass, did, calls };
+  return { raftarium, liveRun, liveSource, pass, dispatched, calls };
 }
 
-type Watching = ReturnType<typeof watching>;
+type LivePage = ReturnType<typeof createLivePage>;
 
-function attached(): Watching {
-  const page = watching();
+function createAttachedPage(): LivePage {
+  const page = createLivePage();
   page.pass(1000);
-  page.raftarium.watch(page.watched);
+  page.raftarium.attachLiveSource(page.liveSource);
   page.pass(16);
   return page;
 }
 
 describe('A page attached to real nodes', () => {
   it('keeps the playhead at their latest event', () => {
-    const { raftarium, chronicle, pass } = attached();
-    const { watched, follows, playing, speed } = raftarium.store.getState();
-    expect([watched !== null, follows, playing, speed]).toEqual([true, true, true, 1]);
+    const { raftarium, liveRun, pass } = createAttachedPage();
+    const { liveSource, followsLive, playing, speed } = raftarium.store.getState();
+    expect([liveSource !== null, followsLive, playing, speed]).toEqual([true, true, true, 1]);
     for (let frames = 0; frames < 20; frames++) {
       pass(16);
-      expect(raftarium.playhead().time).toBe(chronicle.edge);
-      expect(raftarium.playhead().moment).toBe(chronicle.tip);
+      expect(raftarium.playhead().time).toBe(liveRun.liveEdge);
+      expect(raftarium.playhead().moment).toBe(liveRun.tip);
     }
     pass(400);
     expect(raftarium.store.getState().moment.world.events).toBeGreaterThan(0);
   });
 
   it('keeps playing while hidden, and catches up afterwards', () => {
-    const { raftarium, chronicle, watched, pass } = attached();
-    raftarium.pauseUnseen();
+    const { raftarium, liveRun, liveSource, pass } = createAttachedPage();
+    raftarium.pauseWhileHidden();
     expect(raftarium.store.getState().playing).toBe(true);
     pass(3000);
-    watched.edge();
+    liveSource.latestTime();
     raftarium.tick(16, 0);
-    expect(raftarium.playhead().time).toBe(chronicle.edge);
+    expect(raftarium.playhead().time).toBe(liveRun.liveEdge);
   });
 
   it('stops following when the user seeks back, while the run keeps growing', () => {
-    const { raftarium, chronicle, pass } = attached();
+    const { raftarium, liveRun, pass } = createAttachedPage();
     pass(500);
     raftarium.seekTime(200);
     const { events } = raftarium.store.getState().branch.tip.world;
-    expect(raftarium.store.getState()).toMatchObject({ follows: false, playing: false });
+    expect(raftarium.store.getState()).toMatchObject({ followsLive: false, playing: false });
     pass(500);
-    raftarium.grown();
+    raftarium.publishNewEvents();
     expect(raftarium.playhead().time).toBe(200);
     expect(raftarium.store.getState().branch.tip.world.events).toBeGreaterThan(events);
-    expect(raftarium.store.getState().branch.tip).toBe(chronicle.tip);
+    expect(raftarium.store.getState().branch.tip).toBe(liveRun.tip);
   });
 
   it('replays the past slowly, and returns to the present on request', () => {
-    const { raftarium, chronicle, pass } = attached();
+    const { raftarium, liveRun, pass } = createAttachedPage();
     pass(500);
     raftarium.seekTime(200);
     raftarium.setSpeed(1 / 50);
@@ -99,78 +102,81 @@ describe('A page attached to real nodes', () => {
     pass(160);
     expect(raftarium.playhead().time).toBeGreaterThan(200);
     expect(raftarium.playhead().time).toBeLessThan(220);
-    raftarium.stepBack();
-    raftarium.step();
-    expect(raftarium.store.getState().follows).toBe(false);
-    raftarium.follow();
+    raftarium.stepBackEvent();
+    raftarium.stepEvent();
+    expect(raftarium.store.getState().followsLive).toBe(false);
+    raftarium.followLive();
     pass(16);
-    expect(raftarium.playhead().time).toBe(chronicle.edge);
+    expect(raftarium.playhead().time).toBe(liveRun.liveEdge);
     expect(raftarium.store.getState().speed).toBe(1);
   });
 
   it('follows again when a fast replay catches up, and stops following below real speed', () => {
-    const { raftarium, chronicle, pass } = attached();
+    const { raftarium, liveRun, pass } = createAttachedPage();
     pass(500);
     raftarium.seekTime(200);
     raftarium.setSpeed(5);
     raftarium.play();
     pass(500);
-    expect(raftarium.store.getState().follows).toBe(true);
-    expect(raftarium.playhead().time).toBe(chronicle.edge);
+    expect(raftarium.store.getState().followsLive).toBe(true);
+    expect(raftarium.playhead().time).toBe(liveRun.liveEdge);
     raftarium.setSpeed(1 / 2);
-    expect(raftarium.store.getState().follows).toBe(false);
+    expect(raftarium.store.getState().followsLive).toBe(false);
     pass(320);
-    expect(chronicle.edge - raftarium.playhead().time).toBeGreaterThan(100);
+    expect(liveRun.liveEdge - raftarium.playhead().time).toBeGreaterThan(100);
   });
 
   it('never moves the playhead past the latest received event', () => {
-    const { raftarium, chronicle, pass } = attached();
-    raftarium.moveBy(100_000);
-    expect(raftarium.playhead().time).toBeLessThanOrEqual(chronicle.edge);
-    raftarium.toEnd();
+    const { raftarium, liveRun, pass } = createAttachedPage();
+    raftarium.seekBy(100_000);
+    expect(raftarium.playhead().time).toBeLessThanOrEqual(liveRun.liveEdge);
+    raftarium.seekEnd();
     const { moment } = raftarium.playhead();
-    raftarium.step();
+    raftarium.stepEvent();
     expect(raftarium.playhead().moment).toBe(moment);
     raftarium.setSpeed(20);
     raftarium.play();
     pass(200);
-    expect(raftarium.playhead().time).toBeLessThanOrEqual(chronicle.edge);
+    expect(raftarium.playhead().time).toBeLessThanOrEqual(liveRun.liveEdge);
   });
 
   it('forwards commands to the nodes', () => {
-    const { raftarium, did } = attached();
-    raftarium.request('SET x = 1');
+    const { raftarium, dispatched } = createAttachedPage();
+    raftarium.sendClientRequest('SET x = 1');
     raftarium.dispatch({ do: 'kill', node: 'S2' });
-    expect(did).toEqual([
+    expect(dispatched).toEqual([
       { do: 'request', to: 'leader', command: 'SET x = 1' },
       { do: 'kill', node: 'S2' },
     ]);
   });
 
   it('shows a notice instead of starting a new simulated run', () => {
-    const { raftarium, calls } = attached();
+    const { raftarium, calls } = createAttachedPage();
     const before = raftarium.run();
-    raftarium.begin({ seed: 9 });
+    raftarium.startNewRun({ seed: 9 });
     expect(raftarium.run()).toBe(before);
     expect(calls.refused).toBe(1);
   });
 
   it('restores the simulated run’s position when it detaches', () => {
-    const page = watching();
-    const { raftarium, watched, pass, calls } = page;
-    raftarium.moveBy(180);
+    const page = createLivePage();
+    const { raftarium, liveSource, pass, calls } = page;
+    raftarium.seekBy(180);
     raftarium.setSpeed(1 / 20);
     const { moment, time } = raftarium.playhead();
     pass(1000);
-    raftarium.watch(watched);
+    raftarium.attachLiveSource(liveSource);
     pass(200);
-    expect(raftarium.place()).toMatchObject({ speed: 1 / 20, playhead: { moment, time } });
-    raftarium.unwatch();
+    expect(raftarium.simulatedPosition()).toMatchObject({
+      speed: 1 / 20,
+      playhead: { moment, time },
+    });
+    raftarium.detachLiveSource();
     expect(calls.closed).toBe(1);
     expect(raftarium.playhead()).toEqual({ moment, time });
     expect(raftarium.store.getState()).toMatchObject({
-      watched: null,
-      follows: false,
+      liveSource: null,
+      followsLive: false,
       playing: false,
       speed: 1 / 20,
       moment,
@@ -180,11 +186,11 @@ describe('A page attached to real nodes', () => {
   });
 
   it('closes the connection when another run is opened', () => {
-    const { raftarium, calls } = attached();
-    const { run, branch, playhead } = raftarium.place();
-    raftarium.open(run, branch, playhead, null);
+    const { raftarium, calls } = createAttachedPage();
+    const { run, branch, playhead } = raftarium.simulatedPosition();
+    raftarium.openRun(run, branch, playhead, null);
     expect(calls.closed).toBe(1);
-    expect(raftarium.chronicle()).toBe(run);
-    expect(raftarium.store.getState().watched).toBeNull();
+    expect(raftarium.runSource()).toBe(run);
+    expect(raftarium.store.getState().liveSource).toBeNull();
   });
 });

@@ -1,22 +1,27 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { spread } from '../../../src/app/diagrams/timeline/layout.js';
+import { spreadWithoutOverlap } from '../../../src/app/diagrams/timeline/layout.js';
 
 it('Bookmarks keep their positions when they have room', () => {
-  expect(spread([40, 100, 130], 24, 500)).toEqual([40, 100, 130]);
+  expect(spreadWithoutOverlap([40, 100, 130], 24, 500)).toEqual([40, 100, 130]);
 });
 
 it('Crowded bookmarks never overlap or pass the right edge', () => {
-  const places = fc.array(fc.integer({ min: 0, max: 400 }), { minLength: 1, maxLength: 12 });
+  const arbitraryTimes = fc.array(fc.integer({ min: 0, max: 400 }), {
+    minLength: 1,
+    maxLength: 12,
+  });
   fc.assert(
-    fc.property(places, (times) => {
-      const found = spread(
+    fc.property(arbitraryTimes, (times) => {
+      const positions = spreadWithoutOverlap(
         times.toSorted((a, b) => a - b),
         24,
         400,
       );
-      found.forEach((at, i) => expect(at - (found[i - 1] ?? -Infinity)).toBeGreaterThanOrEqual(24));
-      expect(found.at(-1)).toBeLessThanOrEqual(400 - 12);
+      positions.forEach((at, i) =>
+        expect(at - (positions[i - 1] ?? -Infinity)).toBeGreaterThanOrEqual(24),
+      );
+      expect(positions.at(-1)).toBeLessThanOrEqual(400 - 12);
     }),
   );
 });

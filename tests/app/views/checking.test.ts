@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import { toLink } from '../../../src/formats/link.js';
-import { solutionOf, type Result } from '../../../src/formats/lesson-result.js';
-import { documentOf, openDocument } from '../../../src/app/store/run-document.js';
+import { encodeRunLink } from '../../../src/formats/link.js';
+import { replaySolution, type LessonResult } from '../../../src/formats/lesson-result.js';
+import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import {
-  latestIn,
-  otherTasksIn,
-  toldIn,
-  twinOf,
-  type Checked,
+  latestSubmissions,
+  findTaskMismatches,
+  describeAnswers,
+  findStudentWithSameRun,
+  type CheckedSubmission,
 } from '../../../src/app/features/lesson/checking.js';
-import { ownChallenge } from '../../support/own-challenge.js';
-import { preferences } from '../../support/preferences.js';
+import { customChallenge } from '../../support/own-challenge.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 
-const result: Result = {
+const result: LessonResult = {
   about: 'Who is next?',
   who: 'Ann Lee',
   word: 'cs101',
@@ -22,7 +22,10 @@ const result: Result = {
   minutes: 3,
   run: null,
 };
-const checked = (changes: Partial<Result>, task: string | null = null): Checked => ({
+const submissionWith = (
+  changes: Partial<LessonResult>,
+  task: string | null = null,
+): CheckedSubmission => ({
   line: JSON.stringify(changes),
   at: 1,
   who: null,
@@ -32,7 +35,7 @@ const checked = (changes: Partial<Result>, task: string | null = null): Checked 
 
 it('Only the latest attempt of each student counts, ignoring case and spacing in names', () => {
   const all = [{ at: 20 }, { who: 'ann  lee ', at: 10 }, {}, { who: 'Bo' }, { word: 'cs102' }];
-  const latest = latestIn(all.map((one) => checked(one)));
+  const latest = latestSubmissions(all.map((one) => submissionWith(one)));
   expect(
     latest.map(({ result: { who, word, at }, attempts }) => [who, word, at, attempts]),
   ).toEqual([
@@ -44,52 +47,60 @@ it('Only the latest attempt of each student counts, ignoring case and spacing in
 });
 
 it('Results for different versions of a lesson are kept apart', () => {
-  expect(latestIn([checked({ version: '1' }), checked({ version: '2' })])).toHaveLength(2);
+  expect(
+    latestSubmissions([submissionWith({ version: '1' }), submissionWith({ version: '2' })]),
+  ).toHaveLength(2);
 });
 
 it('Answers use the texts in the result line, and fall back to numbers when it has none', () => {
   const words = { question: (n: number) => `Question ${n}`, answer: (n: number) => `Answer ${n}` };
-  const tell = (changes: Partial<Result>) =>
-    toldIn({ ...result, ...changes }, undefined, String, words).map(({ ask, said, isRight }) => [
-      ask,
-      said,
-      isRight,
-    ]);
+  const answersOf = (changes: Partial<LessonResult>) =>
+    describeAnswers({ ...result, ...changes }, undefined, String, words).map(
+      ({ question, answer, isRight }) => [question, answer, isRight],
+    );
   const told = [
     ['Who leads?', 'S1'],
     ['And now?', ''],
   ] as const;
-  expect(tell({ told })).toEqual([
+  expect(answersOf({ told })).toEqual([
     ['Who leads?', 'S1', true],
     ['And now?', null, false],
   ]);
-  expect(tell({})).toEqual([
+  expect(answersOf({})).toEqual([
     ['Question 1', 'Answer 2', true],
     ['Question 2', null, false],
   ]);
 });
 
 it('A run is flagged when its task differs from the original or from the most common one', () => {
-  const all = [checked({ at: 1 }, 'a'), checked({ at: 2 }, 'b'), checked({ at: 3 }, 'a')];
+  const all = [
+    submissionWith({ at: 1 }, 'a'),
+    submissionWith({ at: 2 }, 'b'),
+    submissionWith({ at: 3 }, 'a'),
+  ];
   const [a, b, c] = all.map(({ line }) => line);
-  expect([...otherTasksIn(all, null)]).toEqual([[b, 'otherTask']]);
+  expect([...findTaskMismatches(all, null)]).toEqual([[b, 'otherTask']]);
   // In a tie, the order of the lines decides nothing.
-  expect([...otherTasksIn(all.slice(0, 2), null).keys()]).toEqual([a, b]);
-  expect([...otherTasksIn(all, { about: result.about, task: 'b' })]).toEqual([
+  expect([...findTaskMismatches(all.slice(0, 2), null).keys()]).toEqual([a, b]);
+  expect([...findTaskMismatches(all, { about: result.about, task: 'b' })]).toEqual([
     [a, 'notYours'],
     [c, 'notYours'],
   ]);
 });
 
 /** A student who waits before acting, and then lets the run play on. Both times are in ms. */
-async function solvedBy(who: string, waits: number, plays: number): Promise<Checked> {
-  const raftarium = createRaftarium({ seed: 1 }, preferences);
-  openDocument(raftarium, ownChallenge());
-  raftarium.moveBy(waits);
+async function solvedBy(who: string, waitMs: number, playMs: number): Promise<CheckedSubmission> {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  openRunDocument(raftarium, customChallenge());
+  raftarium.seekBy(waitMs);
   raftarium.dispatch({ do: 'time-out', node: 'S2' });
-  raftarium.moveBy(plays);
-  const line = checked({ who, about: 'A new leader', run: await toLink(documentOf(raftarium)) });
-  return { ...line, solution: await solutionOf(line.result) };
+  raftarium.seekBy(playMs);
+  const line = submissionWith({
+    who,
+    about: 'A new leader',
+    run: await encodeRunLink(toRunDocument(raftarium)),
+  });
+  return { ...line, solution: await replaySolution(line.result) };
 }
 
 it('Students with the same actions are flagged wherever they paused, unless they acted at the opening moment', async () => {
@@ -102,5 +113,13 @@ it('Students with the same actions are flagged wherever they paused, unless they
     solvedBy('Ed', 0, 300),
     solvedBy('Flo', 0, 300),
   ]);
-  expect(all.map((one) => twinOf(one, all))).toEqual(['Bo', 'Ann', null, null, null, 'Flo', 'Ed']);
+  expect(all.map((one) => findStudentWithSameRun(one, all))).toEqual([
+    'Bo',
+    'Ann',
+    null,
+    null,
+    null,
+    'Flo',
+    'Ed',
+  ]);
 });

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Client, End } from '../../../src/core/history/clients.js';
-import { enClients as said } from '../../../src/i18n/en/clients.js';
-import { letterOf, lookOf, stateInWords } from '../../../src/app/diagrams/stage/client-words.js';
+import type { ClientCall, ClientCallResult } from '../../../src/core/history/clients.js';
+import { enClients as words } from '../../../src/i18n/en/clients.js';
+import {
+  clientLetter,
+  clientDisplayStatus,
+  describeClientStatus,
+} from '../../../src/app/diagrams/stage/client-words.js';
 
-const asks: Client = {
+const waitingClient: ClientCall = {
   number: 0,
   call: 1,
   node: 'S1',
@@ -13,29 +17,38 @@ const asks: Client = {
   end: null,
 };
 
-const told = (answer: End['answer']) => {
-  const client = { ...asks, end: { at: 150, answer } };
-  return [lookOf(client), stateInWords(client, 160, said)];
+const displayAfter = (answer: ClientCallResult['answer']) => {
+  const client = { ...waitingClient, end: { at: 150, answer } };
+  return [clientDisplayStatus(client), describeClientStatus(client, 160, words)];
 };
 
 describe('A client’s label', () => {
   it('shows the waiting time and the number of tries', () => {
-    expect(stateInWords(asks, 288.4, said)).toBe(said.waits(188, 1));
-    expect(stateInWords({ ...asks, tries: 2 }, 288.4, said)).toBe(said.waits(188, 2));
+    expect(describeClientStatus(waitingClient, 288.4, words)).toBe(words.waits(188, 1));
+    expect(describeClientStatus({ ...waitingClient, tries: 2 }, 288.4, words)).toBe(
+      words.waits(188, 2),
+    );
   });
 
   it('shows a success, a redirect, an error or a connection failure', () => {
-    expect(told('done')).toEqual(['done', said.done]);
-    expect(told({ error: 'not-leader', leader: 'S3' })).toEqual([
+    expect(displayAfter('done')).toEqual(['done', words.done]);
+    expect(displayAfter({ error: 'not-leader', leader: 'S3' })).toEqual([
       'refused',
-      said['not-leader']('S3'),
+      words['not-leader']('S3'),
     ]);
-    expect(told({ error: 'no-leader' })).toEqual(['refused', said['no-leader']]);
-    expect(told({ failure: 'connection-refused' })).toEqual(['gone', said['connection-refused']]);
-    expect(told({ failure: 'timed-out' })).toEqual(['gone', said['timed-out']]);
+    expect(displayAfter({ error: 'no-leader' })).toEqual(['refused', words['no-leader']]);
+    expect(displayAfter({ failure: 'connection-refused' })).toEqual([
+      'gone',
+      words['connection-refused'],
+    ]);
+    expect(displayAfter({ failure: 'timed-out' })).toEqual(['gone', words['timed-out']]);
   });
 
   it('is a letter in order of arrival, and starts again after Z', () => {
-    expect([0, 1, 26].map((number) => letterOf({ ...asks, number }))).toEqual(['A', 'B', 'A']);
+    expect([0, 1, 26].map((number) => clientLetter({ ...waitingClient, number }))).toEqual([
+      'A',
+      'B',
+      'A',
+    ]);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { csvOf } from '../../../src/app/features/lesson/csv.js';
+import { formatCsv } from '../../../src/app/features/lesson/csv.js';
 
-const cellOf = (text: string) => csvOf([[text]]).slice(1, -2);
+const formatOneCell = (text: string) => formatCsv([[text]]).slice(1, -2);
 
 describe('CSV export', () => {
   it.each([
@@ -24,21 +24,21 @@ describe('CSV export', () => {
     '$5',
     'TRUE',
   ])('prefixes %j with an apostrophe, so that spreadsheets keep it as text', (name) => {
-    expect(cellOf(name)).toBe(`"'${name.replaceAll('"', '""')}"`);
+    expect(formatOneCell(name)).toBe(`"'${name.replaceAll('"', '""')}"`);
   });
 
   it.each(['Ann Lee', 'Zoë “Z” d’Arc', "O'Neill", '王小明', 'Ann-Marie, B.', 'Jean Luc 2', ''])(
     'does not prefix %j',
     (name) => {
-      expect(cellOf(name)).toBe(`"${name}"`);
+      expect(formatOneCell(name)).toBe(`"${name}"`);
     },
   );
 
   it('writes a date as local time in ISO order', () => {
-    expect(csvOf([[new Date(2026, 4, 3, 9, 5)]])).toBe('\uFEFF2026-05-03 09:05\r\n');
+    expect(formatCsv([[new Date(2026, 4, 3, 9, 5)]])).toBe('\uFEFF2026-05-03 09:05\r\n');
   });
 
   it('escapes quotes, leaves numbers unquoted, and writes null as an empty cell', () => {
-    expect(csvOf([['Ann "A"\nLee', 3, 4, null]])).toBe('\uFEFF"Ann ""A""\nLee",3,4,\r\n');
+    expect(formatCsv([['Ann "A"\nLee', 3, 4, null]])).toBe('\uFEFF"Ann ""A""\nLee",3,4,\r\n');
   });
 });

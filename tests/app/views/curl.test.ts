@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { curlOf } from '../../../src/app/features/inspector/curl-of.js';
+import { formatCurlCommand } from '../../../src/app/features/inspector/curl-of.js';
 
 it.each([
   ['S2', "SET x = it's"],
   ["S2; echo '$(echo a)'", 'SET x = $(echo b) `echo c`\u009B'],
   ['\u001B[2J\nS2', 'GET x'],
 ])('The curl command for a request to %j is safely quoted and sends %j', (to, command) => {
-  const line = curlOf({ to, path: '/request', request: { command } });
+  const line = formatCurlCommand({ to, path: '/request', request: { command } });
   // The shell shows the words that it would pass to curl.
   const words = execFileSync('sh', ['-c', line.replace('curl', "printf '%s\\n'")], {
     encoding: 'utf8',

@@ -1,20 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { clearWay, edgeOf, outside, type Extent } from '../../../src/app/diagrams/stage/extent.js';
-import { laneBetween, pointOn } from '../../../src/app/diagrams/stage/lanes.js';
-import { layOut } from '../../../src/app/diagrams/stage/lay-out.js';
+import {
+  unobstructedLaneRange,
+  distanceToBorder,
+  signedDistanceToShape,
+  type GlyphExtent,
+} from '../../../src/app/diagrams/stage/extent.js';
+import { laneBetween, pointOnLane } from '../../../src/app/diagrams/stage/lanes.js';
+import { layOutStage } from '../../../src/app/diagrams/stage/lay-out.js';
 
-const BEAD: Extent = { aside: 6.5, up: 6.5, corner: 6.5 };
-const SQUARE: Extent = { aside: 13, up: 13, corner: 4 };
-const CAPSULE: Extent = { aside: 70, up: 15, corner: 8 };
+const BEAD: GlyphExtent = { halfWidth: 6.5, halfHeight: 6.5, cornerRadius: 6.5 };
+const SQUARE: GlyphExtent = { halfWidth: 13, halfHeight: 13, cornerRadius: 4 };
+const CAPSULE: GlyphExtent = { halfWidth: 70, halfHeight: 15, cornerRadius: 8 };
 const shapes = Object.entries({ bead: BEAD, square: SQUARE, capsule: CAPSULE });
 
 describe('The distance to a glyph’s border', () => {
   it.each(shapes)('lies on the outline of a %s at every angle', (_, extent) => {
     for (let degrees = -180; degrees <= 540; degrees++) {
-      const edge = edgeOf(extent, degrees);
+      const edge = distanceToBorder(extent, degrees);
       const angle = (degrees * Math.PI) / 180;
       const point = { x: edge * Math.cos(angle), y: edge * Math.sin(angle) };
-      expect(outside(extent, point)).toBeCloseTo(0, 1);
+      expect(signedDistanceToShape(extent, point)).toBeCloseTo(0, 1);
     }
   });
 });
@@ -34,22 +39,24 @@ describe('A message’s glyph', () => {
   it.each(stages)(
     'covers neither sender nor receiver with $nodes nodes in $name',
     ({ nodes, width, height }) => {
-      const geometry = layOut(idsOf(nodes), { width, height }, 14);
+      const geometry = layOutStage(idsOf(nodes), { width, height }, 14);
       const pairs = geometry.spots.flatMap((from) =>
         geometry.spots.filter((to) => to !== from).map((to) => [from, to] as const),
       );
       for (const [, extent] of shapes) {
         for (const [from, to] of pairs) {
           const lane = laneBetween(geometry, from, to);
-          const [first, last] = clearWay(lane, [from, to], extent, geometry) ?? [];
+          const [first, last] = unobstructedLaneRange(lane, [from, to], extent, geometry) ?? [];
           if (first === undefined || last === undefined) continue;
           expect(last - first).toBeGreaterThanOrEqual(0.2 - 1e-9);
           for (const [t, node] of [
             [first, from],
             [last, to],
           ] as const) {
-            const { x, y } = pointOn(lane, t);
-            const gap = outside(extent, { x: node.x - x, y: node.y - y }) - geometry.reach;
+            const { x, y } = pointOnLane(lane, t);
+            const gap =
+              signedDistanceToShape(extent, { x: node.x - x, y: node.y - y }) -
+              geometry.outerRadius;
             expect(gap).toBeGreaterThan(0);
           }
         }
@@ -62,10 +69,10 @@ describe('A message’s glyph', () => {
       [738, 390],
       [280, 200],
     ] as const) {
-      const geometry = layOut(idsOf(3), { width, height }, 14);
+      const geometry = layOutStage(idsOf(3), { width, height }, 14);
       const [from, to] = [geometry.spots[0]!, geometry.spots[1]!];
       const lane = laneBetween(geometry, from, to);
-      expect(clearWay(lane, [from, to], BEAD, geometry)).not.toBeNull();
+      expect(unobstructedLaneRange(lane, [from, to], BEAD, geometry)).not.toBeNull();
     }
   });
 });

@@ -1,11 +1,15 @@
 import { expect, it } from 'vitest';
 import type { Preferences } from '../../../src/app/store/preferences.js';
-import { frameCode } from '../../../src/app/features/share/frame-code.js';
-import { preferences } from '../../support/preferences.js';
+import { formatIframeCode } from '../../../src/app/features/share/frame-code.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 
 it('The iframe code links to the same run with the current language and theme, and escapes the title', () => {
   const preferences = { language: 'zh', theme: 'dark' } as Preferences;
-  const code = frameCode('https://example.org/raft/#run=a-b_c', 'Raft: "live" <here>', preferences);
+  const code = formatIframeCode(
+    'https://example.org/raft/#run=a-b_c',
+    'Raft: "live" <here>',
+    preferences,
+  );
   const { src = '', title } = Object.fromEntries(
     Array.from(code.matchAll(/(\w+)="([^"]*)"/g), ([, name, value]) => [name, value]),
   );
@@ -16,6 +20,10 @@ it('The iframe code links to the same run with the current language and theme, a
 });
 
 it('The iframe code keeps the URL of a remote lesson', () => {
-  const code = frameCode('https://raftarium.example/?lesson=own.json', 'Raft', preferences);
+  const code = formatIframeCode(
+    'https://raftarium.example/?lesson=own.json',
+    'Raft',
+    returningVisitorPreferences,
+  );
   expect(code).toContain('?lesson=own.json&amp;lang=');
 });

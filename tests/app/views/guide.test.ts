@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { logs } from '../../../src/app/features/help/specimens.js';
-import { placeBeside } from '../../../src/app/features/help/place.js';
+import { SAMPLE_LOG_SERVERS } from '../../../src/app/features/help/specimens.js';
+import { positionTooltip } from '../../../src/app/features/help/place.js';
 import { Run } from '../../../src/core/history/run.js';
-import { shapesIn } from '../../../src/app/features/help/shapes.js';
+import { capabilitySymbolsIn } from '../../../src/app/features/help/shapes.js';
 
 const WINDOW = { width: 1440, height: 900 };
 const CARD = { width: 350, height: 160 };
@@ -18,16 +18,16 @@ const boxes = fc.record({
 describe('The legend’s sample logs', () => {
   it('have every committed entry on a majority, and match the leader’s nextIndex and matchIndex (§5.3)', () => {
     const majority = 2;
-    for (const { node } of logs) {
+    for (const { node } of SAMPLE_LOG_SERVERS) {
       for (let index = 1; index <= node.commitIndex; index++) {
         const entry = node.log.at(index);
-        const holders = logs.filter(
+        const holders = SAMPLE_LOG_SERVERS.filter(
           ({ node: { log } }) => index <= log.length && log.at(index) === entry,
         );
         expect(holders.length).toBeGreaterThanOrEqual(majority);
       }
     }
-    const [leader, ...others] = logs.map(({ node }) => node);
+    const [leader, ...others] = SAMPLE_LOG_SERVERS.map(({ node }) => node);
     for (const { id, log } of others) {
       expect(leader?.leadership?.matchIndex[id]).toBe(log.length);
       expect(leader?.leadership?.nextIndex[id]).toBe(log.length + 1);
@@ -37,24 +37,24 @@ describe('The legend’s sample logs', () => {
 
 describe('A tooltip', () => {
   it('is centred to the right of its term when there is room', () => {
-    const { x, y } = placeBeside({ x: 100, y: 300, width: 200, height: 40 }, CARD, WINDOW);
+    const { x, y } = positionTooltip({ x: 100, y: 300, width: 200, height: 40 }, CARD, WINDOW);
     expect(x).toBeGreaterThan(300);
     expect(y + CARD.height / 2).toBe(320);
   });
 
   it('goes left, below or above when there is no room on the right', () => {
-    const right = placeBeside({ x: 1300, y: 300, width: 100, height: 40 }, CARD, WINDOW);
+    const right = positionTooltip({ x: 1300, y: 300, width: 100, height: 40 }, CARD, WINDOW);
     expect(right.x + CARD.width).toBeLessThan(1300);
-    const wide = placeBeside({ x: 0, y: 100, width: 1440, height: 200 }, CARD, WINDOW);
+    const wide = positionTooltip({ x: 0, y: 100, width: 1440, height: 200 }, CARD, WINDOW);
     expect(wide.y).toBeGreaterThan(300);
-    const low = placeBeside({ x: 0, y: 770, width: 1440, height: 130 }, CARD, WINDOW);
+    const low = positionTooltip({ x: 0, y: 770, width: 1440, height: 130 }, CARD, WINDOW);
     expect(low.y + CARD.height).toBeLessThan(770);
   });
 
   it('stays within the window, and covers its term only when no side has room', () => {
     fc.assert(
       fc.property(boxes, (box) => {
-        const { x, y } = placeBeside(box, CARD, WINDOW);
+        const { x, y } = positionTooltip(box, CARD, WINDOW);
         expect(x).toBeGreaterThanOrEqual(0);
         expect(y).toBeGreaterThanOrEqual(0);
         expect(x + CARD.width).toBeLessThanOrEqual(WINDOW.width);
@@ -86,6 +86,6 @@ describe('The capability legend', () => {
     ],
   ] as const)('shows only the symbols of %j', (capabilities, shapes) => {
     const { world } = new Run({ seed: 1, nodes: 3, capabilities }).at(0, 0);
-    expect(shapesIn(world)).toEqual(shapes);
+    expect(capabilitySymbolsIn(world)).toEqual(shapes);
   });
 });

@@ -1,14 +1,18 @@
 import { cross, pairs, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import {
-  distance,
-  meet,
+  distanceToBox,
+  boxesCollide,
   type Box,
-  type Geometry,
-  type Spot,
+  type StageGeometry,
+  type NodePlacement,
 } from '../../../src/app/diagrams/stage/geometry.js';
-import { axisBetween, laneBetween, pointOn } from '../../../src/app/diagrams/stage/lanes.js';
-import { layOut } from '../../../src/app/diagrams/stage/lay-out.js';
+import {
+  linkCurveBetween,
+  laneBetween,
+  pointOnLane,
+} from '../../../src/app/diagrams/stage/lanes.js';
+import { layOutStage } from '../../../src/app/diagrams/stage/lay-out.js';
 
 const idsOf = (nodes: number) => range(nodes).map((i) => `S${i + 1}`);
 const NODES = range(1, 10);
@@ -20,16 +24,16 @@ const SIZES = cross(WIDTHS, HEIGHTS).map(([width, height]) => ({ width, height }
 const EM = 14;
 
 /** Space for a message on both sides of its link, in text sizes. */
-const MESSAGE = 1.5;
+const MESSAGE_CLEARANCE_EM = 1.5;
 
-const seatsOf = ({ spots }: Geometry) => spots.flatMap(({ seat }) => seat ?? []);
-const linksOf = ({ spots }: Geometry) =>
+const labelBoxesOf = ({ spots }: StageGeometry) => spots.flatMap(({ labelBox }) => labelBox ?? []);
+const linksOf = ({ spots }: StageGeometry) =>
   spots.flatMap((a, i) => spots.slice(i + 1).map((b) => [a, b] as const));
 
 const isWithin = (box: Box, { width, height }: Pick<Box, 'width' | 'height'>) =>
   box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
 
-const around = ({ x, y }: Spot, reach: number): Box => ({
+const squareAround = ({ x, y }: NodePlacement, reach: number): Box => ({
   x: x - reach,
   y: y - reach,
   width: 2 * reach,
@@ -37,44 +41,52 @@ const around = ({ x, y }: Spot, reach: number): Box => ({
 });
 
 /** Everything on a stage that overlaps or exceeds an edge. */
-function clashes(geometry: Geometry): readonly string[] {
-  const { spots, reach, em } = geometry;
-  const seats = seatsOf(geometry);
+function findOverlaps(geometry: StageGeometry): readonly string[] {
+  const { spots, outerRadius, em } = geometry;
+  const labels = labelBoxesOf(geometry);
   const found: string[] = [];
-  const claim = (holds: boolean, what: string) => void (holds || found.push(what));
+  const check = (holds: boolean, what: string) => void (holds || found.push(what));
   for (const spot of spots) {
-    claim(isWithin(around(spot, reach), geometry), `${spot.id} beyond an edge`);
-    for (const seat of seats) claim(distance(seat, spot) > reach, `a seat on ${spot.id}`);
+    check(isWithin(squareAround(spot, outerRadius), geometry), `${spot.id} beyond an edge`);
+    for (const label of labels)
+      check(distanceToBox(label, spot) > outerRadius, `a seat on ${spot.id}`);
   }
   for (const [a, b] of linksOf(geometry)) {
-    claim(Math.hypot(a.x - b.x, a.y - b.y) > 2 * reach, `${a.id} on ${b.id}`);
+    check(Math.hypot(a.x - b.x, a.y - b.y) > 2 * outerRadius, `${a.id} on ${b.id}`);
     for (const t of range(0, 1.01, 0.05)) {
-      const at = pointOn({ from: a, control: axisBetween(geometry, a, b).control, to: b }, t);
-      for (const seat of seats)
-        claim(distance(seat, at) > MESSAGE * em - 1, `a seat in the way from ${a.id} to ${b.id}`);
+      const at = pointOnLane(
+        { from: a, control: linkCurveBetween(geometry, a, b).control, to: b },
+        t,
+      );
+      for (const label of labels)
+        check(
+          distanceToBox(label, at) > MESSAGE_CLEARANCE_EM * em - 1,
+          `a seat in the way from ${a.id} to ${b.id}`,
+        );
     }
   }
-  seats.forEach((seat, i) => {
-    claim(isWithin(seat, geometry), 'a seat beyond an edge');
-    for (const other of seats.slice(i + 1)) claim(!meet(seat, other), 'two seats');
+  labels.forEach((label, i) => {
+    check(isWithin(label, geometry), 'a seat beyond an edge');
+    for (const other of labels.slice(i + 1)) check(!boxesCollide(label, other), 'two seats');
   });
   return [...new Set(found)];
 }
 
 /** The amount of text beside three nodes. */
-const says = (width: number, height: number) => layOut(idsOf(3), { width, height }, EM).level;
+const detailLevelAt = (width: number, height: number) =>
+  layOutStage(idsOf(3), { width, height }, EM).level;
 
 describe('The stage’s layout', () => {
   it.each(NODES)('has no overlaps with %i nodes, at any size', (nodes) => {
     for (const size of SIZES) {
-      const geometry = layOut(idsOf(nodes), size, EM);
-      expect(clashes(geometry), `${size.width} × ${size.height}`).toEqual([]);
+      const geometry = layOutStage(idsOf(nodes), size, EM);
+      expect(findOverlaps(geometry), `${size.width} × ${size.height}`).toEqual([]);
     }
   });
 
   it('scales proportionally with the text size', () => {
-    const page = layOut(idsOf(5), { width: 420, height: 350 }, 14);
-    const projector = layOut(idsOf(5), { width: 840, height: 700 }, 28);
+    const page = layOutStage(idsOf(5), { width: 420, height: 350 }, 14);
+    const projector = layOutStage(idsOf(5), { width: 840, height: 700 }, 28);
     expect(projector.disc).toBeCloseTo(2 * page.disc);
     expect(projector.level).toBe(page.level);
     projector.spots.forEach(({ x, y }, i) => {
@@ -84,7 +96,7 @@ describe('The stage’s layout', () => {
 
   it('puts S1 on top and the others clockwise on a convex ring', () => {
     for (const nodes of NODES.slice(2)) {
-      const { spots } = layOut(idsOf(nodes), { width: 738, height: 390 }, EM);
+      const { spots } = layOutStage(idsOf(nodes), { width: 738, height: 390 }, EM);
       expect(Math.min(...spots.map(({ y }) => y))).toBe(spots[0]?.y);
       const round = [...spots, ...spots.slice(0, 2)];
       pairs(pairs(round)).forEach(([[a, b], [, c]]) => {
@@ -95,7 +107,10 @@ describe('The stage’s layout', () => {
 
   it('has room for the labels of three nodes at any size', () => {
     for (const size of SIZES) {
-      expect(layOut(idsOf(3), size, EM).level, `${size.width} × ${size.height}`).not.toBeNull();
+      expect(
+        layOutStage(idsOf(3), size, EM).level,
+        `${size.width} × ${size.height}`,
+      ).not.toBeNull();
     }
   });
 
@@ -105,41 +120,43 @@ describe('The stage’s layout', () => {
       [653, 504, 22],
       [408, 320, 14],
     ] as const) {
-      const { level } = layOut(idsOf(5), { width, height }, em);
+      const { level } = layOutStage(idsOf(5), { width, height }, em);
       expect(level, `${width} × ${height}`).toMatchObject({ client: 'command' });
     }
   });
 
   it('shows more detail when it has more room', () => {
-    expect(says(738, 390)).toMatchObject({ names: true, client: 'all' });
-    expect(says(390, 290)).toMatchObject({ names: false, client: 'all' });
-    expect(says(280, 200)).toMatchObject({ client: 'mark' });
+    expect(detailLevelAt(738, 390)).toMatchObject({ names: true, client: 'all' });
+    expect(detailLevelAt(390, 290)).toMatchObject({ names: false, client: 'all' });
+    expect(detailLevelAt(280, 200)).toMatchObject({ client: 'mark' });
   });
 });
 
 describe('The path between two nodes', () => {
-  const geometry = layOut(idsOf(3), { width: 738, height: 390 }, EM);
-  const [a, b] = geometry.spots as readonly [Spot, Spot, Spot];
+  const geometry = layOutStage(idsOf(3), { width: 738, height: 390 }, EM);
+  const [a, b] = geometry.spots as readonly [NodePlacement, NodePlacement, NodePlacement];
 
   it('keeps a request and its reply apart', () => {
-    const there = pointOn(laneBetween(geometry, a, b), 0.5);
-    const back = pointOn(laneBetween(geometry, b, a), 0.5);
+    const there = pointOnLane(laneBetween(geometry, a, b), 0.5);
+    const back = pointOnLane(laneBetween(geometry, b, a), 0.5);
     expect(Math.hypot(there.x - back.x, there.y - back.y)).toBeGreaterThan(1.4 * EM);
   });
 
   it('does not cross a third node', () => {
     for (const [nodes, size] of cross(NODES.slice(5), SIZES)) {
-      const stage = layOut(idsOf(nodes), size, EM);
+      const stage = layOutStage(idsOf(nodes), size, EM);
       for (const [from, to] of linksOf(stage)) {
-        const axis = axisBetween(stage, from, to);
+        const axis = linkCurveBetween(stage, from, to);
         const others = stage.spots.filter((spot) => spot !== from && spot !== to);
         const nearest = Math.min(
           ...range(0, 1.01, 0.05).flatMap((t) => {
-            const { x, y } = pointOn(axis, t);
+            const { x, y } = pointOnLane(axis, t);
             return others.map((other) => Math.hypot(other.x - x, other.y - y));
           }),
         );
-        expect(nearest, `${nodes} in ${size.width} × ${size.height}`).toBeGreaterThan(stage.reach);
+        expect(nearest, `${nodes} in ${size.width} × ${size.height}`).toBeGreaterThan(
+          stage.outerRadius,
+        );
       }
     }
   });

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { situationOf } from '../../../src/teaching/explain/situation.js';
+import { classifySituation } from '../../../src/teaching/explain/situation.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/messages.js';
-import { tell, tellSituation } from '../../../src/i18n/facts.js';
+import { formatFact, formatSituation } from '../../../src/i18n/facts.js';
 import { zh } from '../../../src/i18n/zh/messages.js';
-import type { Command } from '../../../src/core/simulation/command.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
-import { leaderOf } from '../../../src/core/simulation/world.js';
-import { sayingOf } from '../../../src/app/diagrams/headline/paused-headline.js';
-import { caption, situation } from '../../support/words.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { headlineForMoment } from '../../../src/app/diagrams/headline/paused-headline.js';
+import { factPattern, situationPattern } from '../../support/words.js';
 
 /** The headline for users who step through every event. */
-const everyEventAt = (moment: Moment) => sayingOf(moment, en, moment.world.event.facts);
+const everyEventAt = (moment: Moment) => headlineForMoment(moment, en, moment.world.event.facts);
 
 describe('The headline', () => {
   it('always has a reason: the event’s cause or the cluster’s situation', () => {
@@ -22,7 +22,7 @@ describe('The headline', () => {
       expect(everyEventAt(moment)).not.toMatchObject({ why: '' });
       moment = run.next(0, moment);
     }
-    const leader = leaderOf(moment.world)?.node;
+    const leader = findLeader(moment.world)?.node;
     expect(everyEventAt(moment)).toMatchObject({
       why: `${leader?.id} leads term ${leader?.currentTerm}.`,
     });
@@ -35,9 +35,10 @@ describe('The headline', () => {
     const agenda = [{ at: 10, command: { do: 'time-out', node: 'S1' } as const }];
     const run = new Run({ seed: 1, nodes: 3, capabilities: [capability], agenda });
     let moment = run.at(0, 0);
-    while (!moment.world.event.facts.some((one) => one.kind === kind)) moment = run.next(0, moment);
-    const fact = moment.world.event.facts.find((one) => one.kind === other) as Fact;
-    expect(sayingOf(moment, en).why).toContain(tell(en.facts, fact).title);
+    while (!moment.world.event.facts.some((item) => item.kind === kind))
+      moment = run.next(0, moment);
+    const fact = moment.world.event.facts.find((item) => item.kind === other) as Fact;
+    expect(headlineForMoment(moment, en).why).toContain(formatFact(en.facts, fact).title);
   });
 
   it('reports a split vote together with the vote that decides it', () => {
@@ -46,14 +47,14 @@ describe('The headline', () => {
       command: { do: 'time-out', node } as const,
     }));
     const run = new Run({ seed: 3, nodes: 4, agenda });
-    let [moment, said] = [run.at(0, 0), sayingOf(run.at(0, 0), en)];
-    while (!situation('split', { term: 1, needed: 3, nodes: 4 }).test(said.why ?? '')) {
+    let [moment, headline] = [run.at(0, 0), headlineForMoment(run.at(0, 0), en)];
+    while (!situationPattern('split', { term: 1, needed: 3, nodes: 4 }).test(headline.why ?? '')) {
       moment = run.next(0, moment);
-      said = sayingOf(moment, en);
+      headline = headlineForMoment(moment, en);
       if (moment.world.time > 250) break;
     }
-    const decides = [caption('votes-for'), caption('voted-for-another')];
-    expect(decides.some((title) => title.test(said.title))).toBe(true);
+    const decidingTitles = [factPattern('votes-for'), factPattern('voted-for-another')];
+    expect(decidingTitles.some((title) => title.test(headline.title))).toBe(true);
   });
 
   it.each([
@@ -61,18 +62,18 @@ describe('The headline', () => {
     ['Chinese', zh],
   ])('names all nodes that one event affected in the same way, in %s', (_, words) => {
     const run = new Run({ seed: 1, nodes: 5 });
-    const commands: readonly Command[] = [
+    const commands: readonly SimulationCommand[] = [
       { do: 'kill', node: 'S1' },
       { do: 'kill', node: 'S3' },
       { do: 'kill', node: 'S4' },
       { do: 'weather', strength: 0 },
     ];
     let { tip } = run.branch(0);
-    for (const command of commands) ({ tip } = run.act(0, tip, { at: 10, command }));
+    for (const command of commands) ({ tip } = run.addAction(0, tip, { at: 10, command }));
     const fact = tip.world.event.facts.find(({ kind }) => kind === 'restarted') as Fact;
-    const { title } = tell(words.facts, fact);
-    const said = sayingOf(tip, words);
-    expect(said.title).toBe(words.headline.several(title, ['S3', 'S4']));
-    expect(said.why).toBe(tellSituation(words.facts, situationOf(tip.world)).title);
+    const { title } = formatFact(words.facts, fact);
+    const headline = headlineForMoment(tip, words);
+    expect(headline.title).toBe(words.headline.several(title, ['S3', 'S4']));
+    expect(headline.why).toBe(formatSituation(words.facts, classifySituation(tip.world)).title);
   });
 });

@@ -1,18 +1,28 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Run } from '../../../src/core/history/run.js';
-import { trafficOf } from '../../../src/teaching/explain/traffic.js';
-import { loadLanguage, sentencesIn, type Language } from '../../../src/i18n/languages.js';
-import { LEADER } from '../../../src/core/simulation/command.js';
-import { boxAround, meets, overlap } from '../../../src/app/diagrams/space-time/boxes.js';
+import { collectTraffic } from '../../../src/teaching/explain/traffic.js';
+import { loadLanguage, loadedWords, type Language } from '../../../src/i18n/languages.js';
+import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
 import {
-  fuseOf,
-  layOut,
-  paceOf,
-  type Layout,
+  boxCenteredAt,
+  lineIntersectsBox,
+  boxesOverlap,
+} from '../../../src/app/diagrams/space-time/boxes.js';
+import {
+  timerWedgeShape,
+  layOutSpaceTime,
+  pixelsPerMs,
+  type SpaceTimeLayout,
 } from '../../../src/app/diagrams/space-time/layout.js';
 import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
-import { compose, type Picture } from '../../../src/app/diagrams/space-time/picture.js';
-import { stepOf, windowAt } from '../../../src/app/diagrams/space-time/window.js';
+import {
+  placeSpaceTimeElements,
+  type SpaceTimePlacement,
+} from '../../../src/app/diagrams/space-time/picture.js';
+import {
+  quantizeRenderTime,
+  windowAroundPlayhead,
+} from '../../../src/app/diagrams/space-time/window.js';
 
 /** Width, height and text size of the drawing, in px. */
 const SIZES = {
@@ -32,7 +42,7 @@ function runOf(nodes: number): Run {
     nodes,
     settings: { loss: 0.1 },
     agenda: [
-      { at: 400, command: { do: 'request', to: LEADER, command: 'SET x = 1' } },
+      { at: 400, command: { do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' } },
       { at: 460, command: { do: 'kill', node: 'S1' } },
       { at: 530, command: { do: 'restart', node: 'S1' } },
       { at: 560, command: { do: 'time-out', node: 'S1' } },
@@ -46,8 +56,8 @@ function runOf(nodes: number): Run {
 const runs = new Map(NODES.map((nodes) => [nodes, runOf(nodes)]));
 
 interface Drawn {
-  readonly layout: Layout;
-  readonly picture: Picture;
+  readonly layout: SpaceTimeLayout;
+  readonly picture: SpaceTimePlacement;
   readonly what: string;
 }
 
@@ -59,7 +69,7 @@ function* drawAll(): Generator<Drawn> {
   for (const [nodes, run] of runs) {
     const ids = Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
     for (const [screen, [width, height, em]] of Object.entries(SIZES)) {
-      const layout = layOut(ids, { width, height }, em);
+      const layout = layOutSpaceTime(ids, { width, height }, em);
       for (const language of LANGUAGES) {
         for (const time of [180, 300, 440, 600, 820]) {
           yield { ...draw(run, layout, language, time), what: `${nodes} ${screen} ${time}` };
@@ -69,16 +79,21 @@ function* drawAll(): Generator<Drawn> {
   }
 }
 
-function draw(run: Run, layout: Layout, language: Language, time: number): Omit<Drawn, 'what'> {
-  const window = windowAt(time, layout);
-  const pace = paceOf(layout, window);
-  const traffic = trafficOf(run, run.branch(0), ...window);
-  const x = (at: number) => (at - window[0]) * pace;
-  const words = { ...sentencesIn(language), spaceTime: spaceTimeWords[language] };
-  return { layout, picture: compose(traffic, layout, x, words) };
+function draw(
+  run: Run,
+  layout: SpaceTimeLayout,
+  language: Language,
+  time: number,
+): Omit<Drawn, 'what'> {
+  const window = windowAroundPlayhead(time, layout);
+  const pxPerMs = pixelsPerMs(layout, window);
+  const traffic = collectTraffic(run, run.branch(0), ...window);
+  const x = (at: number) => (at - window[0]) * pxPerMs;
+  const words = { ...loadedWords(language), spaceTime: spaceTimeWords[language] };
+  return { layout, picture: placeSpaceTimeElements(traffic, layout, x, words) };
 }
 
-const labelsOf = ({ flights, events, timers }: Picture) => [
+const labelsOf = ({ flights, events, timers }: SpaceTimePlacement) => [
   ...flights.flatMap(({ label }) => label ?? []),
   ...events.flatMap(({ label }) => label ?? []),
   ...timers,
@@ -90,41 +105,43 @@ beforeAll(async () => {
 
 describe('Labels in the space-time diagram', () => {
   it('never overlap another label, a lane or an edge', () => {
-    let written = 0;
+    let labelCount = 0;
     for (const { picture, layout, what } of pictures()) {
       const labels = labelsOf(picture);
-      written += labels.length;
+      labelCount += labels.length;
       const lanes = layout.middles.map((y) =>
-        boxAround({ x: layout.width / 2, y }, layout.width, layout.thin),
+        boxCenteredAt({ x: layout.width / 2, y }, layout.width, layout.thin),
       );
-      const wrong = labels.filter(
+      const misplaced = labels.filter(
         (label, i) =>
           label.x < 0 ||
           label.x + label.width > layout.width ||
-          lanes.some((lane) => overlap(lane, label)) ||
-          labels.slice(i + 1).some((other) => overlap(other, label)),
+          lanes.some((lane) => boxesOverlap(lane, label)) ||
+          labels.slice(i + 1).some((other) => boxesOverlap(other, label)),
       );
-      expect({ what, wrong }).toEqual({ what, wrong: [] });
+      expect({ what, wrong: misplaced }).toEqual({ what, wrong: [] });
     }
-    expect(written).toBeGreaterThan(1000);
+    expect(labelCount).toBeGreaterThan(1000);
   });
 
   it('of a new leader stand above its time as leader, not as candidate', () => {
-    let written = 0;
+    let labelCount = 0;
     for (const { picture, what } of pictures()) {
       const leaders = picture.events.filter(({ event }) => event.kind === 'leader');
       const labels = leaders.flatMap(({ x, label }) => (label === null ? [] : [{ x, label }]));
-      written += labels.length;
+      labelCount += labels.length;
       const before = labels.filter(({ x, label }) => label.x + label.width / 2 < x - 1);
       expect({ what, before }).toEqual({ what, before: [] });
     }
-    expect(written).toBeGreaterThan(50);
+    expect(labelCount).toBeGreaterThan(50);
   });
 
   it('are never crossed by a message', () => {
     for (const { picture, what } of pictures()) {
       const lines = picture.flights.map(({ line }) => line);
-      const crossed = labelsOf(picture).filter((label) => lines.some((line) => meets(line, label)));
+      const crossed = labelsOf(picture).filter((label) =>
+        lines.some((line) => lineIntersectsBox(line, label)),
+      );
       expect({ what, crossed }).toEqual({ what, crossed: [] });
     }
   });
@@ -150,11 +167,13 @@ describe('The space-time diagram', () => {
     for (const nodes of NODES) {
       for (const [width, height, em] of Object.values(SIZES)) {
         const ids = Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
-        const layout = layOut(ids, { width, height }, em);
+        const layout = layOutSpaceTime(ids, { width, height }, em);
         const timer = { node: `S${nodes}`, from: 0, to: 200, deadline: 400, cause: null };
-        const fuse = fuseOf(timer, layout, 1000);
-        expect((fuse?.top ?? NaN) + (fuse?.high(0) ?? NaN)).toBeLessThanOrEqual(layout.axis);
-        expect(fuse?.to).toBe(200);
+        const wedge = timerWedgeShape(timer, layout, 1000);
+        expect((wedge?.top ?? NaN) + (wedge?.heightAt(0) ?? NaN)).toBeLessThanOrEqual(
+          layout.axisTop,
+        );
+        expect(wedge?.to).toBe(200);
       }
     }
   });
@@ -164,7 +183,7 @@ describe('The visible time window', () => {
   it('contains the playhead, starts at 0 or later, and is short enough to read a 10 ms message', () => {
     for (const time of [0, 10, 170, 171, 5000]) {
       for (const width of [332, 812, 972, 2000]) {
-        const [from, to] = windowAt(time, { width, em: 14 });
+        const [from, to] = windowAroundPlayhead(time, { width, em: 14 });
         expect(from).toBeGreaterThanOrEqual(0);
         expect(from).toBeLessThanOrEqual(time);
         expect(to).toBeGreaterThan(time + 15);
@@ -174,7 +193,7 @@ describe('The visible time window', () => {
   });
 
   it('is rendered at the playhead when paused, and in steps of 20 ms while playing', () => {
-    expect(stepOf(137.4, false)).toBe(137);
-    expect(stepOf(137.4, true)).toBe(120);
+    expect(quantizeRenderTime(137.4, false)).toBe(137);
+    expect(quantizeRenderTime(137.4, true)).toBe(120);
   });
 });

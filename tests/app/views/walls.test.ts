@@ -1,14 +1,17 @@
 import { cross, pairs, range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { wallsOf, type Wall } from '../../../src/app/features/faults/walls.js';
 import {
-  distance,
-  type Geometry,
+  layOutPartitionWalls,
+  type PartitionWall,
+} from '../../../src/app/features/faults/walls.js';
+import {
+  distanceToBox,
+  type StageGeometry,
   type Point,
-  type Spot,
+  type NodePlacement,
 } from '../../../src/app/diagrams/stage/geometry.js';
-import { laneBetween, pointOn } from '../../../src/app/diagrams/stage/lanes.js';
-import { layOut } from '../../../src/app/diagrams/stage/lay-out.js';
+import { laneBetween, pointOnLane } from '../../../src/app/diagrams/stage/lanes.js';
+import { layOutStage } from '../../../src/app/diagrams/stage/lay-out.js';
 
 const ids = (n: number) => range(n).map((i) => `S${i + 1}`);
 
@@ -38,38 +41,44 @@ function groupings(n: number): readonly Groups[] {
 
 interface Case {
   readonly name: string;
-  readonly geometry: Geometry;
+  readonly geometry: StageGeometry;
   readonly groups: Groups;
-  readonly walls: readonly Wall[];
+  readonly walls: readonly PartitionWall[];
 }
 
 const casesOf = (n: number): readonly Case[] =>
   cross(STAGES, groupings(n)).map(([[width, height], groups]) => {
-    const geometry = layOut(ids(n), { width, height }, 14);
+    const geometry = layOutStage(ids(n), { width, height }, 14);
     const name = `${groups.map((group) => group.join(' ')).join(' | ')} on ${width} × ${height}`;
-    return { name, geometry, groups, walls: wallsOf(groups, geometry) };
+    return { name, geometry, groups, walls: layOutPartitionWalls(groups, geometry) };
   });
 
 /** The names of all cases with an error. */
-const wrong = (n: number, isWrong: (one: Case) => boolean) =>
+const failingCases = (n: number, isWrong: (one: Case) => boolean) =>
   casesOf(n)
     .filter(isWrong)
     .map(({ name }) => name);
 
 /** True if a point is to the right of a line. */
-const isRight = (from: Point, to: Point, { x, y }: Point) =>
+const isRightOfLine = (from: Point, to: Point, { x, y }: Point) =>
   (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x) > 0;
 
 /** The number of walls that a message between two nodes meets. */
-function crossings(walls: readonly Wall[], geometry: Geometry, from: Spot, to: Spot): number {
+function crossings(
+  walls: readonly PartitionWall[],
+  geometry: StageGeometry,
+  from: NodePlacement,
+  to: NodePlacement,
+): number {
   const lane = laneBetween(geometry, from, to);
-  const way = [from, ...range(0, 1.01, 0.1).map((t) => pointOn(lane, t)), to];
+  const path = [from, ...range(0, 1.01, 0.1).map((t) => pointOnLane(lane, t)), to];
   return cross(
     walls.flatMap((wall) => pairs(wall)),
-    pairs(way),
+    pairs(path),
   ).filter(
     ([[a, b], [c, d]]) =>
-      isRight(a, b, c) !== isRight(a, b, d) && isRight(c, d, a) !== isRight(c, d, b),
+      isRightOfLine(a, b, c) !== isRightOfLine(a, b, d) &&
+      isRightOfLine(c, d, a) !== isRightOfLine(c, d, b),
   ).length;
 }
 
@@ -78,13 +87,13 @@ const NODES = [2, 3, 4, 5, 7, 9];
 describe('Partition walls', () => {
   it('are not drawn when all nodes are in one group', () => {
     const { geometry } = casesOf(5)[0]!;
-    expect(wallsOf([ids(5)], geometry)).toEqual([]);
+    expect(layOutPartitionWalls([ids(5)], geometry)).toEqual([]);
   });
 
   it.each(NODES)(
     'cross the path between neighbours exactly when they are in different groups: %i nodes',
     (n) => {
-      const failing = wrong(n, ({ geometry, groups, walls }) =>
+      const failing = failingCases(n, ({ geometry, groups, walls }) =>
         geometry.spots.some((spot, i) => {
           const next = geometry.spots[(i + 1) % n]!;
           const together = groups.some(
@@ -101,14 +110,14 @@ describe('Partition walls', () => {
   );
 
   it.each(NODES)('touch no node and no label: %i nodes', (n) => {
-    const failing = wrong(n, ({ geometry: { spots, reach, em }, walls }) =>
+    const failing = failingCases(n, ({ geometry: { spots, outerRadius, em }, walls }) =>
       walls
         .flat()
         .some((point) =>
           spots.some(
-            ({ x, y, seat }) =>
-              Math.hypot(point.x - x, point.y - y) < reach ||
-              (seat !== null && distance(seat, point) < 0.25 * em),
+            ({ x, y, labelBox }) =>
+              Math.hypot(point.x - x, point.y - y) < outerRadius ||
+              (labelBox !== null && distanceToBox(labelBox, point) < 0.25 * em),
           ),
         ),
     );
@@ -116,8 +125,8 @@ describe('Partition walls', () => {
   });
 
   it('are straight between two rows of nodes', () => {
-    const geometry = layOut(ids(4), { width: 738, height: 390 }, 14);
-    const [wall = [], ...others] = wallsOf(
+    const geometry = layOutStage(ids(4), { width: 738, height: 390 }, 14);
+    const [wall = [], ...others] = layOutPartitionWalls(
       [
         ['S1', 'S2'],
         ['S3', 'S4'],
@@ -127,8 +136,8 @@ describe('Partition walls', () => {
     expect(others).toEqual([]);
     const [first, last] = [wall[0]!, wall.at(-1)!];
     for (const { x, y } of wall) {
-      const share = (x - first.x) / (last.x - first.x);
-      expect(first.y + share * (last.y - first.y)).toBeCloseTo(y);
+      const fraction = (x - first.x) / (last.x - first.x);
+      expect(first.y + fraction * (last.y - first.y)).toBeCloseTo(y);
     }
   });
 });

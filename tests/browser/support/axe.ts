@@ -3,12 +3,16 @@ import type axe from 'axe-core';
 import { expect, type Page } from '@playwright/test';
 
 /** Runs axe on the page or a part of it, in both themes. Continues after a failure, so that all are reported. */
-export async function passesAxe(page: Page, what: string, part?: string): Promise<void> {
+export async function expectNoAxeViolations(
+  page: Page,
+  label: string,
+  selector?: string,
+): Promise<void> {
   // Loaded once per page, because that takes as long as running it.
   if (!(await page.evaluate("'axe' in window")))
     await page.evaluate(readFileSync('node_modules/axe-core/axe.min.js', 'utf8'));
   const found = await page.evaluate(async (within) => {
-    const look = async (rules?: string[]) => {
+    const runAxe = async (rules?: string[]) => {
       // Text that is fading in has too little contrast.
       for (const animation of document.getAnimations())
         if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
@@ -25,14 +29,14 @@ export async function passesAxe(page: Page, what: string, part?: string): Promis
     };
     const { dataset } = document.documentElement;
     const theme = dataset['theme'];
-    const objections = await look();
+    const allViolations = await runAxe();
     // Themes only differ in colours.
     dataset['theme'] = theme === 'dark' ? 'light' : 'dark';
-    objections.push(...(await look(['color-contrast'])));
+    allViolations.push(...(await runAxe(['color-contrast'])));
     dataset['theme'] = theme;
-    return objections;
-  }, part);
-  expect.soft(found, what).toEqual([]);
+    return allViolations;
+  }, selector);
+  expect.soft(found, label).toEqual([]);
 }
 
 declare global {

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 
 /** Opens another lesson without loading the page again. */
-export async function turnTo(page: Page, lesson: string): Promise<void> {
+export async function switchLesson(page: Page, lesson: string): Promise<void> {
   const card = page.locator('.lesson-card');
   const title = (await card.getAttribute('aria-label')) ?? '';
   await page.waitForFunction(() => 'raftarium' in window);

@@ -2,5 +2,5 @@
 export const IS_SOAK = process.env['SOAK'] !== undefined;
 
 /** A slow check runs in only the first of its window sizes and languages, except in a soak. */
-export const firstOrAll = <Look>(looks: readonly Look[]): readonly Look[] =>
-  IS_SOAK ? looks : looks.slice(0, 1);
+export const firstUnlessSoak = <Variant>(variants: readonly Variant[]): readonly Variant[] =>
+  IS_SOAK ? variants : variants.slice(0, 1);

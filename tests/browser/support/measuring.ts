@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 
 /** Starts counting how often the page measures the text size of one of its windows. Returns a function for the count. */
-export async function countMeasuring(page: Page): Promise<() => Promise<number>> {
+export async function countTextSizeReads(page: Page): Promise<() => Promise<number>> {
   const counter = await page.evaluateHandle(() => {
     const styleOf = window.getComputedStyle;
     const calls = { count: 0 };

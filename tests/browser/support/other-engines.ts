@@ -12,27 +12,30 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page, ViewportSize } from '@playwright/test';
 
 /** The part of a page that these tests need. Playwright's own pages have it too. */
-export interface AnyPage extends Pick<Page, 'evaluate'> {
+export interface DrivenPage extends Pick<Page, 'evaluate'> {
   goto(address: string): Promise<unknown>;
   screenshot(): Promise<Buffer>;
   readonly keyboard: { press(key: string): Promise<void> };
   readonly mouse: { click(x: number, y: number): Promise<void> };
 }
 
-export interface AnyBrowser {
-  newPage(options: { readonly viewport: ViewportSize }): Promise<AnyPage>;
+export interface DrivenBrowser {
+  newPage(options: { readonly viewport: ViewportSize }): Promise<DrivenPage>;
   close(): Promise<void>;
 }
 
 /** An engine with the path of its driver. */
-export interface Other {
+export interface OtherBrowser {
   readonly name: string;
   readonly path: string;
 }
 
 /** Starts a browser, which may write to the folder. */
-export function openOther({ name, path }: Other, folder: string): Promise<AnyBrowser> {
-  return name === 'Firefox' ? openFirefox(path, folder) : openWebKit(path);
+export function launchOtherBrowser(
+  { name, path }: OtherBrowser,
+  folder: string,
+): Promise<DrivenBrowser> {
+  return name === 'Firefox' ? launchFirefox(path, folder) : launchWebKit(path);
 }
 
 /** WebDriver commands by their path, with Firefox's own names. */
@@ -46,7 +49,7 @@ const COMMANDS = {
 } as const;
 
 /** Sends a command with its parameters, and returns the result. */
-type Send = (command: keyof typeof COMMANDS, parameters?: object) => Promise<unknown>;
+type SendCommand = (command: keyof typeof COMMANDS, parameters?: object) => Promise<unknown>;
 
 /** Keys without a character. */
 const KEYS: Readonly<Record<string, string>> = {
@@ -57,45 +60,48 @@ const KEYS: Readonly<Record<string, string>> = {
 };
 
 /** Firefox listens on a socket, and prints its port. */
-async function openFirefox(path: string, folder: string): Promise<AnyBrowser> {
+async function launchFirefox(path: string, folder: string): Promise<DrivenBrowser> {
   const profile = await mkdtemp(join(folder, 'firefox-'));
   // Any free port.
   await writeFile(join(profile, 'user.js'), 'user_pref("marionette.port", 0);');
-  const firefox = spawn(path, ['--headless', '--marionette', '--profile', profile], PIPED);
-  const port = await said(firefox, /Listening on port (\d+)/);
+  const firefox = spawn(path, ['--headless', '--marionette', '--profile', profile], PIPE_STDOUT);
+  const port = await waitForOutput(firefox, /Listening on port (\d+)/);
   const socket = connect(Number(port), '127.0.0.1');
-  const answers = messagesOf(socket);
-  await answers.next();
+  const replies = readMessages(socket);
+  await replies.next();
   const send = async (command: string, parameters = {}) => {
     const message = JSON.stringify([0, 0, command, parameters]);
     socket.write(`${Buffer.byteLength(message)}:${message}`);
-    const [, , error, result] = (await answers.next()).value;
+    const [, , error, result] = (await replies.next()).value;
     if (error !== null) throw new Error(error.message);
     return result?.value ?? result;
   };
   await send('WebDriver:NewSession');
-  return browserOf((command, parameters) => send(COMMANDS[command], parameters), [firefox]);
+  return createDrivenBrowser(
+    (command, parameters) => send(COMMANDS[command], parameters),
+    [firefox],
+  );
 }
 
 /** Each message starts with its length. */
-async function* messagesOf(socket: Socket): AsyncGenerator<any, never> {
-  let read = Buffer.alloc(0);
+async function* readMessages(socket: Socket): AsyncGenerator<any, never> {
+  let buffered = Buffer.alloc(0);
   for await (const part of socket) {
-    read = Buffer.concat([read, part]);
-    const begin = read.indexOf(':') + 1;
-    const end = begin + Number(read.subarray(0, begin - 1));
-    if (begin === 0 || read.length < end) continue;
-    yield JSON.parse(read.toString('utf8', begin, end));
-    read = read.subarray(end);
+    buffered = Buffer.concat([buffered, part]);
+    const begin = buffered.indexOf(':') + 1;
+    const end = begin + Number(buffered.subarray(0, begin - 1));
+    if (begin === 0 || buffered.length < end) continue;
+    yield JSON.parse(buffered.toString('utf8', begin, end));
+    buffered = buffered.subarray(end);
   }
   throw new Error('The browser has ended.');
 }
 
 /** WebKit's driver is a server that opens a window on an invisible screen. */
-async function openWebKit(path: string): Promise<AnyBrowser> {
-  const screen = spawn('Xvfb', ['-displayfd', '1', '-screen', '0', '1920x1080x24'], PIPED);
-  const DISPLAY = `:${await said(screen, /^(\d+)$/)}`;
-  const port = await freePort();
+async function launchWebKit(path: string): Promise<DrivenBrowser> {
+  const screen = spawn('Xvfb', ['-displayfd', '1', '-screen', '0', '1920x1080x24'], PIPE_STDOUT);
+  const DISPLAY = `:${await waitForOutput(screen, /^(\d+)$/)}`;
+  const port = await findFreePort();
   const driver = spawn(path, [`--port=${port}`], {
     env: { ...process.env, DISPLAY },
     stdio: 'ignore',
@@ -113,13 +119,13 @@ async function openWebKit(path: string): Promise<AnyBrowser> {
   const { sessionId } = await send('session', {
     capabilities: { alwaysMatch: { 'webkitgtk:browserOptions': { args } } },
   });
-  return browserOf(
+  return createDrivenBrowser(
     (command, parameters) => send(`session/${sessionId}/${command}`, parameters),
     [driver, screen],
   );
 }
 
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
@@ -127,21 +133,24 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-const PIPED: SpawnOptions = { stdio: ['ignore', 'pipe', 'ignore'] };
+const PIPE_STDOUT: SpawnOptions = { stdio: ['ignore', 'pipe', 'ignore'] };
 
 /** Resolves with the pattern's first group, from the first line of output that matches. */
-function said(program: ChildProcess, what: RegExp): Promise<string> {
+function waitForOutput(program: ChildProcess, pattern: RegExp): Promise<string> {
   return new Promise((resolve, reject) => {
     createInterface({ input: program.stdout! }).on('line', (line) => {
-      const [, found] = what.exec(line) ?? [];
+      const [, found] = pattern.exec(line) ?? [];
       if (found !== undefined) resolve(found);
     });
     program.once('exit', () => reject(new Error(`${program.spawnfile} has ended.`)));
   });
 }
 
-async function browserOf(send: Send, programs: readonly ChildProcess[]): Promise<AnyBrowser> {
-  const page = pageOf(send);
+async function createDrivenBrowser(
+  send: SendCommand,
+  programs: readonly ChildProcess[],
+): Promise<DrivenBrowser> {
+  const page = createDrivenPage(send);
   const handles = async () => (await send('window/handles')) as string[];
   const [first] = await handles();
   return {
@@ -163,8 +172,9 @@ async function browserOf(send: Send, programs: readonly ChildProcess[]): Promise
   };
 }
 
-function pageOf(send: Send): AnyPage {
-  const act = async (source: object) => void (await send('actions', { actions: [source] }));
+function createDrivenPage(send: SendCommand): DrivenPage {
+  const performActions = async (source: object) =>
+    void (await send('actions', { actions: [source] }));
   return {
     goto: (url) => send('url', { url }),
     evaluate: (script: unknown, arg?: unknown) =>
@@ -177,14 +187,14 @@ function pageOf(send: Send): AnyPage {
       press: (key) => {
         const value = KEYS[key] ?? key;
         const actions = ['keyDown', 'keyUp'].map((type) => ({ type, value }));
-        return act({ type: 'key', id: 'keyboard', actions });
+        return performActions({ type: 'key', id: 'keyboard', actions });
       },
     },
     mouse: {
       click: (x, y) => {
         const press = ['pointerDown', 'pointerUp'].map((type) => ({ type, button: 0 }));
         const actions = [{ type: 'pointerMove', x: Math.round(x), y: Math.round(y) }, ...press];
-        return act({ type: 'pointer', id: 'mouse', actions });
+        return performActions({ type: 'pointer', id: 'mouse', actions });
       },
     },
   };

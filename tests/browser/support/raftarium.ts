@@ -1,34 +1,34 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { enClients } from '../../../src/i18n/en/clients.js';
 import { enLog } from '../../../src/i18n/en/log.js';
-import { ANY, like } from '../../support/like.js';
-import { caption, words } from '../../support/words.js';
+import { ANY_VALUE, textPattern } from '../../support/like.js';
+import { factPattern, words } from '../../support/words.js';
 
 /** An address that keeps the run paused at its start. */
-const AT_START = '/?play=no';
+const PAUSED_AT_START = '/?play=no';
 
 /** More events than any test needs. */
-const MOST_STEPS = 400;
+const MAX_STEPS = 400;
 
 /** Regions whose text a test can wait for. Only the first match is read. */
-const PLACES = {
+const TEXT_SELECTORS = {
   headline: 'h1',
   sentence: '.sentence',
   clients: '.stage .in-words',
   cluster: '.stage',
 } as const;
 
-type Place = keyof typeof PLACES;
+type TextRegion = keyof typeof TEXT_SELECTORS;
 
 /** The page as a visitor uses it. Elements are found by role, name or text. */
-export class Raftarium {
+export class RaftariumPage {
   readonly page: Page;
   readonly headline: Locator;
   /** The headline with its explanation, or anything that replaces it. */
-  readonly sentence: Locator;
+  readonly headlineRegion: Locator;
   readonly clock: Locator;
   /** Opens the sheet with the speed, the jumps and the branches. */
-  readonly speed: Locator;
+  readonly speedButton: Locator;
   readonly playButton: Locator;
   readonly pauseButton: Locator;
   readonly stepButton: Locator;
@@ -38,40 +38,42 @@ export class Raftarium {
   readonly log: Locator;
   readonly votes: Locator;
   readonly feed: Locator;
-  readonly acts: Locator;
-  readonly command: Locator;
-  readonly send: Locator;
+  readonly actions: Locator;
+  readonly commandField: Locator;
+  readonly sendButton: Locator;
   /** The clients on the stage, as text. */
   readonly clients: Locator;
   readonly help: Locator;
 
   constructor(page: Page) {
-    const { acts, client, headline, help, log, stage, transport } = words.page;
+    const { actions, client, headline, help, log, stage, playback } = words.page;
     this.page = page;
     this.headline = page.getByRole('heading', { level: 1 });
-    this.sentence = page.getByRole('region', { name: headline.label });
-    this.clock = page.getByRole('timer', { name: transport.time });
-    this.speed = page.getByRole('button', { name: new RegExp(`^${transport.speed} `) });
-    this.playButton = page.getByRole('button', { name: transport.play, exact: true });
-    this.pauseButton = page.getByRole('button', { name: transport.pause, exact: true });
-    this.stepButton = page.getByRole('button', { name: transport.step });
+    this.headlineRegion = page.getByRole('region', { name: headline.label });
+    this.clock = page.getByRole('timer', { name: playback.time });
+    this.speedButton = page.getByRole('button', { name: new RegExp(`^${playback.speed} `) });
+    this.playButton = page.getByRole('button', { name: playback.play, exact: true });
+    this.pauseButton = page.getByRole('button', { name: playback.pause, exact: true });
+    this.stepButton = page.getByRole('button', { name: playback.step });
     this.cluster = page.getByRole('region', { name: stage.label });
     this.panel = page.getByRole('tabpanel');
     this.log = page.getByRole('region', { name: log.title });
     // In the space that the log leaves, or behind a tab.
     this.votes = page.getByRole('region', { name: enLog.votes.title }).last();
     this.feed = page.getByRole('log', { name: words.feed.title });
-    this.acts = page.getByRole('region', { name: acts.title });
-    this.command = this.acts.getByRole('textbox', { name: client.command });
-    this.send = this.acts.getByRole('button', { name: client.send, exact: true });
+    this.actions = page.getByRole('region', { name: actions.title });
+    this.commandField = this.actions.getByRole('textbox', { name: client.command });
+    this.sendButton = this.actions.getByRole('button', { name: client.send, exact: true });
     this.clients = this.cluster
       .getByRole('listitem')
-      .filter({ hasText: like(enClients.inWords(ANY, ANY, ANY, ANY)) });
+      .filter({
+        hasText: textPattern(enClients.inWords(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE)),
+      });
     this.help = page.getByRole('dialog', { name: help.title });
   }
 
   /** Opens the page with its run paused at the start; `/` opens it as for newcomers. */
-  async open(address = AT_START): Promise<void> {
+  async open(address = PAUSED_AT_START): Promise<void> {
     await this.page.goto(address);
     await this.page.waitForFunction(
       () => 'raftarium' in window && document.querySelector('h1') !== null,
@@ -83,18 +85,21 @@ export class Raftarium {
     await this.open();
     await expect(this.playButton).toBeVisible();
     // The stage's text is fetched after the first paint.
-    await this.page.waitForFunction((place) => document.querySelector(place), PLACES.clients);
+    await this.page.waitForFunction(
+      (place) => document.querySelector(place),
+      TEXT_SELECTORS.clients,
+    );
   }
 
   /** Opens the page, paused, and starts another run without scripted requests. */
-  async openQuietRun(seed = 1): Promise<void> {
+  async openEmptyRun(seed = 1): Promise<void> {
     await this.openPaused();
-    await this.newRun(seed);
+    await this.startNewRun(seed);
   }
 
   /** Starts a run with a known seed, which normally comes from `Math.random`. */
-  async newRun(seed: number): Promise<void> {
-    await this.chooseSeed(seed);
+  async startNewRun(seed: number): Promise<void> {
+    await this.setNextSeed(seed);
     await this.page.keyboard.press('Shift+N');
     expect(await this.seed()).toBe(seed);
   }
@@ -106,10 +111,10 @@ export class Raftarium {
   }
 
   /** Sets the seed of all future runs. */
-  async chooseSeed(seed: number): Promise<void> {
+  async setNextSeed(seed: number): Promise<void> {
     await this.page.evaluate(
-      (drawn) => {
-        Math.random = () => drawn;
+      (random) => {
+        Math.random = () => random;
       },
       (seed + 0.5) / 1_000_000,
     );
@@ -133,37 +138,42 @@ export class Raftarium {
     return this.cluster.getByRole('listitem').filter({ hasText: /^S\d \S+ S\d: / });
   }
 
-  row(id: string): Locator {
+  logRow(id: string): Locator {
     return this.log.getByRole('listitem', { name: new RegExp(`^${id}, `) });
   }
 
   /** The entries of a node's log as text: `index 1: SET x = 5, term 1, stored`. */
   entries(id: string): Locator {
-    return this.row(id).getByRole('button', {
-      name: like(words.page.log.cellOf(ANY, words.page.log.cell(ANY, ANY, ANY, ANY))),
+    return this.logRow(id).getByRole('button', {
+      name: textPattern(
+        words.page.log.cellOf(
+          ANY_VALUE,
+          words.page.log.cell(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE),
+        ),
+      ),
     });
   }
 
   entry(id: string, sentence: string): Locator {
-    return this.row(id).getByRole('button', {
+    return this.logRow(id).getByRole('button', {
       name: words.page.log.cellOf(id, sentence),
       exact: true,
     });
   }
 
   /** A field of a node, such as `currentTerm`, with its value. */
-  field(name: string): Locator {
+  nodeField(name: string): Locator {
     return this.panel.getByRole('paragraph').filter({ hasText: name });
   }
 
   async time(): Promise<number> {
-    await this.drawn();
+    await this.waitForFrame();
     const text = await this.clock.getByText('ms').innerText();
     return Number(text.replace(/[^\d]/g, ''));
   }
 
   /** Resolves when the next frame has been drawn. */
-  async drawn(): Promise<void> {
+  async waitForFrame(): Promise<void> {
     await this.page.evaluate(
       () =>
         new Promise<void>((done) => {
@@ -191,7 +201,7 @@ export class Raftarium {
     return this.page.locator('.sheet');
   }
 
-  async openRun(): Promise<Locator> {
+  async openSetup(): Promise<Locator> {
     const button = this.page.locator('.to-run:visible');
     // On narrow pages, it is in the menu.
     if ((await button.count()) === 0) await this.page.locator('.to-menu:visible').click();
@@ -199,19 +209,19 @@ export class Raftarium {
     return this.sheet();
   }
 
-  async openList(): Promise<Locator> {
+  async openScenarioList(): Promise<Locator> {
     await this.page.locator('.to-scenarios:visible').click();
     return this.sheet();
   }
 
   async openScenario(title: string): Promise<void> {
-    const sheet = await this.openList();
+    const sheet = await this.openScenarioList();
     await sheet.getByRole('button', { name: new RegExp(`^${title}`) }).click();
     await expect(sheet).toBeHidden();
   }
 
-  async choose(setting: string, value: string): Promise<void> {
-    const sheet = await this.openRun();
+  async changeSetting(setting: string, value: string): Promise<void> {
+    const sheet = await this.openSetup();
     await sheet.getByRole('combobox', { name: setting }).selectOption(value);
     await this.page.keyboard.press('Escape');
     await this.page.keyboard.press('Escape');
@@ -219,7 +229,7 @@ export class Raftarium {
   }
 
   /** Changes the language in the menu. */
-  async speak(language: 'English' | '中文'): Promise<void> {
+  async switchLanguage(language: 'English' | '中文'): Promise<void> {
     await this.page.locator('.to-menu:visible').click();
     const button = this.page.getByRole('button', { name: language, exact: true });
     await button.waitFor();
@@ -253,7 +263,7 @@ export class Raftarium {
    * Clicks the step button until a region of the page shows the text, and returns the nodes it then names. It runs
    * inside the page: hundreds of separate clicks from the test would be slow.
    */
-  async stepUntil(place: Place, reads: RegExp | string): Promise<readonly string[]> {
+  async stepUntil(region: TextRegion, text: RegExp | string): Promise<readonly string[]> {
     const match = await this.stepButton.evaluate(
       async (button: HTMLElement, { selector, pattern, most }) => {
         const expected = new RegExp(pattern);
@@ -269,19 +279,19 @@ export class Raftarium {
         return null;
       },
       {
-        selector: PLACES[place],
-        pattern: (typeof reads === 'string' ? like(reads) : reads).source,
-        most: MOST_STEPS,
+        selector: TEXT_SELECTORS[region],
+        pattern: (typeof text === 'string' ? textPattern(text) : text).source,
+        most: MAX_STEPS,
       },
     );
     if (match === null)
-      throw new Error(`${MOST_STEPS} events, and the ${place} never read ${reads}`);
+      throw new Error(`${MAX_STEPS} events, and the ${region} never read ${text}`);
     return match;
   }
 
   /** Steps until a node is elected; returns its name and term. */
   async stepUntilLeader(): Promise<{ leader: string; term: number; followers: string[] }> {
-    const [leader = ''] = await this.stepUntil('headline', caption('wins'));
+    const [leader = ''] = await this.stepUntil('headline', factPattern('wins'));
     const term = await this.page.evaluate<number>(
       `raftarium.world().servers.find(({ id }) => id === '${leader}').node.currentTerm`,
     );
@@ -297,11 +307,11 @@ export class Raftarium {
   }
 
   async sendCommand(command: string): Promise<void> {
-    await this.command.fill(command);
-    await this.send.click();
+    await this.commandField.fill(command);
+    await this.sendButton.click();
   }
 
-  async select(id: string): Promise<void> {
+  async selectNode(id: string): Promise<void> {
     await this.page.keyboard.press(id.slice(1));
     await this.openTab('node');
     await expect(this.panel.getByRole('heading', { level: 2 })).toContainText(id);

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.css': 'text/css',
@@ -12,27 +12,27 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** The script that opens the page. Its name changes with each build that differs. */
-const ENTRY = /assets\/(index-[\w-]+)\.js/;
+const ENTRY_SCRIPT = /assets\/(index-[\w-]+)\.js/;
 
 /** A site on which a new build replaces the old one. Browsers may keep its files for an hour, as on many hosts. */
-export class Releases {
+export class ReleaseServer {
   readonly #server: Server;
-  #files = filesOf('first');
+  #files = filesOfBuild('first');
 
   private constructor() {
     this.#server = createServer((request, response) => {
       const path = new URL(request.url ?? '', 'http://site').pathname.slice(1) || 'index.html';
       const file = this.#files.get(path);
       response.writeHead(file === undefined ? 404 : 200, {
-        'content-type': TYPES[extname(path)] ?? 'application/octet-stream',
+        'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream',
         'cache-control': 'max-age=3600',
       });
       response.end(file);
     });
   }
 
-  static async open(): Promise<Releases> {
-    const site = new Releases();
+  static async open(): Promise<ReleaseServer> {
+    const site = new ReleaseServer();
     await new Promise<void>((resolve) => {
       site.#server.listen(0, 'localhost', resolve);
     });
@@ -45,7 +45,7 @@ export class Releases {
 
   /** Replaces this build with another one. The old files are gone. */
   release(name: string): void {
-    this.#files = filesOf(name);
+    this.#files = filesOfBuild(name);
   }
 
   async close(): Promise<void> {
@@ -57,9 +57,9 @@ export class Releases {
 }
 
 /** The built page as another build would have made it, with a different name for its first script. */
-function filesOf(build: string): ReadonlyMap<string, Buffer | string> {
-  const [, entry = ''] = ENTRY.exec(readFileSync('dist/index.html', 'utf8')) ?? [];
-  const renamed = (text: string) =>
+function filesOfBuild(build: string): ReadonlyMap<string, Buffer | string> {
+  const [, entry = ''] = ENTRY_SCRIPT.exec(readFileSync('dist/index.html', 'utf8')) ?? [];
+  const renameBuild = (text: string) =>
     text
       .replaceAll(entry, `index-${build}`)
       // The service worker stores the build under this name.
@@ -72,8 +72,8 @@ function filesOf(build: string): ReadonlyMap<string, Buffer | string> {
       const path = join(parentPath, name);
       const bytes = readFileSync(path);
       const isText = ['.html', '.js', '.css'].includes(extname(name));
-      const place = renamed(path.slice('dist/'.length).replaceAll('\\', '/'));
-      return [place, isText ? renamed(bytes.toString()) : bytes] as const;
+      const urlPath = renameBuild(path.slice('dist/'.length).replaceAll('\\', '/'));
+      return [urlPath, isText ? renameBuild(bytes.toString()) : bytes] as const;
     }),
   );
 }

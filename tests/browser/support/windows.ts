@@ -1,5 +1,5 @@
 /** Common windows, from a large screen to one at 400 % zoom: width and height in px. */
-export const WINDOWS = [
+export const WINDOW_SIZES = [
   [1920, 950],
   [1440, 789],
   [1366, 625],

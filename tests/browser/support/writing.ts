@@ -4,12 +4,12 @@ import type { Page } from '@playwright/test';
  * Finds text around the stage, or in another part of the page, that is cut off or overlaps other text, by the browser's
  * boxes. Scrolled text may be partly visible, and an ellipsis is allowed.
  */
-export function spoiltWriting(
+export function findUnreadableText(
   page: Pick<Page, 'evaluate'>,
   part = '.page',
 ): Promise<readonly string[]> {
   return page.evaluate((within) => {
-    interface Line {
+    interface TextLine {
       readonly of: Node;
       readonly text: string;
       readonly box: DOMRect;
@@ -18,34 +18,38 @@ export function spoiltWriting(
 
     // The page can only call functions that are defined here.
     // oxlint-disable-next-line unicorn/consistent-function-scoping
-    const common = (a: DOMRect, b: DOMRect) => {
+    const intersect = (a: DOMRect, b: DOMRect) => {
       const [x, y] = [Math.max(a.x, b.x), Math.max(a.y, b.y)];
       const width = Math.min(a.right, b.right) - x;
       const height = Math.min(a.bottom, b.bottom) - y;
       return new DOMRect(x, y, Math.max(0, width), Math.max(0, height));
     };
     /** The visible part of a line. Reports it if the line is cut off. */
-    const seenOf = (line: Line, of: Element): DOMRect => {
+    const visibleBoxOf = (line: TextLine, of: Element): DOMRect => {
       let { box } = line;
-      for (let one: Element | null = of; one !== null; one = one.parentElement) {
+      for (
+        let ancestor: Element | null = of;
+        ancestor !== null;
+        ancestor = ancestor.parentElement
+      ) {
         const { overflowX, overflowY, textOverflow, display, clipPath, contain } =
-          getComputedStyle(one);
+          getComputedStyle(ancestor);
         if (clipPath !== 'none') return new DOMRect();
         const clips = overflowX !== 'visible' || /strict|content|paint/.test(contain);
         if (!clips || display === 'inline') continue;
-        const left = common(box, one.getBoundingClientRect());
-        const isOut = left.width < 1 || left.height < 1;
+        const visible = intersect(box, ancestor.getBoundingClientRect());
+        const isOut = visible.width < 1 || visible.height < 1;
         if (isOut) return new DOMRect();
         const isCut =
-          (overflowX !== 'auto' && textOverflow !== 'ellipsis' && left.width < box.width - 1) ||
-          (overflowY !== 'auto' && left.height < box.height - 1);
+          (overflowX !== 'auto' && textOverflow !== 'ellipsis' && visible.width < box.width - 1) ||
+          (overflowY !== 'auto' && visible.height < box.height - 1);
         if (isCut) found.add(`“${line.text}” is cut off`);
-        box = left;
+        box = visible;
       }
       return box;
     };
 
-    const lines: Line[] = [];
+    const lines: TextLine[] = [];
     const texts = document.createTreeWalker(document.querySelector(within)!, NodeFilter.SHOW_TEXT);
     for (let node = texts.nextNode(); node !== null; node = texts.nextNode()) {
       const of = node.parentElement!;
@@ -61,13 +65,13 @@ export function spoiltWriting(
           text,
           box: new DOMRect(x, y + 0.25 * height, width, 0.5 * height),
         };
-        const box = seenOf(line, of);
+        const box = visibleBoxOf(line, of);
         if (box.width > 1) lines.push({ ...line, box });
       }
     }
     lines.forEach((a, i) => {
       for (const b of lines.slice(i + 1)) {
-        const { width, height } = common(a.box, b.box);
+        const { width, height } = intersect(a.box, b.box);
         if (a.of !== b.of && width > 1 && height > 1) found.add(`“${a.text}” on “${b.text}”`);
       }
     });

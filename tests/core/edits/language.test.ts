@@ -1,25 +1,29 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { lines, type Edits, type LineName } from '../../../src/core/edits/lines.js';
-import { readLine } from '../../../src/core/edits/read-line.js';
-import { rulesFrom } from '../../../src/core/edits/compile-rules.js';
-import { MAX_LENGTH } from '../../../src/core/edits/tokens.js';
-import { mistakes } from '../../../src/core/edits/bugs.js';
+import {
+  EDITABLE_LINES,
+  type LineEdits,
+  type EditableLineName,
+} from '../../../src/core/edits/lines.js';
+import { validateEditedLine } from '../../../src/core/edits/read-line.js';
+import { compileEditedRules } from '../../../src/core/edits/compile-rules.js';
+import { MAX_EXPRESSION_LENGTH } from '../../../src/core/edits/tokens.js';
+import { BUG_EDITS } from '../../../src/core/edits/bugs.js';
 import { entriesFrom, logOf, termsOf } from '../../support/nodes.js';
 
-const names = Object.keys(lines) as readonly LineName[];
+const names = Object.keys(EDITABLE_LINES) as readonly EditableLineName[];
 
 /** The kind of the error in a line, and the text that it marks. */
-function slipIn(name: LineName, typed: string) {
-  const read = readLine(name, typed);
+function errorIn(name: EditableLineName, typed: string) {
+  const read = validateEditedLine(name, typed);
   if (read.ok) throw new Error(`${typed} was read as ${read.text}`);
-  const { from, to, reason } = read.slip;
+  const { from, to, reason } = read.error;
   return [reason.kind, typed.slice(from, to)];
 }
 
 /** The terms of a log with entries 1 to 4 from term 1 that gets entries 2 and 3 from term 2. */
-const stored = (edits: Edits) =>
-  termsOf(rulesFrom(edits).store?.(logOf(1, 1, 1, 1), 1, entriesFrom(2, 2, 2)) ?? logOf());
+const termsAfterStore = (edits: LineEdits) =>
+  termsOf(compileEditedRules(edits).store?.(logOf(1, 1, 1, 1), 1, entriesFrom(2, 2, 2)) ?? logOf());
 
 describe('an editable line', () => {
   it('is listed in the docs with its current text', () => {
@@ -27,16 +31,19 @@ describe('an editable line', () => {
     const rows = names.map(
       (name) => new RegExp(`^\\| \`${name}\` +\\| \`(.*?)\` `, 'm').exec(page)?.[1],
     );
-    expect(rows).toEqual(names.map((name) => lines[name].text));
+    expect(rows).toEqual(names.map((name) => EDITABLE_LINES[name].text));
   });
 
   it.each(names)('is already in formatted form: %s', (name) => {
-    expect(readLine(name, lines[name].text)).toEqual({ ok: true, text: lines[name].text });
+    expect(validateEditedLine(name, EDITABLE_LINES[name].text)).toEqual({
+      ok: true,
+      text: EDITABLE_LINES[name].text,
+    });
   });
 
-  it.each(Object.entries(mistakes))('is already in formatted form in the bug %s', (_, edits) => {
+  it.each(Object.entries(BUG_EDITS))('is already in formatted form in the bug %s', (_, edits) => {
     for (const [name, text] of Object.entries(edits))
-      expect(readLine(name as LineName, text)).toEqual({ ok: true, text });
+      expect(validateEditedLine(name as EditableLineName, text)).toEqual({ ok: true, text });
   });
 
   it.each([
@@ -45,7 +52,7 @@ describe('an editable line', () => {
     ['majority', 'n - (1 - 1) - 1', 'n - (1 - 1) - 1'],
     ['majority', '(n - 1) - 1', 'n - 1 - 1'],
     ['majority', 'ceil(n / -2)', '⌈n / -2⌉'],
-    ['vote', 'votedFor == null || votedFor == candidateId', lines.vote.text],
+    ['vote', 'votedFor == null || votedFor == candidateId', EDITABLE_LINES.vote.text],
     ['vote', 'votedFor in {null, candidateId}', 'votedFor ∈ {null, candidateId}'],
     ['vote', 'not (votedFor != null)', 'not votedFor ≠ null'],
     ['vote', '(votedFor = null) = true', '(votedFor = null) = true'],
@@ -54,16 +61,16 @@ describe('an editable line', () => {
     [
       'up-to-date',
       '(lastLogTerm, lastLogIndex) >= (myLastTerm, myLastIndex)',
-      lines['up-to-date'].text,
+      EDITABLE_LINES['up-to-date'].text,
     ],
     [
       'commit',
       'count(matchIndex[i] >= N) >= majority && log[N].term == currentTerm',
-      lines.commit.text,
+      EDITABLE_LINES.commit.text,
     ],
   ] as const)('is converted from ASCII to the paper’s notation: %s = %s', (name, typed, text) => {
-    expect(readLine(name, typed)).toEqual({ ok: true, text });
-    expect(readLine(name, text)).toEqual({ ok: true, text });
+    expect(validateEditedLine(name, typed)).toEqual({ ok: true, text });
+    expect(validateEditedLine(name, text)).toEqual({ ok: true, text });
   });
 
   it.each([
@@ -90,74 +97,86 @@ describe('an editable line', () => {
   ] as const)(
     'reports the kind and the position of an error: %s = %s',
     (name, typed, kind, marked) => {
-      expect(slipIn(name, typed)).toEqual([kind, marked]);
+      expect(errorIn(name, typed)).toEqual([kind, marked]);
     },
   );
 
   it.each(names)('never throws while it is half typed: %s', (name) => {
-    const { text } = lines[name];
+    const { text } = EDITABLE_LINES[name];
     for (let at = 0; at <= text.length; at++) {
       const [before, after] = [text.slice(0, at), text.slice(at)];
       for (const typed of [before, after, before + after.slice(1)])
-        expect(() => readLine(name, typed)).not.toThrow();
+        expect(() => validateEditedLine(name, typed)).not.toThrow();
     }
   });
 
   it('is rejected when it is too long', () => {
-    expect(slipIn('vote', `${'('.repeat(MAX_LENGTH)}true`)[0]).toBe('too-long');
-    expect(slipIn('vote', '('.repeat(MAX_LENGTH))[0]).toBe('value-missing');
+    expect(errorIn('vote', `${'('.repeat(MAX_EXPRESSION_LENGTH)}true`)[0]).toBe('too-long');
+    expect(errorIn('vote', '('.repeat(MAX_EXPRESSION_LENGTH))[0]).toBe('value-missing');
   });
 
   it('treats the properties of Object.prototype as unknown names', () => {
     for (const name of ['toString', 'valueOf', 'hasOwnProperty', 'constructor', '__proto__'])
-      expect(slipIn('majority', name)).toEqual(['unknown', name]);
+      expect(errorIn('majority', name)).toEqual(['unknown', name]);
   });
 });
 
 describe('rules compiled from edited lines', () => {
   it('replace only the rules whose lines were edited', () => {
-    const rules = rulesFrom({ vote: 'votedFor ≠ candidateId' });
+    const rules = compileEditedRules({ vote: 'votedFor ≠ candidateId' });
     expect(Object.keys(rules)).toEqual(['mayVoteFor']);
     expect(rules.mayVoteFor?.('S1', 'S1')).toBe(false);
     expect(rules.mayVoteFor?.(null, 'S1')).toBe(true);
   });
 
   it('compare pairs from the left', () => {
-    const { isUpToDate } = rulesFrom({ 'up-to-date': '(lastLogIndex, lastLogTerm) > (2, 1)' });
-    const of = (index: number, term: number) =>
+    const { isUpToDate } = compileEditedRules({
+      'up-to-date': '(lastLogIndex, lastLogTerm) > (2, 1)',
+    });
+    const isAccepted = (index: number, term: number) =>
       isUpToDate?.({ index, term }, { index: 0, term: 0 });
-    expect([of(2, 1), of(2, 2), of(1, 9), of(3, 0)]).toEqual([false, true, false, true]);
+    expect([isAccepted(2, 1), isAccepted(2, 2), isAccepted(1, 9), isAccepted(3, 0)]).toEqual([
+      false,
+      true,
+      false,
+      true,
+    ]);
   });
 
   it('count the servers that satisfy a condition', () => {
-    const { leaderCommit } = rulesFrom({ commit: 'count(matchIndex[i] ≥ N) ≥ majority' });
+    const { leaderCommit } = compileEditedRules({ commit: 'count(matchIndex[i] ≥ N) ≥ majority' });
     expect(leaderCommit?.(0, [3, 2, 1], 2, logOf(1, 1, 1), 2)).toBe(2);
   });
 
   it('round terms down and keep timers between 10 ms and 60 s', () => {
-    const rules = rulesFrom({ 'election-term': 'currentTerm / 2', 'election-timeout': '0 / 0' });
+    const rules = compileEditedRules({
+      'election-term': 'currentTerm / 2',
+      'election-timeout': '0 / 0',
+    });
     expect(rules.electionTerm?.(5)).toBe(2);
     expect(rules.electionTimeout?.(200, 100)).toBe(10);
-    expect(rulesFrom({ 'heartbeat-interval': '1 / 0' }).heartbeatInterval?.(1, 1)).toBe(60_000);
+    expect(compileEditedRules({ 'heartbeat-interval': '1 / 0' }).heartbeatInterval?.(1, 1)).toBe(
+      60_000,
+    );
   });
 
   it('delete and append entries as each line says', () => {
-    expect(stored({ append: 'i > lastLogIndex' })).toEqual([1, 2, 2]);
-    expect(stored({ 'delete-to': 'i' })).toEqual([1, 2, 2, 1]);
-    expect(stored({ conflict: 'false' })).toEqual([1, 1, 1, 1]);
-    expect(stored({ conflict: 'false', append: 'true' })).toEqual([1, 1, 1, 1, 2, 2]);
+    expect(termsAfterStore({ append: 'i > lastLogIndex' })).toEqual([1, 2, 2]);
+    expect(termsAfterStore({ 'delete-to': 'i' })).toEqual([1, 2, 2, 1]);
+    expect(termsAfterStore({ conflict: 'false' })).toEqual([1, 1, 1, 1]);
+    expect(termsAfterStore({ conflict: 'false', append: 'true' })).toEqual([1, 1, 1, 1, 2, 2]);
   });
 });
 
 it('rejects a count inside a count, whose cost would be exponential', () => {
-  expect(slipIn('commit', 'count(count(true) > 0) > 0')).toEqual(['left-over', 'true']);
+  expect(errorIn('commit', 'count(count(true) > 0) > 0')).toEqual(['left-over', 'true']);
 });
 
 it.each(['0.0000001', '1'.padEnd(30, '0'), `n${'+1'.repeat(90)}`])(
   'accepts its own formatted output for %s',
   (typed) => {
-    const read = readLine('majority', typed);
-    expect(read.ok && readLine('majority', read.text)).toEqual(read);
+    const read = validateEditedLine('majority', typed);
+    expect(read.ok && validateEditedLine('majority', read.text)).toEqual(read);
   },
 );
 
@@ -168,5 +187,5 @@ it.each([
   ['vote', `${'1=1||'.repeat(38)}true`],
   ['vote', `${'('.repeat(27)}true${'=true)'.repeat(27)}`],
 ] as const)('accepts a deeply nested line: %s = %s', (name, typed) => {
-  expect(readLine(name, typed).ok).toBe(true);
+  expect(validateEditedLine(name, typed).ok).toBe(true);
 });

@@ -1,37 +1,41 @@
 import { describe, expect, it } from 'vitest';
-import { clientsOf, nextSession } from '../../../src/core/history/clients.js';
-import { begin, type Moment } from '../../../src/core/history/moment.js';
+import { visibleClientCalls, nextClientSequence } from '../../../src/core/history/clients.js';
+import { createFirstMoment, type Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
-import { complete } from '../../../src/core/raft/capabilities.js';
-import { LEADER } from '../../../src/core/simulation/command.js';
-import { CALL_TIMEOUT, CLIENT } from '../../../src/core/simulation/exchange.js';
-import { leaderOf } from '../../../src/core/simulation/world.js';
-import { command, led, pass, until } from '../../support/moments.js';
+import { withRequiredCapabilities } from '../../../src/core/raft/capabilities.js';
+import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
+import { CALL_TIMEOUT_MS, CLIENT_ID } from '../../../src/core/simulation/exchange.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { applyUserCommand, firstLeaderMoment, playFor, playUntil } from '../../support/moments.js';
 
-const ask = (moment: Moment, what = 'SET x = 5', to = LEADER) =>
-  command(moment, { do: 'request', to, command: what });
+const sendRequest = (moment: Moment, text = 'SET x = 5', to = CURRENT_LEADER) =>
+  applyUserCommand(moment, { do: 'request', to, command: text });
 
-const leaderIn = ({ world }: Moment) => leaderOf(world)?.id ?? '';
+const leaderIn = ({ world }: Moment) => findLeader(world)?.id ?? '';
 const otherThan = ({ world }: Moment, id: string) =>
   world.servers.find((server) => server.id !== id)?.id ?? '';
 
 /** True if no calls are open. */
-const answered = (moment: Moment) =>
-  until(moment, ({ world }) => !world.exchanges.some(({ from }) => from === CLIENT));
+const untilAllReplied = (moment: Moment) =>
+  playUntil(moment, ({ world }) => !world.exchanges.some(({ from }) => from === CLIENT_ID));
 
 /** A client waits at a leader that cannot reach the others. */
-function stranded(): Moment {
-  const moment = pass(led(), 50);
+function clientAtIsolatedLeader(): Moment {
+  const moment = playFor(firstLeaderMoment(), 50);
   const leader = leaderIn(moment);
   const others = moment.world.servers.map(({ id }) => id).filter((id) => id !== leader);
-  return ask(command(moment, { do: 'partition', groups: [[leader], others] }), 'SET x = 5', leader);
+  return sendRequest(
+    applyUserCommand(moment, { do: 'partition', groups: [[leader], others] }),
+    'SET x = 5',
+    leader,
+  );
 }
 
 describe('A client', () => {
   it('is shown as waiting at the node that it called', () => {
-    const moment = ask(pass(led(), 50));
+    const moment = sendRequest(playFor(firstLeaderMoment(), 50));
     const leader = leaderIn(moment);
-    const waits = {
+    const waiting = {
       number: 0,
       node: leader,
       command: 'SET x = 5',
@@ -39,54 +43,62 @@ describe('A client', () => {
       tries: 1,
       end: null,
     };
-    expect(clientsOf(moment)).toMatchObject([waits]);
-    expect(clientsOf(pass(moment, 2))).toMatchObject([waits]);
+    expect(visibleClientCalls(moment)).toMatchObject([waiting]);
+    expect(visibleClientCalls(playFor(moment, 2))).toMatchObject([waiting]);
   });
 
   it('gets its reply when its entry is committed, and disappears soon after', () => {
-    const asked = ask(pass(led(), 50));
-    const done = answered(asked);
+    const requested = sendRequest(playFor(firstLeaderMoment(), 50));
+    const done = untilAllReplied(requested);
     const { time } = done.world;
-    expect(clientsOf(done)).toMatchObject([{ end: { at: time, answer: 'done' } }]);
-    expect(clientsOf(pass(done, 100))).toHaveLength(1);
-    expect(clientsOf(pass(done, 400))).toEqual([]);
+    expect(visibleClientCalls(done)).toMatchObject([{ end: { at: time, answer: 'done' } }]);
+    expect(visibleClientCalls(playFor(done, 100))).toHaveLength(1);
+    expect(visibleClientCalls(playFor(done, 400))).toEqual([]);
   });
 
   it('waits at a follower until the leader’s reply is relayed', () => {
-    const moment = pass(led(), 150);
+    const moment = playFor(firstLeaderMoment(), 150);
     const follower = otherThan(moment, leaderIn(moment));
-    const asked = ask(moment, 'SET x = 5', follower);
-    expect(clientsOf(asked)).toMatchObject([{ node: follower, end: null }]);
-    expect(clientsOf(answered(asked))).toMatchObject([{ node: follower, end: { answer: 'done' } }]);
+    const requested = sendRequest(moment, 'SET x = 5', follower);
+    expect(visibleClientCalls(requested)).toMatchObject([{ node: follower, end: null }]);
+    expect(visibleClientCalls(untilAllReplied(requested))).toMatchObject([
+      { node: follower, end: { answer: 'done' } },
+    ]);
   });
 
   it('gets no-leader when there is no leader', () => {
-    const moment = ask(begin({ seed: 1 }), 'SET x = 5', 'S2');
-    expect(clientsOf(moment)).toMatchObject([
+    const moment = sendRequest(createFirstMoment({ seed: 1 }), 'SET x = 5', 'S2');
+    expect(visibleClientCalls(moment)).toMatchObject([
       { node: 'S2', end: { at: 0, answer: { error: 'no-leader' } } },
     ]);
   });
 
   it('times out at a leader in a minority', () => {
-    const asked = stranded();
-    const late = pass(asked, CALL_TIMEOUT - 10);
-    expect(clientsOf(late)).toMatchObject([{ node: leaderIn(asked), end: null }]);
-    const over = until(late, (moment) => clientsOf(moment)[0]?.end !== null);
-    expect(clientsOf(over)).toMatchObject([
-      { end: { at: asked.world.time + CALL_TIMEOUT, answer: { failure: 'timed-out' } } },
+    const requested = clientAtIsolatedLeader();
+    const late = playFor(requested, CALL_TIMEOUT_MS - 10);
+    expect(visibleClientCalls(late)).toMatchObject([{ node: leaderIn(requested), end: null }]);
+    const timedOut = playUntil(late, (moment) => visibleClientCalls(moment)[0]?.end !== null);
+    expect(visibleClientCalls(timedOut)).toMatchObject([
+      { end: { at: requested.world.time + CALL_TIMEOUT_MS, answer: { failure: 'timed-out' } } },
     ]);
   });
 
   it('keeps its number when it retries after a timeout', () => {
-    const over = until(stranded(), (moment) => clientsOf(moment)[0]?.end !== null);
-    const again = ask(pass(over, 300));
-    expect(clientsOf(again)).toMatchObject([{ number: 0, tries: 2, end: null }]);
-    expect(clientsOf(ask(again, 'SET y = 1'))).toMatchObject([{ tries: 2 }, { tries: 1 }]);
+    const timedOut = playUntil(
+      clientAtIsolatedLeader(),
+      (moment) => visibleClientCalls(moment)[0]?.end !== null,
+    );
+    const again = sendRequest(playFor(timedOut, 300));
+    expect(visibleClientCalls(again)).toMatchObject([{ number: 0, tries: 2, end: null }]);
+    expect(visibleClientCalls(sendRequest(again, 'SET y = 1'))).toMatchObject([
+      { tries: 2 },
+      { tries: 1 },
+    ]);
   });
 
   it('gets a new number when it repeats a request that succeeded', () => {
-    const again = ask(answered(ask(pass(led(), 50))));
-    expect(clientsOf(again)).toMatchObject([
+    const again = sendRequest(untilAllReplied(sendRequest(playFor(firstLeaderMoment(), 50))));
+    expect(visibleClientCalls(again)).toMatchObject([
       { number: 0, end: { answer: 'done' } },
       { number: 1, tries: 1, end: null },
     ]);
@@ -94,15 +106,18 @@ describe('A client', () => {
 
   it('is also shown for a scripted request', () => {
     const to = { do: 'request', to: 'S1', command: 'SET x = 1' } as const;
-    const moment = until(begin({ seed: 1, agenda: [{ at: 20, command: to }] }), ({ world }) => {
-      return world.time >= 20;
-    });
-    expect(clientsOf(moment)).toMatchObject([{ node: 'S1', askedAt: 20 }]);
+    const moment = playUntil(
+      createFirstMoment({ seed: 1, agenda: [{ at: 20, command: to }] }),
+      ({ world }) => {
+        return world.time >= 20;
+      },
+    );
+    expect(visibleClientCalls(moment)).toMatchObject([{ node: 'S1', askedAt: 20 }]);
   });
 
   it('disappears when the cluster is replaced', () => {
-    const another = { do: 'cluster', nodes: 5, preset: 'figure-2' } as const;
-    expect(clientsOf(command(stranded(), another))).toEqual([]);
+    const newCluster = { do: 'cluster', nodes: 5, preset: 'figure-2' } as const;
+    expect(visibleClientCalls(applyUserCommand(clientAtIsolatedLeader(), newCluster))).toEqual([]);
   });
 
   it('is the same after seeking to a moment as after playing to it', () => {
@@ -110,53 +125,64 @@ describe('A client', () => {
     let { tip } = run.branch(0);
     for (const [i, every] of [600, 20, 20, 700, 200].entries()) {
       while (run.nextAt(0, tip) < (i + 1) * every) tip = run.next(0, tip);
-      run.act(0, tip, {
+      run.addAction(0, tip, {
         at: tip.world.time,
         command: { do: 'request', to: 'S1', command: `SET x = ${i % 2}` },
       });
       ({ tip } = run.branch(0));
     }
-    const seen: unknown[] = [];
+    const expected: unknown[] = [];
     let moment = run.at(0, 0);
     while (moment.world.events < tip.world.events) {
       moment = run.next(0, moment);
-      seen.push(clientsOf(moment));
+      expected.push(visibleClientCalls(moment));
     }
-    expect(seen.some((clients) => (clients as readonly unknown[]).length > 1)).toBe(true);
-    seen.forEach((clients, i) => expect(clientsOf(run.at(0, i + 1))).toEqual(clients));
+    expect(expected.some((clients) => (clients as readonly unknown[]).length > 1)).toBe(true);
+    expected.forEach((clients, i) => expect(visibleClientCalls(run.at(0, i + 1))).toEqual(clients));
   });
 });
 
 describe('Several clients', () => {
   it('are listed in order of arrival, and each gets its reply', () => {
-    let moment = pass(led(), 50);
-    for (const value of [1, 2, 3]) moment = ask(moment, `SET x = ${value}`);
-    expect(clientsOf(moment).map(({ number, command: what }) => [number, what])).toEqual([
+    let moment = playFor(firstLeaderMoment(), 50);
+    for (const value of [1, 2, 3]) moment = sendRequest(moment, `SET x = ${value}`);
+    expect(visibleClientCalls(moment).map(({ number, command: text }) => [number, text])).toEqual([
       [0, 'SET x = 1'],
       [1, 'SET x = 2'],
       [2, 'SET x = 3'],
     ]);
-    expect(clientsOf(answered(moment)).every(({ end }) => end?.answer === 'done')).toBe(true);
+    expect(
+      visibleClientCalls(untilAllReplied(moment)).every(({ end }) => end?.answer === 'done'),
+    ).toBe(true);
   });
 });
 
-const add = (moment: Moment, session = nextSession(moment)) =>
-  command(moment, { do: 'request', to: LEADER, command: 'ADD x 1', ...session });
+const sendAdd = (moment: Moment, session = nextClientSequence(moment)) =>
+  applyUserCommand(moment, { do: 'request', to: CURRENT_LEADER, command: 'ADD x 1', ...session });
 
 describe('With sessions and ReadIndex', () => {
-  const first = pass(begin({ seed: 1, capabilities: complete(['sessions', 'read-index']) }), 500);
+  const first = playFor(
+    createFirstMoment({
+      seed: 1,
+      capabilities: withRequiredCapabilities(['sessions', 'read-index']),
+    }),
+    500,
+  );
 
   it('the next request uses a client that is not waiting, and an unused sequence number', () => {
-    expect(nextSession(add(first))).toEqual({ client: 'C2', sequence: 1 });
-    expect(nextSession(answered(add(first)))).toEqual({ client: 'C1', sequence: 2 });
-    const lost = command(add(first), { do: 'kill', node: leaderIn(first) });
-    expect(nextSession(answered(lost))).toEqual({ client: 'C1', sequence: 2 });
+    expect(nextClientSequence(sendAdd(first))).toEqual({ client: 'C2', sequence: 1 });
+    expect(nextClientSequence(untilAllReplied(sendAdd(first)))).toEqual({
+      client: 'C1',
+      sequence: 2,
+    });
+    const lost = applyUserCommand(sendAdd(first), { do: 'kill', node: leaderIn(first) });
+    expect(nextClientSequence(untilAllReplied(lost))).toEqual({ client: 'C1', sequence: 2 });
   });
 
   it('a retry is shown as the same client with the first result', () => {
-    const session = nextSession(first);
-    const again = answered(add(answered(add(first)), session));
-    expect(clientsOf(answered(ask(again, 'GET x')))).toMatchObject([
+    const session = nextClientSequence(first);
+    const again = untilAllReplied(sendAdd(untilAllReplied(sendAdd(first)), session));
+    expect(visibleClientCalls(untilAllReplied(sendRequest(again, 'GET x')))).toMatchObject([
       { session, tries: 2, end: { result: '1' } },
       { skipsLog: true, end: { result: '1' } },
     ]);

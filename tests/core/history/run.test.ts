@@ -1,13 +1,17 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
-import type { Action, Branch } from '../../../src/core/history/run-source.js';
-import { Replay } from '../../../src/core/history/replay.js';
+import type { UserAction, Branch } from '../../../src/core/history/run-source.js';
+import { SavedRunReplay } from '../../../src/core/history/replay.js';
 import { Run, type RunData } from '../../../src/core/history/run.js';
 import { Log } from '../../../src/core/raft/log.js';
-import { Sequence } from '../../../src/core/util/persistent-list.js';
-import { LEADER, type Command, type Timed } from '../../../src/core/simulation/command.js';
-import { isFlying } from '../../../src/core/simulation/exchange.js';
+import { PersistentList } from '../../../src/core/util/persistent-list.js';
+import {
+  CURRENT_LEADER,
+  type SimulationCommand,
+  type TimedCommand,
+} from '../../../src/core/simulation/command.js';
+import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 import { SEED } from '../../support/seed.js';
 
@@ -15,14 +19,19 @@ import { SEED } from '../../support/seed.js';
 type Move =
   | { readonly do: 'watch'; readonly events: number }
   | { readonly do: 'seek'; readonly branch: number; readonly event: number }
-  | { readonly do: 'command'; readonly how: Command['do']; readonly a: number; readonly b: number };
+  | {
+      readonly do: 'command';
+      readonly how: SimulationCommand['do'];
+      readonly a: number;
+      readonly b: number;
+    };
 
 interface Script {
   readonly origin: Origin;
   readonly moves: readonly Move[];
 }
 
-const is = fc.constant;
+const constant = fc.constant;
 
 const COMMANDS = [
   'request',
@@ -51,12 +60,12 @@ const COMMANDS = [
   'weather',
   'edit',
   'mistake',
-] as const satisfies readonly Command['do'][];
+] as const satisfies readonly SimulationCommand['do'][];
 
 const command = fc.record({
-  do: is('command' as const),
+  do: constant('command' as const),
   how: fc.oneof(
-    { weight: 2, arbitrary: is('request' as const) },
+    { weight: 2, arbitrary: constant('request' as const) },
     { weight: 5, arbitrary: fc.constantFrom(...COMMANDS) },
   ),
   a: fc.nat(99),
@@ -66,22 +75,28 @@ const command = fc.record({
 const move: fc.Arbitrary<Move> = fc.oneof(
   {
     weight: 5,
-    arbitrary: fc.record({ do: is('watch' as const), events: fc.integer({ min: 1, max: 30 }) }),
+    arbitrary: fc.record({
+      do: constant('watch' as const),
+      events: fc.integer({ min: 1, max: 30 }),
+    }),
   },
   // Long enough for several checkpoints.
   {
     weight: 1,
-    arbitrary: fc.record({ do: is('watch' as const), events: fc.integer({ min: 200, max: 300 }) }),
+    arbitrary: fc.record({
+      do: constant('watch' as const),
+      events: fc.integer({ min: 200, max: 300 }),
+    }),
   },
   {
     weight: 4,
-    arbitrary: fc.record({ do: is('seek' as const), branch: fc.nat(9), event: fc.nat(999) }),
+    arbitrary: fc.record({ do: constant('seek' as const), branch: fc.nat(9), event: fc.nat(999) }),
   },
   { weight: 6, arbitrary: command },
 );
 
 const agenda = [
-  { at: 400, command: { do: 'request', to: LEADER, command: 'SET a = 1' } },
+  { at: 400, command: { do: 'request', to: CURRENT_LEADER, command: 'SET a = 1' } },
   { at: 650, command: { do: 'kill', node: 'S1' } },
 ] as const;
 
@@ -96,33 +111,35 @@ const script: fc.Arbitrary<Script> = fc.record({
 });
 
 /** A number for each distinct text, to compare moments quickly. */
-const numbers = new Map<string, number>();
-const numbered = new WeakMap<object, number>();
+const idByText = new Map<string, number>();
+const idByObject = new WeakMap<object, number>();
 
 /** The number of an object, which is frozen because it must not change anymore. */
-function numberOf(item: object): number {
-  const known = numbered.get(item);
+function idOf(item: object): number {
+  const known = idByObject.get(item);
   if (known !== undefined) return known;
-  const text = written(Object.freeze(item));
-  const number = numbers.get(text) ?? numbers.size;
-  numbers.set(text, number);
-  numbered.set(item, number);
+  const text = fingerprint(Object.freeze(item));
+  const number = idByText.get(text) ?? idByText.size;
+  idByText.set(text, number);
+  idByObject.set(item, number);
   return number;
 }
 
 /**
  * The content of an object as text. Nested objects are replaced by their numbers, because most of them stay the same.
  */
-function written(item: object): string {
+function fingerprint(item: object): string {
   const parts =
-    item instanceof Sequence || item instanceof Log ? someOf(item as Sequence<object>) : item;
+    item instanceof PersistentList || item instanceof Log
+      ? sampleOf(item as PersistentList<object>)
+      : item;
   return JSON.stringify(parts, (key, value: unknown) =>
-    key !== '' && typeof value === 'object' && value !== null ? `#${numberOf(value)}` : value,
+    key !== '' && typeof value === 'object' && value !== null ? `#${idOf(value)}` : value,
   );
 }
 
 /** The length of a sequence, its last item, and a few earlier ones that differ with the length. */
-function someOf(sequence: Sequence<object>): readonly unknown[] {
+function sampleOf(sequence: PersistentList<object>): readonly unknown[] {
   const some: unknown[] = [sequence.length];
   for (let back = 0; back < sequence.length; back = 2 * back + 1) {
     some.push(sequence.at(sequence.length - back));
@@ -131,20 +148,23 @@ function someOf(sequence: Sequence<object>): readonly unknown[] {
 }
 
 /** A moment as it was at first. */
-interface Lived {
+interface MomentRecord {
   readonly time: number;
   readonly text: string;
 }
 
-function commandFor({ world }: Moment, { how, a, b }: Extract<Move, { do: 'command' }>): Command {
+function commandFor(
+  { world }: Moment,
+  { how, a, b }: Extract<Move, { do: 'command' }>,
+): SimulationCommand {
   const { servers, exchanges } = world;
   // Sometimes a missing node, or a message that has arrived.
   const node = (number: number) => `S${(number % (servers.length + 1)) + 1}`;
-  const flying = exchanges.filter(isFlying);
+  const flying = exchanges.filter(isInFlight);
   const exchange = flying[a % (flying.length + 1)]?.id ?? a;
   switch (how) {
     case 'request':
-      return { do: how, to: a % 4 === 0 ? node(b) : LEADER, command: `SET x = ${b}` };
+      return { do: how, to: a % 4 === 0 ? node(b) : CURRENT_LEADER, command: `SET x = ${b}` };
     case 'restart': {
       const down = servers.filter(({ status }) => status === 'down');
       return { do: how, node: down[a % (down.length + 1)]?.id ?? node(b) };
@@ -170,7 +190,11 @@ function commandFor({ world }: Moment, { how, a, b }: Extract<Move, { do: 'comma
       return { do: how, node: paused[a % (paused.length + 1)]?.id ?? node(b) };
     }
     case 'stream':
-      return { do: how, to: a % 3 === 0 ? node(b) : LEADER, every: a % 2 === 0 ? null : 20 + b };
+      return {
+        do: how,
+        to: a % 3 === 0 ? node(b) : CURRENT_LEADER,
+        every: a % 2 === 0 ? null : 20 + b,
+      };
     case 'clock':
       return { do: how, node: node(a), rate: 0.5 + (b % 4) / 2 };
     case 'meet':
@@ -199,12 +223,12 @@ function commandFor({ world }: Moment, { how, a, b }: Extract<Move, { do: 'comma
 }
 
 /** The result of a command. */
-interface Act {
+interface ActionRecord {
   readonly inPast: boolean;
   readonly isNew: boolean;
   readonly events: number;
-  readonly timed: Timed;
-  readonly recorded: Action | undefined;
+  readonly timed: TimedCommand;
+  readonly recorded: UserAction | undefined;
   readonly branch: Branch;
   readonly before: RunData;
   readonly after: RunData;
@@ -213,15 +237,15 @@ interface Act {
 /** A user who tries out a run, and records every moment of every branch when it first appears. */
 class Player {
   readonly run: Run;
-  readonly lived = new Map<number, readonly Lived[]>();
-  readonly acts: Act[] = [];
+  readonly records = new Map<number, readonly MomentRecord[]>();
+  readonly acts: ActionRecord[] = [];
   #branch = 0;
   #moment: Moment;
 
   constructor(origin: Origin) {
     this.run = new Run(origin);
     this.#moment = this.run.at(0, 0);
-    this.#note(this.run.branch(0), []);
+    this.#record(this.run.branch(0), []);
   }
 
   do(move: Move): void {
@@ -244,38 +268,38 @@ class Player {
 
   #watch(): void {
     this.#moment = this.run.next(this.#branch, this.#moment);
-    const known = this.livedOn(this.#branch);
+    const known = this.recordsOn(this.#branch);
     if (this.#moment.world.events === known.length) {
-      this.#note(this.run.branch(this.#branch), known);
+      this.#record(this.run.branch(this.#branch), known);
     }
   }
 
-  #command(command: Command, later: number): void {
+  #command(command: SimulationCommand, later: number): void {
     const { events, time } = this.#moment.world;
-    const before = this.run.data();
+    const before = this.run.toData();
     const timed = { at: time + later, command };
-    const branch = this.run.act(this.#branch, this.#moment, timed);
+    const branch = this.run.addAction(this.#branch, this.#moment, timed);
     this.acts.push({
-      inPast: events + 1 < this.livedOn(this.#branch).length,
+      inPast: events + 1 < this.recordsOn(this.#branch).length,
       isNew: branch.id !== this.#branch,
       events,
       timed,
       recorded: branch.actions.at(-1),
       branch,
       before,
-      after: this.run.data(),
+      after: this.run.toData(),
     });
-    this.#note(branch, this.livedOn(this.#branch).slice(0, events + 1));
+    this.#record(branch, this.recordsOn(this.#branch).slice(0, events + 1));
     this.#branch = branch.id;
     this.#moment = branch.tip;
   }
 
-  livedOn(branch: number): readonly Lived[] {
-    return this.lived.get(branch) ?? [];
+  recordsOn(branch: number): readonly MomentRecord[] {
+    return this.records.get(branch) ?? [];
   }
 
-  #note({ id, tip }: Branch, before: readonly Lived[]): void {
-    this.lived.set(id, [...before, { time: tip.world.time, text: written(tip) }]);
+  #record({ id, tip }: Branch, before: readonly MomentRecord[]): void {
+    this.records.set(id, [...before, { time: tip.world.time, text: fingerprint(tip) }]);
   }
 }
 
@@ -285,88 +309,88 @@ function play({ origin, moves }: Script): Player {
   return player;
 }
 
-const played = new Map<string, Player>();
+const playerCache = new Map<string, Player>();
 
 /** Caches played scripts, because every test uses the same ones. */
-function playedOnce(script: Script): Player {
+function cachedPlayer(script: Script): Player {
   const text = JSON.stringify(script);
-  const player = played.get(text) ?? play(script);
-  played.set(text, player);
+  const player = playerCache.get(text) ?? play(script);
+  playerCache.set(text, player);
   return player;
 }
 
 function forAll(
   numRuns: number,
-  holds: (player: Player, dice: () => number) => void,
-  playerOf = playedOnce,
+  check: (player: Player, random: () => number) => void,
+  playerOf = cachedPlayer,
 ): void {
   fc.assert(
     fc.property(script, fc.nat(), (script, start) => {
       let state = start;
       // A different but repeatable order each time.
-      const dice = () => {
+      const random = () => {
         state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
         return state / 2 ** 32;
       };
-      holds(playerOf(script), dice);
+      check(playerOf(script), random);
     }),
     { numRuns },
   );
 }
 
-function shuffled(length: number, dice: () => number): readonly number[] {
-  return Array.from({ length }, (_, value) => ({ value, at: dice() }))
+function shuffled(length: number, random: () => number): readonly number[] {
+  return Array.from({ length }, (_, value) => ({ value, at: random() }))
     .toSorted((a, b) => a.at - b.at)
     .map(({ value }) => value);
 }
 
 describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
   it('returns the original moment for any event of any branch, in any order', () => {
-    const seen = { branches: 0, events: 0, kinds: new Set<string>() };
-    forAll(20, ({ run, lived }, dice) => {
-      const wrong: unknown[] = [];
+    const coverage = { branches: 0, events: 0, kinds: new Set<string>() };
+    forAll(20, ({ run, records }, random) => {
+      const mismatches: unknown[] = [];
       for (const { id, fork } of run.branches) {
-        const moments = lived.get(id) ?? [];
+        const moments = records.get(id) ?? [];
         // Shared moments belong to the parent, so few of them are visited from here.
-        const events = shuffled(moments.length, dice).filter(
+        const events = shuffled(moments.length, random).filter(
           (event, i) => i % (event >= fork ? 8 : 64) === 0,
         );
         for (const event of events) {
           const moment = run.at(id, event);
-          if (written(moment) !== moments[event]?.text) wrong.push([id, event]);
-          seen.kinds.add(moment.world.event.kind);
+          if (fingerprint(moment) !== moments[event]?.text) mismatches.push([id, event]);
+          coverage.kinds.add(moment.world.event.kind);
         }
-        for (const { fact } of run.branch(id).tip.feed) seen.kinds.add(fact.kind);
-        seen.branches++;
-        seen.events = Math.max(seen.events, moments.length);
+        for (const { fact } of run.branch(id).tip.feed) coverage.kinds.add(fact.kind);
+        coverage.branches++;
+        coverage.events = Math.max(coverage.events, moments.length);
       }
-      expect(wrong).toEqual([]);
+      expect(mismatches).toEqual([]);
     });
     // Ensures that the test is meaningful.
-    expect(seen.branches).toBeGreaterThan(40);
-    expect(seen.events).toBeGreaterThan(512);
+    expect(coverage.branches).toBeGreaterThan(40);
+    expect(coverage.events).toBeGreaterThan(512);
     const asked = 'client-asked killed restarted timed-out-by-hand settings-changed';
     const network = 'link-cut link-healed message-dropped message-delayed message-duplicated';
     const led = 'timer message committed command-refused';
     const kinds = [asked, network, led].join(' ').split(' ');
-    expect(kinds.filter((kind) => !seen.kinds.has(kind))).toEqual([]);
+    expect(kinds.filter((kind) => !coverage.kinds.has(kind))).toEqual([]);
   });
 
   it('returns the last moment up to a time when it seeks by time', () => {
-    forAll(12, ({ run, lived }, dice) => {
-      for (const [id, moments] of lived) {
+    forAll(12, ({ run, records }, random) => {
+      for (const [id, moments] of records) {
         const end = run.branch(id).tip.world.time;
         const times = [0, end, end + 100, -1, 0.5];
         for (let i = 0; i < 6; i++) {
-          const { time } = moments[Math.floor(dice() * moments.length)] as Lived;
-          times.push(time, time - 1, Math.floor(dice() * end), dice() * end);
+          const { time } = moments[Math.floor(random() * moments.length)] as MomentRecord;
+          times.push(time, time - 1, Math.floor(random() * end), random() * end);
         }
         for (const time of times) {
           const event = Math.max(
             0,
             moments.findLastIndex((moment) => moment.time <= time),
           );
-          expect(written(run.atTime(id, time))).toBe(moments[event]?.text);
+          expect(fingerprint(run.atTime(id, time))).toBe(moments[event]?.text);
         }
       }
     });
@@ -387,48 +411,49 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
   });
 
   it('passes through the same moments when it is played again', () => {
-    forAll(12, ({ run, lived }) => {
-      const wrong: unknown[] = [];
-      for (const [id, moments] of lived) {
+    forAll(12, ({ run, records }) => {
+      const mismatches: unknown[] = [];
+      for (const [id, moments] of records) {
         const { tip } = run.branch(id);
         let moment = run.at(id, 0);
         while (moment.world.events < tip.world.events) {
           const due = run.nextAt(id, moment);
           moment = run.next(id, moment);
           const { time, events } = moment.world;
-          if (time !== due || written(moment) !== moments[events]?.text) wrong.push([id, events]);
+          if (time !== due || fingerprint(moment) !== moments[events]?.text)
+            mismatches.push([id, events]);
         }
         expect(run.branch(id).tip).toBe(tip);
       }
-      expect(wrong).toEqual([]);
+      expect(mismatches).toEqual([]);
     });
   });
 
   it('finds the last moment that two branches share', () => {
-    forAll(12, ({ run, lived }) => {
-      for (const [a, one] of lived) {
-        for (const [b, other] of lived) {
+    forAll(12, ({ run, records }) => {
+      for (const [a, one] of records) {
+        for (const [b, other] of records) {
           const shared = one.findIndex((moment, i) => moment !== other[i]);
           const last = (shared === -1 ? one.length : shared) - 1;
-          expect(run.parting(a, b).world.events).toBe(last);
+          expect(run.lastSharedMoment(a, b).world.events).toBe(last);
         }
       }
     });
   });
 
   it('is the same after a replay from its saved data', () => {
-    forAll(12, ({ run, lived }, dice) => {
-      const data = run.data();
-      const again = Replay.of(JSON.parse(JSON.stringify(data)) as RunData).run;
-      expect(again.data()).toEqual(data);
-      expect(again.branches).toHaveLength(lived.size);
+    forAll(12, ({ run, records }, random) => {
+      const data = run.toData();
+      const again = SavedRunReplay.of(JSON.parse(JSON.stringify(data)) as RunData).run;
+      expect(again.toData()).toEqual(data);
+      expect(again.branches).toHaveLength(records.size);
       run.branches.forEach(({ id, name, parent, fork, actions }, i) => {
         const branch = again.branches[i] as Branch;
         expect(branch).toMatchObject({ name, parent, fork, actions });
-        const moments = lived.get(id) ?? [];
-        expect(written(branch.tip)).toBe(moments.at(-1)?.text);
-        const event = Math.floor(dice() * moments.length);
-        expect(written(again.at(branch.id, event))).toBe(moments[event]?.text);
+        const moments = records.get(id) ?? [];
+        expect(fingerprint(branch.tip)).toBe(moments.at(-1)?.text);
+        const event = Math.floor(random() * moments.length);
+        expect(fingerprint(again.at(branch.id, event))).toBe(moments[event]?.text);
       });
     });
   });
@@ -436,26 +461,26 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
   it('keeps all other branches intact when one is removed', () => {
     forAll(
       12,
-      ({ run, lived }, dice) => {
+      ({ run, records }, random) => {
         const { branches } = run;
-        const gone = branches[1 + Math.floor(dice() * (branches.length - 1))];
-        if (gone === undefined) return;
-        run.remove(gone.id);
-        const left = branches.map(({ id }) => id).filter((id) => id !== gone.id);
-        expect(new Set(run.branches.map(({ id }) => id))).toEqual(new Set(left));
-        const again = Replay.of(run.data()).run;
+        const removed = branches[1 + Math.floor(random() * (branches.length - 1))];
+        if (removed === undefined) return;
+        run.remove(removed.id);
+        const remaining = branches.map(({ id }) => id).filter((id) => id !== removed.id);
+        expect(new Set(run.branches.map(({ id }) => id))).toEqual(new Set(remaining));
+        const again = SavedRunReplay.of(run.toData()).run;
         for (const [position, { id }] of run.branches.entries()) {
-          const moments = lived.get(id) ?? [];
+          const moments = records.get(id) ?? [];
           for (let i = 0; i < 5; i++) {
-            const event = Math.floor(dice() * moments.length);
-            expect(written(run.at(id, event))).toBe(moments[event]?.text);
-            expect(written(again.at(again.branches[position]?.id ?? 0, event))).toBe(
+            const event = Math.floor(random() * moments.length);
+            expect(fingerprint(run.at(id, event))).toBe(moments[event]?.text);
+            expect(fingerprint(again.at(again.branches[position]?.id ?? 0, event))).toBe(
               moments[event]?.text,
             );
           }
         }
-        expect(() => run.branch(gone.id)).toThrow(RangeError);
-        expect(Replay.of(run.data()).run.branches).toHaveLength(left.length);
+        expect(() => run.branch(removed.id)).toThrow(RangeError);
+        expect(SavedRunReplay.of(run.toData()).run.branches).toHaveLength(remaining.length);
       },
       play,
     );
@@ -463,17 +488,17 @@ describe(`any run (SEED=${SEED})`, { timeout: 600_000 }, () => {
 });
 
 /** A run of 40 events and a command, with a branch from event 10, and one from event 15 of that. */
-function grown() {
+function runWithBranches() {
   const run = new Run({ seed: 1 });
   const grow = (id: number, events: number) => {
     while (run.branch(id).tip.world.events < events) run.next(id, run.branch(id).tip);
   };
-  const at = (id: number, event: number, command: Command) => {
+  const at = (id: number, event: number, command: SimulationCommand) => {
     const moment = run.at(id, event);
-    return run.act(id, moment, { at: moment.world.time, command }).id;
+    return run.addAction(id, moment, { at: moment.world.time, command }).id;
   };
   grow(0, 40);
-  at(0, 40, { do: 'request', to: LEADER, command: 'SET x = 1' });
+  at(0, 40, { do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
   const child = at(0, 10, { do: 'kill', node: 'S1' });
   grow(child, 20);
   const grandchild = at(child, 15, { do: 'restart', node: 'S1' });
@@ -482,7 +507,7 @@ function grown() {
 
 describe('the branches', () => {
   it('have their parent, their fork and the actions that they inherit', () => {
-    const { run, child, grandchild } = grown();
+    const { run, child, grandchild } = runWithBranches();
     expect(run.branch(0)).toMatchObject({ name: null, parent: null, fork: 0 });
     expect(run.branch(child)).toMatchObject({ parent: 0, fork: 10 });
     expect(run.branch(grandchild)).toMatchObject({ parent: child, fork: 15 });
@@ -494,34 +519,34 @@ describe('the branches', () => {
   });
 
   it('fork from the ancestor that owns the moment, not from the viewed branch', () => {
-    const { run, grandchild } = grown();
+    const { run, grandchild } = runWithBranches();
     const moment = run.at(grandchild, 4);
     const timed = { at: moment.world.time, command: { do: 'kill', node: 'S2' } } as const;
-    expect(run.act(grandchild, moment, timed)).toMatchObject({ parent: 0, fork: 4 });
+    expect(run.addAction(grandchild, moment, timed)).toMatchObject({ parent: 0, fork: 4 });
   });
 
   it('fork at the time of the command, not of the event before it', () => {
-    const { run } = grown();
+    const { run } = runWithBranches();
     const moment = run.at(0, 0);
     const timed = { at: moment.world.time + 7, command: { do: 'kill', node: 'S2' } } as const;
-    expect(run.act(0, moment, timed).forkAt).toBe(moment.world.time + 7);
+    expect(run.addAction(0, moment, timed).forkAt).toBe(moment.world.time + 7);
     expect(run.branch(0).forkAt).toBe(0);
   });
 
   it('fork at the last shared event when they have no action', () => {
-    const { origin, branches } = grown().run.data();
+    const { origin, branches } = runWithBranches().run.toData();
     const [first] = branches;
     if (first === undefined) throw new Error('every run has a branch');
-    const silent = { name: null, parent: 0, fork: 12, actions: [], events: 12 };
-    const run = Replay.of({ origin, branches: [first, silent] }).run;
+    const withoutActions = { name: null, parent: 0, fork: 12, actions: [], events: 12 };
+    const run = SavedRunReplay.of({ origin, branches: [first, withoutActions] }).run;
     expect(run.branch(1).forkAt).toBe(run.at(0, 12).world.time);
   });
 
   it('keep their names, also in saved data', () => {
-    const { run, child } = grown();
+    const { run, child } = runWithBranches();
     run.rename(child, 'without S1');
     expect(run.branch(child).name).toBe('without S1');
-    expect(Replay.of(run.data()).run.branches.map(({ name }) => name)).toEqual([
+    expect(SavedRunReplay.of(run.toData()).run.branches.map(({ name }) => name)).toEqual([
       null,
       'without S1',
       null,
@@ -531,42 +556,42 @@ describe('the branches', () => {
   });
 
   it('survive the removal of their parent, which the child with the latest fork replaces', () => {
-    const { run, child, grandchild } = grown();
+    const { run, child, grandchild } = runWithBranches();
     const moment = run.at(child, 18);
     const timed = { at: moment.world.time, command: { do: 'kill', node: 'S2' } } as const;
-    const later = run.act(child, moment, timed).id;
+    const later = run.addAction(child, moment, timed).id;
     const before = [10, 12, 15, 16].map((event) => run.at(grandchild, event));
     run.remove(child);
     expect(run.branches.map(({ id }) => id)).toEqual([0, later, grandchild]);
     expect(run.branch(later)).toMatchObject({ parent: 0, fork: 10 });
     expect(run.branch(grandchild)).toMatchObject({ parent: later, fork: 15 });
     expect([10, 12, 15, 16].map((event) => run.at(grandchild, event))).toEqual(before);
-    expect(run.parting(grandchild, later).world.events).toBe(15);
-    expect(run.data().branches.map(({ parent }) => parent)).toEqual([null, 0, 1]);
+    expect(run.lastSharedMoment(grandchild, later).world.events).toBe(15);
+    expect(run.toData().branches.map(({ parent }) => parent)).toEqual([null, 0, 1]);
   });
 
   it('diverge at the time of the first event that they do not share', () => {
-    const { run, child, grandchild } = grown();
+    const { run, child, grandchild } = runWithBranches();
     const moment = run.at(0, 4);
     const at = moment.world.time + 2;
-    const other = run.act(0, moment, { at, command: { do: 'kill', node: 'S2' } }).id;
-    expect(run.partsAt(0, other)).toBe(at);
-    expect(run.partsAt(grandchild, other)).toBe(at);
-    expect(run.partsAt(child, 0)).toBe(run.branch(child).forkAt);
+    const other = run.addAction(0, moment, { at, command: { do: 'kill', node: 'S2' } }).id;
+    expect(run.divergenceTime(0, other)).toBe(at);
+    expect(run.divergenceTime(grandchild, other)).toBe(at);
+    expect(run.divergenceTime(child, 0)).toBe(run.branch(child).forkAt);
   });
 
   it('stay when their child is removed', () => {
-    const { run, child, grandchild } = grown();
+    const { run, child, grandchild } = runWithBranches();
     run.remove(grandchild);
     expect(run.branches.map(({ id }) => id)).toEqual([0, child]);
   });
 
   it('never reuse the id of a removed branch', () => {
-    const { run, grandchild } = grown();
+    const { run, grandchild } = runWithBranches();
     run.remove(grandchild);
     const moment = run.at(0, 3);
     const timed = { at: moment.world.time, command: { do: 'kill', node: 'S2' } } as const;
-    expect(run.act(0, moment, timed).id).toBeGreaterThan(grandchild);
+    expect(run.addAction(0, moment, timed).id).toBeGreaterThan(grandchild);
   });
 });
 
@@ -579,9 +604,9 @@ const commandsOf = (run: Run, id: number) => {
 };
 
 describe('a script', () => {
-  const mistake: Command = { do: 'mistake', mistake: 'vote-forgotten', node: null };
-  const later: Command = { do: 'request', to: LEADER, command: 'SET x = 1' };
-  const kill: Command = { do: 'kill', node: 'S1' };
+  const mistake: SimulationCommand = { do: 'mistake', mistake: 'vote-forgotten', node: null };
+  const later: SimulationCommand = { do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' };
+  const kill: SimulationCommand = { do: 'kill', node: 'S1' };
   const origin: Origin = {
     seed: 1,
     agenda: [
@@ -590,7 +615,7 @@ describe('a script', () => {
       { at: 400, command: later },
     ],
   };
-  const begun = { name: null, parent: null, fork: 0 } as const;
+  const rootFields = { name: null, parent: null, fork: 0 } as const;
   const asScripted = [
     ['mistake', 'script'],
     ['meet', 'script'],
@@ -599,7 +624,7 @@ describe('a script', () => {
 
   it('runs its commands for the current time before a user’s command, and drops the later ones', () => {
     const run = new Run(origin);
-    run.act(0, run.at(0, 0), { at: 0, command: kill });
+    run.addAction(0, run.at(0, 0), { at: 0, command: kill });
     while (run.branch(0).tip.world.time < 600) run.next(0, run.branch(0).tip);
     expect(commandsOf(run, 0)).toEqual(asScripted);
   });
@@ -609,32 +634,35 @@ describe('a script', () => {
     (event) => {
       const run = new Run(origin);
       while (run.branch(0).tip.world.time < 300) run.next(0, run.branch(0).tip);
-      const branch = run.act(0, run.at(0, event), { at: 0, command: kill });
+      const branch = run.addAction(0, run.at(0, event), { at: 0, command: kill });
       expect(branch).toMatchObject({ parent: 0, forkAt: 0 });
       expect(commandsOf(run, branch.id)).toEqual(asScripted);
       expect(branch.tip.world.oddities.mistakes).toHaveProperty('S3', 'vote-forgotten');
-      expect(Replay.of(run.data()).run.branch(branch.id).tip).toEqual(branch.tip);
+      expect(SavedRunReplay.of(run.toData()).run.branch(branch.id).tip).toEqual(branch.tip);
     },
   );
 
   it('still runs first on a new branch when a saved branch had skipped it', () => {
     const actions = [{ after: 0, timed: { at: 0, command: kill } }];
-    const run = Replay.of({ origin, branches: [{ ...begun, actions, events: 20 }] }).run;
+    const run = SavedRunReplay.of({
+      origin,
+      branches: [{ ...rootFields, actions, events: 20 }],
+    }).run;
     expect(commandsOf(run, 0)).toEqual([['kill', 'you']]);
-    const { id } = run.act(0, run.at(0, 0), { at: 0, command: kill });
+    const { id } = run.addAction(0, run.at(0, 0), { at: 0, command: kill });
     expect(commandsOf(run, id)).toEqual(asScripted);
   });
 
   it('is skipped when a command is added instead of it', () => {
     const run = new Run(origin);
-    run.actInstead(0, run.at(0, 0), { at: 0, command: kill });
+    run.addActionInsteadOfScript(0, run.at(0, 0), { at: 0, command: kill });
     expect(commandsOf(run, 0)).toEqual([['kill', 'you']]);
   });
 });
 
 describe('a run with invalid arguments', () => {
-  const { run, child } = grown();
-  const data = run.data();
+  const { run, child } = runWithBranches();
+  const data = run.toData();
   const [first, second] = data.branches;
   if (first === undefined || second === undefined) throw new Error('there are three branches');
 
@@ -643,13 +671,13 @@ describe('a run with invalid arguments', () => {
   });
 
   it('throws for an unknown branch id', () => {
-    const nobody = 99;
-    expect(() => run.branch(nobody)).toThrow(RangeError);
-    expect(() => run.at(nobody, 0)).toThrow(RangeError);
-    expect(() => run.atTime(nobody, 0)).toThrow(RangeError);
-    expect(() => run.next(nobody, run.at(0, 0))).toThrow(RangeError);
-    expect(() => run.rename(nobody, 'x')).toThrow(RangeError);
-    expect(() => run.remove(nobody)).toThrow(RangeError);
+    const unknownId = 99;
+    expect(() => run.branch(unknownId)).toThrow(RangeError);
+    expect(() => run.at(unknownId, 0)).toThrow(RangeError);
+    expect(() => run.atTime(unknownId, 0)).toThrow(RangeError);
+    expect(() => run.next(unknownId, run.at(0, 0))).toThrow(RangeError);
+    expect(() => run.rename(unknownId, 'x')).toThrow(RangeError);
+    expect(() => run.remove(unknownId)).toThrow(RangeError);
   });
 
   it('throws when the first branch is to be removed', () => {
@@ -667,6 +695,6 @@ describe('a run with invalid arguments', () => {
     ['two first branches', [first, { ...second, parent: null }]],
     ['a parent that comes later', [first, { ...second, parent: 2 }, second]],
   ])('throws when it replays data with %s', (_, branches) => {
-    expect(() => Replay.of({ ...data, branches })).toThrow(RangeError);
+    expect(() => SavedRunReplay.of({ ...data, branches })).toThrow(RangeError);
   });
 });

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { traitOf } from '../../../src/core/history/fact-traits.js';
+import { factTrait } from '../../../src/core/history/fact-traits.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
-import { serverOf } from '../../../src/core/simulation/world.js';
-import { lived } from '../../support/random-runs.js';
+import { findServer } from '../../../src/core/simulation/world.js';
+import { playEvents } from '../../support/random-runs.js';
 
-const entriesOf = (fact: Fact) => traitOf(fact, 'entries');
+const entriesOf = (fact: Fact) => factTrait(fact, 'entries');
 
 describe('The entry range of a fact', () => {
   it('lies within the node’s log after the event', () => {
-    const run = lived(
+    const run = playEvents(
       {
         seed: 5,
         settings: { loss: 0.1 },
@@ -19,18 +19,18 @@ describe('The entry range of a fact', () => {
       },
       400,
     );
-    const told = new Set<string>();
+    const kinds = new Set<string>();
     for (const { event, fact } of run.branch(0).tip.feed) {
-      const touched = entriesOf(fact);
-      if (touched === null || fact.kind === 'append-refused') continue;
-      const { node, from, to } = touched;
-      const log = serverOf(run.at(0, event).world, node)!.node.log;
-      told.add(fact.kind);
+      const range = entriesOf(fact);
+      if (range === null || fact.kind === 'append-refused') continue;
+      const { node, from, to } = range;
+      const log = findServer(run.at(0, event).world, node)!.node.log;
+      kinds.add(fact.kind);
       expect(from).toBeGreaterThan(0);
       expect(to).toBeGreaterThanOrEqual(from);
       expect(to).toBeLessThanOrEqual(log.length);
     }
-    expect([...told].sort()).toEqual([
+    expect([...kinds].sort()).toEqual([
       'append-accepted',
       'commit-learned',
       'committed',

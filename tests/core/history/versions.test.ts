@@ -1,27 +1,29 @@
 import { expect, it } from 'vitest';
-import { readDocument, toDocument } from '../../../src/core/history/run-file.js';
+import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
 
-const read = (rest: object) => readDocument({ raftarium: 2, seed: 1, ...rest });
-const doing = (command: object) => ({ agenda: [{ at: 0, ...command }] });
+const read = (rest: object) => parseRunDocument({ raftarium: 2, seed: 1, ...rest });
+const withCommand = (command: object) => ({ agenda: [{ at: 0, ...command }] });
 
 it.each([
-  [1, doing({ do: 'request', command: 'SET add = 1' })],
-  [1, doing({ do: 'mistake', mistake: 'one-timer' })],
-  [2, doing({ do: 'mistake', mistake: 'no-joint' })],
-  [2, doing({ do: 'request', command: 'add x 1' })],
-  [2, doing({ do: 'request', command: 'GET x', read: 'local' })],
-  [2, doing({ do: 'request', command: 'GET x', client: 'C1', sequence: 1 })],
-  [2, doing({ do: 'compact', node: 'S1' })],
-  [2, doing({ do: 'reconfigure', voters: ['S1'] })],
-  [2, doing({ do: 'configure', settings: { snapshotAfter: 0 } })],
-  [2, doing({ do: 'cluster', nodes: 3, preset: 'figure-2', members: ['S1'] })],
+  [1, withCommand({ do: 'request', command: 'SET add = 1' })],
+  [1, withCommand({ do: 'mistake', mistake: 'one-timer' })],
+  [2, withCommand({ do: 'mistake', mistake: 'no-joint' })],
+  [2, withCommand({ do: 'request', command: 'add x 1' })],
+  [2, withCommand({ do: 'request', command: 'GET x', read: 'local' })],
+  [2, withCommand({ do: 'request', command: 'GET x', client: 'C1', sequence: 1 })],
+  [2, withCommand({ do: 'compact', node: 'S1' })],
+  [2, withCommand({ do: 'reconfigure', voters: ['S1'] })],
+  [2, withCommand({ do: 'configure', settings: { snapshotAfter: 0 } })],
+  [2, withCommand({ do: 'cluster', nodes: 3, preset: 'figure-2', members: ['S1'] })],
   [2, { cluster: { members: ['S1'] } }],
   [2, { cluster: { capabilities: ['no-op'] } }],
   [2, { cluster: { settings: { snapshotAfter: 5 } } }],
   [2, { cluster: { disks: [{ log: [{ term: 1, command: 'ADD x 1' }] }] } }],
 ])('saves version %i for %j', (raftarium, rest) => {
   const result = read(rest);
-  expect(result.ok && toDocument(result.value.run, result.value.view)).toMatchObject({ raftarium });
+  expect(result.ok && toRunFileJson(result.value.run, result.value.view)).toMatchObject({
+    raftarium,
+  });
 });
 
 it.each([
@@ -30,9 +32,9 @@ it.each([
   ['cluster.members', { cluster: { members: ['S4'] } }],
   ['cluster.capabilities', { cluster: { capabilities: ['joint-consensus', 'single-server'] } }],
   ['cluster.settings.snapshotAfter', { cluster: { settings: { snapshotAfter: 1.5 } } }],
-  ['agenda[0].sequence', doing({ do: 'request', command: 'GET x', client: 'C1' })],
-  ['agenda[0].client', doing({ do: 'request', command: 'GET x', sequence: 1 })],
-  ['agenda[0].voters[0]', doing({ do: 'reconfigure', voters: ['S4'] })],
+  ['agenda[0].sequence', withCommand({ do: 'request', command: 'GET x', client: 'C1' })],
+  ['agenda[0].client', withCommand({ do: 'request', command: 'GET x', sequence: 1 })],
+  ['agenda[0].voters[0]', withCommand({ do: 'reconfigure', voters: ['S4'] })],
 ])('names %s as the problem in %j', (path, rest) => {
   expect(read(rest)).toMatchObject({ ok: false, problems: [{ path }] });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { countVotes, type Votes } from '../../../src/core/history/votes.js';
-import { Sequence } from '../../../src/core/util/persistent-list.js';
+import { recordVoteFact, type VoteHistory } from '../../../src/core/history/votes.js';
+import { PersistentList } from '../../../src/core/util/persistent-list.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
-import { led } from '../../support/moments.js';
+import { firstLeaderMoment } from '../../support/moments.js';
 
-const stands = (node: string, term: number): Fact => ({
+const electionStarted = (node: string, term: number): Fact => ({
   kind: 'election-started',
   rule: 'followers-2',
   node,
@@ -13,7 +13,7 @@ const stands = (node: string, term: number): Fact => ({
   waited: 200,
   asked: 2,
 });
-const grants = (node: string, candidate: string, term: number): Fact => ({
+const voteGranted = (node: string, candidate: string, term: number): Fact => ({
   kind: 'vote-granted',
   rule: 'request-vote-2',
   node,
@@ -22,7 +22,7 @@ const grants = (node: string, candidate: string, term: number): Fact => ({
   votedFor: null,
   restartsTimer: true,
 });
-const refuses = (node: string, candidate: string, term: number): Fact => ({
+const voteRejected = (node: string, candidate: string, term: number): Fact => ({
   kind: 'vote-refused',
   rule: 'request-vote-2',
   reason: 'already-voted',
@@ -31,7 +31,7 @@ const refuses = (node: string, candidate: string, term: number): Fact => ({
   term,
   votedFor: node,
 });
-const counts = (node: string, voter: string, term: number, granted = true): Fact => ({
+const voteCounted = (node: string, voter: string, term: number, granted = true): Fact => ({
   kind: 'vote-counted',
   rule: 'candidates-2',
   node,
@@ -42,7 +42,7 @@ const counts = (node: string, voter: string, term: number, granted = true): Fact
   needed: 2,
   again: false,
 });
-const wins = (node: string, term: number): Fact => ({
+const becameLeader = (node: string, term: number): Fact => ({
   kind: 'became-leader',
   rule: 'candidates-2',
   node,
@@ -53,12 +53,15 @@ const wins = (node: string, term: number): Fact => ({
 });
 
 /** The votes after these facts, one per ms from 0 on. */
-function votesAfter(...facts: readonly Fact[]): Votes {
-  return facts.reduce((votes, fact, at) => countVotes(votes, fact, at), Sequence.empty as Votes);
+function votesAfter(...facts: readonly Fact[]): VoteHistory {
+  return facts.reduce(
+    (votes, fact, at) => recordVoteFact(votes, fact, at),
+    PersistentList.empty as VoteHistory,
+  );
 }
 
 /** The votes of the latest term, as `voter>candidate: state`. */
-function ballots(votes: Votes): readonly string[] {
+function ballots(votes: VoteHistory): readonly string[] {
   return (votes.last()?.ballots ?? []).map(
     ({ voter, candidate, state }) => `${voter}>${candidate}: ${state}`,
   );
@@ -66,7 +69,7 @@ function ballots(votes: Votes): readonly string[] {
 
 describe('the votes of a term (§5.2)', () => {
   it('begin with the candidate’s own vote, already counted', () => {
-    const votes = votesAfter(stands('S1', 1));
+    const votes = votesAfter(electionStarted('S1', 1));
     expect([...votes]).toEqual([
       {
         term: 1,
@@ -77,49 +80,57 @@ describe('the votes of a term (§5.2)', () => {
   });
 
   it('show a vote in flight as granted', () => {
-    expect(ballots(votesAfter(stands('S1', 1), grants('S2', 'S1', 1)))).toEqual([
+    expect(ballots(votesAfter(electionStarted('S1', 1), voteGranted('S2', 'S1', 1)))).toEqual([
       'S1>S1: counted',
       'S2>S1: granted',
     ]);
   });
 
   it('show a vote as counted, with its time, once it arrives', () => {
-    const votes = votesAfter(stands('S1', 1), grants('S2', 'S1', 1), counts('S1', 'S2', 1));
+    const votes = votesAfter(
+      electionStarted('S1', 1),
+      voteGranted('S2', 'S1', 1),
+      voteCounted('S1', 'S2', 1),
+    );
     expect(ballots(votes)).toEqual(['S1>S1: counted', 'S2>S1: counted']);
     expect(votes.last()?.ballots[1]?.at).toBe(2);
   });
 
   it('keep a vote counted when the request is duplicated', () => {
     const votes = votesAfter(
-      stands('S1', 1),
-      grants('S2', 'S1', 1),
-      counts('S1', 'S2', 1),
-      grants('S2', 'S1', 1),
+      electionStarted('S1', 1),
+      voteGranted('S2', 'S1', 1),
+      voteCounted('S1', 'S2', 1),
+      voteGranted('S2', 'S1', 1),
     );
     expect(ballots(votes)).toEqual(['S1>S1: counted', 'S2>S1: counted']);
   });
 
   it('show a repeated rejection only once', () => {
     const votes = votesAfter(
-      stands('S1', 1),
-      refuses('S2', 'S1', 1),
-      refuses('S2', 'S1', 1),
-      counts('S1', 'S2', 1, false),
+      electionStarted('S1', 1),
+      voteRejected('S2', 'S1', 1),
+      voteRejected('S2', 'S1', 1),
+      voteCounted('S1', 'S2', 1, false),
     );
     expect(ballots(votes)).toEqual(['S1>S1: counted', 'S2>S1: refused']);
   });
 
   it('name the winner', () => {
-    const votes = votesAfter(stands('S1', 1), counts('S1', 'S2', 1), wins('S1', 1));
+    const votes = votesAfter(
+      electionStarted('S1', 1),
+      voteCounted('S1', 'S2', 1),
+      becameLeader('S1', 1),
+    );
     expect(votes.last()?.leader).toBe('S1');
   });
 
   it('have no winner after a split vote', () => {
     const votes = votesAfter(
-      stands('S1', 1),
-      stands('S2', 1),
-      refuses('S1', 'S2', 1),
-      refuses('S2', 'S1', 1),
+      electionStarted('S1', 1),
+      electionStarted('S2', 1),
+      voteRejected('S1', 'S2', 1),
+      voteRejected('S2', 'S1', 1),
     );
     expect(ballots(votes)).toEqual([
       'S1>S1: counted',
@@ -132,24 +143,24 @@ describe('the votes of a term (§5.2)', () => {
 
   it('stay sorted by term when a vote from an old term comes late', () => {
     const votes = votesAfter(
-      stands('S1', 2),
-      stands('S3', 5),
-      grants('S2', 'S1', 2),
-      refuses('S2', 'S4', 3),
-      refuses('S2', 'S4', 1),
+      electionStarted('S1', 2),
+      electionStarted('S3', 5),
+      voteGranted('S2', 'S1', 2),
+      voteRejected('S2', 'S4', 3),
+      voteRejected('S2', 'S4', 1),
     );
     expect([...votes].map(({ term }) => term)).toEqual([1, 2, 3, 5]);
     expect(votes.at(2).ballots.map(({ voter }) => voter)).toEqual(['S1', 'S2']);
   });
 
   it('are unchanged by facts that are not about votes', () => {
-    const before = votesAfter(stands('S1', 1));
-    const beat: Fact = { kind: 'heartbeat-sent', rule: 'leaders-1', node: 'S1', term: 1 };
-    expect(countVotes(before, beat, 9)).toBe(before);
+    const before = votesAfter(electionStarted('S1', 1));
+    const heartbeat: Fact = { kind: 'heartbeat-sent', rule: 'leaders-1', node: 'S1', term: 1 };
+    expect(recordVoteFact(before, heartbeat, 9)).toBe(before);
   });
 
   it('include a majority of counted votes for the leader of a simulated run', () => {
-    const moment = led();
+    const moment = firstLeaderMoment();
     const { leader, ballots: cast } = moment.votes.at(1);
     const counted = cast.filter(
       ({ state, candidate }) => state === 'counted' && candidate === leader,

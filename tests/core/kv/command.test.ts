@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { formatCommand, MAX_COMMAND_LENGTH, parseCommand } from '../../../src/core/kv/command.js';
+import {
+  formatKvCommand,
+  MAX_KV_COMMAND_LENGTH,
+  parseKvCommand,
+} from '../../../src/core/kv/command.js';
 
 describe('parsing a command', () => {
   it.each([
@@ -19,7 +23,7 @@ describe('parsing a command', () => {
     // A value that the first release accepted stays the same value.
     ['SET x = ５', { do: 'SET', key: 'x', value: '５' }],
   ])('accepts %s', (text, command) => {
-    expect(parseCommand(text)).toEqual({ ok: true, command });
+    expect(parseKvCommand(text)).toEqual({ ok: true, command });
   });
 
   it.each([
@@ -40,24 +44,24 @@ describe('parsing a command', () => {
     ['GET x y', 'extra'],
     ['DEL x = 5', 'extra'],
   ])('rejects "%s" with the error %s', (text, error) => {
-    expect(parseCommand(text)).toEqual({ ok: false, error });
+    expect(parseKvCommand(text)).toEqual({ ok: false, error });
   });
 
   it.each([
     ['SET x=', 'SET x = '],
     ['GET ', ' get  '],
   ])('limits %s… to 40 characters, not counting extra white space', (short, long) => {
-    const rest = 'v'.repeat(MAX_COMMAND_LENGTH - short.length);
-    expect(parseCommand(`${short}${rest}`).ok).toBe(true);
-    expect(parseCommand(`${long}${rest} `).ok).toBe(true);
-    const length = MAX_COMMAND_LENGTH + 1;
-    expect(parseCommand(`${long}${rest}v`)).toEqual({ ok: false, error: 'too-long', length });
+    const rest = 'v'.repeat(MAX_KV_COMMAND_LENGTH - short.length);
+    expect(parseKvCommand(`${short}${rest}`).ok).toBe(true);
+    expect(parseKvCommand(`${long}${rest} `).ok).toBe(true);
+    const length = MAX_KV_COMMAND_LENGTH + 1;
+    expect(parseKvCommand(`${long}${rest}v`)).toEqual({ ok: false, error: 'too-long', length });
   });
 });
 
 describe('formatting a command', () => {
   it.each(['SET x = 5', 'GET x', 'DEL x'])('returns the parsed text for %s', (text) => {
-    const parsed = parseCommand(text);
-    expect(parsed.ok && formatCommand(parsed.command)).toBe(text);
+    const parsed = parseKvCommand(text);
+    expect(parsed.ok && formatKvCommand(parsed.command)).toBe(text);
   });
 });

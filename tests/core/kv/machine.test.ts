@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { applyCommand, emptyMachine } from '../../../src/core/kv/machine.js';
+import { applyKvCommand, EMPTY_KV_STATE } from '../../../src/core/kv/machine.js';
 
 const machine = { x: '1', y: '2' };
 
 describe('the state machine', () => {
   it('starts empty', () => {
-    expect(emptyMachine).toEqual({});
+    expect(EMPTY_KV_STATE).toEqual({});
   });
 
   it.each([
@@ -16,25 +16,25 @@ describe('the state machine', () => {
     ['DEL x', { y: '2' }, '1'],
     ['DEL z', machine, null],
   ])('applies %s and returns its result', (command, after, result) => {
-    expect(applyCommand(machine, command)).toEqual({ machine: after, result });
+    expect(applyKvCommand(machine, command)).toEqual({ machine: after, result });
   });
 
   it('does not mutate the previous state', () => {
-    applyCommand(machine, 'SET x = 9');
-    applyCommand(machine, 'DEL y');
+    applyKvCommand(machine, 'SET x = 9');
+    applyKvCommand(machine, 'DEL y');
     expect(machine).toEqual({ x: '1', y: '2' });
   });
 
   it('ignores an invalid command', () => {
-    expect(applyCommand(machine, 'whatever')).toEqual({ machine, result: null });
+    expect(applyKvCommand(machine, 'whatever')).toEqual({ machine, result: null });
   });
 
   it.each(['toString', 'constructor', '__proto__'])('treats %s as an ordinary key', (key) => {
-    expect(applyCommand(emptyMachine, `GET ${key}`).result).toBeNull();
-    const { machine: set } = applyCommand(emptyMachine, `SET ${key} = 1`);
-    expect(applyCommand(set, `GET ${key}`).result).toBe('1');
-    const { machine: without } = applyCommand(set, `DEL ${key}`);
-    expect(applyCommand(without, `GET ${key}`).result).toBeNull();
+    expect(applyKvCommand(EMPTY_KV_STATE, `GET ${key}`).result).toBeNull();
+    const { machine: set } = applyKvCommand(EMPTY_KV_STATE, `SET ${key} = 1`);
+    expect(applyKvCommand(set, `GET ${key}`).result).toBe('1');
+    const { machine: without } = applyKvCommand(set, `DEL ${key}`);
+    expect(applyKvCommand(without, `GET ${key}`).result).toBeNull();
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftNode } from '../../../src/core/raft/node.js';
-import { figure2, type Rules } from '../../../src/core/raft/rules.js';
+import { FIGURE_2_RULES, type Rules } from '../../../src/core/raft/rules.js';
 import {
   appendEntries,
   appendReply,
@@ -14,29 +14,32 @@ import {
   nodeWith,
   OLD_TIMER,
   requestVote,
-  take,
+  stepNode,
   voteReply,
 } from '../../support/nodes.js';
 
-type Taken = ReturnType<typeof take>;
+type Result = ReturnType<typeof stepNode>;
 
-const leads = ({ node }: Taken) => node.leadership !== null;
-const vote = ({ node }: Taken) => node.votedFor;
-const electionTimer = ({ node }: Taken) => node.electionTimer;
-const heartbeatTimer = ({ node }: Taken) => node.leadership?.heartbeatTimer;
-const matchOfS2 = ({ node }: Taken) => node.leadership?.matchIndex['S2'];
-const success = ({ reply }: Taken) => reply !== null && 'success' in reply && reply.success;
-const sent = ({ sends }: Taken) =>
+const isLeader = ({ node }: Result) => node.leadership !== null;
+const vote = ({ node }: Result) => node.votedFor;
+const electionTimer = ({ node }: Result) => node.electionTimer;
+const heartbeatTimer = ({ node }: Result) => node.leadership?.heartbeatTimer;
+const matchOfS2 = ({ node }: Result) => node.leadership?.matchIndex['S2'];
+const success = ({ reply }: Result) => reply !== null && 'success' in reply && reply.success;
+const entryCounts = ({ sends }: Result) =>
   sends.map(({ body }) => 'entries' in body && body.entries.length);
 
 /** The results of a step with correct rules, and with one replaced rule. */
-function both<T>(
+function withAndWithoutChange<T>(
   node: RaftNode,
-  input: Parameters<typeof take>[1],
+  input: Parameters<typeof stepNode>[1],
   changed: Partial<Rules>,
-  look: (taken: Taken) => T,
+  select: (result: Result) => T,
 ): readonly [paper: T, changed: T] {
-  return [look(take(node, input)), look(take(node, input, { rules: { ...figure2, ...changed } }))];
+  return [
+    select(stepNode(node, input)),
+    select(stepNode(node, input, { rules: { ...FIGURE_2_RULES, ...changed } })),
+  ];
 }
 
 const candidate = () => candidateWith({ electionTimer: OLD_TIMER });
@@ -45,7 +48,9 @@ describe('replacing a rule changes the step', () => {
   it('replyHasNewerTerm decides if a reply’s term makes a leader step down', () => {
     const input = appendReply('S2', { term: 4, success: false }, { term: 1 });
     const changed = { replyHasNewerTerm: () => false };
-    expect(both(leaderWith(), input, changed, ({ node }) => node.currentTerm)).toEqual([4, 1]);
+    expect(
+      withAndWithoutChange(leaderWith(), input, changed, ({ node }) => node.currentTerm),
+    ).toEqual([4, 1]);
   });
 
   it('countVote decides if a duplicated vote counts twice', () => {
@@ -56,55 +61,69 @@ describe('replacing a rule changes the step', () => {
     });
     const input = voteReply('S2', { term: 1, voteGranted: true });
     const changed: Partial<Rules> = { countVote: (granted, voter) => [...granted, voter] };
-    expect(both(node, input, changed, leads)).toEqual([false, true]);
+    expect(withAndWithoutChange(node, input, changed, isLeader)).toEqual([false, true]);
   });
 
   it('voteAfterYielding decides if a candidate keeps its vote when it follows a leader', () => {
     const changed = { voteAfterYielding: () => null };
-    expect(both(candidate(), appendEntries(), changed, vote)).toEqual(['S1', null]);
+    expect(withAndWithoutChange(candidate(), appendEntries(), changed, vote)).toEqual(['S1', null]);
     // A follower's vote stays the same.
     const follower = nodeWith({ currentTerm: 1, votedFor: 'S3' });
-    expect(both(follower, appendEntries(), changed, vote)).toEqual(['S3', 'S3']);
+    expect(withAndWithoutChange(follower, appendEntries(), changed, vote)).toEqual(['S3', 'S3']);
   });
 
   it('voteRestartsTimer decides if a rejected vote request resets the election timer', () => {
     const node = nodeWith({ currentTerm: 1, votedFor: 'S3' });
     const changed = { voteRestartsTimer: () => true };
-    expect(both(node, requestVote(), changed, electionTimer)).toEqual([OLD_TIMER, FRESH_TIMER]);
+    expect(withAndWithoutChange(node, requestVote(), changed, electionTimer)).toEqual([
+      OLD_TIMER,
+      FRESH_TIMER,
+    ]);
     // A leader has no election timer to reset.
     const leader = leaderWith({ currentTerm: 1 });
-    expect(both(leader, requestVote(), changed, electionTimer)).toEqual([null, null]);
+    expect(withAndWithoutChange(leader, requestVote(), changed, electionTimer)).toEqual([
+      null,
+      null,
+    ]);
   });
 
   it('appendRestartsTimer decides if a heartbeat resets the election timer', () => {
     const changed: Partial<Rules> = { appendRestartsTimer: ({ entries }) => entries.length > 0 };
-    expect(both(nodeWith(), appendEntries(), changed, electionTimer)).toEqual([
+    expect(withAndWithoutChange(nodeWith(), appendEntries(), changed, electionTimer)).toEqual([
       FRESH_TIMER,
       OLD_TIMER,
     ]);
     const withEntry = appendEntries({ entries: entriesFrom(1, 1) });
-    expect(both(nodeWith(), withEntry, changed, electionTimer)).toEqual([FRESH_TIMER, FRESH_TIMER]);
+    expect(withAndWithoutChange(nodeWith(), withEntry, changed, electionTimer)).toEqual([
+      FRESH_TIMER,
+      FRESH_TIMER,
+    ]);
     // A leader that steps down has no timer yet, so it gets one either way.
-    const deposed = both(leaderWith(), appendEntries({ term: 2 }), changed, electionTimer);
+    const deposed = withAndWithoutChange(
+      leaderWith(),
+      appendEntries({ term: 2 }),
+      changed,
+      electionTimer,
+    );
     expect(deposed).toEqual([FRESH_TIMER, FRESH_TIMER]);
   });
 
   it('isChecked decides if a request must pass the consistency check', () => {
     const input = appendEntries({ prevLogIndex: 3, prevLogTerm: 1 });
     const changed = { isChecked: () => false };
-    expect(both(nodeWith(), input, changed, success)).toEqual([false, true]);
+    expect(withAndWithoutChange(nodeWith(), input, changed, success)).toEqual([false, true]);
   });
 
   it('isSuccess decides if a reply raises matchIndex', () => {
     const node = leaderWith({ log: logOf(1, 1) });
     const input = appendReply('S2', { term: 1, success: false }, { prevLogIndex: 2 });
     const changed = { isSuccess: () => true };
-    expect(both(node, input, changed, matchOfS2)).toEqual([0, 2]);
+    expect(withAndWithoutChange(node, input, changed, matchOfS2)).toEqual([0, 2]);
   });
 
   it('heartbeatInterval decides when the next heartbeat is due', () => {
     const changed: Partial<Rules> = { heartbeatInterval: (_, electionTimeout) => electionTimeout };
-    expect(both(leaderWith(), DEADLINE, changed, heartbeatTimer)).toEqual([
+    expect(withAndWithoutChange(leaderWith(), DEADLINE, changed, heartbeatTimer)).toEqual([
       { deadline: AT.now + AT.heartbeatInterval, duration: AT.heartbeatInterval },
       { deadline: AT.now + AT.electionTimeout, duration: AT.electionTimeout },
     ]);
@@ -113,7 +132,7 @@ describe('replacing a rule changes the step', () => {
   it('leaderTimer decides which timer a new leader starts with', () => {
     const changed: Partial<Rules> = { leaderTimer: (fresh, election) => election ?? fresh };
     const input = voteReply('S2', { term: 1, voteGranted: true });
-    expect(both(candidate(), input, changed, heartbeatTimer)).toEqual([
+    expect(withAndWithoutChange(candidate(), input, changed, heartbeatTimer)).toEqual([
       { deadline: AT.now + AT.heartbeatInterval, duration: AT.heartbeatInterval },
       OLD_TIMER,
     ]);
@@ -122,12 +141,12 @@ describe('replacing a rule changes the step', () => {
   it('heartbeatEntries decides which entries heartbeats carry, but not other requests', () => {
     const node = leaderWith({ log: logOf(1, 1) }, { next: { S2: 2 } });
     const changed = { heartbeatEntries: () => [] };
-    expect(both(node, DEADLINE, changed, sent)).toEqual([
+    expect(withAndWithoutChange(node, DEADLINE, changed, entryCounts)).toEqual([
       [1, 0],
       [0, 0],
     ]);
     const command = { kind: 'command', command: 'SET x = 1' } as const;
-    expect(both(node, command, changed, sent)).toEqual([
+    expect(withAndWithoutChange(node, command, changed, entryCounts)).toEqual([
       [2, 1],
       [2, 1],
     ]);
@@ -135,15 +154,18 @@ describe('replacing a rule changes the step', () => {
 
   it('matchIndexAfterStepDown decides which matchIndex a re-elected leader starts with', () => {
     const changed: Partial<Rules> = { matchIndexAfterStepDown: (match) => match };
-    const deposed = both(
+    const deposed = withAndWithoutChange(
       leaderWith({}, { match: { S2: 3 } }),
       requestVote({ term: 2 }),
       changed,
       ({ node }) => node,
     );
     const again = deposed.map((node) => {
-      const standing = take({ ...node, electionTimer: { deadline: 900, duration: 150 } }, DEADLINE);
-      const elected = take(standing.node, voteReply('S3', { term: 3, voteGranted: true }));
+      const campaigning = stepNode(
+        { ...node, electionTimer: { deadline: 900, duration: 150 } },
+        DEADLINE,
+      );
+      const elected = stepNode(campaigning.node, voteReply('S3', { term: 3, voteGranted: true }));
       return elected.node.leadership?.matchIndex['S2'];
     });
     expect(again).toEqual([0, 3]);

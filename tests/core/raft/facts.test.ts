@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { MistakeName } from '../../../src/core/edits/bugs.js';
-import { withMistake } from '../../../src/core/edits/bugs.js';
-import { CAPABILITIES, withCapabilities } from '../../../src/core/raft/capabilities.js';
-import { RULES, type RaftFact } from '../../../src/core/raft/facts.js';
-import type { Input, RequestVote } from '../../../src/core/raft/messages.js';
+import type { BugName } from '../../../src/core/edits/bugs.js';
+import { withBug } from '../../../src/core/edits/bugs.js';
+import { CAPABILITY_NAMES, withCapabilities } from '../../../src/core/raft/capabilities.js';
+import { PAPER_SECTION_BY_RULE, type RaftFact } from '../../../src/core/raft/facts.js';
+import type { RaftInput, RequestVote } from '../../../src/core/raft/messages.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
-import { figure2 } from '../../../src/core/raft/rules.js';
+import { FIGURE_2_RULES } from '../../../src/core/raft/rules.js';
 import {
   appendEntries,
   appendReply,
@@ -14,65 +14,65 @@ import {
   commandInput,
   DEADLINE,
   entriesFrom,
-  factOf,
+  findFact,
   leaderWith,
   logOf,
   nodeWith,
   OLD_TIMER,
   requestVote,
-  take,
+  stepNode,
   voteReply,
 } from '../../support/nodes.js';
 
 type Kind = RaftFact['kind'];
-type Case = readonly [when: string, taken: ReturnType<typeof take>, fact: object];
+type Case = readonly [when: string, taken: ReturnType<typeof stepNode>, fact: object];
 
 const due = { at: { ...AT, now: OLD_TIMER.deadline } };
 const log = logOf(1, 1, 3);
 const follower = nodeWith({ currentTerm: 4, leaderId: 'S2', log });
 
 /** The `despite` field of the fact that a node with a bug emits. */
-function despite(
+function despiteOf(
   node: RaftNode,
-  input: Input,
-  mistake: MistakeName,
+  input: RaftInput,
+  mistake: BugName,
   kind: RaftFact['kind'],
 ): unknown {
-  const { facts } = take(node, input, { rules: withMistake(figure2, mistake) });
+  const { facts } = stepNode(node, input, { rules: withBug(FIGURE_2_RULES, mistake) });
   const fact = facts.find((one) => one.kind === kind);
   return fact !== undefined && 'despite' in fact ? fact.despite : undefined;
 }
 
-const beyond = withCapabilities(figure2, CAPABILITIES);
+const allCapabilities = withCapabilities(FIGURE_2_RULES, CAPABILITY_NAMES);
 
-const leading = (changes: Partial<RaftNode>, more: object = {}): RaftNode => {
+const leaderWithCapabilities = (changes: Partial<RaftNode>, more: object = {}): RaftNode => {
   const node = leaderWith(changes);
   const state = { since: 0, heardAt: {}, transfer: null, hasYielded: false, reads: [] };
   return { ...node, leadership: { ...node.leadership!, beyond: { ...state, ...more } } };
 };
-const beyondLeader = leading({});
-const alone: RaftNode = {
-  ...beyondLeader,
+const capabilityLeader = leaderWithCapabilities({});
+const singleLeader: RaftNode = {
+  ...capabilityLeader,
   peers: [],
 };
-const handingOver = leading(
+const transferringLeader = leaderWithCapabilities(
   {},
   {
     since: 990,
     transfer: { to: 'S2', since: 700, until: 900, isTold: true },
   },
 );
-const asking = candidateWith({
+const preCandidate = candidateWith({
   currentTerm: 1,
   candidacy: { ...candidateWith().candidacy!, term: 2 },
 });
 
-const preVote = (changes: Partial<RequestVote> = {}): Input & { kind: 'request' } => ({
+const preVote = (changes: Partial<RequestVote> = {}): RaftInput & { kind: 'request' } => ({
   kind: 'request',
   path: '/pre_vote',
   body: { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0, ...changes },
 });
-const preVoteReply = (voteGranted: boolean): Input => ({
+const preVoteReply = (voteGranted: boolean): RaftInput => ({
   kind: 'reply',
   from: 'S2',
   path: '/pre_vote',
@@ -82,38 +82,38 @@ const preVoteReply = (voteGranted: boolean): Input => ({
 });
 
 /** Emitted by the server around the node. */
-type ByServer = 'read-locally';
+type ServerFactKind = 'read-locally';
 
 /** Their facts take several steps, and have their own tests. */
-const IN_RUNS = ['snapshots', 'sessions', 'members', 'learners'] as const;
+const MULTI_STEP_RULES = ['snapshots', 'sessions', 'members', 'learners'] as const;
 
-type OfOneStep = Exclude<RaftFact, { rule: (typeof IN_RUNS)[number] }>['kind'];
+type SingleStepKind = Exclude<RaftFact, { rule: (typeof MULTI_STEP_RULES)[number] }>['kind'];
 
 /** For each kind of fact, the steps that report it, and its values. */
-const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
+const casesByKind: Record<Exclude<SingleStepKind, ServerFactKind>, readonly Case[]> = {
   'election-started': [
     [
       'a follower’s timer expires',
-      take(nodeWith({ currentTerm: 2 }), DEADLINE, due),
+      stepNode(nodeWith({ currentTerm: 2 }), DEADLINE, due),
       { rule: 'followers-2', node: 'S1', term: 3, before: 2, waited: 150, asked: 2 },
     ],
     [
       'a candidate’s timer expires',
-      take(candidateWith({ currentTerm: 2 }), DEADLINE, due),
+      stepNode(candidateWith({ currentTerm: 2 }), DEADLINE, due),
       { rule: 'candidates-4', node: 'S1', term: 3, before: 2, waited: 150, asked: 2 },
     ],
   ],
   'votes-requested-again': [
     [
       'a candidate has no reply yet',
-      take(candidateWith(), DEADLINE),
+      stepNode(candidateWith(), DEADLINE),
       { rule: 'retry-rpc', node: 'S1', term: 1, from: ['S2', 'S3'] },
     ],
   ],
   'vote-granted': [
     [
       'it votes',
-      take(nodeWith(), requestVote()),
+      stepNode(nodeWith(), requestVote()),
       {
         rule: 'request-vote-2',
         node: 'S1',
@@ -127,7 +127,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'vote-refused': [
     [
       'the candidate’s term is over',
-      take(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 })),
+      stepNode(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 })),
       {
         rule: 'request-vote-1',
         reason: 'stale-term',
@@ -139,7 +139,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'it has voted for another',
-      take(nodeWith({ currentTerm: 1, votedFor: 'S3' }), requestVote()),
+      stepNode(nodeWith({ currentTerm: 1, votedFor: 'S3' }), requestVote()),
       {
         rule: 'request-vote-2',
         reason: 'already-voted',
@@ -151,7 +151,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'its own log is more up to date',
-      take(follower, requestVote({ term: 4, lastLogIndex: 7, lastLogTerm: 2 })),
+      stepNode(follower, requestVote({ term: 4, lastLogIndex: 7, lastLogTerm: 2 })),
       {
         rule: 'request-vote-2',
         reason: 'log-behind',
@@ -168,7 +168,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'vote-counted': [
     [
       'a vote is granted',
-      take(
+      stepNode(
         candidateWith({ peers: ['S2', 'S3', 'S4', 'S5'] }),
         voteReply('S3', { term: 1, voteGranted: true }),
       ),
@@ -185,7 +185,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'a vote is refused',
-      take(candidateWith(), voteReply('S3', { term: 1, voteGranted: false })),
+      stepNode(candidateWith(), voteReply('S3', { term: 1, voteGranted: false })),
       {
         rule: 'candidates-2',
         node: 'S1',
@@ -201,7 +201,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'became-leader': [
     [
       'a majority has voted for it',
-      take(candidateWith(), voteReply('S2', { term: 1, voteGranted: true })),
+      stepNode(candidateWith(), voteReply('S2', { term: 1, voteGranted: true })),
       { rule: 'candidates-2', node: 'S1', term: 1, votes: 2, clusterSize: 3, remembers: false },
     ],
   ],
@@ -213,25 +213,25 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ] as const
   ).map(([role, node]) => [
     `a ${role} learns of a higher term`,
-    take(node, requestVote({ term: 6 })),
+    stepNode(node, requestVote({ term: 6 })),
     { rule: 'all-servers-2', node: 'S1', from: 1, to: 6, role },
   ]),
   'leader-recognised': [
     [
       'a follower hears from its leader for the first time',
-      take(nodeWith({ currentTerm: 1 }), appendEntries()),
+      stepNode(nodeWith({ currentTerm: 1 }), appendEntries()),
       { rule: 'followers-1', node: 'S1', leader: 'S2', term: 1 },
     ],
     [
       'a candidate hears of the winner',
-      take(candidateWith(), appendEntries({ leaderId: 'S3' })),
+      stepNode(candidateWith(), appendEntries({ leaderId: 'S3' })),
       { rule: 'candidates-3', node: 'S1', leader: 'S3', term: 1 },
     ],
   ],
   'append-refused': [
     [
       'the sender’s term is over',
-      take(follower, appendEntries({ term: 3 })),
+      stepNode(follower, appendEntries({ term: 3 })),
       {
         rule: 'append-entries-1',
         reason: 'stale-term',
@@ -243,7 +243,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'there is no entry at prevLogIndex',
-      take(follower, appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4 })),
+      stepNode(follower, appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4 })),
       {
         rule: 'append-entries-2',
         reason: 'no-entry',
@@ -258,7 +258,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'the entry there is from another term',
-      take(follower, appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 2 })),
+      stepNode(follower, appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 2 })),
       {
         rule: 'append-entries-2',
         reason: 'other-term',
@@ -275,7 +275,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'append-accepted': [
     [
       'a heartbeat passes the consistency check',
-      take(follower, appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3 })),
+      stepNode(follower, appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3 })),
       {
         rule: 'append-entries-2',
         node: 'S1',
@@ -289,7 +289,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'one entry of two is new',
-      take(
+      stepNode(
         follower,
         appendEntries({ term: 4, prevLogIndex: 2, prevLogTerm: 1, entries: entriesFrom(3, 3, 4) }),
       ),
@@ -308,7 +308,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'entries-deleted': [
     [
       'entries conflict',
-      take(
+      stepNode(
         follower,
         appendEntries({ term: 4, prevLogIndex: 1, prevLogTerm: 1, entries: entriesFrom(2, 2) }),
       ),
@@ -318,14 +318,14 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'heartbeat-sent': [
     [
       'the interval is over',
-      take(leaderWith({ currentTerm: 5 }), DEADLINE),
+      stepNode(leaderWith({ currentTerm: 5 }), DEADLINE),
       { rule: 'leaders-1', node: 'S1', term: 5 },
     ],
   ],
   'entry-stored': [
     [
       'a leader takes a command',
-      take(leaderWith({ currentTerm: 5, log }), commandInput('DEL x')),
+      stepNode(leaderWith({ currentTerm: 5, log }), commandInput('DEL x')),
       {
         rule: 'leaders-2',
         node: 'S1',
@@ -338,10 +338,10 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'a leader begins its term with an empty entry',
-      take(
+      stepNode(
         candidateWith({ currentTerm: 5, log }),
         voteReply('S3', { term: 5, voteGranted: true }),
-        { rules: withCapabilities(figure2, ['no-op']) },
+        { rules: withCapabilities(FIGURE_2_RULES, ['no-op']) },
       ),
       { rule: 'no-op', node: 'S1', index: 4, term: 5, command: '', sent: 2, others: 2 },
     ],
@@ -349,7 +349,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'append-acknowledged': [
     [
       'a follower confirms',
-      take(
+      stepNode(
         leaderWith({ currentTerm: 3, log }, { match: { S2: 1 } }),
         appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }),
       ),
@@ -357,7 +357,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'a follower confirms the same index again',
-      take(
+      stepNode(
         leaderWith({ currentTerm: 3, log }, { match: { S2: 3 } }),
         appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }),
       ),
@@ -367,7 +367,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'commit-withheld': [
     [
       'a majority has an entry from an earlier term',
-      take(
+      stepNode(
         leaderWith({ currentTerm: 4, log }),
         appendReply('S2', { term: 4, success: true }, { prevLogIndex: 3 }),
       ),
@@ -386,7 +386,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'next-index-lowered': [
     [
       'a follower rejects entries',
-      take(
+      stepNode(
         leaderWith({ currentTerm: 3, log }),
         appendReply('S2', { term: 3, success: false }, { prevLogIndex: 3 }),
       ),
@@ -396,7 +396,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   committed: [
     [
       'a majority holds an entry of the leader’s term',
-      take(
+      stepNode(
         leaderWith({ currentTerm: 3, log, commitIndex: 1, lastApplied: 1 }),
         appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }),
       ),
@@ -406,7 +406,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'commit-learned': [
     [
       'the leader has committed more',
-      take(
+      stepNode(
         { ...follower, commitIndex: 1, lastApplied: 1 },
         appendEntries({ term: 4, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 3 }),
       ),
@@ -416,7 +416,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   applied: [
     [
       'commitIndex rises',
-      take(
+      stepNode(
         { ...follower, commitIndex: 1, lastApplied: 1 },
         appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3, leaderCommit: 3 }),
       ),
@@ -426,7 +426,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'reply-ignored': [
     [
       'its request is from an earlier term',
-      take(
+      stepNode(
         leaderWith({ currentTerm: 5 }),
         appendReply('S3', { term: 4, success: true }, { prevLogIndex: 0 }),
       ),
@@ -441,7 +441,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'the election is decided',
-      take(leaderWith({ currentTerm: 5 }), voteReply('S3', { term: 5, voteGranted: true })),
+      stepNode(leaderWith({ currentTerm: 5 }), voteReply('S3', { term: 5, voteGranted: true })),
       {
         rule: 'stale-reply',
         reason: 'election-over',
@@ -455,12 +455,12 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'not-leader': [
     [
       'a follower gets a client’s command',
-      take(follower, commandInput('GET x')),
+      stepNode(follower, commandInput('GET x')),
       { rule: 'client-to-leader', node: 'S1', leader: 'S2', command: 'GET x' },
     ],
     [
       'nobody leads',
-      take(candidateWith(), commandInput('GET x')),
+      stepNode(candidateWith(), commandInput('GET x')),
       { rule: 'client-to-leader', node: 'S1', leader: null, command: 'GET x' },
     ],
   ],
@@ -469,21 +469,21 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'pre-vote-started': [
     [
       'a follower’s timer expires',
-      take(nodeWith({ currentTerm: 2 }), DEADLINE, { ...due, rules: beyond }),
+      stepNode(nodeWith({ currentTerm: 2 }), DEADLINE, { ...due, rules: allCapabilities }),
       { rule: 'pre-vote', node: 'S1', term: 3, currentTerm: 2, waited: 150, asked: 2 },
     ],
   ],
   'pre-vote-granted': [
     [
       'it has not heard from a leader',
-      take(nodeWith(), preVote()),
+      stepNode(nodeWith(), preVote()),
       { rule: 'pre-vote', node: 'S1', candidate: 'S2', term: 1 },
     ],
   ],
   'pre-vote-refused': [
     [
       'it is in that term',
-      take(nodeWith({ currentTerm: 4 }), preVote({ term: 4 })),
+      stepNode(nodeWith({ currentTerm: 4 }), preVote({ term: 4 })),
       {
         rule: 'pre-vote',
         reason: 'stale-term',
@@ -495,7 +495,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'it has heard from a leader',
-      take({ ...follower, leaderHeardAt: 900 }, preVote({ term: 5, lastLogTerm: 9 })),
+      stepNode({ ...follower, leaderHeardAt: 900 }, preVote({ term: 5, lastLogTerm: 9 })),
       {
         rule: 'pre-vote',
         reason: 'has-leader',
@@ -508,7 +508,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
     ],
     [
       'its own log is newer',
-      take(follower, preVote({ term: 5, lastLogIndex: 1, lastLogTerm: 1 })),
+      stepNode(follower, preVote({ term: 5, lastLogIndex: 1, lastLogTerm: 1 })),
       {
         rule: 'pre-vote',
         reason: 'log-behind',
@@ -525,7 +525,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'pre-vote-counted': [
     [
       'a voter replies',
-      take(asking, preVoteReply(false)),
+      stepNode(preCandidate, preVoteReply(false)),
       {
         rule: 'pre-vote',
         node: 'S1',
@@ -540,7 +540,7 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'stepped-down': [
     [
       'no follower has replied',
-      take(beyondLeader, DEADLINE, { rules: beyond }),
+      stepNode(capabilityLeader, DEADLINE, { rules: allCapabilities }),
       {
         rule: 'check-quorum',
         node: 'S1',
@@ -554,21 +554,21 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'transfer-started': [
     [
       'it is told to hand over',
-      take(beyondLeader, { kind: 'transfer', to: 'S2' }, { rules: beyond }),
+      stepNode(capabilityLeader, { kind: 'transfer', to: 'S2' }, { rules: allCapabilities }),
       { rule: 'transfer', node: 'S1', to: 'S2', term: 1, missing: 0 },
     ],
   ],
   'timeout-now-sent': [
     [
       'the other log is complete',
-      take(beyondLeader, { kind: 'transfer', to: 'S2' }, { rules: beyond }),
+      stepNode(capabilityLeader, { kind: 'transfer', to: 'S2' }, { rules: allCapabilities }),
       { rule: 'transfer', node: 'S1', to: 'S2', term: 1 },
     ],
   ],
   'timeout-now-ignored': [
     [
       'the term is over',
-      take(follower, {
+      stepNode(follower, {
         kind: 'request',
         path: '/timeout_now',
         body: { term: 3, leaderId: 'S3' },
@@ -579,17 +579,17 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'transfer-given-up': [
     [
       'nobody has taken over',
-      take(handingOver, DEADLINE, { rules: beyond }),
+      stepNode(transferringLeader, DEADLINE, { rules: allCapabilities }),
       { rule: 'transfer', node: 'S1', to: 'S2', waited: 300 },
     ],
   ],
   'read-taken': [
     [
       'a majority has to confirm',
-      take(
-        { ...beyondLeader, log: logOf(1), commitIndex: 1 },
+      stepNode(
+        { ...capabilityLeader, log: logOf(1), commitIndex: 1 },
         { kind: 'read', call: 1, command: 'GET x', by: 'index' },
-        { rules: beyond },
+        { rules: allCapabilities },
       ),
       { rule: 'read-index', node: 'S1', command: 'GET x', readIndex: 1, asked: 2 },
     ],
@@ -597,10 +597,10 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'read-waits': [
     [
       'it has committed nothing in its term',
-      take(
-        beyondLeader,
+      stepNode(
+        capabilityLeader,
         { kind: 'read', call: 1, command: 'GET x', by: 'index' },
-        { rules: beyond },
+        { rules: allCapabilities },
       ),
       { rule: 'read-index', node: 'S1', command: 'GET x', term: 1 },
     ],
@@ -608,10 +608,10 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'read-confirmed': [
     [
       'it is its own majority',
-      take(
-        { ...alone, log: logOf(1), commitIndex: 1 },
+      stepNode(
+        { ...singleLeader, log: logOf(1), commitIndex: 1 },
         { kind: 'read', call: 1, command: 'GET x', by: 'index' },
-        { rules: beyond },
+        { rules: allCapabilities },
       ),
       {
         rule: 'read-index',
@@ -626,36 +626,38 @@ const told: Record<Exclude<OfOneStep, ByServer>, readonly Case[]> = {
   'read-by-lease': [
     [
       'nobody else can be elected',
-      take(
-        { ...alone, log: logOf(1), commitIndex: 1 },
+      stepNode(
+        { ...singleLeader, log: logOf(1), commitIndex: 1 },
         { kind: 'read', call: 1, command: 'GET x', by: 'lease' },
-        { rules: beyond },
+        { rules: allCapabilities },
       ),
       { rule: 'lease-reads', node: 'S1', command: 'GET x', readIndex: 1, left: 160 },
     ],
   ],
 };
 
-describe.each(Object.entries(told))('the fact %s', (kind, cases) => {
-  it.each(cases)('is emitted with the compared values when %s', (_, taken, values) => {
-    const fact = factOf(taken, kind as Kind);
+describe.each(Object.entries(casesByKind))('the fact %s', (kind, cases) => {
+  it.each(cases)('is emitted with the compared values when %s', (_, result, values) => {
+    const fact = findFact(result, kind as Kind);
     expect(fact).toEqual({ kind, ...values });
-    expect(RULES).toHaveProperty([fact?.rule ?? '']);
+    expect(PAPER_SECTION_BY_RULE).toHaveProperty([fact?.rule ?? '']);
   });
 });
 
 describe('facts', () => {
   it('cite every rule that has a section in the paper', () => {
-    const cited = Object.values(told).flatMap((cases) =>
-      cases.flatMap(([, taken]) => taken.facts.map(({ rule }) => rule)),
+    const cited = Object.values(casesByKind).flatMap((cases) =>
+      cases.flatMap(([, result]) => result.facts.map(({ rule }) => rule)),
     );
-    expect([...new Set(cited), ...IN_RUNS].toSorted()).toEqual(Object.keys(RULES).toSorted());
+    expect([...new Set(cited), ...MULTI_STEP_RULES].toSorted()).toEqual(
+      Object.keys(PAPER_SECTION_BY_RULE).toSorted(),
+    );
   });
 
   it('are emitted in the order of the decisions', () => {
-    const deposed = take(leaderWith({ log: logOf(1) }), requestVote({ term: 2 }));
+    const deposed = stepNode(leaderWith({ log: logOf(1) }), requestVote({ term: 2 }));
     expect(deposed.facts.map(({ kind }) => kind)).toEqual(['term-adopted', 'vote-refused']);
-    const replaced = take(
+    const replaced = stepNode(
       nodeWith({ currentTerm: 1, log: logOf(1, 1) }),
       appendEntries({
         term: 2,
@@ -684,23 +686,23 @@ describe('facts', () => {
       prevLogTerm: 1,
       entries: entriesFrom(2, 4),
     });
-    expect(despite(follower, beyond, 'heartbeats-unchecked', 'append-accepted')).toBe('no-match');
-    expect(despite(follower, first, 'appends-blindly', 'append-accepted')).toBe('stored-already');
-    expect(despite(follower, first, 'always-truncates', 'entries-deleted')).toBe('no-conflict');
-    expect(despite(follower, conflict, 'tail-kept', 'entries-deleted')).toBe('tail-kept');
-    expect(despite(follower, conflict, 'no-bounds-check', 'entries-deleted')).toBe(undefined);
+    expect(despiteOf(follower, beyond, 'heartbeats-unchecked', 'append-accepted')).toBe('no-match');
+    expect(despiteOf(follower, first, 'appends-blindly', 'append-accepted')).toBe('stored-already');
+    expect(despiteOf(follower, first, 'always-truncates', 'entries-deleted')).toBe('no-conflict');
+    expect(despiteOf(follower, conflict, 'tail-kept', 'entries-deleted')).toBe('tail-kept');
+    expect(despiteOf(follower, conflict, 'no-bounds-check', 'entries-deleted')).toBe(undefined);
     const leads = leaderWith({ currentTerm: 4, log });
     const refused = appendReply('S2', { term: 4, success: false }, { prevLogIndex: 3 });
     const late = appendReply('S2', { term: 1, success: true }, { prevLogIndex: 3 });
     const short = appendReply('S2', { term: 4, success: true }, { prevLogIndex: 1 });
     const acknowledged = 'append-acknowledged';
-    expect(despite(leads, refused, 'reply-success-ignored', acknowledged)).toBe('refused');
-    expect(despite(leads, late, 'late-acks-counted', acknowledged)).toBe('older-term');
-    expect(despite(leads, short, 'match-is-last-index', acknowledged)).toEqual({ vouched: 1 });
+    expect(despiteOf(leads, refused, 'reply-success-ignored', acknowledged)).toBe('refused');
+    expect(despiteOf(leads, late, 'late-acks-counted', acknowledged)).toBe('older-term');
+    expect(despiteOf(leads, short, 'match-is-last-index', acknowledged)).toEqual({ vouched: 1 });
   });
 
   it('do not report a leader that the follower already knows', () => {
-    const known = take(nodeWith({ currentTerm: 1, leaderId: 'S2' }), appendEntries());
+    const known = stepNode(nodeWith({ currentTerm: 1, leaderId: 'S2' }), appendEntries());
     expect(known.facts.map(({ kind }) => kind)).toEqual(['append-accepted']);
   });
 });

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { figure2, firstConflict, memoryOnly } from '../../../src/core/raft/rules.js';
+import {
+  FIGURE_2_RULES,
+  firstConflictIndex,
+  MEMORY_ONLY_RULES,
+} from '../../../src/core/raft/rules.js';
 import {
   appendRequest,
   candidateWith,
@@ -10,7 +14,7 @@ import {
   termsOf,
 } from '../../support/nodes.js';
 
-const refused = (prevLogIndex: number) => appendRequest({ prevLogIndex });
+const rejectedRequest = (prevLogIndex: number) => appendRequest({ prevLogIndex });
 
 describe('the rules of Figure 2', () => {
   it.each([
@@ -21,53 +25,53 @@ describe('the rules of Figure 2', () => {
     [5, 3],
     [7, 4],
   ])('a majority of %i is %i (§5.2)', (size, majority) => {
-    expect(figure2.majority(size)).toBe(majority);
+    expect(FIGURE_2_RULES.majority(size)).toBe(majority);
     // Two majorities must always share a server.
     expect(2 * majority).toBeGreaterThan(size);
   });
 
   it('an election takes the next term (§5.2)', () => {
-    expect(figure2.electionTerm(7)).toBe(8);
+    expect(FIGURE_2_RULES.electionTerm(7)).toBe(8);
   });
 
   it('a request is stale in an older term only (§5.1)', () => {
-    expect([2, 3, 4].map((term) => figure2.isStale(term, 3))).toEqual([true, false, false]);
+    expect([2, 3, 4].map((term) => FIGURE_2_RULES.isStale(term, 3))).toEqual([true, false, false]);
   });
 
   it('only a higher term is newer (§5.1)', () => {
-    expect([2, 3, 4].map((term) => figure2.isNewer(term, 3))).toEqual([false, false, true]);
+    expect([2, 3, 4].map((term) => FIGURE_2_RULES.isNewer(term, 3))).toEqual([false, false, true]);
   });
 
   it('a reply counts only in the term of its request (§5.1)', () => {
     for (const path of ['/request_vote', '/append_entries'] as const) {
-      const isCurrent = (term: number) => figure2.isCurrentReply(term, 3, path);
+      const isCurrent = (term: number) => FIGURE_2_RULES.isCurrentReply(term, 3, path);
       expect([2, 3, 4].map(isCurrent)).toEqual([false, true, false]);
     }
   });
 
   it('a node votes for at most one candidate per term (§5.2)', () => {
-    expect(figure2.mayVoteFor(null, 'S2')).toBe(true);
-    expect(figure2.mayVoteFor('S2', 'S2')).toBe(true);
-    expect(figure2.mayVoteFor('S3', 'S2')).toBe(false);
+    expect(FIGURE_2_RULES.mayVoteFor(null, 'S2')).toBe(true);
+    expect(FIGURE_2_RULES.mayVoteFor('S2', 'S2')).toBe(true);
+    expect(FIGURE_2_RULES.mayVoteFor('S3', 'S2')).toBe(false);
   });
 
   it('compares logs by the last term first, then by length (§5.4.1)', () => {
     const voter = { index: 5, term: 3 };
-    expect(figure2.isUpToDate({ index: 5, term: 3 }, voter)).toBe(true);
-    expect(figure2.isUpToDate({ index: 6, term: 3 }, voter)).toBe(true);
-    expect(figure2.isUpToDate({ index: 1, term: 4 }, voter)).toBe(true);
-    expect(figure2.isUpToDate({ index: 4, term: 3 }, voter)).toBe(false);
-    expect(figure2.isUpToDate({ index: 99, term: 2 }, voter)).toBe(false);
+    expect(FIGURE_2_RULES.isUpToDate({ index: 5, term: 3 }, voter)).toBe(true);
+    expect(FIGURE_2_RULES.isUpToDate({ index: 6, term: 3 }, voter)).toBe(true);
+    expect(FIGURE_2_RULES.isUpToDate({ index: 1, term: 4 }, voter)).toBe(true);
+    expect(FIGURE_2_RULES.isUpToDate({ index: 4, term: 3 }, voter)).toBe(false);
+    expect(FIGURE_2_RULES.isUpToDate({ index: 99, term: 2 }, voter)).toBe(false);
   });
 
   it('logMatches returns false, and does not throw, for an index past the end (§5.3)', () => {
     const log = logOf(1, 1, 4);
-    expect(figure2.logMatches(log, 0, 0)).toBe(true);
-    expect(figure2.logMatches(log, 3, 4)).toBe(true);
-    expect(figure2.logMatches(log, 3, 1)).toBe(false);
-    expect(figure2.logMatches(log, 4, 4)).toBe(false);
-    expect(figure2.logMatches(log, 99, 0)).toBe(false);
-    expect(figure2.logMatches(logOf(), 1, 0)).toBe(false);
+    expect(FIGURE_2_RULES.logMatches(log, 0, 0)).toBe(true);
+    expect(FIGURE_2_RULES.logMatches(log, 3, 4)).toBe(true);
+    expect(FIGURE_2_RULES.logMatches(log, 3, 1)).toBe(false);
+    expect(FIGURE_2_RULES.logMatches(log, 4, 4)).toBe(false);
+    expect(FIGURE_2_RULES.logMatches(log, 99, 0)).toBe(false);
+    expect(FIGURE_2_RULES.logMatches(logOf(), 1, 0)).toBe(false);
   });
 
   it.each([
@@ -78,7 +82,7 @@ describe('the rules of Figure 2', () => {
     ['at the very first entry', 0, [2], 1],
   ])('finds the conflict with 1,1,2: %s (§5.3)', (_, prevLogIndex, terms, conflict) => {
     expect(
-      firstConflict(logOf(1, 1, 2), prevLogIndex, entriesFrom(prevLogIndex + 1, ...terms)),
+      firstConflictIndex(logOf(1, 1, 2), prevLogIndex, entriesFrom(prevLogIndex + 1, ...terms)),
     ).toBe(conflict);
   });
 
@@ -89,7 +93,7 @@ describe('the rules of Figure 2', () => {
     ['replaces the whole log', [1, 1], 0, [3], [3]],
     ['keeps the tail where nothing differs', [1, 1, 1], 0, [1], [1, 1, 1]],
   ])('store %s (§5.3)', (_, before, prevLogIndex, sent, after) => {
-    const log = figure2.store(
+    const log = FIGURE_2_RULES.store(
       logOf(...before),
       prevLogIndex,
       entriesFrom(prevLogIndex + 1, ...sent),
@@ -98,25 +102,25 @@ describe('the rules of Figure 2', () => {
   });
 
   it('followerCommit is limited by leaderCommit and the request, and never decreases (§5.3)', () => {
-    const asked = appendRequest({ prevLogIndex: 2, entries: entriesFrom(3, 1), leaderCommit: 5 });
+    const request = appendRequest({ prevLogIndex: 2, entries: entriesFrom(3, 1), leaderCommit: 5 });
     const log = logOf(1, 1, 1, 1, 1);
-    expect(figure2.followerCommit(0, { ...asked, leaderCommit: 2 }, log)).toBe(2);
-    expect(figure2.followerCommit(0, asked, log)).toBe(3);
-    expect(figure2.followerCommit(4, asked, log)).toBe(4);
+    expect(FIGURE_2_RULES.followerCommit(0, { ...request, leaderCommit: 2 }, log)).toBe(2);
+    expect(FIGURE_2_RULES.followerCommit(0, request, log)).toBe(3);
+    expect(FIGURE_2_RULES.followerCommit(4, request, log)).toBe(4);
   });
 
   it('matchAfter is the index of the request’s last entry (§5.3)', () => {
     const request = appendRequest({ prevLogIndex: 4, entries: entriesFrom(5, 1, 1) });
-    expect(figure2.matchAfter(request, logOf(1, 1, 1, 1, 1, 1, 1, 1, 1))).toBe(6);
+    expect(FIGURE_2_RULES.matchAfter(request, logOf(1, 1, 1, 1, 1, 1, 1, 1, 1))).toBe(6);
   });
 
   it('a current rejection lowers nextIndex by one or to the hinted length, but not below 1 (§5.3)', () => {
     const refusal = { term: 1, success: false, matchIndex: 0 };
     const next = (before: number, prevLogIndex: number, lastLogIndex?: number) =>
-      figure2.isLateRejection(refused(prevLogIndex), 5, before, 5)
+      FIGURE_2_RULES.isLateRejection(rejectedRequest(prevLogIndex), 5, before, 5)
         ? before
-        : figure2.nextIndexAfterRejection(
-            refused(prevLogIndex),
+        : FIGURE_2_RULES.nextIndexAfterRejection(
+            rejectedRequest(prevLogIndex),
             { ...refusal, ...(lastLogIndex !== undefined && { lastLogIndex }) },
             logOf(),
           );
@@ -141,46 +145,44 @@ describe('the rules of Figure 2', () => {
       ['no entry of an older term', [4, 2, 2], 2, 0],
       ['nothing that it alone holds', [4, 0, 0], 2, 0],
     ])('%s', (_, matches, majority, to) => {
-      expect(figure2.leaderCommit(0, matches, majority, log, 4)).toBe(to);
+      expect(FIGURE_2_RULES.leaderCommit(0, matches, majority, log, 4)).toBe(to);
     });
 
     it('never less than before', () => {
-      expect(figure2.leaderCommit(4, [4, 3, 3], 2, log, 4)).toBe(4);
+      expect(FIGURE_2_RULES.leaderCommit(4, [4, 3, 3], 2, log, 4)).toBe(4);
     });
   });
 
   it('the election timeout is the random one (§5.2)', () => {
-    expect(figure2.electionTimeout(231, 100)).toBe(231);
+    expect(FIGURE_2_RULES.electionTimeout(231, 100)).toBe(231);
   });
 
   it('the heartbeat interval does not depend on the election timeout (§5.2)', () => {
-    expect(figure2.heartbeatInterval(100, 237)).toBe(100);
+    expect(FIGURE_2_RULES.heartbeatInterval(100, 237)).toBe(100);
   });
 
   it('a new leader starts a fresh timer (§5.2)', () => {
     const fresh = { deadline: 1050, duration: 50 };
-    expect(figure2.leaderTimer(fresh, { deadline: 1190, duration: 200 })).toBe(fresh);
+    expect(FIGURE_2_RULES.leaderTimer(fresh, { deadline: 1190, duration: 200 })).toBe(fresh);
   });
 
   it('the term of a reply is adopted only if it is higher (§5.1)', () => {
-    expect([2, 3, 4].map((term) => figure2.replyHasNewerTerm(term, 3, '/request_vote'))).toEqual([
-      false,
-      false,
-      true,
-    ]);
+    expect(
+      [2, 3, 4].map((term) => FIGURE_2_RULES.replyHasNewerTerm(term, 3, '/request_vote')),
+    ).toEqual([false, false, true]);
   });
 
   it('counts voters, not votes (§5.2)', () => {
-    expect(figure2.countVote(['S1'], 'S2')).toEqual(['S1', 'S2']);
-    expect(figure2.countVote(['S1', 'S2'], 'S2')).toEqual(['S1', 'S2']);
+    expect(FIGURE_2_RULES.countVote(['S1'], 'S2')).toEqual(['S1', 'S2']);
+    expect(FIGURE_2_RULES.countVote(['S1', 'S2'], 'S2')).toEqual(['S1', 'S2']);
   });
 
   it('keeps the vote of a candidate that yields to the leader of its term (§5.2)', () => {
-    expect(figure2.voteAfterYielding('S1')).toBe('S1');
+    expect(FIGURE_2_RULES.voteAfterYielding('S1')).toBe('S1');
   });
 
   it('only a granted vote resets the election timer (§5.2)', () => {
-    expect([true, false].map((granted) => figure2.voteRestartsTimer(granted))).toEqual([
+    expect([true, false].map((granted) => FIGURE_2_RULES.voteRestartsTimer(granted))).toEqual([
       true,
       false,
     ]);
@@ -188,36 +190,38 @@ describe('the rules of Figure 2', () => {
 
   it('AppendEntries resets the election timer unless it is from an older term (§5.2)', () => {
     for (const entries of [[], entriesFrom(1, 1)]) {
-      expect(figure2.appendRestartsTimer(appendRequest({ term: 2, entries }), 2)).toBe(true);
-      expect(figure2.appendRestartsTimer(appendRequest({ term: 1, entries }), 2)).toBe(false);
+      expect(FIGURE_2_RULES.appendRestartsTimer(appendRequest({ term: 2, entries }), 2)).toBe(true);
+      expect(FIGURE_2_RULES.appendRestartsTimer(appendRequest({ term: 1, entries }), 2)).toBe(
+        false,
+      );
     }
   });
 
   it('the consistency check applies with and without entries (§5.3)', () => {
     for (const entries of [[], entriesFrom(1, 1)]) {
-      expect(figure2.isChecked(appendRequest({ entries }))).toBe(true);
+      expect(FIGURE_2_RULES.isChecked(appendRequest({ entries }))).toBe(true);
     }
   });
 
   it('a heartbeat carries all entries that a follower lacks (§5.3)', () => {
     const missing = entriesFrom(3, 1, 2);
-    expect(figure2.heartbeatEntries(missing)).toEqual(missing);
+    expect(FIGURE_2_RULES.heartbeatEntries(missing)).toEqual(missing);
   });
 
   it('isSuccess returns the reply’s success field (§5.3)', () => {
-    const taken = [true, false].map((success) =>
-      figure2.isSuccess({ term: 1, success, matchIndex: 0 }),
+    const results = [true, false].map((success) =>
+      FIGURE_2_RULES.isSuccess({ term: 1, success, matchIndex: 0 }),
     );
-    expect(taken).toEqual([true, false]);
+    expect(results).toEqual([true, false]);
   });
 
   it('a leader forgets matchIndex when it steps down (Figure 2, “Reinitialized after election”)', () => {
-    expect(figure2.matchIndexAfterStepDown({ S2: 5, S3: 4 })).toBeNull();
+    expect(FIGURE_2_RULES.matchIndexAfterStepDown({ S2: 5, S3: 4 })).toBeNull();
   });
 });
 
 describe('a restart (Figure 2, "Persistent state")', () => {
-  const dying = leaderWith({
+  const crashing = leaderWith({
     currentTerm: 7,
     log: logOf(1, 7),
     commitIndex: 2,
@@ -225,17 +229,17 @@ describe('a restart (Figure 2, "Persistent state")', () => {
   });
 
   it('keeps currentTerm, votedFor and log, and nothing else', () => {
-    expect(figure2.stateAfterCrash(dying)).toEqual(
-      nodeWith({ currentTerm: 7, votedFor: 'S1', log: dying.log, electionTimer: null }),
+    expect(FIGURE_2_RULES.stateAfterCrash(crashing)).toEqual(
+      nodeWith({ currentTerm: 7, votedFor: 'S1', log: crashing.log, electionTimer: null }),
     );
   });
 
   it('forgets a candidacy', () => {
-    const { candidacy, votedFor } = figure2.stateAfterCrash(candidateWith());
+    const { candidacy, votedFor } = FIGURE_2_RULES.stateAfterCrash(candidateWith());
     expect({ candidacy, votedFor }).toEqual({ candidacy: null, votedFor: 'S1' });
   });
 
   it('keeps nothing at all with the memory-only preset', () => {
-    expect(memoryOnly.stateAfterCrash(dying)).toEqual(nodeWith({ electionTimer: null }));
+    expect(MEMORY_ONLY_RULES.stateAfterCrash(crashing)).toEqual(nodeWith({ electionTimer: null }));
   });
 });

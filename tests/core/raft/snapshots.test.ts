@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../../src/core/raft/log.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
-import { stateOf } from '../../../src/core/server/state.js';
-import { added, ledByS1 } from '../../support/led.js';
+import { stateInSnapshot } from '../../../src/core/server/state.js';
+import { commitAdds, ledByS1 } from '../../support/led.js';
 import {
   appendEntries,
   appendReply,
   entriesFrom,
-  factOf,
+  findFact,
   FRESH_TIMER,
   leaderWith,
   logOf,
   nodeWith,
   OLD_TIMER,
-  take,
+  stepNode,
   termsOf,
 } from '../../support/nodes.js';
 
-const upTo = (lastIncludedIndex: number, lastIncludedTerm: number): Snapshot => ({
+const snapshotUpTo = (lastIncludedIndex: number, lastIncludedTerm: number): Snapshot => ({
   lastIncludedIndex,
   lastIncludedTerm,
   lastConfig: null,
@@ -27,9 +27,9 @@ const upTo = (lastIncludedIndex: number, lastIncludedTerm: number): Snapshot => 
 const cluster = (snapshotAfter: number) =>
   ledByS1({ capabilities: ['snapshots'], settings: { snapshotAfter } });
 
-function offered(node: Partial<RaftNode>, snapshot: Snapshot, term = 3) {
+function installSnapshot(node: Partial<RaftNode>, snapshot: Snapshot, term = 3) {
   const body = { term, leaderId: 'S2', ...snapshot };
-  return take(nodeWith({ currentTerm: 3, ...node }), {
+  return stepNode(nodeWith({ currentTerm: 3, ...node }), {
     kind: 'request',
     path: '/install_snapshot',
     body,
@@ -37,15 +37,15 @@ function offered(node: Partial<RaftNode>, snapshot: Snapshot, term = 3) {
 }
 
 describe('a log with a snapshot', () => {
-  const whole = logOf(1, 1, 2, 3);
-  const log = whole.after(upTo(2, 1));
+  const fullLog = logOf(1, 1, 2, 3);
+  const log = fullLog.withSnapshot(snapshotUpTo(2, 1));
 
   it('keeps its indexes, and no longer has the entries', () => {
     expect([log.start, log.length, log.at(3), log.slice(1, 3), log.slice(1, 1)]).toEqual([
       2,
       4,
-      whole.at(3),
-      [whole.at(3)],
+      fullLog.at(3),
+      [fullLog.at(3)],
       [],
     ]);
     expect(() => log.at(2)).toThrow(RangeError);
@@ -53,7 +53,7 @@ describe('a log with a snapshot', () => {
   });
 
   it('extends the log that it came from, but no other', () => {
-    expect([whole, logOf(1, 1, 1), logOf(1, 1, 2, 3, 3)].map((one) => log.extends(one))).toEqual([
+    expect([fullLog, logOf(1, 1, 1), logOf(1, 1, 2, 3, 3)].map((one) => log.extends(one))).toEqual([
       true,
       false,
       false,
@@ -62,12 +62,12 @@ describe('a log with a snapshot', () => {
 
   it('accepts an AppendEntries that starts inside the snapshot', () => {
     const node = nodeWith({ currentTerm: 3, log });
-    const long = take(node, appendEntries({ term: 3, entries: entriesFrom(1, 1, 1, 2, 3, 3) }));
+    const long = stepNode(node, appendEntries({ term: 3, entries: entriesFrom(1, 1, 1, 2, 3, 3) }));
     expect([termsOf(long.node.log), long.reply]).toEqual([
       [2, 3, 3],
       { term: 3, success: true, matchIndex: 5 },
     ]);
-    const short = take(node, appendEntries({ term: 3, entries: entriesFrom(1, 1) }));
+    const short = stepNode(node, appendEntries({ term: 3, entries: entriesFrom(1, 1) }));
     expect(short.node.log).toBe(log);
     expect(short.reply).toMatchObject({ success: true, matchIndex: 1 });
   });
@@ -77,20 +77,22 @@ describe('InstallSnapshot (Figure 13)', () => {
   const log = logOf(1, 1, 2, 2);
 
   it('keeps the entries after the snapshot when its last entry matches', () => {
-    const taken = offered({ log }, upTo(3, 2));
-    expect(factOf(taken, 'snapshot-installed')).toMatchObject({ kept: 1, discarded: 3 });
-    expect(taken.node).toMatchObject({ commitIndex: 3, lastApplied: 3, log: { length: 4 } });
+    const result = installSnapshot({ log }, snapshotUpTo(3, 2));
+    expect(findFact(result, 'snapshot-installed')).toMatchObject({ kept: 1, discarded: 3 });
+    expect(result.node).toMatchObject({ commitIndex: 3, lastApplied: 3, log: { length: 4 } });
   });
 
   it('deletes a log that conflicts with it', () => {
-    expect(factOf(offered({ log }, upTo(3, 3)), 'snapshot-installed')).toMatchObject({
+    expect(
+      findFact(installSnapshot({ log }, snapshotUpTo(3, 3)), 'snapshot-installed'),
+    ).toMatchObject({
       kept: 0,
       discarded: 4,
     });
   });
 
   it('only resets the timer if it has nothing new', () => {
-    const { node, facts } = offered({ log, commitIndex: 3 }, upTo(3, 2));
+    const { node, facts } = installSnapshot({ log, commitIndex: 3 }, snapshotUpTo(3, 2));
     expect([node.log.start, node.electionTimer, facts.at(-1)?.kind]).toEqual([
       0,
       FRESH_TIMER,
@@ -99,7 +101,7 @@ describe('InstallSnapshot (Figure 13)', () => {
   });
 
   it('changes nothing if it is from an old term', () => {
-    const { node, reply, facts } = offered({ log }, upTo(3, 2), 2);
+    const { node, reply, facts } = installSnapshot({ log }, snapshotUpTo(3, 2), 2);
     expect([node.log.start, node.electionTimer, reply, facts[0]?.kind]).toEqual([
       0,
       OLD_TIMER,
@@ -110,13 +112,13 @@ describe('InstallSnapshot (Figure 13)', () => {
 });
 
 it('a leader ignores the rejection of a heartbeat that overtook its snapshot', () => {
-  const snapshot = upTo(2, 1);
+  const snapshot = snapshotUpTo(2, 1);
   const leader = leaderWith(
-    { log: logOf(1, 1).after(snapshot), commitIndex: 2 },
+    { log: logOf(1, 1).withSnapshot(snapshot), commitIndex: 2 },
     { next: { S2: 1 } },
   );
   const request = { term: 1, leaderId: 'S1', ...snapshot };
-  const { node } = take(leader, {
+  const { node } = stepNode(leader, {
     kind: 'reply',
     from: 'S2',
     path: '/install_snapshot',
@@ -124,23 +126,26 @@ it('a leader ignores the rejection of a heartbeat that overtook its snapshot', (
     sentAt: 900,
     body: { term: 1 },
   });
-  const late = take(node, appendReply('S2', { term: 1, success: false }, { prevLogIndex: 2 }, 950));
+  const late = stepNode(
+    node,
+    appendReply('S2', { term: 1, success: false }, { prevLogIndex: 2 }, 950),
+  );
   expect([late.node.leadership?.nextIndex['S2'], late.sends]).toEqual([3, []]);
 });
 
 describe('a cluster with snapshots', () => {
   it('compacts each log at its own time', () => {
-    const taken = added(cluster(5), 7).told('snapshot-taken');
-    expect(taken.map(({ node, lastIncludedIndex }) => `${node} ${lastIncludedIndex}`)).toEqual([
+    const result = commitAdds(cluster(5), 7).factsOfKind('snapshot-taken');
+    expect(result.map(({ node, lastIncludedIndex }) => `${node} ${lastIncludedIndex}`)).toEqual([
       'S1 5',
       'S2 5',
       'S3 5',
     ]);
-    expect(taken[0]!.at).toBeLessThan(taken[1]!.at);
+    expect(result[0]!.at).toBeLessThan(result[1]!.at);
   });
 
   it('refuses to compact entries that are not applied, or are compacted already', () => {
-    const run = added(cluster(0), 5).pass(200);
+    const run = commitAdds(cluster(0), 5).pass(200);
     expect(run.do({ do: 'compact', node: 'S2', index: 6 })).toMatchObject([
       { reason: 'not-applied' },
     ]);
@@ -153,7 +158,7 @@ describe('a cluster with snapshots', () => {
   it('saves the state at the chosen index, and restarts from it', () => {
     const run = added(cluster(0), 5).pass(200);
     run.do({ do: 'compact', node: 'S2', index: 3 });
-    expect(stateOf(run.node('S2').log.snapshot).machine).toEqual({ x: '3' });
+    expect(stateInSnapshot(run.node('S2').log.snapshot).machine).toEqual({ x: '3' });
     run.do({ do: 'kill', node: 'S2' });
     run.do({ do: 'restart', node: 'S2' });
     expect(run.server('S2')).toMatchObject({ machine: { x: '3' }, node: { lastApplied: 3 } });
@@ -164,11 +169,11 @@ describe('a cluster with snapshots', () => {
     const run = cluster(10);
     run.do({ do: 'kill', node: 'S3' });
     run.do({ do: 'link', from: 'S1', to: 'S3', latency: [200, 200], loss: null });
-    added(run, 32).pass(1000).do({ do: 'restart', node: 'S3' });
-    expect(run.pass(1500).told('snapshot-sent')).toMatchObject([
+    commitAdds(run, 32).pass(1000).do({ do: 'restart', node: 'S3' });
+    expect(run.pass(1500).factsOfKind('snapshot-sent')).toMatchObject([
       { follower: 'S3', lastIncludedIndex: 30 },
     ]);
-    expect(run.told('snapshot-acknowledged')).toMatchObject([{ before: 0, matchIndex: 30 }]);
+    expect(run.factsOfKind('snapshot-acknowledged')).toMatchObject([{ before: 0, matchIndex: 30 }]);
     expect(run.server('S3').machine).toEqual({ x: '32' });
   });
 });

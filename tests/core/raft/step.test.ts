@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../../src/core/raft/messages.js';
+import type { RaftInput } from '../../../src/core/raft/messages.js';
 import { nextDeadline, roleOf, type RaftNode } from '../../../src/core/raft/node.js';
-import { figure2 } from '../../../src/core/raft/rules.js';
+import { FIGURE_2_RULES } from '../../../src/core/raft/rules.js';
 import { step } from '../../../src/core/raft/step.js';
 import {
   appendEntries,
@@ -16,7 +16,7 @@ import {
   nodeWith,
   OLD_TIMER,
   requestVote,
-  take,
+  stepNode,
   voteReply,
 } from '../../support/nodes.js';
 
@@ -26,7 +26,7 @@ const roles: readonly (readonly [string, RaftNode])[] = [
   ['leader', leaderWith({ currentTerm: 3, log: logOf(1, 3) })],
 ];
 
-const inputs: readonly (readonly [string, Input])[] = [
+const inputs: readonly (readonly [string, RaftInput])[] = [
   ['a deadline', DEADLINE],
   ['a command', commandInput()],
   ['a RequestVote', requestVote({ term: 4, lastLogIndex: 9, lastLogTerm: 3 })],
@@ -37,29 +37,29 @@ const inputs: readonly (readonly [string, Input])[] = [
   ['a refusal', appendReply('S2', { term: 3, success: false }, { prevLogIndex: 2 })],
 ];
 
-const every = roles.flatMap(([role, node]) =>
+const allCases = roles.flatMap(([role, node]) =>
   inputs.map(([what, input]) => [role, what, node, input] as const),
 );
 
-function frozen<T>(value: T): T {
+function deepFreeze<T>(value: T): T {
   if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
     Object.freeze(value);
-    Object.values(value).forEach(frozen);
+    Object.values(value).forEach(deepFreeze);
   }
   return value;
 }
 
 describe('step', () => {
-  it.each(every)('is pure: a %s and %s', (_role, _what, node, input) => {
-    const first = step(frozen(node), frozen(input), frozen(AT), figure2);
-    const second = step(node, input, AT, figure2);
+  it.each(allCases)('is pure: a %s and %s', (_role, _what, node, input) => {
+    const first = step(deepFreeze(node), deepFreeze(input), deepFreeze(AT), FIGURE_2_RULES);
+    const second = step(node, input, AT, FIGURE_2_RULES);
     expect(second).toEqual(first);
   });
 
-  it.each(every)(
+  it.each(allCases)(
     'leaves exactly one role and its timer: a %s and %s',
     (_role, _what, node, input) => {
-      const after = take(node, input).node;
+      const after = stepNode(node, input).node;
       const role = roleOf(after);
       expect(after.leadership !== null).toBe(role === 'leader');
       expect(after.candidacy !== null).toBe(role === 'candidate');
@@ -67,23 +67,26 @@ describe('step', () => {
     },
   );
 
-  it.each(every)('never lowers term, commitIndex, lastApplied: %s, %s', (_r, _w, node, input) => {
-    const before = { ...node, commitIndex: 2, lastApplied: 2 };
-    const after = take(before, input).node;
-    expect(after.currentTerm).toBeGreaterThanOrEqual(before.currentTerm);
-    expect(after.commitIndex).toBe(2);
-    expect(after.lastApplied).toBe(2);
-  });
+  it.each(allCases)(
+    'never lowers term, commitIndex, lastApplied: %s, %s',
+    (_r, _w, node, input) => {
+      const before = { ...node, commitIndex: 2, lastApplied: 2 };
+      const after = stepNode(before, input).node;
+      expect(after.currentTerm).toBeGreaterThanOrEqual(before.currentTerm);
+      expect(after.commitIndex).toBe(2);
+      expect(after.lastApplied).toBe(2);
+    },
+  );
 
   it.each(roles)('replies to requests and to no other input as a %s', (_, node) => {
     for (const [, input] of inputs) {
-      expect(take(node, input).reply !== null).toBe(input.kind === 'request');
+      expect(stepNode(node, input).reply !== null).toBe(input.kind === 'request');
     }
   });
 });
 
 describe('a higher term (All servers 2, §5.1)', () => {
-  const news: readonly (readonly [string, Input])[] = [
+  const newerInputs: readonly (readonly [string, RaftInput])[] = [
     ['a RequestVote', requestVote({ term: 9 })],
     ['an AppendEntries', appendEntries({ term: 9 })],
     ['the reply to a RequestVote', voteReply('S2', { term: 9, voteGranted: false }, { term: 3 })],
@@ -91,14 +94,13 @@ describe('a higher term (All servers 2, §5.1)', () => {
     ['a late reply', voteReply('S2', { term: 9, voteGranted: false }, { term: 1 })],
   ];
 
-  it.each(roles.flatMap(([role, node]) => news.map(([what, input]) => [role, what, node, input])))(
-    'makes a %s a follower when it comes in %s',
-    (_role, _what, node, input) => {
-      const after = take(node as RaftNode, input as Input).node;
-      expect(after.currentTerm).toBe(9);
-      expect(roleOf(after)).toBe('follower');
-    },
-  );
+  it.each(
+    roles.flatMap(([role, node]) => newerInputs.map(([what, input]) => [role, what, node, input])),
+  )('makes a %s a follower when it comes in %s', (_role, _what, node, input) => {
+    const after = stepNode(node as RaftNode, input as RaftInput).node;
+    expect(after.currentTerm).toBe(9);
+    expect(roleOf(after)).toBe('follower');
+  });
 });
 
 describe('the next deadline (§5.2)', () => {
@@ -108,7 +110,7 @@ describe('the next deadline (§5.2)', () => {
 
   it('is the heartbeat timer for a leader, which never starts an election', () => {
     expect(nextDeadline(leaderWith())).toBe(1010);
-    const late = take(leaderWith(), DEADLINE, { at: { ...AT, now: 99_999 } });
+    const late = stepNode(leaderWith(), DEADLINE, { at: { ...AT, now: 99_999 } });
     expect(roleOf(late.node)).toBe('leader');
     expect(late.node.currentTerm).toBe(1);
   });
@@ -128,7 +130,7 @@ describe('the next deadline (§5.2)', () => {
   it('uses the step’s random timeout for each new election', () => {
     const draws = [151, 298].map((electionTimeout) => {
       const at = { ...AT, now: OLD_TIMER.deadline, electionTimeout };
-      return take(nodeWith(), DEADLINE, { at }).node.electionTimer;
+      return stepNode(nodeWith(), DEADLINE, { at }).node.electionTimer;
     });
     expect(draws).toEqual([
       { deadline: OLD_TIMER.deadline + 151, duration: 151 },
@@ -137,13 +139,13 @@ describe('the next deadline (§5.2)', () => {
   });
 
   it('is a full election timeout away after a leader steps down', () => {
-    const { node } = take(leaderWith(), requestVote({ term: 2 }));
+    const { node } = stepNode(leaderWith(), requestVote({ term: 2 }));
     expect(nextDeadline(node)).toBe(AT.now + AT.electionTimeout);
   });
 
   it('is a full election timeout away even if the deposed leader rejects the candidate', () => {
     const leader = leaderWith({ log: logOf(1) });
-    const { node, reply } = take(leader, requestVote({ term: 2 }));
+    const { node, reply } = stepNode(leader, requestVote({ term: 2 }));
     expect(reply).toEqual({ term: 2, voteGranted: false });
     expect(nextDeadline(node)).toBe(AT.now + AT.electionTimeout);
   });

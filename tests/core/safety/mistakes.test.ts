@@ -1,43 +1,43 @@
 import { describe, expect, it } from 'vitest';
 import { roleOf } from '../../../src/core/raft/node.js';
-import { figure2, memoryOnly, type Rules } from '../../../src/core/raft/rules.js';
-import type { Property } from '../../../src/core/safety/safety.js';
-import { Cluster, followers, type Message } from '../../support/cluster.js';
+import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../../../src/core/raft/rules.js';
+import type { SafetyProperty } from '../../../src/core/safety/safety.js';
+import { ManualCluster, createFollowers, type InFlightMessage } from '../../support/cluster.js';
 import { logOf } from '../../support/nodes.js';
 
 /** A common bug, with a run in which it does harm. The run is harmless with correct Raft. */
-interface Mistake {
+interface BugCase {
   readonly what: string;
   readonly wrong: Partial<Rules>;
-  readonly breaks: Property;
+  readonly breaks: SafetyProperty;
   readonly nodes: number;
-  readonly run: (cluster: Cluster) => void;
+  readonly run: (cluster: ManualCluster) => void;
 }
 
-function first(messages: readonly Message[]): Message {
+function first(messages: readonly InFlightMessage[]): InFlightMessage {
   const message = messages[0];
   if (message === undefined) throw new Error('no such message');
   return message;
 }
 
 /** Delivers the newest message between two nodes. */
-function deliverNewest(cluster: Cluster, from: string, to: string): void {
-  cluster.deliver(first(cluster.between(from, to).slice(-1)));
+function deliverNewest(cluster: ManualCluster, from: string, to: string): void {
+  cluster.deliver(first(cluster.messagesBetween(from, to).slice(-1)));
 }
 
 /** Delivers a candidate's newest request to a voter, and the reply. */
-function askForVote(cluster: Cluster, candidate: string, voter: string): void {
+function askForVote(cluster: ManualCluster, candidate: string, voter: string): void {
   deliverNewest(cluster, candidate, voter);
   deliverNewest(cluster, voter, candidate);
 }
 
 /** Elects a node with the votes of these others. */
-function elect(cluster: Cluster, leader: string, ...voters: readonly string[]): void {
+function elect(cluster: ManualCluster, leader: string, ...voters: readonly string[]): void {
   cluster.timeOut(leader);
-  cluster.settle(leader, ...voters);
+  cluster.deliverAllAmong(leader, ...voters);
 }
 
-const mistakes: readonly Mistake[] = [
+const bugCases: readonly BugCase[] = [
   {
     what: 'a majority is half of the nodes (§5.2)',
     wrong: { majority: (size) => Math.ceil(size / 2) },
@@ -70,7 +70,7 @@ const mistakes: readonly Mistake[] = [
     run(cluster) {
       cluster.timeOut('S1');
       deliverNewest(cluster, 'S1', 'S3');
-      const late = first(cluster.between('S3', 'S1'));
+      const late = first(cluster.messagesBetween('S3', 'S1'));
       cluster.timeOut('S1');
       cluster.timeOut('S2');
       cluster.timeOut('S2');
@@ -80,14 +80,14 @@ const mistakes: readonly Mistake[] = [
   },
   {
     what: 'a restart forgets the vote (Figure 2, persistent state)',
-    wrong: memoryOnly,
+    wrong: MEMORY_ONLY_RULES,
     breaks: 'election-safety',
     nodes: 3,
     run(cluster) {
       cluster.timeOut('S1');
       cluster.timeOut('S2');
       askForVote(cluster, 'S1', 'S3');
-      const late = first(cluster.between('S2', 'S3'));
+      const late = first(cluster.messagesBetween('S2', 'S3'));
       cluster.crash('S3');
       cluster.restart('S3');
       cluster.deliver(late);
@@ -96,13 +96,15 @@ const mistakes: readonly Mistake[] = [
   },
   {
     what: 'a restart forgets the log (Figure 2, persistent state)',
-    wrong: { stateAfterCrash: (node) => ({ ...figure2.stateAfterCrash(node), log: logOf() }) },
+    wrong: {
+      stateAfterCrash: (node) => ({ ...FIGURE_2_RULES.stateAfterCrash(node), log: logOf() }),
+    },
     breaks: 'leader-completeness',
     nodes: 3,
     run(cluster) {
       elect(cluster, 'S1', 'S2');
       cluster.command('S1');
-      cluster.settle('S1', 'S2');
+      cluster.deliverAllAmong('S1', 'S2');
       cluster.crash('S2');
       cluster.restart('S2');
       for (const _ of ['term 1', 'term 2']) elect(cluster, 'S3', 'S2');
@@ -114,7 +116,7 @@ const mistakes: readonly Mistake[] = [
       what: 'logs are compared by their last term only (§5.4.1)',
       isUpToDate: (candidate, voter) => candidate.term >= voter.term,
     } satisfies Partial<Rules> & { what: string },
-  ].map(({ what, isUpToDate }): Mistake => ({
+  ].map(({ what, isUpToDate }): BugCase => ({
     what,
     wrong: { isUpToDate },
     breaks: 'leader-completeness',
@@ -122,9 +124,9 @@ const mistakes: readonly Mistake[] = [
     run(cluster) {
       elect(cluster, 'S1', 'S2', 'S3');
       cluster.command('S1');
-      cluster.settle('S1', 'S2', 'S3');
+      cluster.deliverAllAmong('S1', 'S2', 'S3');
       cluster.command('S1');
-      cluster.settle('S1', 'S2');
+      cluster.deliverAllAmong('S1', 'S2');
       elect(cluster, 'S3', 'S2');
     },
   })),
@@ -140,7 +142,7 @@ const mistakes: readonly Mistake[] = [
       cluster.crash('S1');
       elect(cluster, 'S2', 'S3');
       cluster.command('S2');
-      cluster.settle('S2', 'S3');
+      cluster.deliverAllAmong('S2', 'S3');
       cluster.restart('S1');
       for (const _ of ['term 2', 'term 3']) elect(cluster, 'S1', 'S3');
     },
@@ -156,9 +158,9 @@ const mistakes: readonly Mistake[] = [
       cluster.crash('S1');
       elect(cluster, 'S2', 'S3', 'S4', 'S5');
       cluster.command('S2', 'SET x = good');
-      cluster.settle('S2', 'S3', 'S4', 'S5');
+      cluster.deliverAllAmong('S2', 'S3', 'S4', 'S5');
       cluster.heartbeat('S2');
-      cluster.settle('S2', 'S3', 'S4', 'S5');
+      cluster.deliverAllAmong('S2', 'S3', 'S4', 'S5');
       elect(cluster, 'S3', 'S4', 'S5');
       cluster.restart('S1');
       // S3 does not know S1's log yet, and assumes that it equals its own.
@@ -177,9 +179,9 @@ const mistakes: readonly Mistake[] = [
     run(cluster) {
       elect(cluster, 'S1', 'S2', 'S3');
       cluster.command('S1');
-      const late = first(cluster.between('S1', 'S2'));
+      const late = first(cluster.messagesBetween('S1', 'S2'));
       cluster.command('S1');
-      cluster.settle('S1', 'S2');
+      cluster.deliverAllAmong('S1', 'S2');
       cluster.deliver(late);
       cluster.crash('S1');
       elect(cluster, 'S2', 'S3');
@@ -193,7 +195,7 @@ const mistakes: readonly Mistake[] = [
     run(cluster) {
       elect(cluster, 'S1', 'S2', 'S3');
       cluster.command('S1', 'SET x = 1');
-      const twice = first(cluster.between('S1', 'S2'));
+      const twice = first(cluster.messagesBetween('S1', 'S2'));
       cluster.deliver(twice);
       cluster.deliver(twice);
       cluster.command('S1', 'SET x = 2');
@@ -214,10 +216,10 @@ const mistakes: readonly Mistake[] = [
       elect(cluster, 'S1', 'S2', 'S3', 'S4', 'S5');
       cluster.command('S1', 'SET x = 1');
       cluster.command('S1', 'SET x = 2');
-      cluster.settle('S1', 'S2');
+      cluster.deliverAllAmong('S1', 'S2');
       elect(cluster, 'S3', 'S4', 'S5');
       cluster.command('S3', 'SET y = 1');
-      cluster.settle('S2', 'S3');
+      cluster.deliverAllAmong('S2', 'S3');
     },
   },
   {
@@ -228,7 +230,7 @@ const mistakes: readonly Mistake[] = [
     run(cluster) {
       elect(cluster, 'S1', 'S2', 'S3');
       cluster.command('S1', 'SET x = 1');
-      const one = first(cluster.between('S1', 'S2'));
+      const one = first(cluster.messagesBetween('S1', 'S2'));
       cluster.command('S1', 'SET x = 2');
       cluster.deliver(one);
       deliverNewest(cluster, 'S2', 'S1');
@@ -243,10 +245,10 @@ const mistakes: readonly Mistake[] = [
     run(cluster) {
       elect(cluster, 'S1', 'S2', 'S3');
       cluster.command('S1', 'SET x = old');
-      const stale = first(cluster.between('S1', 'S3'));
+      const stale = first(cluster.messagesBetween('S1', 'S3'));
       elect(cluster, 'S2', 'S3');
       cluster.command('S2', 'SET x = new');
-      cluster.settle('S2', 'S3');
+      cluster.deliverAllAmong('S2', 'S3');
       cluster.deliver(stale);
       cluster.crash('S2');
       elect(cluster, 'S3', 'S1');
@@ -254,29 +256,29 @@ const mistakes: readonly Mistake[] = [
   },
 ];
 
-function brokenBy(rules: Rules, { nodes, run }: Mistake): readonly string[] {
-  const cluster = new Cluster(followers(nodes), rules);
+function violationsWith(rules: Rules, { nodes, run }: BugCase): readonly string[] {
+  const cluster = new ManualCluster(createFollowers(nodes), rules);
   run(cluster);
-  return cluster.broken;
+  return cluster.brokenProperties;
 }
 
 describe('a run that is safe with correct Raft', () => {
-  const named = mistakes.map((mistake) => [mistake.what, mistake.breaks, mistake] as const);
-  it.each(named)('with the bug "%s" violates %s', (_, breaks, mistake) => {
-    expect(brokenBy(figure2, mistake)).toEqual([]);
-    expect(brokenBy({ ...figure2, ...mistake.wrong }, mistake)).toContain(breaks);
+  const named = bugCases.map((bugCase) => [bugCase.what, bugCase.breaks, bugCase] as const);
+  it.each(named)('with the bug "%s" violates %s', (_, breaks, bugCase) => {
+    expect(violationsWith(FIGURE_2_RULES, bugCase)).toEqual([]);
+    expect(violationsWith({ ...FIGURE_2_RULES, ...bugCase.wrong }, bugCase)).toContain(breaks);
   });
 });
 
 describe('a leader in a minority (§5.2, §5.3)', () => {
   const ALL = ['S1', 'S2', 'S3', 'S4', 'S5'];
-  const cluster = new Cluster(followers(5));
+  const cluster = new ManualCluster(createFollowers(5));
   elect(cluster, 'S1', 'S2', 'S3', 'S4', 'S5');
   cluster.command('S1', 'SET x = lost');
-  cluster.settle('S1', 'S2');
+  cluster.deliverAllAmong('S1', 'S2');
   elect(cluster, 'S3', 'S4', 'S5');
   cluster.command('S3', 'SET x = kept');
-  cluster.settle('S3', 'S4', 'S5');
+  cluster.deliverAllAmong('S3', 'S4', 'S5');
 
   it('stays leader of its term, but commits nothing', () => {
     expect(roleOf(cluster.node('S1'))).toBe('leader');
@@ -286,7 +288,7 @@ describe('a leader in a minority (§5.2, §5.3)', () => {
 
   it('steps down on the first reply with a later term', () => {
     cluster.heartbeat('S1');
-    cluster.settle('S1', 'S4');
+    cluster.deliverAllAmong('S1', 'S4');
     expect(roleOf(cluster.node('S1'))).toBe('follower');
     expect(cluster.node('S1').currentTerm).toBe(2);
   });
@@ -294,12 +296,12 @@ describe('a leader in a minority (§5.2, §5.3)', () => {
   it('replaces its uncommitted entry with the new leader’s', () => {
     for (const _ of ['what is missing', 'what is committed']) {
       cluster.heartbeat('S3');
-      cluster.settle(...ALL);
+      cluster.deliverAllAmong(...ALL);
     }
     for (const id of ALL) {
       expect([...cluster.node(id).log]).toEqual([{ term: 2, command: 'SET x = kept' }]);
       expect(cluster.node(id).commitIndex).toBe(1);
     }
-    expect(cluster.broken).toEqual([]);
+    expect(cluster.brokenProperties).toEqual([]);
   });
 });

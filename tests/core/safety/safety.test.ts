@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { RaftNode } from '../../../src/core/raft/node.js';
 import { Log } from '../../../src/core/raft/log.js';
 import {
-  nothingSeen,
-  observe,
-  PROPERTIES,
-  type Violation,
+  EMPTY_SAFETY_STATE,
+  checkSafety,
+  FIGURE_3_PROPERTIES,
+  type SafetyViolation,
 } from '../../../src/core/safety/safety.js';
-import { worldOf } from '../../support/cluster.js';
+import { worldWithNodes } from '../../support/cluster.js';
 import { entryAt, leaderWith, logOf, nodeWith } from '../../support/nodes.js';
 
 const s1 = (changes: Partial<RaftNode> = {}) => nodeWith({ id: 'S1', ...changes });
@@ -18,17 +18,21 @@ const applied = (make: typeof s1, term: number) =>
   make({ currentTerm: 9, log: logOf(term), commitIndex: 1, lastApplied: 1 });
 
 /** The violations in a series of hand-made worlds, each given by its nodes. */
-function violations(...moments: readonly (readonly RaftNode[])[]): readonly Violation[] {
-  const worlds = moments.map((nodes, i) => ({ ...worldOf(...nodes), time: i * 10, events: i }));
+function violations(...moments: readonly (readonly RaftNode[])[]): readonly SafetyViolation[] {
+  const worlds = moments.map((nodes, i) => ({
+    ...worldWithNodes(...nodes),
+    time: i * 10,
+    events: i,
+  }));
   return worlds.reduce(
-    (seen, world, i) => (i === 0 ? seen : observe(seen, worlds[i - 1]!, world)),
-    nothingSeen,
+    (state, world, i) => (i === 0 ? state : checkSafety(state, worlds[i - 1]!, world)),
+    EMPTY_SAFETY_STATE,
   ).violations;
 }
 
 describe('the five properties (Figure 3)', () => {
   it('are all listed', () => {
-    expect(PROPERTIES).toHaveLength(5);
+    expect(FIGURE_3_PROPERTIES).toHaveLength(5);
   });
 
   describe('Election Safety (§5.2)', () => {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftNode } from '../../../src/core/raft/node.js';
-import { figure2, memoryOnly } from '../../../src/core/raft/rules.js';
-import { serve } from '../../../src/core/server/serve.js';
+import { FIGURE_2_RULES, MEMORY_ONLY_RULES } from '../../../src/core/raft/rules.js';
+import { stepServer } from '../../../src/core/server/serve.js';
 import {
-  crash,
-  isUnknown,
-  newServer,
-  standingOf,
-  start,
+  crashServer,
+  wasNeverReached,
+  createServer,
+  roleOrStatusOf,
+  startServer,
   type Server,
   type ServerInput,
 } from '../../../src/core/server/server.js';
@@ -25,20 +25,21 @@ import {
 } from '../../support/nodes.js';
 
 function serverWith(node: RaftNode, changes: Partial<Server> = {}): Server {
-  return { ...newServer(node.id, node.peers), status: 'up', node, ...changes };
+  return { ...createServer(node.id, node.peers), status: 'up', node, ...changes };
 }
 
-function client(call: number, command: string, forwarded = false): ServerInput {
+function clientCommand(call: number, command: string, forwarded = false): ServerInput {
   return { kind: 'command', call, command, forwarded };
 }
 
-const take = (server: Server, input: ServerInput) => serve(server, input, AT, figure2);
+const runStep = (server: Server, input: ServerInput) =>
+  stepServer(server, input, AT, FIGURE_2_RULES);
 
 describe('a client’s command (§8)', () => {
   it('waits at the leader for its entry to be applied', () => {
-    const { server, answers, forward, sends } = take(
+    const { server, answers, forward, sends } = runStep(
       serverWith(leaderWith({ currentTerm: 2, log: logOf(1) })),
-      client(7, 'SET x = 1'),
+      clientCommand(7, 'SET x = 1'),
     );
     expect(server.waiting).toEqual([{ call: 7, index: 2, term: 2 }]);
     expect(answers).toEqual([]);
@@ -48,10 +49,10 @@ describe('a client’s command (§8)', () => {
 
   it('is answered with index, term and result once a majority holds its entry', () => {
     const leader = serverWith(leaderWith());
-    const first = take(leader, client(1, 'SET x = 5')).server;
-    const second = take(first, client(2, 'GET x')).server;
+    const first = runStep(leader, clientCommand(1, 'SET x = 5')).server;
+    const second = runStep(first, clientCommand(2, 'GET x')).server;
     const entries = second.node.log.slice(1, 2);
-    const confirmed = take(second, appendReply('S2', { term: 1, success: true }, { entries }));
+    const confirmed = runStep(second, appendReply('S2', { term: 1, success: true }, { entries }));
     expect(confirmed.answers).toEqual([
       { call: 1, status: 200, body: { index: 1, term: 1, result: '5' } },
       { call: 2, status: 200, body: { index: 2, term: 1, result: '5' } },
@@ -61,10 +62,10 @@ describe('a client’s command (§8)', () => {
   });
 
   it('keeps waiting while only an earlier entry is applied', () => {
-    const first = take(serverWith(leaderWith()), client(1, 'SET x = 5')).server;
-    const second = take(first, client(2, 'GET x')).server;
+    const first = runStep(serverWith(leaderWith()), clientCommand(1, 'SET x = 5')).server;
+    const second = runStep(first, clientCommand(2, 'GET x')).server;
     const entries = second.node.log.slice(1, 1);
-    const { server, answers } = take(
+    const { server, answers } = runStep(
       second,
       appendReply('S2', { term: 1, success: true }, { entries }),
     );
@@ -73,13 +74,16 @@ describe('a client’s command (§8)', () => {
   });
 
   it('is answered at once in a cluster of one', () => {
-    const { answers } = take(serverWith(leaderWith({ peers: [] })), client(3, 'SET x = 1'));
+    const { answers } = runStep(
+      serverWith(leaderWith({ peers: [] })),
+      clientCommand(3, 'SET x = 1'),
+    );
     expect(answers).toEqual([{ call: 3, status: 200, body: { index: 1, term: 1, result: '1' } }]);
   });
 
   it('is forwarded by a follower to its leader', () => {
     const follower = serverWith(nodeWith({ currentTerm: 1, leaderId: 'S2' }));
-    const { server, answers, forward } = take(follower, client(4, 'GET x'));
+    const { server, answers, forward } = runStep(follower, clientCommand(4, 'GET x'));
     expect(forward).toEqual({ call: 4, to: 'S2', command: 'GET x' });
     expect(answers).toEqual([]);
     expect(server).toEqual(follower);
@@ -89,14 +93,14 @@ describe('a client’s command (§8)', () => {
     ['follower', nodeWith()],
     ['candidate', candidateWith()],
   ])('gets no-leader from a %s that knows no leader', (_, node) => {
-    const { answers, forward } = take(serverWith(node), client(5, 'GET x'));
+    const { answers, forward } = runStep(serverWith(node), clientCommand(5, 'GET x'));
     expect(answers).toEqual([{ call: 5, status: 503, body: { error: 'no-leader' } }]);
     expect(forward).toBeNull();
   });
 
   it('gets not-leader with the leader’s name instead of being forwarded twice', () => {
     const follower = serverWith(nodeWith({ leaderId: 'S2' }));
-    const { answers, forward } = take(follower, client(6, 'GET x', true));
+    const { answers, forward } = runStep(follower, clientCommand(6, 'GET x', true));
     expect(answers).toEqual([
       { call: 6, status: 503, body: { error: 'not-leader', leader: 'S2' } },
     ]);
@@ -106,7 +110,7 @@ describe('a client’s command (§8)', () => {
   it('gets overwritten when an entry from another term is applied at its index (§5.3)', () => {
     const waiting = [{ call: 8, index: 2, term: 1 }];
     const deposed = serverWith(nodeWith({ currentTerm: 2, log: logOf(1, 1) }), { waiting });
-    const { server, answers } = take(
+    const { server, answers } = runStep(
       deposed,
       appendEntries({
         term: 2,
@@ -124,7 +128,7 @@ describe('a client’s command (§8)', () => {
     const waiting = [{ call: 8, index: 2, term: 1 }];
     const deposed = serverWith(nodeWith({ currentTerm: 2, log: logOf(1, 1) }), { waiting });
     const heartbeat = { term: 2, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 2 };
-    const { answers } = take(deposed, appendEntries(heartbeat));
+    const { answers } = runStep(deposed, appendEntries(heartbeat));
     expect(answers).toMatchObject([{ call: 8, status: 200, body: { index: 2, term: 1 } }]);
   });
 });
@@ -135,16 +139,16 @@ describe('the state machine of a server (All servers 1, §5.3)', () => {
       term: 1,
       command,
     }));
-    const one = take(serverWith(nodeWith()), appendEntries({ entries, leaderCommit: 2 }));
+    const one = runStep(serverWith(nodeWith()), appendEntries({ entries, leaderCommit: 2 }));
     expect(one.server.machine).toEqual({ x: '2' });
     const known = { ...one.server, machine: { x: 'kept', y: '0' } };
-    const two = take(known, appendEntries({ entries, leaderCommit: 3 }));
+    const two = runStep(known, appendEntries({ entries, leaderCommit: 3 }));
     expect(two.server.machine).toEqual({ x: 'kept', y: '3' });
   });
 
   it('stays as it is while nothing is committed', () => {
     const before = serverWith(nodeWith());
-    const { server } = take(before, appendEntries({ entries: entriesFrom(1, 1) }));
+    const { server } = runStep(before, appendEntries({ entries: entriesFrom(1, 1) }));
     expect(server.machine).toBe(before.machine);
   });
 });
@@ -153,16 +157,16 @@ describe('a server’s status', () => {
   const leader = serverWith(leaderWith({ currentTerm: 3 }));
 
   it('is its role while it runs, and otherwise down or unreachable', () => {
-    expect(standingOf(leader)).toBe('leader');
-    expect(standingOf({ ...leader, status: 'unreachable' })).toBe('unreachable');
-    expect(standingOf(crash(leader, figure2))).toBe('down');
+    expect(roleOrStatusOf(leader)).toBe('leader');
+    expect(roleOrStatusOf({ ...leader, status: 'unreachable' })).toBe('unreachable');
+    expect(roleOrStatusOf(crashServer(leader, FIGURE_2_RULES))).toBe('down');
   });
 
   it('counts as never reached only if it is unreachable and in term 0', () => {
-    const never = newServer('S1', ['S2']);
-    expect(isUnknown({ ...never, status: 'unreachable' })).toBe(true);
-    expect(isUnknown({ ...leader, status: 'unreachable' })).toBe(false);
-    expect(isUnknown(never)).toBe(false);
+    const never = createServer('S1', ['S2']);
+    expect(wasNeverReached({ ...never, status: 'unreachable' })).toBe(true);
+    expect(wasNeverReached({ ...leader, status: 'unreachable' })).toBe(false);
+    expect(wasNeverReached(never)).toBe(false);
   });
 });
 
@@ -173,11 +177,11 @@ describe('a process', () => {
   );
 
   it('is down until it is started', () => {
-    expect(newServer('S1', ['S2'])).toMatchObject({ status: 'down', panic: null, waiting: [] });
+    expect(createServer('S1', ['S2'])).toMatchObject({ status: 'down', panic: null, waiting: [] });
   });
 
   it('loses its state machine, waiting clients and volatile state in a crash', () => {
-    const { node, ...rest } = crash(running, figure2);
+    const { node, ...rest } = crashServer(running, FIGURE_2_RULES);
     expect(rest).toEqual({
       id: 'S1',
       status: 'down',
@@ -192,24 +196,24 @@ describe('a process', () => {
   });
 
   it('keeps the message of a panic until it is restarted', () => {
-    const down = crash(running, figure2, 'no position 3');
+    const down = crashServer(running, FIGURE_2_RULES, 'no position 3');
     expect(down.panic).toBe('no position 3');
-    expect(start(down, AT, figure2).panic).toBeNull();
+    expect(startServer(down, AT, FIGURE_2_RULES).panic).toBeNull();
   });
 
   it('starts as a follower with a fresh election timer (§5.2)', () => {
-    const { status, node } = start(crash(running, figure2), AT, figure2);
+    const { status, node } = startServer(crashServer(running, FIGURE_2_RULES), AT, FIGURE_2_RULES);
     expect(status).toBe('up');
     expect(node).toMatchObject({ currentTerm: 3, leadership: null, electionTimer: FRESH_TIMER });
   });
 
   it.each([
-    ['keeps its vote across a restart (§5.2)', figure2, false],
-    ['votes a second time in a term with the memory-only rules', memoryOnly, true],
+    ['keeps its vote across a restart (§5.2)', FIGURE_2_RULES, false],
+    ['votes a second time in a term with the memory-only rules', MEMORY_ONLY_RULES, true],
   ])('%s', (_, rules, voteGranted) => {
-    const voted = serve(serverWith(nodeWith()), requestVote(), AT, rules).server;
-    const again = start(crash(voted, rules), AT, rules);
-    const { reply } = serve(again, requestVote({ candidateId: 'S3' }), AT, rules);
+    const voted = stepServer(serverWith(nodeWith()), requestVote(), AT, rules).server;
+    const again = startServer(crashServer(voted, rules), AT, rules);
+    const { reply } = stepServer(again, requestVote({ candidateId: 'S3' }), AT, rules);
     expect(reply).toEqual({ term: 1, voteGranted });
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { ledByS1 } from '../../support/led.js';
-import type { Run } from '../../support/run.js';
+import type { TestRun } from '../../support/run.js';
 
-function send(run: Run, sequence: number, client = 'C1', to = 'leader') {
+function send(run: TestRun, sequence: number, client = 'C1', to = 'leader') {
   run.do({ do: 'request', to, command: 'ADD x 1', client, sequence });
   return run.pass(200).answers.at(-1);
 }
@@ -16,8 +16,12 @@ describe('a retry', () => {
   it('gets the first reply, also through a follower', () => {
     const run = ledByS1({ capabilities: ['sessions'] });
     expect(send(run, 1)).toEqual(send(run, 1, 'C1', 'S2'));
-    expect(run.told('client-registered')).toHaveLength(3);
-    expect(run.told('duplicate-skipped')[0]).toMatchObject({ client: 'C1', index: 2, first: 1 });
+    expect(run.factsOfKind('client-registered')).toHaveLength(3);
+    expect(run.factsOfKind('duplicate-skipped')[0]).toMatchObject({
+      client: 'C1',
+      index: 2,
+      first: 1,
+    });
     expect(send(run, 2)).toMatchObject({ result: '2' });
     expect(send(run, 1)).toEqual({ error: 'old-sequence' });
   });

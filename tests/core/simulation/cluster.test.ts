@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { Run as History } from '../../../src/core/history/run.js';
-import { readDocument } from '../../../src/core/history/run-file.js';
-import type { Command } from '../../../src/core/simulation/command.js';
-import { Run } from '../../support/run.js';
+import { parseRunDocument } from '../../../src/core/history/run-file.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import { TestRun } from '../../support/run.js';
 
-const five: Command = { do: 'cluster', nodes: 5, preset: 'memory-only' };
+const five: SimulationCommand = { do: 'cluster', nodes: 5, preset: 'memory-only' };
 
 describe('a cluster that replaces another', () => {
   it('starts in term 0 with empty disks and no cuts, and time continues', () => {
-    const run = new Run({ seed: 3 }).untilLeader();
+    const run = new TestRun({ seed: 3 }).untilLeader();
     run.do({ do: 'request', to: 'leader', command: 'SET x = 1' });
     const { time } = run.pass(60).world;
     run.do({ do: 'cut', from: 'S1', to: 'S2' });
@@ -25,20 +25,20 @@ describe('a cluster that replaces another', () => {
   });
 
   it('keeps the settings', () => {
-    const run = new Run({ seed: 3, settings: { latency: [5, 6] } });
+    const run = new TestRun({ seed: 3, settings: { latency: [5, 6] } });
     run.do(five);
     expect(run.world.settings.latency).toEqual([5, 6]);
   });
 
   it('resets the connection of a waiting client', () => {
-    const run = new Run({ seed: 3 }).untilLeader();
+    const run = new TestRun({ seed: 3 }).untilLeader();
     run.do({ do: 'request', to: 'leader', command: 'SET x = 1' });
     run.do(five);
     expect(run.answers).toEqual([{ failure: 'connection-reset' }]);
   });
 
   it.each([0, 10, 2.5])('cannot have %d nodes', (nodes) => {
-    const run = new Run({ seed: 3 });
+    const run = new TestRun({ seed: 3 });
     expect(run.do({ ...five, nodes })).toMatchObject([
       { kind: 'command-refused', reason: 'wrong-setting' },
     ]);
@@ -52,7 +52,7 @@ describe('a cluster that replaces another', () => {
       while (moment.world.time < ms) moment = history.next(0, moment);
     };
     until(600);
-    moment = history.act(0, moment, { at: 600, command: five }).tip;
+    moment = history.addAction(0, moment, { at: 600, command: five }).tip;
     expect(moment.votes).toHaveLength(0);
     until(1500);
     expect(moment.world.servers.filter(({ node }) => node.leadership !== null)).toHaveLength(1);
@@ -63,7 +63,7 @@ describe('a cluster that replaces another', () => {
 
   it('marks the timeline’s surplus lanes as absent', () => {
     const history = new History({ seed: 3, nodes: 5 });
-    const { tip } = history.act(0, history.at(0, 0), {
+    const { tip } = history.addAction(0, history.at(0, 0), {
       at: 0,
       command: { do: 'cluster', nodes: 1, preset: 'figure-2' },
     });
@@ -74,7 +74,7 @@ describe('a cluster that replaces another', () => {
   });
 });
 
-const read = (agenda: object[]) => readDocument({ raftarium: 1, seed: 1, agenda }).ok;
+const read = (agenda: object[]) => parseRunDocument({ raftarium: 1, seed: 1, agenda }).ok;
 
 describe('a run file', () => {
   const begin = { at: 0, do: 'cluster', nodes: 5, preset: 'figure-2' };

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { apply } from '../../../src/core/simulation/apply.js';
-import { LEADER, type Command } from '../../../src/core/simulation/command.js';
-import { CLIENT } from '../../../src/core/simulation/exchange.js';
-import { defaultSettings } from '../../../src/core/simulation/settings.js';
+import { applyUserCommand } from '../../../src/core/simulation/apply.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { CLIENT_ID } from '../../../src/core/simulation/exchange.js';
+import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
-import { Run } from '../../support/run.js';
+import { TestRun } from '../../support/run.js';
 
 describe('a command', () => {
   it('happens between the last event and the next one', () => {
     const world = createWorld({ seed: 1 });
-    const command: Command = { do: 'kill', node: 'S1' };
-    expect(apply(world, { at: 12.7, command }).time).toBe(12);
-    expect(apply(world, { at: -5, command }).time).toBe(0);
-    expect(apply(world, { at: 99_999, command }).time).toBe(nextEventAt(world));
+    const command: SimulationCommand = { do: 'kill', node: 'S1' };
+    expect(applyUserCommand(world, { at: 12.7, command }).time).toBe(12);
+    expect(applyUserCommand(world, { at: -5, command }).time).toBe(0);
+    expect(applyUserCommand(world, { at: 99_999, command }).time).toBe(nextEventAt(world));
   });
 
   it('is an event that names the command', () => {
-    const command: Command = { do: 'kill', node: 'S1' };
-    const { event, events } = apply(createWorld({ seed: 1 }), { at: 0, command });
+    const command: SimulationCommand = { do: 'kill', node: 'S1' };
+    const { event, events } = applyUserCommand(createWorld({ seed: 1 }), { at: 0, command });
     expect(events).toBe(1);
     expect(event).toMatchObject({ kind: 'command', command });
   });
@@ -25,9 +25,14 @@ describe('a command', () => {
 
 describe('a client’s command', () => {
   it('is stored unchanged if it is for another state machine', () => {
-    const { world } = new Run({ seed: 1 }).untilLeader();
-    const command: Command = { do: 'request', to: LEADER, command: 'PUT x', foreign: true };
-    const { event } = apply(world, { at: world.time, command });
+    const { world } = new TestRun({ seed: 1 }).untilLeader();
+    const command: SimulationCommand = {
+      do: 'request',
+      to: CURRENT_LEADER,
+      command: 'PUT x',
+      foreign: true,
+    };
+    const { event } = applyUserCommand(world, { at: world.time, command });
     expect(event.facts).toContainEqual(
       expect.objectContaining({ kind: 'entry-stored', command: 'PUT x' }),
     );
@@ -35,43 +40,48 @@ describe('a client’s command', () => {
 });
 
 describe('a refused command', () => {
-  const led = new Run({ seed: 1 }).untilLeader();
-  const down = new Run({ seed: 1 });
-  down.do({ do: 'kill', node: 'S2' });
+  const withLeader = new TestRun({ seed: 1 }).untilLeader();
+  const withCrashedNode = new TestRun({ seed: 1 });
+  withCrashedNode.do({ do: 'kill', node: 'S2' });
 
-  it.each<readonly [string, Run, Command, string | null]>([
-    ['no-such-node', led, { do: 'kill', node: 'S9' }, 'S9'],
-    ['no-such-node', led, { do: 'restart', node: 'S9' }, 'S9'],
-    ['no-such-node', led, { do: 'time-out', node: 'S9' }, 'S9'],
-    ['no-such-node', led, { do: 'request', to: 'S9', command: 'GET x' }, 'S9'],
-    ['no-such-node', led, { do: 'cut', from: 'S1', to: 'S9' }, 'S9'],
-    ['no-such-node', led, { do: 'heal', from: 'S9', to: 'S1' }, 'S9'],
-    ['node-down', down, { do: 'kill', node: 'S2' }, 'S2'],
-    ['node-down', down, { do: 'time-out', node: 'S2' }, 'S2'],
-    ['node-up', led, { do: 'restart', node: 'S2' }, 'S2'],
-    ['no-leader', down, { do: 'request', to: LEADER, command: 'GET x' }, null],
-    ['leader-has-no-election-timer', led, { do: 'time-out', node: led.leader }, led.leader],
-    ['not-a-command', led, { do: 'request', to: 'S1', command: 'PUT x' }, null],
-    ['no-such-message', led, { do: 'drop', exchange: 999 }, null],
-    ['no-such-message', led, { do: 'delay', exchange: 999, by: 5 }, null],
-    ['no-such-message', led, { do: 'duplicate', exchange: 999 }, null],
-    ['wrong-setting', led, { do: 'configure', settings: { loss: 2 } }, null],
+  it.each<readonly [string, TestRun, SimulationCommand, string | null]>([
+    ['no-such-node', withLeader, { do: 'kill', node: 'S9' }, 'S9'],
+    ['no-such-node', withLeader, { do: 'restart', node: 'S9' }, 'S9'],
+    ['no-such-node', withLeader, { do: 'time-out', node: 'S9' }, 'S9'],
+    ['no-such-node', withLeader, { do: 'request', to: 'S9', command: 'GET x' }, 'S9'],
+    ['no-such-node', withLeader, { do: 'cut', from: 'S1', to: 'S9' }, 'S9'],
+    ['no-such-node', withLeader, { do: 'heal', from: 'S9', to: 'S1' }, 'S9'],
+    ['node-down', withCrashedNode, { do: 'kill', node: 'S2' }, 'S2'],
+    ['node-down', withCrashedNode, { do: 'time-out', node: 'S2' }, 'S2'],
+    ['node-up', withLeader, { do: 'restart', node: 'S2' }, 'S2'],
+    ['no-leader', withCrashedNode, { do: 'request', to: CURRENT_LEADER, command: 'GET x' }, null],
+    [
+      'leader-has-no-election-timer',
+      withLeader,
+      { do: 'time-out', node: withLeader.leader },
+      withLeader.leader,
+    ],
+    ['not-a-command', withLeader, { do: 'request', to: 'S1', command: 'PUT x' }, null],
+    ['no-such-message', withLeader, { do: 'drop', exchange: 999 }, null],
+    ['no-such-message', withLeader, { do: 'delay', exchange: 999, by: 5 }, null],
+    ['no-such-message', withLeader, { do: 'duplicate', exchange: 999 }, null],
+    ['wrong-setting', withLeader, { do: 'configure', settings: { loss: 2 } }, null],
   ])('is reported with the reason %s', (reason, run, command, node) => {
     const { time } = run.world;
-    const after = apply(run.world, { at: time, command });
+    const after = applyUserCommand(run.world, { at: time, command });
     expect(after.event.facts).toEqual([{ kind: 'command-refused', reason, node }]);
   });
 
   it('changes nothing but the number of events', () => {
-    const { world } = led;
-    const after = apply(world, { at: world.time, command: { do: 'kill', node: 'S9' } });
+    const { world } = withLeader;
+    const after = applyUserCommand(world, { at: world.time, command: { do: 'kill', node: 'S9' } });
     expect({ ...after, events: 0, event: null }).toEqual({ ...world, events: 0, event: null });
   });
 });
 
 describe('kill and restart', () => {
   it('stop a process and bring it back with the contents of its disk', () => {
-    const run = new Run({ seed: 2 }).untilLeader();
+    const run = new TestRun({ seed: 2 }).untilLeader();
     const { leader } = run;
     run.do({ do: 'request', to: leader, command: 'SET x = 1' });
     run.pass(300);
@@ -90,9 +100,9 @@ describe('kill and restart', () => {
   });
 
   it('lose exactly the given number of unsynced entries', () => {
-    const run = new Run({ seed: 2 }).untilLeader();
+    const run = new TestRun({ seed: 2 }).untilLeader();
     for (const value of [1, 2, 3]) {
-      run.do({ do: 'request', to: LEADER, command: `SET x = ${value}` });
+      run.do({ do: 'request', to: CURRENT_LEADER, command: `SET x = ${value}` });
     }
     run.pass(300);
     const { leader } = run;
@@ -108,8 +118,8 @@ describe('kill and restart', () => {
   });
 
   it('report which fields a buggy node loses', () => {
-    const run = new Run({ seed: 2 }).untilLeader();
-    run.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
+    const run = new TestRun({ seed: 2 }).untilLeader();
+    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
     run.pass(300);
     const [follower = '', other = ''] = run.others;
     run.do({ do: 'mistake', mistake: 'log-forgotten', node: follower });
@@ -119,8 +129,8 @@ describe('kill and restart', () => {
   });
 
   it('lose everything with the memory-only preset', () => {
-    const run = new Run({ seed: 2, preset: 'memory-only' }).untilLeader();
-    run.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
+    const run = new TestRun({ seed: 2, preset: 'memory-only' }).untilLeader();
+    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
     run.pass(300);
     const [follower = ''] = run.others;
     expect(run.do({ do: 'kill', node: follower })[0]).toMatchObject({
@@ -131,9 +141,9 @@ describe('kill and restart', () => {
   });
 
   it('let a memory-only node get its log back from the leader (§5.3)', () => {
-    const run = new Run({ seed: 2, preset: 'memory-only' }).untilLeader();
+    const run = new TestRun({ seed: 2, preset: 'memory-only' }).untilLeader();
     for (const value of [1, 2, 3]) {
-      run.do({ do: 'request', to: LEADER, command: `SET x = ${value}` });
+      run.do({ do: 'request', to: CURRENT_LEADER, command: `SET x = ${value}` });
       run.pass(200);
     }
     const [follower = ''] = run.others;
@@ -147,7 +157,7 @@ describe('kill and restart', () => {
 
 describe('time-out', () => {
   it('makes a node’s election timer expire at once (§5.2)', () => {
-    const run = new Run({ seed: 1 }).pass(20);
+    const run = new TestRun({ seed: 1 }).pass(20);
     const facts = run.do({ do: 'time-out', node: 'S2' });
     expect(facts).toMatchObject([
       { kind: 'timed-out-by-hand', node: 'S2', at: 20 },
@@ -158,7 +168,7 @@ describe('time-out', () => {
   });
 
   it('starts another election on a candidate', () => {
-    const run = new Run({ seed: 1 }).pass(20);
+    const run = new TestRun({ seed: 1 }).pass(20);
     run.do({ do: 'time-out', node: 'S2' });
     run.do({ do: 'time-out', node: 'S2' });
     expect(run.node('S2').currentTerm).toBe(2);
@@ -167,8 +177,8 @@ describe('time-out', () => {
 
 describe('configure', () => {
   it('changes what is given and keeps the rest', () => {
-    const run = new Run({ seed: 1 });
-    const settings = { ...defaultSettings, latency: [1, 2] as const };
+    const run = new TestRun({ seed: 1 });
+    const settings = { ...DEFAULT_SETTINGS, latency: [1, 2] as const };
     expect(run.do({ do: 'configure', settings: { latency: [1, 2] } })).toMatchObject([
       { kind: 'settings-changed', settings },
     ]);
@@ -176,7 +186,7 @@ describe('configure', () => {
   });
 
   it('applies to new messages and timers, not to those in progress', () => {
-    const run = new Run({ seed: 1 }).untilLeader();
+    const run = new TestRun({ seed: 1 }).untilLeader();
     const before = run.world.exchanges.map(({ id, arrivesAt }) => [id, arrivesAt]);
     const { heartbeatTimer } = run.node(run.leader).leadership!;
     run.do({ do: 'configure', settings: { latency: [300, 300], heartbeatInterval: 50 } });
@@ -190,24 +200,24 @@ describe('configure', () => {
 });
 
 /** The links on which messages were lost. */
-function lostOn(run: Run): readonly string[] {
+function lostOn(run: TestRun): readonly string[] {
   const links = run
-    .told('message-lost')
+    .factsOfKind('message-lost')
     .map(({ from, to, leg }) => (leg === 'reply' ? `${to}>${from}` : `${from}>${to}`));
   return [...new Set(links)];
 }
 
 describe('cut and heal', () => {
   it('lose the messages in flight and later ones, in that direction only', () => {
-    const run = new Run({ seed: 1 }).untilLeader();
+    const run = new TestRun({ seed: 1 }).untilLeader();
     const { leader } = run;
     const [one = '', other = ''] = run.others;
-    const flying = run.world.exchanges.filter(({ to }) => to === one).length;
-    expect(flying).toBeGreaterThan(0);
+    const inFlight = run.world.exchanges.filter(({ to }) => to === one).length;
+    expect(inFlight).toBeGreaterThan(0);
     run.do({ do: 'cut', from: leader, to: one });
     expect(run.world.cuts).toEqual([`${leader}>${one}`]);
     run.pass(130);
-    expect(run.told('message-lost').length).toBeGreaterThan(flying);
+    expect(run.factsOfKind('message-lost').length).toBeGreaterThan(inFlight);
     expect(lostOn(run)).toEqual([`${leader}>${one}`]);
     expect(run.node(other).leaderId).toBe(leader);
   });
@@ -216,7 +226,7 @@ describe('cut and heal', () => {
     ['from the replier', 'cut'],
     ['to the replier', null],
   ])('lose a reply in flight only if its own direction is cut: link %s', (_, lost) => {
-    const run = new Run({ seed: 1 }).until(({ world }) =>
+    const run = new TestRun({ seed: 1 }).until(({ world }) =>
       world.exchanges.some(({ phase }) => phase === 'reply'),
     );
     const { id, from, to } = run.world.exchanges.find(({ phase }) => phase === 'reply')!;
@@ -225,7 +235,7 @@ describe('cut and heal', () => {
   });
 
   it('lose only replies when the link back to the leader is cut', () => {
-    const run = new Run({ seed: 1 }).untilLeader();
+    const run = new TestRun({ seed: 1 }).untilLeader();
     const { leader } = run;
     const [one = ''] = run.others;
     run.do({ do: 'cut', from: one, to: leader });
@@ -235,7 +245,7 @@ describe('cut and heal', () => {
   });
 
   it('record a link once, even if it is cut twice', () => {
-    const run = new Run({ seed: 1 });
+    const run = new TestRun({ seed: 1 });
     const [cut] = run.do({ do: 'cut', from: 'S1', to: 'S2' });
     run.do({ do: 'cut', from: 'S1', to: 'S2' });
     expect(cut).toMatchObject({ kind: 'link-cut', from: 'S1', to: 'S2' });
@@ -246,36 +256,36 @@ describe('cut and heal', () => {
   });
 
   it('let messages through again once the link is healed', () => {
-    const run = new Run({ seed: 1 }).untilLeader();
+    const run = new TestRun({ seed: 1 }).untilLeader();
     const [one = ''] = run.others;
     run.do({ do: 'cut', from: run.leader, to: one });
     run.do({ do: 'heal', from: run.leader, to: one });
     run.pass(100);
-    const lost = run.told('message-lost').length;
+    const lost = run.factsOfKind('message-lost').length;
     run.pass(1000);
-    expect(run.told('message-lost').length).toBe(lost);
+    expect(run.factsOfKind('message-lost').length).toBe(lost);
   });
 });
 
 /** A run with the first candidate's two requests in flight. */
-function asking(): Run {
-  return new Run({ seed: 1 }).until(({ world }) => world.exchanges.length > 0);
+function withVoteRequestsInFlight(): TestRun {
+  return new TestRun({ seed: 1 }).until(({ world }) => world.exchanges.length > 0);
 }
 
 describe('drop, delay and duplicate', () => {
   it('drop reports the loss at the time when the message would have arrived', () => {
-    const run = asking();
+    const run = withVoteRequestsInFlight();
     const { id, from, to, path, arrivesAt } = run.world.exchanges[0]!;
     const message = { exchange: id, from, to, path, leg: 'request' };
     expect(run.do({ do: 'drop', exchange: id })).toMatchObject([
       { kind: 'message-dropped', ...message },
     ]);
     run.pass(50);
-    expect(run.told('message-lost')).toMatchObject([{ ...message, at: arrivesAt }]);
+    expect(run.factsOfKind('message-lost')).toMatchObject([{ ...message, at: arrivesAt }]);
   });
 
   it('delay postpones the arrival by the given time', () => {
-    const run = asking();
+    const run = withVoteRequestsInFlight();
     const { id, to, arrivesAt } = run.world.exchanges[0]!;
     expect(run.do({ do: 'delay', exchange: id, by: 500 })).toMatchObject([
       { kind: 'message-delayed', exchange: id, ms: 500 },
@@ -289,14 +299,14 @@ describe('drop, delay and duplicate', () => {
   });
 
   it('delay ignores a negative time', () => {
-    const run = asking();
+    const run = withVoteRequestsInFlight();
     const { id, arrivesAt } = run.world.exchanges[0]!;
     run.do({ do: 'delay', exchange: id, by: -500 });
     expect(run.world.exchanges.find((exchange) => exchange.id === id)?.arrivesAt).toBe(arrivesAt);
   });
 
   it('duplicate delivers a request twice, and the vote still counts once (§5.2)', () => {
-    const run = asking();
+    const run = withVoteRequestsInFlight();
     const { id, to, request } = run.world.exchanges[0]!;
     expect(run.do({ do: 'duplicate', exchange: id })).toMatchObject([
       { kind: 'message-duplicated', exchange: id },
@@ -305,13 +315,13 @@ describe('drop, delay and duplicate', () => {
     expect(copies.map((copy) => copy.request)).toEqual([request, request]);
     expect(new Set(copies.map((copy) => copy.id)).size).toBe(2);
     run.pass(100);
-    const granted = run.told('vote-granted').filter(({ node }) => node === to);
+    const granted = run.factsOfKind('vote-granted').filter(({ node }) => node === to);
     expect(granted).toHaveLength(2);
-    expect(run.told('became-leader')).toMatchObject([{ votes: 2 }]);
+    expect(run.factsOfKind('became-leader')).toMatchObject([{ votes: 2 }]);
   });
 
   it('delay also works on a reply', () => {
-    const run = asking().until(({ world }) =>
+    const run = withVoteRequestsInFlight().until(({ world }) =>
       world.exchanges.some(({ phase }) => phase === 'reply'),
     );
     const { id, reply } = run.world.exchanges.find(({ phase }) => phase === 'reply')!;
@@ -321,9 +331,9 @@ describe('drop, delay and duplicate', () => {
   });
 
   it('drop is refused while the request is being served', () => {
-    const run = new Run({ seed: 1 }).untilLeader();
-    run.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
-    const served = run.world.exchanges.find(({ from }) => from === CLIENT)!;
+    const run = new TestRun({ seed: 1 }).untilLeader();
+    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+    const served = run.world.exchanges.find(({ from }) => from === CLIENT_ID)!;
     expect(served.phase).toBe('served');
     expect(run.do({ do: 'drop', exchange: served.id })).toMatchObject([
       { kind: 'command-refused', reason: 'no-such-message' },

@@ -1,22 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { apply } from '../../../src/core/simulation/apply.js';
-import { LEADER, type Command } from '../../../src/core/simulation/command.js';
-import { CALL_TIMEOUT, CLIENT } from '../../../src/core/simulation/exchange.js';
-import { Run } from '../../support/run.js';
+import { applyUserCommand } from '../../../src/core/simulation/apply.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { CALL_TIMEOUT_MS, CLIENT_ID } from '../../../src/core/simulation/exchange.js';
+import { TestRun } from '../../support/run.js';
 
 /** A cluster whose followers know their leader. */
-const led = (nodes = 3, seed = 1) => new Run({ seed, nodes }).untilLeader().pass(150);
+const clusterWithLeader = (nodes = 3, seed = 1) =>
+  new TestRun({ seed, nodes }).untilLeader().pass(150);
 
-const ask = (run: Run, to: string, command = 'SET x = 1') => run.do({ do: 'request', to, command });
+const sendRequest = (run: TestRun, to: string, command = 'SET x = 1') =>
+  run.do({ do: 'request', to, command });
 
 describe('a command that cannot be carried out', () => {
-  const run = led();
+  const run = clusterWithLeader();
   const [follower = '', frozen = ''] = run.others;
   run.do({ do: 'freeze', node: frozen });
-  const allDown = new Run({ seed: 1 });
+  const allDown = new TestRun({ seed: 1 });
   for (const node of ['S1', 'S2', 'S3']) allDown.do({ do: 'kill', node });
 
-  it.each<readonly [string, Run, Command, string | null]>([
+  it.each<readonly [string, TestRun, SimulationCommand, string | null]>([
     ['no-such-node', run, { do: 'wipe', node: 'S9' }, 'S9'],
     ['no-such-node', run, { do: 'freeze', node: 'S9' }, 'S9'],
     ['no-such-node', run, { do: 'thaw', node: 'S9' }, 'S9'],
@@ -46,13 +48,13 @@ describe('a command that cannot be carried out', () => {
     ['no-such-mistake', run, { do: 'mistake', mistake: 'no' as never, node: null }, null],
     ['wrong-setting', run, { do: 'clock', node: 'S1', rate: 0.05 }, null],
     ['wrong-setting', run, { do: 'clock', node: 'S1', rate: 11 }, null],
-    ['wrong-setting', run, { do: 'stream', to: LEADER, every: 0 }, null],
-    ['wrong-setting', run, { do: 'stream', to: LEADER, every: 2.5 }, null],
+    ['wrong-setting', run, { do: 'stream', to: CURRENT_LEADER, every: 0 }, null],
+    ['wrong-setting', run, { do: 'stream', to: CURRENT_LEADER, every: 2.5 }, null],
     ['wrong-setting', run, { do: 'weather', strength: 1.1 }, null],
     ['wrong-setting', run, { do: 'link', from: 'S1', to: 'S2', latency: [9, 8], loss: null }, null],
     ['wrong-setting', run, { do: 'link', from: 'S1', to: 'S2', latency: null, loss: 2 }, null],
   ])('is refused with %s, and changes nothing', (reason, { world }, command, node) => {
-    const after = apply(world, { at: world.time, command });
+    const after = applyUserCommand(world, { at: world.time, command });
     expect(after.event.facts).toEqual([{ kind: 'command-refused', reason, node }]);
     expect({ ...after, events: 0, event: null }).toEqual({ ...world, events: 0, event: null });
   });
@@ -60,9 +62,9 @@ describe('a command that cannot be carried out', () => {
 
 describe('wipe', () => {
   it('stops the process and deletes its term, vote and log', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const [node = ''] = run.others;
-    ask(run, LEADER);
+    sendRequest(run, CURRENT_LEADER);
     run.pass(300);
     expect(run.node(node).log.length).toBe(1);
     expect(run.do({ do: 'wipe', node })).toMatchObject([{ kind: 'wiped', by: 'you', node }]);
@@ -76,9 +78,9 @@ describe('wipe', () => {
   });
 
   it('makes the leader resend entries that the node had confirmed (§5.3)', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const [node = ''] = run.others;
-    ask(run, LEADER);
+    sendRequest(run, CURRENT_LEADER);
     run.pass(300);
     run.do({ do: 'wipe', node });
     run.do({ do: 'restart', node });
@@ -89,9 +91,9 @@ describe('wipe', () => {
   });
 
   it('deletes the disk of a process that has already crashed', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const [node = ''] = run.others;
-    ask(run, LEADER);
+    sendRequest(run, CURRENT_LEADER);
     run.pass(300);
     run.do({ do: 'kill', node });
     run.do({ do: 'wipe', node });
@@ -99,44 +101,46 @@ describe('wipe', () => {
   });
 
   it('resets the connections of the process', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
-    ask(run, leader);
+    sendRequest(run, leader);
     run.do({ do: 'wipe', node: leader });
     expect(run.answers).toEqual([{ failure: 'connection-reset' }]);
   });
 });
 
 /** Requests and replies that a node received, in order. */
-function takenBy(run: Run, node: string, since: number): readonly string[] {
-  const taken: string[] = [];
+function receivedBy(run: TestRun, node: string, since: number): readonly string[] {
+  const received: string[] = [];
   run.until(({ world: { event, time } }) => {
     if (event.kind === 'message' && time >= since) {
       const { id, from, to, phase } = event.exchange;
-      if ((phase === 'reply' ? from : to) === node) taken.push(`${id} ${phase}`);
+      if ((phase === 'reply' ? from : to) === node) received.push(`${id} ${phase}`);
     }
     return run.world.exchanges.every(({ held }) => !held) && time > since;
   });
-  return taken;
+  return received;
 }
 
 describe('a frozen process (as by SIGSTOP)', () => {
   it('keeps its state and sends nothing', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     const before = run.node(leader);
     expect(run.do({ do: 'freeze', node: leader })).toMatchObject([
       { kind: 'frozen', by: 'you', node: leader },
     ]);
-    const sent = run.told('heartbeat-sent').filter(({ node }) => node === leader).length;
+    const sent = run.factsOfKind('heartbeat-sent').filter(({ node }) => node === leader).length;
     run.pass(2000);
     expect(run.server(leader).status).toBe('paused');
     expect(run.node(leader)).toBe(before);
-    expect(run.told('heartbeat-sent').filter(({ node }) => node === leader)).toHaveLength(sent);
+    expect(run.factsOfKind('heartbeat-sent').filter(({ node }) => node === leader)).toHaveLength(
+      sent,
+    );
   });
 
   it('is replaced as leader, and follows the new one after it resumes (§5.2)', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader: old } = run;
     run.do({ do: 'freeze', node: old });
     run.until(() => run.leader !== old);
@@ -147,68 +151,77 @@ describe('a frozen process (as by SIGSTOP)', () => {
   });
 
   it('queues incoming messages instead of refusing them, until their callers time out', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     const [node = ''] = run.others;
     run.do({ do: 'freeze', node });
     run.pass(450);
-    const held = run.told('message-held');
+    const held = run.factsOfKind('message-held');
     expect(held.length).toBeGreaterThanOrEqual(4);
     for (const one of held) expect(one).toMatchObject({ from: leader, to: node, leg: 'request' });
-    expect(run.told('call-refused')).toEqual([]);
+    expect(run.factsOfKind('call-refused')).toEqual([]);
     expect(run.world.exchanges.filter((one) => one.held)).toHaveLength(held.length);
-    run.pass(CALL_TIMEOUT);
-    expect(run.told('call-failed')[0]).toMatchObject({ failure: 'timed-out', to: node });
+    run.pass(CALL_TIMEOUT_MS);
+    expect(run.factsOfKind('call-failed')[0]).toMatchObject({ failure: 'timed-out', to: node });
   });
 
   it('handles its queued messages in order of arrival when it resumes', () => {
     for (let seed = 1; seed <= 10; seed++) {
-      const run = new Run({ seed, nodes: 5, settings: { latency: [1, 120] } }).untilLeader(5000);
+      const run = new TestRun({ seed, nodes: 5, settings: { latency: [1, 120] } }).untilLeader(
+        5000,
+      );
       const { leader } = run;
       run.pass(60);
       run.do({ do: 'freeze', node: leader });
       // Some callers give up in the meantime, which does not affect messages in the queue.
-      run.pass(CALL_TIMEOUT + 400);
-      const came = run.told('message-held').map(({ exchange, leg }) => `${exchange} ${leg}`);
+      run.pass(CALL_TIMEOUT_MS + 400);
+      const arrivalOrder = run
+        .factsOfKind('message-held')
+        .map(({ exchange, leg }) => `${exchange} ${leg}`);
       const [thawed] = run.do({ do: 'thaw', node: leader });
-      expect(thawed).toMatchObject({ kind: 'thawed', by: 'you', waiting: came.length });
-      expect(came.length).toBeGreaterThan(3);
+      expect(thawed).toMatchObject({ kind: 'thawed', by: 'you', waiting: arrivalOrder.length });
+      expect(arrivalOrder.length).toBeGreaterThan(3);
       const since = run.world.time;
-      expect(takenBy(run, leader, since)).toEqual(came);
+      expect(receivedBy(run, leader, since)).toEqual(arrivalOrder);
     }
   });
 
   it('starts an overdue election only when it resumes', () => {
-    const run = new Run({ seed: 1 });
+    const run = new TestRun({ seed: 1 });
     const { deadline } = run.node('S1').electionTimer!;
     for (const node of ['S2', 'S3']) run.do({ do: 'kill', node });
     run.do({ do: 'freeze', node: 'S1' });
     run.pass(deadline + 500);
-    expect(run.told('election-started')).toEqual([]);
+    expect(run.factsOfKind('election-started')).toEqual([]);
     run.do({ do: 'thaw', node: 'S1' });
     run.next();
-    expect(run.told('election-started')).toMatchObject([{ node: 'S1', at: deadline + 500 }]);
+    expect(run.factsOfKind('election-started')).toMatchObject([{ node: 'S1', at: deadline + 500 }]);
   });
 
   it('sends an overdue heartbeat when it resumes as leader', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     for (const node of run.others) run.do({ do: 'kill', node });
     run.do({ do: 'freeze', node: leader });
     run.pass(700);
     const { time } = run.world;
     run.do({ do: 'thaw', node: leader });
-    run.until(() => run.told('heartbeat-sent').some(({ at }) => at >= time));
-    expect(run.told('heartbeat-sent').at(-1)).toMatchObject({ node: leader, at: run.world.time });
+    run.until(() => run.factsOfKind('heartbeat-sent').some(({ at }) => at >= time));
+    expect(run.factsOfKind('heartbeat-sent').at(-1)).toMatchObject({
+      node: leader,
+      at: run.world.time,
+    });
     expect(run.world.time - time).toBeLessThanOrEqual(700);
   });
 
   it('queues a client’s request, and replies after it resumes', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     run.do({ do: 'freeze', node: leader });
-    ask(run, leader);
-    expect(run.world.exchanges.find(({ from }) => from === CLIENT)).toMatchObject({ held: true });
+    sendRequest(run, leader);
+    expect(run.world.exchanges.find(({ from }) => from === CLIENT_ID)).toMatchObject({
+      held: true,
+    });
     run.pass(60);
     expect(run.answers).toEqual([]);
     run.do({ do: 'thaw', node: leader });
@@ -217,46 +230,48 @@ describe('a frozen process (as by SIGSTOP)', () => {
   });
 
   it('still stores a queued request whose client has timed out', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     for (const node of run.others) run.do({ do: 'kill', node });
     run.do({ do: 'freeze', node: leader });
-    ask(run, leader);
-    run.pass(CALL_TIMEOUT + 100);
+    sendRequest(run, leader);
+    run.pass(CALL_TIMEOUT_MS + 100);
     expect(run.answers).toEqual([{ failure: 'timed-out' }]);
     run.do({ do: 'thaw', node: leader });
     run.pass(20);
-    expect(run.told('entry-stored')).toMatchObject([{ node: leader, command: 'SET x = 1' }]);
+    expect(run.factsOfKind('entry-stored')).toMatchObject([{ node: leader, command: 'SET x = 1' }]);
     expect(run.answers).toHaveLength(1);
   });
 
   it('still receives a queued reply whose sender has crashed', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     const [node = ''] = run.others;
     run.until(() => run.world.exchanges.some(({ to, phase }) => to === node && phase === 'reply'));
     run.do({ do: 'freeze', node: leader });
-    run.until(() => run.told('message-held').some(({ to, leg }) => to === node && leg === 'reply'));
+    run.until(() =>
+      run.factsOfKind('message-held').some(({ to, leg }) => to === node && leg === 'reply'),
+    );
     run.do({ do: 'kill', node });
     run.pass(50);
-    expect(run.told('call-failed')).toEqual([]);
-    const heard = () =>
-      run.told('append-acknowledged').filter(({ follower }) => follower === node).length;
-    const before = heard();
+    expect(run.factsOfKind('call-failed')).toEqual([]);
+    const countAcknowledgements = () =>
+      run.factsOfKind('append-acknowledged').filter(({ follower }) => follower === node).length;
+    const before = countAcknowledgements();
     run.do({ do: 'thaw', node: leader });
     run.next();
-    expect(heard()).toBe(before + 1);
+    expect(countAcknowledgements()).toBe(before + 1);
   });
 
   it('resets the connections of queued requests when it is killed', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     const [node = ''] = run.others;
     run.do({ do: 'freeze', node });
     run.pass(150);
     run.do({ do: 'kill', node });
     run.pass(50);
-    expect(run.told('call-failed')[0]).toMatchObject({
+    expect(run.factsOfKind('call-failed')[0]).toMatchObject({
       from: leader,
       to: node,
       failure: 'connection-reset',
@@ -265,7 +280,7 @@ describe('a frozen process (as by SIGSTOP)', () => {
   });
 
   it('queues a message that the command "deliver" brings', () => {
-    const run = led().until(({ world }) => world.exchanges.length > 0);
+    const run = clusterWithLeader().until(({ world }) => world.exchanges.length > 0);
     const { id, to } = run.world.exchanges[0]!;
     run.do({ do: 'freeze', node: to });
     const [delivered, held] = run.do({ do: 'deliver', exchange: id });
@@ -278,7 +293,7 @@ describe('a frozen process (as by SIGSTOP)', () => {
 
 describe('a clock', () => {
   it('that runs fast shortens new timers, but not running ones', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     const { heartbeatTimer } = run.node(leader).leadership!;
     expect(run.do({ do: 'clock', node: leader, rate: 4 })).toMatchObject([
@@ -287,31 +302,33 @@ describe('a clock', () => {
     expect(run.node(leader).leadership?.heartbeatTimer).toEqual(heartbeatTimer);
     run.until(({ world }) => world.time === heartbeatTimer.deadline);
     run.pass(1000);
-    const beats = run.told('heartbeat-sent').filter(({ at }) => at > heartbeatTimer.deadline);
+    const beats = run
+      .factsOfKind('heartbeat-sent')
+      .filter(({ at }) => at > heartbeatTimer.deadline);
     expect(beats).toHaveLength(40);
     expect(run.node(leader).leadership?.heartbeatTimer.duration).toBe(25);
   });
 
   it('that runs slowly delays a leader’s heartbeats until it is replaced (§5.6)', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     run.do({ do: 'clock', node: leader, rate: 0.1 });
     run.pass(1500);
-    expect(run.told('became-leader').length).toBeGreaterThan(1);
+    expect(run.factsOfKind('became-leader').length).toBeGreaterThan(1);
   });
 
   it('that runs fast makes a follower start an election despite a healthy leader', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const [node = ''] = run.others;
     run.do({ do: 'clock', node, rate: 4 });
     run.pass(400);
-    const elections = run.told('election-started').filter(({ term }) => term > 1);
+    const elections = run.factsOfKind('election-started').filter(({ term }) => term > 1);
     expect(elections[0]).toMatchObject({ node });
-    expect(run.told('election-started').at(-1)?.waited).toBeLessThanOrEqual(75);
+    expect(run.factsOfKind('election-started').at(-1)?.waited).toBeLessThanOrEqual(75);
   });
 
   it('has no override after its rate is set back to 1', () => {
-    const run = led();
+    const run = clusterWithLeader();
     run.do({ do: 'clock', node: 'S1', rate: 2 });
     expect(run.world.oddities.clocks).toEqual({ S1: 2 });
     run.do({ do: 'clock', node: 'S1', rate: 1 });
@@ -321,7 +338,7 @@ describe('a clock', () => {
 
 describe('beat', () => {
   it('makes a leader send its heartbeats now, and the next an interval later', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     const facts = run.do({ do: 'beat', node: leader });
     expect(facts).toMatchObject([
@@ -334,7 +351,7 @@ describe('beat', () => {
   });
 
   it('makes a candidate retry the voters that have not replied (§5.1)', () => {
-    const run = new Run({ seed: 1 });
+    const run = new TestRun({ seed: 1 });
     run.do({ do: 'time-out', node: 'S2' });
     expect(run.do({ do: 'beat', node: 'S2' })).toMatchObject([
       { kind: 'beat-by-hand', node: 'S2' },
@@ -346,43 +363,46 @@ describe('beat', () => {
 describe('meet', () => {
   it('makes all nodes start an election at once, which splits the vote (§5.2)', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const run = new Run({ seed }).pass(20);
+      const run = new TestRun({ seed }).pass(20);
       const first = Math.min(...run.world.servers.map(({ node }) => node.electionTimer!.deadline));
       expect(run.do({ do: 'meet' })).toMatchObject([
         { kind: 'timers-met', by: 'you', nodes: ['S1', 'S2', 'S3'] },
       ]);
       run.pass(first - 20 + 60);
-      const elections = run.told('election-started');
+      const elections = run.factsOfKind('election-started');
       expect(elections.map(({ node, at }) => [node, at])).toEqual([
         ['S1', first],
         ['S2', first],
         ['S3', first],
       ]);
-      expect(run.told('became-leader')).toEqual([]);
-      expect(run.told('vote-refused').every(({ reason }) => reason === 'already-voted')).toBe(true);
+      expect(run.factsOfKind('became-leader')).toEqual([]);
+      expect(
+        run.factsOfKind('vote-refused').every(({ reason }) => reason === 'already-voted'),
+      ).toBe(true);
     }
   });
 
   it('reports the common deadline, which equals each node’s waiting time', () => {
-    const run = new Run({ seed: 1 }).pass(20);
+    const run = new TestRun({ seed: 1 }).pass(20);
     run.do({ do: 'meet' });
     const [met] = run.world.event.facts;
     const at = met?.kind === 'timers-met' ? met.at : Number.NaN;
     run.pass(400);
-    for (const { waited } of run.told('election-started').slice(0, 3)) expect(waited).toBe(at);
+    for (const { waited } of run.factsOfKind('election-started').slice(0, 3))
+      expect(waited).toBe(at);
   });
 
   it('causes no election if a heartbeat arrives first', () => {
-    const run = led();
+    const run = clusterWithLeader();
     expect(run.do({ do: 'meet' })).toMatchObject([{ kind: 'timers-met', nodes: run.others }]);
     run.pass(1000);
-    expect(run.told('election-started')).toHaveLength(1);
+    expect(run.factsOfKind('election-started')).toHaveLength(1);
   });
 });
 
 describe('spread', () => {
   it('spaces the election timers evenly over the range of timeouts', () => {
-    const run = new Run({ seed: 1, nodes: 4 }).pass(20);
+    const run = new TestRun({ seed: 1, nodes: 4 }).pass(20);
     expect(run.do({ do: 'spread' })).toMatchObject([
       { kind: 'timers-spread', by: 'you', nodes: ['S1', 'S2', 'S3', 'S4'] },
     ]);
@@ -393,16 +413,16 @@ describe('spread', () => {
 
   it('prevents the split vote that "meet" would cause', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const run = new Run({ seed }).pass(20);
+      const run = new TestRun({ seed }).pass(20);
       run.do({ do: 'meet' });
       run.do({ do: 'spread' });
       run.pass(400);
-      expect(run.told('became-leader')).toMatchObject([{ node: 'S1', term: 1 }]);
+      expect(run.factsOfKind('became-leader')).toMatchObject([{ node: 'S1', term: 1 }]);
     }
   });
 
   it('leaves the timers of leaders and of frozen or crashed nodes alone', () => {
-    const run = led(5);
+    const run = clusterWithLeader(5);
     const [down = '', frozen = '', ...rest] = run.others;
     run.do({ do: 'kill', node: down });
     run.do({ do: 'freeze', node: frozen });
@@ -415,7 +435,7 @@ describe('spread', () => {
 
 describe('deliver', () => {
   it('makes a message arrive now, before anything else happens', () => {
-    const run = new Run({ seed: 1 }).until(({ world }) => world.exchanges.length === 2);
+    const run = new TestRun({ seed: 1 }).until(({ world }) => world.exchanges.length === 2);
     const { time } = run.world;
     const { id, from, to } = run.world.exchanges[1]!;
     const facts = run.do({ do: 'deliver', exchange: id });
@@ -428,7 +448,7 @@ describe('deliver', () => {
   });
 
   it('also delivers replies, so an election can finish without time passing', () => {
-    const run = new Run({ seed: 1 });
+    const run = new TestRun({ seed: 1 });
     run.do({ do: 'time-out', node: 'S3' });
     const { id } = run.world.exchanges[0]!;
     run.do({ do: 'deliver', exchange: id });
@@ -442,24 +462,24 @@ describe('deliver', () => {
   });
 
   it('delivers a message that was marked as lost', () => {
-    const run = new Run({ seed: 1 }).until(({ world }) => world.exchanges.length === 2);
+    const run = new TestRun({ seed: 1 }).until(({ world }) => world.exchanges.length === 2);
     const { id, to } = run.world.exchanges[0]!;
     run.do({ do: 'drop', exchange: id });
     run.do({ do: 'deliver', exchange: id });
-    expect(run.told('vote-granted')).toMatchObject([{ node: to }]);
-    expect(run.told('message-lost')).toEqual([]);
+    expect(run.factsOfKind('vote-granted')).toMatchObject([{ node: to }]);
+    expect(run.factsOfKind('message-lost')).toEqual([]);
   });
 });
 
 describe('a stream of requests', () => {
   it('sends one request per interval with rising values, until it is stopped', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { time } = run.world;
-    expect(run.do({ do: 'stream', to: LEADER, every: 50 })).toMatchObject([
-      { kind: 'stream-set', by: 'you', to: LEADER, every: 50 },
+    expect(run.do({ do: 'stream', to: CURRENT_LEADER, every: 50 })).toMatchObject([
+      { kind: 'stream-set', by: 'you', to: CURRENT_LEADER, every: 50 },
     ]);
     run.pass(200);
-    const asked = run.told('client-asked');
+    const asked = run.factsOfKind('client-asked');
     expect(asked.map(({ command }) => command)).toEqual([
       'SET x = 1',
       'SET x = 2',
@@ -468,41 +488,41 @@ describe('a stream of requests', () => {
     ]);
     expect(asked.map(({ at }) => at - asked[0]!.at)).toEqual([0, 50, 100, 150]);
     expect(asked[0]!.at - time).toBeGreaterThanOrEqual(50);
-    run.do({ do: 'stream', to: LEADER, every: null });
+    run.do({ do: 'stream', to: CURRENT_LEADER, every: null });
     expect(run.world.stream).toBeNull();
     run.pass(500);
-    expect(run.told('client-asked')).toHaveLength(4);
+    expect(run.factsOfKind('client-asked')).toHaveLength(4);
     expect(run.answers).toHaveLength(4);
   });
 
   it('keeps going to a named leader in a minority, where nothing commits (§8)', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     run.do({ do: 'partition', groups: [[leader]] });
     run.do({ do: 'stream', to: leader, every: 100 });
     run.pass(1000);
-    expect(run.told('client-asked').length).toBeGreaterThan(8);
-    expect(run.told('committed')).toEqual([]);
+    expect(run.factsOfKind('client-asked').length).toBeGreaterThan(8);
+    expect(run.factsOfKind('committed')).toEqual([]);
   });
 
   it('is refused during an election, and continues after it', () => {
-    const run = led();
-    run.do({ do: 'stream', to: LEADER, every: 50 });
+    const run = clusterWithLeader();
+    run.do({ do: 'stream', to: CURRENT_LEADER, every: 50 });
     run.do({ do: 'kill', node: run.leader });
     run.pass(1000);
-    expect(run.told('command-refused').map(({ reason }) => reason)).toContain('no-leader');
-    expect(run.told('committed').length).toBeGreaterThan(3);
+    expect(run.factsOfKind('command-refused').map(({ reason }) => reason)).toContain('no-leader');
+    expect(run.factsOfKind('committed').length).toBeGreaterThan(3);
   });
 
   it('does not cancel the rest of the script', () => {
-    const run = new Run({
+    const run = new TestRun({
       seed: 1,
       agenda: [
-        { at: 5, command: { do: 'stream', to: LEADER, every: 10 } },
+        { at: 5, command: { do: 'stream', to: CURRENT_LEADER, every: 10 } },
         { at: 100, command: { do: 'kill', node: 'S1' } },
       ],
     });
     run.pass(200);
-    expect(run.told('killed')).toMatchObject([{ node: 'S1', by: 'script' }]);
+    expect(run.factsOfKind('killed')).toMatchObject([{ node: 'S1', by: 'script' }]);
   });
 });

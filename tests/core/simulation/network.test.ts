@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { advance, advanceTo } from '../../../src/core/simulation/advance.js';
-import { CALL_TIMEOUT } from '../../../src/core/simulation/exchange.js';
-import { leaderOf, serverOf, type World } from '../../../src/core/simulation/world.js';
-import { Run } from '../../support/run.js';
+import { advanceWorld, advanceWorldTo } from '../../../src/core/simulation/advance.js';
+import { CALL_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
+import { findLeader, findServer, type World } from '../../../src/core/simulation/world.js';
+import { TestRun } from '../../support/run.js';
 
 /** Every world of a run up to a time. */
-function worlds(run: Run, until: number): readonly World[] {
+function worlds(run: TestRun, until: number): readonly World[] {
   const all: World[] = [];
   while (run.world.time < until) {
     run.next();
@@ -16,26 +16,26 @@ function worlds(run: Run, until: number): readonly World[] {
 
 const seeds = Array.from({ length: 30 }, (_, seed) => seed);
 
-const settled = () => new Run({ seed: 1 }).untilLeader().pass(150);
+const clusterWithLeader = () => new TestRun({ seed: 1 }).untilLeader().pass(150);
 
 describe('a message', () => {
   it('has latencies that cover exactly the configured range', () => {
     const latency = [5, 20] as const;
-    const seen = new Set<number>();
-    for (const { exchanges } of worlds(new Run({ seed: 4, settings: { latency } }), 10_000)) {
+    const latencies = new Set<number>();
+    for (const { exchanges } of worlds(new TestRun({ seed: 4, settings: { latency } }), 10_000)) {
       for (const { sentAt, arrivesAt, reply } of exchanges) {
-        seen.add(arrivesAt - sentAt);
-        if (reply !== null) seen.add(reply.arrivesAt - reply.sentAt);
+        latencies.add(arrivesAt - sentAt);
+        if (reply !== null) latencies.add(reply.arrivesAt - reply.sentAt);
       }
     }
-    expect([...seen].toSorted((a, b) => a - b)).toEqual(
+    expect([...latencies].toSorted((a, b) => a - b)).toEqual(
       Array.from({ length: 16 }, (_, i) => i + 5),
     );
   });
 
   it('has a latency that depends on the seed', () => {
     const times = seeds.map((seed) => {
-      const run = new Run({ seed });
+      const run = new TestRun({ seed });
       run.do({ do: 'time-out', node: 'S1' });
       return run.world.exchanges[0]?.arrivesAt;
     });
@@ -43,93 +43,101 @@ describe('a message', () => {
   });
 
   it('is removed from the open exchanges when its reply arrives', () => {
-    const run = new Run({ seed: 4 });
+    const run = new TestRun({ seed: 4 });
     for (const { exchanges, time } of worlds(run, 5000)) {
       for (const { sentAt } of exchanges) expect(time - sentAt).toBeLessThanOrEqual(50);
     }
   });
 
   it('is never left in the open exchanges after it is due', () => {
-    for (const { exchanges, time } of worlds(new Run({ seed: 4, settings: { loss: 0.2 } }), 5000)) {
+    for (const { exchanges, time } of worlds(
+      new TestRun({ seed: 4, settings: { loss: 0.2 } }),
+      5000,
+    )) {
       for (const { phase, arrivesAt, reply, sentAt } of exchanges) {
         const arrival = phase === 'reply' ? (reply?.arrivesAt ?? 0) : arrivesAt;
-        const due = phase === 'silent' ? sentAt + CALL_TIMEOUT : arrival;
+        const due = phase === 'silent' ? sentAt + CALL_TIMEOUT_MS : arrival;
         expect(due).toBeGreaterThanOrEqual(time);
       }
     }
   });
 
   it.each([0, 0.1, 0.5])('is lost at the configured rate of %d', (loss) => {
-    const run = new Run({ seed: 11, settings: { loss } });
+    const run = new TestRun({ seed: 11, settings: { loss } });
     let sent = 0;
     for (const { event } of worlds(run, 60_000)) {
       // The last event of a silent exchange is its caller's timeout, not a message.
       if (event.kind === 'message' && event.exchange.phase !== 'silent') sent++;
     }
-    const share = run.told('message-lost').length / sent;
-    expect(Math.abs(share - loss)).toBeLessThan(0.05);
-    expect(run.told('message-lost').every((fact) => fact.loss === 'chance')).toBe(true);
+    const lossRate = run.factsOfKind('message-lost').length / sent;
+    expect(Math.abs(lossRate - loss)).toBeLessThan(0.05);
+    expect(run.factsOfKind('message-lost').every((fact) => fact.loss === 'chance')).toBe(true);
   });
 
   it('is reported as cut or dropped, according to the cause of its loss', () => {
-    const cut = settled();
+    const cut = clusterWithLeader();
     const [one = ''] = cut.others;
     cut.do({ do: 'cut', from: cut.leader, to: one });
     cut.pass(250);
-    expect([...new Set(cut.told('message-lost').map(({ loss }) => loss))]).toEqual(['cut']);
+    expect([...new Set(cut.factsOfKind('message-lost').map(({ loss }) => loss))]).toEqual(['cut']);
 
-    const dropped = settled().until(({ world }) => world.exchanges.length > 0);
+    const dropped = clusterWithLeader().until(({ world }) => world.exchanges.length > 0);
     dropped.do({ do: 'drop', exchange: dropped.world.exchanges[0]!.id });
     dropped.pass(60);
-    expect(dropped.told('message-lost')).toMatchObject([{ loss: 'dropped' }]);
+    expect(dropped.factsOfKind('message-lost')).toMatchObject([{ loss: 'dropped' }]);
   });
 });
 
 describe('a caller', () => {
   it('gets connection-refused from a crashed node after a round trip', () => {
-    const run = settled();
+    const run = clusterWithLeader();
     const { leader } = run;
-    const [dead = ''] = run.others;
-    run.do({ do: 'kill', node: dead });
+    const [crashed = ''] = run.others;
+    run.do({ do: 'kill', node: crashed });
     run.pass(300);
-    const [refused] = run.told('call-refused');
-    const call = { exchange: refused?.exchange, from: leader, to: dead, path: '/append_entries' };
+    const [refused] = run.factsOfKind('call-refused');
+    const call = {
+      exchange: refused?.exchange,
+      from: leader,
+      to: crashed,
+      path: '/append_entries',
+    };
     expect(refused).toMatchObject({ ...call, leg: 'request' });
-    const [failed] = run.told('call-failed');
+    const [failed] = run.factsOfKind('call-failed');
     expect(failed).toMatchObject({ ...call, failure: 'connection-refused', leg: 'reply' });
     expect(failed?.at).toBeGreaterThan(refused?.at ?? Infinity);
   });
 
   it('keeps retrying a crashed node (§5.5)', () => {
-    const run = settled();
-    const [dead = ''] = run.others;
-    run.do({ do: 'kill', node: dead });
+    const run = clusterWithLeader();
+    const [crashed = ''] = run.others;
+    run.do({ do: 'kill', node: crashed });
     run.pass(1000);
-    expect(run.told('call-refused').length).toBeGreaterThanOrEqual(8);
+    expect(run.factsOfKind('call-refused').length).toBeGreaterThanOrEqual(8);
   });
 
   it.each(['request', 'reply'] as const)(
-    `times out when the %s is lost, after ${CALL_TIMEOUT} ms`,
+    `times out when the %s is lost, after ${CALL_TIMEOUT_MS} ms`,
     (leg) => {
-      const run = settled().until(({ world }) =>
+      const run = clusterWithLeader().until(({ world }) =>
         world.exchanges.some(({ phase }) => phase === leg),
       );
       const { id, sentAt, from, to } = run.world.exchanges.find(({ phase }) => phase === leg)!;
       run.do({ do: 'drop', exchange: id });
-      run.pass(CALL_TIMEOUT + 100);
-      expect(run.told('message-lost')).toMatchObject([{ exchange: id, leg }]);
-      expect(run.told('call-failed')).toMatchObject([
-        { exchange: id, from, to, failure: 'timed-out', at: sentAt + CALL_TIMEOUT },
+      run.pass(CALL_TIMEOUT_MS + 100);
+      expect(run.factsOfKind('message-lost')).toMatchObject([{ exchange: id, leg }]);
+      expect(run.factsOfKind('call-failed')).toMatchObject([
+        { exchange: id, from, to, failure: 'timed-out', at: sentAt + CALL_TIMEOUT_MS },
       ]);
     },
   );
 
   it('gets no reply after its timeout, although its delayed request still arrives', () => {
-    const run = settled().until(({ world }) => world.exchanges.length === 2);
+    const run = clusterWithLeader().until(({ world }) => world.exchanges.length === 2);
     const { id, to } = run.world.exchanges[0]!;
     run.do({ do: 'delay', exchange: id, by: 1500 });
-    run.pass(CALL_TIMEOUT + 100);
-    expect(run.told('call-failed')).toMatchObject([{ exchange: id, failure: 'timed-out' }]);
+    run.pass(CALL_TIMEOUT_MS + 100);
+    expect(run.factsOfKind('call-failed')).toMatchObject([{ exchange: id, failure: 'timed-out' }]);
     expect(run.world.exchanges.find((exchange) => exchange.id === id)).toMatchObject({
       abandoned: true,
     });
@@ -139,29 +147,32 @@ describe('a caller', () => {
   });
 
   it('that crashes gets no replies, although its requests arrive', () => {
-    const run = new Run({ seed: 1 }).until(({ world }) => world.exchanges.length > 0);
+    const run = new TestRun({ seed: 1 }).until(({ world }) => world.exchanges.length > 0);
     const [{ from, to }] = run.world.exchanges as [World['exchanges'][number]];
     run.do({ do: 'kill', node: from });
     run.pass(60);
-    expect(run.told('vote-granted')).toMatchObject([{ candidate: from }, { candidate: from }]);
+    expect(run.factsOfKind('vote-granted')).toMatchObject([
+      { candidate: from },
+      { candidate: from },
+    ]);
     expect(run.node(to).votedFor).toBe(from);
-    expect(run.told('vote-counted').filter(({ node }) => node === from)).toEqual([]);
+    expect(run.factsOfKind('vote-counted').filter(({ node }) => node === from)).toEqual([]);
   });
 
   it('that crashes and restarts gets no replies to its earlier requests', () => {
-    const run = new Run({ seed: 1 }).until(({ world }) => world.exchanges.length > 0);
+    const run = new TestRun({ seed: 1 }).until(({ world }) => world.exchanges.length > 0);
     const [{ from }] = run.world.exchanges as [World['exchanges'][number]];
     run.do({ do: 'kill', node: from });
     run.do({ do: 'restart', node: from });
     run.pass(60);
-    expect(run.told('vote-counted')).toEqual([]);
-    expect(run.told('reply-ignored')).toEqual([]);
-    expect(run.told('became-leader')).toEqual([]);
+    expect(run.factsOfKind('vote-counted')).toEqual([]);
+    expect(run.factsOfKind('reply-ignored')).toEqual([]);
+    expect(run.factsOfKind('became-leader')).toEqual([]);
   });
 });
 
 describe('an error in a node', () => {
-  const { world, leader } = settled();
+  const { world, leader } = clusterWithLeader();
   const servers = world.servers.map((server) => {
     const { node } = server;
     if (node.leadership === null) return server;
@@ -170,22 +181,23 @@ describe('an error in a node', () => {
     return { ...server, node: { ...node, leadership: { ...node.leadership, nextIndex } } };
   });
   const message = 'no position 98 in a sequence of 0';
-  const hasPanicked = (at: World) => serverOf(at, leader)?.panic === message;
+  const hasPanicked = (current: World) => findServer(current, leader)?.panic === message;
 
   it('crashes its process and is reported as a panic', () => {
-    let at: World = { ...world, servers };
-    for (let events = 0; events < 100 && !hasPanicked(at); events++) at = advance(at);
-    expect(at.event.facts).toEqual([{ kind: 'panicked', node: leader, message }]);
-    expect(serverOf(at, leader)).toMatchObject({
+    let current: World = { ...world, servers };
+    for (let events = 0; events < 100 && !hasPanicked(current); events++)
+      current = advanceWorld(current);
+    expect(current.event.facts).toEqual([{ kind: 'panicked', node: leader, message }]);
+    expect(findServer(current, leader)).toMatchObject({
       status: 'down',
       node: { currentTerm: 1, votedFor: leader, electionTimer: null },
     });
   });
 
   it('leads the other nodes to elect a new leader', () => {
-    const later = advanceTo({ ...world, servers }, world.time + 2000);
+    const later = advanceWorldTo({ ...world, servers }, world.time + 2000);
     expect(hasPanicked(later)).toBe(true);
-    expect(leaderOf(later)?.id).toMatch(/^S[123]$/);
-    expect(leaderOf(later)?.id).not.toBe(leader);
+    expect(findLeader(later)?.id).toMatch(/^S[123]$/);
+    expect(findLeader(later)?.id).not.toBe(leader);
   });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { groupsOf, regrouped } from '../../../src/core/simulation/groups.js';
+import { findPartitionGroups, moveToNextGroup } from '../../../src/core/simulation/groups.js';
 import { linkName } from '../../../src/core/simulation/world.js';
-import { Run } from '../../support/run.js';
+import { TestRun } from '../../support/run.js';
 
-const led = (nodes = 3) => new Run({ seed: 1, nodes }).untilLeader().pass(150);
+const clusterWithLeader = (nodes = 3) => new TestRun({ seed: 1, nodes }).untilLeader().pass(150);
 
 /** The directed links on which a message has been lost since a time. */
-function lostSince(run: Run, time: number): readonly string[] {
-  const lost = run.told('message-lost').filter(({ at }) => at > time);
+function lostSince(run: TestRun, time: number): readonly string[] {
+  const lost = run.factsOfKind('message-lost').filter(({ at }) => at > time);
   const links = lost.map(({ from, to, leg }) =>
     leg === 'reply' ? linkName(to, from) : linkName(from, to),
   );
@@ -16,7 +16,7 @@ function lostSince(run: Run, time: number): readonly string[] {
 
 describe('a link', () => {
   it('is cut both ways at once, and healed', () => {
-    const run = led();
+    const run = clusterWithLeader();
     expect(run.do({ do: 'cut', from: 'S1', to: 'S2', both: true })).toMatchObject([
       { kind: 'link-cut', by: 'you', from: 'S1', to: 'S2', both: true },
     ]);
@@ -28,32 +28,32 @@ describe('a link', () => {
   });
 
   it('can have its own latency in one direction only', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     const [one = '', other = ''] = run.others;
     expect(
       run.do({ do: 'link', from: leader, to: one, latency: [80, 80], loss: null }),
     ).toMatchObject([{ kind: 'link-set', by: 'you', from: leader, to: one, latency: [80, 80] }]);
     const { time } = run.world;
-    const ways = new Map<string, Set<number>>();
+    const latenciesByLink = new Map<string, Set<number>>();
     for (let i = 0; i < 200; i++) {
       run.next();
       for (const { from, to, sentAt, arrivesAt, reply } of run.world.exchanges) {
         if (sentAt <= time) continue;
-        const note = (link: string, ms: number) =>
-          ways.set(link, (ways.get(link) ?? new Set<number>()).add(ms));
-        note(linkName(from, to), arrivesAt - sentAt);
-        if (reply !== null) note(linkName(to, from), reply.arrivesAt - reply.sentAt);
+        const record = (link: string, ms: number) =>
+          latenciesByLink.set(link, (latenciesByLink.get(link) ?? new Set<number>()).add(ms));
+        record(linkName(from, to), arrivesAt - sentAt);
+        if (reply !== null) record(linkName(to, from), reply.arrivesAt - reply.sentAt);
       }
     }
-    expect([...ways.get(linkName(leader, one))!]).toEqual([80]);
+    expect([...latenciesByLink.get(linkName(leader, one))!]).toEqual([80]);
     for (const link of [linkName(one, leader), linkName(leader, other)]) {
-      expect(Math.max(...ways.get(link)!)).toBeLessThanOrEqual(25);
+      expect(Math.max(...latenciesByLink.get(link)!)).toBeLessThanOrEqual(25);
     }
   });
 
   it('can have its own loss rate, which overrides the network’s', () => {
-    const run = led();
+    const run = clusterWithLeader();
     const { leader } = run;
     const [one = '', other = ''] = run.others;
     run.do({ do: 'configure', settings: { loss: 0.9 } });
@@ -72,7 +72,7 @@ describe('a link', () => {
   });
 
   it('has no override after its latency and loss are reset', () => {
-    const run = led();
+    const run = clusterWithLeader();
     run.do({ do: 'link', from: 'S1', to: 'S2', latency: [1, 2], loss: null });
     expect(run.world.oddities.links).toEqual({ 'S1>S2': { latency: [1, 2], loss: null } });
     run.do({ do: 'link', from: 'S1', to: 'S2', latency: null, loss: null });
@@ -82,7 +82,7 @@ describe('a link', () => {
 
 describe('a partition', () => {
   it('loses messages between groups only, and the majority elects a new leader', () => {
-    const run = led(5);
+    const run = clusterWithLeader(5);
     const { leader } = run;
     const [one = '', ...rest] = run.others;
     expect(run.do({ do: 'partition', groups: [[leader, one]] })).toMatchObject([
@@ -100,7 +100,7 @@ describe('a partition', () => {
   });
 
   it('loses the messages in flight between groups', () => {
-    const run = new Run({ seed: 1 }).untilLeader();
+    const run = new TestRun({ seed: 1 }).untilLeader();
     const [one = ''] = run.others;
     expect(run.world.exchanges.some(({ to, lost }) => to === one && !lost)).toBe(true);
     run.do({ do: 'partition', groups: [[one]] });
@@ -108,7 +108,7 @@ describe('a partition', () => {
   });
 
   it('replaces earlier cuts within a group', () => {
-    const run = led(4);
+    const run = clusterWithLeader(4);
     run.do({ do: 'cut', from: 'S1', to: 'S2' });
     run.do({ do: 'partition', groups: [['S1', 'S2']] });
     expect(run.world.cuts).not.toContain('S1>S2');
@@ -116,7 +116,7 @@ describe('a partition', () => {
   });
 
   it('elects no leader when none of three groups has a majority', () => {
-    const run = led(5);
+    const run = clusterWithLeader(5);
     run.do({
       do: 'partition',
       groups: [
@@ -125,14 +125,14 @@ describe('a partition', () => {
       ],
     });
     const { facts } = run;
-    const told = facts.length;
+    const factCount = facts.length;
     run.pass(3000);
-    expect(facts.slice(told).filter(({ kind }) => kind === 'became-leader')).toEqual([]);
-    expect(groupsOf(run.world)).toEqual([['S1', 'S2'], ['S3', 'S4'], ['S5']]);
+    expect(facts.slice(factCount).filter(({ kind }) => kind === 'became-leader')).toEqual([]);
+    expect(findPartitionGroups(run.world)).toEqual([['S1', 'S2'], ['S3', 'S4'], ['S5']]);
   });
 
   it('is removed by heal-all', () => {
-    const run = led();
+    const run = clusterWithLeader();
     run.do({ do: 'partition', groups: [['S1']] });
     expect(run.do({ do: 'heal-all' })).toMatchObject([{ kind: 'network-healed', by: 'you' }]);
     expect(run.world.cuts).toEqual([]);
@@ -141,36 +141,36 @@ describe('a partition', () => {
 
 describe('the groups of a cluster', () => {
   it('match the groups of a partition', () => {
-    const run = led(5);
+    const run = clusterWithLeader(5);
     run.do({ do: 'partition', groups: [['S4', 'S1'], ['S5']] });
-    expect(groupsOf(run.world)).toEqual([['S1', 'S4'], ['S2', 'S3'], ['S5']]);
+    expect(findPartitionGroups(run.world)).toEqual([['S1', 'S4'], ['S2', 'S3'], ['S5']]);
   });
 
   it('split once single cuts have removed the last path', () => {
-    const run = led();
+    const run = clusterWithLeader();
     run.do({ do: 'cut', from: 'S1', to: 'S2', both: true });
-    expect(groupsOf(run.world)).toEqual([['S1', 'S2', 'S3']]);
+    expect(findPartitionGroups(run.world)).toEqual([['S1', 'S2', 'S3']]);
     run.do({ do: 'cut', from: 'S1', to: 'S3' });
-    expect(groupsOf(run.world)).toEqual([['S1', 'S2', 'S3']]);
+    expect(findPartitionGroups(run.world)).toEqual([['S1', 'S2', 'S3']]);
     run.do({ do: 'cut', from: 'S3', to: 'S1' });
-    expect(groupsOf(run.world)).toEqual([['S1'], ['S2', 'S3']]);
+    expect(findPartitionGroups(run.world)).toEqual([['S1'], ['S2', 'S3']]);
   });
 
   it('change as a node is moved to the next group, to its own, and back to the first', () => {
     const all = [['S1', 'S2', 'S3']];
-    const alone = regrouped(all, 'S2');
+    const alone = moveToNextGroup(all, 'S2');
     expect(alone).toEqual([['S1', 'S3'], ['S2']]);
-    expect(regrouped(alone, 'S2')).toEqual(all);
-    const two = regrouped(alone, 'S1');
+    expect(moveToNextGroup(alone, 'S2')).toEqual(all);
+    const two = moveToNextGroup(alone, 'S1');
     expect(two).toEqual([['S3'], ['S1', 'S2']]);
-    const three = regrouped(two, 'S1');
+    const three = moveToNextGroup(two, 'S1');
     expect(three).toEqual([['S3'], ['S2'], ['S1']]);
-    expect(regrouped(three, 'S1')).toEqual([['S1', 'S3'], ['S2']]);
-    expect(regrouped(three, 'S3')).toEqual([['S2', 'S3'], ['S1']]);
+    expect(moveToNextGroup(three, 'S1')).toEqual([['S1', 'S3'], ['S2']]);
+    expect(moveToNextGroup(three, 'S3')).toEqual([['S2', 'S3'], ['S1']]);
   });
 
   it('are a single group in a partial mesh', () => {
-    const run = led(5);
+    const run = clusterWithLeader(5);
     for (const [from, to] of [
       ['S4', 'S1'],
       ['S4', 'S3'],
@@ -180,6 +180,6 @@ describe('the groups of a cluster', () => {
     ] as const) {
       run.do({ do: 'cut', from, to, both: true });
     }
-    expect(groupsOf(run.world)).toEqual([['S1', 'S2', 'S3', 'S4', 'S5']]);
+    expect(findPartitionGroups(run.world)).toEqual([['S1', 'S2', 'S3', 'S4', 'S5']]);
   });
 });

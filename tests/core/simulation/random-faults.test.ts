@@ -1,13 +1,21 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { getsOver, play, script, type Script } from '../../support/faults.js';
+import {
+  recoversFromFaults,
+  playFaultScript,
+  arbitraryFaultScript,
+  type FaultScript,
+} from '../../support/faults.js';
 import { SEED } from '../../support/seed.js';
 
 /** Fails with everything needed to repeat the failure: the seed, and the shortest failing script. */
-function assertForAll(numRuns: number, holds: (script: Script) => void): void {
-  const { failed, counterexample, errorInstance } = fc.check(fc.property(script, holds), {
-    numRuns,
-  });
+function assertForAll(numRuns: number, check: (script: FaultScript) => void): void {
+  const { failed, counterexample, errorInstance } = fc.check(
+    fc.property(arbitraryFaultScript, check),
+    {
+      numRuns,
+    },
+  );
   if (!failed) return;
   const shrunk = JSON.stringify(counterexample?.[0]);
   throw new Error(`SEED=${SEED} ${String(errorInstance)}\n${shrunk}`, { cause: errorInstance });
@@ -15,15 +23,15 @@ function assertForAll(numRuns: number, holds: (script: Script) => void): void {
 
 describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
   it('never violate safety or make a node panic', () => {
-    const happened = new Set<string>();
+    const occurred = new Set<string>();
     assertForAll(160, (script) => {
-      const run = play(script);
+      const run = playFaultScript(script);
       expect(run.safety.violations).toEqual([]);
-      expect(run.told('panicked')).toEqual([]);
+      expect(run.factsOfKind('panicked')).toEqual([]);
       for (const fact of run.facts) {
-        happened.add(fact.kind);
-        if (fact.kind === 'call-failed') happened.add(fact.failure);
-        if ('reason' in fact) happened.add(fact.reason);
+        occurred.add(fact.kind);
+        if (fact.kind === 'call-failed') occurred.add(fact.failure);
+        if ('reason' in fact) occurred.add(fact.reason);
       }
     });
     // Ensures that the test is meaningful.
@@ -33,14 +41,14 @@ describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
     const failures = 'connection-refused timed-out';
     const faults =
       'partitioned message-held thawed clock-set link-set timers-met message-delivered';
-    for (const what of [decisions, refusals, tooLate, failures, faults].join(' ').split(' ')) {
-      expect(happened).toContain(what);
+    for (const kind of [decisions, refusals, tooLate, failures, faults].join(' ').split(' ')) {
+      expect(occurred).toContain(kind);
     }
   });
 
   it('leave a cluster that soon serves a request and has equal logs', () => {
     assertForAll(15, (script) => {
-      expect(getsOver(play(script))).toBe(true);
+      expect(recoversFromFaults(playFaultScript(script))).toBe(true);
     });
   });
 });

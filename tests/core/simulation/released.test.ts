@@ -1,8 +1,12 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { advance } from '../../../src/core/simulation/advance.js';
-import { LEADER, type Command, type Timed } from '../../../src/core/simulation/command.js';
-import type { MistakeName } from '../../../src/core/edits/bugs.js';
+import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import {
+  CURRENT_LEADER,
+  type SimulationCommand,
+  type TimedCommand,
+} from '../../../src/core/simulation/command.js';
+import type { BugName } from '../../../src/core/edits/bugs.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import { createWorld, type Origin } from '../../../src/core/simulation/world.js';
 
@@ -14,19 +18,19 @@ import { createWorld, type Origin } from '../../../src/core/simulation/world.js'
  */
 
 /** Random faults, with a request at this interval in ms. */
-const storm = (strength: number, every: number): readonly Timed[] => [
+const faultyAgenda = (strength: number, every: number): readonly TimedCommand[] => [
   { at: 0, command: { do: 'weather', strength } },
-  { at: 300, command: { do: 'stream', to: LEADER, every } },
+  { at: 300, command: { do: 'stream', to: CURRENT_LEADER, every } },
   { at: 4000, command: { do: 'weather', strength: 0 } },
 ];
 
 /** One command every 90 ms, so that each kind has been given at least once. */
-const everyKind: readonly Command[] = [
+const everyKind: readonly SimulationCommand[] = [
   { do: 'meet' },
   { do: 'request', to: 'S2', command: 'SET x = 1' },
   { do: 'spread' },
   { do: 'time-out', node: 'S1' },
-  { do: 'request', to: LEADER, command: 'SET x = 2' },
+  { do: 'request', to: CURRENT_LEADER, command: 'SET x = 2' },
   { do: 'kill', node: 'S1', loses: 1 },
   { do: 'time-out', node: 'S2' },
   { do: 'restart', node: 'S1' },
@@ -52,11 +56,11 @@ const everyKind: readonly Command[] = [
   { do: 'kill', node: 'S3' },
   { do: 'mistake', mistake: null, node: null },
   { do: 'cluster', nodes: 4, preset: 'memory-only' },
-  { do: 'stream', to: LEADER, every: null },
+  { do: 'stream', to: CURRENT_LEADER, every: null },
 ];
 
 /** These bugs are switched on in all nodes, one after the other. */
-const everyMistake: readonly MistakeName[] = [
+const everyBug: readonly BugName[] = [
   'one-timer',
   'log-from-zero',
   'reply-term-ignored',
@@ -93,30 +97,30 @@ const everyMistake: readonly MistakeName[] = [
 
 const runs: Readonly<Record<string, Origin>> = {
   'three nodes at rest': { seed: 11 },
-  'three nodes in a storm': { seed: 12, agenda: storm(0.5, 35) },
-  'five nodes in a storm': { seed: 13, nodes: 5, agenda: storm(0.3, 60) },
+  'three nodes in a storm': { seed: 12, agenda: faultyAgenda(0.5, 35) },
+  'five nodes in a storm': { seed: 13, nodes: 5, agenda: faultyAgenda(0.3, 60) },
   'seven nodes in a storm, with losses': {
     seed: 14,
     nodes: 7,
     settings: { loss: 0.1, latency: [5, 70] },
-    agenda: storm(0.7, 90),
+    agenda: faultyAgenda(0.7, 90),
   },
   'three nodes without disks in a storm': {
     seed: 15,
     preset: 'memory-only',
-    agenda: storm(0.6, 40),
+    agenda: faultyAgenda(0.6, 40),
   },
   'five nodes without disks in a storm': {
     seed: 16,
     nodes: 5,
     preset: 'memory-only',
-    agenda: storm(0.4, 50),
+    agenda: faultyAgenda(0.4, 50),
   },
   'seven nodes without disks in a storm': {
     seed: 17,
     nodes: 7,
     preset: 'memory-only',
-    agenda: storm(0.4, 80),
+    agenda: faultyAgenda(0.4, 80),
   },
   'every kind of command': {
     seed: 18,
@@ -128,8 +132,8 @@ const runs: Readonly<Record<string, Origin>> = {
     seed: 19,
     nodes: 5,
     agenda: [
-      ...storm(0.3, 45),
-      ...everyMistake.map((mistake, i) => ({
+      ...faultyAgenda(0.3, 45),
+      ...everyBug.map((mistake, i) => ({
         at: 150 * (i + 1),
         command: { do: 'mistake', mistake, node: null } as const,
       })),
@@ -138,13 +142,23 @@ const runs: Readonly<Record<string, Origin>> = {
 };
 
 /** An object's fields in alphabetical order: the order in which code writes them means nothing. */
-const sorted = (_: string, value: unknown) =>
+const sortKeys = (_: string, value: unknown) =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
     ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
     : value;
 
 /** The fields that decide when a message arrives, and what it contains. */
-const sent = ({ id, from, to, path, request, sentAt, arrivesAt, reply, lost }: Exchange) => ({
+const messageFields = ({
+  id,
+  from,
+  to,
+  path,
+  request,
+  sentAt,
+  arrivesAt,
+  reply,
+  lost,
+}: Exchange) => ({
   id,
   from,
   to,
@@ -161,11 +175,13 @@ function hashesOf(origin: Origin): readonly string[] {
   const messages = createHash('sha256');
   const facts = createHash('sha256');
   let before = createWorld(origin);
-  for (let now = advance(before); now.time <= 5000; now = advance(now)) {
+  for (let now = advanceWorld(before); now.time <= 5000; now = advanceWorld(now)) {
     const known = new Set(before.exchanges);
-    const news = now.exchanges.filter((exchange) => !known.has(exchange)).map(sent);
-    messages.update(JSON.stringify([now.time, news], sorted));
-    facts.update(JSON.stringify([now.time, now.event.facts], sorted));
+    const newExchanges = now.exchanges
+      .filter((exchange) => !known.has(exchange))
+      .map(messageFields);
+    messages.update(JSON.stringify([now.time, newExchanges], sortKeys));
+    facts.update(JSON.stringify([now.time, now.event.facts], sortKeys));
     before = now;
   }
   return [messages, facts].map((hash) => hash.digest('hex').slice(0, 16));

@@ -1,24 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import {
-  defaultSettings,
-  wrongSetting,
-  type Settings,
+  DEFAULT_SETTINGS,
+  findInvalidSetting,
+  type SimulationSettings,
 } from '../../../src/core/simulation/settings.js';
 
-const check = (changes: Partial<Settings>) => wrongSetting({ ...defaultSettings, ...changes });
+const check = (changes: Partial<SimulationSettings>) =>
+  findInvalidSetting({ ...DEFAULT_SETTINGS, ...changes });
 
 describe('settings', () => {
   it('are valid by default', () => {
-    expect(wrongSetting(defaultSettings)).toBeNull();
+    expect(findInvalidSetting(DEFAULT_SETTINGS)).toBeNull();
   });
 
   it('by default keep round trip < heartbeat interval < election timeout (§5.6)', () => {
-    const { heartbeatInterval, electionTimeout, latency } = defaultSettings;
+    const { heartbeatInterval, electionTimeout, latency } = DEFAULT_SETTINGS;
     expect(electionTimeout[0]).toBeGreaterThan(heartbeatInterval);
     expect(heartbeatInterval).toBeGreaterThan(2 * latency[1]);
   });
 
-  it.each<readonly [keyof Settings, Partial<Settings>]>([
+  it.each<readonly [keyof SimulationSettings, Partial<SimulationSettings>]>([
     ['heartbeatInterval', { heartbeatInterval: 9 }],
     ['heartbeatInterval', { heartbeatInterval: 10_001 }],
     ['heartbeatInterval', { heartbeatInterval: 50.5 }],
@@ -37,7 +38,7 @@ describe('settings', () => {
     expect(check(changes)).toBe(name);
   });
 
-  it.each<Partial<Settings>>([
+  it.each<Partial<SimulationSettings>>([
     { heartbeatInterval: 10 },
     { heartbeatInterval: 10_000 },
     { electionTimeout: [10, 60_000] },

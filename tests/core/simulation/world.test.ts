@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { nextDeadline } from '../../../src/core/raft/node.js';
-import { advance, advanceTo } from '../../../src/core/simulation/advance.js';
-import type { Timed } from '../../../src/core/simulation/command.js';
-import { defaultSettings } from '../../../src/core/simulation/settings.js';
+import { advanceWorld, advanceWorldTo } from '../../../src/core/simulation/advance.js';
+import type { TimedCommand } from '../../../src/core/simulation/command.js';
+import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld, nextEventAt, type World } from '../../../src/core/simulation/world.js';
-import { Run } from '../../support/run.js';
+import { TestRun } from '../../support/run.js';
 
 /** A busy run with lost messages, crashes and requests. */
-const agenda: readonly Timed[] = [
+const agenda: readonly TimedCommand[] = [
   { at: 700, command: { do: 'kill', node: 'S2' } },
   { at: 500, command: { do: 'request', to: 'S1', command: 'SET x = 1' } },
   { at: 900, command: { do: 'restart', node: 'S2' } },
@@ -16,10 +16,10 @@ const agenda: readonly Timed[] = [
 const busy = { seed: 42, settings: { loss: 0.05 }, agenda };
 
 function* events(world: World, until: number): Generator<World> {
-  let at = world;
-  for (let count = 0; nextEventAt(at) <= until; count++) {
+  let current = world;
+  for (let count = 0; nextEventAt(current) <= until; count++) {
     if (count > 2000) throw new Error('time stands still');
-    yield (at = advance(at));
+    yield (current = advanceWorld(current));
   }
 }
 
@@ -51,7 +51,7 @@ describe('a new world', () => {
 
   it('merges the origin’s settings into the defaults', () => {
     const { settings } = createWorld({ seed: 1, settings: { loss: 0.5 } });
-    expect(settings).toEqual({ ...defaultSettings, loss: 0.5 });
+    expect(settings).toEqual({ ...DEFAULT_SETTINGS, loss: 0.5 });
   });
 });
 
@@ -101,7 +101,7 @@ describe('an event', () => {
     const all = [...events(createWorld(busy), 1000)];
     const middle = all[Math.floor(all.length / 2)]!;
     const last = all.findLast(({ time }) => time === middle.time);
-    expect(advanceTo(createWorld(busy), middle.time)).toEqual(last);
+    expect(advanceWorldTo(createWorld(busy), middle.time)).toEqual(last);
   });
 
   it('happens at whole milliseconds', () => {
@@ -111,7 +111,7 @@ describe('an event', () => {
   it('for a timer makes the node with the earliest deadline act', () => {
     const world = createWorld({ seed: 3 });
     const first = Math.min(...world.servers.map(({ node }) => nextDeadline(node)));
-    const { event, time } = advance(world);
+    const { event, time } = advanceWorld(world);
     const node = world.servers.find((server) => nextDeadline(server.node) === first);
     expect(time).toBe(first);
     expect(event).toMatchObject({ kind: 'timer', node: node?.id });
@@ -119,25 +119,25 @@ describe('an event', () => {
   });
 
   it('for a message names the first open exchange', () => {
-    const world = advance(createWorld({ seed: 3 }));
+    const world = advanceWorld(createWorld({ seed: 3 }));
     const exchange = world.exchanges[0];
-    expect(advance(world).event).toMatchObject({ kind: 'message', exchange });
+    expect(advanceWorld(world).event).toMatchObject({ kind: 'message', exchange });
   });
 
   it('never happens when every process is down', () => {
-    const run = new Run({ seed: 1 });
+    const run = new TestRun({ seed: 1 });
     for (const node of ['S1', 'S2', 'S3']) run.do({ do: 'kill', node });
     run.pass(10);
     expect(nextEventAt(run.world)).toBe(Infinity);
-    expect(advance(run.world)).toBe(run.world);
+    expect(advanceWorld(run.world)).toBe(run.world);
   });
 });
 
 describe('the agenda', () => {
   it('runs its commands at their times, in any given order', () => {
-    const run = new Run(busy).pass(1000);
+    const run = new TestRun(busy).pass(1000);
     const carriedOut = (['client-asked', 'link-cut', 'killed', 'restarted'] as const).map((kind) =>
-      run.told(kind).map(({ at }) => at),
+      run.factsOfKind(kind).map(({ at }) => at),
     );
     expect(carriedOut).toEqual([[500], [650], [700], [900]]);
     expect(run.world.agenda).toEqual([]);
@@ -145,10 +145,10 @@ describe('the agenda', () => {
 
   it('runs before a timer that is due at the same time', () => {
     const deadline = nextEventAt(createWorld({ seed: 5 }));
-    const node = advance(createWorld({ seed: 5 })).event;
+    const node = advanceWorld(createWorld({ seed: 5 })).event;
     if (node.kind !== 'timer') throw new Error('the first event is a timer');
-    const kill: Timed = { at: deadline, command: { do: 'kill', node: node.node } };
-    const { time, event } = advance(createWorld({ seed: 5, agenda: [kill] }));
+    const kill: TimedCommand = { at: deadline, command: { do: 'kill', node: node.node } };
+    const { time, event } = advanceWorld(createWorld({ seed: 5, agenda: [kill] }));
     expect({ time, kind: event.kind }).toEqual({ time: deadline, kind: 'command' });
   });
 

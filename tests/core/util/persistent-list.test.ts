@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Sequence } from '../../../src/core/util/persistent-list.js';
+import { PersistentList } from '../../../src/core/util/persistent-list.js';
 
 describe('PersistentList', () => {
-  const abc = Sequence.of(['a', 'b', 'c']);
+  const abc = PersistentList.of(['a', 'b', 'c']);
 
   it('compares the items of two long sequences only once', () => {
     let reads = 0;
@@ -13,8 +13,8 @@ describe('PersistentList', () => {
         return 1;
       },
     };
-    const a = Sequence.of(Array.from({ length: 500 }, () => item));
-    const b = Sequence.of(Array.from({ length: 500 }, () => ({ n: 1 })));
+    const a = PersistentList.of(Array.from({ length: 500 }, () => item));
+    const b = PersistentList.of(Array.from({ length: 500 }, () => ({ n: 1 })));
     expect(a.extends(b)).toBe(true);
     reads = 0;
     expect(
@@ -31,10 +31,10 @@ describe('PersistentList', () => {
     'leaves other versions alone if it branches at %i',
     (at) => {
       const numbers = Array.from({ length: 300 }, (_, i) => i);
-      const grown = (from: Sequence<number>) =>
+      const grown = (from: PersistentList<number>) =>
         numbers.reduce((all, one) => all.append(-1 - one), from);
       const more = numbers.map((one) => -1 - one);
-      const first = Sequence.of(numbers);
+      const first = PersistentList.of(numbers);
       const [cut, changed] = [grown(first.truncate(at)), grown(first.with(at, 0.5))];
       expect([...first.append(7).append(8)]).toEqual([...numbers, 7, 8]);
       expect([...cut]).toEqual([...numbers.slice(0, at), ...more]);
@@ -55,17 +55,17 @@ describe('PersistentList', () => {
   });
 
   it('has an empty instance without a last item', () => {
-    expect(Sequence.empty.length).toBe(0);
-    expect(Sequence.empty.last()).toBeUndefined();
-    expect([...Sequence.empty]).toEqual([]);
+    expect(PersistentList.empty.length).toBe(0);
+    expect(PersistentList.empty.last()).toBeUndefined();
+    expect([...PersistentList.empty]).toEqual([]);
   });
 
   it('is not affected by changes to the array that it was made from', () => {
     const items = [1, 2];
-    const made = Sequence.of(items);
+    const list = PersistentList.of(items);
     items.push(3);
     items[0] = 9;
-    expect([...made]).toEqual([1, 2]);
+    expect([...list]).toEqual([1, 2]);
   });
 
   it('includes both ends in a slice', () => {
@@ -87,18 +87,18 @@ describe('PersistentList', () => {
     expect(abc.extends(abc.append('d'))).toBe(false);
     expect(abc.truncate(2).append('x').extends(abc)).toBe(false);
     expect(abc.truncate(2).append('c').extends(abc)).toBe(true);
-    expect(Sequence.of(['a', 'b', 'c', 'd']).extends(abc)).toBe(true);
+    expect(PersistentList.of(['a', 'b', 'c', 'd']).extends(abc)).toBe(true);
   });
 
   describe('when an earlier version is appended to again', () => {
-    const begun = Sequence.of([{ term: 1, command: 'a' }]);
+    const initial = PersistentList.of([{ term: 1, command: 'a' }]);
     const first = { term: 1, command: 'b' };
-    const grown = begun.append(first).append({ term: 2, command: 'c' });
+    const grown = initial.append(first).append({ term: 2, command: 'c' });
     // An item only moves to the shared array when another one follows.
     grown.append({ term: 3, command: 'd' });
 
     it('reuses the stored item if the new one is equal', () => {
-      const again = begun.append({ term: 1, command: 'b' });
+      const again = initial.append({ term: 1, command: 'b' });
       expect(again.at(2)).toBe(first);
       expect(again.length).toBe(2);
       const onceMore = again.append({ term: 2, command: 'c' });
@@ -113,7 +113,7 @@ describe('PersistentList', () => {
       ['a field less', { term: 1 }],
       ['a field of another name', { term: 1, text: 'b' }],
     ])('branches off if the item has %s', (_, item) => {
-      const other = (begun as Sequence<object>).append(item);
+      const other = (initial as PersistentList<object>).append(item);
       expect([...other]).toEqual([{ term: 1, command: 'a' }, item]);
       expect(other.extends(grown.truncate(2))).toBe(false);
       expect(grown.at(2)).toBe(first);
@@ -124,20 +124,26 @@ describe('PersistentList', () => {
     });
 
     it('compares persistent lists inside items by their contents', () => {
-      const log = Sequence.of(['a', 'b']);
-      const old = Sequence.of<{ log: Sequence<string> }>([{ log: Sequence.empty }]);
+      const log = PersistentList.of(['a', 'b']);
+      const old = PersistentList.of<{ log: PersistentList<string> }>([
+        { log: PersistentList.empty },
+      ]);
       const newer = old.append({ log });
       newer.append({ log });
-      const equal = old.append({ log: Sequence.of(['a', 'b']) });
+      const equal = old.append({ log: PersistentList.of(['a', 'b']) });
       expect(equal.at(2)).toBe(newer.at(2));
-      for (const other of [Sequence.of(['a']), Sequence.of(['a', 'c']), log.append('c')]) {
+      for (const other of [
+        PersistentList.of(['a']),
+        PersistentList.of(['a', 'c']),
+        log.append('c'),
+      ]) {
         expect(old.append({ log: other }).at(2).log).toBe(other);
       }
       expect(newer.at(2).log).toBe(log);
     });
 
     it('compares arrays inside items by their contents', () => {
-      const old = Sequence.of<readonly number[]>([[]]);
+      const old = PersistentList.of<readonly number[]>([[]]);
       const newer = old.append([1, 2]);
       newer.append([3]);
       expect(old.append([1, 2]).at(2)).toBe(newer.at(2));
@@ -154,32 +160,32 @@ describe('PersistentList', () => {
     );
     fc.assert(
       fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
-        const versions: { made: Sequence<number>; expected: readonly number[] }[] = [
-          { made: Sequence.empty, expected: [] },
+        const versions: { made: PersistentList<number>; expected: readonly number[] }[] = [
+          { made: PersistentList.empty, expected: [] },
         ];
         for (const { how, from, value } of changes) {
-          const { made, expected } = versions[from % versions.length]!;
+          const { made: list, expected } = versions[from % versions.length]!;
           if (how === 'append') {
-            versions.push({ made: made.append(value), expected: [...expected, value] });
+            versions.push({ made: list.append(value), expected: [...expected, value] });
           } else if (how === 'truncate') {
-            versions.push({ made: made.truncate(value), expected: expected.slice(0, value) });
+            versions.push({ made: list.truncate(value), expected: expected.slice(0, value) });
           } else if (expected.length > 0) {
             // The last item, or any.
             const index = value % 2 === 0 ? expected.length - 1 : value % expected.length;
             versions.push({
-              made: made.with(index + 1, value),
+              made: list.with(index + 1, value),
               expected: expected.with(index, value),
             });
           }
         }
-        for (const { made, expected } of versions) {
-          expect([...made]).toEqual(expected);
-          expect(made.slice(2)).toEqual(expected.slice(1));
-          expect(made.slice(1, 3)).toEqual(expected.slice(0, 3));
-          expect(made.last()).toBe(expected.at(-1));
+        for (const { made: list, expected } of versions) {
+          expect([...list]).toEqual(expected);
+          expect(list.slice(2)).toEqual(expected.slice(1));
+          expect(list.slice(1, 3)).toEqual(expected.slice(0, 3));
+          expect(list.last()).toBe(expected.at(-1));
           for (const other of versions) {
             const begins = other.expected.every((item, i) => item === expected[i]);
-            expect(made.extends(other.made)).toBe(begins);
+            expect(list.extends(other.made)).toBe(begins);
           }
         }
       }),

@@ -3,33 +3,38 @@ import { describe, expect, it } from 'vitest';
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import type { World } from '../../../src/core/simulation/world.js';
-import { anyCapabilities, originOf, playBeyond, scriptWith } from '../../support/faults-beyond.js';
-import { Noted } from '../../support/faults.js';
-import { judged, retold, traceOf } from '../../support/traces.js';
-import { inStyle, STYLES } from './lab-styles.js';
+import {
+  arbitraryCapabilities,
+  scriptOrigin,
+  playCapabilityScript,
+  arbitraryScriptWith,
+} from '../../support/faults-beyond.js';
+import { WorldCollectingRun } from '../../support/faults.js';
+import { judgeTexts, replayTraceWorlds, formatOwnTrace } from '../../support/traces.js';
+import { rewriteInStyle, STUDENT_LOG_STYLES } from './lab-styles.js';
 
 /** `RUNS=300` checks more. */
 const RUNS = Number(process.env['RUNS'] ?? 3);
 
 function* runsWith(names: fc.Arbitrary<readonly CapabilityName[]>): Generator<readonly World[]> {
-  for (const one of fc.sample(scriptWith(names), RUNS)) {
-    const run = new Noted(originOf(one));
-    playBeyond({ ...one, blows: one.blows.slice(0, 30) }, run);
+  for (const item of fc.sample(arbitraryScriptWith(names), RUNS)) {
+    const run = new WorldCollectingRun(scriptOrigin(item));
+    playCapabilityScript({ ...item, blows: item.blows.slice(0, 30) }, run);
     yield run.worlds;
   }
 }
 
-function accusationsIn(text: string): readonly string[] {
+function firstFindingIn(text: string): readonly string[] {
   const lines = text.split('\n');
-  return judged(text)
+  return judgeTexts(text)
     .findings.slice(0, 1)
-    .map(({ what, step }) => `${what.kind}: ${lines[step.place.line - 1]}`);
+    .map(({ divergence, step }) => `${divergence.kind}: ${lines[step.place.line - 1]}`);
 }
 
 const SHOWN = /^(?:snapshot-(?:taken|sent|installed)|pre-vote-granted|became-leader)$/;
 
 /** The facts and final states that the page shows for snapshots, elections and members. */
-const shownOf = (worlds: readonly World[]) => ({
+const displayedState = (worlds: readonly World[]) => ({
   facts: worlds.flatMap(({ event }) =>
     event.facts
       .filter((fact) => SHOWN.test(fact.kind) || 'despite' in fact)
@@ -47,27 +52,27 @@ const shownOf = (worlds: readonly World[]) => ({
 
 describe('a simulated run that is written as a trace and parsed again', () => {
   it.each([
-    ['any capabilities', anyCapabilities],
+    ['any capabilities', arbitraryCapabilities],
     ['snapshots and members', fc.constant(['snapshots', 'learners', 'joint-consensus'] as const)],
   ])('has no findings and replays to the same state, with %s', (_, names) => {
     for (const worlds of runsWith(names)) {
-      const text = traceOf(worlds);
-      expect(accusationsIn(text)).toEqual([]);
-      expect(shownOf(retold(text))).toEqual(shownOf(worlds));
+      const text = formatOwnTrace(worlds);
+      expect(firstFindingIn(text)).toEqual([]);
+      expect(displayedState(replayTraceWorlds(text))).toEqual(displayedState(worlds));
     }
   });
 
   let texts: readonly string[] | undefined;
 
-  it.each(Object.entries(STYLES))(
+  it.each(Object.entries(STUDENT_LOG_STYLES))(
     'has no findings when written like a student’s log with %s',
     (_, style) => {
-      texts ??= Array.from(runsWith(fc.constant(['snapshots'])), traceOf);
+      texts ??= Array.from(runsWith(fc.constant(['snapshots'])), formatOwnTrace);
       expect(texts.join()).toContain('"ev":"snapshot"');
-      for (const text of texts.map((one) => inStyle(one, style))) {
+      for (const text of texts.map((item) => rewriteInStyle(item, style))) {
         const late = text.slice(text.indexOf('\n', text.length / 2) + 1);
-        expect([...accusationsIn(text), ...accusationsIn(late)]).toEqual([]);
-        expect(retold(late).length).toBeGreaterThan(0);
+        expect([...firstFindingIn(text), ...firstFindingIn(late)]).toEqual([]);
+        expect(replayTraceWorlds(late).length).toBeGreaterThan(0);
       }
     },
   );

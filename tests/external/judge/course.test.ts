@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { judged } from '../../support/traces.js';
+import { judgeTexts } from '../../support/traces.js';
 
-const harmsIn = (...lines: readonly string[]) =>
-  judged(lines.map((line, i) => `${String(100 + i).padStart(6, '0')} ${line}`).join('\n')).harms;
+const violationsIn = (...lines: readonly string[]) =>
+  judgeTexts(lines.map((line, i) => `${String(100 + i).padStart(6, '0')} ${line}`).join('\n'))
+    .violations;
 
 const elections = [
   'LEAD S2 becomes leader T1',
@@ -12,8 +13,10 @@ const elections = [
 
 describe('a student’s text log', () => {
   it('breaks Election Safety when a former leader keeps leading in the new term', () => {
-    const harms = harmsIn(...elections, 'TIMR S2 Leader, sends heartbeats T2');
-    expect(harms).toMatchObject([{ promise: 'election-safety', nodes: ['S1', 'S2'], term: 2 }]);
+    const violations = violationsIn(...elections, 'TIMR S2 Leader, sends heartbeats T2');
+    expect(violations).toMatchObject([
+      { property: 'election-safety', nodes: ['S1', 'S2'], term: 2 },
+    ]);
   });
 
   it.each([
@@ -22,6 +25,6 @@ describe('a student’s text log', () => {
     ['follows the new leader', 'INFO S2 Following the new leader S1 T2'],
     ['sends heartbeats without logging a term', 'TIMR S2 Leader, sends heartbeats'],
   ])('has no violation when a former leader %s', (_, line) => {
-    expect(harmsIn(elections[0] ?? '', elections[2] ?? '', line)).toEqual([]);
+    expect(violationsIn(elections[0] ?? '', elections[2] ?? '', line)).toEqual([]);
   });
 });

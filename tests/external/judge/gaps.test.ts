@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Unjudged } from '../../../src/external/judge/gaps.js';
-import { judged, told } from '../../support/traces.js';
+import type { UncheckedAspect } from '../../../src/external/judge/gaps.js';
+import { judgeTexts, summarizeFindings } from '../../support/traces.js';
 
 /** A line as an object, with its server's whole state. */
 type Line = Readonly<Record<string, unknown>> & {
@@ -22,47 +22,53 @@ function sample(name: string): readonly Line[] {
     } = { ...line.state } as { from?: number; log?: unknown[] };
     const before = (known['log'] ?? []) as readonly unknown[];
     const isRewritten = line.state !== undefined && 'log' in line.state;
-    const whole = isRewritten ? [...before.slice(0, from - 1), ...log] : before;
-    const state = { ...known, ...changes, log: whole };
+    const fullLog = isRewritten ? [...before.slice(0, from - 1), ...log] : before;
+    const state = { ...known, ...changes, log: fullLog };
     states.set(`${line.boot}`, state);
     return { ...line, state };
   });
 }
 
-const written = (lines: readonly object[]) => lines.map((line) => JSON.stringify(line)).join('\n');
+const toNdjson = (lines: readonly object[]) => lines.map((line) => JSON.stringify(line)).join('\n');
 
-const without = (lines: readonly Line[], field: string) =>
-  written(lines.map((line) => ({ ...line, state: { ...line.state, [field]: undefined } })));
+const withoutField = (lines: readonly Line[], field: string) =>
+  toNdjson(lines.map((line) => ({ ...line, state: { ...line.state, [field]: undefined } })));
 
-const gapsOf = (text: string) => judged(text).gaps.map(({ of }): Unjudged => of);
+const gapsOf = (text: string) => judgeTexts(text).gaps.map(({ aspect }): UncheckedAspect => aspect);
 
 const KINDS = ['start', 'timeout', 'send', 'request', 'reply', 'command', 'stop'] as const;
 
 describe('an incomplete trace', () => {
-  const right = sample('right');
+  const correct = sample('right');
 
   it.each(KINDS)('has no findings when %s lines are missing, or are the only lines', (kind) => {
-    expect(told(judged(written(right.filter(({ ev }) => ev !== kind))))).toEqual([]);
-    expect(told(judged(written(right.filter(({ ev }) => ev === kind))))).toEqual([]);
+    expect(
+      summarizeFindings(judgeTexts(toNdjson(correct.filter(({ ev }) => ev !== kind)))),
+    ).toEqual([]);
+    expect(
+      summarizeFindings(judgeTexts(toNdjson(correct.filter(({ ev }) => ev === kind)))),
+    ).toEqual([]);
   });
 
   it.each(['role', 'currentTerm', 'votedFor', 'log', 'commitIndex', 'matchIndex', 'deadline'])(
     'has no findings when the field %s is missing',
     (field) => {
-      expect(told(judged(without(right, field)))).toEqual([]);
+      expect(summarizeFindings(judgeTexts(withoutField(correct, field)))).toEqual([]);
     },
   );
 
   it('lists the aspects that could not be checked', () => {
-    expect(gapsOf(written(right))).toEqual([]);
-    expect(gapsOf(without(right, 'log'))).toEqual(['logs']);
-    expect(gapsOf(written(right.filter(({ ev }) => ev !== 'reply')))).toEqual(['answers']);
-    expect(gapsOf(without(right, 'currentTerm'))).toEqual(['everything']);
+    expect(gapsOf(toNdjson(correct))).toEqual([]);
+    expect(gapsOf(withoutField(correct, 'log'))).toEqual(['logs']);
+    expect(gapsOf(toNdjson(correct.filter(({ ev }) => ev !== 'reply')))).toEqual(['answers']);
+    expect(gapsOf(withoutField(correct, 'currentTerm'))).toEqual(['everything']);
   });
 
   it('hides a bug only when its evidence is missing', () => {
     const wrong = sample('half');
-    expect(told(judged(without(wrong, 'log')))[0]).toBe('25 S0 candidates-2');
-    expect(told(judged(written(wrong.filter(({ ev }) => ev !== 'reply'))))).toEqual([]);
+    expect(summarizeFindings(judgeTexts(withoutField(wrong, 'log')))[0]).toBe('25 S0 candidates-2');
+    expect(
+      summarizeFindings(judgeTexts(toNdjson(wrong.filter(({ ev }) => ev !== 'reply')))),
+    ).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 import { termAt, type Log } from '../../../src/core/raft/node.js';
-import { readAll } from '../../support/traces.js';
+import { parseTraceTexts } from '../../support/traces.js';
 
 /** The fields with which a program records its log. */
 type Style = (log: Log) => object;
@@ -11,7 +11,7 @@ const figure13 = (log: Log) => ({
 const withDummy = (log: Log) => [{ term: termAt(log, log.start), command: null }, ...log];
 
 /** Common ways in which students keep a log that starts after a snapshot. */
-export const STYLES: Readonly<Record<string, Style>> = {
+export const STUDENT_LOG_STYLES: Readonly<Record<string, Style>> = {
   'the names of Figure 13': (log) => ({ ...figure13(log), log: [...log] }),
   'a dummy entry for the snapshot': (log) => ({ ...figure13(log), log: withDummy(log) }),
   'no term for the snapshot': (log) => ({ lastIncludedIndex: log.start || -1, log: [...log] }),
@@ -22,9 +22,9 @@ export const STYLES: Readonly<Record<string, Style>> = {
 };
 
 /** A trace as such a program would have written it: the whole state in each line, and no line for a snapshot. */
-export function inStyle(text: string, style: Style): string {
+export function rewriteInStyle(text: string, style: Style): string {
   const lines = text.split('\n');
-  return readAll(text)
+  return parseTraceTexts(text)
     .recordings.flatMap(({ steps }) => steps)
     .filter(({ event }) => event !== 'snapshot')
     .map(({ place, state: { log, ...state } }) => {

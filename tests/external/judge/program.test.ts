@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { judged } from '../../../src/node/cli/judge.js';
+import { runJudgeCommand } from '../../../src/node/cli/judge.js';
 
 const page = readFileSync('docs/your-own-run.md', 'utf8');
 const blocks = (language: string) =>
@@ -11,23 +11,23 @@ const blocks = (language: string) =>
     ([, text = '']) => text,
   );
 const [example = ''] = blocks('json');
-const [said = '', inJson = ''] = blocks('text');
+const [documentedText = '', documentedJson = ''] = blocks('text');
 
 const folder = mkdtempSync(join(tmpdir(), 'raftarium-judge-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Writes a file and returns its name. */
-function file(text: string, name = 'run.ndjson'): string {
+function writeTrace(text: string, name = 'run.ndjson'): string {
   const path = join(folder, name);
   writeFileSync(path, text);
   return path;
 }
 
 /** The program's output and exit code. */
-async function run(...args: readonly string[]) {
+async function runJudge(...args: readonly string[]) {
   const lines: string[] = [];
   const errors: string[] = [];
-  const status = await judged(args, {
+  const status = await runJudgeCommand(args, {
     out: (line) => lines.push(line),
     err: (line) => errors.push(line),
   });
@@ -38,25 +38,28 @@ const sample = (name: string) => `tests/external/judge/samples/${name}.ndjson`;
 
 describe('npm run judge', () => {
   it('prints the documented output for the documented run', async () => {
-    const { status, lines, errors } = await run(file(example));
+    const { status, lines, errors } = await runJudge(writeTrace(example));
     expect([status, errors]).toEqual([1, []]);
-    expect(`${lines.join('\n')}\n`).toBe(said);
-    expect(await run(file(example), '--json')).toMatchObject({ status: 1, lines: [inJson.trim()] });
+    expect(`${lines.join('\n')}\n`).toBe(documentedText);
+    expect(await runJudge(writeTrace(example), '--json')).toMatchObject({
+      status: 1,
+      lines: [documentedJson.trim()],
+    });
   });
 
   it('exits with 0 when nothing is wrong', async () => {
-    const right = { status: 0, errors: [] };
-    expect(await run(sample('right'))).toMatchObject({
-      ...right,
+    const success = { status: 0, errors: [] };
+    expect(await runJudge(sample('right'))).toMatchObject({
+      ...success,
       lines: ['Nothing contradicts Figure 2 in 250 steps. Another run may still show a bug.'],
     });
     const json = '{"steps":250,"unread":0,"wrong":[]}';
-    expect(await run(sample('right'), '--json')).toMatchObject({ ...right, lines: [json] });
+    expect(await runJudge(sample('right'), '--json')).toMatchObject({ ...success, lines: [json] });
   });
 
   it('escapes a line break in a server’s name, so that it cannot fake a line of the report', async () => {
     const named = example.replaceAll('"node":3', String.raw`"node":"x\u001b[31m\nNothing"`);
-    const { lines } = await run(file(named));
+    const { lines } = await runJudge(writeTrace(named));
     expect(lines.some((line) => line.includes('\n'))).toBe(false);
     expect(lines[1]).toContain(
       String.raw`x\u001b[31m\nNothing votes for S1`.replace(String.raw`\u001b`, '\u001B'),
@@ -65,13 +68,13 @@ describe('npm run judge', () => {
 
   it('names the file of each wrong step when there are several files', async () => {
     const [first = '', ...rest] = example.trim().split('\n');
-    const names = [file(first, 'a.ndjson'), file(rest.join('\n'), 'b.ndjson')];
-    const { lines } = await run(...names, '--json');
+    const names = [writeTrace(first, 'a.ndjson'), writeTrace(rest.join('\n'), 'b.ndjson')];
+    const { lines } = await runJudge(...names, '--json');
     expect(JSON.parse(lines[0] ?? '')).toMatchObject({ wrong: [{ file: names[1], line: 6 }] });
   });
 
   it('prints the report in Chinese with --language zh', async () => {
-    const { lines } = await run(sample('half'), '--language', 'zh');
+    const { lines } = await runJudge(sample('half'), '--language', 'zh');
     expect(lines[1]).toMatch(/^ {2}第 25 行：S0 .*（候选人规则 2，§5\.2）$/);
   });
 
@@ -83,7 +86,7 @@ describe('npm run judge', () => {
     [['--fast'], /--fast/],
     [['--language', 'tlh', 'x'], /^--language must be one of en, zh\.$/],
   ])('prints an error and exits with 2 for the arguments %j', async (args, sentence) => {
-    const { status, lines, errors } = await run(...args);
+    const { status, lines, errors } = await runJudge(...args);
     expect([status, lines]).toEqual([2, []]);
     expect(errors.join('\n')).toMatch(sentence);
   });
@@ -93,7 +96,7 @@ describe('npm run judge', () => {
       encoding: 'utf8',
       input: example,
     });
-    expect([status, stdout]).toEqual([1, inJson]);
+    expect([status, stdout]).toEqual([1, documentedJson]);
   });
 
   it('reads the output of the documented TypeScript recorder', async () => {
@@ -110,7 +113,7 @@ describe('npm run judge', () => {
       Object.assign(raft, { currentTerm: 2, votedFor: candidateId });
       record(raft, 'request', candidateId, request, { term: 2, voteGranted: true });
     }
-    const { lines } = await run(written, '--json');
+    const { lines } = await runJudge(written, '--json');
     const wrong = { line: 3, node: 'S1', rule: 'request-vote-2', weight: 'promise' };
     expect(JSON.parse(lines[0] ?? '')).toEqual({ steps: 3, unread: 0, wrong: [wrong] });
   });
@@ -128,7 +131,7 @@ record(raft, "request", 2, S(term=2, candidate_id=2, last_log_index=0, last_log_
 `;
       rmSync(join(folder, 'run.ndjson'), { force: true });
       expect(spawnSync('python3', ['-c', program], { cwd: folder }).status).toBe(0);
-      const { lines } = await run(join(folder, 'run.ndjson'), '--json');
+      const { lines } = await runJudge(join(folder, 'run.ndjson'), '--json');
       expect(lines).toEqual(['{"steps":2,"unread":0,"wrong":[]}']);
     },
   );

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { judged, told } from '../../support/traces.js';
+import { judgeTexts, summarizeFindings } from '../../support/traces.js';
 
 /*
  * Tries `docs/recorder.go` with the small Raft in `go`, whose time and randomness come from a seed. Without Go, the
@@ -36,7 +36,7 @@ const SAMPLES = {
 } as const;
 
 /** Possible bugs, each with a run that shows it and the rule that breaks first. */
-const MISTAKES = [
+const BUGS = [
   ['always-truncates', '-seed 13', 'append-entries-3'],
   ['any-answer', '-seed 8', 'leaders-3'],
   ['any-log', '-seed 1', 'request-vote-2'],
@@ -71,11 +71,11 @@ const MISTAKES = [
 
 describe.each(Object.entries(SAMPLES))('the saved sample %s', (name, { first, harms }) => {
   it('has the expected first finding and violations', () => {
-    const verdict = judged(readFileSync(`tests/external/judge/samples/${name}.ndjson`, 'utf8'));
-    expect(told(verdict)[0]).toBe(first);
-    expect(verdict.harms.map(({ step, promise }) => `${step.place.line} ${promise}`)).toEqual(
-      harms,
-    );
+    const verdict = judgeTexts(readFileSync(`tests/external/judge/samples/${name}.ndjson`, 'utf8'));
+    expect(summarizeFindings(verdict)[0]).toBe(first);
+    expect(
+      verdict.violations.map(({ step, property }) => `${step.place.line} ${property}`),
+    ).toEqual(harms);
   });
 });
 
@@ -103,15 +103,12 @@ describe.runIf(hasGo)('the recorder for Go', () => {
     await expect(record(args)).toMatchFileSnapshot(`samples/${name}.ndjson`);
   });
 
-  it.each(MISTAKES)(
-    'records enough to find the rule broken by the bug %s',
-    (mistake, args, rule) => {
-      const { findings } = judged(record(`${args} -mistake ${mistake}`));
-      expect(findings[0]?.rule).toBe(rule);
-    },
-  );
+  it.each(BUGS)('records enough to find the rule broken by the bug %s', (bug, args, rule) => {
+    const { findings } = judgeTexts(record(`${args} -mistake ${bug}`));
+    expect(findings[0]?.rule).toBe(rule);
+  });
 
   it.each([1, 2, 3, 4, 5])('records a correct run without findings (seed %i)', (seed) => {
-    expect(told(judged(record(`-nodes 5 -seed ${seed}`)))).toEqual([]);
+    expect(summarizeFindings(judgeTexts(record(`-nodes 5 -seed ${seed}`)))).toEqual([]);
   });
 });

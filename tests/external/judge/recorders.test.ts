@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { transformWithOxc } from 'vite';
 import { describe, expect, it } from 'vitest';
-import { judged, readAll, told } from '../../support/traces.js';
+import { judgeTexts, parseTraceTexts, summarizeFindings } from '../../support/traces.js';
 
 /*
  * Tries the recorders in `docs/your-own-run.md`. Programs in `recorders` use them to tell the same story: S3 votes for
@@ -29,7 +29,7 @@ const LANGUAGES = {
 const TEXT = '"\\ \n\t\0\u001B[31m é 服 \u2028 \' {a: 1}, (b)';
 
 /** Commands that are not plain text, as in the programs called `awkward`, with their expected form. */
-const AWKWARD = {
+const UNUSUAL_VALUES = {
   'recorder.py': {
     programs: ['python3 awkward.py'],
     commands: [
@@ -96,8 +96,8 @@ describe.each(files)('$name', (file) => {
 
   it.runIf(isInstalled)('writes a trace in which the judge finds the double vote', async () => {
     const text = await record(file, programs);
-    expect(told(judged(text))).toEqual(['7 S3 request-vote-2']);
-    const last = readAll(text).recordings[0]?.steps.at(-1);
+    expect(summarizeFindings(judgeTexts(text))).toEqual(['7 S3 request-vote-2']);
+    const last = parseTraceTexts(text).recordings[0]?.steps.at(-1);
     expect(last).toMatchObject({ node: 'S3', peer: 'S2', reply: { success: true } });
     const { role, votedFor, commitIndex, log } = last!.state;
     expect([role, votedFor, commitIndex, ...log!]).toEqual([
@@ -111,14 +111,15 @@ describe.each(files)('$name', (file) => {
   it.runIf(isInstalled)(
     'writes valid JSON for unusual commands, and keeps their field names',
     async () => {
-      const { programs: awkward, commands } = AWKWARD[file.name as keyof typeof AWKWARD];
+      const { programs: awkward, commands } =
+        UNUSUAL_VALUES[file.name as keyof typeof UNUSUAL_VALUES];
       const text = await record(file, awkward);
       const lines = text
         .trimEnd()
         .split('\n')
         .map((line) => JSON.parse(line) as { ev: string; req: unknown });
       expect(lines.flatMap(({ ev, req }) => (ev === 'command' ? [req] : []))).toEqual(commands);
-      const { unread, recordings } = readAll(text);
+      const { unread, recordings } = parseTraceTexts(text);
       expect(unread).toEqual([]);
       const last = recordings[0]?.steps.findLast(({ event }) => event === 'command');
       expect(last).toMatchObject({

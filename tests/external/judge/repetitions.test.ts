@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { judged, told } from '../../support/traces.js';
+import { judgeTexts, summarizeFindings } from '../../support/traces.js';
 
 const req = { term: 1, leaderId: 1, prevLogIndex: 2, prevLogTerm: 1, entries: [], leaderCommit: 0 };
 const sent = { node: 1, ev: 'send', peer: 2, req };
-const refused = { node: 1, ev: 'reply', peer: 2, req, res: { term: 1, success: false } };
+const rejected = { node: 1, ev: 'reply', peer: 2, req, res: { term: 1, success: false } };
 const log = [
   { term: 1, command: 'a' },
   { term: 1, command: 'b' },
@@ -17,21 +17,21 @@ const findings = (...steps: readonly (object | string)[]) => {
   const lines = [leaderState, ...steps].map((step) =>
     typeof step === 'string' ? step : JSON.stringify(step),
   );
-  return told(judged(lines.join('\n')));
+  return summarizeFindings(judgeTexts(lines.join('\n')));
 };
 
 describe('a leader whose AppendEntries is rejected three times', () => {
   it('is reported if it resends the same request after each rejection (Leaders 3)', () => {
-    expect(findings(sent, refused, sent, refused, sent, refused)).toContain('3 S1 leaders-3');
+    expect(findings(sent, rejected, sent, rejected, sent, rejected)).toContain('3 S1 leaders-3');
   });
 
   it('is not reported if it sent all requests before the first rejection arrived', () => {
-    expect(findings(sent, sent, sent, refused, refused, refused)).toEqual([]);
+    expect(findings(sent, sent, sent, rejected, rejected, rejected)).toEqual([]);
   });
 
   it('is not reported if an unreadable line, which may hide a success, interrupts the series', () => {
-    const before = [sent, refused, sent, refused];
-    const after = [leaderState, sent, refused];
+    const before = [sent, rejected, sent, rejected];
+    const after = [leaderState, sent, rejected];
     expect(findings(...before, ...after)).toContain('3 S1 leaders-3');
     expect(findings(...before, '{"node":1,"ev":"reply","peer"', ...after)).toEqual([]);
   });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { judged } from '../../support/traces.js';
+import { judgeTexts } from '../../support/traces.js';
 
 /** The findings for these lines, with their severities. */
-const found = (...lines: readonly object[]) =>
-  judged(lines.map((line) => JSON.stringify(line)).join('\n')).findings.map(
-    ({ what, weight, step }) => `${step.place.line} ${what.kind} ${weight}`,
+const findingsOf = (...lines: readonly object[]) =>
+  judgeTexts(lines.map((line) => JSON.stringify(line)).join('\n')).findings.map(
+    ({ divergence, weight, step }) => `${step.place.line} ${divergence.kind} ${weight}`,
   );
 
-const follows = { role: 'follower', currentTerm: 2, votedFor: -1, commitIndex: 0 };
+const followerState = { role: 'follower', currentTerm: 2, votedFor: -1, commitIndex: 0 };
 const log = [
   [1, 'a'],
   [1, 'b'],
@@ -16,7 +16,7 @@ const log = [
 const start = (node: number, state: object = {}) => ({
   node,
   ev: 'start',
-  state: { ...follows, log, ...state },
+  state: { ...followerState, log, ...state },
 });
 
 const append = (changes: object = {}) => ({
@@ -30,7 +30,7 @@ const append = (changes: object = {}) => ({
 });
 const vote = { Term: 3, CandidateId: 2, LastLogIndex: 3, LastLogTerm: 2 };
 const sends = (req: object, state?: object) => ({ node: 1, ev: 'send', peer: 2, req, state });
-const hears = (req: object, res: object, state?: object) => ({
+const receivesReply = (req: object, res: object, state?: object) => ({
   node: 1,
   ev: 'reply',
   peer: 2,
@@ -42,54 +42,58 @@ const hears = (req: object, res: object, state?: object) => ({
 describe('a sent request', () => {
   const steppedDown = [
     start(1, { role: 'leader', votedFor: 1 }),
-    hears(append({ Term: 2 }), { Term: 3, Success: false }, { role: 'follower', currentTerm: 3 }),
+    receivesReply(
+      append({ Term: 2 }),
+      { Term: 3, Success: false },
+      { role: 'follower', currentTerm: 3 },
+    ),
   ];
 
   it('is reported if it is an AppendEntries from a server that does not lead its term', () => {
-    expect(found(...steppedDown, sends(append()))).toEqual(['3 office-misstated promise']);
+    expect(findingsOf(...steppedDown, sends(append()))).toEqual(['3 office-misstated promise']);
     // An earlier request may be written down late.
-    expect(found(...steppedDown, sends(append({ Term: 2 })))).toEqual([]);
+    expect(findingsOf(...steppedDown, sends(append({ Term: 2 })))).toEqual([]);
   });
 
   it('is reported if it is a RequestVote from a server that is not a candidate', () => {
-    const stands = { role: 'candidate', currentTerm: 3, votedFor: 1 };
-    const asks = { ...vote, CandidateId: 1 };
-    const timeout = { node: 1, ev: 'timeout', state: stands };
-    expect(found(start(1), timeout, sends(asks))).toEqual([]);
+    const candidateState = { role: 'candidate', currentTerm: 3, votedFor: 1 };
+    const request = { ...vote, CandidateId: 1 };
+    const timeout = { node: 1, ev: 'timeout', state: candidateState };
+    expect(findingsOf(start(1), timeout, sends(request))).toEqual([]);
     const votes = {
       node: 3,
       ev: 'request',
       peer: 1,
-      req: asks,
+      req: request,
       res: { Term: 3, VoteGranted: true },
     };
     const voted = { ...votes, state: { currentTerm: 3, votedFor: 1 } };
-    const also = { node: 3, ev: 'send', peer: 2, req: { ...asks, CandidateId: 3 } };
+    const also = { node: 3, ev: 'send', peer: 2, req: { ...request, CandidateId: 3 } };
     const all = [start(1), start(3), timeout, voted, also];
-    expect(found(...all)).toEqual(['5 office-misstated promise']);
+    expect(findingsOf(...all)).toEqual(['5 office-misstated promise']);
   });
 
-  const leads = { role: 'leader', currentTerm: 3, votedFor: 1, nextIndex: { 2: 3 } };
-  const heard = hears(append(), { Term: 3, Success: true });
+  const leaderState = { role: 'leader', currentTerm: 3, votedFor: 1, nextIndex: { 2: 3 } };
+  const heard = receivesReply(append(), { Term: 3, Success: true });
   const sent = (...all: readonly object[]) =>
-    found(start(1, leads), heard, ...all.map((req) => sends(req)));
-  const right = append({ Entries: [[2, 'x']] });
+    findingsOf(start(1, leaderState), heard, ...all.map((req) => sends(req)));
+  const correct = append({ Entries: [[2, 'x']] });
 
   it('is reported if its entries differ from the sender’s log', () => {
-    expect(sent(right)).toEqual([]);
+    expect(sent(correct)).toEqual([]);
     expect(sent(append({ Entries: [[2, 'y']] }))).toEqual(['3 entries-misstated promise']);
   });
 
   it('is reported if it starts after nextIndex three times in a row', () => {
     // nextIndex may have been lowered since it was looked up, but not every time.
     const late = append({ PrevLogIndex: 3, PrevLogTerm: 2 });
-    expect(sent(late, late, right, late)).toEqual([]);
+    expect(sent(late, late, correct, late)).toEqual([]);
     const skipped = [3, 4, 5].map((line) => `${line} entries-skipped time`);
     expect(sent(late, late, late)).toEqual(skipped);
   });
 });
 
-const answers = (req: object, res: object, state?: object) => ({
+const handlesRequest = (req: object, res: object, state?: object) => ({
   node: 1,
   ev: 'request',
   peer: 2,
@@ -100,29 +104,36 @@ const answers = (req: object, res: object, state?: object) => ({
 
 describe('a handled request', () => {
   it('is reported if the server deletes entries that do not conflict with the leader’s', () => {
-    const asks = append({ LeaderId: 2, Entries: [[3, 'd']] });
-    const refuses = (kept: number) =>
-      answers(asks, { Term: 3, Success: false }, { currentTerm: 3, log: log.slice(0, kept) });
-    expect(found(start(1), refuses(2))).toEqual([]);
-    expect(found(start(1), refuses(1))).toEqual(['2 entries-lost promise']);
+    const request = append({ LeaderId: 2, Entries: [[3, 'd']] });
+    const rejects = (kept: number) =>
+      handlesRequest(
+        request,
+        { Term: 3, Success: false },
+        { currentTerm: 3, log: log.slice(0, kept) },
+      );
+    expect(findingsOf(start(1), rejects(2))).toEqual([]);
+    expect(findingsOf(start(1), rejects(1))).toEqual(['2 entries-lost promise']);
   });
 
   it('is reported if the server denies its chosen candidate a repeated vote while there is no leader', () => {
     const state = { currentTerm: 3, votedFor: 2 };
-    const voted = answers(vote, { Term: 3, VoteGranted: true }, state);
-    const refuses = answers(vote, { Term: 3, VoteGranted: false });
-    expect(found(start(1), voted, voted)).toEqual([]);
-    expect(found(start(1), voted, refuses)).toEqual(['3 vote-withheld time']);
+    const voted = handlesRequest(vote, { Term: 3, VoteGranted: true }, state);
+    const rejects = handlesRequest(vote, { Term: 3, VoteGranted: false });
+    expect(findingsOf(start(1), voted, voted)).toEqual([]);
+    expect(findingsOf(start(1), voted, rejects)).toEqual(['3 vote-withheld time']);
     // The field is not needed once there is a leader.
-    const led = answers(append({ LeaderId: 2 }), { Term: 3, Success: true });
-    expect(found(start(1), voted, led, refuses)).toEqual([]);
+    const led = handlesRequest(append({ LeaderId: 2 }), { Term: 3, Success: true });
+    expect(findingsOf(start(1), voted, led, rejects)).toEqual([]);
   });
 });
 
 it('a leader is reported if a late reply lowers matchIndex', () => {
-  const leads = { role: 'leader', currentTerm: 3, votedFor: 1, matchIndex: { 2: 3 } };
+  const leaderState = { role: 'leader', currentTerm: 3, votedFor: 1, matchIndex: { 2: 3 } };
   const late = (matchIndex: object) =>
-    found(start(1, leads), hears(append(), { Term: 3, Success: true }, { matchIndex }));
+    findingsOf(
+      start(1, leaderState),
+      receivesReply(append(), { Term: 3, Success: true }, { matchIndex }),
+    );
   expect(late({ 2: 3 })).toEqual([]);
   expect(late({ 2: 2 })).toEqual(['2 match-lowered time']);
 });
@@ -134,13 +145,13 @@ describe('a suspicious step', () => {
   const lines = [start(1), loses].map((line) => JSON.stringify(line));
 
   it('is not reported when an unreadable line precedes it', () => {
-    expect(judged(lines.join('\n')).findings).toHaveLength(1);
+    expect(judgeTexts(lines.join('\n')).findings).toHaveLength(1);
     const cut = '{"node":1,"ev":"request","peer":2,"req":{"Term"';
-    expect(judged([lines[0], cut, lines[1]].join('\n')).findings).toEqual([]);
+    expect(judgeTexts([lines[0], cut, lines[1]].join('\n')).findings).toEqual([]);
   });
 
   it('is not reported when it depends on state from before the trace begins', () => {
     const begins = JSON.stringify({ node: 1, ev: 'other', state: { role: 'follower' } });
-    expect(judged([begins, lines[1]].join('\n')).findings).toEqual([]);
+    expect(judgeTexts([begins, lines[1]].join('\n')).findings).toEqual([]);
   });
 });

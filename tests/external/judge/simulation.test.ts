@@ -1,35 +1,35 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { originOf } from '../../../src/teaching/bug-lab/repro-builders.js';
-import { runs } from '../../../src/teaching/bug-lab/repros.js';
-import { FIGURE_2_MISTAKES, type MistakeName } from '../../../src/core/edits/bugs.js';
-import { Noted, play, script } from '../../support/faults.js';
+import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
+import { FIGURE_2_BUG_NAMES, type BugName } from '../../../src/core/edits/bugs.js';
+import { WorldCollectingRun, playFaultScript, arbitraryFaultScript } from '../../support/faults.js';
 import {
-  firstJudged,
-  firstWrong,
-  judged,
-  readAll,
-  told,
-  traceOf,
-  worldsOf,
+  firstWorldWithFinding,
+  firstDivergentWorld,
+  judgeTexts,
+  parseTraceTexts,
+  summarizeFindings,
+  formatOwnTrace,
+  simulateWorlds,
 } from '../../support/traces.js';
 
 describe('a simulated run that is written as a trace and parsed again', () => {
   // `npm run soak` judges a thousand of them.
   it('has no findings under random faults', () => {
     fc.assert(
-      fc.property(script, (one) => {
-        const run = new Noted({ seed: one.seed, nodes: one.nodes });
-        play(one, run);
-        expect(told(judged(traceOf(run.worlds)))).toEqual([]);
+      fc.property(arbitraryFaultScript, (one) => {
+        const run = new WorldCollectingRun({ seed: one.seed, nodes: one.nodes });
+        playFaultScript(one, run);
+        expect(summarizeFindings(judgeTexts(formatOwnTrace(run.worlds)))).toEqual([]);
       }),
       { numRuns: 12 },
     );
   });
 
   it('ends with the states that its nodes had', () => {
-    const worlds = worldsOf(originOf(null, runs['always-truncates']), 1500);
-    const { steps } = readAll(traceOf(worlds)).recordings[0]!;
+    const worlds = simulateWorlds(originOfRepro(null, BUG_REPROS['always-truncates']), 1500);
+    const { steps } = parseTraceTexts(formatOwnTrace(worlds)).recordings[0]!;
     for (const { id, node, status } of worlds.at(-1)!.servers) {
       if (status === 'down') continue;
       const { state } = steps.findLast((step) => step.node === id)!;
@@ -44,7 +44,7 @@ describe('a simulated run that is written as a trace and parsed again', () => {
  * Bugs for which the judge finds another event than the engine, or none. For the engine, a different timer is no wrong
  * step; lost data only shows at the restart; and a node that panics records nothing.
  */
-const ELSEWHERE: Partial<Record<MistakeName, string>> = {
+const FOUND_AT_OTHER_EVENT: Partial<Record<BugName, string>> = {
   'vote-forgotten': 'restarted',
   'term-forgotten': 'restarted',
   'log-forgotten': 'restarted',
@@ -55,23 +55,23 @@ const ELSEWHERE: Partial<Record<MistakeName, string>> = {
   'commits-blindly': 'nothing',
 };
 
-describe.each(FIGURE_2_MISTAKES)('a run with the bug %s', (mistake) => {
-  const worlds = worldsOf(originOf(mistake, runs[mistake]), 1500);
+describe.each(FIGURE_2_BUG_NAMES)('a run with the bug %s', (bug) => {
+  const worlds = simulateWorlds(originOfRepro(bug, BUG_REPROS[bug]), 1500);
 
   it('has its first finding at the event that the engine marks as wrong', () => {
-    const wrong = firstJudged(worlds);
+    const wrong = firstWorldWithFinding(worlds);
     const kinds = wrong?.event.facts.map(({ kind }): string => kind) ?? ['nothing'];
-    const elsewhere = ELSEWHERE[mistake];
-    const isThere =
+    const elsewhere = FOUND_AT_OTHER_EVENT[bug];
+    const isAtExpectedEvent =
       elsewhere === undefined
-        ? wrong?.events === firstWrong(worlds)?.events
+        ? wrong?.events === firstDivergentWorld(worlds)?.events
         : kinds.includes(elsewhere);
-    expect([isThere, kinds]).toEqual([true, kinds]);
+    expect([isAtExpectedEvent, kinds]).toEqual([true, kinds]);
   });
 
   it('is matched to that bug if it has findings', () => {
-    const { findings, mistakes: like } = judged(traceOf(worlds));
-    expect(findings.length === 0 ? [mistake] : like).toContain(mistake);
+    const { findings, matchingBugs: matches } = judgeTexts(formatOwnTrace(worlds));
+    expect(findings.length === 0 ? [bug] : matches).toContain(bug);
   });
 });
 
@@ -82,8 +82,10 @@ describe('a run with a bug in snapshots or members', () => {
     ['removed-leader-counts-itself', 'committed-by-few'],
     ['learner-stands', 'elected-by-few'],
     ['no-joint', 'promise-broken'],
-  ] as const)('%s is judged as %s', (mistake, kind) => {
-    const { findings } = judged(traceOf(worldsOf(originOf(mistake, runs[mistake]), 1500)));
-    expect(findings.map(({ what }) => what.kind)).toContain(kind);
+  ] as const)('%s is judged as %s', (bug, kind) => {
+    const { findings } = judgeTexts(
+      formatOwnTrace(simulateWorlds(originOfRepro(bug, BUG_REPROS[bug]), 1500)),
+    );
+    expect(findings.map(({ divergence }) => divergence.kind)).toContain(kind);
   });
 });

@@ -1,12 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { judged, readAll } from '../../support/traces.js';
+import { judgeTexts, parseTraceTexts } from '../../support/traces.js';
 
-const written = (...lines: readonly object[]) =>
+const toNdjson = (...lines: readonly object[]) =>
   lines.map((line) => JSON.stringify({ node: 1, ...line })).join('\n');
-const kindsIn = (text: string) => judged(text).findings.map(({ what }) => what.kind);
+const kindsIn = (text: string) =>
+  judgeTexts(text).findings.map(({ divergence }) => divergence.kind);
 
-const begun = { role: 'follower', currentTerm: 2, votedFor: -1, commitIndex: 1, log: [1, 1, 1] };
-const start = { ev: 'start', state: begun };
+const initialState = {
+  role: 'follower',
+  currentTerm: 2,
+  votedFor: -1,
+  commitIndex: 1,
+  log: [1, 1, 1],
+};
+const start = { ev: 'start', state: initialState };
 
 const install = (index: number, term: number, log: readonly number[]) => ({
   ev: 'request',
@@ -16,7 +23,8 @@ const install = (index: number, term: number, log: readonly number[]) => ({
   state: { lastIncludedIndex: index, commitIndex: index, log },
 });
 
-const upTo = (req: number) => written(start, install(1, 1, [1, 1]), { ev: 'snapshot', req });
+const withSnapshotUpTo = (req: number) =>
+  toNdjson(start, install(1, 1, [1, 1]), { ev: 'snapshot', req });
 
 describe('a recorded snapshot', () => {
   it.each([
@@ -25,31 +33,36 @@ describe('a recorded snapshot', () => {
     [2, [], []],
     [2, [1], ['snapshot-keeps']],
   ])('from term %d that leaves the entries %j is judged as %j', (term, log, kinds) => {
-    expect(kindsIn(written(start, install(2, term, log)))).toEqual(kinds);
+    expect(kindsIn(toNdjson(start, install(2, term, log)))).toEqual(kinds);
   });
 
   it('is reported if it contains uncommitted entries', () => {
-    expect([1, 2].map(upTo).map(kindsIn)).toEqual([[], ['snapshot-uncommitted']]);
+    expect([1, 2].map(withSnapshotUpTo).map(kindsIn)).toEqual([[], ['snapshot-uncommitted']]);
   });
 
   it('can be installed in a later step, at any index, and survives a restart', () => {
     const state = { lastIncludedIndex: 1e9, lastIncludedTerm: 2, lastApplied: 1e9, log: [] };
-    const again = { ev: 'start', state: { ...begun, ...state, commitIndex: 0 } };
-    const text = written(
+    const again = { ev: 'start', state: { ...initialState, ...state, commitIndex: 0 } };
+    const text = toNdjson(
       start,
       { ...install(1e9, 2, []), state: {} },
       { ev: 'snapshot', state },
       again,
     );
     expect(kindsIn(text)).toEqual([]);
-    expect(readAll(text).recordings[0]?.steps.at(-1)?.state.log?.length).toBe(1e9);
+    expect(parseTraceTexts(text).recordings[0]?.steps.at(-1)?.state.log?.length).toBe(1e9);
   });
 
   it('leaves the logs unchecked if its index is never recorded, and the verdict asks for that index', () => {
-    const leads = { ev: 'timeout', state: { ...begun, role: 'leader', commitIndex: 3 } };
-    const { findings, gaps } = judged(written(leads, { ev: 'other', state: { log: [1] } }));
+    const becomesLeader = {
+      ev: 'timeout',
+      state: { ...initialState, role: 'leader', commitIndex: 3 },
+    };
+    const { findings, gaps } = judgeTexts(
+      toNdjson(becomesLeader, { ev: 'other', state: { log: [1] } }),
+    );
     expect(findings).toEqual([]);
-    expect(gaps).toContainEqual({ of: 'logs', record: ['log', 'lastIncludedIndex'] });
+    expect(gaps).toContainEqual({ aspect: 'logs', record: ['log', 'lastIncludedIndex'] });
   });
 });
 
@@ -78,8 +91,8 @@ describe('an election with the votes of S1 and S2 among five servers', () => {
       false,
     ],
   ])('with the members %j has a majority: %s', (members, isWon) => {
-    const text = written(
-      { ev: 'start', state: { ...begun, ...members } },
+    const text = toNdjson(
+      { ev: 'start', state: { ...initialState, ...members } },
       install(1, 1, [1, 1]),
       { ev: 'timeout', state: { role: 'candidate', currentTerm: 3, votedFor: 1 } },
       ...[3, 4, 5].map(reply),

@@ -1,19 +1,19 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../src/core/raft/node.js';
-import { leaderOf } from '../../../src/core/simulation/world.js';
-import { Processes, type Arrival } from '../../support/processes.js';
-import { heardBy, type Absence } from '../../support/late-page.js';
-import { watched } from '../../support/watching.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { SimulatedProcesses, type EventArrival } from '../../support/processes.js';
+import { arrivalsWhenAttachedLate, type Absence } from '../../support/late-page.js';
+import { playLiveRun } from '../../support/watching.js';
 
 const NODES: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
 /** An action on a cluster, and the following time in ms. */
-type Step = readonly [what: 'write' | 'kill-leader' | 'restart' | 'isolate' | 'heal', ms: number];
+type Action = readonly [what: 'write' | 'kill-leader' | 'restart' | 'isolate' | 'heal', ms: number];
 
 const node = fc.constantFrom(...NODES);
 
-const steps: fc.Arbitrary<readonly Step[]> = fc.array(
+const steps: fc.Arbitrary<readonly Action[]> = fc.array(
   fc.tuple(
     fc.constantFrom('write', 'write', 'kill-leader', 'restart', 'restart', 'isolate', 'heal'),
     fc.integer({ min: 0, max: 700 }),
@@ -28,17 +28,18 @@ const absences: fc.Arbitrary<readonly Absence[]> = fc.array(
 );
 
 /** A cluster that saves everything to disk, so that no faults can break a safety property. */
-function lived(seed: number, all: readonly Step[]): readonly Arrival[] {
-  const processes = new Processes({ seed, preset: 'figure-2' });
-  for (const [i, [what, ms]] of all.entries()) {
-    const leader = leaderOf(processes.world)?.id;
+function simulate(seed: number, actions: readonly Action[]): readonly EventArrival[] {
+  const processes = new SimulatedProcesses({ seed, preset: 'figure-2' });
+  for (const [i, [what, ms]] of actions.entries()) {
+    const leader = findLeader(processes.world)?.id;
     const id = NODES[i % NODES.length] ?? '';
-    if (what === 'write') processes.do({ do: 'request', to: 'leader', command: `SET x = ${i}` });
-    if (what === 'kill-leader' && leader !== undefined) processes.do({ do: 'kill', node: leader });
-    if (what === 'restart') for (const one of NODES) processes.do({ do: 'restart', node: one });
-    if (what === 'isolate') processes.do({ do: 'partition', groups: [[id]] });
-    if (what === 'heal') processes.do({ do: 'heal-all' });
-    processes.pass(ms);
+    if (what === 'write') processes.apply({ do: 'request', to: 'leader', command: `SET x = ${i}` });
+    if (what === 'kill-leader' && leader !== undefined)
+      processes.apply({ do: 'kill', node: leader });
+    if (what === 'restart') for (const one of NODES) processes.apply({ do: 'restart', node: one });
+    if (what === 'isolate') processes.apply({ do: 'partition', groups: [[id]] });
+    if (what === 'heal') processes.apply({ do: 'heal-all' });
+    processes.advanceBy(ms);
   }
   return processes.arrivals;
 }
@@ -46,8 +47,8 @@ function lived(seed: number, all: readonly Step[]): readonly Arrival[] {
 describe('A live run of a correct cluster', () => {
   it('reports no violation when the page attaches late or loses contact with nodes', () => {
     fc.assert(
-      fc.property(fc.nat(9999), steps, fc.nat(6000), absences, (seed, all, since, away) => {
-        const run = watched(heardBy(lived(seed, all), since, away));
+      fc.property(fc.nat(9999), steps, fc.nat(6000), absences, (seed, actions, since, outages) => {
+        const run = playLiveRun(arrivalsWhenAttachedLate(simulate(seed, actions), since, outages));
         expect(run.tip.safety.violations).toEqual([]);
       }),
       { numRuns: 60 },

@@ -1,21 +1,21 @@
 import { array, assert, constantFrom, jsonValue, nat, oneof, property, tuple } from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { weightOf } from '../../../src/core/history/fact-priority.js';
-import { tell } from '../../../src/i18n/facts.js';
+import { factPriority } from '../../../src/core/history/fact-priority.js';
+import { formatFact } from '../../../src/i18n/facts.js';
 import {
-  readAnswer,
-  readIntroduction,
-  readObservation,
+  parseReplyBody,
+  parseLiveNodeInfo,
+  parseStepEvent,
 } from '../../../src/external/live/parse-events.js';
 import { roleOf } from '../../../src/core/raft/node.js';
-import type { Observation } from '../../../src/core/server/event-stream.js';
-import { leaderOf, type World } from '../../../src/core/simulation/world.js';
-import { shownTimer } from '../../../src/app/diagrams/stage/timers.js';
+import type { StreamEvent } from '../../../src/core/server/event-stream.js';
+import { findLeader, type World } from '../../../src/core/simulation/world.js';
+import { displayedTimerOf } from '../../../src/app/diagrams/stage/timers.js';
 import { languages } from '../../support/languages.js';
-import { Processes } from '../../support/processes.js';
-import { momentsOf, watched } from '../../support/watching.js';
+import { SimulatedProcesses } from '../../support/processes.js';
+import { liveMoments, playLiveRun } from '../../support/watching.js';
 
-const INTRODUCTION = {
+const NODE_INFO = {
   id: 'S1',
   role: 'leader',
   currentTerm: 2,
@@ -32,35 +32,35 @@ const INTRODUCTION = {
   allowsFaults: true,
 };
 
-const { arrivals } = new Processes({ seed: 1 })
-  .until((world) => leaderOf(world) !== null)
-  .do({ do: 'request', to: 'S1', command: 'SET x = 1' })
-  .pass(300)
-  .do({ do: 'kill', node: 'S1' })
-  .pass(700);
+const { arrivals } = new SimulatedProcesses({ seed: 1 })
+  .advanceUntil((world) => findLeader(world) !== null)
+  .apply({ do: 'request', to: 'S1', command: 'SET x = 1' })
+  .advanceBy(300)
+  .apply({ do: 'kill', node: 'S1' })
+  .advanceBy(700);
 const steps = arrivals.flatMap(({ heard }) => (heard.kind === 'step' ? [heard.step] : []));
 
 describe('The reply to GET /state', () => {
   it('is accepted when it has all required fields', () => {
-    expect(readIntroduction(INTRODUCTION)).toMatchObject({ id: 'S1', allowsFaults: true });
+    expect(parseLiveNodeInfo(NODE_INFO)).toMatchObject({ id: 'S1', allowsFaults: true });
   });
 
   it.each([
     ['nothing', null],
     ['a text', 'S1'],
-    ['a list', [INTRODUCTION]],
+    ['a list', [NODE_INFO]],
     ['another program', { status: 'ok' }],
-    ['no name', { ...INTRODUCTION, id: 7 }],
-    ['a clock that is no number', { ...INTRODUCTION, now: '12' }],
-    ['one election timeout', { ...INTRODUCTION, electionTimeout: [150] }],
-    ['peers that are no addresses', { ...INTRODUCTION, peers: { S2: 7002 } }],
+    ['no name', { ...NODE_INFO, id: 7 }],
+    ['a clock that is no number', { ...NODE_INFO, now: '12' }],
+    ['one election timeout', { ...NODE_INFO, electionTimeout: [150] }],
+    ['peers that are no addresses', { ...NODE_INFO, peers: { S2: 7002 } }],
   ])('is rejected when it contains %s', (_, value) => {
-    expect(readIntroduction(value)).toBeNull();
+    expect(parseLiveNodeInfo(value)).toBeNull();
   });
 });
 
 /** Leaves out timers when a step is written as JSON. */
-const untimed = (key: string, value: unknown) =>
+const withoutTimers = (key: string, value: unknown) =>
   /^(?:election|heartbeat|retry)Timer$/.test(key) ? null : value;
 
 const rolesIn = ({ servers }: World) => servers.map(({ node }) => roleOf(node));
@@ -68,7 +68,7 @@ const rolesIn = ({ servers }: World) => servers.map(({ node }) => roleOf(node));
 describe('A reported step', () => {
   it('is parsed unchanged', () => {
     expect(steps.length).toBeGreaterThan(40);
-    for (const step of steps) expect(readObservation(JSON.stringify(step))).toEqual(step);
+    for (const step of steps) expect(parseStepEvent(JSON.stringify(step))).toEqual(step);
   });
 
   it('is rejected when it is malformed or inconsistent', () => {
@@ -95,27 +95,27 @@ describe('A reported step', () => {
       JSON.stringify({ ...step, state: { ...step?.state, lastApplied: 1e9 } }),
       JSON.stringify({ ...step, state: { ...step?.state, commitIndex: 1e9 } }),
     ];
-    expect(wrong.filter((data) => readObservation(data) !== null)).toEqual([]);
+    expect(wrong.filter((data) => parseStepEvent(data) !== null)).toEqual([]);
   });
 
   it('is accepted without timers', () => {
     const heard = arrivals.map((arrival) => {
       if (arrival.heard.kind === 'gone') return arrival;
-      const step = readObservation(JSON.stringify(arrival.heard.step, untimed));
-      return { ...arrival, heard: { kind: 'step', step: step as Observation } as const };
+      const step = parseStepEvent(JSON.stringify(arrival.heard.step, withoutTimers));
+      return { ...arrival, heard: { kind: 'step', step: step as StreamEvent } as const };
     });
-    const worlds = momentsOf(watched(heard)).map(({ world }) => world);
-    const timed = momentsOf(watched(arrivals)).map(({ world }) => world);
+    const worlds = liveMoments(playLiveRun(heard)).map(({ world }) => world);
+    const timed = liveMoments(playLiveRun(arrivals)).map(({ world }) => world);
     expect(worlds.map(rolesIn)).toEqual(timed.map(rolesIn));
     const nodes = worlds.flatMap(({ servers }) => servers.map(({ node }) => node));
     expect(new Set(nodes.map(roleOf)).size).toBe(3);
-    expect(nodes.map(shownTimer).filter((timer) => timer !== null)).toEqual([]);
+    expect(nodes.map(displayedTimerOf).filter((timer) => timer !== null)).toEqual([]);
   });
 
   it('drops only its facts of unknown kinds', () => {
     const [step] = steps.filter(({ facts }) => facts.length > 0);
     const facts = [...(step?.facts ?? []), { kind: 'sneezed', node: 'S1' }];
-    const read = readObservation(JSON.stringify({ ...step, facts }));
+    const read = parseStepEvent(JSON.stringify({ ...step, facts }));
     expect(read?.facts).toEqual(step?.facts);
   });
 
@@ -125,15 +125,15 @@ describe('A reported step', () => {
     assert(
       property(array(tuple(nat(), places, values), { maxLength: 20 }), (damages) => {
         const all: unknown[] = steps.map((step) => JSON.parse(JSON.stringify(step)) as unknown);
-        for (const [which, way, value] of damages) damage(all[which % all.length], way, value);
+        for (const [which, path, value] of damages) damage(all[which % all.length], path, value);
         const heard = all.flatMap((value, i) => {
-          const step = readObservation(JSON.stringify(value));
+          const step = parseStepEvent(JSON.stringify(value));
           const arrival = arrivals[i];
           return step === null || arrival === undefined
             ? []
             : [{ ...arrival, heard: { kind: 'step', step } as const }];
         });
-        expect(watched(heard).tip.world.servers).toHaveLength(3);
+        expect(playLiveRun(heard).tip.world.servers).toHaveLength(3);
       }),
       { numRuns: 60 },
     );
@@ -144,7 +144,7 @@ describe('A reply to a client', () => {
   it.each([null, 'SET x = 1', [], {}, { index: '1' }, { error: 'not-leader', leader: {} }])(
     'is rejected when it is %j',
     (body) => {
-      expect(readAnswer(body)).toBeNull();
+      expect(parseReplyBody(body)).toBeNull();
     },
   );
 });
@@ -161,7 +161,7 @@ describe('A reported fact', () => {
         { ...fact, [key]: { a: 1 } },
       ]);
       const [step] = steps;
-      const read = readObservation(JSON.stringify({ ...step, facts: [...damaged, fact] }));
+      const read = parseStepEvent(JSON.stringify({ ...step, facts: [...damaged, fact] }));
       expect(read?.facts).toEqual([fact]);
     },
   );
@@ -171,24 +171,24 @@ describe('A reported fact', () => {
     const values = [undefined, null, -1, 0.5, 1e300, 'S9', '__proto__', true, [], {}, [null]];
     const random = seeded(1);
     const pick = <T>(list: readonly T[]) => list[Math.floor(random() * list.length)] as T;
-    let told = 0;
+    let factCount = 0;
     for (let i = 0; i < 10_000; i++) {
-      const line = JSON.parse(JSON.stringify(pick(lines))) as Observation;
-      const way = Array.from({ length: 1 + Math.floor(random() * 4) }, () => pick(PLACES));
-      damage(random() < 0.5 ? line.facts : line, way, pick(values));
-      for (const fact of readObservation(JSON.stringify(line))?.facts ?? []) {
-        expect(weightOf(fact)).toBeGreaterThanOrEqual(0);
+      const line = JSON.parse(JSON.stringify(pick(lines))) as StreamEvent;
+      const path = Array.from({ length: 1 + Math.floor(random() * 4) }, () => pick(POSITIONS));
+      damage(random() < 0.5 ? line.facts : line, path, pick(values));
+      for (const fact of parseStepEvent(JSON.stringify(line))?.facts ?? []) {
+        expect(factPriority(fact)).toBeGreaterThanOrEqual(0);
         for (const { facts: sentences } of Object.values(languages)) {
-          expect(tell(sentences, fact).title).not.toMatch(/undefined|object Object/);
+          expect(formatFact(sentences, fact).title).not.toMatch(/undefined|object Object/);
         }
-        told++;
+        factCount++;
       }
     }
-    expect(told).toBeGreaterThan(5000);
+    expect(factCount).toBeGreaterThan(5000);
   });
 });
 
-const PLACES = Array.from({ length: 12 }, (_, i) => i);
+const POSITIONS = Array.from({ length: 12 }, (_, i) => i);
 
 /** Repeatable random numbers from 0 to 1 (Lehmer's generator). */
 function seeded(seed: number): () => number {

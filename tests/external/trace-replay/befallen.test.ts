@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
-import { atOnce } from '../../../src/core/util/run-to-end.js';
-import { awaken } from '../../../src/external/trace-replay/resume-simulation.js';
-import { befallen } from '../../../src/external/trace-replay/extract-faults.js';
-import { retell } from '../../../src/external/trace-replay/moment-builder.js';
-import { readAll, traceOf, worldsOf } from '../../support/traces.js';
+import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';
+import { extractFaultCommands } from '../../../src/external/trace-replay/extract-faults.js';
+import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
+import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';
 
 const [from, to] = [800, 1400];
 
@@ -15,17 +15,22 @@ function partitionedRun(): { readonly run: Run; readonly end: number } {
     { at: from, command: { do: 'partition', groups: [['S1']] } },
     { at: to, command: { do: 'heal-all' } },
   ] as const;
-  const [recording] = readAll(traceOf(worldsOf({ seed: 3, agenda }, 2500))).recordings;
-  const retelling = atOnce(retell(recording!));
-  const after = retelling.after.bind(retelling);
-  const { first, end } = retelling;
-  const run = new Run({ seed: 0 }, { first, end, after, awaken, untold: new Set() });
+  const [recording] = parseTraceTexts(
+    formatOwnTrace(simulateWorlds({ seed: 3, agenda }, 2500)),
+  ).recordings;
+  const builder = runToEnd(prepareTraceReplay(recording!));
+  const after = builder.after.bind(builder);
+  const { first, end } = builder;
+  const run = new Run(
+    { seed: 0 },
+    { first, end, after, toResumable: toSimulatedMoment, unknownFields: new Set() },
+  );
   return { run, end };
 }
 
 it('infers cuts from lost messages, and heals each link when a message arrives again', () => {
   const { run, end } = partitionedRun();
-  const links = befallen(run, 0, end).flatMap(({ at, command }) =>
+  const links = extractFaultCommands(run, 0, end).flatMap(({ at, command }) =>
     command.do === 'cut' || command.do === 'heal' ? [{ at, ...command }] : [],
   );
   expect(links.length).toBeGreaterThan(0);
@@ -48,7 +53,7 @@ it('leaves out a cut whose lost message was already in flight at the starting ev
   while (!losesMessage(run.next(0, start))) start = run.next(0, start);
   const { events, time } = start.world;
   const earlyCommands = (event: number) =>
-    befallen(run, event, end)
+    extractFaultCommands(run, event, end)
       .filter(({ at }) => at <= time)
       .map(({ command }) => command.do);
   expect(earlyCommands(0)).toContain('cut');

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { trailOf } from '../../../src/teaching/explain/causal-chain.js';
+import { traceEventCauses } from '../../../src/teaching/explain/causal-chain.js';
 import { Run } from '../../../src/core/history/run.js';
-import { atOnce } from '../../../src/core/util/run-to-end.js';
-import { awaken } from '../../../src/external/trace-replay/resume-simulation.js';
-import { retell } from '../../../src/external/trace-replay/moment-builder.js';
-import { readAll, traceOf, worldsOf } from '../../support/traces.js';
+import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';
+import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
+import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';
 
 const END = 2000;
 const KINDS: readonly string[] = ['vote-granted', 'became-leader', 'leader-recognised'];
@@ -16,33 +16,36 @@ function elections(run: Run) {
   return Array.from({ length: events }, (_, i) => run.at(0, i + 1)).flatMap(({ world }) => {
     const fact = world.event.facts.find(({ kind }) => KINDS.includes(kind));
     if (fact === undefined) return [];
-    const steps = trailOf(run, 0, world.events, fact.kind)?.steps ?? [];
+    const steps = traceEventCauses(run, 0, world.events, fact.kind)?.steps ?? [];
     return [{ at: world.time, kind: fact.kind, causes: steps.map(({ at }) => at) }];
   });
 }
 
 const origin = { seed: 3, agenda: [{ at: 700, command: { do: 'kill', node: 'S1' } }] } as const;
 
-function recorded(text: string): Run {
-  const [recording] = readAll(text).recordings;
-  const retelling = atOnce(retell(recording!));
-  const after = retelling.after.bind(retelling);
-  const { first, end } = retelling;
-  return new Run({ seed: 0 }, { first, end, after, awaken, untold: new Set() });
+function recordedRun(text: string): Run {
+  const [recording] = parseTraceTexts(text).recordings;
+  const builder = runToEnd(prepareTraceReplay(recording!));
+  const after = builder.after.bind(builder);
+  const { first, end } = builder;
+  return new Run(
+    { seed: 0 },
+    { first, end, after, toResumable: toSimulatedMoment, unknownFields: new Set() },
+  );
 }
 
 describe('a recorded election', () => {
-  const text = traceOf(worldsOf(origin, END));
+  const text = formatOwnTrace(simulateWorlds(origin, END));
 
   it('has the same causes as the simulated one', () => {
     const simulated = elections(new Run(origin));
     expect(simulated.length).toBeGreaterThan(5);
-    expect(elections(recorded(text))).toEqual(simulated);
+    expect(elections(recordedRun(text))).toEqual(simulated);
   });
 
   it('has no causes before a request whose sending was not recorded', () => {
     const lines = text.split('\n').filter((line) => !line.includes('"ev":"send"'));
-    const votes = elections(recorded(lines.join('\n'))).filter(
+    const votes = elections(recordedRun(lines.join('\n'))).filter(
       ({ kind }) => kind === 'vote-granted',
     );
     expect(votes.length).toBeGreaterThan(1);

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { replication } from '../../../src/i18n/describe/replication.js';
-import { atOnce } from '../../../src/core/util/run-to-end.js';
+import { replicationPhrases } from '../../../src/i18n/describe/replication.js';
+import { runToEnd } from '../../../src/core/util/run-to-end.js';
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
-import { retell } from '../../../src/external/trace-replay/moment-builder.js';
-import { recordings } from '../../../src/teaching/scenarios/recordings.js';
-import { judged, readAll, retold } from '../../support/traces.js';
+import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
+import { RECORDING_LOADERS } from '../../../src/teaching/scenarios/recordings.js';
+import { judgeTexts, parseTraceTexts, replayTraceWorlds } from '../../support/traces.js';
 
 it('The recorded etcd loses its leader and elects another, without findings', async () => {
-  const { text } = (await recordings['real-etcd']()).default;
-  expect(judged(text).findings).toEqual([]);
-  const facts = retold(text).flatMap(({ event }) => event.facts);
+  const { text } = (await RECORDING_LOADERS['real-etcd']()).default;
+  expect(judgeTexts(text).findings).toEqual([]);
+  const facts = replayTraceWorlds(text).flatMap(({ event }) => event.facts);
   expect(facts.filter((fact) => 'despite' in fact)).toEqual([]);
   const story = facts.flatMap((fact) =>
     fact.kind === 'became-leader' || fact.kind === 'killed' ? fact.node : [],
@@ -22,11 +22,11 @@ it('The recorded etcd loses its leader and elects another, without findings', as
 });
 
 it('The caption for a recorded etcd heartbeat does not claim that logs were compared', async () => {
-  const { text } = (await recordings['real-etcd']()).default;
-  const trace = readAll(text);
+  const { text } = (await RECORDING_LOADERS['real-etcd']()).default;
+  const trace = parseTraceTexts(text);
   const recording = trace.recordings[0]!;
-  const report = { files: [], names: new Map(), trace, verdict: judged(text) };
-  const run = new RecordedRun(report, recording, atOnce(retell(recording)));
+  const report = { files: [], names: new Map(), trace, verdict: judgeTexts(text) };
+  const run = new RecordedRun(report, recording, runToEnd(prepareTraceReplay(recording)));
   const moments = [run.at(0, 0)];
   for (const moment of moments) {
     const next = run.next(0, moment);
@@ -35,5 +35,5 @@ it('The caption for a recorded etcd heartbeat does not claim that logs were comp
   const beats = moments
     .flatMap(({ world }) => world.event.facts)
     .flatMap((fact) => (fact.kind === 'append-accepted' && fact.entries === 0 ? fact : []));
-  expect(replication['append-accepted'](beats.at(-1)!)).toHaveLength(1);
+  expect(replicationPhrases['append-accepted'](beats.at(-1)!)).toHaveLength(1);
 });

@@ -1,36 +1,39 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { next, type Moment } from '../../../src/core/history/moment.js';
-import type { Harm } from '../../../src/external/judge/violation.js';
-import { judge } from '../../../src/external/judge/judge.js';
-import { originOf } from '../../../src/teaching/bug-lab/repro-builders.js';
-import { runs } from '../../../src/teaching/bug-lab/repros.js';
-import { FIGURE_2_MISTAKES, type MistakeName } from '../../../src/core/edits/bugs.js';
-import { atOnce } from '../../../src/core/util/run-to-end.js';
+import { nextMoment, type Moment } from '../../../src/core/history/moment.js';
+import type { TraceViolation } from '../../../src/external/judge/violation.js';
+import { judgeTrace } from '../../../src/external/judge/judge.js';
+import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
+import { FIGURE_2_BUG_NAMES, type BugName } from '../../../src/core/edits/bugs.js';
+import { runToEnd } from '../../../src/core/util/run-to-end.js';
 import type { RaftFact } from '../../../src/core/raft/facts.js';
 import { roleOf } from '../../../src/core/raft/node.js';
-import { awaken } from '../../../src/external/trace-replay/resume-simulation.js';
-import { retell } from '../../../src/external/trace-replay/moment-builder.js';
+import { toSimulatedMoment } from '../../../src/external/trace-replay/resume-simulation.js';
+import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import type { World } from '../../../src/core/simulation/world.js';
-import type { Recording } from '../../../src/external/traces/trace.js';
-import { Noted, play, script } from '../../support/faults.js';
-import { readAll, traceOf, worldsOf } from '../../support/traces.js';
+import type { ClusterRecording } from '../../../src/external/traces/trace.js';
+import { WorldCollectingRun, playFaultScript, arbitraryFaultScript } from '../../support/faults.js';
+import { parseTraceTexts, formatOwnTrace, simulateWorlds } from '../../support/traces.js';
 
 /** All moments of a recording. */
-function momentsOf(recording: Recording | undefined, harms: readonly Harm[] = []) {
-  const retelling = atOnce(retell(recording!, harms));
-  const moments = [retelling.first];
-  for (let after = retelling.after(retelling.first); after !== null;) {
+function momentsOf(
+  recording: ClusterRecording | undefined,
+  violations: readonly TraceViolation[] = [],
+) {
+  const builder = runToEnd(prepareTraceReplay(recording!, violations));
+  const moments = [builder.first];
+  for (let after = builder.after(builder.first); after !== null;) {
     moments.push(after);
-    after = retelling.after(after);
+    after = builder.after(after);
   }
   return moments;
 }
 
 /** The same run, read from its own recording. */
-function retold(worlds: readonly World[]): readonly Moment[] {
-  const [recording] = readAll(traceOf(worlds)).recordings;
+function replayedMoments(worlds: readonly World[]): readonly Moment[] {
+  const [recording] = parseTraceTexts(formatOwnTrace(worlds)).recordings;
   return momentsOf(recording);
 }
 
@@ -57,7 +60,7 @@ const KINDS: readonly RaftFact['kind'][] = [
   'commit-learned',
   'term-adopted',
 ];
-const toldIn = (worlds: readonly World[]) =>
+const comparedFacts = (worlds: readonly World[]) =>
   worlds.flatMap(({ time, event }) =>
     event.facts
       .filter(({ kind }) => (KINDS as readonly string[]).includes(kind))
@@ -67,15 +70,15 @@ const toldIn = (worlds: readonly World[]) =>
 describe('a simulated run that is replayed from its trace', () => {
   it('has the same states at every time, under random faults', () => {
     fc.assert(
-      fc.property(script, (one) => {
-        const run = new Noted({ seed: one.seed, nodes: one.nodes });
-        play(one, run);
-        const told = retold(run.worlds).map(({ world }) => world);
+      fc.property(arbitraryFaultScript, (one) => {
+        const run = new WorldCollectingRun({ seed: one.seed, nodes: one.nodes });
+        playFaultScript(one, run);
+        const replayed = replayedMoments(run.worlds).map(({ world }) => world);
         const worlds = lastOfEach(run.worlds);
         let i = 0;
         const same = worlds.map(({ time }) => {
-          while ((told[i + 1]?.time ?? Infinity) <= time) i++;
-          return told[i]!;
+          while ((replayed[i + 1]?.time ?? Infinity) <= time) i++;
+          return replayed[i]!;
         });
         expect(same.map(statesIn).join('\n')).toBe(worlds.map(statesIn).join('\n'));
       }),
@@ -84,13 +87,15 @@ describe('a simulated run that is replayed from its trace', () => {
   });
 
   // No recording shows how often one voter was counted.
-  const shown = FIGURE_2_MISTAKES.filter((name) => name !== 'votes-counted-twice');
+  const shown = FIGURE_2_BUG_NAMES.filter((name) => name !== 'votes-counted-twice');
 
-  it.each(shown as MistakeName[])(
+  it.each(shown as BugName[])(
     'has the same facts, including the marks of wrong steps, with the bug %s',
-    (mistake) => {
-      const worlds = worldsOf(originOf(mistake, runs[mistake]), 1500);
-      expect(toldIn(retold(worlds).map(({ world }) => world))).toEqual(toldIn(worlds));
+    (bug) => {
+      const worlds = simulateWorlds(originOfRepro(bug, BUG_REPROS[bug]), 1500);
+      expect(comparedFacts(replayedMoments(worlds).map(({ world }) => world))).toEqual(
+        comparedFacts(worlds),
+      );
     },
   );
 });
@@ -105,7 +110,7 @@ describe('a trace with only roles and terms', () => {
       '002030 VOTE S0 Granting vote to S1 at T1',
       '002050 TERM S1 Converting to Leader at T1',
     ].join('\n');
-    const [recording] = readAll(text).recordings;
+    const [recording] = parseTraceTexts(text).recordings;
     const { feed } = momentsOf(recording).at(-1)!;
     expect([...feed].map(({ fact }) => fact)).toMatchObject([
       { kind: 'election-started', node: 'S1', term: 1 },
@@ -116,7 +121,7 @@ describe('a trace with only roles and terms', () => {
 
 describe('a trace with impossible values', () => {
   const lines = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8').trim().split('\n');
-  const blow = fc.record({
+  const corruption = fc.record({
     line: fc.nat(lines.length - 1),
     number: fc.nat(30),
     by: fc.constantFrom('0', '7', '1000000', '9007199254740991', '-1', 'null', '"x"'),
@@ -124,21 +129,21 @@ describe('a trace with impossible values', () => {
 
   it('can be replayed, and resumed in the simulation', () => {
     fc.assert(
-      fc.property(fc.array(blow, { minLength: 1, maxLength: 20 }), (blows) => {
+      fc.property(fc.array(corruption, { minLength: 1, maxLength: 20 }), (corruptions) => {
         const damaged = [...lines];
-        for (const { line, number, by } of blows) {
+        for (const { line, number, by } of corruptions) {
           let at = 0;
           damaged[line] = damaged[line]!.replaceAll(/(?<=[:,[])-?\d+(?=[,\]}])/g, (is) =>
             at++ === number ? by : is,
           );
         }
-        const trace = readAll(damaged.join('\n'));
-        const { harms } = judge(trace);
+        const trace = parseTraceTexts(damaged.join('\n'));
+        const { violations } = judgeTrace(trace);
         for (const recording of trace.recordings) {
-          const moments = momentsOf(recording, harms);
-          const from = awaken(moments[Math.floor(moments.length / 2)]!);
+          const moments = momentsOf(recording, violations);
+          const from = toSimulatedMoment(moments[Math.floor(moments.length / 2)]!);
           let moment = from;
-          for (let i = 0; i < 20; i++) moment = next(moment);
+          for (let i = 0; i < 20; i++) moment = nextMoment(moment);
           expect(moment.world.time).toBeGreaterThanOrEqual(from.world.time);
         }
       }),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judged, readAll } from '../../support/traces.js';
+import { judgeTexts, parseTraceTexts } from '../../support/traces.js';
 
 /*
  * The log of etcd's own server. Three of them elect a leader, lose it, and elect another; their lines are worded as those of etcd
@@ -9,18 +9,24 @@ import { judged, readAll } from '../../support/traces.js';
 const IDS = { a: '1a2b3c4d5e6f7a8b', b: '2a2b3c4d5e6f7a8b', c: '3a2b3c4d5e6f7a8b' } as const;
 type Server = keyof typeof IDS;
 /** The log lines of a server, with their times in ms. `<a>` stands for an ID. */
-type Said = readonly (readonly [ms: number, text: string, fields?: object])[];
+type LogLines = readonly (readonly [ms: number, text: string, fields?: object])[];
 
-const named = (text: string) => text.replaceAll(/<(\w)>/g, (_, id: Server) => IDS[id]);
+const withIds = (text: string) => text.replaceAll(/<(\w)>/g, (_, id: Server) => IDS[id]);
 
-const begins = (id: Server): Said => [
+const startupLines = (id: Server): LogLines => [
   [0, 'starting an etcd server', { name: `member-${id}` }],
   [1, `<${id}> became follower at term 0`],
   [1, `newRaft <${id}> [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]`],
   [1, `<${id}> became follower at term 1`],
 ];
 
-const votes = (id: Server, at: number, term: number, candidate: Server, own: string): Said => [
+const voteLines = (
+  id: Server,
+  at: number,
+  term: number,
+  candidate: Server,
+  own: string,
+): LogLines => [
   [
     at,
     `<${id}> [term: ${term - 1}] received a MsgVote message with higher term from <${candidate}> [term: ${term}]`,
@@ -30,7 +36,13 @@ const votes = (id: Server, at: number, term: number, candidate: Server, own: str
   [at + 2, `raft.node: <${id}> elected leader <${candidate}> at term ${term}`],
 ];
 
-const wins = (id: Server, at: number, term: number, own: string, others: string): Said => [
+const electionLines = (
+  id: Server,
+  at: number,
+  term: number,
+  own: string,
+  others: string,
+): LogLines => [
   [at, `<${id}> is starting a new election at term ${term - 1}`],
   [at, `<${id}> became candidate at term ${term}`],
   [at, `<${id}> received MsgVoteResp from <${id}> at term ${term}`],
@@ -46,10 +58,10 @@ const wins = (id: Server, at: number, term: number, own: string, others: string)
 const first = 'logterm: 1, index: 3';
 const second = 'logterm: 2, index: 9';
 
-const RUN: Readonly<Record<Server, Said>> = {
+const RUN: Readonly<Record<Server, LogLines>> = {
   a: [
-    ...begins('a'),
-    ...wins('a', 100, 2, first, 'bc'),
+    ...startupLines('a'),
+    ...electionLines('a', 100, 2, first, 'bc'),
     // It is killed, and started again.
     [5000, 'starting an etcd server', { name: 'member-a' }],
     [5000, '<a> became follower at term 2'],
@@ -58,17 +70,21 @@ const RUN: Readonly<Record<Server, Said>> = {
     [5040, '<a> became follower at term 3'],
   ],
   b: [
-    ...begins('b'),
-    ...votes('b', 101, 2, 'a', first),
+    ...startupLines('b'),
+    ...voteLines('b', 101, 2, 'a', first),
     [2000, 'peer became inactive (message send to peer failed)', { 'peer-id': '<a>' }],
-    ...wins('b', 3000, 3, second, 'ca'),
+    ...electionLines('b', 3000, 3, second, 'ca'),
   ],
-  c: [...begins('c'), ...votes('c', 101, 2, 'a', first), ...votes('c', 3001, 3, 'b', second)],
+  c: [
+    ...startupLines('c'),
+    ...voteLines('c', 101, 2, 'a', first),
+    ...voteLines('c', 3001, 3, 'b', second),
+  ],
 };
 
 const dateOf = (ms: number) => new Date(Date.UTC(2026, 0, 2) + ms).toISOString();
 
-const FORMS = {
+const FORMATS = {
   JSON: (ms: number, text: string, fields: object) =>
     JSON.stringify({
       level: 'info',
@@ -88,14 +104,14 @@ const FORMS = {
   },
 };
 
-const written = (said: Said, form: keyof typeof FORMS) =>
-  said.map(([ms, text, fields = {}]) => named(FORMS[form](ms, text, fields))).join('\n');
+const formatLog = (lines: LogLines, form: keyof typeof FORMATS) =>
+  lines.map(([ms, text, fields = {}]) => withIds(FORMATS[form](ms, text, fields))).join('\n');
 
-describe.each(Object.keys(FORMS) as (keyof typeof FORMS)[])(
+describe.each(Object.keys(FORMATS) as (keyof typeof FORMATS)[])(
   'the log of an etcd server as %s',
   (form) => {
-    const texts = Object.values(RUN).map((said) => written(said, form));
-    const trace = readAll(...texts);
+    const texts = Object.values(RUN).map((lines) => formatLog(lines, form));
+    const trace = parseTraceTexts(...texts);
     const steps = trace.recordings[0]!.steps;
 
     it('is recognized, and uses the servers’ configured names', () => {
@@ -110,14 +126,20 @@ describe.each(Object.keys(FORMS) as (keyof typeof FORMS)[])(
         state.role === 'leader' ? `${node} ${state.currentTerm}` : [],
       );
       expect([...new Set(reigns)]).toEqual(['member-a 2', 'member-b 3']);
-      const given = steps.flatMap(({ node, event, request, reply, state }) =>
+      const voteRequests = steps.flatMap(({ node, event, request, reply, state }) =>
         event === 'request' && request?.path === '/request_vote'
           ? [[node, request.body, reply, state.log?.length, state.log?.last()?.term]]
           : [],
       );
-      const asked = { term: 3, candidateId: 'member-b', lastLogIndex: 9, lastLogTerm: 2 };
-      expect(given).toHaveLength(3);
-      expect(given.at(-1)).toEqual(['member-c', asked, { term: 3, voteGranted: true }, 9, 2]);
+      const request = { term: 3, candidateId: 'member-b', lastLogIndex: 9, lastLogTerm: 2 };
+      expect(voteRequests).toHaveLength(3);
+      expect(voteRequests.at(-1)).toEqual([
+        'member-c',
+        request,
+        { term: 3, voteGranted: true },
+        9,
+        2,
+      ]);
     });
 
     it('places a crash where another server first failed to reach the server', () => {
@@ -128,19 +150,22 @@ describe.each(Object.keys(FORMS) as (keyof typeof FORMS)[])(
     });
 
     it('gives the same steps when the servers’ logs are concatenated', () => {
-      const whole = readAll(texts.join('\n')).recordings[0]!.steps;
-      const told = (all: typeof steps) => all.map(({ at, node, event }) => [at, node, event]);
-      expect(told(whole)).toEqual(told(steps));
+      const whole = parseTraceTexts(texts.join('\n')).recordings[0]!.steps;
+      const summarize = (all: typeof steps) => all.map(({ at, node, event }) => [at, node, event]);
+      expect(summarize(whole)).toEqual(summarize(steps));
     });
 
     it('has no findings, for each server alone or for all together', () => {
-      expect(judged(...texts).findings).toEqual([]);
-      for (const text of texts) expect(judged(text).findings).toEqual([]);
+      expect(judgeTexts(...texts).findings).toEqual([]);
+      for (const text of texts) expect(judgeTexts(text).findings).toEqual([]);
     });
 
     it('breaks Election Safety when two servers lead one term', () => {
-      const other = written([...begins('b'), ...wins('b', 100, 2, first, 'ca')], form);
-      expect(judged(texts[0]!, other).harms.map(({ promise }) => promise)).toEqual([
+      const other = formatLog(
+        [...startupLines('b'), ...electionLines('b', 100, 2, first, 'ca')],
+        form,
+      );
+      expect(judgeTexts(texts[0]!, other).violations.map(({ property }) => property)).toEqual([
         'election-safety',
       ]);
     });

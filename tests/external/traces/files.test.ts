@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { readTrace } from '../../../src/external/traces/reading.js';
-import { judged, readAll } from '../../support/traces.js';
+import { parseTrace } from '../../../src/external/traces/reading.js';
+import { judgeTexts, parseTraceTexts } from '../../support/traces.js';
 
 /*
  * Traces as people have them: each is the same short run, saved or collected in another way.
  */
 
-const SAID = [
+const STEPS = [
   { t: 0, node: 1, ev: 'start', state: { role: 'follower', currentTerm: 0, log: [] } },
   { t: 0, node: 2, ev: 'start', state: { role: 'follower', currentTerm: 0, log: [{ term: 0 }] } },
   { t: 150, node: 2, ev: 'timeout', state: { role: 'candidate', currentTerm: 1, votedFor: 2 } },
 ] as const;
 
-const plain = SAID.map((line) => JSON.stringify(line));
+const plain = STEPS.map((line) => JSON.stringify(line));
 const run = plain.join('\n');
-const each = (change: (line: string, i: number) => string) => plain.map(change).join('\n');
+const mapLines = (change: (line: string, i: number) => string) => plain.map(change).join('\n');
 
 /** Each step with its server, time and line. */
 const stepsOf = (...texts: readonly string[]) =>
-  readAll(...texts).recordings.flatMap(({ steps }) =>
+  parseTraceTexts(...texts).recordings.flatMap(({ steps }) =>
     steps.map(({ node, event, at, place }) => ({ node, event, at, place })),
   );
 const placesOf = (text: string) => stepsOf(text).map(({ place }) => place);
@@ -27,73 +27,76 @@ const withoutPlaces = (text: string) =>
 
 describe('a reformatted trace', () => {
   it.each([
-    ['indented', each((line) => `    ${line}`)],
-    ['with the line ends of Windows', each((line) => `${line}\r`)],
-    ['with empty lines and spaces at the ends', each((line) => `${line}  \n`)],
-    ['in terminal colours', each((line) => `\u001B[1;34m${line}\u001B[0m`)],
-    ['with colours as a system log writes them', each((line) => `#033[34m${line}#033[0m`)],
-    ['from docker compose', each((line) => `raft-${1 + 0}  | ${line}`)],
+    ['indented', mapLines((line) => `    ${line}`)],
+    ['with the line ends of Windows', mapLines((line) => `${line}\r`)],
+    ['with empty lines and spaces at the ends', mapLines((line) => `${line}  \n`)],
+    ['in terminal colours', mapLines((line) => `\u001B[1;34m${line}\u001B[0m`)],
+    ['with colours as a system log writes them', mapLines((line) => `#033[34m${line}#033[0m`)],
+    ['from docker compose', mapLines((line) => `raft-${1 + 0}  | ${line}`)],
     [
       'from docker compose, with times',
-      each((line) => `raft-1  | 2026-01-02T10:00:00.123456789Z ${line}`),
+      mapLines((line) => `raft-1  | 2026-01-02T10:00:00.123456789Z ${line}`),
     ],
-    ['from journald', each((line) => `Jan  2 10:00:00 host-1 raft[71]: ${line}`)],
+    ['from journald', mapLines((line) => `Jan  2 10:00:00 host-1 raft[71]: ${line}`)],
     [
       'from journald, with ISO times',
-      each((line) => `2026-01-02T10:00:00+0100 host-1 raft[71]: ${line}`),
+      mapLines((line) => `2026-01-02T10:00:00+0100 host-1 raft[71]: ${line}`),
     ],
-    ['from a pod’s log file', each((line) => `2026-01-02T10:00:00.123456789Z stdout F ${line}`)],
+    [
+      'from a pod’s log file',
+      mapLines((line) => `2026-01-02T10:00:00.123456789Z stdout F ${line}`),
+    ],
     [
       'from Docker’s own file',
-      each((line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', time: '' })),
+      mapLines((line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', time: '' })),
     ],
     [
       'from journalctl -o json',
-      each((line) => JSON.stringify({ _HOSTNAME: 'a', _COMM: 'raft', MESSAGE: line })),
+      mapLines((line) => JSON.stringify({ _HOSTNAME: 'a', _COMM: 'raft', MESSAGE: line })),
     ],
-    ['from t.Log', each((line) => `    raft_test.go:112: ${line}`)],
-    ['as a list in one line', JSON.stringify(SAID)],
-    ['as an indented list', JSON.stringify(SAID, null, 2)],
+    ['from t.Log', mapLines((line) => `    raft_test.go:112: ${line}`)],
+    ['as a list in one line', JSON.stringify(STEPS)],
+    ['as an indented list', JSON.stringify(STEPS, null, 2)],
     ['as a list with a line for each', `[\n${plain.join(',\n')}\n]`],
     ['as a list that begins in the first line', `[${plain.join(',\n')}]`],
-    ['as indented objects', SAID.map((one) => JSON.stringify(one, null, '\t')).join('\n')],
+    ['as indented objects', STEPS.map((one) => JSON.stringify(one, null, '\t')).join('\n')],
     ['without line ends', plain.join('')],
-    ['with a comma behind the last field', each((line) => line.replace(/\}$/, ',}'))],
-    ['with spaces from a web page', each((line) => line.replaceAll(':', ':\u00A0'))],
+    ['with a comma behind the last field', mapLines((line) => line.replace(/\}$/, ',}'))],
+    ['with spaces from a web page', mapLines((line) => line.replaceAll(':', ':\u00A0'))],
     [
       'with events in capitals',
-      each((line) => line.replace(/"ev":"\w+"/, (ev) => ev.toUpperCase().replace('EV', 'ev'))),
+      mapLines((line) => line.replace(/"ev":"\w+"/, (ev) => ev.toUpperCase().replace('EV', 'ev'))),
     ],
   ])('has the same steps: %s', (_, text) => {
     expect(withoutPlaces(text)).toEqual(withoutPlaces(run));
   });
 
   it('keeps the original location of each step', () => {
-    expect(placesOf(`\n${each((line) => `app-1  | ${line}\nother-1 | words`)}`)).toEqual([
+    expect(placesOf(`\n${mapLines((line) => `app-1  | ${line}\nother-1 | words`)}`)).toEqual([
       { file: 1, line: 2 },
       { file: 1, line: 4 },
       { file: 1, line: 6 },
     ]);
-    const indented = JSON.stringify(SAID, null, 2);
+    const indented = JSON.stringify(STEPS, null, 2);
     const opening = indented.split('\n').flatMap((line, i) => (line === '  {' ? i + 1 : []));
     expect(placesOf(indented).map(({ line }) => line)).toEqual(opening);
-    expect(placesOf(JSON.stringify(SAID))).toEqual(
+    expect(placesOf(JSON.stringify(STEPS))).toEqual(
       [1, 2, 3].map((item) => ({ file: 1, line: 1, item })),
     );
   });
 
   it('loses no other step when one object in a list is cut off', () => {
-    const lines = JSON.stringify(SAID, null, 2).split('\n');
+    const lines = JSON.stringify(STEPS, null, 2).split('\n');
     const second = lines.indexOf('  {', 3);
     const cut = lines.toSpliced(second + 3, lines.indexOf('  },', second) - second - 2).join('\n');
-    const trace = readAll(cut);
+    const trace = parseTraceTexts(cut);
     expect(trace.recordings[0]?.steps.map(({ event }) => event)).toEqual(['start', 'timeout']);
     expect(trace.unread).toEqual([{ file: 1, line: second + 1 }]);
   });
 });
 
 /** The duration of a run in ms. */
-const lasts = (...texts: readonly string[]) => {
+const durationOf = (...texts: readonly string[]) => {
   const all = stepsOf(...texts);
   return Math.round(all.at(-1)!.at - all[0]!.at);
 };
@@ -108,7 +111,7 @@ const initState = (ts: unknown) =>
 it('Unreadable lines are counted if they look like steps', () => {
   const [first = '', second = '', third = ''] = plain;
   const text = [first, second.slice(0, 30), 'a test says: 1', `x ${third}`, '{"node":1,"ev":"z"}'];
-  expect(readAll(text.join('\n')).unread.map(({ line }) => line)).toEqual([2, 4, 5]);
+  expect(parseTraceTexts(text.join('\n')).unread.map(({ line }) => line)).toEqual([2, 4, 5]);
 });
 
 describe('timestamps', () => {
@@ -121,7 +124,7 @@ describe('timestamps', () => {
       100_000,
     ],
   ])('in a student’s log get their unit from the number of digits: %s', (_, text, ms) => {
-    expect(lasts(text)).toBe(ms);
+    expect(durationOf(text)).toBe(ms);
   });
 
   it.each([
@@ -130,12 +133,14 @@ describe('timestamps', () => {
     ['ns', [1_790_000_000_000_000_000, 1_790_000_001_500_000_000]],
   ])('can be given as %s', (_, [from, to]) => {
     const text = [from, to].map((t) => JSON.stringify({ t, node: 1, ev: 'start' })).join('\n');
-    expect(lasts(text)).toBe(1500);
+    expect(durationOf(text)).toBe(1500);
   });
 
   it('in a state trace of etcd-raft can be text', () => {
     expect(
-      lasts([initState('2026-01-02T10:00:00.5Z'), initState('2026-01-02T10:00:02Z')].join('\n')),
+      durationOf(
+        [initState('2026-01-02T10:00:00.5Z'), initState('2026-01-02T10:00:02Z')].join('\n'),
+      ),
     ).toBe(1500);
   });
 
@@ -162,12 +167,12 @@ describe('timestamps', () => {
       .join('\n');
     const times = stepsOf(text).map(({ at }) => at);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
-    expect(Math.abs(lasts(text) - 120)).toBeLessThan(10);
+    expect(Math.abs(durationOf(text) - 120)).toBeLessThan(10);
   });
 });
 
 /** Lines of a server that becomes a leader. */
-const stood = (address: string, prefix: string) =>
+const electionLines = (address: string, prefix: string) =>
   [
     `${prefix}entering candidate state: node="Node at ${address} [Candidate]" term=7`,
     `${prefix}entering leader state: leader="Node at ${address} [Leader]"`,
@@ -182,24 +187,31 @@ describe('the log of hashicorp/raft', () => {
     ['Jan 02 10:00:01 host consul[9]: 2026-01-02T10:00:01.000Z [INFO]  agent.server.raft: '],
     ['consul-1  | 2026-01-02T10:00:01.000Z [INFO]  agent.server.raft: '],
   ])('is recognized under any logger name: %s', (prefix) => {
-    const { sources, recordings } = readAll(stood('192.0.2.1:8300', prefix));
+    const { sources, recordings } = parseTraceTexts(electionLines('192.0.2.1:8300', prefix));
     expect([sources, recordings[0]?.servers]).toEqual([['hashicorp'], ['192.0.2.1:8300']]);
   });
 
   it('distinguishes servers whose loggers have the same name', () => {
     const prefix = '2026-01-02T10:00:01.000Z [INFO]  agent.server.raft: ';
-    const both = ['192.0.2.1:8300', '192.0.2.2:8300'].map((address) => stood(address, prefix));
+    const both = ['192.0.2.1:8300', '192.0.2.2:8300'].map((address) =>
+      electionLines(address, prefix),
+    );
     for (const texts of [both, [both.join('\n')]]) {
-      expect(readAll(...texts).recordings[0]?.servers).toHaveLength(2);
-      expect(judged(...texts).harms.map(({ promise }) => promise)).toEqual(['election-safety']);
+      expect(parseTraceTexts(...texts).recordings[0]?.servers).toHaveLength(2);
+      expect(judgeTexts(...texts).violations.map(({ property }) => property)).toEqual([
+        'election-safety',
+      ]);
     }
   });
 
   it('uses a server’s ID in all files when one file contains it', () => {
     const time = '2026-01-02T10:00:01.000Z [INFO]  raft: ';
     const members = `${time}initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:192.0.2.1:8300} {Suffrage:Voter ID:b Address:192.0.2.2:8300}]"`;
-    const texts = [`${members}\n${stood('192.0.2.1:8300', time)}`, stood('192.0.2.2:8300', time)];
-    expect(readAll(...texts).recordings[0]?.servers).toEqual(['a', 'b']);
+    const texts = [
+      `${members}\n${electionLines('192.0.2.1:8300', time)}`,
+      electionLines('192.0.2.2:8300', time),
+    ];
+    expect(parseTraceTexts(...texts).recordings[0]?.servers).toEqual(['a', 'b']);
   });
 });
 
@@ -224,7 +236,7 @@ describe('a trace from a current version of CCF', () => {
       last_committable_idx: 2,
       term_of_last_committable_idx: 1,
     };
-    const { sources, recordings } = readAll(
+    const { sources, recordings } = parseTraceTexts(
       [
         ccfLine(2, 'send_request_vote', 'Candidate', { packet, to_node_id: 'n[1]' }),
         ccfLine(1, 'become_candidate', 'Candidate'),
@@ -240,7 +252,7 @@ describe('a trace from a current version of CCF', () => {
 
 it('JSON in an unknown format is rejected as unknown', () => {
   const text = '{"level":"info","ts":1.5,"msg":"aa became leader at term 4"}\n{"level":"info"}';
-  expect(readTrace([{ name: 'a', text }])).toMatchObject({
+  expect(parseTrace([{ name: 'a', text }])).toMatchObject({
     ok: false,
     problem: { why: 'unknown' },
   });

@@ -1,19 +1,19 @@
 import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { judge } from '../../../src/external/judge/judge.js';
-import { readTrace } from '../../../src/external/traces/reading.js';
-import { UNTOLD_ENTRY, type State } from '../../../src/external/traces/trace.js';
-import { judged, readAll, told } from '../../support/traces.js';
+import { judgeTrace } from '../../../src/external/judge/judge.js';
+import { parseTrace } from '../../../src/external/traces/reading.js';
+import { UNKNOWN_LOG_ENTRY, type RecordedState } from '../../../src/external/traces/trace.js';
+import { judgeTexts, parseTraceTexts, summarizeFindings } from '../../support/traces.js';
 
 /** Lines in our own format. */
 const lines = (...all: readonly object[]) => all.map((line) => JSON.stringify(line)).join('\n');
 
-const statesIn = (text: string): readonly State[] =>
-  readAll(text).recordings.flatMap(({ steps }) => steps.map(({ state }) => state));
+const statesIn = (text: string): readonly RecordedState[] =>
+  parseTraceTexts(text).recordings.flatMap(({ steps }) => steps.map(({ state }) => state));
 
 /** The states after these lines of a server that starts first. */
-function states(...all: readonly object[]): readonly State[] {
+function states(...all: readonly object[]): readonly RecordedState[] {
   const text = lines(
     { node: 1, ev: 'start' },
     ...all.map((state) => ({ node: 1, ev: 'other', state })),
@@ -21,7 +21,7 @@ function states(...all: readonly object[]): readonly State[] {
   return statesIn(text);
 }
 
-const logOf = (state: State | undefined) =>
+const logOf = (state: RecordedState | undefined) =>
   [...(state?.log ?? [])].map(({ term, command }) => `${term}:${command}`);
 
 /** The lines of a cluster whose servers all start first, before one reaches a term. */
@@ -39,7 +39,7 @@ describe('our own format', () => {
       { node: 1, ev: 'other', state: { commitIndex: 4 } },
       { node: 1, ev: 'start', state: { currentTerm: 3 } },
     );
-    const [steps] = readAll(text).recordings.map((recording) => recording.steps);
+    const [steps] = parseTraceTexts(text).recordings.map((recording) => recording.steps);
     expect(steps?.[1]?.state).toMatchObject({ currentTerm: 3, votedFor: 'S2', commitIndex: 4 });
     expect(steps?.[2]?.state).toMatchObject({ currentTerm: 3, votedFor: undefined });
   });
@@ -52,8 +52,8 @@ describe('our own format', () => {
 
   it('does not count unreadable values as recorded', () => {
     const state = { role: 2, currentTerm: 1, nextIndex: {}, deadline: 'soon' };
-    const { tells } = readAll(lines({ node: 1, ev: 'start', state }));
-    expect([...tells]).toEqual(['currentTerm', 'start']);
+    const { recordedFields } = parseTraceTexts(lines({ node: 1, ev: 'start', state }));
+    expect([...recordedFields]).toEqual(['currentTerm', 'start']);
   });
 
   it('accepts any spelling of field names, and entries as objects, pairs or terms', () => {
@@ -93,7 +93,7 @@ describe('our own format', () => {
       },
       { node: 1, ev: 'other', state: { commitIndex: 0, from: 0, log: [[1, 'x']] } },
     );
-    const { steps } = readAll(text).recordings[0]!;
+    const { steps } = parseTraceTexts(text).recordings[0]!;
     expect(steps[1]?.request?.body).toMatchObject({ lastLogIndex: 0 });
     expect([steps[2]?.state.commitIndex, logOf(steps[2]?.state)]).toEqual([1, ['1:x']]);
   });
@@ -116,7 +116,7 @@ describe('our own format', () => {
       { from: 6, log: [[3, 'f']] },
     );
     expect(logOf(kept)).toEqual(['1:a', '1:b', '2:c']);
-    expect(gap?.log?.at(5)).toBe(UNTOLD_ENTRY);
+    expect(gap?.log?.at(5)).toBe(UNKNOWN_LOG_ENTRY);
     expect([gap?.unknownUpTo, gap?.log?.last()?.term]).toEqual([5, 3]);
   });
 
@@ -128,16 +128,16 @@ describe('our own format', () => {
       { node: 1, boot: 2, ev: 'start' },
       { node: 1, boot: 1, ev: 'other' },
     );
-    const trace = readAll(text);
+    const trace = parseTraceTexts(text);
     expect(trace.recordings[0]?.steps.map(({ place }) => place.line)).toEqual([1, 2, 4]);
     expect(trace.lines).toBe(5);
   });
 
   it('splits the output of several tests into separate clusters', () => {
     const text = lines(...cluster([0, 1, 2, 3, 4], 0, 2), ...cluster([0, 1, 2], 10, 1));
-    const { recordings } = readAll(text);
+    const { recordings } = parseTraceTexts(text);
     expect(recordings.map(({ servers }) => servers.length)).toEqual([5, 3]);
-    expect(told(judged(text))).toEqual([]);
+    expect(summarizeFindings(judgeTexts(text))).toEqual([]);
   });
 });
 
@@ -155,13 +155,13 @@ describe('several files', () => {
         .map((line) => JSON.stringify({ ...line, t: line.t + ms }))
         .join('\n'),
     );
-    const whole = readAll(sample.join('\n')).recordings[0]!.steps;
-    const { recordings } = readAll(...files);
+    const whole = parseTraceTexts(sample.join('\n')).recordings[0]!.steps;
+    const { recordings } = parseTraceTexts(...files);
     expect(recordings[0]?.steps).toHaveLength(whole.length);
     const wrong = recordings[0]!.steps.filter(({ at }, i) => Math.abs(at - whole[i]!.at) > 5);
     expect(wrong).toEqual([]);
-    expect(judged(...files).findings.map(({ rule }) => rule)).toEqual(
-      judged(sample.join('\n')).findings.map(({ rule }) => rule),
+    expect(judgeTexts(...files).findings.map(({ rule }) => rule)).toEqual(
+      judgeTexts(sample.join('\n')).findings.map(({ rule }) => rule),
     );
   });
 });
@@ -174,7 +174,7 @@ describe('a damaged file', () => {
     ['{"some":"json"}', 'unknown'],
     ['{"node":1,"ev":"sleep"}', 'damaged'],
   ] as const)('is rejected with a reason: %j', (text, why) => {
-    expect(readTrace([{ name: 'a', text }])).toEqual({ ok: false, problem: { file: 'a', why } });
+    expect(parseTrace([{ name: 'a', text }])).toEqual({ ok: false, problem: { file: 'a', why } });
   });
 
   it('is rejected when every reply was recorded before the request was handled', () => {
@@ -182,40 +182,49 @@ describe('a damaged file', () => {
       .replaceAll(/"(VoteGranted|Success)":true/g, '"$1":false')
       .replaceAll(/"res":\{"Term":\d+/g, '"res":{"Term":0');
     const problem = { file: 'a', why: 'unanswered' };
-    expect(readTrace([{ name: 'a', text }])).toEqual({ ok: false, problem });
+    expect(parseTrace([{ name: 'a', text }])).toEqual({ ok: false, problem });
   });
 
   it('is accepted with blank replies when no term has begun', () => {
     const req = { term: 0, candidateId: 2, lastLogIndex: 0, lastLogTerm: 0 };
     const refused = { node: 1, ev: 'request', peer: 2, req, res: { term: 0, voteGranted: false } };
     const text = lines({ node: 1, ev: 'start' }, ...Array.from({ length: 12 }, () => refused));
-    expect(readTrace([{ name: 'a', text }]).ok).toBe(true);
+    expect(parseTrace([{ name: 'a', text }]).ok).toBe(true);
   });
 
   it('is read up to the point where it is cut off', () => {
     const text = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8').slice(0, 5000);
-    const trace = readAll(text);
+    const trace = parseTraceTexts(text);
     expect(trace.unread).toEqual([{ file: 1, line: text.split('\n').length }]);
-    expect(judge(trace).findings[0]?.rule).toBe('candidates-2');
+    expect(judgeTrace(trace).findings[0]?.rule).toBe('candidates-2');
   });
 
   // Ten thousand with `SEED=1` to `SEED=20`.
   it('never makes the parser or the judge throw', () => {
     const text = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8');
-    const odd = fc.constantFrom('null', '-1', '1e300', '"x"', '[]', '{}', '9007199254740991', '');
-    const blow = fc.record({
+    const oddValue = fc.constantFrom(
+      'null',
+      '-1',
+      '1e300',
+      '"x"',
+      '[]',
+      '{}',
+      '9007199254740991',
+      '',
+    );
+    const corruption = fc.record({
       at: fc.nat(text.length),
       to: fc.nat(20),
-      by: fc.oneof(odd, fc.string()),
+      by: fc.oneof(oddValue, fc.string()),
     });
     fc.assert(
-      fc.property(fc.array(blow, { minLength: 1, maxLength: 8 }), (blows) => {
-        const damaged = blows.reduce(
+      fc.property(fc.array(corruption, { minLength: 1, maxLength: 8 }), (corruptions) => {
+        const damaged = corruptions.reduce(
           (now, { at, to, by }) => now.slice(0, at) + by + now.slice(at + to),
           text,
         );
-        const reading = readTrace([{ name: 'a', text: damaged }]);
-        const findings = reading.ok ? judge(reading.trace).findings : [];
+        const reading = parseTrace([{ name: 'a', text: damaged }]);
+        const findings = reading.ok ? judgeTrace(reading.trace).findings : [];
         expect(findings).toBeInstanceOf(Array);
       }),
       { numRuns: 200 },

@@ -1,43 +1,50 @@
 import { describe, expect, it } from 'vitest';
-import { originOf } from '../../../src/teaching/bug-lab/repro-builders.js';
-import { runs } from '../../../src/teaching/bug-lab/repros.js';
-import type { Timed } from '../../../src/core/simulation/command.js';
-import { readTrace } from '../../../src/external/traces/reading.js';
-import type { Step } from '../../../src/external/traces/trace.js';
+import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
+import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
+import type { TimedCommand } from '../../../src/core/simulation/command.js';
+import { parseTrace } from '../../../src/external/traces/reading.js';
+import type { TraceStep } from '../../../src/external/traces/trace.js';
 import {
-  inCcf,
-  inCourseLog,
-  inEtcd,
-  inHashicorpJson,
-  inHashicorpText,
+  formatCcfTrace,
+  formatStudentLog,
+  formatEtcdTrace,
+  formatHashicorpJson,
+  formatHashicorpText,
 } from '../../support/foreign-traces.js';
-import { Processes } from '../../support/processes.js';
-import { judged, readAll, told, traceOf, worldsOf } from '../../support/traces.js';
+import { SimulatedProcesses } from '../../support/processes.js';
+import {
+  judgeTexts,
+  parseTraceTexts,
+  summarizeFindings,
+  formatOwnTrace,
+  simulateWorlds,
+} from '../../support/traces.js';
 
-const ask = (at: number): Timed => ({
+const requestAt = (at: number): TimedCommand => ({
   at,
   command: { do: 'request', to: 'leader', command: 'SET x = 1' },
 });
 const agenda = [
-  ask(400),
-  ask(450),
+  requestAt(400),
+  requestAt(450),
   { at: 700, command: { do: 'kill', node: 'S1' } },
-  ask(1300),
+  requestAt(1300),
 ] as const;
 
 /** An election, requests, a crash, another election. */
-const steps = readAll(traceOf(worldsOf({ seed: 2, agenda }, 2000))).recordings[0]!.steps;
+const steps = parseTraceTexts(formatOwnTrace(simulateWorlds({ seed: 2, agenda }, 2000)))
+  .recordings[0]!.steps;
 
 const WRITERS = {
-  etcd: inEtcd,
-  ccf: inCcf,
-  'hashicorp as text': inHashicorpText,
-  'hashicorp as JSON': inHashicorpJson,
-  course: inCourseLog,
+  etcd: formatEtcdTrace,
+  ccf: formatCcfTrace,
+  'hashicorp as text': formatHashicorpText,
+  'hashicorp as JSON': formatHashicorpJson,
+  course: formatStudentLog,
 };
 
 /** The leader of each term, in order. */
-const reigns = (all: readonly Step[]) => {
+const leadersByTerm = (all: readonly TraceStep[]) => {
   const names = all.flatMap(({ node, state: { role, currentTerm } }) =>
     role === 'leader' ? `${node.replace('node-', 'S')} ${currentTerm}` : [],
   );
@@ -45,7 +52,7 @@ const reigns = (all: readonly Step[]) => {
 };
 
 describe.each(Object.entries(WRITERS))('a run in the format of %s', (name, write) => {
-  const trace = readAll(write(steps));
+  const trace = parseTraceTexts(write(steps));
 
   it('is recognized by its content', () => {
     expect(trace.sources).toEqual([name.split(' ')[0]]);
@@ -53,56 +60,61 @@ describe.each(Object.entries(WRITERS))('a run in the format of %s', (name, write
   });
 
   it('shows who led which term', () => {
-    expect(reigns(trace.recordings[0]!.steps)).toEqual(reigns(steps));
+    expect(leadersByTerm(trace.recordings[0]!.steps)).toEqual(leadersByTerm(steps));
   });
 
   it('has no findings', () => {
-    expect(told(judged(write(steps)))).toEqual([]);
+    expect(summarizeFindings(judgeTexts(write(steps)))).toEqual([]);
   });
 });
 
 /** The steps of a run in which every node has a bug. */
-const wrong = (mistake: 'votes-for-anyone' | 'always-truncates' | 'half-is-majority') =>
-  readAll(traceOf(worldsOf(originOf(mistake, runs[mistake]), 1500))).recordings[0]!.steps;
+const stepsWithBug = (bug: 'votes-for-anyone' | 'always-truncates' | 'half-is-majority') =>
+  parseTraceTexts(formatOwnTrace(simulateWorlds(originOfRepro(bug, BUG_REPROS[bug]), 1500)))
+    .recordings[0]!.steps;
 
 describe('a wrong step', () => {
   it.each([
     ['votes-for-anyone', 'S3 request-vote-2'],
     ['always-truncates', 'S2 append-entries-3'],
     ['half-is-majority', 'S1 candidates-2'],
-  ] as const)('is found in a trace of etcd-raft: %s', (mistake, found) => {
-    expect(told(judged(inEtcd(wrong(mistake))))[0]).toMatch(new RegExp(`^\\d+ ${found}$`));
+  ] as const)('is found in a trace of etcd-raft: %s', (bug, found) => {
+    expect(summarizeFindings(judgeTexts(formatEtcdTrace(stepsWithBug(bug))))[0]).toMatch(
+      new RegExp(`^\\d+ ${found}$`),
+    );
   });
 
   it('is found through its violation when the log has only roles and terms', () => {
-    const [finding] = judged(inHashicorpText(wrong('half-is-majority'))).findings;
-    expect(finding?.what).toMatchObject({
+    const [finding] = judgeTexts(formatHashicorpText(stepsWithBug('half-is-majority'))).findings;
+    expect(finding?.divergence).toMatchObject({
       kind: 'promise-broken',
-      harm: { promise: 'election-safety' },
+      violation: { property: 'election-safety' },
     });
   });
 });
 
 describe('saved events', () => {
   it('are parsed into a trace with the same leaders and no findings', () => {
-    const processes = new Processes({ seed: 2, agenda }).pass(2000);
-    const told = processes.arrivals.flatMap(({ heard }) =>
+    const processes = new SimulatedProcesses({ seed: 2, agenda }).advanceBy(2000);
+    const events = processes.arrivals.flatMap(({ heard }) =>
       heard.kind === 'step' ? heard.step : [],
     );
-    const text = told.map((step) => `id: ${step.seq}\ndata: ${JSON.stringify(step)}\n`).join('\n');
-    const trace = readAll(text);
+    const text = events
+      .map((step) => `id: ${step.seq}\ndata: ${JSON.stringify(step)}\n`)
+      .join('\n');
+    const trace = parseTraceTexts(text);
     expect(trace.sources).toEqual(['events']);
-    expect(reigns(trace.recordings[0]!.steps)).toEqual(reigns(steps));
-    expect(judged(text).findings).toEqual([]);
+    expect(leadersByTerm(trace.recordings[0]!.steps)).toEqual(leadersByTerm(steps));
+    expect(judgeTexts(text).findings).toEqual([]);
   });
 
   it('ignore a request with an unknown path, even if its fields are those of an RPC', () => {
-    const processes = new Processes({ seed: 2, agenda }).pass(2000);
-    const told = processes.arrivals.flatMap(({ heard }) =>
+    const processes = new SimulatedProcesses({ seed: 2, agenda }).advanceBy(2000);
+    const events = processes.arrivals.flatMap(({ heard }) =>
       heard.kind === 'step' ? `data: ${JSON.stringify(heard.step)}\n` : [],
     );
-    const text = told.join('\n').replaceAll('"/request_vote"', '"/another"');
-    const paths = readAll(text).recordings.flatMap((one) =>
+    const text = events.join('\n').replaceAll('"/request_vote"', '"/another"');
+    const paths = parseTraceTexts(text).recordings.flatMap((one) =>
       one.steps.map(({ request }) => request?.path),
     );
     expect(new Set(paths)).toEqual(new Set([undefined, '/append_entries']));
@@ -111,11 +123,11 @@ describe('saved events', () => {
 
 describe('a text log', () => {
   it('can use unusual wording when a pattern is given', () => {
-    const text = inCourseLog(steps, 'I am the king now');
+    const text = formatStudentLog(steps, 'I am the king now');
     const patterns = { leader: /\bking\b/ };
-    const reading = readTrace([{ name: 'a', text }], { patterns });
+    const reading = parseTrace([{ name: 'a', text }], { patterns });
     if (!reading.ok) throw new Error('unread');
-    expect(reigns(readAll(text).recordings[0]!.steps)).toEqual([]);
-    expect(reigns(reading.trace.recordings[0]!.steps)).toEqual(reigns(steps));
+    expect(leadersByTerm(parseTraceTexts(text).recordings[0]!.steps)).toEqual([]);
+    expect(leadersByTerm(reading.trace.recordings[0]!.steps)).toEqual(leadersByTerm(steps));
   });
 });

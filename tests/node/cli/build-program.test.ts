@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { buildProgram } from '../../../scripts/bundle.mjs';
-import { newFolder } from '../http/nodes.js';
+import { createTempFolder } from '../http/nodes.js';
 
 /** Builds a program that imports `greeting.ts`. */
 async function buildExample() {
-  const folder = newFolder();
+  const folder = createTempFolder();
   const entry = join(folder, 'example.ts');
   writeFileSync(entry, "import { greeting } from './greeting.js'; console.log(greeting);");
   writeFileSync(join(folder, 'greeting.ts'), "export const greeting = 'hello';");

@@ -1,21 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
-import { firstWhere } from '../../../src/core/util/binary-search.js';
+import { binarySearch } from '../../../src/core/util/binary-search.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
-import { linkName, serverOf, type World } from '../../../src/core/simulation/world.js';
+import { linkName, findServer, type World } from '../../../src/core/simulation/world.js';
 import { endedCalls } from '../../truth/calls.js';
-import { claim as line, type Claim } from '../../truth/claims.js';
+import { claimSentence as line, type Claim } from '../../truth/claims.js';
 import { timerRan } from '../../truth/events/elections.js';
-import { configurationIn, isBehind, isQuorum, termIn } from '../../truth/paper.js';
+import { configurationIn, isLogBehind, isQuorum, termIn } from '../../truth/paper.js';
 import { claim } from '../../truth/said.js';
 import type { Scene } from '../../truth/scene.js';
 
 /** Time in ms within which the messages of one step leave, on a busy machine. */
-const SOON = 1000;
+const SEND_WINDOW_MS = 1000;
 /** Time in ms in which etcd opens its streams again after a fault. It drops messages until then. */
-const RECONNECTS = 3000;
+const RECONNECT_MS = 3000;
 
 /** Time in ms by which the page may move a member's clock between two of its steps, so that causes come first. */
-const ALIGNED = 50;
+const CLOCK_TOLERANCE_MS = 50;
 
 /** Times are rounded. */
 const isReset = ({ is, actor, now }: Scene) => {
@@ -28,7 +28,7 @@ const isUnchanged = ({ was, is, actor }: Scene) => isDeepStrictEqual(was(actor),
 
 /** Under load, one reply confirms several requests. */
 const accepts = (scene: Scene) => {
-  const { id, request } = scene.taken('/append_entries', 'request') ?? {};
+  const { id, request } = scene.received('/append_entries', 'request') ?? {};
   const { log, currentTerm } = scene.is(scene.actor);
   if (request?.term !== currentTerm) return false;
   const { prevLogIndex: index, prevLogTerm: term } = request;
@@ -37,7 +37,7 @@ const accepts = (scene: Scene) => {
 };
 
 /** The followers that have not confirmed the entries before the leader's last. */
-const behind = (scene: Scene) => {
+const laggingFollowers = (scene: Scene) => {
   const { log, leadership } = scene.was(scene.actor);
   return scene.others(scene.actor).filter((id) => (leadership?.matchIndex[id] ?? 0) < log.length);
 };
@@ -46,33 +46,33 @@ const behind = (scene: Scene) => {
  * Further ways in which a sentence is true of a real system. The checks in tests/truth rely on the simulation, where a
  * step and all its messages are one event.
  */
-export function fromOutside(
+export function realClusterClaims(
   worlds: readonly World[],
   stalls: readonly (readonly [from: number, to: number])[],
 ): readonly Claim[] {
-  const placeOf = (time: number) => firstWhere(0, worlds.length, (i) => worlds[i]!.time >= time);
+  const placeOf = (time: number) => binarySearch(0, worlds.length, (i) => worlds[i]!.time >= time);
   const around = ({ now }: Scene, before: number) =>
-    worlds.slice(placeOf(now - before), placeOf(now + SOON));
+    worlds.slice(placeOf(now - before), placeOf(now + SEND_WINDOW_MS));
 
   /** True if the actor sends such a request at about this time, or a fault or a stall keeps it from being seen. */
-  function sends(scene: Scene, to: string, fits: (sent: Exchange) => boolean): boolean {
+  function sends(scene: Scene, to: string, matches: (sent: Exchange) => boolean): boolean {
     const { actor: from, now } = scene;
     const isIt = (one: Exchange) =>
-      one.from === from && one.to === to && one.sentAt > now - SOON && fits(one);
+      one.from === from && one.to === to && one.sentAt > now - SEND_WINDOW_MS && matches(one);
     const isBroken = (world: World) =>
       world.cuts.includes(linkName(from, to)) ||
-      [from, to].some((id) => serverOf(world, id)?.status !== 'up');
+      [from, to].some((id) => findServer(world, id)?.status !== 'up');
     return (
-      around(scene, SOON).some(({ exchanges }) => exchanges.some(isIt)) ||
-      around(scene, RECONNECTS).some(isBroken) ||
-      stalls.some(([from, to]) => from - SOON < now && now < to + SOON)
+      around(scene, SEND_WINDOW_MS).some(({ exchanges }) => exchanges.some(isIt)) ||
+      around(scene, RECONNECT_MS).some(isBroken) ||
+      stalls.some(([from, to]) => from - SEND_WINDOW_MS < now && now < to + SEND_WINDOW_MS)
     );
   }
-  const asksAll = (path: Exchange['path']) => (scene: Scene) =>
+  const sendsToAll = (path: Exchange['path']) => (scene: Scene) =>
     scene
       .others(scene.actor, path === '/append_entries' ? 'members' : 'voters')
       .every((to) => sends(scene, to, (sent) => sent.path === path));
-  const gets = (scene: Scene, to: string, index: number) =>
+  const isSentEntry = (scene: Scene, to: string, index: number) =>
     sends(
       scene,
       to,
@@ -82,9 +82,11 @@ export function fromOutside(
         sent.request.prevLogIndex + sent.request.entries.length >= index,
     );
   const receivers = (scene: Scene) =>
-    scene.others(scene.actor).filter((to) => gets(scene, to, scene.is(scene.actor).log.length));
+    scene
+      .others(scene.actor)
+      .filter((to) => isSentEntry(scene, to, scene.is(scene.actor).log.length));
   /** etcd checks its contacts after the shortest election timeout, not the longest. */
-  const isAlone = (scene: Scene) => {
+  const hasLostQuorum = (scene: Scene) => {
     const { actor, now, was, is, after } = scene;
     const heard = around(scene, after.settings.electionTimeout[0]).flatMap(({ event, time }) =>
       time < now &&
@@ -99,27 +101,27 @@ export function fromOutside(
       !isQuorum(configurationIn(was(actor)), [...new Set([actor, ...heard])])
     );
   };
-  const stands = (scene: Scene) => {
+  const startsElection = (scene: Scene) => {
     const { was, is, actor } = scene;
     const isNew =
       is(actor).currentTerm === was(actor).currentTerm + 1 && is(actor).votedFor === actor;
-    return isNew && asksAll('/request_vote')(scene);
+    return isNew && sendsToAll('/request_vote')(scene);
   };
 
   return [
     claim(
       'starts-election',
-      (scene, { node, term }) => stands(scene) && scene.is(node).currentTerm === term,
+      (scene, { node, term }) => startsElection(scene) && scene.is(node).currentTerm === term,
     ),
-    claim('new-term', stands),
-    line('election: send RequestVote to all other servers', stands),
+    claim('new-term', startsElection),
+    line('election: send RequestVote to all other servers', startsElection),
     claim(
       'asks-first',
       (scene, { node, term }) =>
-        scene.is(node).currentTerm + 1 === term && asksAll('/pre_vote')(scene),
+        scene.is(node).currentTerm + 1 === term && sendsToAll('/pre_vote')(scene),
     ),
-    claim('sends-heartbeats', asksAll('/append_entries')),
-    line('leader: send AppendEntries to all other servers', asksAll('/append_entries')),
+    claim('sends-heartbeats', sendsToAll('/append_entries')),
+    line('leader: send AppendEntries to all other servers', sendsToAll('/append_entries')),
     claim(
       'appends-and-sends',
       (scene) => receivers(scene).length === scene.others(scene.actor).length,
@@ -129,9 +131,12 @@ export function fromOutside(
       (scene, sent, all) =>
         receivers(scene).length >= sent && scene.others(scene.actor).length === all,
     ),
-    claim('waits-for-some', (scene, { left }) => behind(scene).length >= left),
-    claim('waits-for-all', (scene) => behind(scene).length === scene.others(scene.actor).length),
-    claim('gets-from', (scene, { follower, nextIndex }) => gets(scene, follower, nextIndex)),
+    claim('waits-for-some', (scene, { left }) => laggingFollowers(scene).length >= left),
+    claim(
+      'waits-for-all',
+      (scene) => laggingFollowers(scene).length === scene.others(scene.actor).length,
+    ),
+    claim('gets-from', (scene, { follower, nextIndex }) => isSentEntry(scene, follower, nextIndex)),
     line('append-reply: send AppendEntries again', (scene) =>
       sends(scene, scene.input?.to ?? '', ({ sentAt }) => sentAt >= scene.now),
     ),
@@ -139,26 +144,29 @@ export function fromOutside(
       const { log, currentTerm } = is(node);
       return log.at(index).command === '' && termIn(log, index - 1) !== currentTerm;
     }),
-    claim('steps-down-alone', isAlone),
+    claim('steps-down-alone', hasLostQuorum),
     line(
       'check-quorum: if no majority replied within an election timeout: convert to follower [{counts}]',
-      isAlone,
+      hasLostQuorum,
     ),
     // The first tick of the timeout can be cut short.
     claim('would-vote-because', (scene) => {
       const { electionTimeout, heartbeatInterval } = scene.after.settings;
       const { leaderHeardAt, log } = scene.is(scene.actor);
-      const asked = scene.taken('/pre_vote', 'request');
+      const asked = scene.received('/pre_vote', 'request');
       const silence = scene.now - (leaderHeardAt ?? -Infinity);
       return (
         asked !== null &&
-        !isBehind(asked.request, log) &&
+        !isLogBehind(asked.request, log) &&
         silence > electionTimeout[0] - heartbeatInterval - 1
       );
     }),
     claim('compacts-alone', ({ input }) => input === null),
 
-    claim('timer-ran-out', (scene, { ms }) => Math.abs(timerRan(scene, scene.it) - ms) <= ALIGNED),
+    claim(
+      'timer-ran-out',
+      (scene, { ms }) => Math.abs(timerRan(scene, scene.subject) - ms) <= CLOCK_TOLERANCE_MS,
+    ),
     claim('timer-reset', isReset),
     line('election: reset election timer', isReset),
     line('request-vote: reset election timer', isReset),
@@ -182,7 +190,7 @@ export function fromOutside(
         .some(({ to, request }) => to === node && request.command === command),
     ),
     claim('no-answer-in-time', (scene) =>
-      endedCalls(scene).some(({ sentAt }) => scene.now - sentAt >= SOON),
+      endedCalls(scene).some(({ sentAt }) => scene.now - sentAt >= SEND_WINDOW_MS),
     ),
 
     // Sentences that the simulation never says
@@ -207,11 +215,14 @@ export function fromOutside(
 const COMPARISONS = new Set(['entry-before-matches', 'nothing-to-compare', 'snapshot-matches']);
 
 /** The run shows a heartbeat as an empty AppendEntries, so only the real message tells if the logs were compared. */
-export function onTheWire(claims: readonly Claim[], heartbeats: WeakSet<object>): readonly Claim[] {
+export function withHeartbeatCheck(
+  claims: readonly Claim[],
+  heartbeats: WeakSet<object>,
+): readonly Claim[] {
   return claims.map((one) => {
     if (!COMPARISONS.has(one.sentence)) return one;
     const holds: Claim['holds'] = (scene, said) => {
-      const request = scene.taken('/append_entries', 'request')?.request ?? {};
+      const request = scene.received('/append_entries', 'request')?.request ?? {};
       return !heartbeats.has(request) && one.holds?.(scene, said) === true;
     };
     return { ...one, holds };

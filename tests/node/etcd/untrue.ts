@@ -1,12 +1,12 @@
 import type { Claim } from '../../truth/claims.js';
-import { Judge } from '../../truth/judge.js';
+import { ClaimChecker } from '../../truth/judge.js';
 import { scenesOf } from '../../truth/scene.js';
-import { surfaces } from '../../truth/surfaces.js';
-import { fromOutside, onTheWire } from './from-outside.js';
-import type { WatchedCluster } from './watched-cluster.js';
+import { TEXT_SOURCES } from '../../truth/surfaces.js';
+import { realClusterClaims, withHeartbeatCheck } from './from-outside.js';
+import type { LiveEtcdCluster } from './watched-cluster.js';
 
 /** One claim for each sentence, which holds if one of those given does. */
-function either(...lists: readonly (readonly Claim[])[]): readonly Claim[] {
+function mergeClaims(...lists: readonly (readonly Claim[])[]): readonly Claim[] {
   const claims = new Map<string, Claim>();
   for (const claim of lists.flat()) {
     const earlier = claims.get(claim.sentence);
@@ -18,33 +18,34 @@ function either(...lists: readonly (readonly Claim[])[]): readonly Claim[] {
 }
 
 /** Checks the sentences that the page shows for a live etcd cluster. */
-export function untrueIn({ run, heartbeats, stalls }: WatchedCluster): {
+export function findUntrueSentences({ run, heartbeats, stalls }: LiveEtcdCluster): {
   readonly said: number;
   readonly untrue: readonly string[];
 } {
   const worlds = Array.from({ length: run.tip.world.events + 1 }, (_, i) => run.at(0, i).world);
-  const others = fromOutside(worlds, stalls);
-  const judges = surfaces.map(
-    ({ claims, texts }) => new Judge(onTheWire(either(claims, others), heartbeats), texts),
+  const others = realClusterClaims(worlds, stalls);
+  const judges = TEXT_SOURCES.map(
+    ({ claims, texts }) =>
+      new ClaimChecker(withHeartbeatCheck(mergeClaims(claims, others), heartbeats), texts),
   );
   const errors = new Map<string, number>();
   for (const scene of scenesOf(worlds)) {
     const { events } = scene.after;
-    for (const [i, { textsOf }] of surfaces.entries()) {
+    for (const [i, { textsOf }] of TEXT_SOURCES.entries()) {
       try {
         for (const text of textsOf(scene))
-          judges[i]?.hear(text, scene, `${Math.floor(events / 500)}`);
+          judges[i]?.check(text, scene, `${Math.floor(events / 500)}`);
       } catch (error) {
         errors.set(String((error as Error).stack), events);
       }
     }
   }
-  const findings = judges.flatMap((judge) => judge.findings);
+  const findings = judges.flatMap((judge) => judge.results);
   return {
     said: findings.reduce((sum, { occurrences }) => sum + occurrences, 0),
     untrue: [
       ...Array.from(errors, ([error, event]) => `event ${event}: ${error}`),
-      ...judges.flatMap(({ unknown }) => unknown.map((sentence) => `not checked: ${sentence}`)),
+      ...judges.flatMap(({ unmatched }) => unmatched.map((sentence) => `not checked: ${sentence}`)),
       ...findings.flatMap(({ failures, occurrences, sentence, examples }) =>
         examples.map(
           ({ event, text }) => `${failures} of ${occurrences} ${sentence}, event ${event}: ${text}`,

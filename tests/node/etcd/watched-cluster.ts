@@ -1,37 +1,41 @@
-import { EtcdCluster, type ClusterOptions } from '../../../src/node/etcd/cluster.js';
-import { ask } from '../../../src/node/etcd/gateway.js';
-import type { Member } from '../../../src/node/etcd/member.js';
-import { freeAddresses, prepare, type Place } from '../../../src/node/etcd/places.js';
-import { findEtcd, type Program } from '../../../src/node/etcd/program.js';
-import { now as clock } from '../../../src/node/http/clock.js';
-import { DELAY } from '../../../src/external/live/delay.js';
+import { EtcdCluster, type EtcdClusterOptions } from '../../../src/node/etcd/cluster.js';
+import { callEtcdGateway } from '../../../src/node/etcd/gateway.js';
+import type { EtcdMember } from '../../../src/node/etcd/member.js';
+import {
+  findFreeAddresses,
+  prepareEtcdDataFolder,
+  type EtcdDataFolder,
+} from '../../../src/node/etcd/places.js';
+import { findEtcd, type EtcdBinary } from '../../../src/node/etcd/program.js';
+import { epochNowMs as clock } from '../../../src/node/http/clock.js';
+import { MIN_DISPLAY_DELAY_MS } from '../../../src/external/live/delay.js';
 import { LiveRun } from '../../../src/external/live/live-run.js';
-import { readObservation } from '../../../src/external/live/parse-events.js';
+import { parseStepEvent } from '../../../src/external/live/parse-events.js';
 import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
-import { defaultSettings } from '../../../src/core/simulation/settings.js';
-import { serverOf } from '../../../src/core/simulation/world.js';
-import { judged } from '../../support/traces.js';
+import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
+import { findServer } from '../../../src/core/simulation/world.js';
+import { judgeTexts } from '../../support/traces.js';
 
 /** Null if it is not installed. `ETCD=PATH` names another one. */
-export async function installedEtcd(): Promise<Program | null> {
+export async function installedEtcd(): Promise<EtcdBinary | null> {
   const program = await findEtcd(process.env['ETCD'] ?? null).catch(() => null);
   if (!program) console.log('Tests with a real etcd are skipped, because etcd is not installed.');
   return program;
 }
 
 /** Interval between updates in ms, as on the page. */
-const LISTEN_EVERY = 50;
+const POLL_INTERVAL_MS = 50;
 /** Time in ms between two updates that shows that the program stood still. */
-const STALLED = 500;
+const STALL_THRESHOLD_MS = 500;
 
 export const SETTINGS = {
-  ...defaultSettings,
+  ...DEFAULT_SETTINGS,
   heartbeatInterval: 100,
   electionTimeout: [1000, 2000],
 } as const;
 
 /** The parts of etcd's own reports that the page shows too. */
-interface Report {
+interface EtcdReport {
   readonly leader?: string;
   readonly raftTerm?: string;
   readonly raftAppliedIndex?: string;
@@ -39,15 +43,15 @@ interface Report {
   readonly kvs?: readonly { readonly key: string; readonly value: string }[];
 }
 
-const decoded = (text: string) => Buffer.from(text, 'base64').toString();
+const fromBase64 = (text: string) => Buffer.from(text, 'base64').toString();
 
 /** Real etcd members, with the run that an attached page would show. */
-export class WatchedCluster {
+export class LiveEtcdCluster {
   readonly cluster: EtcdCluster;
   readonly run: LiveRun;
   /** The output of all `GET /events`. */
   readonly saved: string[] = [];
-  readonly place: Place;
+  readonly place: EtcdDataFolder;
   /** The requests in the run that were heartbeats on the wire. */
   readonly heartbeats = new WeakSet<object>();
   readonly #stalls: (readonly [from: number, to: number])[] = [];
@@ -58,17 +62,17 @@ export class WatchedCluster {
   readonly #beats = new Set<string>();
   /** Events that a page cannot read. */
   readonly #unread: string[] = [];
-  readonly #timer = setInterval(() => this.#listen(), LISTEN_EVERY);
-  readonly #seen = new Map<Member, number>();
+  readonly #timer = setInterval(() => this.#poll(), POLL_INTERVAL_MS);
+  readonly #seen = new Map<EtcdMember, number>();
   /** Time in ms for which this program stands still after the next heartbeat. */
   #stall = 0;
 
-  private constructor(cluster: EtcdCluster, place: Place) {
+  private constructor(cluster: EtcdCluster, place: EtcdDataFolder) {
     this.cluster = cluster;
     this.place = place;
-    const { witness } = cluster;
-    const leaves = witness.leaves.bind(witness);
-    witness.leaves = (message, arrives) => {
+    const { observer } = cluster;
+    const leaves = observer.onSend.bind(observer);
+    observer.onSend = (message, arrives) => {
       const { type, from, to, commit } = message;
       const hasLeft = leaves(message, arrives);
       if (type === 'Heartbeat') {
@@ -78,20 +82,20 @@ export class WatchedCluster {
       }
       return hasLeft;
     };
-    const ids = cluster.members.map(({ account }) => account.id);
+    const ids = cluster.members.map(({ tracker }) => tracker.id);
     this.run = new LiveRun(ids, SETTINGS, Infinity, 'figure-2');
   }
 
   static async start(
-    program: Program,
+    program: EtcdBinary,
     nodes: number,
-    options: Partial<ClusterOptions> = {},
-  ): Promise<WatchedCluster> {
-    const place = options.place ?? (await prepare(null, nodes));
+    options: Partial<EtcdClusterOptions> = {},
+  ): Promise<LiveEtcdCluster> {
+    const place = options.place ?? (await prepareEtcdDataFolder(null, nodes));
     const timing = { heartbeatInterval: 100, electionTimeout: 1000 };
-    const usual = { timing, latency: [12, 18], snapshotCount: null, origins: [] } as const;
-    const all = { program, place, say: () => undefined, ...usual, ...options };
-    return new WatchedCluster(await EtcdCluster.start(all), place);
+    const defaults = { timing, latency: [12, 18], snapshotCount: null, origins: [] } as const;
+    const all = { program, place, print: () => undefined, ...defaults, ...options };
+    return new LiveEtcdCluster(await EtcdCluster.start(all), place);
   }
 
   /** The periods of the run, in ms, in which this program stood still and saw no message. */
@@ -99,12 +103,12 @@ export class WatchedCluster {
     return this.#stalls.map(([from, to]) => [from - this.#origin, to - this.#origin]);
   }
 
-  member(id: NodeId): Member {
-    return this.cluster.members.find(({ account }) => account.id === id) as Member;
+  member(id: NodeId): EtcdMember {
+    return this.cluster.members.find(({ tracker }) => tracker.id === id) as EtcdMember;
   }
 
-  send(id: NodeId, command: string): ReturnType<Member['command']> {
-    return this.member(id).command('client', command, this.member(id).newExchange());
+  send(id: NodeId, command: string): ReturnType<EtcdMember['handleCommand']> {
+    return this.member(id).handleCommand('client', command, this.member(id).newExchangeId());
   }
 
   /** Blocks this program between two heartbeats of one round, as a busy machine does. etcd keeps running. */
@@ -114,8 +118,12 @@ export class WatchedCluster {
 
   /** Does what `etcdctl member add` does. Returns false if etcd refuses. */
   async add(via: NodeId, isLearner: boolean, url?: string): Promise<boolean> {
-    const body = { peerURLs: url === undefined ? await freeAddresses(1) : [url], isLearner };
-    const reply = await ask(this.member(via).client, ['cluster/member/add', body], 5000);
+    const body = { peerURLs: url === undefined ? await findFreeAddresses(1) : [url], isLearner };
+    const reply = await callEtcdGateway(
+      this.member(via).client,
+      ['cluster/member/add', body],
+      5000,
+    );
     return reply !== null && reply.code === undefined;
   }
 
@@ -125,9 +133,9 @@ export class WatchedCluster {
     return (await Promise.all(running.map((member) => this.#disagreement(member)))).flat();
   }
 
-  async #disagreement({ client, account: { id, disk } }: Member): Promise<readonly string[]> {
+  async #disagreement({ client, tracker: { id, disk } }: EtcdMember): Promise<readonly string[]> {
     const report = async (path: string, body = {}) =>
-      ((await ask(client, [path, body], 5000)) ?? {}) as Report;
+      ((await callEtcdGateway(client, [path, body], 5000)) ?? {}) as EtcdReport;
     const { leader = 0, raftTerm, raftAppliedIndex } = await report('maintenance/status');
     const { kvs = [] } = await report('kv/range', {
       key: 'AA==',
@@ -136,13 +144,13 @@ export class WatchedCluster {
     });
     // A learner does not list the members.
     const { members } = await report('cluster/member/list');
-    const server = serverOf(this.run.tip.world, id);
+    const server = findServer(this.run.tip.world, id);
     if (server === undefined) return [`${id} is not shown`];
     const { node, machine } = server;
     const { voters, learners } = configurationOf(node);
     const real = [
       [raftTerm, raftAppliedIndex, BigInt(leader).toString(16) === disk.member],
-      kvs.map(({ key, value }) => `${decoded(key)}=${decoded(value)}`).toSorted(),
+      kvs.map(({ key, value }) => `${fromBase64(key)}=${fromBase64(value)}`).toSorted(),
       members?.map(({ name, isLearner }) => (isLearner ? `(${name})` : name)).toSorted(),
     ].join(' ');
     const shown = [
@@ -156,13 +164,13 @@ export class WatchedCluster {
   }
 
   /** All violations and findings that are reported for etcd, and all events that cannot be parsed. */
-  accusations(): readonly string[] {
+  falseAlarms(): readonly string[] {
     return [
       ...this.run.tip.safety.violations.map((violation) => JSON.stringify(violation)),
       ...this.#unread,
       ...this.saved.filter((event) => event.includes('"despite"')),
-      ...judged(this.saved.join('')).findings.map(
-        ({ what, step }) => `${what.kind}, line ${step.place.line}`,
+      ...judgeTexts(this.saved.join('')).findings.map(
+        ({ divergence, step }) => `${divergence.kind}, line ${step.place.line}`,
       ),
     ];
   }
@@ -170,22 +178,25 @@ export class WatchedCluster {
   async end(): Promise<void> {
     clearInterval(this.#timer);
     await this.cluster.end();
-    this.place.leave();
+    this.place.cleanUp();
   }
 
-  #listen(): void {
+  #poll(): void {
     const now = performance.now();
-    if (now > this.#listenedAt + STALLED) this.#stalls.push([this.#listenedAt, now]);
+    if (now > this.#listenedAt + STALL_THRESHOLD_MS) this.#stalls.push([this.#listenedAt, now]);
     this.#listenedAt = now;
     for (const member of this.cluster.members) {
       const { id, capabilities = [] } = member.settings;
       const seen = this.#seen.get(member) ?? 0;
-      if (serverOf(this.run.tip.world, id) === undefined) this.run.add(id);
-      if (seen === 0) this.run.reach(id, { boot: member.boot, now: clock(), capabilities }, now);
-      const news = member.past.after(seen, Infinity) ?? [member.snapshot()];
-      for (const observation of news) {
+      if (findServer(this.run.tip.world, id) === undefined) this.run.addNode(id);
+      if (seen === 0)
+        this.run.recordConnection(id, { boot: member.boot, now: clock(), capabilities }, now);
+      const observations = member.eventBuffer.eventsAfter(seen, Infinity) ?? [
+        member.fullStateEvent(),
+      ];
+      for (const observation of observations) {
         const data = JSON.stringify(observation);
-        const step = readObservation(data);
+        const step = parseStepEvent(data);
         this.saved.push(`data: ${data}\n\n`);
         if (step?.facts.length !== observation.facts.length) this.#unread.push(data);
         for (const { to, arrives, path, body } of step?.sends ?? []) {
@@ -193,11 +204,12 @@ export class WatchedCluster {
           if (this.#beats.delete([id, to, arrives, body.prevLogIndex].join()))
             this.heartbeats.add(body);
         }
-        if (step !== null) this.run.hear({ kind: 'step', step }, now);
+        if (step !== null) this.run.enqueue({ kind: 'step', step }, now);
       }
-      this.#seen.set(member, news.at(-1)?.seq ?? seen);
+      this.#seen.set(member, observations.at(-1)?.seq ?? seen);
     }
-    this.run.grow(now);
-    if (this.run.edge > 0) this.#origin = Math.min(this.#origin, now - DELAY - this.run.edge);
+    this.run.processEvents(now);
+    if (this.run.liveEdge > 0)
+      this.#origin = Math.min(this.#origin, now - MIN_DISPLAY_DELAY_MS - this.run.liveEdge);
   }
 }

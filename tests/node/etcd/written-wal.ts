@@ -16,35 +16,40 @@ function message(fields: Readonly<Record<number, number | string | Buffer>>): Bu
   );
 }
 
-export type Written = readonly [type: number, data: Buffer];
+export type EncodedWalRecord = readonly [type: number, data: Buffer];
 
-export const identity = (member: number, cluster = 1): Written => [
+export const identityRecord = (member: number, cluster = 1): EncodedWalRecord => [
   1,
   message({ 1: member, 2: cluster }),
 ];
-export const put = (index: number, term: number, value: string): Written => [
+export const putRecord = (index: number, term: number, value: string): EncodedWalRecord => [
   2,
   message({ 2: term, 3: index, 4: message({ 4: message({ 1: 'x', 2: value }) }) }),
 ];
 /** An entry that adds or removes a member. Its name is S and its ID. */
-export const change = (index: number, term: number, member: number, isIn: boolean): Written => {
+export const confChangeRecord = (
+  index: number,
+  term: number,
+  member: number,
+  isIn: boolean,
+): EncodedWalRecord => {
   const about = JSON.stringify({ name: `S${member}`, peerURLs: [`url ${member}`] });
   return [
     2,
     message({ 1: 1, 2: term, 3: index, 4: message({ 2: isIn ? 0 : 1, 3: member, 4: about }) }),
   ];
 };
-export const state = (term: number, commit: number): Written => [
+export const stateRecord = (term: number, commit: number): EncodedWalRecord => [
   3,
   message({ 1: term, 3: commit }),
 ];
-export const snapshot = (index: number, term: number): Written => [
+export const snapshotRecord = (index: number, term: number): EncodedWalRecord => [
   5,
   message({ 1: index, 2: term }),
 ];
 
 /** Writes a data directory as etcd does. Returns the name of its log file. */
-export function writeWal(folder: string, records: readonly Written[]): string {
+export function writeWal(folder: string, records: readonly EncodedWalRecord[]): string {
   let checksum = 0;
   const parts = records.flatMap(([type, data]) => {
     checksum = crc32c(checksum, data);

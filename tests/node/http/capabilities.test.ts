@@ -1,51 +1,55 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { until } from '../../../src/node/http/cluster.js';
-import { words } from '../../../src/node/http/words.js';
-import { elect, ownPlaces } from '../../support/real-processes.js';
-import { Nodes } from './nodes.js';
+import { pollUntil } from '../../../src/node/http/cluster.js';
+import { httpNodeWords } from '../../../src/node/http/words.js';
+import { electLeader, reserveEndpoints } from '../../support/real-processes.js';
+import { InProcessCluster } from './nodes.js';
 
 describe('reads over HTTP', () => {
   it('append a log entry only when the client asks for one, also through a follower', async () => {
-    const nodes = await Nodes.led('lease-reads');
-    await nodes.ask('S1', 'SET x = 1');
-    const ways = [{}, { read: 'index' }, { read: 'lease' }];
-    const replies = await Promise.all(ways.map((way) => nodes.ask('S2', 'GET x', way)));
-    expect(replies).toEqual(ways.map(() => ({ index: 2, term: 1, result: '1' })));
-    expect(await nodes.ask('S2', 'GET x', { read: 'log' })).toMatchObject({ index: 3 });
-    await nodes.at('S1').post('/fault/cut', {});
-    expect(await nodes.ask('S1', 'GET x')).toMatchObject({ result: '1' });
+    const nodes = await InProcessCluster.startWithLeader('lease-reads');
+    await nodes.sendCommand('S1', 'SET x = 1');
+    const readOptions = [{}, { read: 'index' }, { read: 'lease' }];
+    const replies = await Promise.all(
+      readOptions.map((option) => nodes.sendCommand('S2', 'GET x', option)),
+    );
+    expect(replies).toEqual(readOptions.map(() => ({ index: 2, term: 1, result: '1' })));
+    expect(await nodes.sendCommand('S2', 'GET x', { read: 'log' })).toMatchObject({ index: 3 });
+    await nodes.client('S1').post('/fault/cut', {});
+    expect(await nodes.sendCommand('S1', 'GET x')).toMatchObject({ result: '1' });
   });
 
   it('return a stale value from a deposed leader only when the client asks for a local read', async () => {
-    const nodes = await Nodes.led('read-index');
-    await nodes.ask('S1', 'SET x = old');
-    await nodes.when('S2', ({ lastApplied }) => lastApplied === 2);
-    await nodes.at('S1').post('/fault/cut', {});
-    await elect(nodes.at('S2'));
-    await nodes.ask('S2', 'SET x = new');
-    const read = nodes.ask('S1', 'GET x');
-    expect(await nodes.ask('S1', 'GET x', { read: 'local' })).toMatchObject({ result: 'old' });
-    await nodes.at('S1').post('/fault/heal', {});
+    const nodes = await InProcessCluster.startWithLeader('read-index');
+    await nodes.sendCommand('S1', 'SET x = old');
+    await nodes.waitForState('S2', ({ lastApplied }) => lastApplied === 2);
+    await nodes.client('S1').post('/fault/cut', {});
+    await electLeader(nodes.client('S2'));
+    await nodes.sendCommand('S2', 'SET x = new');
+    const read = nodes.sendCommand('S1', 'GET x');
+    expect(await nodes.sendCommand('S1', 'GET x', { read: 'local' })).toMatchObject({
+      result: 'old',
+    });
+    await nodes.client('S1').post('/fault/heal', {});
     const vote = { term: 2, candidateId: 'S2', lastLogIndex: 2, lastLogTerm: 1 };
-    await nodes.at('S1').post('/request_vote', vote);
+    await nodes.client('S1').post('/request_vote', vote);
     expect(await read).not.toMatchObject({ result: 'old' });
   });
 
   it('do not wait for the heartbeat timer when many arrive at once', async () => {
-    const nodes = await Nodes.led('read-index', '--heartbeat', '60000');
+    const nodes = await InProcessCluster.startWithLeader('read-index', '--heartbeat', '60000');
     const commands = Array.from({ length: 40 }, (_, i) => (i % 10 === 9 ? 'SET x = 1' : 'GET x'));
-    const replies = await Promise.all(commands.map((command) => nodes.ask('S1', command)));
+    const replies = await Promise.all(commands.map((command) => nodes.sendCommand('S1', command)));
     expect(replies).toMatchObject(commands.map(() => ({ term: 1 })));
   });
 });
 
 describe('POST /transfer', () => {
   it('responds once the target leads, whichever node gets the request', async () => {
-    const nodes = await Nodes.led('transfer,pre-vote,check-quorum');
+    const nodes = await InProcessCluster.startWithLeader('transfer,pre-vote,check-quorum');
     const transfer = async (at: string, to: string) =>
-      (await nodes.at(at).post('/transfer', { to })).body;
+      (await nodes.client(at).post('/transfer', { to })).body;
     expect(await transfer('S1', 'S2')).toEqual({ leader: 'S2', term: 2 });
     expect(await transfer('S1', 'S3')).toEqual({ leader: 'S3', term: 3 });
     expect(await transfer('S3', 'S3')).toEqual({ leader: 'S3', term: 3 });
@@ -53,36 +57,39 @@ describe('POST /transfer', () => {
   });
 
   it('responds with 503 when the target is down and the leader gives up', async () => {
-    const nodes = new Nodes(await ownPlaces(3), ['--capabilities', 'transfer']);
+    const nodes = new InProcessCluster(await reserveEndpoints(3), ['--capabilities', 'transfer']);
     await nodes.start('S2');
     await nodes.start('S1', ['--election', '50-300']);
-    await nodes.when('S1', ({ role }) => role === 'leader');
-    const { status, body } = await nodes.at('S1').post('/transfer', { to: 'S3' });
+    await nodes.waitForState('S1', ({ role }) => role === 'leader');
+    const { status, body } = await nodes.client('S1').post('/transfer', { to: 'S3' });
     expect([status, body]).toEqual([503, { error: 'given-up', leader: 'S1' }]);
   });
 });
 
 it('a node warns once about each peer with other capabilities or an older release', async () => {
-  const said: unknown[] = [];
+  const warnings: unknown[] = [];
   const stderr = vi
     .spyOn(process.stderr, 'write')
-    .mockImplementation((text) => said.push(text) > 0);
-  const nodes = new Nodes(await ownPlaces(4), ['--capabilities', 'pre-vote']);
-  const old = createServer((_, reply) => reply.writeHead(404).end());
+    .mockImplementation((text) => warnings.push(text) > 0);
+  const nodes = new InProcessCluster(await reserveEndpoints(4), ['--capabilities', 'pre-vote']);
+  const oldRelease = createServer((_, reply) => reply.writeHead(404).end());
   onTestFinished(() => {
     stderr.mockRestore();
-    old.close();
+    oldRelease.close();
   });
-  await once(old.listen(Number(new URL(nodes.at('S4').url).port), '127.0.0.1'), 'listening');
+  await once(
+    oldRelease.listen(Number(new URL(nodes.client('S4').url).port), '127.0.0.1'),
+    'listening',
+  );
   await nodes.start('S3');
   await nodes.start('S2', ['--capabilities', '']);
   await nodes.start('S1', ['--election', '50-300']);
-  await nodes.when('S1', ({ role }) => role === 'leader');
-  await until(
+  await nodes.waitForState('S1', ({ role }) => role === 'leader');
+  await pollUntil(
     'the warning',
-    () => said.includes(`${words.unknownCall('S4', '/pre_vote')}\n`) || null,
+    () => warnings.includes(`${httpNodeWords.unknownCall('S4', '/pre_vote')}\n`) || null,
   );
-  expect(said.filter((text) => !String(text).includes('S4'))).toEqual([
-    `${words.mixed('S1', 'pre-vote', 'S2', '')}\n`,
+  expect(warnings.filter((text) => !String(text).includes('S4'))).toEqual([
+    `${httpNodeWords.capabilityMismatch('S1', 'pre-vote', 'S2', '')}\n`,
   ]);
 });

@@ -1,31 +1,31 @@
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Cluster } from '../../../src/node/http/cluster.js';
-import type { State } from '../../../src/node/http/state.js';
+import { LocalCluster } from '../../../src/node/http/cluster.js';
+import type { NodeStateResponse } from '../../../src/node/http/state.js';
 import {
-  clientOf,
-  ownPlaces,
+  createNodeClient,
+  reserveEndpoints,
   buildCli,
-  QUIET,
+  NO_TIMEOUT_ARGS,
   withNode,
-  type Client,
+  type NodeClient,
 } from '../../support/real-processes.js';
-import { words } from '../../../src/node/http/words.js';
+import { httpNodeWords } from '../../../src/node/http/words.js';
 
-let cluster: Cluster;
-let node: Client;
+let cluster: LocalCluster;
+let node: NodeClient;
 
 beforeAll(async () => {
-  const options = [...QUIET, '--cors', 'http://page.test'];
-  cluster = new Cluster(await buildCli(), await ownPlaces(3), options);
-  await cluster.start('S1');
-  node = clientOf(cluster.urlOf('S1'));
+  const options = [...NO_TIMEOUT_ARGS, '--cors', 'http://page.test'];
+  cluster = new LocalCluster(await buildCli(), await reserveEndpoints(3), options);
+  await cluster.startNode('S1');
+  node = createNodeClient(cluster.urlOf('S1'));
 });
 
-afterAll(() => cluster.endAll());
+afterAll(() => cluster.stopAll());
 
 /** The part of a state that only a step can change. */
-async function stateOf(client: Client) {
+async function fetchStableState(client: NodeClient) {
   const { electionDeadline, heartbeatDeadline, now, ...rest } = await client.state();
   return {
     ...rest,
@@ -43,7 +43,7 @@ const append = {
   entries: [{ term: 1, command: 'SET x = 1' }],
   leaderCommit: 0,
 };
-const TOO_LATE = `must be ${words.reachedTerm}`;
+const TERM_TOO_HIGH = `must be ${httpNodeWords.plausibleTerm}`;
 const without = (body: object, field: string) =>
   Object.fromEntries(Object.entries(body).filter(([key]) => key !== field));
 
@@ -78,20 +78,24 @@ describe('GET /state', () => {
       disk: null,
       snapshotAfter: 0,
     });
-    const { electionDeadline } = body as State;
+    const { electionDeadline } = body as NodeStateResponse;
     expect(electionDeadline).toBeGreaterThan(0);
     expect(electionDeadline).toBeLessThanOrEqual(60_000);
   });
 
   it('returns the first 1000 entries by default, and the range given by ?from and ?limit', async () => {
-    await withNode(async (one) => {
+    await withNode(async (freshNode) => {
       const entries = Array.from({ length: 1200 }, (_, i) => ({
         term: 1,
         command: `SET x = ${i}`,
       }));
-      await one.post('/append_entries', { ...append, entries });
-      const logAt = async (query: string) => ((await one.call(`/state${query}`)).body as State).log;
-      expect(await one.state()).toMatchObject({ lastLogIndex: 1200, log: entries.slice(0, 1000) });
+      await freshNode.post('/append_entries', { ...append, entries });
+      const logAt = async (query: string) =>
+        ((await freshNode.call(`/state${query}`)).body as NodeStateResponse).log;
+      expect(await freshNode.state()).toMatchObject({
+        lastLogIndex: 1200,
+        log: entries.slice(0, 1000),
+      });
       expect(await logAt('?limit=5000')).toEqual(entries);
       expect(await logAt('?from=1001')).toEqual(entries.slice(1000));
       expect(await logAt('?from=1200&limit=1')).toEqual(entries.slice(-1));
@@ -102,10 +106,10 @@ describe('GET /state', () => {
   });
 
   it.each([
-    ['from=0', `from must be ${words.whole(1)}.`],
-    ['from=1e3', `from must be ${words.whole(1)}.`],
-    ['limit=-1', `limit must be ${words.whole(0)}.`],
-    ['limit=', `limit must be ${words.whole(0)}.`],
+    ['from=0', `from must be ${httpNodeWords.integer(1)}.`],
+    ['from=1e3', `from must be ${httpNodeWords.integer(1)}.`],
+    ['limit=-1', `limit must be ${httpNodeWords.integer(0)}.`],
+    ['limit=', `limit must be ${httpNodeWords.integer(0)}.`],
   ])('responds with 400 to ?%s', async (query, error) => {
     expect(await node.call(`/state?${query}`)).toMatchObject({ status: 400, body: { error } });
   });
@@ -130,17 +134,21 @@ describe('a node that gets an invalid body', () => {
       without(append, field),
       `${field} is missing.`,
     ]),
-    ['/request_vote', { ...vote, term: -1 }, `term must be ${words.whole(0)}.`],
-    ['/request_vote', { ...vote, term: 1.5 }, `term must be ${words.whole(0)}.`],
-    ['/request_vote', { ...vote, term: '1' }, `term must be ${words.whole(0)}.`],
-    ['/request_vote', { ...vote, term: 1e300 }, `term must be ${words.whole(0)}.`],
-    ['/request_vote', { ...vote, term: Number.MAX_SAFE_INTEGER }, `term ${TOO_LATE}`],
-    ['/request_vote', { ...vote, lastLogTerm: 2 ** 48 }, `lastLogTerm ${TOO_LATE}`],
-    ['/append_entries', { ...append, term: 2 ** 48 }, `term ${TOO_LATE}`],
-    ['/append_entries', { ...append, prevLogTerm: 2 ** 48 }, `prevLogTerm ${TOO_LATE}`],
+    ['/request_vote', { ...vote, term: -1 }, `term must be ${httpNodeWords.integer(0)}.`],
+    ['/request_vote', { ...vote, term: 1.5 }, `term must be ${httpNodeWords.integer(0)}.`],
+    ['/request_vote', { ...vote, term: '1' }, `term must be ${httpNodeWords.integer(0)}.`],
+    ['/request_vote', { ...vote, term: 1e300 }, `term must be ${httpNodeWords.integer(0)}.`],
+    ['/request_vote', { ...vote, term: Number.MAX_SAFE_INTEGER }, `term ${TERM_TOO_HIGH}`],
+    ['/request_vote', { ...vote, lastLogTerm: 2 ** 48 }, `lastLogTerm ${TERM_TOO_HIGH}`],
+    ['/append_entries', { ...append, term: 2 ** 48 }, `term ${TERM_TOO_HIGH}`],
+    ['/append_entries', { ...append, prevLogTerm: 2 ** 48 }, `prevLogTerm ${TERM_TOO_HIGH}`],
     ['/request_vote', { ...vote, candidateId: 'S9' }, 'candidateId must be one of S2, S3.'],
     ['/request_vote', { ...vote, candidateId: 'S1' }, 'candidateId must be one of S2, S3.'],
-    ['/request_vote', { ...vote, lastLogTerm: null }, `lastLogTerm must be ${words.whole(0)}.`],
+    [
+      '/request_vote',
+      { ...vote, lastLogTerm: null },
+      `lastLogTerm must be ${httpNodeWords.integer(0)}.`,
+    ],
     ['/append_entries', { ...append, leaderId: 7 }, 'leaderId must be one of S2, S3.'],
     ['/append_entries', { ...append, entries: {} }, 'entries must be a list.'],
     ['/append_entries', { ...append, entries: [4] }, 'entries[0] must be an object.'],
@@ -152,20 +160,20 @@ describe('a node that gets an invalid body', () => {
     [
       '/append_entries',
       { ...append, entries: [{ term: 0, command: 'GET x' }] },
-      `entries[0].term must be ${words.whole(1)}.`,
+      `entries[0].term must be ${httpNodeWords.integer(1)}.`,
     ],
     [
       '/append_entries',
       { ...append, entries: [{ term: 2, command: 'GET x' }] },
-      `entries must be ${words.entriesOfLaterTerm}.`,
+      `entries must be ${httpNodeWords.entriesOfLaterTerm}.`,
     ],
     [
       '/append_entries',
       { ...append, entries: [{ term: 1, command: 'x'.repeat(1001) }] },
-      `entries[0].command must be ${words.shortText(1000)}.`,
+      `entries[0].command must be ${httpNodeWords.shortText(1000)}.`,
     ],
     ['/request', {}, 'command is missing.'],
-    ['/request', { command: 5 }, `command must be ${words.text}.`],
+    ['/request', { command: 5 }, `command must be ${httpNodeWords.text}.`],
     [
       '/request',
       { command: ' ' },
@@ -179,20 +187,20 @@ describe('a node that gets an invalid body', () => {
   ];
 
   it.each(cases)('%s rejects %j with 400 and the error: %s', async (path, body, error) => {
-    const before = await stateOf(node);
-    const said = await node.post(path, body);
-    expect(said.status).toBe(400);
-    expect(said.body).toEqual({ error: expect.stringContaining(error) });
-    expect(await stateOf(node)).toEqual(before);
+    const before = await fetchStableState(node);
+    const response = await node.post(path, body);
+    expect(response.status).toBe(400);
+    expect(response.body).toEqual({ error: expect.stringContaining(error) });
+    expect(await fetchStableState(node)).toEqual(before);
   });
 
   it.each(['', '{', 'term=1', '{"term":1}x', '\u0000'])(
     'responds with 400 when the body %j is not JSON',
     async (body) => {
-      const before = await stateOf(node);
-      const said = await node.call('/request_vote', { method: 'POST', body });
-      expect(said).toMatchObject({ status: 400, body: { error: 'The body must be JSON.' } });
-      expect(await stateOf(node)).toEqual(before);
+      const before = await fetchStableState(node);
+      const response = await node.call('/request_vote', { method: 'POST', body });
+      expect(response).toMatchObject({ status: 400, body: { error: 'The body must be JSON.' } });
+      expect(await fetchStableState(node)).toEqual(before);
     },
   );
 
@@ -200,26 +208,26 @@ describe('a node that gets an invalid body', () => {
     ['with Content-Length', false],
     ['in chunks', true],
   ])('responds with 413 when a body over 1 MiB is sent %s', async (_, chunked) => {
-    const before = await stateOf(node);
+    const before = await fetchStableState(node);
     const command = 'x'.repeat(1024 * 1024);
-    expect(await sendAll(JSON.stringify({ command }), chunked)).toBe(413);
-    expect(await stateOf(node)).toEqual(before);
+    expect(await postLargeBody(JSON.stringify({ command }), chunked)).toBe(413);
+    expect(await fetchStableState(node)).toEqual(before);
   });
 
   it('reads a body of exactly 1 MiB', async () => {
     const padded = JSON.stringify({ command: 'PUT x' }).padEnd(1024 * 1024);
-    expect(await sendAll(padded, false)).toBe(400);
-    expect(await sendAll(padded, true)).toBe(400);
+    expect(await postLargeBody(padded, false)).toBe(400);
+    expect(await postLargeBody(padded, true)).toBe(400);
   });
 });
 
 /** Posts to `/request`, and returns the status even if the node ends the request early. */
-function sendAll(body: string, chunked: boolean): Promise<number> {
+function postLargeBody(body: string, chunked: boolean): Promise<number> {
   return new Promise((resolve, reject) => {
     const headers = chunked ? {} : { 'Content-Length': Buffer.byteLength(body) };
-    const call = request(`${node.url}/request`, { method: 'POST', headers }, (answer) => {
-      answer.resume();
-      resolve(answer.statusCode ?? 0);
+    const call = request(`${node.url}/request`, { method: 'POST', headers }, (response) => {
+      response.resume();
+      resolve(response.statusCode ?? 0);
     });
     call.on('error', reject);
     call.write(body.slice(0, 1000));
@@ -234,7 +242,7 @@ describe('a node that gets an unknown route or method', () => {
       const { status, body } = await node.post(path, vote);
       expect({ status, body }).toEqual({
         status: 404,
-        body: { error: words.notFound(path) },
+        body: { error: httpNodeWords.notFound(path) },
       });
     },
   );
@@ -247,14 +255,14 @@ describe('a node that gets an unknown route or method', () => {
     ['POST', '/events', 'GET'],
     ['OPTIONS', '/request', 'POST'],
   ])('responds to %s %s with 405 and Allow: %s', async (method, path, allowed) => {
-    const before = await stateOf(node);
+    const before = await fetchStableState(node);
     const { status, body, headers } = await node.call(path, { method });
     expect({ status, body }).toEqual({
       status: 405,
-      body: { error: words.method(allowed) },
+      body: { error: httpNodeWords.methodNotAllowed(allowed) },
     });
     expect(headers.get('allow')).toBe(allowed);
-    expect(await stateOf(node)).toEqual(before);
+    expect(await fetchStableState(node)).toEqual(before);
   });
 
   it('responds with 405 to HEAD instead of treating it as GET', async () => {
@@ -275,7 +283,7 @@ describe('a page from another origin', () => {
   });
 
   it('gets a successful preflight response for posting JSON', async () => {
-    const answer = await fetch(`${node.url}/request`, {
+    const response = await fetch(`${node.url}/request`, {
       method: 'OPTIONS',
       headers: {
         Origin: 'http://page.test',
@@ -283,17 +291,17 @@ describe('a page from another origin', () => {
         'Access-Control-Request-Headers': 'content-type',
       },
     });
-    expect(answer.status).toBe(204);
-    expect(answer.headers.get('access-control-allow-methods')).toContain('POST');
-    expect(answer.headers.get('access-control-allow-headers')).toContain('content-type');
+    expect(response.status).toBe(204);
+    expect(response.headers.get('access-control-allow-methods')).toContain('POST');
+    expect(response.headers.get('access-control-allow-headers')).toContain('content-type');
   });
 
   it('gets 403 and changes nothing when --cors does not name its origin', async () => {
-    const before = await stateOf(node);
-    const said = await node.post('/request_vote', vote, { Origin: 'http://evil.test' });
-    expect(said.status).toBe(403);
-    expect(said.headers.get('access-control-allow-origin')).toBeNull();
-    expect(await stateOf(node)).toEqual(before);
+    const before = await fetchStableState(node);
+    const response = await node.post('/request_vote', vote, { Origin: 'http://evil.test' });
+    expect(response.status).toBe(403);
+    expect(response.headers.get('access-control-allow-origin')).toBeNull();
+    expect(await fetchStableState(node)).toEqual(before);
   });
 
   it('gets 403 when it uses its own host name for this address (DNS rebinding)', async () => {

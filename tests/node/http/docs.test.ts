@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Cluster } from '../../../src/node/http/cluster.js';
-import { readNodeOptions } from '../../../src/node/http/options.js';
-import { ownPlaces, buildCli } from '../../support/real-processes.js';
+import { LocalCluster } from '../../../src/node/http/cluster.js';
+import { parseNodeArgs } from '../../../src/node/http/options.js';
+import { reserveEndpoints, buildCli } from '../../support/real-processes.js';
 
 const text = readFileSync('docs/http.md', 'utf8');
 
@@ -22,25 +22,25 @@ const options = /npm run node -- (?<options>--id S1 --peers .*--allow-faults)/.e
   'options'
 ] as string;
 
-let cluster: Cluster;
+let cluster: LocalCluster;
 
 beforeAll(async () => {
-  const more = options.replace(/--id \S+ --peers \S+ /, '').split(' ');
-  cluster = new Cluster(await buildCli(), await ownPlaces(3), more);
-  await cluster.start('S1');
+  const extraArgs = options.replace(/--id \S+ --peers \S+ /, '').split(' ');
+  cluster = new LocalCluster(await buildCli(), await reserveEndpoints(3), extraArgs);
+  await cluster.startNode('S1');
 });
 
-afterAll(() => cluster.endAll());
+afterAll(() => cluster.stopAll());
 
 /** Runs a command in a shell, with the ports of this test, and returns its output. */
-function run(line: string): Promise<string> {
-  const places = cluster.places.map(({ url }) => new URL(url).port);
-  const here = line.replaceAll(
+function runCurl(line: string): Promise<string> {
+  const ports = cluster.endpoints.map(({ url }) => new URL(url).port);
+  const localLine = line.replaceAll(
     /127\.0\.0\.1:700([123])/g,
-    (_, n) => `127.0.0.1:${places[Number(n) - 1]}`,
+    (_, n) => `127.0.0.1:${ports[Number(n) - 1]}`,
   );
   return new Promise((resolve) => {
-    const script = `exec ${here} -s -w '%{http_code}'`;
+    const script = `exec ${localLine} -s -w '%{http_code}'`;
     const curl = execFile('sh', ['-c', script], (_, out) => resolve(out));
     // Events never end, and the first one is enough.
     curl.stdout?.on('data', (text: string) => text.includes('\n\n') && curl.kill());
@@ -48,7 +48,7 @@ function run(line: string): Promise<string> {
 }
 
 /** Parses JSON, and replaces the times, IDs and ports that vary between runs. */
-function timeless(json: string): unknown {
+function normalize(json: string): unknown {
   const varies = ['electionDeadline', 'boot', 'seq', 'now', 'at', 'deadline', 'exchange'];
   return JSON.parse(json.replaceAll(/127\.0\.0\.1:\d+/g, ''), (key, value: unknown) =>
     varies.includes(key) ? typeof value : value,
@@ -57,26 +57,26 @@ function timeless(json: string): unknown {
 
 /** A reply as written in the document. */
 const documented: Readonly<Record<string, (answer: string) => unknown>> = {
-  http: (answer) => ({ status: answer.slice(0, 3), body: timeless(answer.slice(4)) }),
+  http: (answer) => ({ status: answer.slice(0, 3), body: normalize(answer.slice(4)) }),
   text: firstEvent,
 };
 
 /** An actual reply with its status. */
 const received: typeof documented = {
-  http: (out) => ({ status: out.slice(-3), body: timeless(out.slice(0, -3)) }),
+  http: (out) => ({ status: out.slice(-3), body: normalize(out.slice(0, -3)) }),
   text: firstEvent,
 };
 
 function firstEvent(text: string) {
   const [id, data = ''] = text.split('\n');
-  return { id, data: timeless(data.replace(/^data: /, '')) };
+  return { id, data: normalize(data.replace(/^data: /, '')) };
 }
 
 describe('docs/http.md', () => {
   const commands = text.match(/(?<=^npm run node -- ).*$/gm) ?? [];
 
   it.each(commands)('starts a node with valid arguments: %s', async (line) => {
-    expect(await readNodeOptions(line.split(' '))).not.toBeNull();
+    expect(await parseNodeArgs(line.split(' '))).not.toBeNull();
   });
 
   it('has an example for every route', () => {
@@ -100,7 +100,7 @@ describe('docs/http.md', () => {
   });
 
   it.each(examples)('shows the actual response to $curl', async ({ curl, form, answer }) => {
-    const out = await run(curl);
+    const out = await runCurl(curl);
     expect(received[form]?.(out)).toEqual(documented[form]?.(answer));
   });
 });

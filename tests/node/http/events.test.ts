@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { until, type Cluster } from '../../../src/node/http/cluster.js';
-import { Past } from '../../../src/node/http/event-buffer.js';
-import { eventsOf } from '../../../src/node/http/events.js';
+import { pollUntil, type LocalCluster } from '../../../src/node/http/cluster.js';
+import { NodeEventBuffer } from '../../../src/node/http/event-buffer.js';
+import { streamNodeEvents } from '../../../src/node/http/events.js';
 import type { Entry } from '../../../src/core/raft/node.js';
-import type { Observation } from '../../../src/core/server/event-stream.js';
-import { readEvents, type Reader } from '../../support/events.js';
+import type { StreamEvent } from '../../../src/core/server/event-stream.js';
+import { readEvents, type EventStreamReader } from '../../support/events.js';
 import {
-  clientOf,
-  PATIENT,
+  createNodeClient,
+  SLOW_ELECTION_ARGS,
   startCluster,
   withNode,
-  type Client,
+  type NodeClient,
 } from '../../support/real-processes.js';
 
 const entry = (term: number, index: number): Entry => ({
@@ -19,26 +19,26 @@ const entry = (term: number, index: number): Entry => ({
 });
 
 /** Sends entries as S2, the leader of a term. */
-function append(node: Client, term: number, prev: readonly [number, number], count: number) {
+function append(node: NodeClient, term: number, prev: readonly [number, number], count: number) {
   const [prevLogIndex, prevLogTerm] = prev;
   const entries = Array.from({ length: count }, (_, i) => entry(term, prevLogIndex + 1 + i));
   const body = { term, leaderId: 'S2', prevLogIndex, prevLogTerm, entries, leaderCommit: 0 };
   return node.post('/append_entries', body, { 'X-Exchange': `S2-test-${term}.${count}` });
 }
 
-const hasRead = (reader: Reader, count: number) =>
-  until(`${count} events`, () => (reader.events.length >= count ? true : null));
+const waitForEvents = (reader: EventStreamReader, count: number) =>
+  pollUntil(`${count} events`, () => (reader.events.length >= count ? true : null));
 
-const seqs = ({ events }: Reader) => events.map(({ seq }) => seq);
+const seqs = ({ events }: EventStreamReader) => events.map(({ seq }) => seq);
 
 describe.concurrent('GET /events of a single node', () => {
   it('sends the whole state first, and then one event for each step', async () => {
     await withNode(async (node) => {
       await append(node, 1, [0, 0], 2);
       const reader = await readEvents(node.url);
-      await hasRead(reader, 1);
+      await waitForEvents(reader, 1);
       await append(node, 1, [2, 1], 1);
-      await hasRead(reader, 2);
+      await waitForEvents(reader, 2);
       reader.end();
       const { boot } = await node.state();
 
@@ -90,7 +90,7 @@ describe.concurrent('GET /events of a single node', () => {
       const all = await readEvents(node.url, '?after=0');
       const two = await readEvents(node.url, '?after=2');
       const last = await readEvents(node.url, '?after=0', { 'Last-Event-ID': '3' });
-      await Promise.all([hasRead(all, 4), hasRead(two, 2), hasRead(last, 1)]);
+      await Promise.all([waitForEvents(all, 4), waitForEvents(two, 2), waitForEvents(last, 1)]);
       for (const reader of [all, two, last]) reader.end();
       expect(seqs(all)).toEqual([1, 2, 3, 4]);
       expect(all.events[0]).toMatchObject({
@@ -110,7 +110,7 @@ describe.concurrent('GET /events of a single node', () => {
     await withNode(async (node) => {
       await append(node, 1, [0, 0], 1);
       const reader = await readEvents(node.url, query);
-      await hasRead(reader, 1);
+      await waitForEvents(reader, 1);
       reader.end();
       expect(reader.events).toMatchObject([{ seq: 2, input: { kind: 'snapshot' } }]);
     });
@@ -122,7 +122,7 @@ describe.concurrent('GET /events of a single node', () => {
       await append(node, 1, [0, 0], 3);
       await append(node, 2, [1, 1], 1);
       await append(node, 2, [2, 2], 2);
-      await hasRead(reader, 4);
+      await waitForEvents(reader, 4);
       reader.end();
       expect(reader.events.map(({ state }) => state.log)).toEqual([
         { length: 0, from: 1, entries: [] },
@@ -130,7 +130,7 @@ describe.concurrent('GET /events of a single node', () => {
         { length: 2, from: 2, entries: [entry(2, 2)] },
         { length: 4, from: 3, entries: [entry(2, 3), entry(2, 4)] },
       ]);
-      expect(logOf(reader.events)).toEqual((await node.state()).log);
+      expect(rebuildLog(reader.events)).toEqual((await node.state()).log);
     });
   });
 
@@ -141,7 +141,7 @@ describe.concurrent('GET /events of a single node', () => {
         await node.post('/fault/cut?peer=S3', {});
         await node.post('/fault/cut', { peer: 'S2' });
         await node.post('/fault/heal', {});
-        await hasRead(reader, 3);
+        await waitForEvents(reader, 3);
         reader.end();
         expect(reader.events).toMatchObject([
           { input: { kind: 'fault', fault: 'cut', peer: 'S3' }, state: { cut: ['S3'] } },
@@ -155,43 +155,45 @@ describe.concurrent('GET /events of a single node', () => {
 });
 
 /** The log that a reader has after these events. */
-function logOf(events: readonly Observation[]): readonly Entry[] {
+function rebuildLog(events: readonly StreamEvent[]): readonly Entry[] {
   let log: readonly Entry[] = [];
   for (const { state } of events) log = [...log.slice(0, state.log.from - 1), ...state.log.entries];
   return log;
 }
 
 describe('the events of three nodes', () => {
-  let cluster: Cluster;
-  let readers: readonly Reader[];
+  let cluster: LocalCluster;
+  let readers: readonly EventStreamReader[];
 
   beforeAll(async () => {
-    cluster = await startCluster(3, PATIENT);
-    readers = await Promise.all(cluster.places.map(({ url }) => readEvents(url, '?after=0')));
-    const { leader, followers } = await cluster.settled();
-    await clientOf(cluster.urlOf(leader.id)).post('/request', { command: 'SET x = 1' });
-    await clientOf(cluster.urlOf(followers[0]?.id as string)).post(
+    cluster = await startCluster(3, SLOW_ELECTION_ARGS);
+    readers = await Promise.all(cluster.endpoints.map(({ url }) => readEvents(url, '?after=0')));
+    const { leader, followers } = await cluster.waitForLeader();
+    await createNodeClient(cluster.urlOf(leader.id)).post('/request', { command: 'SET x = 1' });
+    await createNodeClient(cluster.urlOf(followers[0]?.id as string)).post(
       '/request',
       { command: 'SET x = 2' },
       { 'X-Exchange': 'a-client' },
     );
-    await until('both commands on all nodes', async () => {
-      const states = await cluster.states();
+    await pollUntil('both commands on all nodes', async () => {
+      const states = await cluster.fetchStates();
       return states.every(({ machine }) => machine['x'] === '2') ? true : null;
     });
-    const tails = await cluster.states();
-    await Promise.all(tails.map(({ seq }, i) => hasRead(readers[i] as Reader, seq)));
+    const states = await cluster.fetchStates();
+    await Promise.all(
+      states.map(({ seq }, i) => waitForEvents(readers[i] as EventStreamReader, seq)),
+    );
   });
 
   afterAll(async () => {
     for (const reader of readers) reader.end();
-    await cluster.endAll();
+    await cluster.stopAll();
   });
 
   it('have consecutive sequence numbers, and rebuild each node’s log', async () => {
     for (const reader of readers) {
       expect(seqs(reader)).toEqual(reader.events.map((_, i) => i + 1));
-      expect(logOf(reader.events).map(({ command }) => command)).toEqual([
+      expect(rebuildLog(reader.events).map(({ command }) => command)).toEqual([
         'SET x = 1',
         'SET x = 2',
       ]);
@@ -201,12 +203,12 @@ describe('the events of three nodes', () => {
   it('give an RPC the same exchange ID at its sender and its receiver', async () => {
     const soFar = readers.flatMap(({ events }) => events);
     const received = soFar.filter(({ input }) => input.kind === 'request');
-    const heard = soFar.flatMap(({ input }) => (input.kind === 'reply' ? [input] : []));
+    const replies = soFar.flatMap(({ input }) => (input.kind === 'reply' ? [input] : []));
     // One end can report before the other, so this waits for both.
-    const all = await until('the other ends', () => {
+    const all = await pollUntil('the other ends', () => {
       const now = readers.flatMap(({ events }) => events);
       const names = new Set(now.flatMap(({ answers }) => answers.map(({ exchange }) => exchange)));
-      return heard.every(({ exchange }) => names.has(exchange)) ? now : null;
+      return replies.every(({ exchange }) => names.has(exchange)) ? now : null;
     });
     const sent = all.flatMap(({ node, sends }) => sends.map((send) => ({ from: node, ...send })));
     expect(new Set(sent.map(({ exchange }) => exchange)).size).toBe(sent.length);
@@ -217,8 +219,8 @@ describe('the events of three nodes', () => {
       const { exchange, from, path, body } = input;
       expect(sent).toContainEqual({ exchange, from, to: node, path, body });
     }
-    const answers = all.flatMap((observation) => observation.answers);
-    for (const { exchange, status, body } of heard) {
+    const answers = all.flatMap((createEvent) => createEvent.answers);
+    for (const { exchange, status, body } of replies) {
       expect(answers).toContainEqual({ exchange, status, body });
     }
   });
@@ -227,7 +229,7 @@ describe('the events of three nodes', () => {
     const all = readers.flatMap(({ events }) => events);
     const first = all.find(
       ({ input }) => input.kind === 'command' && input.exchange === 'a-client',
-    ) as Observation;
+    ) as StreamEvent;
     expect(first.input).toMatchObject({ from: 'client', command: 'SET x = 2' });
     const [forward] = first.sends;
     expect(forward).toMatchObject({ path: '/request', body: { command: 'SET x = 2' } });
@@ -245,70 +247,70 @@ describe('the events of three nodes', () => {
   });
 });
 
-const observation = (seq: number, machine = {}) =>
+const createEvent = (seq: number, machine = {}) =>
   ({
     seq,
     boot: 'b',
     input: { kind: 'deadline' },
     state: { machine, log: { length: 0, from: 1, entries: [] } },
-  }) as unknown as Observation;
+  }) as unknown as StreamEvent;
 
-const nothing = () => undefined;
+const noop = () => undefined;
 
-function recorded(count: number, keys = 0): Past {
-  const past = new Past();
+function createFilledBuffer(count: number, keys = 0): NodeEventBuffer {
+  const buffer = new NodeEventBuffer();
   const machine = Object.fromEntries(Array.from({ length: keys }, (_, i) => [`k${i}`, '']));
-  for (let seq = 1; seq <= count; seq++) past.add([observation(seq, machine)]);
-  return past;
+  for (let seq = 1; seq <= count; seq++) buffer.add([createEvent(seq, machine)]);
+  return buffer;
 }
 
 describe('a slow reader of events', () => {
   it('can fetch at least the latest 1000 events, but not much older ones', () => {
-    const past = recorded(5000);
-    expect(past.last).toBe(5000);
-    expect(past.after(5000, 10)).toEqual([]);
-    expect(past.after(4990, 3)?.map(({ seq }) => seq)).toEqual([4991, 4992, 4993]);
-    expect(past.after(4000, 2000)).toHaveLength(1000);
-    expect(past.after(2999, 1)).toBeNull();
-    expect(past.after(5001, 1)).toBeNull();
+    const buffer = createFilledBuffer(5000);
+    expect(buffer.lastSeq).toBe(5000);
+    expect(buffer.eventsAfter(5000, 10)).toEqual([]);
+    expect(buffer.eventsAfter(4990, 3)?.map(({ seq }) => seq)).toEqual([4991, 4992, 4993]);
+    expect(buffer.eventsAfter(4000, 2000)).toHaveLength(1000);
+    expect(buffer.eventsAfter(2999, 1)).toBeNull();
+    expect(buffer.eventsAfter(5001, 1)).toBeNull();
   });
 
   it('can fetch fewer events when the state machine is large', () => {
-    const past = recorded(1000, 10_000);
-    expect(past.after(990, 10)).toHaveLength(10);
-    expect(past.after(890, 1)).toBeNull();
+    const buffer = createFilledBuffer(1000, 10_000);
+    expect(buffer.eventsAfter(990, 10)).toHaveLength(10);
+    expect(buffer.eventsAfter(890, 1)).toBeNull();
   });
 
   it('gets the whole state when its next event has left the buffer', async () => {
-    const past = recorded(3);
+    const buffer = createFilledBuffer(3);
     const written: string[] = [];
-    let goOn: () => void = nothing;
+    let finishWrite: () => void = noop;
     const out = {
       aborted: false,
       write(text: string) {
         written.push(text);
-        return new Promise<void>((resolve) => (goOn = resolve));
+        return new Promise<void>((resolve) => (finishWrite = resolve));
       },
     };
-    const snapshot = () =>
-      ({ ...observation(past.last), input: { kind: 'snapshot' } }) as Observation;
-    const done = eventsOf({ past, boot: 'b', snapshot }, out, '1');
-    await until('the first write', () => (written.length === 1 ? true : null));
-    for (let seq = 4; seq <= 5000; seq++) past.add([observation(seq)]);
+    const fullStateEvent = () =>
+      ({ ...createEvent(buffer.lastSeq), input: { kind: 'snapshot' } }) as StreamEvent;
+    const done = streamNodeEvents({ eventBuffer: buffer, boot: 'b', fullStateEvent }, out, '1');
+    await pollUntil('the first write', () => (written.length === 1 ? true : null));
+    for (let seq = 4; seq <= 5000; seq++) buffer.add([createEvent(seq)]);
     expect(written).toHaveLength(1);
-    goOn();
-    await until('the second write', () => (written.length === 2 ? true : null));
+    finishWrite();
+    await pollUntil('the second write', () => (written.length === 2 ? true : null));
     expect(written[0]?.match(/^id: .*$/gm)).toEqual(['id: 2', 'id: 3']);
     expect(written[1]).toMatch(/^id: 5000\ndata: .*"snapshot".*\n\n$/);
     out.aborted = true;
-    goOn();
-    past.add([observation(5001)]);
+    finishWrite();
+    buffer.add([createEvent(5001)]);
     await done;
   });
 
   it('gets a long log in several data lines, between which the event loop runs', async () => {
     const entries = Array.from({ length: 2500 }, (_, i) => entry(1, i + 1));
-    const { state, ...rest } = observation(7);
+    const { state, ...rest } = createEvent(7);
     const log = { length: 2500, from: 1, entries };
     const snapshot = { ...rest, state: { ...state, log } };
     const written: string[] = [];
@@ -322,7 +324,11 @@ describe('a slow reader of events', () => {
         return Promise.resolve();
       },
     };
-    await eventsOf({ past: recorded(7), boot: 'b', snapshot: () => snapshot }, out, undefined);
+    await streamNodeEvents(
+      { eventBuffer: createFilledBuffer(7), boot: 'b', fullStateEvent: () => snapshot },
+      out,
+      undefined,
+    );
     expect(turns).toEqual([1, 2]);
     const [id, ...lines] = written.join('').trimEnd().split('\n');
     expect(id).toBe('id: 7');

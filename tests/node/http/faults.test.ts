@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { Driver } from '../../../src/node/http/driver.js';
-import { withNode, type Client } from '../../support/real-processes.js';
+import { NodeDriver } from '../../../src/node/http/driver.js';
+import { withNode, type NodeClient } from '../../support/real-processes.js';
 
 const FAULTS = ['--allow-faults'] as const;
 
-const voteOf = (candidateId: string, term: number) => ({
+const voteRequest = (candidateId: string, term: number) => ({
   term,
   candidateId,
   lastLogIndex: 0,
@@ -12,9 +12,9 @@ const voteOf = (candidateId: string, term: number) => ({
 });
 
 /** Returns S1's reply, or 'nothing' after a timeout. */
-async function answerTo(node: Client, candidate: string, term: number, patience = 500) {
-  const body = JSON.stringify(voteOf(candidate, term));
-  const signal = AbortSignal.timeout(patience);
+async function requestVote(node: NodeClient, candidate: string, term: number, timeoutMs = 500) {
+  const body = JSON.stringify(voteRequest(candidate, term));
+  const signal = AbortSignal.timeout(timeoutMs);
   try {
     return (await node.call('/request_vote', { method: 'POST', body, signal })).body;
   } catch {
@@ -29,11 +29,11 @@ describe.concurrent('a peer that is cut off', () => {
         paused: false,
         cut: ['S2'],
       });
-      expect(await answerTo(node, 'S2', 1)).toBe('nothing');
+      expect(await requestVote(node, 'S2', 1)).toBe('nothing');
       expect(await node.state()).toMatchObject({ currentTerm: 0, cut: ['S2'] });
-      expect(await answerTo(node, 'S3', 2, 60_000)).toEqual({ term: 2, voteGranted: true });
+      expect(await requestVote(node, 'S3', 2, 60_000)).toEqual({ term: 2, voteGranted: true });
       expect((await node.post('/fault/heal?peer=S2', {})).body).toEqual({ paused: false, cut: [] });
-      expect(await answerTo(node, 'S2', 3, 60_000)).toEqual({ term: 3, voteGranted: true });
+      expect(await requestVote(node, 'S2', 3, 60_000)).toEqual({ term: 3, voteGranted: true });
     }, FAULTS);
   });
 
@@ -42,8 +42,8 @@ describe.concurrent('a peer that is cut off', () => {
       const error = 'peer must be one of S2, S3.';
       for (const peer of ['S1', 'S9', '']) {
         // oxlint-disable-next-line no-await-in-loop
-        const said = await node.call(`/fault/cut?peer=${peer}`, { method: 'POST' });
-        expect(said).toMatchObject({ status: 400, body: { error } });
+        const response = await node.call(`/fault/cut?peer=${peer}`, { method: 'POST' });
+        expect(response).toMatchObject({ status: 400, body: { error } });
       }
       expect(await node.state()).toMatchObject({ cut: [] });
     }, FAULTS);
@@ -55,12 +55,12 @@ describe.concurrent('a fault whose body is not an object', () => {
     await withNode(async (node) => {
       const call = (fault: string, body: string) =>
         node.call(`/fault/${fault}`, { method: 'POST', body });
-      const said = await Promise.all([
+      const response = await Promise.all([
         ...['[]', '[1]', 'null', '1', '"S2"'].map((body) => call('cut', body)),
         ...['heal', 'pause', 'resume', 'stop'].map((fault) => call(fault, '[]')),
       ]);
-      const refusal = { status: 400, body: { error: 'The body must be an object.' } };
-      expect(said).toMatchObject(said.map(() => refusal));
+      const rejection = { status: 400, body: { error: 'The body must be an object.' } };
+      expect(response).toMatchObject(response.map(() => rejection));
       expect(await node.state()).toMatchObject({ cut: [], paused: false });
     }, FAULTS);
   });
@@ -70,18 +70,18 @@ describe.concurrent('a paused node', () => {
   it('handles no RPC until it resumes, and then replies to the waiting callers', async () => {
     await withNode(async (node) => {
       await node.post('/fault/pause', {});
-      let answered = false;
-      const answer = answerTo(node, 'S2', 4, 60_000).finally(() => (answered = true));
-      expect(await answerTo(node, 'S3', 1)).toBe('nothing');
+      let hasReplied = false;
+      const reply = requestVote(node, 'S2', 4, 60_000).finally(() => (hasReplied = true));
+      expect(await requestVote(node, 'S3', 1)).toBe('nothing');
       expect(await node.state()).toMatchObject({ paused: true, currentTerm: 0 });
-      expect(answered).toBe(false);
+      expect(hasReplied).toBe(false);
       await node.post('/fault/resume', {});
-      expect(await answer).toEqual({ term: 4, voteGranted: true });
+      expect(await reply).toEqual({ term: 4, voteGranted: true });
     }, FAULTS);
   });
 
   it('queues at most 100 RPCs and drops the rest', async () => {
-    const driver = new Driver(
+    const driver = new NodeDriver(
       {
         id: 'S1',
         peers: new Map([['S2', new URL('http://127.0.0.1:1')]]),
@@ -91,17 +91,17 @@ describe.concurrent('a paused node', () => {
         snapshotAfter: 0,
         joins: false,
       },
-      { disk: null, warn: () => undefined, fail: () => undefined },
+      { disk: null, warn: () => undefined, onDiskFailure: () => undefined },
     );
-    driver.fault('pause', null);
+    driver.applyFault('pause', null);
     const calls = Array.from({ length: 130 }, (_, i) =>
-      driver.request('S2', { path: '/request_vote', body: voteOf('S2', i + 1) }, `S2-${i}`),
+      driver.handleRpc('S2', { path: '/request_vote', body: voteRequest('S2', i + 1) }, `S2-${i}`),
     );
     expect(await Promise.all(calls.slice(100))).toEqual(Array.from({ length: 30 }, () => null));
-    driver.fault('resume', null);
-    const answers = await Promise.all(calls.slice(0, 100));
+    driver.applyFault('resume', null);
+    const replies = await Promise.all(calls.slice(0, 100));
     driver.stop();
-    expect(answers.map((said) => said?.body)).toEqual(
+    expect(replies.map((response) => response?.body)).toEqual(
       Array.from({ length: 100 }, (_, i) => ({ term: i + 1, voteGranted: true })),
     );
   });

@@ -2,84 +2,101 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { argumentsOf, until, type Place } from '../../../src/node/http/cluster.js';
-import { startNode } from '../../../src/node/http/listening.js';
-import { readNodeOptions, type NodeOptions } from '../../../src/node/http/options.js';
-import type { State } from '../../../src/node/http/state.js';
-import { clientOf, elect, ownPlaces, type Client } from '../../support/real-processes.js';
+import { buildNodeArgs, pollUntil, type NodeEndpoint } from '../../../src/node/http/cluster.js';
+import { startHttpNode } from '../../../src/node/http/listening.js';
+import { parseNodeArgs, type NodeCliOptions } from '../../../src/node/http/options.js';
+import type { NodeStateResponse } from '../../../src/node/http/state.js';
+import {
+  createNodeClient,
+  electLeader,
+  reserveEndpoints,
+  type NodeClient,
+} from '../../support/real-processes.js';
 
 /** A folder that is deleted after the test. */
-export function newFolder(): string {
+export function createTempFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   return folder;
 }
 
 /** Nodes with real ports and disks inside the test's process. Their election timers never expire during a test. */
-export class Nodes {
-  readonly folder = newFolder();
-  readonly places: Place[];
+export class InProcessCluster {
+  readonly folder = createTempFolder();
+  readonly endpoints: NodeEndpoint[];
   readonly #options: readonly string[];
   readonly #stops = new Map<string, () => Promise<void>>();
 
-  constructor(places: readonly Place[], options: readonly string[]) {
-    this.places = [...places];
+  constructor(endpoints: readonly NodeEndpoint[], options: readonly string[]) {
+    this.endpoints = [...endpoints];
     this.#options = options;
     onTestFinished(() => this.stop(...this.#stops.keys()));
   }
 
   /** Three nodes, led by S1. */
-  static async led(capabilities: string, ...more: readonly string[]): Promise<Nodes> {
-    const nodes = new Nodes(await ownPlaces(3), ['--capabilities', capabilities, ...more]);
-    await Promise.all(nodes.places.map(({ id }) => nodes.start(id)));
-    await elect(nodes.at('S1'));
-    await Promise.all(nodes.places.map(({ id }) => nodes.when(id, (one) => one.leaderId === 'S1')));
+  static async startWithLeader(
+    capabilities: string,
+    ...extraArgs: readonly string[]
+  ): Promise<InProcessCluster> {
+    const nodes = new InProcessCluster(await reserveEndpoints(3), [
+      '--capabilities',
+      capabilities,
+      ...extraArgs,
+    ]);
+    await Promise.all(nodes.endpoints.map(({ id }) => nodes.start(id)));
+    await electLeader(nodes.client('S1'));
+    await Promise.all(
+      nodes.endpoints.map(({ id }) => nodes.waitForState(id, (state) => state.leaderId === 'S1')),
+    );
     return nodes;
   }
 
-  async start(id: string, more: readonly string[] = []): Promise<void> {
-    const own = [
-      ...argumentsOf(id, this.places),
+  async start(id: string, extraArgs: readonly string[] = []): Promise<void> {
+    const nodeArgs = [
+      ...buildNodeArgs(id, this.endpoints),
       '--data',
       join(this.folder, id),
       '--allow-faults',
     ];
     const timers = ['--heartbeat', '20', '--election', '60000-60000'];
-    const options = await readNodeOptions([...own, ...timers, ...this.#options, ...more]);
-    const ended: (() => void)[] = [];
-    const { stop } = await startNode(options as NodeOptions, () => ended.pop()?.());
+    const options = await parseNodeArgs([...nodeArgs, ...timers, ...this.#options, ...extraArgs]);
+    const exitCallbacks: (() => void)[] = [];
+    const { stop } = await startHttpNode(options as NodeCliOptions, () => exitCallbacks.pop()?.());
     this.#stops.set(id, () => {
       this.#stops.delete(id);
       stop();
-      return new Promise((resolve) => ended.push(resolve));
+      return new Promise((resolve) => exitCallbacks.push(resolve));
     });
   }
 
   /** Starts further nodes without peers, and returns their addresses. */
-  async join(...ids: readonly string[]): Promise<Record<string, string>> {
-    const free = await ownPlaces(ids.length);
-    this.places.push(...ids.map((id, i) => ({ id, url: free[i]?.url ?? '', joins: true })));
+  async startJoining(...ids: readonly string[]): Promise<Record<string, string>> {
+    const free = await reserveEndpoints(ids.length);
+    this.endpoints.push(...ids.map((id, i) => ({ id, url: free[i]?.url ?? '', joins: true })));
     await Promise.all(ids.map((id) => this.start(id, ['--peers='])));
-    return Object.fromEntries(ids.map((id) => [id, this.at(id).url]));
+    return Object.fromEntries(ids.map((id) => [id, this.client(id).url]));
   }
 
   async stop(...ids: readonly string[]): Promise<void> {
     await Promise.all(ids.map(async (id) => this.#stops.get(id)?.()));
   }
 
-  at(id: string): Client {
-    return clientOf(this.places.find((place) => place.id === id)?.url ?? '');
+  client(id: string): NodeClient {
+    return createNodeClient(this.endpoints.find((endpoint) => endpoint.id === id)?.url ?? '');
   }
 
   /** The body of the reply to a command. */
-  async ask(id: string, command: string, wishes: object = {}): Promise<unknown> {
-    return (await this.at(id).post('/request', { command, ...wishes })).body;
+  async sendCommand(id: string, command: string, requestOptions: object = {}): Promise<unknown> {
+    return (await this.client(id).post('/request', { command, ...requestOptions })).body;
   }
 
-  when(id: string, holds: (state: State) => boolean): Promise<State> {
-    return until(`${id}: ${String(holds)}`, async () => {
-      const state = await this.at(id).state();
-      return holds(state) ? state : null;
+  waitForState(
+    id: string,
+    condition: (state: NodeStateResponse) => boolean,
+  ): Promise<NodeStateResponse> {
+    return pollUntil(`${id}: ${String(condition)}`, async () => {
+      const state = await this.client(id).state();
+      return condition(state) ? state : null;
     });
   }
 }

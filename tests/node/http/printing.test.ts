@@ -1,13 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { visible } from '../../../src/node/http/printing.js';
+import { escapeControlCharacters } from '../../../src/node/http/printing.js';
 
 it('escapes control characters, keeps JSON valid and leaves other text alone', () => {
   const name = 'S1\u001B]0;title\u0007\u009B31m\u202E\u2028';
-  const json = visible(JSON.stringify({ name }));
+  const json = escapeControlCharacters(JSON.stringify({ name }));
   expect(JSON.parse(json)).toEqual({ name });
-  expect(visible(name)).toBe(String.raw`S1\u001b]0;title\u0007\u009b31m\u202e\u2028`);
-  expect(visible('é 服务器 👩‍🚀\tx\ny')).toBe('é 服务器 👩‍🚀\tx\ny');
+  expect(escapeControlCharacters(name)).toBe(
+    String.raw`S1\u001b]0;title\u0007\u009b31m\u202e\u2028`,
+  );
+  expect(escapeControlCharacters('é 服务器 👩‍🚀\tx\ny')).toBe('é 服务器 👩‍🚀\tx\ny');
 });
 
 it.each([...readdirSync('src/node/cli').map((name) => `src/node/cli/${name}`), 'tests/soak.ts'])(

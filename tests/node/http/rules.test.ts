@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from '../../../src/core/raft/messages.js';
 import type { Entry } from '../../../src/core/raft/node.js';
-import { withNode, type Client } from '../../support/real-processes.js';
+import { withNode, type NodeClient } from '../../support/real-processes.js';
 
 /** A call to S1 with its reply, and the visible part of its state afterwards. */
-interface Call {
+interface RpcCase {
   readonly path: '/request_vote' | '/append_entries';
   readonly body: RequestVote | AppendEntries;
   readonly answer: object;
@@ -12,11 +12,11 @@ interface Call {
 }
 
 function vote(
-  from: Partial<RequestVote>,
+  overrides: Partial<RequestVote>,
   [term, voteGranted]: readonly [number, boolean],
   state?: object,
-): Call {
-  const body = { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0, ...from };
+): RpcCase {
+  const body = { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0, ...overrides };
   return { path: '/request_vote', body, answer: { term, voteGranted }, ...(state && { state }) };
 }
 
@@ -25,10 +25,10 @@ function append(
   term: number,
   [prevLogIndex, prevLogTerm, ...terms]: readonly [number, number, ...number[]],
   answer: readonly [term: number, success: boolean, matchIndex: number, lastLogIndex?: number],
-  more: Partial<AppendEntries> & { readonly state?: object } = {},
-): Call {
-  const { state, ...changes } = more;
-  const entries = terms.map((one, i) => entryAt(prevLogIndex + 1 + i, one));
+  overrides: Partial<AppendEntries> & { readonly state?: object } = {},
+): RpcCase {
+  const { state, ...changes } = overrides;
+  const entries = terms.map((entryTerm, i) => entryAt(prevLogIndex + 1 + i, entryTerm));
   const body = { term, leaderId: 'S2', prevLogIndex, prevLogTerm, entries, leaderCommit: 0 };
   const [replyTerm, success, matchIndex, lastLogIndex] = answer;
   return {
@@ -53,14 +53,14 @@ const entryAt = (index: number, term: number): Entry => ({
 const log = (...terms: readonly number[]) => terms.map((term, i) => entryAt(i + 1, term));
 
 /** Gives S1 a log with these terms. */
-const having = (...terms: [number, ...number[]]): Call => {
+const seedLog = (...terms: [number, ...number[]]): RpcCase => {
   const last = terms.at(-1) as number;
   return append(last, [0, 0, ...terms], [last, true, terms.length], {
     state: { log: log(...terms) },
   });
 };
 
-const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]>> = {
+const cases: Readonly<Record<string, readonly [name: string, ...calls: RpcCase[]][]>> = {
   'RequestVote (Figure 2, §5.2, §5.4.1)': [
     [
       '1: rejects a candidate from an older term, and replies with its own term',
@@ -84,7 +84,7 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
     ],
     [
       '2: rejects a longer log with an older last term',
-      having(1, 3),
+      seedLog(1, 3),
       vote({ term: 4, lastLogIndex: 9, lastLogTerm: 2 }, [4, false], {
         currentTerm: 4,
         votedFor: null,
@@ -92,22 +92,22 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
     ],
     [
       '2: rejects a shorter log with the same last term',
-      having(1, 1),
+      seedLog(1, 1),
       vote({ term: 2, lastLogIndex: 1, lastLogTerm: 1 }, [2, false], { votedFor: null }),
     ],
     [
       '2: votes for a candidate whose log is equally up to date',
-      having(1, 1),
+      seedLog(1, 1),
       vote({ term: 2, lastLogIndex: 2, lastLogTerm: 1 }, [2, true], { votedFor: 'S2' }),
     ],
     [
       '2: votes for a candidate with a shorter log and a later last term',
-      having(1, 1, 1),
+      seedLog(1, 1, 1),
       vote({ term: 3, lastLogIndex: 1, lastLogTerm: 2 }, [3, true], { votedFor: 'S2' }),
     ],
     [
       'can still vote for an up-to-date candidate after rejecting another',
-      having(1),
+      seedLog(1),
       vote({ term: 2, candidateId: 'S2' }, [2, false]),
       vote({ term: 2, candidateId: 'S3', lastLogIndex: 1, lastLogTerm: 1 }, [2, true], {
         votedFor: 'S3',
@@ -118,7 +118,7 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
   'AppendEntries (Figure 2, §5.3)': [
     [
       '1: rejects a leader from an older term, and changes nothing',
-      having(2),
+      seedLog(2),
       append(1, [1, 2, 1], [2, false, 0], {
         leaderId: 'S3',
         state: { log: log(2), leaderId: 'S2' },
@@ -132,12 +132,12 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
     ],
     [
       '2: rejects entries when its log is too short, and replies with its length',
-      having(1),
+      seedLog(1),
       append(1, [2, 1, 1], [1, false, 0, 1], { state: { log: log(1) } }),
     ],
     [
       '2: rejects entries when the previous entry has another term',
-      having(1, 1),
+      seedLog(1, 1),
       append(2, [2, 2, 2], [2, false, 0], { state: { log: log(1, 1) } }),
     ],
     [
@@ -146,17 +146,17 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
     ],
     [
       '3: deletes a conflicting entry and all that follow it',
-      having(1, 1, 1, 1),
+      seedLog(1, 1, 1, 1),
       append(2, [1, 1, 2], [2, true, 2], { state: { log: log(1, 2) } }),
     ],
     [
       '3: deletes nothing when a late request has fewer entries than its log',
-      having(1, 1, 1),
+      seedLog(1, 1, 1),
       append(1, [0, 0, 1], [1, true, 1], { state: { log: log(1, 1, 1) } }),
     ],
     [
       '4: appends only the entries that it does not have yet',
-      having(1, 1),
+      seedLog(1, 1),
       append(1, [1, 1, 1, 1], [1, true, 3], { state: { log: log(1, 1, 1) } }),
       append(1, [1, 1, 1, 1], [1, true, 3], { state: { log: log(1, 1, 1) } }),
     ],
@@ -166,7 +166,7 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
     ],
     [
       '5: commits and applies up to leaderCommit',
-      having(1, 1),
+      seedLog(1, 1),
       append(1, [2, 1], [1, true, 2], {
         leaderCommit: 1,
         state: { commitIndex: 1, lastApplied: 1, machine: { x: '1.1' } },
@@ -174,12 +174,12 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
     ],
     [
       '5: commits no further than the last entry that the request confirms',
-      having(1, 1, 1),
+      seedLog(1, 1, 1),
       append(2, [1, 1], [2, true, 1], { leaderCommit: 3, state: { commitIndex: 1 } }),
     ],
     [
       '5: never lowers its commitIndex',
-      having(1, 1),
+      seedLog(1, 1),
       append(1, [2, 1], [1, true, 2], { leaderCommit: 2 }),
       append(1, [2, 1], [1, true, 2], { leaderCommit: 1, state: { commitIndex: 2 } }),
     ],
@@ -192,23 +192,23 @@ const cases: Readonly<Record<string, readonly [name: string, ...calls: Call[]][]
 };
 
 /** Makes calls one after the other, and returns the replies and states. */
-async function take(node: Client, calls: readonly Call[]) {
-  const seen: { readonly answer: unknown; readonly state: object }[] = [];
+async function sendInOrder(node: NodeClient, calls: readonly RpcCase[]) {
+  const results: { readonly answer: unknown; readonly state: object }[] = [];
   for (const { path, body } of calls) {
     // oxlint-disable no-await-in-loop
-    const said = await node.post(path, body);
-    seen.push({ answer: said.body, state: await node.state() });
+    const response = await node.post(path, body);
+    results.push({ answer: response.body, state: await node.state() });
     // oxlint-enable no-await-in-loop
   }
-  return seen;
+  return results;
 }
 
 describe.concurrent.each(Object.entries(cases))('%s over HTTP', (_, rows) => {
   it.each(rows)('%s', async (_name, ...calls) => {
     await withNode(async (node) => {
-      const seen = await take(node, calls);
-      expect(seen.map(({ answer }) => answer)).toEqual(calls.map(({ answer }) => answer));
-      expect(seen.map(({ state }) => state)).toMatchObject(
+      const results = await sendInOrder(node, calls);
+      expect(results.map(({ answer }) => answer)).toEqual(calls.map(({ answer }) => answer));
+      expect(results.map(({ state }) => state)).toMatchObject(
         calls.map(({ state }) => ({ role: 'follower', ...state })),
       );
     });
@@ -218,25 +218,25 @@ describe.concurrent.each(Object.entries(cases))('%s over HTTP', (_, rows) => {
 describe.concurrent('a client’s request', () => {
   it('gets 503 when the node knows no leader', async () => {
     await withNode(async (node) => {
-      const said = await node.post('/request', { command: 'GET x' });
-      expect(said).toMatchObject({ status: 503, body: { error: 'no-leader' } });
+      const response = await node.post('/request', { command: 'GET x' });
+      expect(response).toMatchObject({ status: 503, body: { error: 'no-leader' } });
       expect((await node.state()).log).toEqual([]);
     });
   });
 
   it('gets 503 when the leader cannot be reached', async () => {
     await withNode(async (node) => {
-      await take(node, [append(1, [0, 0], [1, true, 0])]);
-      const said = await node.post('/request', { command: 'GET x' });
-      expect(said).toMatchObject({ status: 503, body: { error: 'unreachable', leader: 'S2' } });
+      await sendInOrder(node, [append(1, [0, 0], [1, true, 0])]);
+      const response = await node.post('/request', { command: 'GET x' });
+      expect(response).toMatchObject({ status: 503, body: { error: 'unreachable', leader: 'S2' } });
     });
   });
 
   it('gets 503 with the leader’s name when it has already been forwarded once', async () => {
     await withNode(async (node) => {
-      await take(node, [append(1, [0, 0], [1, true, 0])]);
-      const said = await node.post('/request', { command: 'GET x' }, { 'X-From': 'S3' });
-      expect(said).toMatchObject({ status: 503, body: { error: 'not-leader', leader: 'S2' } });
+      await sendInOrder(node, [append(1, [0, 0], [1, true, 0])]);
+      const response = await node.post('/request', { command: 'GET x' }, { 'X-From': 'S3' });
+      expect(response).toMatchObject({ status: 503, body: { error: 'not-leader', leader: 'S2' } });
     });
   });
 });

@@ -1,10 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Assembly, piecesOf, type Piece } from '../../../src/node/http/snapshot-chunks.js';
-import { words } from '../../../src/node/http/words.js';
-import { elect, ownPlaces, withNode } from '../../support/real-processes.js';
-import { Nodes } from './nodes.js';
+import {
+  SnapshotAssembler,
+  splitSnapshotIntoChunks,
+  type SnapshotChunk,
+} from '../../../src/node/http/snapshot-chunks.js';
+import { httpNodeWords } from '../../../src/node/http/words.js';
+import { electLeader, reserveEndpoints, withNode } from '../../support/real-processes.js';
+import { InProcessCluster } from './nodes.js';
 
 const snapshotOf = (machine: object) => ({
   term: 1,
@@ -20,52 +24,61 @@ const LARGE = snapshotOf({ x: '"😀a'.repeat(200_000) });
 
 describe('snapshots over HTTP', () => {
   it('bring data and sessions to a follower, and survive its restart', async () => {
-    const nodes = await Nodes.led('snapshots,sessions', '--snapshot-after', '2');
+    const nodes = await InProcessCluster.startWithLeader(
+      'snapshots,sessions',
+      '--snapshot-after',
+      '2',
+    );
     const add = (id: string) =>
-      nodes.ask(id, 'ADD __proto__ 1', { client: 'constructor', sequence: 7 });
+      nodes.sendCommand(id, 'ADD __proto__ 1', { client: 'constructor', sequence: 7 });
     await nodes.stop('S3');
     const first = await add('S2');
-    await nodes.ask('S1', 'SET y = 1');
-    await nodes.ask('S1', 'SET y = 2');
+    await nodes.sendCommand('S1', 'SET y = 1');
+    await nodes.sendCommand('S1', 'SET y = 2');
     await nodes.start('S3');
-    await nodes.when('S3', ({ lastApplied }) => lastApplied === 3);
+    await nodes.waitForState('S3', ({ lastApplied }) => lastApplied === 3);
     await nodes.stop('S1', 'S3');
     expect(readFileSync(join(nodes.folder, 'S1', 'raft.log'), 'utf8')).not.toContain('SET y = 1');
     await Promise.all([nodes.start('S1'), nodes.start('S3')]);
-    expect(await nodes.at('S1').state()).toMatchObject({
+    expect(await nodes.client('S1').state()).toMatchObject({
       lastIncludedIndex: 2,
       log: [{ command: 'SET y = 2' }],
       machine: { y: '1' },
     });
-    await elect(nodes.at('S3'));
+    await electLeader(nodes.client('S3'));
     expect(await add('S3')).toEqual(first);
-    expect(await nodes.ask('S3', 'GET __proto__')).toMatchObject({ result: '1' });
+    expect(await nodes.sendCommand('S3', 'GET __proto__')).toMatchObject({ result: '1' });
   });
 
   it('are taken on POST /compact, up to lastApplied', async () => {
-    const nodes = await Nodes.led('snapshots,no-op');
-    await nodes.ask('S1', 'SET x = 1');
-    const compact = async (body: object) => (await nodes.at('S1').post('/compact', body)).body;
-    expect(await compact({ index: 3 })).toEqual({ error: words.notApplied(2) });
+    const nodes = await InProcessCluster.startWithLeader('snapshots,no-op');
+    await nodes.sendCommand('S1', 'SET x = 1');
+    const compact = async (body: object) => (await nodes.client('S1').post('/compact', body)).body;
+    expect(await compact({ index: 3 })).toEqual({ error: httpNodeWords.notApplied(2) });
     expect(await compact({ index: 1 })).toEqual({ lastIncludedIndex: 1 });
     expect(await compact({})).toEqual({ lastIncludedIndex: 2 });
   });
 
   it('are sent in chunks when they are large', async () => {
-    const nodes = new Nodes(await ownPlaces(3), ['--capabilities', 'snapshots']);
+    const nodes = new InProcessCluster(await reserveEndpoints(3), ['--capabilities', 'snapshots']);
     await Promise.all([nodes.start('S1'), nodes.start('S2')]);
     // oxlint-disable-next-line no-await-in-loop
-    for (const piece of piecesOf(LARGE)) await nodes.at('S1').post('/install_snapshot', piece);
-    await elect(nodes.at('S1'));
-    const { machine } = await nodes.when('S2', ({ lastApplied }) => lastApplied === 9);
+    for (const chunk of splitSnapshotIntoChunks(LARGE))
+      await nodes.client('S1').post('/install_snapshot', chunk);
+    await electLeader(nodes.client('S1'));
+    const { machine } = await nodes.waitForState('S2', ({ lastApplied }) => lastApplied === 9);
     expect(machine).toEqual(LARGE.data.machine);
   });
 
   it('are not assembled from chunks that are out of order or from another request', () => {
-    const [first, second, third] = piecesOf(LARGE) as [Piece, Piece, Piece];
-    const assembly = new Assembly();
-    const pieces = [second, first, third, { ...second, term: 2 }, second, { ...third, done: true }];
-    expect(pieces.map((piece) => assembly.add(piece).ok)).toEqual([
+    const [first, second, third] = splitSnapshotIntoChunks(LARGE) as [
+      SnapshotChunk,
+      SnapshotChunk,
+      SnapshotChunk,
+    ];
+    const assembler = new SnapshotAssembler();
+    const chunks = [second, first, third, { ...second, term: 2 }, second, { ...third, done: true }];
+    expect(chunks.map((chunk) => assembler.add(chunk).ok)).toEqual([
       false,
       true,
       false,

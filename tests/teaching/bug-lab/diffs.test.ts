@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { diffs } from '../../../src/teaching/bug-lab/diffs.js';
-import { wild } from '../../../src/teaching/bug-lab/real-world-reports.js';
+import { BUG_DIFFS } from '../../../src/teaching/bug-lab/diffs.js';
+import { REAL_WORLD_BUG_REPORTS } from '../../../src/teaching/bug-lab/real-world-reports.js';
 
 it('shows a bug as its edited lines beside the correct ones', () => {
-  expect(diffs['votes-for-anyone'].map(({ sign, text }) => `${sign} ${text}`)).toEqual([
+  expect(BUG_DIFFS['votes-for-anyone'].map(({ sign, text }) => `${sign} ${text}`)).toEqual([
     '  grant the vote if',
     '- true',
     '+ votedFor = null or votedFor = candidateId',
@@ -11,7 +11,7 @@ it('shows a bug as its edited lines beside the correct ones', () => {
 });
 
 it('links each report to the thread that its title names', () => {
-  const threads = Object.values(wild)
+  const threads = Object.values(REAL_WORLD_BUG_REPORTS)
     .flat()
     .filter(({ title }) => title.includes('#'));
   expect(threads).not.toEqual([]);

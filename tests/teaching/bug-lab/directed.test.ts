@@ -1,113 +1,119 @@
 import { describe, expect, it } from 'vitest';
-import { needsOf } from '../../../src/core/edits/lines.js';
-import { readDocument, toDocument } from '../../../src/core/history/run-file.js';
-import { begin, next, type Moment } from '../../../src/core/history/moment.js';
-import { clusterFor } from '../../../src/teaching/bug-lab/cluster.js';
+import { capabilitiesNeededByEdits } from '../../../src/core/edits/lines.js';
+import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
+import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
+import { clusterCommandForBug } from '../../../src/teaching/bug-lab/cluster.js';
 import {
-  originOf,
-  type Directed,
-  type Harm,
+  originOfRepro,
+  type BugRepro,
+  type BugSymptom,
 } from '../../../src/teaching/bug-lab/repro-builders.js';
-import { figuresOf, type Figures } from '../../../src/teaching/bug-lab/metrics.js';
-import { GROUPS, runs } from '../../../src/teaching/bug-lab/repros.js';
-import { FIRST_FIVE, mistakes, type MistakeName } from '../../../src/core/edits/bugs.js';
-import { CAPABILITIES } from '../../../src/core/raft/capabilities.js';
-import { propertiesOf } from '../../../src/core/safety/safety-state.js';
+import { measureRun, type RunMetrics } from '../../../src/teaching/bug-lab/metrics.js';
+import { BUG_GROUPS, BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
+import { BEGINNER_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
+import { CAPABILITY_NAMES } from '../../../src/core/raft/capabilities.js';
+import { checkedProperties } from '../../../src/core/safety/safety-state.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
 
 /** Time in ms for every run to show its bug. */
-const LONG = 1500;
+const DURATION_MS = 1500;
 
 /** The broken properties of a run with their nodes, in order. */
-function harmIn(mistake: MistakeName | null, run: Directed): readonly string[] {
-  let moment: Moment = begin(originOf(mistake, run));
-  const harm = new Set<string>();
-  while (nextEventAt(moment.world) <= LONG) {
-    moment = next(moment);
-    for (const { property } of moment.safety.violations) harm.add(property);
-    if (moment.world.event.facts.some(({ kind }) => kind === 'panicked')) harm.add('panic');
+function violationsIn(bug: BugName | null, run: BugRepro): readonly string[] {
+  let moment: Moment = createFirstMoment(originOfRepro(bug, run));
+  const violations = new Set<string>();
+  while (nextEventAt(moment.world) <= DURATION_MS) {
+    moment = nextMoment(moment);
+    for (const { property } of moment.safety.violations) violations.add(property);
+    if (moment.world.event.facts.some(({ kind }) => kind === 'panicked')) violations.add('panic');
   }
-  return [...harm];
+  return [...violations];
 }
 
-const all = Object.entries(runs) as [MistakeName, Directed][];
+const allRepros = Object.entries(BUG_REPROS) as [BugName, BugRepro][];
 
 /** True if a measurement is as bad as expected with a bug. */
-const isBad: { readonly [Key in keyof Figures]: (wrong: number, right: number) => boolean } = {
-  elections: (wrong, right) => right === 0 && wrong >= 20,
-  successors: (wrong, right) => right === 0 && wrong > 0,
-  repeated: (wrong, right) => right === 0 && wrong > 0,
-  leaderless: (wrong, right) => right > 0 && wrong >= 3 * right,
-  stale: (wrong, right) => right === 0 && wrong > 9000,
-  committed: (wrong, right) => wrong < right,
-  votes: (wrong, right) => right === 1 && wrong === 2,
+const isBad: {
+  readonly [Key in keyof RunMetrics]: (withBug: number, withoutBug: number) => boolean;
+} = {
+  elections: (withBug, withoutBug) => withoutBug === 0 && withBug >= 20,
+  successors: (withBug, withoutBug) => withoutBug === 0 && withBug > 0,
+  repeated: (withBug, withoutBug) => withoutBug === 0 && withBug > 0,
+  leaderless: (withBug, withoutBug) => withoutBug > 0 && withBug >= 3 * withoutBug,
+  stale: (withBug, withoutBug) => withoutBug === 0 && withBug > 9000,
+  committed: (withBug, withoutBug) => withBug < withoutBug,
+  votes: (withBug, withoutBug) => withoutBug === 1 && withBug === 2,
 };
 
-const isFigure = (harm: Harm): harm is keyof Figures => harm in isBad;
+const isMetric = (symptom: BugSymptom): symptom is keyof RunMetrics => symptom in isBad;
 
 /** The first effect of a bug in a run: a broken property, or a bad measurement. */
-function caughtBy(mistake: MistakeName, run: Directed): string | undefined {
-  const [first] = harmIn(mistake, run);
-  if (first !== undefined || !isFigure(run.breaks)) return first;
-  const wrong = figuresOf(originOf(mistake, run))[run.breaks];
-  const right = figuresOf(originOf(null, run))[run.breaks];
-  return isBad[run.breaks](wrong, right) ? run.breaks : undefined;
+function firstSymptomOf(bug: BugName, run: BugRepro): string | undefined {
+  const [first] = violationsIn(bug, run);
+  if (first !== undefined || !isMetric(run.breaks)) return first;
+  const withBug = measureRun(originOfRepro(bug, run))[run.breaks];
+  const withoutBug = measureRun(originOfRepro(null, run))[run.breaks];
+  return isBad[run.breaks](withBug, withoutBug) ? run.breaks : undefined;
 }
 
 describe('Every bug', () => {
   it('is in exactly one group, with the five beginners’ bugs in the first', () => {
-    const grouped = Object.values(GROUPS).flat();
-    expect(grouped.toSorted()).toEqual(Object.keys(mistakes).toSorted());
-    expect(GROUPS.first).toEqual(FIRST_FIVE);
+    const grouped = Object.values(BUG_GROUPS).flat();
+    expect(grouped.toSorted()).toEqual(Object.keys(BUG_EDITS).toSorted());
+    expect(BUG_GROUPS.first).toEqual(BEGINNER_BUG_NAMES);
   });
 
-  it.each(all)('%s: its repro shows the declared symptom', (mistake, run) => {
-    expect(caughtBy(mistake, run)).toBe(run.breaks);
+  it.each(allRepros)('%s: its repro shows the declared symptom', (bug, run) => {
+    expect(firstSymptomOf(bug, run)).toBe(run.breaks);
   });
 
-  it.each(all)('%s: its repro breaks nothing in correct Raft', (_, run) => {
-    expect(harmIn(null, run)).toEqual([]);
+  it.each(allRepros)('%s: its repro breaks nothing in correct Raft', (_, run) => {
+    expect(violationsIn(null, run)).toEqual([]);
   });
 
-  it.each(all)('%s: no command of its repro is rejected', (mistake, run) => {
-    let moment = begin(originOf(mistake, run));
+  it.each(allRepros)('%s: no command of its repro is rejected', (bug, run) => {
+    let moment = createFirstMoment(originOfRepro(bug, run));
     const last = run.agenda?.at(-1)?.at ?? 0;
     while (nextEventAt(moment.world) <= last) {
-      moment = next(moment);
+      moment = nextMoment(moment);
       expect(moment.world.event.facts.map(({ kind }) => kind)).not.toContain('command-refused');
     }
   });
 
-  it.each(all)('%s: its repro can be saved and read back', (mistake, run) => {
-    const origin = originOf(mistake, run);
+  it.each(allRepros)('%s: its repro can be saved and read back', (bug, run) => {
+    const origin = originOfRepro(bug, run);
     const branch = { name: null, parent: null, fork: 0, actions: [], events: 0 };
     const view = { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null };
-    const read = readDocument(toDocument({ origin, branches: [branch] }, view));
-    expect(read.ok && toDocument(read.value.run, read.value.view)).toEqual(
-      toDocument({ origin, branches: [branch] }, view),
+    const read = parseRunDocument(toRunFileJson({ origin, branches: [branch] }, view));
+    expect(read.ok && toRunFileJson(read.value.run, read.value.view)).toEqual(
+      toRunFileJson({ origin, branches: [branch] }, view),
     );
   });
 
   it('that no metric shows causes a panic or a violation, and together they cover the properties', () => {
-    const harms = new Set(all.map(([, { breaks }]) => breaks).filter((harm) => !isFigure(harm)));
+    const symptoms = new Set(
+      allRepros.map(([, { breaks }]) => breaks).filter((symptom) => !isMetric(symptom)),
+    );
     // No bug in the lab makes a leader overwrite its own log.
-    const known = propertiesOf(CAPABILITIES).filter(
+    const known = checkedProperties(CAPABILITY_NAMES).filter(
       (property) => property !== 'leader-append-only',
     );
-    expect([...harms].toSorted()).toEqual([...known, 'panic'].toSorted());
+    expect([...symptoms].toSorted()).toEqual([...known, 'panic'].toSorted());
   });
 });
 
-it.each(CAPABILITIES)('%s has at least two bugs of its own', (capability) => {
-  const own = Object.values(mistakes).filter((edits) => needsOf(edits)[0] === capability);
+it.each(CAPABILITY_NAMES)('%s has at least two bugs of its own', (capability) => {
+  const own = Object.values(BUG_EDITS).filter(
+    (edits) => capabilitiesNeededByEdits(edits)[0] === capability,
+  );
   expect(own.length).toBeGreaterThanOrEqual(2);
 });
 
 it('the cluster for a bug gains the capabilities that it needs, and keeps the rest', () => {
   const cluster = { nodes: 4, members: ['S1', 'S2'] };
   const world = createWorld({ seed: 1, ...cluster, capabilities: ['pre-vote', 'single-server'] });
-  expect(clusterFor('pre-vote-is-vote', world)).toBeNull();
-  expect(clusterFor('no-joint', world)).toMatchObject({
+  expect(clusterCommandForBug('pre-vote-is-vote', world)).toBeNull();
+  expect(clusterCommandForBug('no-joint', world)).toMatchObject({
     ...cluster,
     capabilities: ['no-op', 'pre-vote', 'joint-consensus'],
   });
@@ -116,28 +122,30 @@ it('the cluster for a bug gains the capabilities that it needs, and keeps the re
 describe('a cluster that is left alone for ten seconds', () => {
   const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
 
-  function mean(figure: keyof Figures, mistake: MistakeName | null, run: Directed): number {
-    const all = seeds.map((seed) => figuresOf(originOf(mistake, { ...run, seed }))[figure]);
+  function mean(metric: keyof RunMetrics, bug: BugName | null, run: BugRepro): number {
+    const all = seeds.map((seed) => measureRun(originOfRepro(bug, { ...run, seed }))[metric]);
     return all.reduce((sum, one) => sum + one, 0) / all.length;
   }
 
   it.each([
     ['one-timer', 26, 32],
     ['heartbeats-do-not-count', 52, 58],
-  ] as const)('keeps holding elections with the bug %s', (mistake, least, most) => {
-    const elections = mean('elections', mistake, runs[mistake]);
-    expect(elections).toBeGreaterThan(least);
-    expect(elections).toBeLessThan(most);
-    expect(mean('elections', null, runs[mistake])).toBe(0);
+  ] as const)('keeps holding elections with the bug %s', (bug, min, max) => {
+    const elections = mean('elections', bug, BUG_REPROS[bug]);
+    expect(elections).toBeGreaterThan(min);
+    expect(elections).toBeLessThan(max);
+    expect(mean('elections', null, BUG_REPROS[bug])).toBe(0);
   });
 
   it('is leaderless for longer when rejected vote requests reset the timer', () => {
     const name = 'refusals-restart-timer';
-    const wrong = mean('leaderless', name, runs[name]);
-    expect(wrong).toBeGreaterThan(2 * mean('leaderless', null, runs[name]));
+    const withBug = mean('leaderless', name, BUG_REPROS[name]);
+    expect(withBug).toBeGreaterThan(2 * mean('leaderless', null, BUG_REPROS[name]));
   });
 
   it('never elects a leader when all nodes time out together', () => {
-    expect(mean('leaderless', 'timeouts-not-random', runs['timeouts-not-random'])).toBe(10_000);
+    expect(mean('leaderless', 'timeouts-not-random', BUG_REPROS['timeouts-not-random'])).toBe(
+      10_000,
+    );
   });
 });

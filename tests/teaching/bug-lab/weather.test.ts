@@ -1,39 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import { figuresOf, type Figures } from '../../../src/teaching/bug-lab/metrics.js';
-import type { MistakeName } from '../../../src/core/edits/bugs.js';
-import { nothingSeen, observe } from '../../../src/core/safety/safety.js';
-import { advance } from '../../../src/core/simulation/advance.js';
-import type { Command } from '../../../src/core/simulation/command.js';
+import { measureRun, type RunMetrics } from '../../../src/teaching/bug-lab/metrics.js';
+import type { BugName } from '../../../src/core/edits/bugs.js';
+import { EMPTY_SAFETY_STATE, checkSafety } from '../../../src/core/safety/safety.js';
+import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { createWorld, nextEventAt, type Origin } from '../../../src/core/simulation/world.js';
 import { SEED } from '../../support/seed.js';
 
 /** Number of runs within which random faults show a bug. */
-const RUNS = 200;
-const LONG = 5000;
+const MAX_RUNS = 200;
+const DURATION_MS = 5000;
 
-const stormy: readonly Command[] = [
+const faultCommands: readonly SimulationCommand[] = [
   { do: 'weather', strength: 0.5 },
   { do: 'stream', to: 'leader', every: 60 },
 ];
 
-function origin(seed: number, mistake: MistakeName | null, commands: readonly Command[]): Origin {
-  const wrong: Command = { do: 'mistake', mistake, node: null };
-  const agenda = [wrong, ...commands].map((command) => ({ at: 0, command }));
+function origin(seed: number, bug: BugName | null, commands: readonly SimulationCommand[]): Origin {
+  const enableBug: SimulationCommand = { do: 'mistake', mistake: bug, node: null };
+  const agenda = [enableBug, ...commands].map((command) => ({ at: 0, command }));
   return { seed, nodes: seed % 2 === 0 ? 5 : 3, agenda };
 }
 
-function storm(seed: number, mistake: MistakeName | null): Origin {
-  return origin(seed, mistake, stormy);
+function withRandomFaults(seed: number, bug: BugName | null): Origin {
+  return origin(seed, bug, faultCommands);
 }
 
 /** The first broken property in a few seconds with random faults; null if there is none. */
-function breaksIn(from: Origin): string | null {
+function firstViolationIn(from: Origin): string | null {
   let world = createWorld(from);
-  let safety = nothingSeen;
-  while (nextEventAt(world) <= LONG) {
+  let safety = EMPTY_SAFETY_STATE;
+  while (nextEventAt(world) <= DURATION_MS) {
     const before = world;
-    world = advance(before);
-    safety = observe(safety, before, world);
+    world = advanceWorld(before);
+    safety = checkSafety(safety, before, world);
     const [violation] = safety.violations;
     if (violation !== undefined) return violation.property;
     if (world.event.facts.some(({ kind }) => kind === 'panicked')) return 'panic';
@@ -42,44 +42,44 @@ function breaksIn(from: Origin): string | null {
 }
 
 /** All first violations in this number of runs. Stops at the wanted one. */
-function found(mistake: MistakeName | null, most: number, wanted: string | null): Set<string> {
-  const harm = new Set<string>();
-  for (let seed = SEED; seed < SEED + most; seed++) {
-    const what = breaksIn(storm(seed, mistake));
-    if (what !== null) harm.add(what);
-    if (what !== null && what === wanted) break;
+function findViolations(bug: BugName | null, maxRuns: number, wanted: string | null): Set<string> {
+  const violations = new Set<string>();
+  for (let seed = SEED; seed < SEED + maxRuns; seed++) {
+    const violation = firstViolationIn(withRandomFaults(seed, bug));
+    if (violation !== null) violations.add(violation);
+    if (violation !== null && violation === wanted) break;
   }
-  return harm;
+  return violations;
 }
 
 /** A period of random faults, then none, and one request. */
-function shaken(seed: number, mistake: MistakeName | null): Origin {
-  const from = origin(seed, mistake, [{ do: 'meet' }, { do: 'weather', strength: 0.3 }]);
-  const fair = { at: 5000, command: { do: 'weather', strength: 0 } } as const;
+function withFaultsThenRequest(seed: number, bug: BugName | null): Origin {
+  const from = origin(seed, bug, [{ do: 'meet' }, { do: 'weather', strength: 0.3 }]);
+  const endFaults = { at: 5000, command: { do: 'weather', strength: 0 } } as const;
   const request = { do: 'request', to: 'leader', command: 'SET x = 1' } as const;
-  return { ...from, agenda: [...(from.agenda ?? []), fair, { at: 7000, command: request }] };
+  return { ...from, agenda: [...(from.agenda ?? []), endFaults, { at: 7000, command: request }] };
 }
 
-const known = new Map<string, Figures>();
+const cache = new Map<string, RunMetrics>();
 
 /** The measurements of a run, cached for all tests that use them. */
-function figuresFrom(from: Origin): Figures {
+function cachedMetrics(from: Origin): RunMetrics {
   const name = JSON.stringify(from);
-  const figures = known.get(name) ?? figuresOf(from);
-  known.set(name, figures);
-  return figures;
+  const metrics = cache.get(name) ?? measureRun(from);
+  cache.set(name, metrics);
+  return metrics;
 }
 
 /** The sum of a measurement over this number of runs. */
 function sum(
-  figure: keyof Figures,
-  mistake: MistakeName | null,
-  begin = shaken,
+  metric: keyof RunMetrics,
+  bug: BugName | null,
+  originFor = withFaultsThenRequest,
   count = 20,
 ): number {
   let all = 0;
   for (let seed = SEED; seed < SEED + count; seed++)
-    all += figuresFrom(begin(seed, mistake))[figure];
+    all += cachedMetrics(originFor(seed, bug))[metric];
   return all;
 }
 
@@ -98,14 +98,14 @@ describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
     ['commits-blindly', 'panic'],
     ['match-is-last-index', 'leader-completeness'],
     ['heartbeats-unchecked', 'panic'],
-  ] as const)('expose the bug %s through %s', (mistake, property) => {
-    expect(found(mistake, RUNS, property)).toContain(property);
+  ] as const)('expose the bug %s through %s', (bug, property) => {
+    expect(findViolations(bug, MAX_RUNS, property)).toContain(property);
   });
 
   it.each([null, 'commits-old-terms', 'late-acks-counted', 'match-not-reset'] as const)(
     'break nothing with the bug %s, which needs a scripted run or is no bug',
-    (mistake) => {
-      expect([...found(mistake, 10, null)]).toEqual([]);
+    (bug) => {
+      expect([...findViolations(bug, 10, null)]).toEqual([]);
     },
   );
 
@@ -114,13 +114,13 @@ describe(`random faults (SEED=${SEED})`, { timeout: 120_000 }, () => {
     ['heartbeats-do-not-count', 'elections', 2],
     ['timeouts-not-random', 'leaderless', 1.5],
     ['candidate-keeps-term', 'leaderless', 2],
-  ] as const)('with the bug %s raise the metric %s', (mistake, figure, times) => {
-    expect(sum(figure, mistake)).toBeGreaterThan(times * sum(figure, null));
+  ] as const)('with the bug %s raise the metric %s', (bug, metric, times) => {
+    expect(sum(metric, bug)).toBeGreaterThan(times * sum(metric, null));
   });
 
   it('with refusals-restart-timer leave the cluster leaderless for longer', () => {
-    const wrong = sum('leaderless', 'refusals-restart-timer', storm, 40);
-    expect(wrong).toBeGreaterThan(1.1 * sum('leaderless', null, storm, 40));
+    const wrong = sum('leaderless', 'refusals-restart-timer', withRandomFaults, 40);
+    expect(wrong).toBeGreaterThan(1.1 * sum('leaderless', null, withRandomFaults, 40));
   });
 
   it('with reply-term-ignored keep a leader in place after a reply from a later term', () => {

@@ -1,13 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { evidenceOf, type Evidence } from '../../../src/teaching/explain/evidence.js';
-import { proofOf } from '../../../src/teaching/explain/proof.js';
+import {
+  collectViolationEvidence,
+  type ViolationEvidence,
+} from '../../../src/teaching/explain/evidence.js';
+import { buildViolationProof } from '../../../src/teaching/explain/proof.js';
 import { Run } from '../../../src/core/history/run.js';
-import { runs } from '../../../src/teaching/bug-lab/repros.js';
-import type { MistakeName } from '../../../src/core/edits/bugs.js';
-import { broken, shown } from '../../support/directed.js';
+import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
+import type { BugName } from '../../../src/core/edits/bugs.js';
+import { playBugToViolation, playBugRepro } from '../../support/directed.js';
 
 /** A short form of the evidence, with a cross for wrong steps. */
-function told(evidence: readonly Evidence[]): readonly string[] {
+function summarize(evidence: readonly ViolationEvidence[]): readonly string[] {
   return evidence.map(({ at, wrong, step }) => {
     const who = 'node' in step && step.node !== null ? ` ${step.node}` : '';
     const what = step.kind === 'vote' ? ` for ${step.candidate} in ${step.term}` : '';
@@ -15,15 +18,15 @@ function told(evidence: readonly Evidence[]): readonly string[] {
   });
 }
 
-function evidenceFor(mistake: MistakeName): readonly Evidence[] {
-  const { run, violation } = broken(mistake);
-  return evidenceOf(run, 0, violation);
+function evidenceFor(bug: BugName): readonly ViolationEvidence[] {
+  const { run, violation } = playBugToViolation(bug);
+  return collectViolationEvidence(run, 0, violation);
 }
 
 describe('The evidence for a violation', () => {
   it('lists both votes and the crash between them when a vote was not on disk', () => {
     const evidence = evidenceFor('vote-forgotten');
-    expect(told(evidence)).toEqual([
+    expect(summarize(evidence)).toEqual([
       '· 0 mistake',
       '· 30 S3 vote for S1 in 1',
       '· 40 S1 leader',
@@ -44,7 +47,7 @@ describe('The evidence for a violation', () => {
   });
 
   it('lists the earlier term’s vote when it was counted in a later term', () => {
-    expect(told(evidenceFor('late-votes-counted'))).toEqual([
+    expect(summarize(evidenceFor('late-votes-counted'))).toEqual([
       '· 0 mistake',
       '· 30 S3 vote for S1 in 1',
       '· 55 S3 vote for S2 in 2',
@@ -62,7 +65,7 @@ describe('The evidence for a violation', () => {
 
   it('marks the commit in Figure 8 as wrong, although 2 of 3 nodes have the entry', () => {
     const evidence = evidenceFor('commits-old-terms');
-    expect(told(evidence)).toEqual([
+    expect(summarize(evidence)).toEqual([
       '· 0 mistake',
       '· 60 S1 entry',
       '· 170 S3 entry',
@@ -79,8 +82,8 @@ describe('The evidence for a violation', () => {
     ['match-is-last-index', 1, 3],
     ['late-acks-counted', 2, 5],
     ['match-not-reset', 2, 5],
-  ] as const)('shows a commit with too few copies for %s', (mistake, copies, nodes) => {
-    const wrong = evidenceFor(mistake).filter((one) => one.wrong);
+  ] as const)('shows a commit with too few copies for %s', (bug, copies, nodes) => {
+    const wrong = evidenceFor(bug).filter((one) => one.wrong);
     expect(wrong.map(({ step }) => step)).toMatchObject([
       { kind: 'commit', copies, nodes },
       { kind: 'leader' },
@@ -89,15 +92,15 @@ describe('The evidence for a violation', () => {
 
   it.each(['no-up-to-date-check', 'longer-log-wins', 'later-term-wins'] as const)(
     'marks the votes for a candidate without the entry as wrong for %s',
-    (mistake) => {
-      const wrong = evidenceFor(mistake).filter((one) => one.wrong);
+    (bug) => {
+      const wrong = evidenceFor(bug).filter((one) => one.wrong);
       expect(wrong.map(({ step }) => step.kind)).toEqual(['vote', 'vote', 'leader']);
     },
   );
 
   it('names the node that lost the entry through truncation or a crash', () => {
-    expect(told(evidenceFor('always-truncates'))).toContain('× 185 S2 loss');
-    expect(told(evidenceFor('log-forgotten'))).toEqual(
+    expect(summarize(evidenceFor('always-truncates'))).toContain('× 185 S2 loss');
+    expect(summarize(evidenceFor('log-forgotten'))).toEqual(
       expect.arrayContaining(['× 100 S2 end', '× 110 S2 restart', '· 130 S2 vote for S3 in 2']),
     );
   });
@@ -107,20 +110,21 @@ describe('The evidence for a violation', () => {
     ['appends-blindly', 'entry'],
     ['heartbeats-unchecked', 'apply'],
     ['commits-own-tail', 'apply'],
-  ] as const)('marks only the last step as wrong for %s', (mistake, kind) => {
-    const evidence = evidenceFor(mistake);
+  ] as const)('marks only the last step as wrong for %s', (bug, kind) => {
+    const evidence = evidenceFor(bug);
     expect(evidence.filter(({ wrong }) => wrong)).toEqual(evidence.slice(-1));
     expect(evidence.at(-1)?.step.kind).toBe(kind);
   });
 
-  it.each(Object.keys(runs) as MistakeName[])('ends with the violating event for %s', (mistake) => {
-    const { run, violation } = shown(mistake);
-    const last = violation === undefined ? undefined : evidenceOf(run, 0, violation).at(-1);
+  it.each(Object.keys(BUG_REPROS) as BugName[])('ends with the violating event for %s', (bug) => {
+    const { run, violation } = playBugRepro(bug);
+    const last =
+      violation === undefined ? undefined : collectViolationEvidence(run, 0, violation).at(-1);
     expect([last?.event, last?.wrong ?? true]).toEqual([violation?.event, true]);
   });
 
   it('marks the crash as wrong when the cluster keeps everything in memory', () => {
-    const { agenda = [] } = runs['vote-forgotten'];
+    const { agenda = [] } = BUG_REPROS['vote-forgotten'];
     const run = new Run({
       seed: 1,
       preset: 'memory-only',
@@ -129,8 +133,8 @@ describe('The evidence for a violation', () => {
     });
     let moment = run.at(0, 0);
     while (moment.safety.violations.length === 0) moment = run.next(0, moment);
-    const evidence = evidenceOf(run, 0, moment.safety.violations[0]!);
-    expect(told(evidence)).toEqual([
+    const evidence = collectViolationEvidence(run, 0, moment.safety.violations[0]!);
+    expect(summarize(evidence)).toEqual([
       '· 30 S3 vote for S1 in 1',
       '· 40 S1 leader',
       '× 45 S3 end',
@@ -141,9 +145,9 @@ describe('The evidence for a violation', () => {
   });
 });
 
-function proofFor(mistake: MistakeName) {
-  const { moment, violation } = broken(mistake);
-  return proofOf(moment, violation);
+function proofFor(bug: BugName) {
+  const { moment, violation } = playBugToViolation(bug);
+  return buildViolationProof(moment, violation);
 }
 
 describe('The proof of a violation', () => {
@@ -173,7 +177,7 @@ describe('The proof of a violation', () => {
   });
 
   it('names the first differing entry when logs differ before an entry that they share', () => {
-    const { violation } = broken('tail-kept');
+    const { violation } = playBugToViolation('tail-kept');
     expect(violation.index).toBe(2);
     expect(proofFor('tail-kept')).toMatchObject({
       index: 1,

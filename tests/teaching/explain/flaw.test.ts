@@ -1,13 +1,17 @@
 import { expect, it } from 'vitest';
-import { evidenceOf } from '../../../src/teaching/explain/evidence.js';
-import { flawOf } from '../../../src/teaching/explain/proof-gap.js';
-import { proofOf } from '../../../src/teaching/explain/proof.js';
-import type { MistakeName } from '../../../src/core/edits/bugs.js';
-import { broken } from '../../support/directed.js';
+import { collectViolationEvidence } from '../../../src/teaching/explain/evidence.js';
+import { findProofGap } from '../../../src/teaching/explain/proof-gap.js';
+import { buildViolationProof } from '../../../src/teaching/explain/proof.js';
+import type { BugName } from '../../../src/core/edits/bugs.js';
+import { playBugToViolation } from '../../support/directed.js';
 
-function flawIn(mistake: MistakeName) {
-  const { run, moment, violation } = broken(mistake);
-  return flawOf(violation, proofOf(moment, violation), evidenceOf(run, 0, violation));
+function proofGapFor(bug: BugName) {
+  const { run, moment, violation } = playBugToViolation(bug);
+  return findProofGap(
+    violation,
+    buildViolationProof(moment, violation),
+    collectViolationEvidence(run, 0, violation),
+  );
 }
 
 it.each([
@@ -30,6 +34,6 @@ it.each([
   ['one-majority', { kind: 'miscounted', node: 'S1' }],
   ['no-joint', { kind: 'other-voters' }],
   ['commits-own-tail', { kind: 'plain' }],
-] as const)('finds the step of the paper’s proof that fails with %s', (mistake, flaw) => {
-  expect(flawIn(mistake)).toMatchObject(flaw);
+] as const)('finds the step of the paper’s proof that fails with %s', (bug, gap) => {
+  expect(proofGapFor(bug)).toMatchObject(gap);
 });

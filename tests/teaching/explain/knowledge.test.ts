@@ -1,24 +1,29 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Known } from '../../../src/teaching/explain/knowledge-from-messages.js';
+import type { PeerKnowledge } from '../../../src/teaching/explain/knowledge-from-messages.js';
 import {
-  knowledgeOf,
-  LISTEN,
-  rememberedKnowledge,
+  replayNodeKnowledge,
+  MAX_KNOWLEDGE_REPLAY_EVENTS,
+  createNodeKnowledgeCache,
 } from '../../../src/teaching/explain/knowledge.js';
-import { rememberedSight, type Sight } from '../../../src/teaching/explain/node-view.js';
+import { createNodeViewCache, type NodeView } from '../../../src/teaching/explain/node-view.js';
 import { Run } from '../../../src/core/history/run.js';
-import { AS_ETCD } from '../../../src/core/raft/capabilities.js';
+import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { roleOf, type NodeId } from '../../../src/core/raft/node.js';
-import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
-import { LEADER, type Command } from '../../../src/core/simulation/command.js';
-import { isUnknown, standingOf } from '../../../src/core/server/server.js';
-import { isFlying } from '../../../src/core/simulation/exchange.js';
-import { leaderOf, serverOf, type Origin, type World } from '../../../src/core/simulation/world.js';
-import { lived, troubled } from '../../support/random-runs.js';
+import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
+import { wasNeverReached, roleOrStatusOf } from '../../../src/core/server/server.js';
+import { isInFlight } from '../../../src/core/simulation/exchange.js';
+import {
+  findLeader,
+  findServer,
+  type Origin,
+  type World,
+} from '../../../src/core/simulation/world.js';
+import { playEvents, arbitraryFaultyOrigin } from '../../support/random-runs.js';
 
 /** A run that can be continued and asked about a node's knowledge at its end. */
-class Story {
+class TestRun {
   readonly run: Run;
 
   constructor(origin: Origin) {
@@ -30,15 +35,15 @@ class Story {
   }
 
   get leader(): NodeId {
-    return leaderOf(this.world)!.id;
+    return findLeader(this.world)!.id;
   }
 
   get followers(): readonly NodeId[] {
     return this.world.servers.map(({ id }) => id).filter((id) => id !== this.leader);
   }
 
-  do(command: Command): this {
-    this.run.act(0, this.run.branch(0).tip, { at: this.world.time, command });
+  do(command: SimulationCommand): this {
+    this.run.addAction(0, this.run.branch(0).tip, { at: this.world.time, command });
     return this;
   }
 
@@ -49,7 +54,7 @@ class Story {
   }
 
   untilQuiet(): this {
-    return this.until(({ exchanges }) => !exchanges.some(isFlying));
+    return this.until(({ exchanges }) => !exchanges.some(isInFlight));
   }
 
   pass(ms: number): this {
@@ -58,55 +63,65 @@ class Story {
   }
 
   /** A node's knowledge of another at the end of the run. */
-  known(node: NodeId, of: NodeId): Known {
-    const { others } = knowledgeOf(this.run, 0, node, this.run.branch(0).tip);
+  peerKnowledge(node: NodeId, of: NodeId): PeerKnowledge {
+    const { others } = replayNodeKnowledge(this.run, 0, node, this.run.branch(0).tip);
     return others.find(({ id }) => id === of)!;
   }
 }
 
-function elected(origin: Origin = { seed: 1 }): Story {
-  return new Story(origin).until((world) => leaderOf(world) !== null);
+function runUntilElected(origin: Origin = { seed: 1 }): TestRun {
+  return new TestRun(origin).until((world) => findLeader(world) !== null);
 }
 
-const NOTHING = { heard: null, term: null, role: null, votedFor: null, commitIndex: null };
+const NO_KNOWLEDGE = { heard: null, term: null, role: null, votedFor: null, commitIndex: null };
 
 describe('A node’s knowledge', () => {
   it('is empty before the first message', () => {
-    const story = new Story({ seed: 1, nodes: 9 });
-    const { others, whole } = knowledgeOf(story.run, 0, 'S1', story.run.branch(0).tip);
+    const testRun = new TestRun({ seed: 1, nodes: 9 });
+    const { others, isComplete } = replayNodeKnowledge(
+      testRun.run,
+      0,
+      'S1',
+      testRun.run.branch(0).tip,
+    );
     expect(others.map(({ id }) => id)).toEqual(['S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9']);
-    for (const other of others) expect(other).toMatchObject(NOTHING);
-    expect(whole).toBe(true);
+    for (const other of others) expect(other).toMatchObject(NO_KNOWLEDGE);
+    expect(isComplete).toBe(true);
   });
 
   it('includes a candidate’s term, vote and log end after its RequestVote', () => {
-    const story = new Story({ seed: 1 }).until(({ event }) =>
+    const testRun = new TestRun({ seed: 1 }).until(({ event }) =>
       event.facts.some(({ kind }) => kind === 'vote-granted'),
     );
-    const granted = story.world.event.facts.find((fact) => fact.kind === 'vote-granted')!;
+    const granted = testRun.world.event.facts.find((fact) => fact.kind === 'vote-granted')!;
     const { node, candidate } = granted;
-    expect(story.known(node, candidate)).toMatchObject({
+    expect(testRun.peerKnowledge(node, candidate)).toMatchObject({
       term: 1,
       role: 'candidate',
       votedFor: candidate,
-      heard: { at: story.world.time },
+      heard: { at: testRun.world.time },
       reaches: { index: 0, exactly: true },
     });
     const third = ['S1', 'S2', 'S3'].find((id) => id !== node && id !== candidate)!;
-    expect(story.known(node, third)).toMatchObject(NOTHING);
-    expect(story.known(candidate, node)).toMatchObject(NOTHING);
+    expect(testRun.peerKnowledge(node, third)).toMatchObject(NO_KNOWLEDGE);
+    expect(testRun.peerKnowledge(candidate, node)).toMatchObject(NO_KNOWLEDGE);
   });
 
   it('includes, for a leader, its votes and the acknowledged part of each log (§5.3)', () => {
-    const story = elected().untilQuiet();
-    const { leader } = story;
-    const voters = story.followers.filter((id) => story.known(leader, id).votedFor === leader);
+    const testRun = runUntilElected().untilQuiet();
+    const { leader } = testRun;
+    const voters = testRun.followers.filter(
+      (id) => testRun.peerKnowledge(leader, id).votedFor === leader,
+    );
     expect(voters.length).toBeGreaterThan(0);
-    story.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
-    const [first] = story.followers;
-    expect(story.known(leader, first!)).toMatchObject({ role: 'follower', log: { length: 0 } });
-    story.untilQuiet();
-    expect(story.known(leader, first!)).toMatchObject({
+    testRun.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+    const [first] = testRun.followers;
+    expect(testRun.peerKnowledge(leader, first!)).toMatchObject({
+      role: 'follower',
+      log: { length: 0 },
+    });
+    testRun.untilQuiet();
+    expect(testRun.peerKnowledge(leader, first!)).toMatchObject({
       log: { length: 1 },
       reaches: { index: 1, exactly: false },
       commitIndex: null,
@@ -114,48 +129,53 @@ describe('A node’s knowledge', () => {
   });
 
   it('includes, for a follower, the leader’s log and commitIndex but nothing about other followers', () => {
-    const story = elected().untilQuiet();
-    const { leader, followers } = story;
+    const testRun = runUntilElected().untilQuiet();
+    const { leader, followers } = testRun;
     const [one, other] = followers as [NodeId, NodeId];
-    story.do({ do: 'request', to: LEADER, command: 'SET x = 1' }).untilQuiet();
-    expect(story.known(one, leader)).toMatchObject({
+    testRun.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' }).untilQuiet();
+    expect(testRun.peerKnowledge(one, leader)).toMatchObject({
       term: 1,
       role: 'leader',
       votedFor: leader,
       commitIndex: 0,
       log: { length: 1 },
     });
-    story.pass(150);
-    expect(story.known(one, leader).commitIndex).toBe(1);
-    expect(story.known(one, other)).toMatchObject(NOTHING);
+    testRun.pass(150);
+    expect(testRun.peerKnowledge(one, leader).commitIndex).toBe(1);
+    expect(testRun.peerKnowledge(one, other)).toMatchObject(NO_KNOWLEDGE);
   });
 
   it('is lost in a crash, and rebuilt from later messages', () => {
-    const story = elected().pass(120).untilQuiet();
-    const { leader, followers } = story;
+    const testRun = runUntilElected().pass(120).untilQuiet();
+    const { leader, followers } = testRun;
     const [one] = followers as [NodeId];
-    expect(story.known(one, leader).term).toBe(1);
-    story.do({ do: 'kill', node: one });
-    expect(story.known(one, leader)).toMatchObject(NOTHING);
-    story.pass(150);
-    expect(story.known(one, leader)).toMatchObject(NOTHING);
-    story.do({ do: 'restart', node: one });
-    const { since, whole } = knowledgeOf(story.run, 0, one, story.run.branch(0).tip);
-    expect({ since, whole }).toEqual({ since: story.world.time, whole: true });
-    story.pass(140);
-    expect(story.known(one, leader)).toMatchObject({ term: 1, role: 'leader' });
+    expect(testRun.peerKnowledge(one, leader).term).toBe(1);
+    testRun.do({ do: 'kill', node: one });
+    expect(testRun.peerKnowledge(one, leader)).toMatchObject(NO_KNOWLEDGE);
+    testRun.pass(150);
+    expect(testRun.peerKnowledge(one, leader)).toMatchObject(NO_KNOWLEDGE);
+    testRun.do({ do: 'restart', node: one });
+    const { since, isComplete } = replayNodeKnowledge(
+      testRun.run,
+      0,
+      one,
+      testRun.run.branch(0).tip,
+    );
+    expect({ since, whole: isComplete }).toEqual({ since: testRun.world.time, whole: true });
+    testRun.pass(140);
+    expect(testRun.peerKnowledge(one, leader)).toMatchObject({ term: 1, role: 'leader' });
   });
 
   it('of a crashed peer changes only when a call to it fails', () => {
-    const story = elected().pass(120).untilQuiet();
-    const { leader, followers } = story;
+    const testRun = runUntilElected().pass(120).untilQuiet();
+    const { leader, followers } = testRun;
     const [one] = followers as [NodeId];
-    const before = story.known(leader, one);
+    const before = testRun.peerKnowledge(leader, one);
     expect(before).toMatchObject({ role: 'follower', silent: null });
-    story.do({ do: 'kill', node: one });
-    expect(story.known(leader, one)).toEqual(before);
-    story.pass(150);
-    expect(story.known(leader, one)).toMatchObject({
+    testRun.do({ do: 'kill', node: one });
+    expect(testRun.peerKnowledge(leader, one)).toEqual(before);
+    testRun.pass(150);
+    expect(testRun.peerKnowledge(leader, one)).toMatchObject({
       heard: before.heard,
       role: 'follower',
       silent: { failure: 'connection-refused' },
@@ -163,37 +183,45 @@ describe('A node’s knowledge', () => {
   });
 
   it('ignores a message that is older than one already received', () => {
-    const story = elected().untilQuiet();
-    const { leader, followers } = story;
+    const testRun = runUntilElected().untilQuiet();
+    const { leader, followers } = testRun;
     const [one] = followers as [NodeId];
-    story.until(({ exchanges }) =>
+    testRun.until(({ exchanges }) =>
       exchanges.some(({ from, to, phase }) => from === leader && to === one && phase === 'request'),
     );
-    const late = story.world.exchanges.find(({ from, to }) => from === leader && to === one)!;
-    story.do({ do: 'delay', exchange: late.id, by: 60 }).pass(5);
-    story.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
-    story.pass(40);
-    const newer = story.known(one, leader);
+    const late = testRun.world.exchanges.find(({ from, to }) => from === leader && to === one)!;
+    testRun.do({ do: 'delay', exchange: late.id, by: 60 }).pass(5);
+    testRun.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+    testRun.pass(40);
+    const newer = testRun.peerKnowledge(one, leader);
     expect(newer).toMatchObject({ log: { length: 1 } });
-    story.until(({ event }) => event.kind === 'message' && event.exchange.id === late.id);
-    expect(story.known(one, leader)).toEqual(newer);
+    testRun.until(({ event }) => event.kind === 'message' && event.exchange.id === late.id);
+    expect(testRun.peerKnowledge(one, leader)).toEqual(newer);
   });
 
   it('is replayed from a limited number of events, and says since when', () => {
-    const story = elected({ seed: 1 });
-    while (story.world.events < LISTEN + 500) story.run.next(0, story.run.branch(0).tip);
-    const [one, other] = story.followers as [NodeId, NodeId];
-    const { since, whole } = knowledgeOf(story.run, 0, one, story.run.branch(0).tip);
-    expect(whole).toBe(false);
-    expect(since).toBe(story.run.at(0, story.world.events - LISTEN).world.time);
-    expect(story.known(one, story.leader).term).toBe(1);
-    expect(story.known(one, other)).toMatchObject(NOTHING);
+    const testRun = runUntilElected({ seed: 1 });
+    while (testRun.world.events < MAX_KNOWLEDGE_REPLAY_EVENTS + 500)
+      testRun.run.next(0, testRun.run.branch(0).tip);
+    const [one, other] = testRun.followers as [NodeId, NodeId];
+    const { since, isComplete } = replayNodeKnowledge(
+      testRun.run,
+      0,
+      one,
+      testRun.run.branch(0).tip,
+    );
+    expect(isComplete).toBe(false);
+    expect(since).toBe(
+      testRun.run.at(0, testRun.world.events - MAX_KNOWLEDGE_REPLAY_EVENTS).world.time,
+    );
+    expect(testRun.peerKnowledge(one, testRun.leader).term).toBe(1);
+    expect(testRun.peerKnowledge(one, other)).toMatchObject(NO_KNOWLEDGE);
   });
 });
 
 /** Beliefs about another node that were never true. */
-function untrue(worlds: readonly World[], known: Known): readonly string[] {
-  const past = worlds.flatMap((world) => serverOf(world, known.id)?.node ?? []);
+function falseBeliefs(worlds: readonly World[], known: PeerKnowledge): readonly string[] {
+  const past = worlds.flatMap((world) => findServer(world, known.id)?.node ?? []);
   const { term, role, votedFor, log, commitIndex, heard } = known;
   if (heard === null) return term === null && log.length === 0 ? [] : ['it was told by nobody'];
   const claims = {
@@ -214,19 +242,19 @@ function untrue(worlds: readonly World[], known: Known): readonly string[] {
 describe('A node’s knowledge of a peer', () => {
   it('was true at some earlier time, in runs with random faults', { timeout: 120_000 }, () => {
     fc.assert(
-      fc.property(troubled, fc.boolean(), (origin, isBeyond) => {
+      fc.property(arbitraryFaultyOrigin, fc.boolean(), (origin, hasCapabilities) => {
         const beyond = {
-          capabilities: AS_ETCD,
+          capabilities: ETCD_CAPABILITIES,
           settings: { ...origin.settings, snapshotAfter: 1 },
         };
-        const run = lived({ ...origin, ...(isBeyond && beyond) }, 500);
+        const run = playEvents({ ...origin, ...(hasCapabilities && beyond) }, 500);
         const worlds: World[] = [];
         for (let moment = run.at(0, 0); worlds.push(moment.world) <= 500;) {
           moment = run.next(0, moment);
           if (worlds.length % 60 !== 0) continue;
           for (const { id } of moment.world.servers) {
-            for (const known of knowledgeOf(run, 0, id, moment).others) {
-              expect(untrue([...worlds, moment.world], known)).toEqual([]);
+            for (const known of replayNodeKnowledge(run, 0, id, moment).others) {
+              expect(falseBeliefs([...worlds, moment.world], known)).toEqual([]);
             }
           }
         }
@@ -236,66 +264,66 @@ describe('A node’s knowledge of a peer', () => {
   });
 
   it('includes a snapshot that it received or that the other confirmed', () => {
-    const run = lived(scenarioCalled('with-snapshots').run.origin, 1000);
+    const run = playEvents(loadScenario('with-snapshots').run.origin, 1000);
     const seen = [...run.branch(0).tip.feed].flatMap(({ event, fact }) => {
       if (fact.kind !== 'snapshot-installed' && fact.kind !== 'snapshot-acknowledged') return [];
       const [other, index] =
         'leader' in fact ? [fact.leader, fact.lastIncludedIndex] : [fact.follower, fact.matchIndex];
-      const { others } = knowledgeOf(run, 0, fact.node, run.at(0, event));
+      const { others } = replayNodeKnowledge(run, 0, fact.node, run.at(0, event));
       return [others.find(({ id }) => id === other)?.log.start === index];
     });
     expect(seen).toEqual([true, true]);
   });
 
   it('is the same from the cache as when it is computed afresh', () => {
-    const run = lived({ seed: 7, nodes: 5, settings: { loss: 0.1 } }, 700);
-    const remembered = rememberedKnowledge();
+    const run = playEvents({ seed: 7, nodes: 5, settings: { loss: 0.1 } }, 700);
+    const cached = createNodeKnowledgeCache();
     for (const events of [10, 11, 60, 300, 299, 0, 650, 700]) {
       const moment = run.at(0, events);
-      expect(remembered(run, 0, 'S2', moment)).toEqual(knowledgeOf(run, 0, 'S2', moment));
+      expect(cached(run, 0, 'S2', moment)).toEqual(replayNodeKnowledge(run, 0, 'S2', moment));
     }
-    expect(remembered(run, 0, 'S3', run.at(0, 700)).node).toBe('S3');
+    expect(cached(run, 0, 'S3', run.at(0, 700)).node).toBe('S3');
   });
 });
 
 /** The cluster as a node sees it at the end of a run. */
-function looking(story: Story, node: NodeId): Sight {
-  return rememberedSight()(story.run, 0, node, story.run.branch(0).tip);
+function viewOf(testRun: TestRun, node: NodeId): NodeView {
+  return createNodeViewCache()(testRun.run, 0, node, testRun.run.branch(0).tip);
 }
 
 describe('The world as a node knows it', () => {
   it('has the node’s full state, and its leader as of the last message', () => {
-    const story = elected().pass(120);
-    const { leader, followers } = story;
+    const testRun = runUntilElected().pass(120);
+    const { leader, followers } = testRun;
     const [one, other] = followers as [NodeId, NodeId];
-    const { world } = looking(story, one);
-    expect(serverOf(world, one)).toBe(serverOf(story.world, one));
-    const seen = serverOf(world, leader)!;
-    expect(standingOf(seen)).toBe('leader');
+    const { world } = viewOf(testRun, one);
+    expect(findServer(world, one)).toBe(findServer(testRun.world, one));
+    const seen = findServer(world, leader)!;
+    expect(roleOrStatusOf(seen)).toBe('leader');
     expect(seen.node.currentTerm).toBe(1);
     expect(seen.node.electionTimer).toBeNull();
-    expect(standingOf(serverOf(world, other)!)).toBe('unreachable');
-    expect(isUnknown(serverOf(world, other)!)).toBe(true);
+    expect(roleOrStatusOf(findServer(world, other)!)).toBe('unreachable');
+    expect(wasNeverReached(findServer(world, other)!)).toBe(true);
   });
 
   it('has only the node’s own requests in flight, and no cut links', () => {
-    const story = elected();
-    const { leader, followers } = story;
+    const testRun = runUntilElected();
+    const { leader, followers } = testRun;
     const [one] = followers as [NodeId];
-    story.do({ do: 'cut', from: leader, to: one });
-    const sent = looking(story, leader).world.exchanges;
+    testRun.do({ do: 'cut', from: leader, to: one });
+    const sent = viewOf(testRun, leader).world.exchanges;
     expect(sent.length).toBeGreaterThan(0);
     expect(sent.every(({ from, phase }) => from === leader && phase === 'request')).toBe(true);
-    const received = looking(story, one).world;
+    const received = viewOf(testRun, one).world;
     expect(received.exchanges).toEqual([]);
     expect(received.cuts).toEqual([]);
   });
 
   it('is cached for the same node and moment', () => {
-    const story = elected();
-    const see = rememberedSight();
-    const moment = story.run.branch(0).tip;
-    expect(see(story.run, 0, 'S1', moment)).toBe(see(story.run, 0, 'S1', moment));
-    expect(see(story.run, 0, 'S2', moment).knowledge.node).toBe('S2');
+    const testRun = runUntilElected();
+    const getView = createNodeViewCache();
+    const moment = testRun.run.branch(0).tip;
+    expect(getView(testRun.run, 0, 'S1', moment)).toBe(getView(testRun.run, 0, 'S1', moment));
+    expect(getView(testRun.run, 0, 'S2', moment).knowledge.node).toBe('S2');
   });
 });

@@ -1,56 +1,73 @@
 import { describe, expect, it } from 'vitest';
 import {
-  examplesFor,
-  outcomeOf,
-  questionIn,
-  startOf,
-  trialOf,
+  quizExampleGroups,
+  quizOutcome,
+  findQuorumQuiz,
+  quizStartEvent,
+  quizTrialCommands,
 } from '../../../src/teaching/explain/members/quorum-quiz.js';
 import {
-  changeAt,
-  membersIn,
-  removedAt,
-  stepOf,
-  type Ids,
+  findVoterChange,
+  displayedConfiguration,
+  findRemovedServers,
+  phaseOfConfiguration,
+  type NodeIds,
 } from '../../../src/teaching/explain/members/change.js';
-import { contactOf } from '../../../src/teaching/explain/members/contact.js';
-import { countingIn } from '../../../src/teaching/explain/members/counting.js';
-import { planOf, type Way } from '../../../src/teaching/explain/members/plan.js';
-import { begin, next, remember, type Moment } from '../../../src/core/history/moment.js';
-import { isSplit } from '../../../src/core/history/split-vote.js';
-import { complete, type CapabilityName } from '../../../src/core/raft/capabilities.js';
-import { isChanging } from '../../../src/core/raft/members.js';
+import { leaderQuorumContact } from '../../../src/teaching/explain/members/contact.js';
+import { quorumProgressIn } from '../../../src/teaching/explain/members/counting.js';
+import {
+  planMembershipChange,
+  type MembershipChangeMethod,
+} from '../../../src/teaching/explain/members/plan.js';
+import {
+  createFirstMoment,
+  nextMoment,
+  momentFromNextWorld,
+  type Moment,
+} from '../../../src/core/history/moment.js';
+import { isSplitVote } from '../../../src/core/history/split-vote.js';
+import {
+  withRequiredCapabilities,
+  type CapabilityName,
+} from '../../../src/core/raft/capabilities.js';
+import { isChangingMembers } from '../../../src/core/raft/members.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import { hasQuorum } from '../../../src/core/raft/quorum.js';
-import type { Command } from '../../../src/core/simulation/command.js';
-import { serverOf } from '../../../src/core/simulation/world.js';
-import { command, pass, until } from '../../support/moments.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import { findServer } from '../../../src/core/simulation/world.js';
+import { applyUserCommand, playFor, playUntil } from '../../support/moments.js';
 
 const OLD = ['S1', 'S2', 'S3'];
 const NEW = ['S1', 'S4', 'S5'];
-const REPLACE: Command = { do: 'reconfigure', voters: NEW };
-const SPLIT: Command = { do: 'partition', groups: [NEW] };
+const REPLACE: SimulationCommand = { do: 'reconfigure', voters: NEW };
+const SPLIT: SimulationCommand = { do: 'partition', groups: [NEW] };
 
-const after = (moment: Moment, ...steps: readonly (Command | number)[]) =>
+const after = (moment: Moment, ...steps: readonly (SimulationCommand | number)[]) =>
   steps.reduce<Moment>(
-    (now, step) => (typeof step === 'number' ? pass(now, step) : command(now, step)),
+    (now, step) => (typeof step === 'number' ? playFor(now, step) : applyUserCommand(now, step)),
     moment,
   );
 
-const nodeOf = ({ world }: Moment, id = 'S1') => serverOf(world, id)!.node;
+const nodeOf = ({ world }: Moment, id = 'S1') => findServer(world, id)!.node;
 
 /** S1 leads three of five servers. No election starts by itself for a while. */
-function led(...names: readonly CapabilityName[]): Moment {
+function clusterWithLeader(...names: readonly CapabilityName[]): Moment {
   const settings = { latency: [10, 10], electionTimeout: [2000, 3000] } as const;
-  const first = begin({ seed: 1, nodes: 5, members: OLD, capabilities: complete(names), settings });
+  const first = createFirstMoment({
+    seed: 1,
+    nodes: 5,
+    members: OLD,
+    capabilities: withRequiredCapabilities(names),
+    settings,
+  });
   return after(first, { do: 'time-out', node: 'S1' }, 60);
 }
 
-const subsetsOf = (ids: Ids) =>
+const subsetsOf = (ids: NodeIds) =>
   Array.from({ length: 2 ** ids.length }, (_, bits) => ids.filter((__, i) => (bits >> i) & 1));
 const FOLLOWERS = subsetsOf(['S2', 'S3', 'S4', 'S5']);
 
-const rivals = (first: Moment) =>
+const withRivalCandidates = (first: Moment) =>
   after(
     first,
     SPLIT,
@@ -64,47 +81,59 @@ const rivals = (first: Moment) =>
 
 describe('The displayed membership change', () => {
   it('lasts from the first learner to the last commit, and only then lists removed servers', () => {
-    let moment = led('joint-consensus', 'learners');
-    expect(changeAt(moment, 0)).toBeNull();
+    let moment = clusterWithLeader('joint-consensus', 'learners');
+    expect(findVoterChange(moment, 0)).toBeNull();
     const steps = new Set<string>();
-    for (moment = after(moment, REPLACE); isChanging(nodeOf(moment)); moment = next(moment)) {
-      expect(changeAt(moment, 0)).toEqual([OLD, NEW]);
-      expect(removedAt(moment)).toEqual([]);
-      steps.add(stepOf(membersIn(moment.world), [OLD, NEW]));
+    for (
+      moment = after(moment, REPLACE);
+      isChangingMembers(nodeOf(moment));
+      moment = nextMoment(moment)
+    ) {
+      expect(findVoterChange(moment, 0)).toEqual([OLD, NEW]);
+      expect(findRemovedServers(moment)).toEqual([]);
+      steps.add(phaseOfConfiguration(displayedConfiguration(moment.world), [OLD, NEW]));
     }
     expect([...steps]).toEqual(['old', 'joint', 'new']);
-    expect([changeAt(moment, 0), changeAt(moment, 80)]).toEqual([null, [OLD, NEW]]);
-    expect(removedAt(moment)).toEqual(['S2', 'S3']);
+    expect([findVoterChange(moment, 0), findVoterChange(moment, 80)]).toEqual([null, [OLD, NEW]]);
+    expect(findRemovedServers(moment)).toEqual(['S2', 'S3']);
   });
 
   it('counts acknowledged copies, not those in flight', () => {
-    const sent = after(led('joint-consensus'), SPLIT, REPLACE, 15);
-    expect(stepOf(configurationOf(nodeOf(sent, 'S4')), [OLD, NEW])).toBe('joint');
-    expect(countingIn(NEW, sent)).toMatchObject({ by: 'S1', index: 2, ids: ['S1'] });
-    expect(countingIn(NEW, pass(sent, 20))?.ids).toEqual(NEW);
+    const sent = after(clusterWithLeader('joint-consensus'), SPLIT, REPLACE, 15);
+    expect(phaseOfConfiguration(configurationOf(nodeOf(sent, 'S4')), [OLD, NEW])).toBe('joint');
+    expect(quorumProgressIn(NEW, sent)).toMatchObject({ by: 'S1', index: 2, ids: ['S1'] });
+    expect(quorumProgressIn(NEW, playFor(sent, 20))?.ids).toEqual(NEW);
   });
 
   it('shows the votes of a candidate that lacks the old majority', () => {
-    const moment = rivals(led('joint-consensus'));
-    expect(changeAt(moment, 0)).toEqual([OLD, NEW]);
-    expect(countingIn(OLD, moment)).toMatchObject({ by: 'S4', index: null, ids: ['S4', 'S5'] });
+    const moment = withRivalCandidates(clusterWithLeader('joint-consensus'));
+    expect(findVoterChange(moment, 0)).toEqual([OLD, NEW]);
+    expect(quorumProgressIn(OLD, moment)).toMatchObject({
+      by: 'S4',
+      index: null,
+      ids: ['S4', 'S5'],
+    });
   });
 
   it('shows both leaders with their votes after a direct switch', () => {
-    const moment = rivals(
-      after(led('joint-consensus'), { do: 'mistake', mistake: 'no-joint', node: null }),
+    const moment = withRivalCandidates(
+      after(clusterWithLeader('joint-consensus'), {
+        do: 'mistake',
+        mistake: 'no-joint',
+        node: null,
+      }),
     );
-    expect(changeAt(moment, 0)).toEqual([OLD, NEW]);
-    expect([OLD, NEW].map((set) => countingIn(set, moment))).toMatchObject([
+    expect(findVoterChange(moment, 0)).toEqual([OLD, NEW]);
+    expect([OLD, NEW].map((set) => quorumProgressIn(set, moment))).toMatchObject([
       { by: 'S3', index: null, ids: ['S3', 'S2'] },
       { by: 'S4', index: null, ids: ['S4', 'S5'] },
     ]);
   });
 
   it('is found in a recording, whose logs have no configurations', () => {
-    const moment = led();
+    const moment = clusterWithLeader();
     const configuration = { voters: [NEW], learners: [] };
-    const before = membersIn(moment.world);
+    const before = displayedConfiguration(moment.world);
     const fact = {
       kind: 'configured',
       rule: 'members',
@@ -114,7 +143,7 @@ describe('The displayed membership change', () => {
       before,
       configuration,
     } as const;
-    const seen = remember(moment, {
+    const seen = momentFromNextWorld(moment, {
       ...moment.world,
       servers: moment.world.servers.map((one) => ({
         ...one,
@@ -122,14 +151,14 @@ describe('The displayed membership change', () => {
       })),
       event: { kind: 'timer', node: 'S1', facts: [fact] },
     });
-    expect(changeAt(seen, 80)).toEqual([OLD, NEW]);
+    expect(findVoterChange(seen, 80)).toEqual([OLD, NEW]);
   });
 });
 
 it('A vote is split although servers outside the cluster have not voted', () => {
-  const first = begin({ seed: 1, nodes: 5, members: OLD });
-  const split = (ids: Ids) =>
-    isSplit(
+  const first = createFirstMoment({ seed: 1, nodes: 5, members: OLD });
+  const split = (ids: NodeIds) =>
+    isSplitVote(
       after(first, ...ids.map((node) => ({ do: 'time-out', node }) as const)).votes.at(1),
       5,
       3,
@@ -137,35 +166,39 @@ it('A vote is split although servers outside the cluster have not voted', () => 
   expect([split(['S1', 'S2']), split(OLD)]).toEqual([false, true]);
 });
 
-const planIn = (moment: Moment, voters: Ids, way: Way) =>
-  planOf(moment.world, nodeOf(moment), { voters, learners: [] }, way, true);
+const planIn = (moment: Moment, voters: NodeIds, method: MembershipChangeMethod) =>
+  planMembershipChange(moment.world, nodeOf(moment), { voters, learners: [] }, method, true);
 
-const killing = (moment: Moment, ids: Ids) =>
+const withKilled = (moment: Moment, ids: NodeIds) =>
   after(moment, ...ids.map((node) => ({ do: 'kill', node }) as const));
 
 /** Starts each change of the plan in turn; true if all are committed. */
-function succeeds(moment: Moment, way: Way): boolean {
-  const plan = planIn(moment, NEW, way);
+function succeeds(moment: Moment, method: MembershipChangeMethod): boolean {
+  const plan = planIn(moment, NEW, method);
   if (plan.phases.length === 0) return true;
   const later = after(moment, { do: 'reconfigure', ...plan.next }, 200);
-  return !isChanging(nodeOf(later)) && succeeds(later, way);
+  return !isChangingMembers(nodeOf(later)) && succeeds(later, method);
 }
 
 describe('A membership plan', () => {
-  it.each<[Way, CapabilityName[]]>([
+  it.each<[MembershipChangeMethod, CapabilityName[]]>([
     ['joint', ['joint-consensus']],
     ['joint', ['joint-consensus', 'learners']],
     ['single', ['single-server']],
     ['single', ['single-server', 'learners']],
-  ])('predicts getting stuck exactly when the run gets stuck (%#)', (way, names) => {
-    const moments = FOLLOWERS.map((down) => killing(led(...names), down));
-    const said = moments.map((moment) => planIn(moment, NEW, way).stuck === null);
-    expect(said).toEqual(moments.map((moment) => succeeds(moment, way)));
-    expect(new Set(said).size).toBe(2);
+  ])('predicts getting stuck exactly when the run gets stuck (%#)', (method, names) => {
+    const moments = FOLLOWERS.map((down) => withKilled(clusterWithLeader(...names), down));
+    const predicted = moments.map((moment) => planIn(moment, NEW, method).stuck === null);
+    expect(predicted).toEqual(moments.map((moment) => succeeds(moment, method)));
+    expect(new Set(predicted).size).toBe(2);
   });
 
   it('removes crashed servers first, then adds, then removes healthy ones, and the leader last', () => {
-    const { phases } = planIn(killing(led('single-server'), ['S3']), ['S4', 'S5'], 'single');
+    const { phases } = planIn(
+      withKilled(clusterWithLeader('single-server'), ['S3']),
+      ['S4', 'S5'],
+      'single',
+    );
     expect(phases.map(({ kind, ids }) => `${kind} ${ids.join()}`)).toEqual([
       'remove S3',
       'add S4',
@@ -176,7 +209,7 @@ describe('A membership plan', () => {
   });
 
   it('names the servers that it depends on, and gets stuck when their replies are cut off', () => {
-    const moment = killing(led('joint-consensus'), ['S3']);
+    const moment = withKilled(clusterWithLeader('joint-consensus'), ['S3']);
     expect(planIn(moment, NEW, 'joint').vital).toEqual(['S2']);
     const deaf = after(moment, { do: 'cut', from: 'S2', to: 'S1' });
     expect(planIn(deaf, NEW, 'joint').stuck).toEqual({ at: 0, silent: ['S2', 'S3'] });
@@ -184,37 +217,52 @@ describe('A membership plan', () => {
 });
 
 describe('The quorum quiz', () => {
-  const asked = after(led('joint-consensus'), SPLIT, { do: 'kill', node: 'S5' }, REPLACE);
-  const question = questionIn(asked.world)!;
+  const quizMoment = after(
+    clusterWithLeader('joint-consensus'),
+    SPLIT,
+    { do: 'kill', node: 'S5' },
+    REPLACE,
+  );
+  const question = findQuorumQuiz(quizMoment.world)!;
 
   it('asks about the joint entry, and starts at the event that appended it', () => {
-    expect(questionIn(led('joint-consensus').world)).toBeNull();
+    expect(findQuorumQuiz(clusterWithLeader('joint-consensus').world)).toBeNull();
     expect(question).toEqual({ leader: 'S1', term: 1, index: 2, change: [OLD, NEW] });
-    expect(startOf(question, pass(asked, 200))).toBe(asked.world.events);
-    expect(examplesFor(question).filter((ids) => !hasQuorum([OLD, NEW], ids))).toEqual([OLD, NEW]);
+    expect(quizStartEvent(question, playFor(quizMoment, 200))).toBe(quizMoment.world.events);
+    expect(quizExampleGroups(question).filter((ids) => !hasQuorum([OLD, NEW], ids))).toEqual([
+      OLD,
+      NEW,
+    ]);
   });
 
   it('commits in the trial run exactly when the selected servers are a joint quorum', () => {
-    for (const chosen of FOLLOWERS.map((ids) => ['S1', ...ids])) {
-      const outcome = ({ world }: Moment) => outcomeOf(question, chosen, world);
-      const end = until(
-        after(asked, ...trialOf(chosen, asked.world)),
+    for (const selected of FOLLOWERS.map((ids) => ['S1', ...ids])) {
+      const outcome = ({ world }: Moment) => quizOutcome(question, selected, world);
+      const end = playUntil(
+        after(quizMoment, ...quizTrialCommands(selected, quizMoment.world)),
         (now) => outcome(now) !== 'open',
       );
-      const expected = hasQuorum([OLD, NEW], chosen) ? 'committed' : 'stuck';
-      expect([outcome(end), outcome(pass(end, 300))]).toEqual([expected, expected]);
+      const expected = hasQuorum([OLD, NEW], selected) ? 'committed' : 'stuck';
+      expect([outcome(end), outcome(playFor(end, 300))]).toEqual([expected, expected]);
     }
   });
 
   it('reports “helped” when unselected servers contributed to the commit', () => {
-    expect(outcomeOf(question, NEW, after(asked, { do: 'heal-all' }, 400).world)).toBe('helped');
+    expect(quizOutcome(question, NEW, after(quizMoment, { do: 'heal-all' }, 400).world)).toBe(
+      'helped',
+    );
   });
 });
 
-const contactAt = (moment: Moment) => contactOf(moment.world, nodeOf(moment), moment.world.time);
+const contactAt = (moment: Moment) =>
+  leaderQuorumContact(moment.world, nodeOf(moment), moment.world.time);
 
 describe('A leader’s contact with a quorum', () => {
-  const alone = after(led('lease-reads'), { do: 'clock', node: 'S1', rate: 2 }, SPLIT);
+  const alone = after(
+    clusterWithLeader('lease-reads'),
+    { do: 'clock', node: 'S1', rate: 2 },
+    SPLIT,
+  );
 
   it.each([10, 500, 900])(
     'has the remaining lease that a read finds after %i ms in a minority',
@@ -227,9 +275,10 @@ describe('A leader’s contact with a quorum', () => {
   );
 
   it('runs out when CheckQuorum makes the leader step down, and not a heartbeat earlier', () => {
-    const last = until(alone, (moment) => nodeOf(next(moment)).leadership === null);
-    const { time } = next(last).world;
-    const left = (at: number) => contactOf(last.world, nodeOf(last), at)?.patience.left;
+    const last = playUntil(alone, (moment) => nodeOf(nextMoment(moment)).leadership === null);
+    const { time } = nextMoment(last).world;
+    const left = (at: number) =>
+      leaderQuorumContact(last.world, nodeOf(last), at)?.stepDownTimeout.left;
     expect(left(time)).toBe(0);
     expect(left(time - 51)).toBeGreaterThan(0);
   });

@@ -1,12 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { PROCEDURES, proceduresWith } from '../../../src/teaching/explain/figure-2.js';
-import { markOf } from '../../../src/teaching/explain/pseudocode.js';
-import { RULES, type RaftFact, type RuleId } from '../../../src/core/raft/facts.js';
-import { advance } from '../../../src/core/simulation/advance.js';
+import {
+  PSEUDOCODE_PROCEDURES,
+  proceduresForCapabilities,
+} from '../../../src/teaching/explain/figure-2.js';
+import { markLineForFacts } from '../../../src/teaching/explain/pseudocode.js';
+import { PAPER_SECTION_BY_RULE, type RaftFact, type RuleId } from '../../../src/core/raft/facts.js';
+import { advanceWorld } from '../../../src/core/simulation/advance.js';
 import { createWorld, type World } from '../../../src/core/simulation/world.js';
-import { documents } from '../../support/documents.js';
-import { Replay } from '../../../src/core/history/replay.js';
+import { arbitraryDocument } from '../../support/documents.js';
+import { SavedRunReplay } from '../../../src/core/history/replay.js';
 import {
   appendEntries,
   DEADLINE,
@@ -14,15 +17,15 @@ import {
   logOf,
   nodeWith,
   requestVote,
-  take,
+  stepNode,
 } from '../../support/nodes.js';
 
-const LINES = PROCEDURES.flatMap(({ lines }) => lines);
+const LINES = PSEUDOCODE_PROCEDURES.flatMap(({ lines }) => lines);
 
 /** The lines executed according to these facts, with their values. */
-function marked(facts: readonly RaftFact[]): readonly string[] {
+function markedLines(facts: readonly RaftFact[]): readonly string[] {
   return LINES.flatMap((line) => {
-    const mark = markOf(line, facts);
+    const mark = markLineForFacts(line, facts);
     return mark === null ? [] : [`${line.text} ${mark.values}`.trim()];
   });
 }
@@ -30,9 +33,11 @@ function marked(facts: readonly RaftFact[]): readonly string[] {
 /** Facts that mark no line, and marked lines without a fact of their rule. */
 function disagreements({ event: { facts } }: World): readonly string[] {
   const citing = facts.filter((fact) => 'rule' in fact);
-  const unmarked = citing.filter((fact) => LINES.every((line) => markOf(line, [fact]) === null));
+  const unmarked = citing.filter((fact) =>
+    LINES.every((line) => markLineForFacts(line, [fact]) === null),
+  );
   const unfounded = LINES.filter((line) => {
-    const mark = markOf(line, facts);
+    const mark = markLineForFacts(line, facts);
     if (mark === null) return false;
     const founded = citing.some(({ rule }) => line.rules.includes(rule));
     return !founded || /undefined|NaN|\[object/.test(mark.values);
@@ -46,8 +51,8 @@ function disagreements({ event: { facts } }: World): readonly string[] {
 describe('the pseudocode', () => {
   it('marks a line for every fact that cites a rule, and no line without one, in runs of all kinds', () => {
     fc.assert(
-      fc.property(documents, ({ run: data }) => {
-        const run = Replay.of(data).run;
+      fc.property(arbitraryDocument, ({ run: data }) => {
+        const run = SavedRunReplay.of(data).run;
         for (const { id, tip } of run.branches) {
           for (let events = 0; events <= tip.world.events; events++) {
             expect(disagreements(run.at(id, events).world)).toEqual([]);
@@ -67,7 +72,7 @@ describe('the pseudocode', () => {
         }));
         let world = createWorld({ seed, nodes: 5, settings: { loss }, agenda });
         for (let events = 0; events < 600; events++) {
-          world = advance(world);
+          world = advanceWorld(world);
           expect(disagreements(world)).toEqual([]);
         }
       }),
@@ -84,30 +89,29 @@ describe('the pseudocode', () => {
       before: 9,
       nextIndex: 2,
     } as const;
-    const marks = proceduresWith(['fast-backup']).flatMap(({ lines }) =>
-      lines.flatMap((line) => markOf(line, [fact]) ?? []),
+    const marks = proceduresForCapabilities(['fast-backup']).flatMap(({ lines }) =>
+      lines.flatMap((line) => markLineForFacts(line, [fact]) ?? []),
     );
     expect(marks.map(({ asWritten }) => asWritten)).toEqual([true, true]);
   });
 
   it('has a line for every rule', () => {
     const known = new Set(LINES.flatMap(({ rules }) => rules));
-    expect([...known].sort()).toEqual((Object.keys(RULES) as RuleId[]).sort());
+    expect([...known].sort()).toEqual((Object.keys(PAPER_SECTION_BY_RULE) as RuleId[]).sort());
   });
 
   it('shows the values that each executed line compared', () => {
-    expect(marked(take(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 })).facts)).toEqual([
-      'if term < currentTerm: 2 < 4',
-      'return (currentTerm, false)',
-    ]);
+    expect(
+      markedLines(stepNode(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 })).facts),
+    ).toEqual(['if term < currentTerm: 2 < 4', 'return (currentTerm, false)']);
     const follower = nodeWith({ currentTerm: 4, leaderId: 'S2', log: logOf(1, 1, 3) });
     const ahead = appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4 });
-    expect(marked(take(follower, ahead).facts)).toEqual([
+    expect(markedLines(stepNode(follower, ahead).facts)).toEqual([
       'if log[prevLogIndex].term ≠ prevLogTerm: 5 > 3',
       'return (currentTerm, false)',
     ]);
     const beat = appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 3, leaderCommit: 2 });
-    expect(marked(take(follower, beat).facts)).toEqual([
+    expect(markedLines(stepNode(follower, beat).facts)).toEqual([
       'if log[prevLogIndex].term ≠ prevLogTerm: false',
       'if leaderCommit > commitIndex: 2 > 0',
       'raise commitIndex to min(leaderCommit, last new index) commitIndex = 2',
@@ -116,14 +120,16 @@ describe('the pseudocode', () => {
       'lastApplied ← lastApplied + 1 lastApplied = 2',
       'apply log[lastApplied] to state machine',
     ]);
-    expect(marked(take(leaderWith(), DEADLINE).facts)).toEqual([
+    expect(markedLines(stepNode(leaderWith(), DEADLINE).facts)).toEqual([
       'send AppendEntries to all other servers',
     ]);
   });
 });
 
 it('A new leader appends its empty entry before the AppendEntries that carry it', () => {
-  const lines = PROCEDURES.find(({ id }) => id === 'leader')!.lines.map(({ text }) => text);
+  const lines = PSEUDOCODE_PROCEDURES.find(({ id }) => id === 'leader')!.lines.map(
+    ({ text }) => text,
+  );
   expect(lines.indexOf('append an empty entry of this term')).toBe(
     lines.indexOf('send AppendEntries to all other servers') - 1,
   );

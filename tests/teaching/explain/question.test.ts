@@ -1,15 +1,18 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { BEYOND_OUTCOMES } from '../../../src/teaching/explain/capability-questions.js';
+import { CAPABILITY_OUTCOMES } from '../../../src/teaching/explain/capability-questions.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import {
-  OUTCOMES,
-  questionOf,
-  type Decision,
-  type Outcome,
-  type MessageQuestion,
+  OUTCOMES_BY_DECISION,
+  predictionQuestionFor,
+  type DecisionKind,
+  type DecisionOutcome,
+  type MessagePredictionQuestion,
 } from '../../../src/teaching/explain/question.js';
-import { refutationOf, type Refutation } from '../../../src/teaching/explain/refutation.js';
+import {
+  refutePrediction,
+  type PredictionRefutation,
+} from '../../../src/teaching/explain/refutation.js';
 import { enPredict } from '../../../src/i18n/en/predict.js';
 import { zhPredict } from '../../../src/i18n/zh/predict.js';
 import type { AppendEntries, RequestVote } from '../../../src/core/raft/messages.js';
@@ -20,21 +23,21 @@ import {
   termAt,
   type RaftNode,
 } from '../../../src/core/raft/node.js';
-import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
-import { scenarioNames } from '../../../src/teaching/scenarios/names.js';
-import { play } from '../../../src/teaching/scenarios/play.js';
-import type { Timed } from '../../../src/core/simulation/command.js';
-import { advance } from '../../../src/core/simulation/advance.js';
+import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/names.js';
+import { playScenario } from '../../../src/teaching/scenarios/play.js';
+import type { TimedCommand } from '../../../src/core/simulation/command.js';
+import { advanceWorld } from '../../../src/core/simulation/advance.js';
 import {
-  arrivalOf,
+  arrivalTimeOf,
   type AppendExchange,
   type VoteExchange,
 } from '../../../src/core/simulation/exchange.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
-import { createWorld, serverOf, type World } from '../../../src/core/simulation/world.js';
-import { lived, troubled } from '../../support/random-runs.js';
+import { createWorld, findServer, type World } from '../../../src/core/simulation/world.js';
+import { playEvents, arbitraryFaultyOrigin } from '../../support/random-runs.js';
 
-type Answer = readonly [Decision, Outcome];
+type Answer = readonly [DecisionKind, DecisionOutcome];
 
 /** The correct answer for a message between two worlds, derived from the worlds alone. */
 function byFigure2(before: World, { event, time }: World): Answer | null {
@@ -42,18 +45,19 @@ function byFigure2(before: World, { event, time }: World): Answer | null {
   const { exchange } = event;
   if (exchange.path !== '/request_vote' && exchange.path !== '/append_entries') return null;
   const isRequest = exchange.phase === 'request';
-  const server = serverOf(before, isRequest ? exchange.to : exchange.from);
-  if (server?.status !== 'up' || exchange.lost !== null || arrivalOf(exchange) > time) return null;
+  const server = findServer(before, isRequest ? exchange.to : exchange.from);
+  if (server?.status !== 'up' || exchange.lost !== null || arrivalTimeOf(exchange) > time)
+    return null;
   if (isRequest) {
     return exchange.path === '/request_vote'
       ? ['vote', vote(server.node, exchange.request)]
       : append(server.node, exchange.request);
   }
-  return hears(server.node, exchange);
+  return outcomeOfReply(server.node, exchange);
 }
 
 /** RequestVote, receiver. */
-function vote({ currentTerm, votedFor, log }: RaftNode, request: RequestVote): Outcome {
+function vote({ currentTerm, votedFor, log }: RaftNode, request: RequestVote): DecisionOutcome {
   const { term, candidateId, lastLogIndex } = request;
   if (term < currentTerm) return 'stale-term';
   if (term === currentTerm && votedFor !== null && votedFor !== candidateId) return 'already-voted';
@@ -80,20 +84,20 @@ function append({ currentTerm, log, leaderId }: RaftNode, request: AppendEntries
 }
 
 /** Candidates 2, Leaders 3 and 4, and All servers 2. */
-function hears(node: RaftNode, exchange: VoteExchange | AppendExchange): Answer | null {
+function outcomeOfReply(node: RaftNode, exchange: VoteExchange | AppendExchange): Answer | null {
   const { currentTerm, candidacy, leadership, log, commitIndex } = node;
   if (exchange.reply?.body == null) return null;
   const majority = Math.floor(clusterSize(node) / 2) + 1;
-  const isOffice = candidacy !== null || leadership !== null;
+  const isCandidateOrLeader = candidacy !== null || leadership !== null;
   if (exchange.path === '/request_vote') {
     const { term, voteGranted } = exchange.reply.body as { term: number; voteGranted: boolean };
-    if (term > currentTerm) return isOffice ? ['election', 'steps-down'] : null;
+    if (term > currentTerm) return isCandidateOrLeader ? ['election', 'steps-down'] : null;
     if (exchange.request.term !== currentTerm || candidacy === null) return null;
     const votes = new Set(candidacy.granted).add(voteGranted ? exchange.to : node.id);
     return ['election', votes.size >= majority ? 'leads' : 'waits'];
   }
   const { term, success } = exchange.reply.body as { term: number; success: boolean };
-  if (term > currentTerm) return isOffice ? ['refusal', 'steps-down'] : null;
+  if (term > currentTerm) return isCandidateOrLeader ? ['refusal', 'steps-down'] : null;
   if (exchange.request.term !== currentTerm || leadership === null) return null;
   const { prevLogIndex, entries } = exchange.request;
   const match = prevLogIndex + entries.length;
@@ -118,13 +122,13 @@ function hears(node: RaftNode, exchange: VoteExchange | AppendExchange): Answer 
   return ['commit', onMajority >= match ? 'earlier-term' : 'too-few'];
 }
 
-function asked(before: World, after: World): Answer | null {
-  const question = questionOf(before, after);
+function decisionAndOutcome(before: World, after: World): Answer | null {
+  const question = predictionQuestionFor(before, after);
   return question === null ? null : [question.decision, question.outcome];
 }
 
 /** Outcomes that follow from a single condition. */
-const CONDITIONS: readonly Outcome[] = [
+const CONDITIONS: readonly DecisionOutcome[] = [
   'stale-term',
   'log-behind',
   'no-match',
@@ -133,48 +137,53 @@ const CONDITIONS: readonly Outcome[] = [
 ];
 
 /** Checks if an answer would be true without earlier rules, from the previous world alone. */
-function isSo(before: World, { exchange, node: id }: MessageQuestion, said: Outcome): boolean {
-  const node = serverOf(before, id)!.node;
+function conditionHolds(
+  before: World,
+  { exchange, node: id }: MessagePredictionQuestion,
+  predicted: DecisionOutcome,
+): boolean {
+  const node = findServer(before, id)!.node;
   const { currentTerm, votedFor, log, leadership, candidacy, commitIndex } = node;
   const isMajority = (count: number) => count * 2 > clusterSize(node);
-  if (said === 'stale-term') return exchange.request.term < currentTerm;
-  if (said === 'steps-down') return exchange.reply!.body!.term > currentTerm;
+  if (predicted === 'stale-term') return exchange.request.term < currentTerm;
+  if (predicted === 'steps-down') return exchange.reply!.body!.term > currentTerm;
   // As if its term were unknown.
   const fresh = { term: currentTerm + 1 };
   if (exchange.path === '/request_vote') {
     const { term, candidateId } = exchange.request;
-    if (said === 'already-voted')
+    if (predicted === 'already-voted')
       return term === currentTerm && votedFor !== null && votedFor !== candidateId;
-    if (said === 'log-behind') return vote(node, { ...exchange.request, ...fresh }) === said;
+    if (predicted === 'log-behind')
+      return vote(node, { ...exchange.request, ...fresh }) === predicted;
     const { voteGranted } = exchange.reply!.body!;
     const votes = new Set(candidacy!.granted).add(voteGranted ? exchange.to : id);
-    return isMajority(votes.size) === (said === 'leads');
+    return isMajority(votes.size) === (predicted === 'leads');
   }
   if (exchange.path === '/pre_vote') return false;
   const { prevLogIndex, entries } = exchange.request;
   const match = prevLogIndex + entries.length;
-  if (said === 'earlier-term') return termAt(log, match) !== currentTerm;
-  if (said === 'too-few') {
+  if (predicted === 'earlier-term') return termAt(log, match) !== currentTerm;
+  if (predicted === 'too-few') {
     // No waiting entry is on a majority.
     const matches = { ...leadership!.matchIndex, [exchange.to]: match, [id]: log.length };
     return !isMajority(Object.values(matches).filter((at) => at > commitIndex).length);
   }
-  return append(node, { ...exchange.request, ...fresh })?.[1] === said;
+  return append(node, { ...exchange.request, ...fresh })?.[1] === predicted;
 }
 
 /** Checks if a refutation is true, and only missing if the actual outcome says enough. */
 function isSound(
   before: World,
-  question: MessageQuestion,
-  said: Outcome,
-  refutation: Refutation | null,
+  question: MessagePredictionQuestion,
+  predicted: DecisionOutcome,
+  refutation: PredictionRefutation | null,
 ): boolean {
-  if (refutation === null) return said === question.outcome || !CONDITIONS.includes(said);
-  if (said === question.outcome) return false;
-  if ((refutation.kind === 'too') !== isSo(before, question, said)) return false;
+  if (refutation === null) return predicted === question.outcome || !CONDITIONS.includes(predicted);
+  if (predicted === question.outcome) return false;
+  if ((refutation.kind === 'too') !== conditionHolds(before, question, predicted)) return false;
   if ('votes' in refutation) return refutation.votes < refutation.needed;
   if ('count' in refutation) return refutation.count * 2 > refutation.size;
-  const { votedFor, currentTerm } = serverOf(before, question.node)!.node;
+  const { votedFor, currentTerm } = findServer(before, question.node)!.node;
   const isItsOwn =
     currentTerm === question.exchange.request.term && votedFor === question.exchange.from;
   if (refutation.kind === 'same') return isItsOwn;
@@ -182,23 +191,23 @@ function isSound(
 }
 
 /** The question when a node in this role learns of a higher term from the reply to an old RequestVote. */
-function heardIn(role: 'follower' | 'candidate'): Answer | null {
-  const before = lived({ seed: 1 }, 3).branch(0).tip.world;
+function decisionOnHigherTerm(role: 'follower' | 'candidate'): Answer | null {
+  const before = playEvents({ seed: 1 }, 3).branch(0).tip.world;
   const exchange = before.exchanges.find(({ path }) => path === '/request_vote')!;
   const adopted = { kind: 'term-adopted', rule: 'all-servers-2', node: exchange.from } as const;
   const fact = { ...adopted, from: 1, to: 2, role };
   const event = { kind: 'message', exchange: { ...exchange, phase: 'reply' }, facts: [fact] };
-  return asked(before, { ...before, event } as World);
+  return decisionAndOutcome(before, { ...before, event } as World);
 }
 
 /** Checks the worlds before and after each event of a random run with faults. */
-function anyRun(wrongIn: (before: World, after: World) => readonly unknown[]) {
-  return fc.property(troubled, fc.constantFrom(3, 4, 5), (origin, nodes) => {
+function anyRun(findErrors: (before: World, after: World) => readonly unknown[]) {
+  return fc.property(arbitraryFaultyOrigin, fc.constantFrom(3, 4, 5), (origin, nodes) => {
     let before = createWorld({ ...origin, nodes });
     const wrong: unknown[] = [];
     for (let event = 1; event <= 500; event++) {
-      const after = advance(before);
-      wrong.push(...wrongIn(before, after));
+      const after = advanceWorld(before);
+      wrong.push(...findErrors(before, after));
       before = after;
     }
     expect(wrong).toEqual([]);
@@ -206,7 +215,7 @@ function anyRun(wrongIn: (before: World, after: World) => readonly unknown[]) {
 }
 
 /** Random faults, and a request every 40 ms. */
-const storm: readonly Timed[] = [
+const randomFaults: readonly TimedCommand[] = [
   { at: 0, command: { do: 'weather', strength: 0.7 } },
   { at: 300, command: { do: 'stream', to: 'leader', every: 40 } },
 ];
@@ -216,11 +225,11 @@ describe('The prediction question for an event', () => {
     'has the outcome that Figure 2 prescribes, in runs with random faults',
     { timeout: 600_000 },
     () => {
-      const met = new Set<string>();
+      const seen = new Set<string>();
       fc.assert(
         anyRun((before, after) => {
-          const answer = asked(before, after);
-          if (answer !== null) met.add(answer.join());
+          const answer = decisionAndOutcome(before, after);
+          if (answer !== null) seen.add(answer.join());
           const right = byFigure2(before, after);
           const despite = after.event.facts.filter((fact) => 'despite' in fact);
           return [
@@ -230,25 +239,25 @@ describe('The prediction question for an event', () => {
         }),
         { numRuns: 60 },
       );
-      expect(met.size).toBeGreaterThan(10);
+      expect(seen.size).toBeGreaterThan(10);
     },
   );
 
   it('refutes wrong predictions only with true reasons', { timeout: 600_000 }, () => {
-    const met = new Set<string>();
+    const seen = new Set<string>();
     fc.assert(
       anyRun((before, after) => {
-        const question = questionOf(before, after);
+        const question = predictionQuestionFor(before, after);
         if (question === null || 'given' in question) return [];
-        return OUTCOMES[question.decision].filter((said) => {
-          const refutation = refutationOf(question, before, said);
-          if (refutation !== null) met.add(refutation.kind);
-          return !isSound(before, question, said, refutation);
+        return OUTCOMES_BY_DECISION[question.decision].filter((predicted) => {
+          const refutation = refutePrediction(question, before, predicted);
+          if (refutation !== null) seen.add(refutation.kind);
+          return !isSound(before, question, predicted, refutation);
         });
       }),
       { numRuns: 40 },
     );
-    expect(met.size).toBeGreaterThan(8);
+    expect(seen.size).toBeGreaterThan(8);
   });
 
   it('gives correct Raft’s outcome too when a bug miscounts the majority', () => {
@@ -257,10 +266,10 @@ describe('The prediction question for an event', () => {
       { at: 0, command: mistake },
       { at: 600, command: { do: 'request', to: 'leader', command: 'SET x = 1' } as const },
     ];
-    const run = lived({ seed: 1, nodes: 5, agenda }, 150);
+    const run = playEvents({ seed: 1, nodes: 5, agenda }, 150);
     const { events } = run.branch(0).tip.world;
     const asked = Array.from({ length: events }, (_, i) =>
-      questionOf(run.at(0, i).world, run.at(0, i + 1).world),
+      predictionQuestionFor(run.at(0, i).world, run.at(0, i + 1).world),
     );
     const wrong = asked.filter((question) => question?.byPaper !== question?.outcome);
     expect(wrong).toMatchObject([
@@ -270,37 +279,37 @@ describe('The prediction question for an event', () => {
   });
 
   it('is asked of a candidate but not of a follower when a late reply has a higher term', () => {
-    expect(heardIn('follower')).toBeNull();
-    expect(heardIn('candidate')).toEqual(['election', 'steps-down']);
+    expect(decisionOnHigherTerm('follower')).toBeNull();
+    expect(decisionOnHigherTerm('candidate')).toEqual(['election', 'steps-down']);
   });
 
   it('reaches every offered outcome in some scenario or random run', () => {
-    const met = new Set<string>();
-    for (const name of scenarioNames) {
+    const seen = new Set<string>();
+    for (const name of SCENARIO_NAMES) {
       let before: World | null = null;
       const show = ({ world }: Moment) => {
-        if (before !== null) met.add(String(asked(before, world)));
+        if (before !== null) seen.add(String(decisionAndOutcome(before, world)));
         before = world;
       };
-      play(scenarioCalled(name), [], show, 1500);
+      playScenario(loadScenario(name), [], show, 1500);
     }
     for (let seed = 1; seed <= 10; seed++) {
       let world = createWorld({
         seed,
         nodes: 5,
         capabilities: ['pre-vote', 'check-quorum'],
-        agenda: storm,
+        agenda: randomFaults,
       });
       for (let events = 0; events < 3000; events++) {
-        const next = advance(world);
-        met.add(String(asked(world, next)));
+        const next = advanceWorld(world);
+        seen.add(String(decisionAndOutcome(world, next)));
         world = next;
       }
     }
-    const offered = Object.entries(OUTCOMES).flatMap(([decision, outcomes]) =>
-      decision in BEYOND_OUTCOMES ? [] : outcomes.map((outcome) => `${decision},${outcome}`),
+    const offered = Object.entries(OUTCOMES_BY_DECISION).flatMap(([decision, outcomes]) =>
+      decision in CAPABILITY_OUTCOMES ? [] : outcomes.map((outcome) => `${decision},${outcome}`),
     );
-    expect(offered.filter((outcome) => !met.has(outcome))).toEqual([]);
+    expect(offered.filter((outcome) => !seen.has(outcome))).toEqual([]);
   });
 
   it('is asked when a leader steps down alone in a joint configuration', () => {
@@ -317,34 +326,35 @@ describe('The prediction question for an event', () => {
         { at: 121, command: { do: 'reconfigure', to: 'S1', voters: ['S1', 'S2', 'S4'] } },
       ],
     });
-    const outcomes: (Outcome | undefined)[] = [];
-    while (world.time < 1000) outcomes.push(questionOf(world, (world = advance(world)))?.outcome);
-    expect(configurationOf(serverOf(world, 'S1')!.node).voters).toHaveLength(2);
+    const outcomes: (DecisionOutcome | undefined)[] = [];
+    while (world.time < 1000)
+      outcomes.push(predictionQuestionFor(world, (world = advanceWorld(world)))?.outcome);
+    expect(configurationOf(findServer(world, 'S1')!.node).voters).toHaveLength(2);
     expect(outcomes).toContain('resigns');
   });
 
   describe('about a real leader that checks its contacts at other times', () => {
-    let before = createWorld(scenarioCalled('with-check-quorum').run.origin);
-    let after = advance(before);
-    while (after.time < 3000 && questionOf(before, after)?.outcome !== 'resigns')
-      after = advance((before = after));
+    let before = createWorld(loadScenario('with-check-quorum').run.origin);
+    let after = advanceWorld(before);
+    while (after.time < 3000 && predictionQuestionFor(before, after)?.outcome !== 'resigns')
+      after = advanceWorld((before = after));
     const resigned = after.event.facts.find(
       (fact) => fact.kind === 'stepped-down' && fact.rule === 'check-quorum',
     )!;
-    const askedAbout = (fact: Fact) =>
-      questionOf(before, { ...after, event: { ...after.event, facts: [fact] } });
+    const questionForFact = (fact: Fact) =>
+      predictionQuestionFor(before, { ...after, event: { ...after.event, facts: [fact] } });
 
     it('is not asked if it still leads without a majority', () => {
       const { node, term } = resigned;
-      expect(askedAbout({ kind: 'heartbeat-sent', rule: 'leaders-1', node, term })).toBeNull();
+      expect(questionForFact({ kind: 'heartbeat-sent', rule: 'leaders-1', node, term })).toBeNull();
     });
 
     it('names the time after which it steps down', () => {
-      expect(askedAbout({ ...resigned, within: 150 })).toMatchObject({ given: { ms: 150 } });
+      expect(questionForFact({ ...resigned, within: 150 })).toMatchObject({ given: { ms: 150 } });
     });
 
     it('is not asked if it steps down although a majority has replied in that time', () => {
-      expect(askedAbout({ ...resigned, within: 10_000 })).toBeNull();
+      expect(questionForFact({ ...resigned, within: 10_000 })).toBeNull();
     });
   });
 
@@ -362,17 +372,17 @@ describe('The prediction question for an event', () => {
     ['joint-consensus', 'jointVote'],
     ['single-server', 'change'],
   ] as const)('covers %s in the scenario that shows it', (capability, decision) => {
-    let world = createWorld(scenarioCalled(`with-${capability}`).run.origin);
-    const met = new Set<Decision | undefined>();
-    while (world.time < 3000 && !met.has(decision))
-      met.add(questionOf(world, (world = advance(world)))?.decision);
-    expect([...met]).toContain(decision);
+    let world = createWorld(loadScenario(`with-${capability}`).run.origin);
+    const seen = new Set<DecisionKind | undefined>();
+    while (world.time < 3000 && !seen.has(decision))
+      seen.add(predictionQuestionFor(world, (world = advanceWorld(world)))?.decision);
+    expect([...seen]).toContain(decision);
   });
 
   it('has a different sentence for each outcome of a decision, in both languages', () => {
     for (const words of [enPredict, zhPredict]) {
-      for (const [decision, outcomes] of Object.entries(OUTCOMES)) {
-        const sentences = Object.values(words.outcomes[decision as Decision]);
+      for (const [decision, outcomes] of Object.entries(OUTCOMES_BY_DECISION)) {
+        const sentences = Object.values(words.outcomes[decision as DecisionKind]);
         expect(new Set(sentences).size).toBe(outcomes.length);
       }
     }

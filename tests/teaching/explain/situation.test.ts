@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { situationOf } from '../../../src/teaching/explain/situation.js';
-import { LEADER } from '../../../src/core/simulation/command.js';
-import { Run } from '../../support/run.js';
+import { classifySituation } from '../../../src/teaching/explain/situation.js';
+import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
+import { TestRun } from '../../support/run.js';
 
-const led = (nodes = 3) => new Run({ seed: 1, nodes }).untilLeader().pass(150);
+const runWithLeader = (nodes = 3) => new TestRun({ seed: 1, nodes }).untilLeader().pass(150);
 
 describe('The situation of a cluster', () => {
   it('is not-begun before the first election', () => {
-    expect(situationOf(new Run({ seed: 1, nodes: 5 }).world)).toEqual({
+    expect(classifySituation(new TestRun({ seed: 1, nodes: 5 }).world)).toEqual({
       kind: 'not-begun',
       nodes: 5,
     });
   });
 
   it('is a campaign while a candidate can still win', () => {
-    const run = new Run({ seed: 1 }).pass(20);
+    const run = new TestRun({ seed: 1 }).pass(20);
     run.do({ do: 'time-out', node: 'S2' });
-    expect(situationOf(run.world)).toEqual({
+    expect(classifySituation(run.world)).toEqual({
       kind: 'campaign',
       candidate: 'S2',
       term: 1,
@@ -26,36 +26,43 @@ describe('The situation of a cluster', () => {
   });
 
   it('is no-leader when the term’s winner has crashed and another candidate remains, as in Figure 8', () => {
-    const run = new Run({ seed: 1, nodes: 5 }).pass(20);
+    const run = new TestRun({ seed: 1, nodes: 5 }).pass(20);
     run.do({ do: 'partition', groups: [['S1'], ['S2', 'S3', 'S4', 'S5']] });
     run.do({ do: 'time-out', node: 'S5' });
     run.until(({ world }) => world.servers[4]?.node.leadership !== null);
     run.do({ do: 'kill', node: 'S5' });
     run.do({ do: 'time-out', node: 'S1' });
     expect(run.node('S1').candidacy).not.toBeNull();
-    expect(situationOf(run.world)).toEqual({ kind: 'no-leader' });
+    expect(classifySituation(run.world)).toEqual({ kind: 'no-leader' });
   });
 
   it('is a campaign while a voter can still decide between two candidates', () => {
-    const run = new Run({ seed: 1 }).pass(20);
+    const run = new TestRun({ seed: 1 }).pass(20);
     run.do({ do: 'time-out', node: 'S2' });
     run.do({ do: 'time-out', node: 'S3' });
-    expect(situationOf(run.world)).toMatchObject({ kind: 'campaign', term: 1 });
+    expect(classifySituation(run.world)).toMatchObject({ kind: 'campaign', term: 1 });
   });
 
   it('is split when all votes are cast and no candidate has a majority (§5.2)', () => {
-    const run = new Run({ seed: 1 }).pass(20);
+    const run = new TestRun({ seed: 1 }).pass(20);
     for (const node of ['S1', 'S2', 'S3']) run.do({ do: 'time-out', node });
-    expect(situationOf(run.world)).toMatchObject({ kind: 'split', term: 1, needed: 2, nodes: 3 });
+    expect(classifySituation(run.world)).toMatchObject({
+      kind: 'split',
+      term: 1,
+      needed: 2,
+      nodes: 3,
+    });
   });
 
   it('is split when two of four nodes have two votes each', () => {
-    const run = new Run({ seed: 1, nodes: 4, settings: { electionTimeout: [900, 1000] } }).pass(20);
+    const run = new TestRun({ seed: 1, nodes: 4, settings: { electionTimeout: [900, 1000] } }).pass(
+      20,
+    );
     run.do({ do: 'time-out', node: 'S1' });
     run.do({ do: 'time-out', node: 'S2' });
-    run.between('cut', ['S1', 'S3'], ['S2', 'S4']);
+    run.setLinksBetween('cut', ['S1', 'S3'], ['S2', 'S4']);
     run.pass(100);
-    expect(situationOf(run.world)).toEqual({
+    expect(classifySituation(run.world)).toEqual({
       kind: 'split',
       candidates: ['S1', 'S2'],
       term: 1,
@@ -65,8 +72,8 @@ describe('The situation of a cluster', () => {
   });
 
   it('is steady when the leader has committed its whole log', () => {
-    const run = led();
-    expect(situationOf(run.world)).toEqual({
+    const run = runWithLeader();
+    expect(classifySituation(run.world)).toEqual({
       kind: 'steady',
       leader: run.leader,
       term: 1,
@@ -76,38 +83,40 @@ describe('The situation of a cluster', () => {
   });
 
   it('is unheard when the leader is cut off from a majority, or frozen', () => {
-    const run = led(5);
+    const run = runWithLeader(5);
     const { leader } = run;
     const [one = '', other = ''] = run.others;
     const unheard = { kind: 'unheard', leader, term: 1, nodes: 5 };
     run.do({ do: 'partition', groups: [[leader, one]] });
-    expect(situationOf(run.world)).toEqual({ ...unheard, hearers: 2 });
+    expect(classifySituation(run.world)).toEqual({ ...unheard, hearers: 2 });
     run.do({ do: 'heal-all' });
     run.do({ do: 'freeze', node: leader });
-    expect(situationOf(run.world)).toEqual({ ...unheard, hearers: 0 });
+    expect(classifySituation(run.world)).toEqual({ ...unheard, hearers: 0 });
     run.do({ do: 'thaw', node: leader });
     run.do({ do: 'cut', from: leader, to: one });
     run.do({ do: 'cut', from: other, to: leader });
-    expect(situationOf(run.world)).toMatchObject({ kind: 'steady' });
+    expect(classifySituation(run.world)).toMatchObject({ kind: 'steady' });
   });
 
   it('is replicating, with the count of copies, while an entry waits for a majority (§5.3)', () => {
-    const run = led(5);
-    run.do({ do: 'request', to: LEADER, command: 'SET x = 1' });
-    run.do({ do: 'request', to: LEADER, command: 'SET x = 2' });
+    const run = runWithLeader(5);
+    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' });
+    run.do({ do: 'request', to: CURRENT_LEADER, command: 'SET x = 2' });
     const entry = { kind: 'replicating', command: 'SET x = 1', needed: 3, nodes: 5 };
-    expect(situationOf(run.world)).toEqual({ ...entry, copies: 1 });
-    run.until(() => run.told('append-acknowledged').some(({ matchIndex }) => matchIndex >= 1));
-    expect(situationOf(run.world)).toEqual({ ...entry, copies: 2 });
+    expect(classifySituation(run.world)).toEqual({ ...entry, copies: 1 });
+    run.until(() =>
+      run.factsOfKind('append-acknowledged').some(({ matchIndex }) => matchIndex >= 1),
+    );
+    expect(classifySituation(run.world)).toEqual({ ...entry, copies: 2 });
     run.pass(100);
-    expect(situationOf(run.world)).toMatchObject({ kind: 'steady' });
+    expect(classifySituation(run.world)).toMatchObject({ kind: 'steady' });
   });
 
   it('is withheld when a majority has an entry from an earlier term (§5.4.2)', () => {
     const log = ['SET x = 1', 'SET x = 2'].map((command) => ({ term: 1, command }));
     const disk = { currentTerm: 1, votedFor: null, log };
-    const run = new Run({ seed: 1, disks: [disk, disk] }).untilLeader().pass(150);
-    expect(situationOf(run.world)).toEqual({
+    const run = new TestRun({ seed: 1, disks: [disk, disk] }).untilLeader().pass(150);
+    expect(classifySituation(run.world)).toEqual({
       kind: 'withheld',
       command: 'SET x = 2',
       entryTerm: 1,
@@ -118,19 +127,19 @@ describe('The situation of a cluster', () => {
   });
 
   it('is no-leader after the leader crashes and before any timeout', () => {
-    const run = led();
+    const run = runWithLeader();
     run.do({ do: 'kill', node: run.leader });
-    expect(situationOf(run.world)).toEqual({ kind: 'no-leader' });
+    expect(classifySituation(run.world)).toEqual({ kind: 'no-leader' });
   });
 
   it('is no-majority when too few nodes are running', () => {
-    const run = led();
+    const run = runWithLeader();
     for (const node of run.others) run.do({ do: 'kill', node });
-    expect(situationOf(run.world)).toEqual({ kind: 'no-majority', up: 1, needed: 2 });
+    expect(classifySituation(run.world)).toEqual({ kind: 'no-majority', up: 1, needed: 2 });
   });
 
   it('is a plain campaign after a membership change has made all servers voters', () => {
-    const run = new Run({
+    const run = new TestRun({
       seed: 1,
       nodes: 3,
       members: ['S1', 'S2'],
@@ -141,6 +150,6 @@ describe('The situation of a cluster', () => {
     const { leader, others } = run.pass(500);
     run.do({ do: 'kill', node: leader });
     for (const node of others) run.do({ do: 'time-out', node });
-    expect(situationOf(run.pass(60).world)).toMatchObject({ kind: 'campaign' });
+    expect(classifySituation(run.pass(60).world)).toMatchObject({ kind: 'campaign' });
   });
 });

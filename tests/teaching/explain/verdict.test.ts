@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { consequencesOf, expectedOf } from '../../../src/teaching/explain/reply-outcome.js';
-import { checksOf, decisionOf } from '../../../src/teaching/explain/rpc-decision.js';
-import { enWhy } from '../../../src/i18n/en/why.js';
-import { zhWhy } from '../../../src/i18n/zh/why.js';
-import { checkSaying } from '../../../src/i18n/describe/exchanges.js';
-import type { Input } from '../../../src/core/raft/messages.js';
+import {
+  reactionsToReply,
+  expectedReplyOutcome,
+} from '../../../src/teaching/explain/reply-outcome.js';
+import { listRpcRuleChecks, findRpcDecision } from '../../../src/teaching/explain/rpc-decision.js';
+import { enMessageDetails } from '../../../src/i18n/en/why.js';
+import { zhMessageDetails } from '../../../src/i18n/zh/why.js';
+import { rpcCheckPhrase } from '../../../src/i18n/describe/exchanges.js';
+import type { RaftInput } from '../../../src/core/raft/messages.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import {
@@ -15,16 +18,16 @@ import {
   logOf,
   nodeWith,
   requestVote,
-  take,
+  stepNode,
 } from '../../support/nodes.js';
 
-type Request = Input & { readonly kind: 'request' };
+type Request = RaftInput & { readonly kind: 'request' };
 
 const flight = { sentAt: 0, arrivesAt: 10, lost: null, abandoned: false, onBehalfOf: null };
 
 /** S2's request after its arrival at S1, with the resulting facts. */
-function arrived(node: RaftNode, input: Request) {
-  const { facts, reply: body } = take(node, input);
+function deliver(node: RaftNode, input: Request) {
+  const { facts, reply: body } = stepNode(node, input);
   const reply = { status: 200, body, failure: null, sentAt: 10, arrivesAt: 20 };
   const exchange = {
     ...flight,
@@ -41,22 +44,22 @@ function arrived(node: RaftNode, input: Request) {
 
 /** The caller's expected reaction to the reply. */
 function expected(node: RaftNode, input: Request) {
-  const { exchange, facts } = arrived(node, input);
-  return expectedOf(exchange, facts);
+  const { exchange, facts } = deliver(node, input);
+  return expectedReplyOutcome(exchange, facts);
 }
 
 /** Rule and result of every check, with the text of the last one. */
-function verdict(node: RaftNode, input: Request): readonly string[] {
-  const { exchange, facts } = arrived(node, input);
-  const checks = checksOf(exchange, facts);
+function summarizeChecks(node: RaftNode, input: Request): readonly string[] {
+  const { exchange, facts } = deliver(node, input);
+  const checks = listRpcRuleChecks(exchange, facts);
   for (const check of checks) {
-    for (const words of [enWhy, zhWhy])
+    for (const words of [enMessageDetails, zhMessageDetails])
       expect(words.check(check)).not.toMatch(/undefined|null$|NaN/);
   }
   const last = checks.at(-1);
   return [
     ...checks.map(({ rule, holds }) => `${rule}: ${holds ? 'yes' : 'no'}`),
-    last === undefined ? '' : checkSaying(last).text,
+    last === undefined ? '' : rpcCheckPhrase(last).text,
   ];
 }
 
@@ -65,14 +68,14 @@ const follower = nodeWith({ currentTerm: 4, leaderId: 'S2', log });
 
 describe('the rules of RequestVote', () => {
   it('stop at the first rule when the term is stale', () => {
-    expect(verdict(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 }))).toEqual([
+    expect(summarizeChecks(nodeWith({ currentTerm: 4 }), requestVote({ term: 2 }))).toEqual([
       'request-vote-1: no',
       'term-stale',
     ]);
   });
 
   it('stop at votedFor when the node has voted for another candidate', () => {
-    expect(verdict(nodeWith({ currentTerm: 1, votedFor: 'S3' }), requestVote())).toEqual([
+    expect(summarizeChecks(nodeWith({ currentTerm: 1, votedFor: 'S3' }), requestVote())).toEqual([
       'request-vote-1: yes',
       'request-vote-2: no',
       'voted',
@@ -81,7 +84,7 @@ describe('the rules of RequestVote', () => {
 
   it('stop at the log comparison when the candidate’s log is behind', () => {
     const request = requestVote({ term: 4, lastLogIndex: 7, lastLogTerm: 2 });
-    expect(verdict(follower, request)).toEqual([
+    expect(summarizeChecks(follower, request)).toEqual([
       'request-vote-1: yes',
       'request-vote-2: yes',
       'request-vote-2: no',
@@ -90,10 +93,10 @@ describe('the rules of RequestVote', () => {
   });
 
   it('all hold for a granted vote, and compare with the voter’s previous term', () => {
-    const { exchange, facts } = arrived(nodeWith({ currentTerm: 2 }), requestVote({ term: 5 }));
-    const checks = checksOf(exchange, facts);
+    const { exchange, facts } = deliver(nodeWith({ currentTerm: 2 }), requestVote({ term: 5 }));
+    const checks = listRpcRuleChecks(exchange, facts);
     expect(checks.map(({ holds }) => holds)).toEqual([true, true, true]);
-    expect(checkSaying(checks[0]!)).toMatchObject({
+    expect(rpcCheckPhrase(checks[0]!)).toMatchObject({
       text: 'term-current',
       values: { term: 5, currentTerm: 2 },
     });
@@ -102,7 +105,7 @@ describe('the rules of RequestVote', () => {
 
 describe('the rules of AppendEntries', () => {
   it('stop at the first rule when the term is stale', () => {
-    expect(verdict(follower, appendEntries({ term: 3 }))).toEqual([
+    expect(summarizeChecks(follower, appendEntries({ term: 3 }))).toEqual([
       'append-entries-1: no',
       'term-stale',
     ]);
@@ -110,7 +113,7 @@ describe('the rules of AppendEntries', () => {
 
   it('stop at the consistency check when the previous entry is missing', () => {
     const request = appendEntries({ term: 4, prevLogIndex: 5, prevLogTerm: 4 });
-    expect(verdict(follower, request)).toEqual([
+    expect(summarizeChecks(follower, request)).toEqual([
       'append-entries-1: yes',
       'append-entries-2: no',
       'log-too-short',
@@ -119,7 +122,7 @@ describe('the rules of AppendEntries', () => {
 
   it('stop at the consistency check when the previous entry has another term', () => {
     const request = appendEntries({ term: 4, prevLogIndex: 3, prevLogTerm: 2 });
-    expect(verdict(follower, request)).toEqual([
+    expect(summarizeChecks(follower, request)).toEqual([
       'append-entries-1: yes',
       'append-entries-2: no',
       'previous-differs',
@@ -134,7 +137,7 @@ describe('the rules of AppendEntries', () => {
       entries: entriesFrom(2, 2),
       leaderCommit: 2,
     });
-    expect(verdict(follower, request)).toEqual([
+    expect(summarizeChecks(follower, request)).toEqual([
       'append-entries-1: yes',
       'append-entries-2: yes',
       'append-entries-3: yes',
@@ -160,17 +163,22 @@ describe('The outcome of a reply', () => {
   });
 
   it('is “nothing” when the message is lost', () => {
-    const { exchange, facts } = arrived(follower, requestVote());
-    expect(expectedOf({ ...exchange, lost: 'chance' }, facts)).toEqual({ says: 'nothing' });
+    const { exchange, facts } = deliver(follower, requestVote());
+    expect(expectedReplyOutcome({ ...exchange, lost: 'chance' }, facts)).toEqual({
+      says: 'nothing',
+    });
   });
 
   it('omits an acknowledgement that tells the leader nothing new', () => {
     const leader = leaderWith({ currentTerm: 3, log }, { match: { S2: 3 } });
-    const known = take(leader, appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }));
-    expect(consequencesOf(known.facts)).toEqual([]);
+    const known = stepNode(
+      leader,
+      appendReply('S2', { term: 3, success: true }, { prevLogIndex: 3 }),
+    );
+    expect(reactionsToReply(known.facts)).toEqual([]);
     const refusal = appendReply('S2', { term: 3, success: false }, { prevLogIndex: 3 });
-    const refused = take(leaderWith({ currentTerm: 3, log }), refusal);
-    expect(consequencesOf(refused.facts)).toMatchObject([{ kind: 'next-index-lowered' }]);
+    const refused = stepNode(leaderWith({ currentTerm: 3, log }), refusal);
+    expect(reactionsToReply(refused.facts)).toMatchObject([{ kind: 'next-index-lowered' }]);
   });
 });
 
@@ -188,15 +196,15 @@ describe('a forwarded command', () => {
   } as Exchange;
 
   it('is stored by a leader, which answers after the commit', () => {
-    const { facts } = take(leaderWith(), { kind: 'command', command: 'GET x' });
-    expect(decisionOf(facts)?.kind).toBe('entry-stored');
-    expect(checksOf(exchange, facts)).toMatchObject([{ rule: 'leaders-2', holds: true }]);
-    expect(expectedOf(exchange, facts)).toEqual({ says: 'not-committed' });
+    const { facts } = stepNode(leaderWith(), { kind: 'command', command: 'GET x' });
+    expect(findRpcDecision(facts)?.kind).toBe('entry-stored');
+    expect(listRpcRuleChecks(exchange, facts)).toMatchObject([{ rule: 'leaders-2', holds: true }]);
+    expect(expectedReplyOutcome(exchange, facts)).toEqual({ says: 'not-committed' });
   });
 
   it('is rejected by a node that is not the leader', () => {
-    const { facts } = take(follower, { kind: 'command', command: 'GET x' });
-    expect(checksOf(exchange, facts)).toMatchObject([
+    const { facts } = stepNode(follower, { kind: 'command', command: 'GET x' });
+    expect(listRpcRuleChecks(exchange, facts)).toMatchObject([
       { rule: 'client-to-leader', holds: false, leader: 'S2' },
     ]);
   });
@@ -212,9 +220,9 @@ describe('A call that is lost or refused', () => {
       leg: 'request',
     } as const;
     const lost = { kind: 'message-lost', loss: 'chance', ...ref } as const;
-    expect(decisionOf([lost])).toBe(lost);
+    expect(findRpcDecision([lost])).toBe(lost);
     const refused = { kind: 'call-refused', ...ref } as const;
-    expect(decisionOf([refused])).toBe(refused);
-    expect(decisionOf([])).toBeNull();
+    expect(findRpcDecision([refused])).toBe(refused);
+    expect(findRpcDecision([])).toBeNull();
   });
 });

@@ -1,37 +1,44 @@
 import { describe, expect, it } from 'vitest';
-import { begin, next } from '../../../src/core/history/moment.js';
-import { runs } from '../../../src/teaching/bug-lab/repros.js';
-import { mistakes, type MistakeName } from '../../../src/core/edits/bugs.js';
-import { atOnce } from '../../../src/core/util/run-to-end.js';
-import { AS_ETCD, CAPABILITIES, complete } from '../../../src/core/raft/capabilities.js';
-import { clusterOf } from '../../../src/teaching/model-check/cluster.js';
-import { costsOf } from '../../../src/teaching/model-check/cost.js';
-import { lateMessagesFor } from '../../../src/teaching/model-check/delayed-messages.js';
-import { isSolitary, type Move } from '../../../src/teaching/model-check/move.js';
-import { play, type Played } from '../../../src/teaching/model-check/confirm-in-simulation.js';
-import { RandomRuns } from '../../../src/teaching/model-check/random.js';
-import { shrink } from '../../../src/teaching/model-check/shrink.js';
+import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
+import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
+import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
+import { runToEnd } from '../../../src/core/util/run-to-end.js';
 import {
-  survivalOf,
-  type Question,
-  type Survival,
+  ETCD_CAPABILITIES,
+  CAPABILITY_NAMES,
+  withRequiredCapabilities,
+} from '../../../src/core/raft/capabilities.js';
+import { createModelCluster } from '../../../src/teaching/model-check/cluster.js';
+import { measureEditCost } from '../../../src/teaching/model-check/cost.js';
+import { createDelayFilter } from '../../../src/teaching/model-check/delayed-messages.js';
+import { isLocalAction, type ModelMove } from '../../../src/teaching/model-check/move.js';
+import {
+  confirmInSimulation,
+  type Counterexample,
+} from '../../../src/teaching/model-check/confirm-in-simulation.js';
+import { RandomSearch } from '../../../src/teaching/model-check/random.js';
+import { shrinkCounterexample } from '../../../src/teaching/model-check/shrink.js';
+import {
+  searchForCounterexample,
+  type ModelCheckQuery,
+  type ModelCheckResult,
 } from '../../../src/teaching/model-check/find-counterexample.js';
-import { advance } from '../../../src/core/simulation/advance.js';
+import { advanceWorld } from '../../../src/core/simulation/advance.js';
 import {
   createWorld,
   linkName,
   nextEventAt,
-  serverOf,
+  findServer,
 } from '../../../src/core/simulation/world.js';
 import { SEED } from '../../support/seed.js';
 
 /* Whole searches with all sizes take minutes: see soak.ts. */
 
 function search(
-  question: Partial<Question>,
-  isEnough: (found: Survival) => boolean = () => false,
-): Survival {
-  const work = survivalOf({ edits: {}, capabilities: [], nodes: [3], ...question });
+  query: Partial<ModelCheckQuery>,
+  isEnough: (found: ModelCheckResult) => boolean = () => false,
+): ModelCheckResult {
+  const work = searchForCounterexample({ edits: {}, capabilities: [], nodes: [3], ...query });
   for (;;) {
     const { done, value } = work.next();
     if (done === true || isEnough(value)) return value;
@@ -39,24 +46,24 @@ function search(
 }
 
 /** Checks that the edit causes the violation, and that each step matches its description. */
-function expectTrue(broken: Played | null): void {
+function expectValidCounterexample(broken: Counterexample | null): void {
   if (broken === null) throw new Error('nothing was found');
-  expect(brokenIn(broken)).toBe(broken.harm);
-  expect(brokenIn({ ...broken, origin: { ...broken.origin, edits: {} } })).toBeUndefined();
+  expect(violationIn(broken)).toBe(broken.violation);
+  expect(violationIn({ ...broken, origin: { ...broken.origin, edits: {} } })).toBeUndefined();
   expect(broken.steps.flatMap(({ lines }) => lines)).not.toEqual([]);
   expectEvents(broken);
   let world = createWorld(broken.origin);
   for (const { move, from, to, results } of broken.steps) {
-    while (nextEventAt(world) <= from) world = advance(world);
+    while (nextEventAt(world) <= from) world = advanceWorld(world);
     const { servers, cuts } = world;
     const reached = servers.reduce(
       (bits, { id }, i) => bits + (cuts.includes(linkName(`S${move.node + 1}`, id)) ? 0 : 2 ** i),
       0,
     );
-    expect(isSolitary(move.deed) || reached === move.group).toBe(true);
-    while (nextEventAt(world) <= to) world = advance(world);
+    expect(isLocalAction(move.action) || reached === move.group).toBe(true);
+    while (nextEventAt(world) <= to) world = advanceWorld(world);
     for (const fact of results) {
-      const { commitIndex = 0, currentTerm = 0 } = serverOf(world, fact.node)?.node ?? {};
+      const { commitIndex = 0, currentTerm = 0 } = findServer(world, fact.node)?.node ?? {};
       expect(fact.kind === 'committed' ? commitIndex >= fact.to : currentTerm >= fact.term).toBe(
         true,
       );
@@ -65,57 +72,58 @@ function expectTrue(broken: Played | null): void {
 }
 
 /** Each step leads to the last result that it names, and the last step to the violation. */
-function expectEvents({ origin, steps }: Played): void {
-  let moment = begin(origin);
+function expectEvents({ origin, steps }: Counterexample): void {
+  let moment = createFirstMoment(origin);
   for (const [i, { event, results }] of steps.entries()) {
-    while (moment.world.events < event) moment = next(moment);
+    while (moment.world.events < event) moment = nextMoment(moment);
     const { facts } = moment.world.event;
-    const isHarm =
+    const isViolation =
       moment.safety.violations[0]?.event === event || facts.some(({ kind }) => kind === 'panicked');
-    expect(isHarm).toBe(i === steps.length - 1);
-    expect(facts).toEqual(expect.arrayContaining(isHarm ? [] : results.slice(-1)));
+    expect(isViolation).toBe(i === steps.length - 1);
+    expect(facts).toEqual(expect.arrayContaining(isViolation ? [] : results.slice(-1)));
   }
 }
 
 /** The property that a run violates in the simulation, or `panic`. */
-function brokenIn({ origin, steps }: Played): string | undefined {
-  let moment = begin(origin);
+function violationIn({ origin, steps }: Counterexample): string | undefined {
+  let moment = createFirstMoment(origin);
   const end = steps.at(-1)?.to ?? 0;
   const panics = () => moment.world.event.facts.some(({ kind }) => kind === 'panicked');
   while (moment.safety.violations.length === 0 && !panics() && moment.world.time <= end) {
-    moment = next(moment);
+    moment = nextMoment(moment);
   }
   return panics() ? 'panic' : moment.safety.violations[0]?.property;
 }
 
 /** For each bug that can cause a violation: the length of the shortest counterexample, and the cluster size. */
-const SHORTEST: Partial<Record<MistakeName, readonly [steps: number, nodes?: number]>> = {
-  'votes-for-anyone': [2],
-  'half-is-majority': [2],
-  'candidate-keeps-term': [2],
-  'vote-forgotten': [3],
-  'term-forgotten': [3],
-  'no-up-to-date-check': [3],
-  'no-bounds-check': [3],
-  'commits-blindly': [3],
-  'votes-counted-twice': [3, 5],
-  'later-term-wins': [4, 4],
-  'log-forgotten': [4],
-  'heartbeats-unchecked': [4],
-  'late-votes-counted': [4],
-  'always-truncates': [4],
-  'match-is-last-index': [4],
-  'appends-blindly': [4],
-  'longer-log-wins': [5],
-  'log-cut-on-stepping-down': [5],
-  'tail-kept': [5],
-  'commits-own-tail': [5],
-  'reply-success-ignored': [5],
-  'commits-old-terms': [6],
-};
+const SHORTEST_COUNTEREXAMPLES: Partial<Record<BugName, readonly [steps: number, nodes?: number]>> =
+  {
+    'votes-for-anyone': [2],
+    'half-is-majority': [2],
+    'candidate-keeps-term': [2],
+    'vote-forgotten': [3],
+    'term-forgotten': [3],
+    'no-up-to-date-check': [3],
+    'no-bounds-check': [3],
+    'commits-blindly': [3],
+    'votes-counted-twice': [3, 5],
+    'later-term-wins': [4, 4],
+    'log-forgotten': [4],
+    'heartbeats-unchecked': [4],
+    'late-votes-counted': [4],
+    'always-truncates': [4],
+    'match-is-last-index': [4],
+    'appends-blindly': [4],
+    'longer-log-wins': [5],
+    'log-cut-on-stepping-down': [5],
+    'tail-kept': [5],
+    'commits-own-tail': [5],
+    'reply-success-ignored': [5],
+    'commits-old-terms': [6],
+  };
 
 /** Bugs for which any run will do, with the size of their cluster. */
-const ANY: Partial<Record<MistakeName, number>> = {
+const CLUSTER_SIZE_BY_BUG: Partial<Record<BugName, number>> = {
   'match-not-reset': 5,
   'pre-vote-is-vote': 3,
   'leader-counts-late-answers': 3,
@@ -124,55 +132,59 @@ const ANY: Partial<Record<MistakeName, number>> = {
 };
 
 describe('The search for a counterexample', { timeout: 120_000 }, () => {
-  it.each(Object.entries(SHORTEST))(
+  it.each(Object.entries(SHORTEST_COUNTEREXAMPLES))(
     'finds the shortest one with %s',
     (name, [steps, nodes = 3]) => {
       const { broken } = search(
-        { edits: mistakes[name as MistakeName], nodes: [nodes] },
+        { edits: BUG_EDITS[name as BugName], nodes: [nodes] },
         (found) => (found.broken?.steps.length ?? Infinity) <= steps,
       );
       expect(broken?.steps).toHaveLength(steps);
-      expectTrue(broken);
+      expectValidCounterexample(broken);
     },
   );
 
-  it.each(Object.entries(ANY) as [MistakeName, number][])(
+  it.each(Object.entries(CLUSTER_SIZE_BY_BUG) as [BugName, number][])(
     'finds a counterexample with %s',
     (name, nodes) => {
-      const { capabilities = [] } = runs[name];
+      const { capabilities = [] } = BUG_REPROS[name];
       const { broken } = search(
-        { edits: mistakes[name], capabilities, nodes: [nodes] },
+        { edits: BUG_EDITS[name], capabilities, nodes: [nodes] },
         (found) => found.broken !== null,
       );
       expect(broken).not.toBeNull();
-      expectTrue(broken);
+      expectValidCounterexample(broken);
     },
   );
 
   it('shortens and plays a run in which a lease outlives a transfer', () => {
-    const edits = mistakes['lease-outlives-transfer'];
-    const cluster = clusterOf(3, edits, complete(['lease-reads', 'transfer']));
-    const moves: readonly Move[] = [
-      { deed: { what: 'time-out' }, node: 0, group: 0b011, delay: null },
-      { deed: { what: 'beat' }, node: 0, group: 0b011, delay: null },
+    const edits = BUG_EDITS['lease-outlives-transfer'];
+    const cluster = createModelCluster(
+      3,
+      edits,
+      withRequiredCapabilities(['lease-reads', 'transfer']),
+    );
+    const moves: readonly ModelMove[] = [
+      { action: { what: 'time-out' }, node: 0, group: 0b011, delay: null },
+      { action: { what: 'beat' }, node: 0, group: 0b011, delay: null },
       {
-        deed: { what: 'transfer', to: 'S2' },
+        action: { what: 'transfer', to: 'S2' },
         node: 0,
         group: 0b011,
         delay: { message: 0, isCopy: false },
       },
-      { deed: { what: 'late' }, node: 1, group: 0b110, delay: null },
-      { deed: { what: 'request' }, node: 1, group: 0b110, delay: null },
-      { deed: { what: 'read' }, node: 0, group: 0b001, delay: null },
+      { action: { what: 'late' }, node: 1, group: 0b110, delay: null },
+      { action: { what: 'request' }, node: 1, group: 0b110, delay: null },
+      { action: { what: 'read' }, node: 0, group: 0b001, delay: null },
     ];
-    const needed = atOnce(shrink(cluster, moves));
+    const needed = runToEnd(shrinkCounterexample(cluster, moves));
     expect(needed).toEqual(moves.toSpliced(1, 1));
-    expectTrue(atOnce(play(cluster, needed)));
+    expectValidCounterexample(runToEnd(confirmInSimulation(cluster, needed)));
   });
 
   it('names the edited line at the step in which it changes the result', () => {
     const { broken } = search({ edits: { 'disk-vote': 'null', stale: 'currentTerm > term' } });
-    expect(broken?.steps.map(({ move, lines }) => [move.deed.what, ...lines])).toEqual([
+    expect(broken?.steps.map(({ move, lines }) => [move.action.what, ...lines])).toEqual([
       ['time-out'],
       ['restart', 'disk-vote'],
       ['time-out'],
@@ -188,16 +200,16 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
 
   const lists = [
     ['lease-reads'] as const,
-    AS_ETCD,
-    CAPABILITIES.filter((name) => name !== 'joint-consensus'),
+    ETCD_CAPABILITIES,
+    CAPABILITY_NAMES.filter((name) => name !== 'joint-consensus'),
   ];
 
-  it.each(lists.map((names) => [complete(names)]))(
+  it.each(lists.map((names) => [withRequiredCapabilities(names)]))(
     'raises no false alarm with %j',
     (capabilities) => {
-      const random = new RandomRuns(
-        clusterOf(3, {}, capabilities),
-        lateMessagesFor([], capabilities),
+      const random = new RandomSearch(
+        createModelCluster(3, {}, capabilities),
+        createDelayFilter([], capabilities),
         SEED,
       );
       for (let i = 0; i < 500; i++) expect(random.next()).toBeNull();
@@ -212,8 +224,8 @@ describe('The search for a counterexample', { timeout: 120_000 }, () => {
 });
 
 it('the cost of an edit includes elections that nobody wins', () => {
-  const { figure2, edited } = atOnce(
-    costsOf({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
+  const { figure2, edited } = runToEnd(
+    measureEditCost({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
   );
   expect(edited.elections).toBeGreaterThan(5 * figure2.elections);
 });

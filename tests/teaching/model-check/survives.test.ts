@@ -1,20 +1,23 @@
 import { expect, it } from 'vitest';
-import { survives } from '../../../src/node/cli/survives.js';
-import { readDocument } from '../../../src/core/history/run-file.js';
+import { runSurvivesCommand } from '../../../src/node/cli/survives.js';
+import { parseRunDocument } from '../../../src/core/history/run-file.js';
 
 function run(...args: readonly string[]) {
   const out: string[] = [];
   const err: string[] = [];
-  const code = survives(args, { out: (line) => out.push(line), err: (line) => err.push(line) });
+  const code = runSurvivesCommand(args, {
+    out: (line) => out.push(line),
+    err: (line) => err.push(line),
+  });
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 
 it('exits with 1 and prints a valid run when an edit breaks Raft', () => {
   const { code, out } = run('majority=floor(n / 2)', '--json');
-  const said = JSON.parse(out) as { readonly run: unknown };
+  const output = JSON.parse(out) as { readonly run: unknown };
   expect(code).toBe(1);
-  expect(said).toMatchObject({ survives: false, property: 'election-safety', steps: 2 });
-  expect(readDocument(said.run)).toMatchObject({ ok: true });
+  expect(output).toMatchObject({ survives: false, property: 'election-safety', steps: 2 });
+  expect(parseRunDocument(output.run)).toMatchObject({ ok: true });
 });
 
 it('exits with 0 and prints the coverage and the cost when an edit is safe', () => {
@@ -35,10 +38,10 @@ it.each([
   [['vote=true', '--nodes', '3,x'], '--nodes'],
   [['vote=true', '--capabilities', 'no'], '--capabilities'],
   [['vote=true', '--no-such'], '--help'],
-])('exits with 2 and explains the invalid arguments %j', (args, said) => {
+])('exits with 2 and explains the invalid arguments %j', (args, output) => {
   const { code, out, err } = run(...args);
   expect([code, out]).toEqual([2, '']);
-  expect(err).toContain(said);
+  expect(err).toContain(output);
 });
 
 it('lists the editable lines with --list', () => {

@@ -1,24 +1,27 @@
 import { describe, expect, it } from 'vitest';
-import { rerun } from '../../../src/core/history/rerun.js';
-import { atOnce } from '../../../src/core/util/run-to-end.js';
-import { shortfallsIn } from '../../../src/teaching/scenarios/missing-quorums.js';
-import type { Standings } from '../../../src/teaching/scenarios/expectation.js';
-import { Following } from '../../../src/teaching/scenarios/expectation-tracker.js';
-import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
-import { challenges, type ChallengeName } from '../../../src/teaching/scenarios/names.js';
-import { openDocument } from '../../../src/app/store/run-document.js';
+import { rerunWithCorrectRaft } from '../../../src/core/history/rerun.js';
+import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import { findMissingQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
+import type { ExpectationStatuses } from '../../../src/teaching/scenarios/expectation.js';
+import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-tracker.js';
+import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import {
+  FEWEST_STEPS_BY_CHALLENGE,
+  type ChallengeName,
+} from '../../../src/teaching/scenarios/names.js';
+import { openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { solutions, type Solution } from '../../support/solutions.js';
-import { preferences } from '../../support/preferences.js';
+import { CHALLENGE_SOLUTIONS, type Solution } from '../../support/solutions.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
 
-const names = Object.keys(challenges) as ChallengeName[];
+const names = Object.keys(FEWEST_STEPS_BY_CHALLENGE) as ChallengeName[];
 
 /** Applies a solution to a challenge, and returns the final status of its goals. */
-function attempt(name: ChallengeName, { steps, by }: Solution): Standings {
-  const raftarium = fresh();
-  const document = scenarioCalled(name);
-  expect(openDocument(raftarium, document)).toEqual([]);
-  const pass = (time: number) => raftarium.moveBy(Math.max(0, time - raftarium.playhead().time));
+function attempt(name: ChallengeName, { steps, by }: Solution): ExpectationStatuses {
+  const raftarium = newPage();
+  const document = loadScenario(name);
+  expect(openRunDocument(raftarium, document)).toEqual([]);
+  const pass = (time: number) => raftarium.seekBy(Math.max(0, time - raftarium.playhead().time));
   for (const [at, command] of steps) {
     pass(at);
     raftarium.dispatch(command);
@@ -28,35 +31,35 @@ function attempt(name: ChallengeName, { steps, by }: Solution): Standings {
   pass(by);
   const { id, actions } = raftarium.branch();
   expect(actions).toHaveLength(steps.length);
-  const following = new Following(raftarium.run(), document.subject?.expect ?? []);
-  return following.at(id, raftarium.playhead().moment.world.events);
+  const tracker = new ExpectationTracker(raftarium.run(), document.subject?.expect ?? []);
+  return tracker.at(id, raftarium.playhead().moment.world.events);
 }
 
-const fresh = () => createRaftarium({ seed: 1 }, preferences);
+const newPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 
-const isDone = (standings: Standings) => standings.every(({ is }) => is === 'met');
+const isDone = (statuses: ExpectationStatuses) => statuses.every(({ is }) => is === 'met');
 
 describe.each(names)('The challenge %s', (name) => {
-  const { steps, by } = solutions[name];
+  const { steps, by } = CHALLENGE_SOLUTIONS[name];
 
   it('has goals that are reached one after the other', () => {
-    const expected = scenarioCalled(name).subject?.expect ?? [];
+    const expected = loadScenario(name).subject?.expect ?? [];
     expect(expected.length).toBeGreaterThan(0);
     expect(expected.every((one) => 'next' in one)).toBe(true);
   });
 
   it('is solved in the stated number of steps', () => {
     expect(attempt(name, { steps, by }).map(({ is }) => is)).not.toContain('open');
-    expect(steps).toHaveLength(challenges[name]);
+    expect(steps).toHaveLength(FEWEST_STEPS_BY_CHALLENGE[name]);
   });
 
   it('keeps its bug when the user acts at the very beginning', () => {
-    const raftarium = fresh();
-    expect(openDocument(raftarium, scenarioCalled(name))).toEqual([]);
+    const raftarium = newPage();
+    expect(openRunDocument(raftarium, loadScenario(name))).toEqual([]);
     const { mistakes } = raftarium.playhead().moment.world.oddities;
-    raftarium.toStart();
+    raftarium.seekStart();
     raftarium.dispatch({ do: 'kill', node: 'S1' });
-    raftarium.moveBy(50);
+    raftarium.seekBy(50);
     expect(raftarium.playhead().moment.world.oddities.mistakes).toEqual(mistakes);
   });
 
@@ -70,16 +73,18 @@ describe.each(names)('The challenge %s', (name) => {
 });
 
 it('Joint consensus defeats the solution of change-the-members, which then lacks the new majority', () => {
-  const raftarium = fresh();
-  const { steps, by } = solutions['change-the-members'];
+  const raftarium = newPage();
+  const { steps, by } = CHALLENGE_SOLUTIONS['change-the-members'];
   const [at, command] = steps[0]!;
-  openDocument(raftarium, scenarioCalled('change-the-members'));
-  raftarium.moveBy(at - raftarium.playhead().time);
+  openRunDocument(raftarium, loadScenario('change-the-members'));
+  raftarium.seekBy(at - raftarium.playhead().time);
   raftarium.dispatch(command);
-  raftarium.moveBy(by - at);
-  const { tip } = atOnce(
-    rerun(raftarium.run(), raftarium.branch().id, raftarium.playhead().moment),
+  raftarium.seekBy(by - at);
+  const { tip } = runToEnd(
+    rerunWithCorrectRaft(raftarium.run(), raftarium.branch().id, raftarium.playhead().moment),
   )!;
   expect(tip.safety.violations).toEqual([]);
-  expect(shortfallsIn(tip.world)).toContainEqual(expect.objectContaining({ set: 'new', count: 0 }));
+  expect(findMissingQuorums(tip.world)).toContainEqual(
+    expect.objectContaining({ set: 'new', count: 0 }),
+  );
 });

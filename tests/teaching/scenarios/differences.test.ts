@@ -1,25 +1,34 @@
 import { describe, expect, it } from 'vitest';
-import { begin, next, type Moment, type Told } from '../../../src/core/history/moment.js';
-import { differenceWords } from '../../../src/i18n/catalogs/differences.js';
-import { CAPABILITIES, type CapabilityName } from '../../../src/core/raft/capabilities.js';
+import {
+  createFirstMoment,
+  nextMoment,
+  type Moment,
+  type TimedFact,
+} from '../../../src/core/history/moment.js';
+import { capabilityComparisonWords } from '../../../src/i18n/catalogs/differences.js';
+import { CAPABILITY_NAMES, type CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
-import { differenceOf, otherHalfOf } from '../../../src/teaching/scenarios/differences.js';
-import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
-import type { Half, ScenarioName } from '../../../src/teaching/scenarios/names.js';
-import { shortfallsIn } from '../../../src/teaching/scenarios/missing-quorums.js';
-import type { Command, Timed } from '../../../src/core/simulation/command.js';
+import {
+  comparisonForCapability,
+  pairedScenarioOf,
+} from '../../../src/teaching/scenarios/differences.js';
+import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import type { WithOrWithout, ScenarioName } from '../../../src/teaching/scenarios/names.js';
+import { findMissingQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
+import type { SimulationCommand, TimedCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 
 /** The facts of a run up to a time in ms, and its last moment. */
-function played(origin: Origin, until: number) {
-  const told: (Omit<Told, 'event'> & { readonly moment: Moment })[] = [];
-  let last = begin(origin);
-  for (let moment = next(last); moment.world.time <= until; moment = next(last)) {
+function playUntil(origin: Origin, until: number) {
+  const timedFacts: (Omit<TimedFact, 'event'> & { readonly moment: Moment })[] = [];
+  let last = createFirstMoment(origin);
+  for (let moment = nextMoment(last); moment.world.time <= until; moment = nextMoment(last)) {
     last = moment;
-    for (const fact of moment.world.event.facts) told.push({ at: moment.world.time, fact, moment });
+    for (const fact of moment.world.event.facts)
+      timedFacts.push({ at: moment.world.time, fact, moment });
   }
-  const all = (kind: Fact['kind']) => told.filter(({ fact }) => fact.kind === kind);
+  const all = (kind: Fact['kind']) => timedFacts.filter(({ fact }) => fact.kind === kind);
   /** The time from the last fact of one kind to the last of another. */
   const between = (from: Fact['kind'], to: Fact['kind']) =>
     all(to).at(-1)!.at - all(from).at(-1)!.at;
@@ -29,34 +38,38 @@ function played(origin: Origin, until: number) {
   return { last, all, between, results };
 }
 
-function half(capability: CapabilityName, which: Half) {
-  const difference = differenceOf(capability);
-  return played(difference[which], difference.to);
+function playSide(capability: CapabilityName, side: WithOrWithout) {
+  const difference = comparisonForCapability(capability);
+  return playUntil(difference[side], difference.to);
 }
 
-type Measure = (run: ReturnType<typeof played>) => number;
+type Measure = (run: ReturnType<typeof playUntil>) => number;
 
 const repair: Measure = (run) => run.between('became-leader', 'entries-deleted');
 const wait: Measure = (run) => run.between('client-asked', 'client-answered');
 const kept: Measure = (run) => [...run.last.world.servers[2]!.node.log].length;
 
 describe('The two runs of a capability', () => {
-  it.each(CAPABILITIES)('%s: share their seed and start, and link to each other', (name) => {
-    const { without: harm, with: fix, from, to } = differenceOf(name);
-    expect([harm.seed, harm.nodes, harm.disks]).toEqual([fix.seed, fix.nodes, fix.disks]);
-    expect(scenarioCalled(`with-${name}`).from).toBe(from);
+  it.each(CAPABILITY_NAMES)('%s: share their seed and start, and link to each other', (name) => {
+    const { without: withoutIt, with: withIt, from, to } = comparisonForCapability(name);
+    expect([withoutIt.seed, withoutIt.nodes, withoutIt.disks]).toEqual([
+      withIt.seed,
+      withIt.nodes,
+      withIt.disks,
+    ]);
+    expect(loadScenario(`with-${name}`).from).toBe(from);
     expect(to).toBeGreaterThan(from);
-    expect(fix.capabilities).toContain(name);
-    expect(otherHalfOf(`with-${name}`)).toBe(`without-${name}`);
-    expect(otherHalfOf(`without-${name}`)).toBe(`with-${name}`);
+    expect(withIt.capabilities).toContain(name);
+    expect(pairedScenarioOf(`with-${name}`)).toBe(`without-${name}`);
+    expect(pairedScenarioOf(`without-${name}`)).toBe(`with-${name}`);
   });
 
   it('pre-vote: show a rejected pre-vote, which Predict can ask about', () => {
-    expect(half('pre-vote', 'with').all('pre-vote-refused')).toHaveLength(2);
+    expect(playSide('pre-vote', 'with').all('pre-vote-refused')).toHaveLength(2);
   });
 
   // Leaders, terms and values are expectations in the files.
-  it.each<[CapabilityName, Half, Measure]>([
+  it.each<[CapabilityName, WithOrWithout, Measure]>([
     ['no-op', 'with', (run) => run.between('became-leader', 'committed')],
     ['fast-backup', 'without', repair],
     ['fast-backup', 'with', repair],
@@ -69,30 +82,34 @@ describe('The two runs of a capability', () => {
     ['snapshots', 'with', kept],
     ['learners', 'without', wait],
     ['learners', 'with', wait],
-  ])('%s, %s: are described with the measured number', (name, which, measure) => {
-    const measured = String(measure(half(name, which)));
-    for (const words of Object.values(differenceWords)) {
-      const { title, why } = words[name][which];
+  ])('%s, %s: are described with the measured number', (name, side, measure) => {
+    const measured = String(measure(playSide(name, side)));
+    for (const words of Object.values(capabilityComparisonWords)) {
+      const { title, why } = words[name][side];
       expect(`${title} ${why}`.match(/\b\d+/g)).toContain(measured);
     }
   });
 
   it('fast-backup: lower nextIndex ten times without it, and once with it', () => {
-    expect(half('fast-backup', 'without').all('next-index-lowered')).toHaveLength(10);
-    expect(half('fast-backup', 'with').all('next-index-lowered')).toHaveLength(1);
+    expect(playSide('fast-backup', 'without').all('next-index-lowered')).toHaveLength(10);
+    expect(playSide('fast-backup', 'with').all('next-index-lowered')).toHaveLength(1);
   });
 });
 
-const originOf = (name: ScenarioName) => scenarioCalled(name).run.origin;
+const originOf = (name: ScenarioName) => loadScenario(name).run.origin;
 
 /** A scenario in which other commands replace those of one kind. */
-function replacing(name: ScenarioName, kind: Command['do'], ...others: Timed[]): Origin {
+function replacing(
+  name: ScenarioName,
+  kind: SimulationCommand['do'],
+  ...others: TimedCommand[]
+): Origin {
   const { agenda = [], ...origin } = originOf(name);
   const all = [...agenda.filter(({ command }) => command.do !== kind), ...others];
   return { ...origin, agenda: all.toSorted((a, b) => a.at - b.at) };
 }
 
-const change = (at: number, ...voters: string[]): Timed => ({
+const change = (at: number, ...voters: string[]): TimedCommand => ({
   at,
   command: { do: 'reconfigure', voters, learners: [] },
 });
@@ -106,15 +123,15 @@ describe('The scenarios about members', () => {
       change(170, 'S1', 'S2', 'S4'),
     );
     const adding = replacing('remove-first', 'reconfigure', change(100, 'S1', 'S2', 'S3', 'S4'));
-    expect([removing, adding].map((origin) => played(origin, 400).results)).toEqual([1, 1]);
+    expect([removing, adding].map((origin) => playUntil(origin, 400).results)).toEqual([1, 1]);
   });
 
   it('stay safe when two-changes is played without its bug', () => {
-    expect(played(replacing('two-changes', 'mistake'), 400).last.safety.violations).toEqual([]);
+    expect(playUntil(replacing('two-changes', 'mistake'), 400).last.safety.violations).toEqual([]);
   });
 
   it('keep their first leader when removed-server is played with CheckQuorum', () => {
-    const checking = played(
+    const checking = playUntil(
       { ...originOf('removed-server'), capabilities: ['no-op', 'check-quorum', 'single-server'] },
       900,
     );
@@ -127,7 +144,7 @@ describe('The scenarios about members', () => {
   ] as const)(
     '%s: %s votes for %s by an older configuration',
     (name, node, candidate, learners) => {
-      const { fact, moment } = played(originOf(name), 420).all('vote-granted').at(-1)!;
+      const { fact, moment } = playUntil(originOf(name), 420).all('vote-granted').at(-1)!;
       expect(fact).toMatchObject({ node, candidate });
       const voter = moment.world.servers.find(({ id }) => id === node)!;
       expect(configurationOf(voter.node)).toEqual({ voters: [['S1', 'S2']], learners });
@@ -135,23 +152,23 @@ describe('The scenarios about members', () => {
   );
 });
 
-const lackingAt = (name: ScenarioName, time: number) =>
-  shortfallsIn(played(originOf(name), time).last.world);
+const missingQuorumsAt = (name: ScenarioName, time: number) =>
+  findMissingQuorums(playUntil(originOf(name), time).last.world);
 
 describe('A missing majority', () => {
   const old = { set: 'old', voters: ['S1', 'S2', 'S3'], needed: 2 };
 
   it('is named for a candidate', () => {
-    expect(lackingAt('with-joint-consensus', 380)).toMatchObject([
+    expect(missingQuorumsAt('with-joint-consensus', 380)).toMatchObject([
       { ...old, node: 'S4', of: 'votes', count: 0 },
     ]);
   });
 
   it('is named for a leader, until it is reached', () => {
-    expect(lackingAt('two-majorities', 85)).toMatchObject([old, { set: 'new', count: 1 }]);
-    expect(lackingAt('two-majorities', 150)).toMatchObject([
+    expect(missingQuorumsAt('two-majorities', 85)).toMatchObject([old, { set: 'new', count: 1 }]);
+    expect(missingQuorumsAt('two-majorities', 150)).toMatchObject([
       { ...old, node: 'S1', of: 'copies', count: 1 },
     ]);
-    expect(lackingAt('two-majorities', 255)).toEqual([]);
+    expect(missingQuorumsAt('two-majorities', 255)).toEqual([]);
   });
 });

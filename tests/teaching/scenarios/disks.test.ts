@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { readScenario } from '../../../src/teaching/scenarios/document.js';
-import { play } from '../../../src/teaching/scenarios/play.js';
+import { parseScenario } from '../../../src/teaching/scenarios/document.js';
+import { playScenario } from '../../../src/teaching/scenarios/play.js';
 
 const settings = { electionTimeout: [5000, 5000], latency: [10, 10] };
 
 /** The broken properties in a scenario, with their nodes. */
-function brokenIn(scenario: object, until: number) {
-  const read = readScenario({ raftarium: 1, seed: 1, ...scenario });
+function violationsIn(scenario: object, until: number) {
+  const read = parseScenario({ raftarium: 1, seed: 1, ...scenario });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const { last } = play(read.value, [], () => {}, until);
+  const { last } = playScenario(read.value, [], () => {}, until);
   return last.safety.violations.map(({ property, nodes, index }) => ({ property, nodes, index }));
 }
 
@@ -34,19 +34,19 @@ const shorterLogs = (committed: number) => ({
 
 describe('An entry that is committed on an initial disk', () => {
   it('breaks Leader Completeness when the next leader lacks it (§5.4)', () => {
-    expect(brokenIn(shorterLogs(3), 100)).toEqual([
+    expect(violationsIn(shorterLogs(3), 100)).toEqual([
       { property: 'leader-completeness', nodes: ['S3', 'S2'], index: 3 },
     ]);
   });
 
   it('counts as committed only up to the index in the file', () => {
-    expect(brokenIn(shorterLogs(2), 100)).toEqual([]);
-    expect(brokenIn(shorterLogs(0), 100)).toEqual([]);
+    expect(violationsIn(shorterLogs(2), 100)).toEqual([]);
+    expect(violationsIn(shorterLogs(0), 100)).toEqual([]);
   });
 });
 
 /** S1 is killed with an entry that only S2 has too, and S3 starts an election. */
-const lost = (loses: number) => ({
+const leaderLosingEntries = (loses: number) => ({
   cluster: { settings },
   agenda: [
     { at: 10, do: 'time-out', node: 'S1' },
@@ -61,9 +61,9 @@ const lost = (loses: number) => ({
 
 describe('A leader whose newest entry had not reached its disk', () => {
   it('breaks Leader Completeness by voting for a candidate without that committed entry', () => {
-    expect(brokenIn(lost(1), 200)).toEqual([
+    expect(violationsIn(leaderLosingEntries(1), 200)).toEqual([
       { property: 'leader-completeness', nodes: ['S1', 'S3'], index: 1 },
     ]);
-    expect(brokenIn(lost(0), 200)).toEqual([]);
+    expect(violationsIn(leaderLosingEntries(0), 200)).toEqual([]);
   });
 });

@@ -2,23 +2,27 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Expectation } from '../../../src/teaching/scenarios/expectation.js';
 import {
-  readScenario,
-  toScenario,
-  type Subject,
+  parseScenario,
+  scenarioToJson,
+  type RunSubject,
 } from '../../../src/teaching/scenarios/document.js';
-import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
-import { scenarioNames } from '../../../src/teaching/scenarios/names.js';
-import { fromFile, toFile } from '../../../src/formats/run-file.js';
-import { fromLink, toLink } from '../../../src/formats/link.js';
-import { ending, said, someDocument } from '../../support/documents.js';
+import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/names.js';
+import { parseRunFile, formatRunFile } from '../../../src/formats/run-file.js';
+import { decodeRunLink, encodeRunLink } from '../../../src/formats/link.js';
+import {
+  readOutcome,
+  problemInAllLanguages,
+  arbitrarySampleDocument,
+} from '../../support/documents.js';
 
 const run = { raftarium: 1, seed: 1 };
 
 /** All problems of a value. Throws if one has no text. */
 function problemsIn(value: unknown) {
-  const read = readScenario(value);
+  const read = parseScenario(value);
   if (read.ok) throw new Error('nothing is wrong with it');
-  read.problems.forEach(said);
+  read.problems.forEach(problemInAllLanguages);
   return read.problems;
 }
 
@@ -40,8 +44,8 @@ const everyKind: readonly Expectation[] = [
   { at: 4, panics: [0, 3] },
 ];
 
-const subjects: fc.Arbitrary<Subject> = fc.record({
-  name: fc.constantFrom(null, ...scenarioNames),
+const subjects: fc.Arbitrary<RunSubject> = fc.record({
+  name: fc.constantFrom(null, ...SCENARIO_NAMES),
   title: fc.option(fc.string({ unit: 'grapheme', maxLength: 20 })),
   watch: fc.option(fc.string({ unit: 'grapheme', maxLength: 40 })),
   expect: fc.constantFrom(null, [], everyKind),
@@ -49,15 +53,15 @@ const subjects: fc.Arbitrary<Subject> = fc.record({
 
 /** The saved JSON of a lesson with this step. */
 const lesson = (step: object) => {
-  const read = readScenario({ raftarium: 2, seed: 1, steps: [step] });
+  const read = parseScenario({ raftarium: 2, seed: 1, steps: [step] });
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return toScenario(read.value);
+  return scenarioToJson(read.value);
 };
 
 describe('A scenario as a file', () => {
   it('is a run with an optional title, hint and expectations', () => {
     const value = { ...run, title: 'Mine', watch: 'Look.', from: 300, expect: everyKind };
-    expect(readScenario(value)).toMatchObject({
+    expect(parseScenario(value)).toMatchObject({
       ok: true,
       value: {
         run: { origin: { seed: 1 } },
@@ -65,8 +69,8 @@ describe('A scenario as a file', () => {
         subject: { name: null, title: 'Mine', watch: 'Look.', expect: everyKind },
       },
     });
-    expect(readScenario(run)).toMatchObject({ ok: true });
-    expect(readScenario(run)).not.toHaveProperty('value.subject');
+    expect(parseScenario(run)).toMatchObject({ ok: true });
+    expect(parseScenario(run)).not.toHaveProperty('value.subject');
   });
 
   it('is saved as version 2 only when it uses something that version 1 lacks', () => {
@@ -77,13 +81,13 @@ describe('A scenario as a file', () => {
   it('gives its version to the later runs of a lesson', () => {
     const steps = [{ say: 'Look.' }];
     const first = { raftarium: 1, seed: 1, steps };
-    expect(readScenario({ ...first, next: [{ seed: 2, steps }] })).toEqual(
-      readScenario({ ...first, next: [{ ...first, seed: 2 }] }),
+    expect(parseScenario({ ...first, next: [{ seed: 2, steps }] })).toEqual(
+      parseScenario({ ...first, next: [{ ...first, seed: 2 }] }),
     );
   });
 
   it('converts commands to their form in the log', () => {
-    expect(readScenario(expecting({ at: 1, stored: 'set x 5' }))).toMatchObject({
+    expect(parseScenario(expecting({ at: 1, stored: 'set x 5' }))).toMatchObject({
       value: { subject: { expect: [{ at: 1, stored: 'SET x = 5' }] } },
     });
   });
@@ -91,16 +95,16 @@ describe('A scenario as a file', () => {
   it('is restored unchanged from a file and from a link', async () => {
     await fc.assert(
       fc.asyncProperty(
-        someDocument,
+        arbitrarySampleDocument,
         subjects.filter((subject) => Object.values(subject).some((one) => one !== null)),
         async (document, subject) => {
           const about = { ...document, subject };
           // Clusters with fewer than three nodes have no S3.
           if (about.run.origin.nodes !== undefined && about.run.origin.nodes < 3) return;
-          const text = toFile(about);
-          expect(fromFile(text, text.length)).toEqual({ ok: true, value: about });
-          const link = await toLink(about);
-          expect(link === null || (await fromLink(link))).toEqual(
+          const text = formatRunFile(about);
+          expect(parseRunFile(text, text.length)).toEqual({ ok: true, value: about });
+          const link = await encodeRunLink(about);
+          expect(link === null || (await decodeRunLink(link))).toEqual(
             link === null || { ok: true, value: about },
           );
         },
@@ -111,14 +115,14 @@ describe('A scenario as a file', () => {
 
   it('keeps the sender’s note in a link, including markup and Chinese', async () => {
     const says = '<b>here</b> S1 is deposed, “because” 它在旧任期';
-    const { run: data, view } = scenarioCalled('figure-8');
-    const link = await toLink({ run: data, view, says });
-    expect(await fromLink(link ?? '')).toMatchObject({ value: { says } });
+    const { run: data, view } = loadScenario('figure-8');
+    const link = await encodeRunLink({ run: data, view, says });
+    expect(await decodeRunLink(link ?? '')).toMatchObject({ value: { says } });
   });
 
   it('has no descriptive fields when the run has no subject', () => {
-    const { run: data, view } = scenarioCalled('figure-8');
-    expect(Object.keys(toScenario({ run: data, view }) as object)).toEqual([
+    const { run: data, view } = loadScenario('figure-8');
+    expect(Object.keys(scenarioToJson({ run: data, view }) as object)).toEqual([
       'raftarium',
       'seed',
       'cluster',
@@ -183,7 +187,7 @@ describe('Validating a scenario', () => {
     [expecting({ at: 1, violation: 'any', on: 2 }), 'expect[0].on', null],
     [expecting({ at: 1, elections: 2, node: ['S1'] }), 'expect[0].node', 'on'],
   ])('ignores an unknown field and suggests the nearest name in %j', (value, path, nearest) => {
-    expect(readScenario(value)).toMatchObject({ ok: true, ignored: [{ path, nearest }] });
+    expect(parseScenario(value)).toMatchObject({ ok: true, ignored: [{ path, nearest }] });
   });
 
   it('suggests the nearest name when a claim is misspelled', () => {
@@ -211,7 +215,7 @@ describe('Validating a scenario', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), fc.jsonValue(), (title, watch, expectations) => {
         const value = { ...run, title, watch, expect: expectations };
-        expect(['run', 'problem']).toContain(ending(readScenario(value)));
+        expect(['run', 'problem']).toContain(readOutcome(parseScenario(value)));
       }),
     );
   });

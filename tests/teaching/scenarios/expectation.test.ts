@@ -1,39 +1,51 @@
 import { describe, expect, it } from 'vitest';
-import { Replay } from '../../../src/core/history/replay.js';
-import type { Claim } from '../../../src/teaching/scenarios/claim.js';
+import { SavedRunReplay } from '../../../src/core/history/replay.js';
+import type { RunClaim } from '../../../src/teaching/scenarios/claim.js';
 import type { ScenarioDocument } from '../../../src/teaching/scenarios/document.js';
-import type { Expectation, Standing } from '../../../src/teaching/scenarios/expectation.js';
-import { Following } from '../../../src/teaching/scenarios/expectation-tracker.js';
-import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
-import { play } from '../../../src/teaching/scenarios/play.js';
+import type {
+  Expectation,
+  ExpectationStatus,
+} from '../../../src/teaching/scenarios/expectation.js';
+import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-tracker.js';
+import { loadScenario } from '../../../src/teaching/scenarios/library.js';
+import { playScenario } from '../../../src/teaching/scenarios/play.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 
 /** The status of expectations at the end of a run. */
-function standingsOf(document: ScenarioDocument, ...expectations: Expectation[]) {
-  return play(document, expectations).standings;
+function statusesOf(document: ScenarioDocument, ...expectations: Expectation[]) {
+  return playScenario(document, expectations).statuses;
 }
 
-const leaderCrash = scenarioCalled('leader-crash');
+const leaderCrash = loadScenario('leader-crash');
 
-const is = (...expectations: Expectation[]) =>
-  standingsOf(leaderCrash, ...expectations).map((standing) => standing.is);
+const outcomesOf = (...expectations: Expectation[]) =>
+  statusesOf(leaderCrash, ...expectations).map((standing) => standing.is);
 
-const at = (time: number, claim: Claim): Expectation => ({ at: time, ...claim });
+const at = (time: number, claim: RunClaim): Expectation => ({ at: time, ...claim });
 
 // In this run, S3 is elected at 203 ms, killed at 460 and restarted at 1050; S2 leads from 649 on.
 describe('The timing of an expectation', () => {
   it('“at” checks the state after all events of that ms', () => {
-    expect(is(at(202, { leader: 'S3' }), at(203, { leader: 'S3' }))).toEqual(['missed', 'met']);
-    expect(is(at(459, { leader: 'S3' }), at(460, { leader: 'S3' }))).toEqual(['met', 'missed']);
+    expect(outcomesOf(at(202, { leader: 'S3' }), at(203, { leader: 'S3' }))).toEqual([
+      'missed',
+      'met',
+    ]);
+    expect(outcomesOf(at(459, { leader: 'S3' }), at(460, { leader: 'S3' }))).toEqual([
+      'met',
+      'missed',
+    ]);
   });
 
   it('“by” is met if the claim held at any moment up to that time', () => {
-    expect(is({ by: 202, leader: 'S3' }, { by: 203, leader: 'S3' })).toEqual(['missed', 'met']);
-    expect(is({ by: 1500, leader: 'S3' })).toEqual(['met']);
+    expect(outcomesOf({ by: 202, leader: 'S3' }, { by: 203, leader: 'S3' })).toEqual([
+      'missed',
+      'met',
+    ]);
+    expect(outcomesOf({ by: 1500, leader: 'S3' })).toEqual(['met']);
   });
 
   it('“never” is met if the claim held at no moment up to that time', () => {
-    expect(is({ never: 648, leader: 'S2' }, { never: 660, leader: 'S2' })).toEqual([
+    expect(outcomesOf({ never: 648, leader: 'S2' }, { never: 660, leader: 'S2' })).toEqual([
       'met',
       'missed',
     ]);
@@ -44,17 +56,17 @@ describe('The timing of an expectation', () => {
     const s3: Expectation = { next: true, leader: 'S3' };
     const none: Expectation = { next: true, leader: null };
     const end = at(1500, { leader: 'S2' });
-    expect(is(s3, none, s2, end)).toEqual(['met', 'met', 'met', 'met']);
-    expect(is(s2, s3, end)).toEqual(['met', 'missed', 'met']);
-    expect(is(s3, s3, end)).toEqual(['met', 'met', 'met']);
+    expect(outcomesOf(s3, none, s2, end)).toEqual(['met', 'met', 'met', 'met']);
+    expect(outcomesOf(s2, s3, end)).toEqual(['met', 'missed', 'met']);
+    expect(outcomesOf(s3, s3, end)).toEqual(['met', 'met', 'met']);
   });
 
   it('is recorded as the time of the deciding event', () => {
-    const [met, missed] = standingsOf(
+    const [met, missed] = statusesOf(
       leaderCrash,
       { by: 900, leader: 'S2', term: 2 },
       { never: 900, role: 'down', on: ['S3'] },
-    ) as [Standing, Standing];
+    ) as [ExpectationStatus, ExpectationStatus];
     expect(met).toMatchObject({ is: 'met', at: 649 });
     expect(missed).toMatchObject({ is: 'missed', at: 460 });
   });
@@ -63,7 +75,7 @@ describe('The timing of an expectation', () => {
 describe('A claim', () => {
   it('checks the leader by name and term, or that there is any or none', () => {
     expect(
-      is(
+      outcomesOf(
         at(300, { leader: 'any', term: 1 }),
         at(300, { leader: 'any', term: 2 }),
         at(300, { leader: 'S3', term: [1, 4] }),
@@ -76,7 +88,7 @@ describe('A claim', () => {
 
   it('checks a role on listed nodes, or on a number of nodes', () => {
     expect(
-      is(
+      outcomesOf(
         at(300, { role: 'follower', on: ['S1', 'S2'] }),
         at(300, { role: 'follower', on: ['S2', 'S3'] }),
         at(300, { role: 'follower', on: 2 }),
@@ -91,7 +103,7 @@ describe('A claim', () => {
 
   it('checks a whole log, or that a command is stored, missing or committed', () => {
     expect(
-      is(
+      outcomesOf(
         at(1000, { log: [1, 2], on: ['S2'] }),
         at(1000, { log: ['SET x = 1', 2], on: ['S2'] }),
         at(1000, { log: [1], on: ['S2'] }),
@@ -105,13 +117,15 @@ describe('A claim', () => {
         at(335, { stored: 'SET x = 1', on: ['S2'] }),
       ),
     ).toEqual(
-      'met met missed met met missed met missed met missed met'.split(' ') as Standing['is'][],
+      'met met missed met met missed met missed met missed met'.split(
+        ' ',
+      ) as ExpectationStatus['is'][],
     );
   });
 
   it('counts events on all nodes, or on listed ones', () => {
     expect(
-      is(
+      outcomesOf(
         at(1500, { elections: 2 }),
         at(1500, { elections: 1 }),
         at(1500, { elections: [1, 2] }),
@@ -122,15 +136,15 @@ describe('A claim', () => {
         at(1500, { wins: 2, on: ['S2', 'S3'] }),
         at(1500, { panics: 0 }),
       ),
-    ).toEqual('met missed met met met met met met met'.split(' ') as Standing['is'][]);
+    ).toEqual('met missed met met met met met met met'.split(' ') as ExpectationStatus['is'][]);
   });
 
   it('counts the longest series of split votes', () => {
-    const document = scenarioCalled('three-splits');
+    const document = loadScenario('three-splits');
     const meeting = [0, 170, 325].map((time) => ({ at: time, command: { do: 'meet' as const } }));
     const origin: Origin = { ...document.run.origin, agenda: meeting };
     const run = { ...document, run: { ...document.run, origin } };
-    const standings = standingsOf(
+    const standings = statusesOf(
       run,
       at(160, { splitVotes: 0 }),
       at(175, { splitVotes: 1 }),
@@ -141,8 +155,8 @@ describe('A claim', () => {
   });
 
   it('checks for a named violation, or for any', () => {
-    const document = scenarioCalled('two-votes');
-    const standings = standingsOf(
+    const document = loadScenario('two-votes');
+    const standings = statusesOf(
       document,
       at(300, { violation: 'election-safety' }),
       at(300, { violation: 'any' }),
@@ -161,42 +175,34 @@ describe('The expectation tracker', () => {
   ];
 
   it('returns the same statuses in whatever order moments are requested', () => {
-    const run = Replay.of(leaderCrash.run).run;
+    const run = SavedRunReplay.of(leaderCrash.run).run;
     let moment = run.at(0, 0);
     while (moment.world.time < 1200) moment = run.next(0, moment);
     const end = moment.world.events;
-    const following = new Following(run, expectations);
-    const standing = (events: number) => following.at(0, events).map((one) => one.is);
+    const tracker = new ExpectationTracker(run, expectations);
+    const standing = (events: number) => tracker.at(0, events).map((one) => one.is);
     expect(standing(end)).toEqual(['met', 'met', 'open']);
     expect(standing(0)).toEqual(['open', 'open', 'open']);
     for (let events = 0; events <= end; events++) {
-      const fresh = new Following(run, expectations);
-      expect(following.at(0, events)).toEqual(fresh.at(0, events));
+      const fresh = new ExpectationTracker(run, expectations);
+      expect(tracker.at(0, events)).toEqual(fresh.at(0, events));
     }
   });
 
   it('continues a branch from its parent’s statuses at the fork', () => {
-    const run = Replay.of(leaderCrash.run).run;
+    const run = SavedRunReplay.of(leaderCrash.run).run;
     let moment = run.at(0, 0);
     while (moment.world.time < 1200) moment = run.next(0, moment);
-    const following = new Following(run, expectations);
-    following.at(0, moment.world.events);
+    const tracker = new ExpectationTracker(run, expectations);
+    tracker.at(0, moment.world.events);
     const early = run.atTime(0, 300);
     const command = { do: 'kill', node: 'S1' } as const;
-    const branch = run.act(0, early, { at: 300, command });
+    const branch = run.addAction(0, early, { at: 300, command });
     let there = branch.tip;
     while (there.world.time < 1200) there = run.next(branch.id, there);
     const { events } = there.world;
-    expect(following.at(branch.id, events).map((one) => one.is)).toEqual([
-      'missed',
-      'missed',
-      'met',
-    ]);
-    expect(following.at(branch.id, branch.fork)).toEqual(following.at(0, branch.fork));
-    expect(following.at(0, moment.world.events).map((one) => one.is)).toEqual([
-      'met',
-      'met',
-      'open',
-    ]);
+    expect(tracker.at(branch.id, events).map((one) => one.is)).toEqual(['missed', 'missed', 'met']);
+    expect(tracker.at(branch.id, branch.fork)).toEqual(tracker.at(0, branch.fork));
+    expect(tracker.at(0, moment.world.events).map((one) => one.is)).toEqual(['met', 'met', 'open']);
   });
 });

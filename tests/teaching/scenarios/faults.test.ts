@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { readScenario, type Lesson } from '../../../src/teaching/scenarios/document.js';
-import { faultsIn } from '../../../src/teaching/scenarios/validate-lesson.js';
-import { stretchesOf } from '../../../src/teaching/scenarios/step-ranges.js';
+import { parseScenario, type Lesson } from '../../../src/teaching/scenarios/document.js';
+import { validateLesson } from '../../../src/teaching/scenarios/validate-lesson.js';
+import { computeStepRanges } from '../../../src/teaching/scenarios/step-ranges.js';
 
 const right = { say: 'Yes', reply: 'Yes.', right: true };
 const wrong = { say: 'No', reply: 'No.' };
 const good = { ask: 'Is it?', answers: [right, wrong] };
 
 function lessonWith(steps: readonly object[], more: object = {}): Lesson {
-  const read = readScenario({ raftarium: 2, title: 'Own', seed: 1, from: 430, steps, ...more });
+  const read = parseScenario({ raftarium: 2, title: 'Own', seed: 1, from: 430, steps, ...more });
   const lesson = read.ok ? read.value.subject?.lesson : undefined;
   if (lesson === undefined) throw new Error(JSON.stringify(read));
   return lesson;
@@ -26,7 +26,7 @@ describe('The problems with a lesson', () => {
     ['nothing-to-do', { do: 'Crash S1' }],
     ['only-says', { say: 'Look.' }],
   ])('include %s, with its step', (fault, step) => {
-    expect(faultsIn(lessonWith([good, step, { ...good, id: 7 }]))).toContainEqual({
+    expect(validateLesson(lessonWith([good, step, { ...good, id: 7 }]))).toContainEqual({
       fault,
       run: null,
       step: 2,
@@ -35,19 +35,19 @@ describe('The problems with a lesson', () => {
 
   it('name the run if there are several', () => {
     const next = [{ raftarium: 2, seed: 1, steps: [{ say: 'Look.' }] }];
-    expect(faultsIn(lessonWith([good], { next }))).toEqual([
+    expect(validateLesson(lessonWith([good], { next }))).toEqual([
       { fault: 'only-says', run: 2, step: 1 },
     ]);
   });
 
   it('are empty for a valid lesson', () => {
-    expect(faultsIn(lessonWith([good]))).toEqual([]);
+    expect(validateLesson(lessonWith([good]))).toEqual([]);
   });
 });
 
 it('A step whose end condition never holds ends at once, and does not affect the next step', () => {
   const agenda = [{ at: 500, do: 'kill', node: 'S3' }];
-  const [lost, next] = stretchesOf(
+  const [lost, next] = computeStepRanges(
     lessonWith([{ ...good, until: { leader: 'S1', term: 99 } }, { do: 'Crash S3' }], { agenda })
       .parts[0] as Lesson['parts'][number],
   );

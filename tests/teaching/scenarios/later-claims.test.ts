@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Claim } from '../../../src/teaching/scenarios/claim.js';
-import { readScenario, toScenario } from '../../../src/teaching/scenarios/document.js';
-import { scenarioCalled } from '../../../src/teaching/scenarios/library.js';
+import type { RunClaim } from '../../../src/teaching/scenarios/claim.js';
+import { parseScenario, scenarioToJson } from '../../../src/teaching/scenarios/document.js';
+import { loadScenario } from '../../../src/teaching/scenarios/library.js';
 import type { ScenarioName } from '../../../src/teaching/scenarios/names.js';
-import { play } from '../../../src/teaching/scenarios/play.js';
+import { playScenario } from '../../../src/teaching/scenarios/play.js';
 
 describe('A claim about capabilities', () => {
-  it.each<[ScenarioName, number, Claim, boolean]>([
+  it.each<[ScenarioName, number, RunClaim, boolean]>([
     ['without-read-index', 579, { answered: 'GET x' }, false],
     ['without-read-index', 600, { answered: 'GET x', value: '1' }, true],
     ['without-read-index', 600, { answered: 'GET x', value: null }, false],
@@ -25,8 +25,8 @@ describe('A claim about capabilities', () => {
     ['remove-the-dead', 100, { members: [['S1', 'S2', 'S3'], ['S1']] }, false],
     ['two-majorities', 300, { changes: 2 }, true],
   ])('in %s at %i ms: %j is %s', (name, at, claim, holds) => {
-    const { standings } = play(scenarioCalled(name), [{ at, ...claim }]);
-    expect(standings[0]?.is).toBe(holds ? 'met' : 'missed');
+    const { statuses } = playScenario(loadScenario(name), [{ at, ...claim }]);
+    expect(statuses[0]?.is).toBe(holds ? 'met' : 'missed');
   });
 
   it.each([
@@ -34,7 +34,7 @@ describe('A claim about capabilities', () => {
     [{ snapshot: -1 }, 'snapshot'],
     [{ members: ['S4'] }, 'members[0]'],
   ])('%j is rejected with the path of the wrong field', (claim, field) => {
-    const read = readScenario({ raftarium: 2, seed: 1, expect: [{ by: 1, ...claim }] });
+    const read = parseScenario({ raftarium: 2, seed: 1, expect: [{ by: 1, ...claim }] });
     expect(read).toMatchObject({ problems: [{ path: `expect[0].${field}` }] });
   });
 });
@@ -58,6 +58,6 @@ it.each([
   [{ scenario: 'retry' }, 1],
   [{ scenario: 'without-no-op' }, 2],
 ])('A scenario with %j is saved as version %i', (fields, raftarium) => {
-  const read = readScenario({ raftarium: 2, seed: 1, ...fields });
-  expect(read.ok && toScenario(read.value)).toMatchObject({ raftarium, ...fields });
+  const read = parseScenario({ raftarium: 2, seed: 1, ...fields });
+  expect(read.ok && scenarioToJson(read.value)).toMatchObject({ raftarium, ...fields });
 });

@@ -1,30 +1,33 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Replay } from '../../../src/core/history/replay.js';
+import { SavedRunReplay } from '../../../src/core/history/replay.js';
 import { Run } from '../../../src/core/history/run.js';
 import {
-  readScenario,
-  toScenario,
+  parseScenario,
+  scenarioToJson,
   type Lesson,
-  type Part,
+  type LessonPart,
 } from '../../../src/teaching/scenarios/document.js';
 import {
-  PARTS,
-  unexplainedAt,
+  PAGE_PARTS_IN_COURSE_ORDER,
+  hiddenPagePartsAt,
   type PagePart,
 } from '../../../src/teaching/scenarios/hidden-parts.js';
-import { faultsOf, type Fault } from '../../../src/teaching/scenarios/validate-lesson.js';
-import { courseNames, lessonNames } from '../../../src/teaching/scenarios/lessons.js';
-import { play } from '../../../src/teaching/scenarios/play.js';
-import type { Answer, Step } from '../../../src/teaching/scenarios/steps.js';
-import { stretchesOf } from '../../../src/teaching/scenarios/step-ranges.js';
-import { standingOf } from '../../../src/core/server/server.js';
-import { packing } from '../../../src/formats/link-packing.js';
+import {
+  validateLessonStep,
+  type LessonProblemKind,
+} from '../../../src/teaching/scenarios/validate-lesson.js';
+import { CORE_LESSON_NAMES, LESSON_NAMES } from '../../../src/teaching/scenarios/lessons.js';
+import { playScenario } from '../../../src/teaching/scenarios/play.js';
+import type { LessonAnswer, LessonStep } from '../../../src/teaching/scenarios/steps.js';
+import { computeStepRanges } from '../../../src/teaching/scenarios/step-ranges.js';
+import { roleOrStatusOf } from '../../../src/core/server/server.js';
+import { linkPacking } from '../../../src/formats/link-packing.js';
 
 const FOLDER = 'src/teaching/scenarios/lessons';
 
 function lessonIn(json: unknown): Lesson {
-  const read = readScenario(json);
+  const read = parseScenario(json);
   if (!read.ok || read.ignored) throw new Error(JSON.stringify(read));
   return read.value.subject!.lesson!;
 }
@@ -33,81 +36,85 @@ const fileOf = (name: string): unknown =>
   JSON.parse(readFileSync(`${FOLDER}/${name}.json`, 'utf8'));
 
 /** The problems of each step of a run. */
-const faultsIn = (part: Part) =>
-  stretchesOf(part).map((stretch, i) => faultsOf(part.steps[i]!, stretch));
+const problemsIn = (part: LessonPart) =>
+  computeStepRanges(part).map((range, i) => validateLessonStep(part.steps[i]!, range));
 
 /** Everything a step can mention after a number of events: running nodes, the leader, and the logs. */
-function thingsAt(run: Run, events: number) {
+function serversAt(run: Run, events: number) {
   let moment = run.at(0, 0);
   while (moment.world.events < events) moment = run.next(0, moment);
   return moment.world.servers.map((server) => ({
     id: server.id,
-    standing: standingOf(server),
+    standing: roleOrStatusOf(server),
     term: server.node.currentTerm,
     log: [...server.node.log],
   }));
 }
 
 const page = readFileSync('docs/lessons.md', 'utf8');
-const example = JSON.parse(/```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '') as { steps: Step[] };
+const example = JSON.parse(/```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '') as {
+  steps: LessonStep[];
+};
 
 describe('The course', () => {
   it('lists every lesson file', () => {
-    expect(lessonNames.map((name) => `${name}.json`).toSorted()).toEqual(
+    expect(LESSON_NAMES.map((name) => `${name}.json`).toSorted()).toEqual(
       readdirSync(FOLDER).toSorted(),
     );
   });
 
-  it.each(lessonNames)(
+  it.each(LESSON_NAMES)(
     '%s has valid steps, replays as saved and meets its expectations',
     (name) => {
       const { parts } = lessonIn(fileOf(name));
       for (const part of parts) {
-        expect(faultsIn(part)).toEqual(part.steps.map(() => []));
-        const { standings, difference } = play(part, part.expect);
+        expect(problemsIn(part)).toEqual(part.steps.map(() => []));
+        const { statuses, difference } = playScenario(part, part.expect);
         expect(difference).toBeNull();
-        expect(standings.map(({ is }) => is)).toEqual(part.expect.map(() => 'met'));
+        expect(statuses.map(({ is }) => is)).toEqual(part.expect.map(() => 'met'));
       }
     },
   );
 
-  it.each(lessonNames)(
+  it.each(LESSON_NAMES)(
     '%s keeps roles, terms and logs unchanged while a step waits for the learner',
     (name) => {
       for (const part of lessonIn(fileOf(name)).parts) {
-        const run = Replay.of(part.run).run;
-        const stretches = stretchesOf(part).filter(({ acts }) => acts !== null);
-        for (const { begins, acts } of stretches) {
-          expect(thingsAt(run, acts! - 1)).toEqual(thingsAt(run, begins));
+        const run = SavedRunReplay.of(part.run).run;
+        const ranges = computeStepRanges(part).filter(({ acts }) => acts !== null);
+        for (const { begins, acts } of ranges) {
+          expect(serversAt(run, acts! - 1)).toEqual(serversAt(run, begins));
         }
       }
     },
   );
 
-  it.each(lessonNames)('%s has no answer that stands out as the right one by its form', (name) => {
+  it.each(LESSON_NAMES)('%s has no answer that stands out as the right one by its form', (name) => {
     const questions = lessonIn(fileOf(name)).parts.flatMap(({ steps }) =>
       steps.flatMap(({ ask, answers }) => (answers === undefined ? [] : [{ ask, answers }])),
     );
     for (const language of ['en', 'zh'] as const) {
       // True if an answer contains a reason.
-      const isReasoned = ({ say }: Answer) =>
+      const givesReason = ({ say }: LessonAnswer) =>
         /[,，:：]/.test((say as Record<'en' | 'zh', string>)[language]);
       const standOut = questions.filter(({ answers }) => {
         const right = answers.find((one) => one.right)!;
-        return answers.every((one) => one === right || isReasoned(one) !== isReasoned(right));
+        return answers.every((one) => one === right || givesReason(one) !== givesReason(right));
       });
       expect(standOut.map(({ ask }) => ask)).toEqual([]);
     }
   });
 
   it('reveals the parts of the page in order, and never hides one again', () => {
-    const shown = courseNames.flatMap((name) => {
+    const shown = CORE_LESSON_NAMES.flatMap((name) => {
       const lesson = lessonIn(fileOf(name));
       const steps = lesson.parts.flatMap((part) => part.steps);
-      return steps.map((_, step) => PARTS.length - 1 - unexplainedAt(lesson, step).length);
+      return steps.map(
+        (_, step) => PAGE_PARTS_IN_COURSE_ORDER.length - 1 - hiddenPagePartsAt(lesson, step).length,
+      );
     });
     expect(shown).toEqual(shown.toSorted((a, b) => a - b));
-    expect([...new Set(shown)]).toEqual(PARTS.map((_, i) => i));
+    expect([...new Set(shown)]).toEqual(PAGE_PARTS_IN_COURSE_ORDER.map((_, i) => i));
   });
 
   /** Words that must not appear before their part of the page is visible. */
@@ -122,18 +129,18 @@ describe('The course', () => {
   };
 
   it('uses no technical word before the step that introduces its part of the page', () => {
-    const said = courseNames.flatMap((name) => {
+    const texts = CORE_LESSON_NAMES.flatMap((name) => {
       const lesson = lessonIn(fileOf(name));
       const steps = lesson.parts.flatMap((part) => part.steps);
-      return steps.flatMap(({ say, ask, answers, points, do: deed, seen }, step) => [
+      return steps.flatMap(({ say, ask, answers, points, do: action, seen }, step) => [
         {
-          text: JSON.stringify([say, ask, answers, points, deed]),
-          later: unexplainedAt(lesson, step),
+          text: JSON.stringify([say, ask, answers, points, action]),
+          later: hiddenPagePartsAt(lesson, step),
         },
-        { text: JSON.stringify([seen]), later: unexplainedAt(lesson, step + 1) },
+        { text: JSON.stringify([seen]), later: hiddenPagePartsAt(lesson, step + 1) },
       ]);
     });
-    const early = said.flatMap(({ text, later }) =>
+    const early = texts.flatMap(({ text, later }) =>
       later.flatMap((part) => {
         const word = WORDS[part]?.exec(text)?.[0];
         return word === undefined ? [] : [`${word}: ${text}`];
@@ -142,11 +149,11 @@ describe('The course', () => {
     expect(early).toEqual([]);
   });
 
-  it.each(lessonNames)('%s has every text in English and Chinese', (name) => {
+  it.each(LESSON_NAMES)('%s has every text in English and Chinese', (name) => {
     const texts: string[] = [];
     JSON.stringify(fileOf(name), (key, value: unknown) => {
-      const isSaid = ['title', 'watch', 'say', 'ask', 'do', 'seen', 'reply'].includes(key);
-      if (isSaid && typeof value === 'object' && value !== null)
+      const isText = ['title', 'watch', 'say', 'ask', 'do', 'seen', 'reply'].includes(key);
+      if (isText && typeof value === 'object' && value !== null)
         texts.push(Object.keys(value).join());
       return value;
     });
@@ -156,8 +163,8 @@ describe('The course', () => {
 
 describe('The lesson on Figure 8', () => {
   const steps = lessonIn(fileOf('own-term')).parts.flatMap((part) => {
-    const { run } = Replay.of(part.run);
-    return stretchesOf(part).map(({ begins, ends }, i) => {
+    const { run } = SavedRunReplay.of(part.run);
+    return computeStepRanges(part).map(({ begins, ends }, i) => {
       let moment = run.at(0, 0);
       const commands: string[] = [];
       while (moment.world.events < ends) {
@@ -166,7 +173,7 @@ describe('The lesson on Figure 8', () => {
         if (events > begins && event.kind === 'command') commands.push(event.command.do);
       }
       const { say, seen, figure = [] } = part.steps[i]!;
-      const servers = thingsAt(run, begins);
+      const servers = serversAt(run, begins);
       const logs = new Map(servers.map(({ id, log }) => [id, log.map(({ term }) => term)]));
       return { text: JSON.stringify([say, seen]), figure, servers, logs, commands };
     });
@@ -205,27 +212,30 @@ describe('The lesson on Figure 8', () => {
 describe('A lesson', () => {
   it('from the documentation is valid, and its step ends at the documented time', () => {
     const { parts } = lessonIn(example);
-    expect(faultsIn(parts[0]!)).toEqual([[]]);
+    expect(problemsIn(parts[0]!)).toEqual([[]]);
     // S3 is killed at 460 ms, and S2 wins the next election at 649.
-    expect(stretchesOf(parts[0]!)).toMatchObject([{ acts: 20, at: 649, lacks: null }]);
+    expect(computeStepRanges(parts[0]!)).toMatchObject([{ acts: 20, at: 649, lacks: null }]);
   });
 
   it('is restored unchanged from a file and from a link', () => {
-    for (const name of lessonNames) {
+    for (const name of LESSON_NAMES) {
       const file = fileOf(name) as { readonly next?: readonly unknown[] };
       const last = file.next?.length ?? 0;
-      const read = readScenario({ ...file, part: last });
+      const read = parseScenario({ ...file, part: last });
       if (!read.ok) throw new Error(name);
       expect(read.value.subject?.lesson?.part).toBe(last);
-      const written = toScenario(read.value);
-      expect(readScenario(JSON.parse(JSON.stringify(written)))).toEqual(read);
-      expect(readScenario(packing.unpack(packing.pack(written)))).toEqual(read);
+      const written = scenarioToJson(read.value);
+      expect(parseScenario(JSON.parse(JSON.stringify(written)))).toEqual(read);
+      expect(parseScenario(linkPacking.unpack(linkPacking.pack(written)))).toEqual(read);
     }
   });
 
-  const [step] = example.steps as [Step];
+  const [step] = example.steps as [LessonStep];
   const [wrong, right] = step.answers!;
-  const broken: readonly (readonly [Fault, Partial<Record<keyof Step, unknown>>])[] = [
+  const broken: readonly (readonly [
+    LessonProblemKind,
+    Partial<Record<keyof LessonStep, unknown>>,
+  ])[] = [
     ['nothing-to-do', { until: { leader: 'S2' }, do: 'Do it' }],
     ['never-there', { until: { leader: 'S3', term: 9 } }],
     ['half-a-question', { ask: undefined }],
@@ -240,6 +250,6 @@ describe('A lesson', () => {
     const agenda = fault === 'nothing-to-do' ? [] : undefined;
     const changed = { ...example, ...(agenda && { agenda }), steps: [{ ...step, ...changes }] };
     const { parts } = lessonIn(JSON.parse(JSON.stringify(changed)));
-    expect(faultsIn(parts[0]!)[0]).toContain(fault);
+    expect(problemsIn(parts[0]!)[0]).toContain(fault);
   });
 });

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
-import { scenario } from '../../../src/node/cli/scenario.js';
-import { scenarioNames } from '../../../src/teaching/scenarios/names.js';
+import { runScenarioCommand } from '../../../src/node/cli/scenario.js';
+import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/names.js';
 import { words } from '../../support/words.js';
 
-const { wrong, expected, noJson } = words.problems;
+const { wrong, expected, noJson } = words.fileProblems;
 
 const page = readFileSync('docs/scenarios.md', 'utf8');
 const [example = '', printed = ''] = [...page.matchAll(/```json\n([\s\S]*?)```/g)].map(
@@ -29,7 +29,7 @@ function file(content: unknown, name = 'leader-crash.json'): string {
 async function run(...args: string[]) {
   const lines: string[] = [];
   const errors: string[] = [];
-  const code = await scenario(args, {
+  const code = await runScenarioCommand(args, {
     out: (line) => lines.push(line),
     err: (line) => errors.push(line),
   });
@@ -130,7 +130,7 @@ describe('npm run scenario', () => {
       file({ raftarium: 1, seed: 1, cluster: { nodes: 1 }, branches: [{ events: 900, actions }] }),
     );
     expect(code).toBe(0);
-    expect(errors[0]).toContain(words.problems.differs('0', '1', '900'));
+    expect(errors[0]).toContain(words.fileProblems.differs('0', '1', '900'));
   });
 
   it('lists the fields that it has ignored', async () => {
@@ -146,7 +146,7 @@ describe('npm run scenario', () => {
   });
 
   it('lists the library with --list', async () => {
-    expect((await run('--list')).lines.join('\n').split('\n')).toEqual([...scenarioNames]);
+    expect((await run('--list')).lines.join('\n').split('\n')).toEqual([...SCENARIO_NAMES]);
   });
 
   it('gives the same output and exit codes through npm', async () => {

@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import { readScenario } from '../../../src/teaching/scenarios/document.js';
-import { faultsIn } from '../../../src/teaching/scenarios/validate-lesson.js';
-import { questions } from '../../../src/teaching/scenarios/lessons.js';
-import { play } from '../../../src/teaching/scenarios/play.js';
+import { parseScenario } from '../../../src/teaching/scenarios/document.js';
+import { validateLesson } from '../../../src/teaching/scenarios/validate-lesson.js';
+import { QUESTION_SET_LOADERS } from '../../../src/teaching/scenarios/lessons.js';
+import { playScenario } from '../../../src/teaching/scenarios/play.js';
 
-describe.each(Object.entries(questions))('the questions %s', (name, load) => {
+describe.each(Object.entries(QUESTION_SET_LOADERS))('the questions %s', (name, load) => {
   it('are a valid lesson without unknown fields', async () => {
-    const read = readScenario((await load()).default);
+    const read = parseScenario((await load()).default);
     expect(read).toMatchObject({ ok: true, value: { subject: { lesson: { name } } } });
     const lesson = read.ok ? read.value.subject?.lesson : undefined;
-    expect(lesson && faultsIn(lesson)).toEqual([]);
+    expect(lesson && validateLesson(lesson)).toEqual([]);
     expect(read.ok && read.ignored).toBeFalsy();
   });
 });
 
 it('the question about needing every server shows that one crash stops the cluster', async () => {
-  const read = readScenario((await questions['edit-figure-2']()).default);
+  const read = parseScenario((await QUESTION_SET_LOADERS['edit-figure-2']()).default);
   const part = read.ok ? read.value.subject?.lesson?.parts.at(-1) : undefined;
   const { at } = part!.steps[0]!.until as { at: number };
-  const { standings } = play(part!, [
+  const { statuses } = playScenario(part!, [
     { at: 100, committed: 'SET x = 1' },
     { at, role: 'down', on: ['S3'] },
     { at, stored: 'SET x = 2', on: ['S1', 'S2'] },
     { never: 5000, committed: 'SET x = 2' },
   ]);
-  expect(standings.map(({ is }) => is)).toEqual(['met', 'met', 'met', 'met']);
+  expect(statuses.map(({ is }) => is)).toEqual(['met', 'met', 'met', 'met']);
 });

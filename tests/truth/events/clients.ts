@@ -3,18 +3,18 @@ import type { Claim } from '../claims.js';
 import { termIn } from '../paper.js';
 import { claim } from '../said.js';
 import type { Scene } from '../scene.js';
-import { isShort } from './replication.js';
+import { isShortFormOf } from './replication.js';
 
 /** The call that a client gave up, or whose connection broke. */
-const brokenCall = (scene: Scene, ended: { readonly node: string; readonly command: string }) =>
+const findEndedCall = (scene: Scene, ended: { readonly node: string; readonly command: string }) =>
   endedCalls(scene).find(({ node, command }) => ended.node === node && ended.command === command);
 
 /** True if a read without an entry returned a value that some node has had. */
-const wasRead = ({ after, past }: Scene, command: string, result: string | null) =>
+const wasRead = ({ after, history }: Scene, command: string, result: string | null) =>
   command.startsWith('GET ') &&
   after.servers.some(
     ({ id, machine }) =>
-      past.hasHad(id, command.slice(4), result) || machine[command.slice(4)] === result,
+      history.hasHad(id, command.slice(4), result) || machine[command.slice(4)] === result,
   );
 
 /** True if the client's command was applied at this index with this result. */
@@ -36,11 +36,11 @@ const isOverwritten = (scene: Scene, node: string) =>
     .waiting.some(({ index, term }) => termIn(scene.is(node).log, index) !== term);
 
 /** True if a running process received the command, which may therefore be in a log. */
-const wasTaken = (scene: Scene, node: string) =>
+const wasReceived = (scene: Scene, node: string) =>
   scene.command('request') === null || scene.processWas(node).status !== 'down';
 
 /** Claims about clients and their commands. */
-export const clients: readonly Claim[] = [
+export const clientClaims: readonly Claim[] = [
   claim(
     'client-asks',
     (scene, { command, node }) =>
@@ -49,7 +49,7 @@ export const clients: readonly Claim[] = [
   claim('passes-on', (scene, { node, command, leader }) =>
     scene
       .sentBy(node, '/request')
-      .some(({ to, request }) => to === leader && isShort(request.command, command)),
+      .some(({ to, request }) => to === leader && isShortFormOf(request.command, command)),
   ),
   claim(
     'only-leader-takes',
@@ -59,13 +59,13 @@ export const clients: readonly Claim[] = [
     hasResult(scene, node, index, value),
   ),
   claim('answers-no-value', (scene, { node, index }) => hasResult(scene, node, index, null)),
-  claim('client-gives-up', (scene, f) => brokenCall(scene, f) !== undefined),
-  claim('no-answer-in-time', (scene, f) => {
-    const call = brokenCall(scene, f);
+  claim('client-gives-up', (scene, values) => findEndedCall(scene, values) !== undefined),
+  claim('no-answer-in-time', (scene, values) => {
+    const call = findEndedCall(scene, values);
     return call !== undefined && scene.now - call.sentAt === 1000;
   }),
-  claim('may-still-happen', (scene, f) => brokenCall(scene, f) !== undefined),
-  claim('client-connection-broke', (scene, { node }) => wasTaken(scene, node)),
+  claim('may-still-happen', (scene, values) => findEndedCall(scene, values) !== undefined),
+  claim('client-connection-broke', (scene, { node }) => wasReceived(scene, node)),
   claim('client-cannot-know', (scene, { command }) =>
     endedCalls(scene).some((call) => call.command === command),
   ),
@@ -74,7 +74,7 @@ export const clients: readonly Claim[] = [
     (scene, { node }) => isAnswered(scene, node) && scene.processIs(node).status === 'down',
   ),
   claim('nobody-took', (scene, { command }) =>
-    endedCalls(scene).some((call) => call.node === scene.it && call.command === command),
+    endedCalls(scene).some((call) => call.node === scene.subject && call.command === command),
   ),
   claim('answers-no-leader', (scene, { node }) => isAnswered(scene, node)),
   claim(
@@ -82,7 +82,7 @@ export const clients: readonly Claim[] = [
     (scene, { node }) => isAnswered(scene, node) && scene.is(node).leadership === null,
   ),
   claim('answers-overwritten', (scene, { node }) => isAnswered(scene, node)),
-  claim('was-overwritten', (scene) => isOverwritten(scene, scene.it)),
+  claim('was-overwritten', (scene) => isOverwritten(scene, scene.subject)),
   claim(
     'answers-unreachable',
     (scene, { node }) => isAnswered(scene, node) && scene.exchange?.path === '/request',

@@ -1,8 +1,8 @@
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
-import type { Refusal } from '../../../src/core/simulation/facts.js';
+import type { CommandRefusalReason } from '../../../src/core/simulation/facts.js';
 import type { Claim } from '../claims.js';
 import { configurationIn } from '../paper.js';
-import { claim, done } from '../said.js';
+import { claim, claimsByUserOrNot } from '../said.js';
 import type { Scene } from '../scene.js';
 
 /** True if a command changed nothing. */
@@ -13,13 +13,13 @@ const isWithoutEffect = ({ before, after }: Scene) =>
   after.oddities === before.oddities;
 
 /** A rejected command with its reason. */
-const refused = (
-  reason: Refusal,
-  holds: (scene: Scene, said: { readonly node: string }) => boolean,
-): Claim => claim(reason, (scene, said) => isWithoutEffect(scene) && holds(scene, said));
+const claimRefusal = (
+  reason: CommandRefusalReason,
+  holds: (scene: Scene, values: { readonly node: string }) => boolean,
+): Claim => claim(reason, (scene, values) => isWithoutEffect(scene) && holds(scene, values));
 
 /** Claims about the whole run, and about rejected commands. */
-export const controls: readonly Claim[] = [
+export const runSettingClaims: readonly Claim[] = [
   claim('no-stream', ({ after }) => after.stream === null),
   claim(
     'stream-to-leader',
@@ -51,7 +51,7 @@ export const controls: readonly Claim[] = [
     after.servers.every(({ node }) => node.currentTerm === 0 && node.log.length === 0),
   ),
   claim('old-cluster-stays', ({ before }) => before.events >= 0),
-  ...done(
+  ...claimsByUserOrNot(
     'you-set',
     'is-set',
     ({ after }, { settings, percent }) =>
@@ -76,23 +76,30 @@ export const controls: readonly Claim[] = [
     after.servers.every(({ id }) => after.oddities.mistakes[id] !== undefined),
   ),
 
-  refused('no-such-node', ({ before }, { node }) => before.servers.every(({ id }) => id !== node)),
-  refused('no-such-link', ({ before }, { node }) => before.servers.some(({ id }) => id === node)),
-  refused('node-down', ({ processWas }, { node }) => processWas(node).status === 'down'),
+  claimRefusal('no-such-node', ({ before }, { node }) =>
+    before.servers.every(({ id }) => id !== node),
+  ),
+  claimRefusal('no-such-link', ({ before }, { node }) =>
+    before.servers.some(({ id }) => id === node),
+  ),
+  claimRefusal('node-down', ({ processWas }, { node }) => processWas(node).status === 'down'),
   claim('restart-first', () => true),
-  refused('node-up', ({ processWas }, { node }) => processWas(node).status !== 'down'),
-  refused('no-leader', ({ before }) =>
+  claimRefusal('node-up', ({ processWas }, { node }) => processWas(node).status !== 'down'),
+  claimRefusal('no-leader', ({ before }) =>
     before.servers.every(({ node }) => node.leadership === null),
   ),
   claim('wait-or-choose', () => true),
-  refused('leader-has-no-election-timer', ({ was }, { node }) => was(node).leadership !== null),
-  refused('not-a-command', (scene) => scene.command('request') !== null),
-  refused(
+  claimRefusal(
+    'leader-has-no-election-timer',
+    ({ was }, { node }) => was(node).leadership !== null,
+  ),
+  claimRefusal('not-a-command', (scene) => scene.command('request') !== null),
+  claimRefusal(
     'no-such-message',
     ({ exchange }) =>
       exchange === null || exchange.held || !['request', 'reply'].includes(exchange.phase),
   ),
-  refused('capability-off', (scene) => {
+  claimRefusal('capability-off', (scene) => {
     const lacks = (name: CapabilityName) => !scene.before.capabilities.includes(name);
     if (scene.command('transfer')) return lacks('transfer');
     if (scene.command('compact')) return lacks('snapshots');
@@ -100,36 +107,39 @@ export const controls: readonly Claim[] = [
       return lacks('learners') && lacks('joint-consensus') && lacks('single-server');
     return lacks(scene.command('request')?.read === 'lease' ? 'lease-reads' : 'read-index');
   }),
-  refused('leads-already', ({ was }, { node }) => was(node).leadership !== null),
-  refused(
+  claimRefusal('leads-already', ({ was }, { node }) => was(node).leadership !== null),
+  claimRefusal(
     'not-a-voter',
     ({ was, actor }, { node }) => !configurationIn(was(actor)).voters.flat().includes(node),
   ),
-  refused(
+  claimRefusal(
     'not-applied',
     (scene, { node }) => (scene.command('compact')?.index ?? 0) > scene.was(node).lastApplied,
   ),
-  refused(
+  claimRefusal(
     'nothing-to-compact',
     (scene, { node }) =>
       !scene.was(node).log.has(scene.command('compact')?.index ?? scene.was(node).lastApplied),
   ),
-  refused('wrong-setting', () => true),
-  refused('node-paused', ({ processWas }, { node }) => processWas(node).status === 'paused'),
+  claimRefusal('wrong-setting', () => true),
+  claimRefusal('node-paused', ({ processWas }, { node }) => processWas(node).status === 'paused'),
   claim('thaw-first', () => true),
-  refused('node-not-paused', ({ processWas }, { node }) => processWas(node).status !== 'paused'),
-  refused(
+  claimRefusal(
+    'node-not-paused',
+    ({ processWas }, { node }) => processWas(node).status !== 'paused',
+  ),
+  claimRefusal(
     'no-heartbeat-timer',
     ({ was }, { node }) => was(node).leadership === null && was(node).candidacy === null,
   ),
-  refused('no-election-timers', ({ before }) =>
+  claimRefusal('no-election-timers', ({ before }) =>
     before.servers.every(({ status, node }) => status !== 'up' || node.electionTimer === null),
   ),
-  refused(
+  claimRefusal(
     'node-in-two-groups',
     (scene, { node }) =>
       (scene.command('partition')?.groups.flat() ?? []).filter((id) => id === node).length > 1,
   ),
-  refused('no-such-mistake', () => true),
-  refused('unreadable-line', () => true),
+  claimRefusal('no-such-mistake', () => true),
+  claimRefusal('unreadable-line', () => true),
 ];

@@ -1,14 +1,21 @@
-import { enFacts } from '../../../src/i18n/en/facts.js';
-import { zhFacts } from '../../../src/i18n/zh/facts.js';
+import { enFactHeadlines } from '../../../src/i18n/en/facts.js';
+import { zhFactHeadlines } from '../../../src/i18n/zh/facts.js';
 import type { Claim } from '../claims.js';
-import { configurationIn, isBehind, isQuorum, majorityOf, tallies, termIn } from '../paper.js';
+import {
+  configurationIn,
+  isLogBehind,
+  isQuorum,
+  majorityOf,
+  countPerVoterSet,
+  termIn,
+} from '../paper.js';
 import { claim } from '../said.js';
 import type { Scene } from '../scene.js';
 
 /** The voters of a candidate in its term, according to the replies so far. */
-const votersOf = ({ past, is, input }: Scene, candidate: string): readonly string[] => {
+const votersOf = ({ history, is, input }: Scene, candidate: string): readonly string[] => {
   const term = is(candidate).currentTerm;
-  const voters = new Set([candidate, ...past.votersOf(candidate, term)]);
+  const voters = new Set([candidate, ...history.votersOf(candidate, term)]);
   if (input?.leg === 'reply' && input.path === '/request_vote' && input.from === candidate) {
     if (input.reply.voteGranted && input.request.term === term) voters.add(input.to);
   }
@@ -16,51 +23,52 @@ const votersOf = ({ past, is, input }: Scene, candidate: string): readonly strin
 };
 
 const hasMajority = (scene: Scene) =>
-  isQuorum(configurationIn(scene.was(scene.it)), votersOf(scene, scene.it));
+  isQuorum(configurationIn(scene.was(scene.subject)), votersOf(scene, scene.subject));
 
 /** The votes that a candidate counts among its voters. */
-const counted = ({ was, ballots }: Scene, id: string) =>
-  tallies(configurationIn(was(id)), ballots(id))[0]?.[0];
+const countedVotes = ({ was, countedVoters }: Scene, id: string) =>
+  countPerVoterSet(configurationIn(was(id)), countedVoters(id))[0]?.[0];
 
-const standsIn = ({ is }: Scene, candidate: string, term: number) => {
+const campaignsIn = ({ is }: Scene, candidate: string, term: number) => {
   const { currentTerm, candidacy, leadership } = is(candidate);
   return currentTerm === term && (candidacy !== null || leadership !== null);
 };
 
 /** Checks a node's latest reply to a candidate's RequestVote. */
-const hasAnswered = (scene: Scene, voter: string, candidate: string, voteGranted: boolean) => {
-  const asked = scene.taken('/request_vote', 'request');
-  const answered = scene.after.exchanges.find(({ id }) => id === asked?.id);
+const hasReplied = (scene: Scene, voter: string, candidate: string, voteGranted: boolean) => {
+  const received = scene.received('/request_vote', 'request');
+  const exchange = scene.after.exchanges.find(({ id }) => id === received?.id);
   return (
-    asked?.to === voter &&
-    asked.request.candidateId === candidate &&
+    received?.to === voter &&
+    received.request.candidateId === candidate &&
     // Without a waiting caller, there is no visible reply.
-    (asked.abandoned ||
-      (answered?.path === '/request_vote' && answered.reply?.body?.voteGranted === voteGranted))
+    (received.abandoned ||
+      (exchange?.path === '/request_vote' && exchange.reply?.body?.voteGranted === voteGranted))
   );
 };
 
 /** The candidate's log in the request that is being decided. */
-const askedWith = (scene: Scene) => {
-  const asked = scene.taken('/request_vote', 'request') ?? scene.taken('/pre_vote', 'request');
-  if (asked === null) throw new Error('no vote request arrives in this event');
-  return asked.request;
+const voteRequest = (scene: Scene) => {
+  const received =
+    scene.received('/request_vote', 'request') ?? scene.received('/pre_vote', 'request');
+  if (received === null) throw new Error('no vote request arrives in this event');
+  return received.request;
 };
 
-const votedForAnother = ({ past, was }: Scene, voter: string, candidate: string, term: number) =>
-  past.votesOf(voter, term).some((other) => other !== candidate) ||
+const votedForAnother = ({ history, was }: Scene, voter: string, candidate: string, term: number) =>
+  history.votesOf(voter, term).some((other) => other !== candidate) ||
   (was(voter).currentTerm === term && ![null, candidate].includes(was(voter).votedFor));
 
 /** Compares the ends of both logs at the time of the request. */
-const logsAre = (scene: Scene, said: LogsCompared) => {
-  const { candidateId, lastLogIndex, lastLogTerm } = askedWith(scene);
-  const { log } = scene.is(said.node);
+const matchesLogEnds = (scene: Scene, values: LogsCompared) => {
+  const { candidateId, lastLogIndex, lastLogTerm } = voteRequest(scene);
+  const { log } = scene.is(values.node);
   return (
-    candidateId === said.candidate &&
-    lastLogIndex === said.lastLogIndex &&
-    lastLogTerm === said.lastLogTerm &&
-    log.length === said.ownLastLogIndex &&
-    termIn(log, log.length) === said.ownLastLogTerm
+    candidateId === values.candidate &&
+    lastLogIndex === values.lastLogIndex &&
+    lastLogTerm === values.lastLogTerm &&
+    log.length === values.ownLastLogIndex &&
+    termIn(log, log.length) === values.ownLastLogTerm
   );
 };
 
@@ -76,67 +84,75 @@ export const timerRan = ({ was, now }: Scene, node: string) => {
 };
 
 /** True if a candidate had too few votes until now. */
-const isShortOfVotes = ({ it, was }: Scene) =>
-  was(it).candidacy !== null &&
-  !isQuorum(configurationIn(was(it)), was(it).candidacy?.granted ?? []);
+const isShortOfVotes = ({ subject, was }: Scene) =>
+  was(subject).candidacy !== null &&
+  !isQuorum(configurationIn(was(subject)), was(subject).candidacy?.granted ?? []);
 
 /** True if a text names its node in every language, so it makes no statement about the whole cluster. */
-const namesNode = (key: keyof typeof enFacts) =>
-  [enFacts, zhFacts].every((texts) => texts[key].includes('{node}'));
+const namesNode = (key: keyof typeof enFactHeadlines) =>
+  [enFactHeadlines, zhFactHeadlines].every((texts) => texts[key].includes('{node}'));
 
 /** Claims about elections, votes and terms (§5.1, §5.2, §5.4.1). */
-export const elections: readonly Claim[] = [
+export const electionClaims: readonly Claim[] = [
   claim(
     'starts-election',
     (scene, { node, term }) =>
-      standsIn(scene, node, term) &&
+      campaignsIn(scene, node, term) &&
       (scene.others(node, 'voters').length === 0 || scene.hasAskedAll(node, '/request_vote')) &&
       scene.sentBy(node, '/request_vote').every(({ request }) => request.term === term),
   ),
   claim(
     'no-majority-within',
-    (scene, { ms }) => isShortOfVotes(scene) && Math.abs(timerRan(scene, scene.it) - ms) <= 0.5,
+    (scene, { ms }) =>
+      isShortOfVotes(scene) && Math.abs(timerRan(scene, scene.subject) - ms) <= 0.5,
   ),
-  claim('no-majority-so-far', (scene) => isShortOfVotes(scene) && timerRan(scene, scene.it) <= 0.5),
-  claim('timer-ran-out', (scene, { ms }) => Math.abs(timerRan(scene, scene.it) - ms) <= 0.5),
-  claim('timer-ran-out-at-once', (scene) => timerRan(scene, scene.it) <= 0.5),
+  claim(
+    'no-majority-so-far',
+    (scene) => isShortOfVotes(scene) && timerRan(scene, scene.subject) <= 0.5,
+  ),
+  claim('timer-ran-out', (scene, { ms }) => Math.abs(timerRan(scene, scene.subject) - ms) <= 0.5),
+  claim('timer-ran-out-at-once', (scene) => timerRan(scene, scene.subject) <= 0.5),
   claim(
     'new-term-alone',
-    ({ it, was, is }) => is(it).currentTerm > was(it).currentTerm && is(it).votedFor === it,
+    ({ subject, was, is }) =>
+      is(subject).currentTerm > was(subject).currentTerm && is(subject).votedFor === subject,
   ),
   claim(
     'new-term',
     (scene) =>
-      scene.is(scene.it).currentTerm > scene.was(scene.it).currentTerm &&
-      scene.is(scene.it).votedFor === scene.it &&
-      scene.hasAskedAll(scene.it, '/request_vote'),
+      scene.is(scene.subject).currentTerm > scene.was(scene.subject).currentTerm &&
+      scene.is(scene.subject).votedFor === scene.subject &&
+      scene.hasAskedAll(scene.subject, '/request_vote'),
   ),
-  claim('same-term', ({ it, was, is }) => is(it).currentTerm === was(it).currentTerm),
+  claim(
+    'same-term',
+    ({ subject, was, is }) => is(subject).currentTerm === was(subject).currentTerm,
+  ),
   claim('asks-again', (scene, { node, from: voters, term }) => {
-    const asked = scene.sentBy(node, '/request_vote');
+    const received = scene.sentBy(node, '/request_vote');
     return (
-      standsIn(scene, node, term) &&
-      String(asked.map(({ to }) => to).toSorted()) === String(voters.toSorted()) &&
-      asked.every(({ request }) => request.term === term)
+      campaignsIn(scene, node, term) &&
+      String(received.map(({ to }) => to).toSorted()) === String(voters.toSorted()) &&
+      received.every(({ request }) => request.term === term)
     );
   }),
   claim(
     'no-answer-yet',
-    ({ past, is }, { node: candidate, from, term }) =>
+    ({ history, is }, { node: candidate, from, term }) =>
       is(candidate).candidacy?.term === term &&
       // Another node may have won long ago. Then only a sentence about the candidate is true.
-      (past.leadersOf(term).length === 0 || namesNode('no-answer-yet')) &&
+      (history.leadersOf(term).length === 0 || namesNode('no-answer-yet')) &&
       from.every(
         (voter) =>
-          past.timesAsked(candidate, voter, term) > 0 &&
-          !past.answeredTo(candidate, term).includes(voter),
+          history.timesAsked(candidate, voter, term) > 0 &&
+          !history.repliedTo(candidate, term).includes(voter),
       ),
   ),
 
   claim(
     'votes-for',
     (scene, { node: voter, candidate, term }) =>
-      hasAnswered(scene, voter, candidate, true) &&
+      hasReplied(scene, voter, candidate, true) &&
       scene.is(voter).currentTerm === term &&
       scene.is(voter).votedFor === candidate &&
       // It votes now, and had not done so before, or lost that vote.
@@ -145,56 +161,57 @@ export const elections: readonly Claim[] = [
   claim(
     'confirms-vote',
     (scene, { node: voter, candidate, term }) =>
-      hasAnswered(scene, voter, candidate, true) &&
+      hasReplied(scene, voter, candidate, true) &&
       scene.was(voter).currentTerm === term &&
       scene.was(voter).votedFor === candidate,
   ),
   claim(
     'had-asked',
-    ({ it, is, past }, { candidate }) => past.timesAsked(candidate, it, is(it).currentTerm) > 0,
+    ({ subject, is, history }, { candidate }) =>
+      history.timesAsked(candidate, subject, is(subject).currentTerm) > 0,
   ),
   claim('vote-was-free', (scene, { candidate }) => {
-    const { currentTerm, votedFor } = scene.was(scene.it);
+    const { currentTerm, votedFor } = scene.was(scene.subject);
     return (
-      (currentTerm < scene.is(scene.it).currentTerm || votedFor === null) &&
-      askedWith(scene).candidateId === candidate &&
-      !isBehind(askedWith(scene), scene.is(scene.it).log)
+      (currentTerm < scene.is(scene.subject).currentTerm || votedFor === null) &&
+      voteRequest(scene).candidateId === candidate &&
+      !isLogBehind(voteRequest(scene), scene.is(scene.subject).log)
     );
   }),
-  claim('timer-reset', ({ it, is, now }) => {
-    const timer = is(it).electionTimer;
+  claim('timer-reset', ({ subject, is, now }) => {
+    const timer = is(subject).electionTimer;
     return timer !== null && timer.deadline - timer.duration === now;
   }),
-  claim('timer-reset-wrong', ({ it, is, now, input }) => {
-    const timer = is(it).electionTimer;
+  claim('timer-reset-wrong', ({ subject, is, now, input }) => {
+    const timer = is(subject).electionTimer;
     const refused = input?.leg === 'request' && input.path !== '/request';
     return refused && timer !== null && timer.deadline - timer.duration === now;
   }),
   claim(
     'voted-already-wrong',
     (scene, { votedFor: other }) =>
-      other !== askedWith(scene).candidateId &&
-      scene.past.votesOf(scene.it, scene.is(scene.it).currentTerm).includes(other),
+      other !== voteRequest(scene).candidateId &&
+      scene.history.votesOf(scene.subject, scene.is(scene.subject).currentTerm).includes(other),
   ),
   claim(
     'log-behind-wrong',
     (scene, { candidate }) =>
-      askedWith(scene).candidateId === candidate &&
-      isBehind(askedWith(scene), scene.is(scene.it).log),
+      voteRequest(scene).candidateId === candidate &&
+      isLogBehind(voteRequest(scene), scene.is(scene.subject).log),
   ),
 
   claim(
     'vote-term-over',
     (scene, { node: voter, candidate, term }) =>
-      hasAnswered(scene, voter, candidate, false) &&
-      askedWith(scene).term === term &&
+      hasReplied(scene, voter, candidate, false) &&
+      voteRequest(scene).term === term &&
       scene.was(voter).currentTerm > term,
   ),
   claim('is-in-term', ({ was }, { node, currentTerm: term }) => was(node).currentTerm === term),
   claim(
     'voted-for-another',
     (scene, { node: voter, candidate, votedFor: other, term }) =>
-      hasAnswered(scene, voter, candidate, false) &&
+      hasReplied(scene, voter, candidate, false) &&
       other !== candidate &&
       other !== voter &&
       scene.was(voter).currentTerm === term &&
@@ -203,78 +220,78 @@ export const elections: readonly Claim[] = [
   claim(
     'voted-for-itself',
     (scene, { node: voter, candidate, term }) =>
-      hasAnswered(scene, voter, candidate, false) &&
+      hasReplied(scene, voter, candidate, false) &&
       scene.was(voter).currentTerm === term &&
       scene.was(voter).votedFor === voter,
   ),
   // A general rule given as the reason, so it must be the actual reason.
   claim('one-vote', (scene) => {
-    const { currentTerm, votedFor } = scene.was(scene.it);
-    const { term, candidateId } = askedWith(scene);
+    const { currentTerm, votedFor } = scene.was(scene.subject);
+    const { term, candidateId } = voteRequest(scene);
     return currentTerm === term && votedFor !== null && votedFor !== candidateId;
   }),
   claim(
     'log-behind',
     (scene, { node: voter, candidate }) =>
-      hasAnswered(scene, voter, candidate, false) &&
-      isBehind(askedWith(scene), scene.is(voter).log),
+      hasReplied(scene, voter, candidate, false) &&
+      isLogBehind(voteRequest(scene), scene.is(voter).log),
   ),
   claim(
     'log-up-to-date-wrong',
     (scene, { node: voter, candidate }) =>
-      hasAnswered(scene, voter, candidate, false) &&
-      !isBehind(askedWith(scene), scene.is(voter).log),
+      hasReplied(scene, voter, candidate, false) &&
+      !isLogBehind(voteRequest(scene), scene.is(voter).log),
   ),
-  claim('logs-ended', logsAre),
+  claim('logs-ended', matchesLogEnds),
   claim(
     'logs-ended-wrong',
-    (scene, said) =>
-      logsAre(scene, said) &&
-      !isBehind(askedWith(scene), scene.is(said.node).log) &&
-      !votedForAnother(scene, said.node, said.candidate, askedWith(scene).term),
+    (scene, values) =>
+      matchesLogEnds(scene, values) &&
+      !isLogBehind(voteRequest(scene), scene.is(values.node).log) &&
+      !votedForAnother(scene, values.node, values.candidate, voteRequest(scene).term),
   ),
-  claim('later-log', (scene) => isBehind(askedWith(scene), scene.is(scene.it).log)),
+  claim('later-log', (scene) => isLogBehind(voteRequest(scene), scene.is(scene.subject).log)),
 
   claim('counts-vote', (scene, { node: candidate, voter, votes, needed }) => {
-    const heard = scene.taken('/request_vote', 'reply');
+    const response = scene.received('/request_vote', 'reply');
     const before = scene.was(candidate).candidacy?.granted ?? [];
 
     return (
-      heard?.from === candidate &&
-      heard.to === voter &&
-      heard.reply.voteGranted &&
-      votes === counted(scene, candidate) &&
-      scene.ballots(candidate).length > before.length &&
-      majorityOf(scene.size()) === needed
+      response?.from === candidate &&
+      response.to === voter &&
+      response.reply.voteGranted &&
+      votes === countedVotes(scene, candidate) &&
+      scene.countedVoters(candidate).length > before.length &&
+      majorityOf(scene.voterCount()) === needed
     );
   }),
   claim(
     'hears-vote-again',
     (scene, { node: candidate, voter, votes, needed }) =>
-      scene.taken('/request_vote', 'reply')?.reply.voteGranted === true &&
+      scene.received('/request_vote', 'reply')?.reply.voteGranted === true &&
       scene.was(candidate).candidacy?.granted.includes(voter) === true &&
-      counted(scene, candidate) === votes &&
-      majorityOf(scene.size()) === needed,
+      countedVotes(scene, candidate) === votes &&
+      majorityOf(scene.voterCount()) === needed,
   ),
   claim('hears-refusal', (scene, { node: candidate, voter, votes, needed }) => {
-    const heard = scene.taken('/request_vote', 'reply');
+    const response = scene.received('/request_vote', 'reply');
     return (
-      heard?.from === candidate &&
-      heard.to === voter &&
-      !heard.reply.voteGranted &&
-      counted(scene, candidate) === votes &&
-      majorityOf(scene.size()) === needed
+      response?.from === candidate &&
+      response.to === voter &&
+      !response.reply.voteGranted &&
+      countedVotes(scene, candidate) === votes &&
+      majorityOf(scene.voterCount()) === needed
     );
   }),
   claim(
     'counted-twice-wrong',
-    ({ it, was, input }) => was(it).candidacy?.granted.includes(input?.to ?? '') === true,
+    ({ subject, was, input }) => was(subject).candidacy?.granted.includes(input?.to ?? '') === true,
   ),
   claim(
     'old-vote-wrong',
     (scene, { requestTerm: term }) =>
-      scene.taken('/request_vote', 'reply')?.request.term === term &&
-      term < scene.was(scene.it).currentTerm,
+      scene.received('/request_vote', 'reply')?.request.term === term &&
+      term < scene.was(scene.subject).currentTerm,
   ),
   claim(
     'wins',
@@ -291,7 +308,7 @@ export const elections: readonly Claim[] = [
       scene.was(leader).leadership === null &&
       scene.is(leader).leadership !== null &&
       scene.is(leader).currentTerm === term &&
-      scene.ballots(leader).length === votes &&
+      scene.countedVoters(leader).length === votes &&
       scene.after.servers.length === size,
   ),
   claim('is-majority', hasMajority),
@@ -303,7 +320,8 @@ export const elections: readonly Claim[] = [
   ),
   claim(
     'too-few-votes-wrong',
-    ({ was, ballots }, { node }) => !isQuorum(configurationIn(was(node)), ballots(node)),
+    ({ was, countedVoters }, { node }) =>
+      !isQuorum(configurationIn(was(node)), countedVoters(node)),
   ),
 
   claim(
@@ -330,13 +348,13 @@ export const elections: readonly Claim[] = [
       was(node).candidacy !== null &&
       is(node).candidacy === null,
   ),
-  claim('was-in-term', ({ it, was }, { from: term }) => was(it).currentTerm === term),
+  claim('was-in-term', ({ subject, was }, { from: term }) => was(subject).currentTerm === term),
   claim(
     'higher-term-wins',
-    ({ it, was, is }) =>
-      is(it).currentTerm > was(it).currentTerm &&
-      is(it).leadership === null &&
-      is(it).candidacy === null,
+    ({ subject, was, is }) =>
+      is(subject).currentTerm > was(subject).currentTerm &&
+      is(subject).leadership === null &&
+      is(subject).candidacy === null,
   ),
   claim(
     'follows',
@@ -347,12 +365,12 @@ export const elections: readonly Claim[] = [
       is(node).candidacy === null,
   ),
   claim('is-leader', (scene, { leader }) => {
-    const taken = scene.taken('/append_entries', 'request');
-    const { currentTerm: term } = scene.is(scene.it);
+    const taken = scene.received('/append_entries', 'request');
+    const { currentTerm: term } = scene.is(scene.subject);
     return (
       taken?.from === leader &&
       taken.request.term === term &&
-      scene.past.leadersOf(term).includes(leader)
+      scene.history.leadersOf(term).includes(leader)
     );
   }),
 
@@ -366,11 +384,14 @@ export const elections: readonly Claim[] = [
       was(node).currentTerm > term &&
       isUnchanged(),
   ),
-  claim('reply-of-older-term', ({ it, is }, { currentTerm: term }) => is(it).currentTerm === term),
+  claim(
+    'reply-of-older-term',
+    ({ subject, is }, { currentTerm: term }) => is(subject).currentTerm === term,
+  ),
   claim(
     'no-longer-needs-vote',
     (scene, { node, from }) =>
-      scene.taken('/request_vote', 'reply')?.to === from &&
+      scene.received('/request_vote', 'reply')?.to === from &&
       scene.was(node).candidacy?.term !== scene.was(node).currentTerm,
   ),
   claim('late-vote', ({ isUnchanged, input }) => isUnchanged() && input?.leg === 'reply'),

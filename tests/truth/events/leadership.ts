@@ -1,66 +1,69 @@
-import type { lastHeard } from '../../../src/i18n/describe/capabilities/parts.js';
+import type { lastHeardPhrase } from '../../../src/i18n/describe/capabilities/parts.js';
 import { endedCalls } from '../calls.js';
 import type { Claim } from '../claims.js';
 import {
   configurationIn,
-  isAlike,
-  isBehind,
+  hasSameIds,
+  isLogBehind,
   isQuorum,
   majorityOf,
-  tallies,
+  countPerVoterSet,
   termIn,
 } from '../paper.js';
-import { claim, done } from '../said.js';
+import { claim, claimsByUserOrNot } from '../said.js';
 import type { Scene } from '../scene.js';
-import { confirmers, inContact, isShare } from '../shares.js';
-import { isShort } from './replication.js';
+import { readConfirmers, serversInContact, matchesVoterCount } from '../shares.js';
+import { isShortFormOf } from './replication.js';
 
 /** The pre-vote request that a node reads. */
-const asked = (scene: Scene) => {
-  const taken = scene.taken('/pre_vote', 'request');
-  if (taken === null) throw new Error('no PreVote arrives in this event');
-  return taken.request;
+const preVoteRequest = (scene: Scene) => {
+  const received = scene.received('/pre_vote', 'request');
+  if (received === null) throw new Error('no PreVote arrives in this event');
+  return received.request;
 };
 
-const hasSaid = (scene: Scene, node: string, candidate: string, yes: boolean) => {
-  const taken = scene.taken('/pre_vote', 'request');
-  const answered = scene.after.exchanges.find(({ id }) => id === taken?.id);
+const hasReplied = (scene: Scene, node: string, candidate: string, yes: boolean) => {
+  const received = scene.received('/pre_vote', 'request');
+  const exchange = scene.after.exchanges.find(({ id }) => id === received?.id);
   return (
-    taken?.to === node &&
-    taken.request.candidateId === candidate &&
-    (taken.abandoned ||
-      (answered?.path === '/pre_vote' && answered.reply?.body?.voteGranted === yes))
+    received?.to === node &&
+    received.request.candidateId === candidate &&
+    (received.abandoned ||
+      (exchange?.path === '/pre_vote' && exchange.reply?.body?.voteGranted === yes))
   );
 };
 
 /** The shortest and longest election timeout by a node's own clock, in ms. */
-export const timeoutsOf = ({ before }: Scene, id: string) =>
+export const electionTimeoutRange = ({ before }: Scene, id: string) =>
   before.settings.electionTimeout.map((ms) =>
     Math.max(1, Math.round(ms / (before.oddities.clocks[id] ?? 1))),
   ) as [number, number];
 
 /** Time in ms since a node heard from a leader. */
-const silence = (scene: Scene, id: string) =>
+const msSinceLeader = (scene: Scene, id: string) =>
   scene.now - (scene.was(id).leaderHeardAt ?? -Infinity);
 
-const hears = (scene: Scene, id: string) =>
-  scene.was(id).leadership !== null || silence(scene, id) < timeoutsOf(scene, id)[0];
+const hasRecentLeader = (scene: Scene, id: string) =>
+  scene.was(id).leadership !== null ||
+  msSinceLeader(scene, id) < electionTimeoutRange(scene, id)[0];
 
-const isOf = (scene: Scene, node: string, command: string) =>
-  endedCalls(scene).some((call) => call.node === node && isShort(call.command, command)) ||
-  isShort(newest(scene), command) ||
-  (scene.was(node).leadership?.beyond?.reads ?? []).some((read) => isShort(read.command, command));
+const isReadAt = (scene: Scene, node: string, command: string) =>
+  endedCalls(scene).some((call) => call.node === node && isShortFormOf(call.command, command)) ||
+  isShortFormOf(incomingCommand(scene), command) ||
+  (scene.was(node).leadership?.beyond?.reads ?? []).some((read) =>
+    isShortFormOf(read.command, command),
+  );
 
 /** The command that came from a client or from another node. */
-const newest = (scene: Scene) => {
-  const given = scene.command('request')?.command;
-  return given ?? scene.taken('/request', 'request')?.request.command ?? 'none';
+const incomingCommand = (scene: Scene) => {
+  const fromUser = scene.command('request')?.command;
+  return fromUser ?? scene.received('/request', 'request')?.request.command ?? 'none';
 };
 
 /** Checks the time since a leader's message, which a restart can stand in for. */
-const hasHeard = (scene: Scene, id: string, { text, values }: ReturnType<typeof lastHeard>) =>
+const hasHeard = (scene: Scene, id: string, { text, values }: ReturnType<typeof lastHeardPhrase>) =>
   Math.abs(
-    (text === 'heard-leader' ? scene.now - scene.past.contactOf(id) : silence(scene, id)) -
+    (text === 'heard-leader' ? scene.now - scene.history.contactOf(id) : msSinceLeader(scene, id)) -
       values.ago,
   ) <= 0.5;
 
@@ -68,26 +71,29 @@ const isSupport =
   (yes: boolean) =>
   (
     scene: Scene,
-    f: Readonly<Record<'node' | 'voter', string> & Record<'votes' | 'needed', number>>,
+    values: Readonly<Record<'node' | 'voter', string> & Record<'votes' | 'needed', number>>,
   ) =>
-    scene.input?.to === f.voter &&
-    scene.taken('/pre_vote', 'reply')?.reply.voteGranted === yes &&
-    tallies(configurationIn(scene.was(f.node)), scene.ballots(f.node))[0]?.[0] === f.votes &&
-    f.needed === majorityOf(scene.size());
+    scene.input?.to === values.voter &&
+    scene.received('/pre_vote', 'reply')?.reply.voteGranted === yes &&
+    countPerVoterSet(
+      configurationIn(scene.was(values.node)),
+      scene.countedVoters(values.node),
+    )[0]?.[0] === values.votes &&
+    values.needed === majorityOf(scene.voterCount());
 
-const isBuggy = ({ before, it }: Scene) => before.oddities.mistakes[it] !== undefined;
+const isBuggy = ({ before, subject }: Scene) => before.oddities.mistakes[subject] !== undefined;
 
 /** True if a majority has replied to requests from the time that a lease lasts. */
 const hasLease = (scene: Scene, id: string) =>
   isQuorum(
     configurationIn(scene.was(id)),
-    inContact(scene, id, scene.now - 0.8 * timeoutsOf(scene, id)[0] + 0.01),
+    serversInContact(scene, id, scene.now - 0.8 * electionTimeoutRange(scene, id)[0] + 0.01),
   );
 
-const isStill = ({ was, is }: Scene, id: string) => is(id).currentTerm === was(id).currentTerm;
+const keepsTerm = ({ was, is }: Scene, id: string) => is(id).currentTerm === was(id).currentTerm;
 
 /** Claims about pre-votes, CheckQuorum, transfers and reads. */
-export const leadership: readonly Claim[] = [
+export const leadershipClaims: readonly Claim[] = [
   // Pre-vote
   claim(
     'asks-first',
@@ -97,36 +103,36 @@ export const leadership: readonly Claim[] = [
   ),
   claim('stays-in-term', ({ was }, { node, currentTerm }) => was(node).currentTerm === currentTerm),
   claim('would-vote', (scene, { node, candidate, term }) => {
-    return hasSaid(scene, node, candidate, true) && asked(scene).term === term;
+    return hasReplied(scene, node, candidate, true) && preVoteRequest(scene).term === term;
   }),
   claim('would-vote-because', (scene) => {
     return (
-      !hears(scene, scene.it) &&
-      (isBuggy(scene) || !isBehind(asked(scene), scene.was(scene.it).log))
+      !hasRecentLeader(scene, scene.subject) &&
+      (isBuggy(scene) || !isLogBehind(preVoteRequest(scene), scene.was(scene.subject).log))
     );
   }),
-  claim('is-no-vote', (scene) => isStill(scene, scene.it)),
+  claim('is-no-vote', (scene) => keepsTerm(scene, scene.subject)),
   claim(
     'would-not-vote-term',
     (scene, { node, candidate, term, currentTerm }) =>
-      hasSaid(scene, node, candidate, false) &&
+      hasReplied(scene, node, candidate, false) &&
       scene.was(node).currentTerm === currentTerm &&
       term <= currentTerm,
   ),
   claim(
     'would-not-vote-leads',
     (scene, { node, candidate }) =>
-      hasSaid(scene, node, candidate, false) && scene.was(node).leadership !== null,
+      hasReplied(scene, node, candidate, false) && scene.was(node).leadership !== null,
   ),
   claim(
     'would-not-vote-hears',
     (scene, { node, candidate, heard }) =>
-      hasSaid(scene, node, candidate, false) && hasHeard(scene, node, heard),
+      hasReplied(scene, node, candidate, false) && hasHeard(scene, node, heard),
   ),
   claim('would-not-vote-log', (scene, { node, candidate }) =>
-    hasSaid(scene, node, candidate, false),
+    hasReplied(scene, node, candidate, false),
   ),
-  claim('leader-is-active', (scene) => hears(scene, scene.it)),
+  claim('leader-is-active', (scene) => hasRecentLeader(scene, scene.subject)),
   claim('counts-support', isSupport(true)),
   claim('hears-no-support', isSupport(false)),
   claim(
@@ -136,7 +142,7 @@ export const leadership: readonly Claim[] = [
   claim('asks-for-support-again', (scene, { node, from, term }) => {
     const sent = scene.sentBy(node, '/pre_vote');
     return (
-      isAlike(
+      hasSameIds(
         sent.map(({ to }) => to),
         from,
       ) && sent.every(({ request }) => request.term === term)
@@ -145,47 +151,50 @@ export const leadership: readonly Claim[] = [
   claim(
     'no-longer-asks',
     (scene, { node, from }) =>
-      scene.taken('/pre_vote', 'reply')?.to === from &&
+      scene.received('/pre_vote', 'reply')?.to === from &&
       scene.is(node).candidacy === scene.was(node).candidacy,
   ),
-  claim('answer-is-no-vote', (scene) => isStill(scene, scene.it)),
+  claim('answer-is-no-vote', (scene) => keepsTerm(scene, scene.subject)),
   claim(
     'has-support',
     (scene, { node }) =>
-      isBuggy(scene) || isQuorum(configurationIn(scene.was(node)), scene.ballots(node)),
+      isBuggy(scene) || isQuorum(configurationIn(scene.was(node)), scene.countedVoters(node)),
   ),
 
   // CheckQuorum
   claim('ignores-as-leader', (scene, { node }) => scene.was(node).leadership !== null),
   claim('ignores-for-leader', (scene, { node, heard }) => hasHeard(scene, node, heard)),
-  claim('cannot-depose', (scene) => hears(scene, scene.it) && isStill(scene, scene.it)),
+  claim(
+    'cannot-depose',
+    (scene) => hasRecentLeader(scene, scene.subject) && keepsTerm(scene, scene.subject),
+  ),
   claim(
     'adopts-term-wrong',
-    (scene, { node, term }) => !isStill(scene, node) && scene.is(node).currentTerm === term,
+    (scene, { node, term }) => !keepsTerm(scene, node) && scene.is(node).currentTerm === term,
   ),
   claim(
     'steps-down-alone',
     (scene, { node, within, share }) =>
       scene.was(node).leadership !== null &&
       scene.is(node).leadership === null &&
-      within === timeoutsOf(scene, node)[1] &&
-      isShare(
+      within === electionTimeoutRange(scene, node)[1] &&
+      matchesVoterCount(
         scene,
         share,
         configurationIn(scene.was(node)),
-        inContact(scene, node, scene.now - within + 1),
+        serversInContact(scene, node, scene.now - within + 1),
       ),
   ),
   claim('may-have-happened', (scene, { command }) =>
     endedCalls(scene).some((call) => call.command === command),
   ),
-  claim('could-not-commit', (scene) => scene.is(scene.it).leadership === null),
+  claim('could-not-commit', (scene) => scene.is(scene.subject).leadership === null),
   claim('answers-unknown', (scene, { node }) =>
     endedCalls(scene).some((call) => call.node === node),
   ),
 
   // Transfer
-  ...done(
+  ...claimsByUserOrNot(
     'you-transfer',
     'is-to-transfer',
     (scene, { node, to }) =>
@@ -222,13 +231,16 @@ export const leadership: readonly Claim[] = [
       was(node).currentTerm === currentTerm && term !== currentTerm,
   ),
   claim('has-no-timer', ({ was }, { node }) => was(node).electionTimer === null),
-  claim('was-asked-to-lead', (scene) => scene.taken('/timeout_now', 'request')?.to === scene.it),
+  claim(
+    'was-asked-to-lead',
+    (scene) => scene.received('/timeout_now', 'request')?.to === scene.subject,
+  ),
   claim(
     'ignores-transfer',
     (scene, { node, leader, term }) =>
-      scene.taken('/timeout_now', 'request')?.request.leaderId === leader &&
-      scene.taken('/timeout_now', 'request')?.request.term === term &&
-      isStill(scene, node),
+      scene.received('/timeout_now', 'request')?.request.leaderId === leader &&
+      scene.received('/timeout_now', 'request')?.request.term === term &&
+      keepsTerm(scene, node),
   ),
   claim('gives-up-transfer', ({ was, is }, { node, to }) => {
     const hadTransfer = was(node).leadership?.beyond?.transfer?.to === to;
@@ -250,33 +262,34 @@ export const leadership: readonly Claim[] = [
   claim(
     'notes-read-index',
     (scene, { node, readIndex, command }) =>
-      scene.was(node).commitIndex === readIndex && isOf(scene, node, command),
+      scene.was(node).commitIndex === readIndex && isReadAt(scene, node, command),
   ),
   claim('confirms-first', ({ was }, { node }) => was(node).leadership !== null),
   claim(
     'cannot-read-yet',
-    (scene, { node, command }) => scene.was(node).leadership !== null && isOf(scene, node, command),
+    (scene, { node, command }) =>
+      scene.was(node).leadership !== null && isReadAt(scene, node, command),
   ),
-  claim('knows-no-commit', ({ it, was }) => {
-    const { log, commitIndex, currentTerm } = was(it);
+  claim('knows-no-commit', ({ subject, was }) => {
+    const { log, commitIndex, currentTerm } = was(subject);
     return termIn(log, commitIndex) !== currentTerm;
   }),
   claim(
     'can-read',
     (scene, { node, command, share }) =>
-      isOf(scene, node, command) &&
-      confirmers(scene, node).some((ids) =>
-        isShare(scene, share, configurationIn(scene.is(node)), ids),
+      isReadAt(scene, node, command) &&
+      readConfirmers(scene, node).some((ids) =>
+        matchesVoterCount(scene, share, configurationIn(scene.is(node)), ids),
       ),
   ),
   claim('nothing-newer', (scene, { node }) =>
-    confirmers(scene, node).some((ids) => isQuorum(configurationIn(scene.is(node)), ids)),
+    readConfirmers(scene, node).some((ids) => isQuorum(configurationIn(scene.is(node)), ids)),
   ),
   claim(
     'read-too-few-wrong',
     (scene, { node }) =>
       isBuggy(scene) &&
-      confirmers(scene, node).some((ids) => !isQuorum(configurationIn(scene.is(node)), ids)),
+      readConfirmers(scene, node).some((ids) => !isQuorum(configurationIn(scene.is(node)), ids)),
   ),
   claim(
     'read-no-commit-in-term-wrong',
@@ -290,11 +303,11 @@ export const leadership: readonly Claim[] = [
   claim(
     'reads-by-lease',
     (scene, { node, command, left }) =>
-      isOf(scene, node, command) &&
+      isReadAt(scene, node, command) &&
       left >= 0 &&
-      (isBuggy(scene) || left < timeoutsOf(scene, node)[0]),
+      (isBuggy(scene) || left < electionTimeoutRange(scene, node)[0]),
   ),
   claim('nobody-else-until-then', (scene, { node }) => hasLease(scene, node)),
-  claim('reads-locally', (scene, { node, command }) => isOf(scene, node, command)),
-  claim('may-be-stale', (scene) => scene.sentBy(scene.it, '/append_entries').length === 0),
+  claim('reads-locally', (scene, { node, command }) => isReadAt(scene, node, command)),
+  claim('may-be-stale', (scene) => scene.sentBy(scene.subject, '/append_entries').length === 0),
 ];

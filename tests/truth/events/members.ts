@@ -1,47 +1,51 @@
-import type { ChangeRefusal } from '../../../src/core/raft/capability-facts.js';
+import type { MembershipChangeRefusal } from '../../../src/core/raft/capability-facts.js';
 import type { Claim } from '../claims.js';
 import {
   configurationIn,
   entryIn,
-  isAlike,
+  hasSameIds,
   isQuorum,
   majorityOf,
-  tallies,
+  countPerVoterSet,
   termIn,
 } from '../paper.js';
-import { claim, done } from '../said.js';
+import { claim, claimsByUserOrNot } from '../said.js';
 import type { Scene } from '../scene.js';
-import { isShare, lacksOnly } from '../shares.js';
-import { timeoutsOf } from './leadership.js';
+import { matchesVoterCount, lacksOnly } from '../shares.js';
+import { electionTimeoutRange } from './leadership.js';
 
 /** The configurations that a node adopts in this event. A leader can append several. */
-const adopted = ({ configurations, is, it }: Scene) => [
-  ...configurations(it).slice(1),
-  configurationIn(is(it)),
+const adoptedConfigurations = ({ configurations, is, subject }: Scene) => [
+  ...configurations(subject).slice(1),
+  configurationIn(is(subject)),
 ];
 
-const moved = (a: readonly string[], b: readonly string[]) =>
+const countDifferences = (a: readonly string[], b: readonly string[]) =>
   [...a, ...b].filter((id) => a.includes(id) !== b.includes(id)).length;
 
-const catchUpOf = ({ was, it }: Scene) => was(it).leadership?.beyond?.catchUp;
+const catchUpOf = ({ was, subject }: Scene) => was(subject).leadership?.beyond?.catchUp;
 
 /** The servers that count towards an election or a commit. */
-const behind = (scene: Scene, f: { readonly node: string; readonly to?: number }) =>
-  f.to === undefined ? scene.ballots(f.node) : scene.holders(f.node, f.to);
+const supporters = (scene: Scene, values: { readonly node: string; readonly to?: number }) =>
+  values.to === undefined
+    ? scene.countedVoters(values.node)
+    : scene.holders(values.node, values.to);
 
 /** For each reason, whether it applies to the requested change. */
-export function objections(scene: Scene): Readonly<Record<ChangeRefusal, boolean>> {
+export function applicableRefusals(
+  scene: Scene,
+): Readonly<Record<MembershipChangeRefusal, boolean>> {
   const { voters = [], learners = [] } = scene.command('reconfigure') ?? {};
   const { capabilities } = scene.before;
   const node = scene.was(scene.actor);
   const { log, commitIndex, currentTerm, leadership } = node;
   const now = configurationIn(node);
-  const changed = moved(now.voters.at(-1) ?? [], voters);
+  const changed = countDifferences(now.voters.at(-1) ?? [], voters);
   return {
     'not-leader': leadership === null,
     'no-voters': voters.length === 0,
     'named-twice': learners.some((id) => voters.includes(id)),
-    unchanged: changed === 0 && isAlike(now.learners, learners),
+    unchanged: changed === 0 && hasSameIds(now.learners, learners),
     'no-learners': learners.length > 0 && !capabilities.includes('learners'),
     'fixed-voters':
       changed > 0 &&
@@ -70,26 +74,26 @@ const REFUSALS = [
 ] as const;
 
 /** Claims about membership changes (§6, D§4). */
-export const members: readonly Claim[] = [
+export const membershipClaims: readonly Claim[] = [
   ...(['says-yes', 'says-no'] as const).map((text) =>
     claim(text, (scene, { voter }) => {
-      const heard = scene.taken('/request_vote', 'reply') ?? scene.taken('/pre_vote', 'reply');
-      return heard?.to === voter && heard.reply.voteGranted === (text === 'says-yes');
+      const response =
+        scene.received('/request_vote', 'reply') ?? scene.received('/pre_vote', 'reply');
+      return response?.to === voter && response.reply.voteGranted === (text === 'says-yes');
     }),
   ),
   claim(
     'yes-in-both',
-    ({ was, ballots }, f) =>
+    ({ was, countedVoters }, values) =>
       String(
-        tallies(configurationIn(was(f.node)), ballots(f.node)).map(([count, size]) => [
-          count,
-          majorityOf(size),
-        ]),
-      ) === String([f.oldCount, f.oldNeeded, f.votes, f.needed]),
+        countPerVoterSet(configurationIn(was(values.node)), countedVoters(values.node)).map(
+          ([count, size]) => [count, majorityOf(size)],
+        ),
+      ) === String([values.oldCount, values.oldNeeded, values.votes, values.needed]),
   ),
   ...(['old', 'new'] as const).map((which) =>
-    claim(`lacks-${which}`, ({ was, ballots }, { node }) =>
-      lacksOnly(which, configurationIn(was(node)), ballots(node)),
+    claim(`lacks-${which}`, ({ was, countedVoters }, { node }) =>
+      lacksOnly(which, configurationIn(was(node)), countedVoters(node)),
     ),
   ),
   claim(
@@ -98,29 +102,39 @@ export const members: readonly Claim[] = [
       scene.was(node).leadership === null &&
       scene.is(node).candidacy === null &&
       scene.is(node).currentTerm === term &&
-      isShare(scene, share, configurationIn(scene.was(node)), scene.ballots(node)),
+      matchesVoterCount(scene, share, configurationIn(scene.was(node)), scene.countedVoters(node)),
   ),
   claim(
     'commits-among',
-    (scene, f) =>
-      scene.hasCommitted(f.node, f.from, f.to) &&
-      scene.configurations(f.node).some((one) => isShare(scene, f.share, one, behind(scene, f))),
+    (scene, values) =>
+      scene.hasCommitted(values.node, values.from, values.to) &&
+      scene
+        .configurations(values.node)
+        .some((configuration) =>
+          matchesVoterCount(scene, values.share, configuration, supporters(scene, values)),
+        ),
   ),
   claim(
     'withholds-among',
     (scene, { node, index, share }) =>
       scene.is(node).commitIndex < index &&
-      isShare(scene, share, configurationIn(scene.was(node)), scene.holders(node, index)),
+      matchesVoterCount(scene, share, configurationIn(scene.was(node)), scene.holders(node, index)),
   ),
-  claim('both-majorities', (scene, f) =>
+  claim('both-majorities', (scene, values) =>
     scene
-      .configurations(f.node)
-      .some((one) => one.voters.length === 2 && isQuorum(one, behind(scene, f))),
+      .configurations(values.node)
+      .some(
+        (configuration) =>
+          configuration.voters.length === 2 && isQuorum(configuration, supporters(scene, values)),
+      ),
   ),
-  claim('one-majority-wrong', (scene, f) =>
+  claim('one-majority-wrong', (scene, values) =>
     scene
-      .configurations(f.node)
-      .some((one) => one.voters.length === 2 && !isQuorum(one, behind(scene, f))),
+      .configurations(values.node)
+      .some(
+        (configuration) =>
+          configuration.voters.length === 2 && !isQuorum(configuration, supporters(scene, values)),
+      ),
   ),
   claim(
     'denies-non-voter',
@@ -129,7 +143,7 @@ export const members: readonly Claim[] = [
   ),
   claim('non-voter-wrong', ({ before }, { node }) => before.oddities.mistakes[node] !== undefined),
 
-  ...done(
+  ...claimsByUserOrNot(
     'you-reconfigure',
     'is-to-reconfigure',
     (scene, { node }) => scene.command('reconfigure') !== null && scene.actor === node,
@@ -139,15 +153,24 @@ export const members: readonly Claim[] = [
     ({ was, is }, { node, index }) =>
       index > was(node).log.length && entryIn(is(node).log, index)?.configuration !== undefined,
   ),
-  claim('goes-by-both', (scene) => adopted(scene).some(({ voters }) => voters.length === 2)),
+  claim('goes-by-both', (scene) =>
+    adoptedConfigurations(scene).some(({ voters }) => voters.length === 2),
+  ),
   claim('two-majorities', (scene, { old, voters }) =>
-    adopted(scene).some((one) => one.voters.join('+') === [old, voters].join('+')),
+    adoptedConfigurations(scene).some(
+      (configuration) => configuration.voters.join('+') === [old, voters].join('+'),
+    ),
   ),
   claim('goes-by', (scene, { voters }) =>
-    adopted(scene).some((one) => one.voters.length === 1 && isAlike(one.voters.flat(), voters)),
+    adoptedConfigurations(scene).some(
+      (configuration) =>
+        configuration.voters.length === 1 && hasSameIds(configuration.voters.flat(), voters),
+    ),
   ),
   claim('has-learners', (scene, { learners }) =>
-    adopted(scene).some((one) => isAlike(one.learners, learners)),
+    adoptedConfigurations(scene).some((configuration) =>
+      hasSameIds(configuration.learners, learners),
+    ),
   ),
   claim(
     'has-no-learners',
@@ -166,7 +189,10 @@ export const members: readonly Claim[] = [
   claim(
     'switches-directly-wrong',
     ({ was, is }, { node }) =>
-      moved(configurationIn(was(node)).voters.flat(), configurationIn(is(node)).voters.flat()) > 1,
+      countDifferences(
+        configurationIn(was(node)).voters.flat(),
+        configurationIn(is(node)).voters.flat(),
+      ) > 1,
   ),
   claim(
     'steps-down-removed',
@@ -182,7 +208,9 @@ export const members: readonly Claim[] = [
     'refuses-change',
     ({ was, is, actor }, { node }) => actor === node && is(node).log === was(node).log,
   ),
-  ...REFUSALS.map((reason) => claim(`change-${reason}`, (scene) => objections(scene)[reason])),
+  ...REFUSALS.map((reason) =>
+    claim(`change-${reason}`, (scene) => applicableRefusals(scene)[reason]),
+  ),
 
   claim('promotes-once-caught-up', (scene, { node, learners }) => {
     const isWaiting = scene.is(node).leadership?.beyond?.catchUp !== undefined;
@@ -190,7 +218,7 @@ export const members: readonly Claim[] = [
     return learners.every(
       (id) =>
         scene.command('reconfigure')?.voters.includes(id) === true &&
-        scene.configurations(node).some((one) => one.learners.includes(id)) &&
+        scene.configurations(node).some((configuration) => configuration.learners.includes(id)) &&
         (isWaiting
           ? !voters.includes(id)
           : voters.includes(id) && scene.matchOf(node, id) >= scene.was(node).log.length),
@@ -207,7 +235,7 @@ export const members: readonly Claim[] = [
   claim(
     'round-was-short',
     (scene, { node }) =>
-      scene.now - (catchUpOf(scene)?.since ?? scene.now) < timeoutsOf(scene, node)[1],
+      scene.now - (catchUpOf(scene)?.since ?? scene.now) < electionTimeoutRange(scene, node)[1],
   ),
   claim(
     'gives-up-change',
@@ -220,7 +248,7 @@ export const members: readonly Claim[] = [
     learners.every(
       (id) =>
         scene.now - (scene.was(node).leadership?.beyond?.heardAt[id] ?? 0) >
-        timeoutsOf(scene, node)[1],
+        electionTimeoutRange(scene, node)[1],
     ),
   ),
   claim('learners-too-slow', (scene, { rounds }) => catchUpOf(scene)?.round === rounds),

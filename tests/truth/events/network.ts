@@ -1,7 +1,7 @@
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import type { MessageRef } from '../../../src/core/simulation/facts.js';
 import type { Claim } from '../claims.js';
-import { claim, done } from '../said.js';
+import { claim, claimsByUserOrNot } from '../said.js';
 import type { Scene } from '../scene.js';
 
 /** True if the event is about this message. */
@@ -18,7 +18,7 @@ const exchangeIn = ({ exchange }: Scene): Exchange => {
 };
 
 /** The same exchange after the event, if it continues. */
-const afterwards = ({ after, exchange }: Scene) =>
+const exchangeAfter = ({ after, exchange }: Scene) =>
   after.exchanges.find(({ id }) => id === exchange?.id);
 
 /** The link of a message, with its name in the world. */
@@ -35,7 +35,7 @@ const linksOf = ({ from, to, both }: { from: string; to: string; both: boolean }
   both ? [`${from}>${to}`, `${to}>${from}`] : [`${from}>${to}`];
 
 /** The links between nodes of different groups. */
-const between = (groups: readonly (readonly string[])[]) =>
+const linksBetween = (groups: readonly (readonly string[])[]) =>
   groups.flatMap((group) =>
     groups
       .filter((other) => other !== group)
@@ -43,29 +43,33 @@ const between = (groups: readonly (readonly string[])[]) =>
   );
 
 /** Claims about links and messages in flight. */
-export const network: readonly Claim[] = [
-  ...done('you-cut-link', 'link-is-cut', (scene, f) =>
-    linksOf(f).every((link) => !isOpen(scene, link)),
+export const networkClaims: readonly Claim[] = [
+  ...claimsByUserOrNot('you-cut-link', 'link-is-cut', (scene, values) =>
+    linksOf(values).every((link) => !isOpen(scene, link)),
   ),
-  ...done('you-healed-link', 'link-is-healed', (scene, f) =>
-    linksOf(f).every((link) => isOpen(scene, link)),
+  ...claimsByUserOrNot('you-healed-link', 'link-is-healed', (scene, values) =>
+    linksOf(values).every((link) => isOpen(scene, link)),
   ),
-  ...done(
+  ...claimsByUserOrNot(
     'you-split-network',
     'network-is-split',
     ({ after }, { among: groups }) =>
       groups.length > 1 &&
       groups.flat().length === after.servers.length &&
-      between(groups).length === after.cuts.length,
+      linksBetween(groups).length === after.cuts.length,
   ),
   claim('lost-between-groups', (scene, { groups }) =>
-    between(groups).every((link) => !isOpen(scene, link)),
+    linksBetween(groups).every((link) => !isOpen(scene, link)),
   ),
   claim(
     'one-group',
     (scene) => scene.command('partition') !== null && scene.after.cuts.length === 0,
   ),
-  ...done('you-healed-network', 'network-is-healed', ({ after }) => after.cuts.length === 0),
+  ...claimsByUserOrNot(
+    'you-healed-network',
+    'network-is-healed',
+    ({ after }) => after.cuts.length === 0,
+  ),
   claim('no-link-cut', ({ after }) => after.cuts.length === 0),
   claim(
     'link-is-usual',
@@ -87,52 +91,55 @@ export const network: readonly Claim[] = [
     );
   }),
 
-  ...done(
+  ...claimsByUserOrNot(
     'you-dropped',
     'is-dropped',
-    (scene, f) => isAbout(scene, f) && afterwards(scene)?.lost === 'dropped',
+    (scene, values) => isAbout(scene, values) && exchangeAfter(scene)?.lost === 'dropped',
   ),
-  ...done(
+  ...claimsByUserOrNot(
     'you-delayed',
     'is-delayed',
-    (scene, f) =>
-      isAbout(scene, f) && arrivalOf(afterwards(scene)) - arrivalOf(exchangeIn(scene)) === f.ms,
+    (scene, values) =>
+      isAbout(scene, values) &&
+      arrivalOf(exchangeAfter(scene)) - arrivalOf(exchangeIn(scene)) === values.ms,
   ),
-  ...done('you-duplicated', 'is-duplicated', (scene, f) => {
+  ...claimsByUserOrNot('you-duplicated', 'is-duplicated', (scene, values) => {
     const copies = scene.after.exchanges.filter(({ id }) => id >= scene.before.nextExchangeId);
     return (
-      isAbout(scene, f) && copies.length === 1 && copies[0]?.request === exchangeIn(scene).request
+      isAbout(scene, values) &&
+      copies.length === 1 &&
+      copies[0]?.request === exchangeIn(scene).request
     );
   }),
-  ...done(
+  ...claimsByUserOrNot(
     'you-delivered',
     'is-delivered',
-    (scene, f) => isAbout(scene, f) && scene.command('deliver') !== null,
+    (scene, values) => isAbout(scene, values) && scene.command('deliver') !== null,
   ),
   claim(
     'is-held',
-    (scene, f) =>
-      isAbout(scene, f) &&
-      f.receiver === (f.leg === 'reply' ? f.from : f.to) &&
-      scene.processIs(f.receiver).status === 'paused' &&
-      afterwards(scene)?.held === true,
+    (scene, values) =>
+      isAbout(scene, values) &&
+      values.receiver === (values.leg === 'reply' ? values.from : values.to) &&
+      scene.processIs(values.receiver).status === 'paused' &&
+      exchangeAfter(scene)?.held === true,
   ),
-  claim('message-lost', (scene, f) => {
-    const phase = afterwards(scene)?.phase;
-    return isAbout(scene, f) && (phase === undefined || phase === 'silent');
+  claim('message-lost', (scene, values) => {
+    const phase = exchangeAfter(scene)?.phase;
+    return isAbout(scene, values) && (phase === undefined || phase === 'silent');
   }),
   claim('link-was-cut', (scene) => {
     const exchange = exchangeIn(scene);
     const sentAt = exchange.reply?.sentAt ?? exchange.sentAt;
-    return exchange.lost === 'cut' && scene.past.wasCut(linkOf(exchange), sentAt, scene.now);
+    return exchange.lost === 'cut' && scene.history.wasCut(linkOf(exchange), sentAt, scene.now);
   }),
   claim('was-dropped', (scene) => exchangeIn(scene).lost === 'dropped'),
   claim('lost-by-chance', (scene) => exchangeIn(scene).lost === 'chance'),
   claim(
     'cannot-be-delivered',
-    (scene, f) => isAbout(scene, f) && scene.processIs(f.to).status === 'down',
+    (scene, values) => isAbout(scene, values) && scene.processIs(values.to).status === 'down',
   ),
-  claim('nothing-listens', ({ it, processIs }) => processIs(it).status === 'down'),
+  claim('nothing-listens', ({ subject, processIs }) => processIs(subject).status === 'down'),
   claim(
     'call-failed',
     (scene, { from, path, to }) =>

@@ -1,21 +1,21 @@
-import type { Lost } from '../../../src/core/server/server.js';
+import type { DiskLoss } from '../../../src/core/server/server.js';
 import type { Claim } from '../claims.js';
-import { claim, done } from '../said.js';
+import { claim, claimsByUserOrNot } from '../said.js';
 import type { Scene } from '../scene.js';
 
 /** True if a node has lost exactly these parts of its disk. */
-export function hasLost({ was, is }: Scene, node: string, loses: readonly Lost[]): boolean {
+export function hasLost({ was, is }: Scene, node: string, loses: readonly DiskLoss[]): boolean {
   const [old, now] = [was(node), is(node)];
   const newest = old.log.length - now.log.length;
   const isEmpty = newest > 0 && now.log.length === 0;
-  const lost: Lost[] = [];
+  const lost: DiskLoss[] = [];
   if (now.currentTerm < old.currentTerm) lost.push('currentTerm');
   if (now.votedFor !== old.votedFor) lost.push('votedFor');
   if (newest > 0) lost.push(isEmpty && loses.includes('log') ? 'log' : { newest });
   return JSON.stringify(lost) === JSON.stringify(loses);
 }
 
-const heldFor = ({ before }: Scene, node: string) =>
+const messagesHeldFor = ({ before }: Scene, node: string) =>
   before.exchanges.filter(
     ({ held, phase, from, to }) => held && (phase === 'reply' ? from : to) === node,
   );
@@ -29,8 +29,8 @@ const isAllWithTimer = ({ after }: Scene, nodes: readonly string[]) =>
   ) === String(nodes);
 
 /** Claims about processes, their disks, clocks and timers. */
-export const processes: readonly Claim[] = [
-  ...done(
+export const processClaims: readonly Claim[] = [
+  ...claimsByUserOrNot(
     'you-crashed',
     'crashes',
     ({ processWas, processIs }, { node }) =>
@@ -38,15 +38,19 @@ export const processes: readonly Claim[] = [
   ),
   claim(
     'disk-without-entries',
-    ({ it, is }, { term }) =>
-      is(it).currentTerm === term && is(it).log.length === 0 && is(it).commitIndex === 0,
+    ({ subject, is }, { term }) =>
+      is(subject).currentTerm === term &&
+      is(subject).log.length === 0 &&
+      is(subject).commitIndex === 0,
   ),
   claim(
     'disk-with-entries',
-    ({ it, is }, { term, entries }) =>
-      is(it).currentTerm === term && is(it).log.length === entries && is(it).commitIndex === 0,
+    ({ subject, is }, { term, entries }) =>
+      is(subject).currentTerm === term &&
+      is(subject).log.length === entries &&
+      is(subject).commitIndex === 0,
   ),
-  claim('is-lost', (scene, { loses }) => hasLost(scene, scene.it, loses)),
+  claim('is-lost', (scene, { loses }) => hasLost(scene, scene.subject, loses)),
   claim(
     'panicked',
     ({ processIs }, { node, message }) =>
@@ -54,55 +58,60 @@ export const processes: readonly Claim[] = [
   ),
   claim(
     'own-error',
-    ({ it, processWas, processIs }) =>
-      processWas(it).panic === null && processIs(it).panic !== null,
+    ({ subject, processWas, processIs }) =>
+      processWas(subject).panic === null && processIs(subject).panic !== null,
   ),
-  ...done(
+  ...claimsByUserOrNot(
     'you-restarted',
     'is-restarted',
     ({ processWas, processIs }, { node }) =>
       processWas(node).status === 'down' && processIs(node).status === 'up',
   ),
-  claim('log-is-empty', ({ it, is }) => is(it).log.length === 0),
+  claim('log-is-empty', ({ subject, is }) => is(subject).log.length === 0),
   claim(
     'finds-entries',
-    ({ it, is }, { entries }) => is(it).log.length === entries && is(it).commitIndex === 0,
+    ({ subject, is }, { entries }) =>
+      is(subject).log.length === entries && is(subject).commitIndex === 0,
   ),
-  ...done('you-wiped', 'is-wiped', ({ processIs }, { node }) => processIs(node).status === 'down'),
-  claim('disk-gone', ({ it, is }) => {
-    const { currentTerm, votedFor, log } = is(it);
+  ...claimsByUserOrNot(
+    'you-wiped',
+    'is-wiped',
+    ({ processIs }, { node }) => processIs(node).status === 'down',
+  ),
+  claim('disk-gone', ({ subject, is }) => {
+    const { currentTerm, votedFor, log } = is(subject);
     return currentTerm === 0 && votedFor === null && log.length === 0;
   }),
   // A general statement about Raft.
   claim('not-survived', (scene) => scene.command('wipe') !== null),
-  ...done(
+  ...claimsByUserOrNot(
     'you-froze',
     'is-frozen',
     ({ processIs }, { node }) => processIs(node).status === 'paused',
   ),
-  claim('stands-still', ({ it, processIs }) => processIs(it).status === 'paused'),
-  ...done(
+  claim('stands-still', ({ subject, processIs }) => processIs(subject).status === 'paused'),
+  ...claimsByUserOrNot(
     'you-thawed',
     'is-thawed',
     ({ processWas, processIs }, { node }) =>
       processWas(node).status === 'paused' && processIs(node).status === 'up',
   ),
-  claim('nothing-queued', (scene) => heldFor(scene, scene.it).length === 0),
+  claim('nothing-queued', (scene) => messagesHeldFor(scene, scene.subject).length === 0),
   claim('queue-arrives', (scene, { waiting: count }) => {
-    const held = heldFor(scene, scene.it);
+    const held = messagesHeldFor(scene, scene.subject);
     return (
       held.length === count &&
       scene.after.exchanges.every((one) => !one.held || !held.some(({ id }) => id === one.id))
     );
   }),
 
-  ...done(
+  ...claimsByUserOrNot(
     'you-expired-timer',
     'timer-expired',
     (scene, { node }) =>
       scene.command('time-out')?.node === node && scene.was(node).electionTimer !== null,
   ),
-  ...done(
+  ...claimsByUserOrNot(
     'you-made-beat',
     'made-to-beat',
     (scene, { node }) =>

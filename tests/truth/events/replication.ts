@@ -1,11 +1,19 @@
 import type { Log } from '../../../src/core/raft/node.js';
 import type { Claim } from '../claims.js';
-import { agree, configurationIn, entryIn, isQuorum, isSame, tallies, termIn } from '../paper.js';
+import {
+  logsAgree,
+  configurationIn,
+  entryIn,
+  isQuorum,
+  isSameEntry,
+  countPerVoterSet,
+  termIn,
+} from '../paper.js';
 import { claim } from '../said.js';
 import type { Scene } from '../scene.js';
 
 /** True if this is the short form of a command in a log cell. */
-export const isShort = (command: string, short: string) =>
+export const isShortFormOf = (command: string, short: string) =>
   (command === '' && short === 'no-op') ||
   command === short ||
   `“${command}”` === short ||
@@ -17,26 +25,26 @@ export const isShort = (command: string, short: string) =>
 
 /** The AppendEntries that a follower receives. */
 const requestOf = (scene: Scene) => {
-  const taken = scene.taken('/append_entries', 'request');
-  if (taken === null) throw new Error('no AppendEntries has come');
-  return taken.request;
+  const received = scene.received('/append_entries', 'request');
+  if (received === null) throw new Error('no AppendEntries has come');
+  return received.request;
 };
 
-const hasAnswered = (scene: Scene, follower: string, leader: string, success: boolean) => {
-  const taken = scene.taken('/append_entries', 'request');
-  const answered = scene.after.exchanges.find(({ id }) => id === taken?.id);
+const hasReplied = (scene: Scene, follower: string, leader: string, success: boolean) => {
+  const received = scene.received('/append_entries', 'request');
+  const exchange = scene.after.exchanges.find(({ id }) => id === received?.id);
   return (
-    taken?.to === follower &&
-    taken.request.leaderId === leader &&
-    (taken.abandoned ||
-      (answered?.path === '/append_entries' && answered.reply?.body?.success === success))
+    received?.to === follower &&
+    received.request.leaderId === leader &&
+    (received.abandoned ||
+      (exchange?.path === '/append_entries' && exchange.reply?.body?.success === success))
   );
 };
 
 /** The latest log of the leader that sent the current AppendEntries, from its term. */
 const leadersLog = (scene: Scene): Log => {
   const { leaderId, term } = requestOf(scene);
-  const log = scene.past.logOf(leaderId, term);
+  const log = scene.history.logOf(leaderId, term);
   if (log === undefined) throw new Error(`${leaderId} never led term ${term}`);
   return log;
 };
@@ -50,7 +58,7 @@ const leadersTerm = (scene: Scene, index: number) => {
 /** True if all entries of a range are new to a log. */
 const isNew = (was: Log, is: Log, first: number, last: number) => {
   for (let i = first; i <= last; i++) {
-    if (entryIn(is, i) === undefined || isSame(entryIn(was, i), entryIn(is, i))) return false;
+    if (entryIn(is, i) === undefined || isSameEntry(entryIn(was, i), entryIn(is, i))) return false;
   }
   return first <= last;
 };
@@ -58,7 +66,7 @@ const isNew = (was: Log, is: Log, first: number, last: number) => {
 /** True if a log has lost the entries of a range. */
 const isGone = (was: Log, is: Log, first: number, last: number) => {
   for (let i = first; i <= last; i++) {
-    if (entryIn(was, i) === undefined || isSame(entryIn(was, i), entryIn(is, i))) return false;
+    if (entryIn(was, i) === undefined || isSameEntry(entryIn(was, i), entryIn(is, i))) return false;
   }
   return true;
 };
@@ -66,7 +74,7 @@ const isGone = (was: Log, is: Log, first: number, last: number) => {
 /** §5.3: the first index at which the follower's entry differs from the leader's. */
 const conflictIn = (scene: Scene): number | null => {
   const { prevLogIndex, entries } = requestOf(scene);
-  const { log } = scene.was(scene.it);
+  const { log } = scene.was(scene.subject);
   const at = entries.findIndex(({ term }, i) => {
     const own = termIn(log, prevLogIndex + 1 + i);
     return own !== null && own !== term;
@@ -77,24 +85,24 @@ const conflictIn = (scene: Scene): number | null => {
 /** True if correct Raft must reject this request, because the previous entry is missing. */
 const hasToBeginEarlier = (scene: Scene, leader: string) => {
   const { leaderId, prevLogIndex, prevLogTerm } = requestOf(scene);
-  return leaderId === leader && termIn(scene.is(scene.it).log, prevLogIndex) !== prevLogTerm;
+  return leaderId === leader && termIn(scene.is(scene.subject).log, prevLogIndex) !== prevLogTerm;
 };
 
 /** The followers that just got the leader's last entry. */
 const sentNewest = (scene: Scene, leader: string) =>
   scene
     .sentBy(leader, '/append_entries')
-    .filter(({ request }) => isSame(request.entries.at(-1), scene.is(leader).log.last()));
+    .filter(({ request }) => isSameEntry(request.entries.at(-1), scene.is(leader).log.last()));
 
 /** The followers that have not been sent the leader's newest entry, if all of them must first confirm earlier ones. */
-const kept = (scene: Scene): readonly string[] | null => {
-  const { it, was } = scene;
-  const { sent = {}, nextIndex = {} } = was(it).leadership ?? {};
-  const receivers = sentNewest(scene, it).map(({ to }) => to);
-  const others = scene.others(it).filter((id) => !receivers.includes(id));
-  const owes = (id: string) =>
-    Math.max(sent[id]?.upTo ?? 0, was(it).log.start) >= (nextIndex[id] ?? Infinity);
-  return others.every(owes) ? others : null;
+const deferredFollowers = (scene: Scene): readonly string[] | null => {
+  const { subject, was } = scene;
+  const { sent = {}, nextIndex = {} } = was(subject).leadership ?? {};
+  const receivers = sentNewest(scene, subject).map(({ to }) => to);
+  const others = scene.others(subject).filter((id) => !receivers.includes(id));
+  const hasUnconfirmedEntries = (id: string) =>
+    Math.max(sent[id]?.upTo ?? 0, was(subject).log.start) >= (nextIndex[id] ?? Infinity);
+  return others.every(hasUnconfirmedEntries) ? others : null;
 };
 
 /** Uncommitted entries with this command and this number of known copies. */
@@ -104,56 +112,58 @@ const withheldBy = (scene: Scene, leader: string, command: string, copies: numbe
     .slice(commitIndex + 1, log.length)
     .filter(
       (entry, i) =>
-        isShort(entry.command, command) && confirmed(scene, leader, commitIndex + 1 + i) === copies,
+        isShortFormOf(entry.command, command) &&
+        countKnownCopies(scene, leader, commitIndex + 1 + i) === copies,
     );
 };
 
 /** The number of servers known to have the entry at an index, including the leader. */
-export const confirmed = ({ is, holders }: Scene, leader: string, index: number) =>
-  tallies(configurationIn(is(leader)), holders(leader, index)).at(-1)?.[0] ?? 0;
+export const countKnownCopies = ({ is, holders }: Scene, leader: string, index: number) =>
+  countPerVoterSet(configurationIn(is(leader)), holders(leader, index)).at(-1)?.[0] ?? 0;
 
 /** Whether a leader knows of a majority for an entry, for each configuration that it had during the event. */
-const quorums = ({ it, configurations, holders }: Scene, index: number) =>
-  configurations(it).map((one) => isQuorum(one, holders(it, index)));
+const hasQuorumPerConfiguration = ({ subject, configurations, holders }: Scene, index: number) =>
+  configurations(subject).map((one) => isQuorum(one, holders(subject, index)));
 
 /** Claims about AppendEntries, logs and commitment (§5.3, §5.4.2). */
-export const replication: readonly Claim[] = [
+export const replicationClaims: readonly Claim[] = [
   // The follower
   claim(
     'append-term-over',
     (scene, { node, leader, term }) =>
-      hasAnswered(scene, node, leader, false) &&
+      hasReplied(scene, node, leader, false) &&
       requestOf(scene).term === term &&
       scene.was(node).currentTerm > term,
   ),
   claim('says-its-term', (scene, { node, currentTerm: term }) => {
-    const taken = scene.taken('/append_entries', 'request');
-    const answered = scene.after.exchanges.find(({ id }) => id === taken?.id);
+    const received = scene.received('/append_entries', 'request');
+    const exchange = scene.after.exchanges.find(({ id }) => id === received?.id);
     return (
       scene.is(node).currentTerm === term &&
-      (taken?.abandoned === true ||
-        (answered?.path === '/append_entries' && answered.reply?.body?.term === term))
+      (received?.abandoned === true ||
+        (exchange?.path === '/append_entries' && exchange.reply?.body?.term === term))
     );
   }),
   claim(
     'no-entry-there',
     (scene, { node, prevLogIndex: index }) =>
-      hasAnswered(scene, node, requestOf(scene).leaderId, false) &&
+      hasReplied(scene, node, requestOf(scene).leaderId, false) &&
       requestOf(scene).prevLogIndex === index &&
       entryIn(scene.is(node).log, index) === undefined,
   ),
   claim(
     'last-index-so-earlier',
     (scene, { lastLogIndex: last, leader }) =>
-      scene.is(scene.it).log.length === last && last > 0 && hasToBeginEarlier(scene, leader),
+      scene.is(scene.subject).log.length === last && last > 0 && hasToBeginEarlier(scene, leader),
   ),
   claim(
     'log-empty-so-earlier',
-    (scene, { leader }) => scene.is(scene.it).log.length === 0 && hasToBeginEarlier(scene, leader),
+    (scene, { leader }) =>
+      scene.is(scene.subject).log.length === 0 && hasToBeginEarlier(scene, leader),
   ),
   claim('so-earlier', (scene, { leader }) => hasToBeginEarlier(scene, leader)),
   claim('tells-conflict', (scene, { leader, ownTerm, conflictIndex: first }) => {
-    const { log } = scene.is(scene.it);
+    const { log } = scene.is(scene.subject);
     const { prevLogIndex: last } = requestOf(scene);
     const terms = Array.from({ length: last - first + 1 }, (_, i) => termIn(log, first + i));
     return (
@@ -165,7 +175,7 @@ export const replication: readonly Claim[] = [
   claim(
     'other-term-there',
     (scene, { node, prevLogIndex: index, ownTerm: own, prevLogTerm: its }) =>
-      hasAnswered(scene, node, requestOf(scene).leaderId, false) &&
+      hasReplied(scene, node, requestOf(scene).leaderId, false) &&
       requestOf(scene).prevLogIndex === index &&
       termIn(scene.was(node).log, index) === own &&
       leadersTerm(scene, index) === its &&
@@ -182,24 +192,24 @@ export const replication: readonly Claim[] = [
   claim(
     'conflict',
     (scene, { from: index, ownTerm: own, leaderTerm: its }) =>
-      termIn(scene.was(scene.it).log, index) === own &&
+      termIn(scene.was(scene.subject).log, index) === own &&
       leadersTerm(scene, index) === its &&
       own !== its,
   ),
   claim('leader-log-wins', (scene, { from }) => {
     const { prevLogIndex, entries } = requestOf(scene);
-    const { log } = scene.is(scene.it);
-    return agree(log, leadersLog(scene), from, prevLogIndex + entries.length);
+    const { log } = scene.is(scene.subject);
+    return logsAgree(log, leadersLog(scene), from, prevLogIndex + entries.length);
   }),
   claim('no-conflict-wrong', (scene) => conflictIn(scene) === null),
   claim('tail-kept-wrong', (scene, { from: first, to: last }) => {
     const conflict = conflictIn(scene);
-    return conflict !== null && conflict <= first && last < scene.was(scene.it).log.length;
+    return conflict !== null && conflict <= first && last < scene.was(scene.subject).log.length;
   }),
   claim(
     'accepts-heartbeat',
     (scene, { node, leader }) =>
-      hasAnswered(scene, node, leader, true) && requestOf(scene).entries.length === 0,
+      hasReplied(scene, node, leader, true) && requestOf(scene).entries.length === 0,
   ),
   claim('nothing-to-compare', (scene) => requestOf(scene).prevLogIndex === 0),
   claim(
@@ -207,13 +217,13 @@ export const replication: readonly Claim[] = [
     (scene, { prevLogIndex: index }) =>
       requestOf(scene).prevLogIndex === index &&
       index > 0 &&
-      termIn(scene.was(scene.it).log, index) === leadersTerm(scene, index),
+      termIn(scene.was(scene.subject).log, index) === leadersTerm(scene, index),
   ),
   claim(
     'no-match-wrong',
     (scene, { prevLogIndex: index }) =>
       requestOf(scene).prevLogIndex === index &&
-      termIn(scene.was(scene.it).log, index) !== requestOf(scene).prevLogTerm,
+      termIn(scene.was(scene.subject).log, index) !== requestOf(scene).prevLogTerm,
   ),
   claim('has-already', (scene, { node, range, entries: count }) => {
     const { first, last } = range.values;
@@ -228,10 +238,10 @@ export const replication: readonly Claim[] = [
   }),
   claim('nothing-new', (scene) => {
     const { prevLogIndex, entries } = requestOf(scene);
-    const { was, is, it } = scene;
+    const { was, is, subject } = scene;
     return (
-      is(it).log.length <= was(it).log.length &&
-      agree(was(it).log, is(it).log, prevLogIndex + 1, prevLogIndex + entries.length)
+      is(subject).log.length <= was(subject).log.length &&
+      logsAgree(was(subject).log, is(subject).log, prevLogIndex + 1, prevLogIndex + entries.length)
     );
   }),
   claim(
@@ -248,7 +258,7 @@ export const replication: readonly Claim[] = [
   ),
   claim('stored-already-wrong', (scene) => {
     const { prevLogIndex, entries } = requestOf(scene);
-    return scene.is(scene.it).log.length > prevLogIndex + entries.length;
+    return scene.is(scene.subject).log.length > prevLogIndex + entries.length;
   }),
 
   // The leader
@@ -261,7 +271,9 @@ export const replication: readonly Claim[] = [
   claim('stores-command', ({ is, was }, { node, command, index }) => {
     const entry = entryIn(is(node).log, index);
     return (
-      index === was(node).log.length + 1 && entry !== undefined && isShort(entry.command, command)
+      index === was(node).log.length + 1 &&
+      entry !== undefined &&
+      isShortFormOf(entry.command, command)
     );
   }),
   claim(
@@ -282,19 +294,24 @@ export const replication: readonly Claim[] = [
   ),
   claim(
     'appends-alone',
-    (scene) => scene.is(scene.it).leadership !== null && scene.others(scene.it).length === 0,
+    (scene) =>
+      scene.is(scene.subject).leadership !== null && scene.others(scene.subject).length === 0,
   ),
   claim(
     'appends-and-sends',
     (scene) =>
-      scene.others(scene.it).length > 0 &&
-      sentNewest(scene, scene.it).length === scene.others(scene.it).length,
+      scene.others(scene.subject).length > 0 &&
+      sentNewest(scene, scene.subject).length === scene.others(scene.subject).length,
   ),
-  claim('appends', (scene) => scene.is(scene.it).leadership !== null),
-  claim('waits-for-all', (scene) => kept(scene)?.length === scene.others(scene.it).length),
+  claim('appends', (scene) => scene.is(scene.subject).leadership !== null),
+  claim(
+    'waits-for-all',
+    (scene) => deferredFollowers(scene)?.length === scene.others(scene.subject).length,
+  ),
   claim(
     'waits-for-some',
-    (scene, { left }) => kept(scene)?.length === left && left < scene.others(scene.it).length,
+    (scene, { left }) =>
+      deferredFollowers(scene)?.length === left && left < scene.others(scene.subject).length,
   ),
   claim(
     'hears-from',
@@ -308,20 +325,20 @@ export const replication: readonly Claim[] = [
       (was(node).leadership?.matchIndex[follower] ?? 0) < index,
   ),
   claim('follower-said-so', (scene, { follower, node: leader }) => {
-    const heard = scene.taken('/append_entries', 'reply');
-    return heard?.from === leader && heard.to === follower && heard.reply.success;
+    const response = scene.received('/append_entries', 'reply');
+    return response?.from === leader && response.to === follower && response.reply.success;
   }),
   claim('refused-wrong', (scene, { follower, node: leader }) => {
-    const heard = scene.taken('/append_entries', 'reply');
-    return heard?.from === leader && heard.to === follower && !heard.reply.success;
+    const response = scene.received('/append_entries', 'reply');
+    return response?.from === leader && response.to === follower && !response.reply.success;
   }),
   claim('older-reply-wrong', (scene) => {
-    const heard = scene.taken('/append_entries', 'reply');
-    return heard !== null && heard.request.term < scene.was(scene.it).currentTerm;
+    const response = scene.received('/append_entries', 'reply');
+    return response !== null && response.request.term < scene.was(scene.subject).currentTerm;
   }),
   claim('vouches-for-less-wrong', (scene, { vouched: index }) => {
-    const heard = scene.taken('/append_entries', 'reply');
-    return heard?.request.prevLogIndex === index - (heard?.request.entries.length ?? 0);
+    const response = scene.received('/append_entries', 'reply');
+    return response?.request.prevLogIndex === index - (response?.request.entries.length ?? 0);
   }),
   claim(
     'does-not-commit',
@@ -342,9 +359,11 @@ export const replication: readonly Claim[] = [
       to < from,
   ),
   claim('refused-from', (scene, { follower, before: index }) => {
-    const heard = scene.taken('/append_entries', 'reply');
+    const response = scene.received('/append_entries', 'reply');
     return (
-      heard?.to === follower && !heard.reply.success && heard.request.prevLogIndex === index - 1
+      response?.to === follower &&
+      !response.reply.success &&
+      response.request.prevLogIndex === index - 1
     );
   }),
   claim('gets-from', (scene, { nextIndex: index, node: leader, follower }) => {
@@ -359,7 +378,7 @@ export const replication: readonly Claim[] = [
     (scene, { node, to: index, copies, clusterSize: size }) =>
       scene.was(node).commitIndex === index - 1 &&
       scene.is(node).commitIndex === index &&
-      confirmed(scene, node, index) === copies &&
+      countKnownCopies(scene, node, index) === copies &&
       scene.after.servers.length === size,
   ),
   claim(
@@ -371,16 +390,16 @@ export const replication: readonly Claim[] = [
     (scene, { node, to: index, copies, clusterSize: size }) =>
       scene.was(node).commitIndex < index - 1 &&
       scene.is(node).commitIndex === index &&
-      confirmed(scene, node, index) === copies &&
+      countKnownCopies(scene, node, index) === copies &&
       scene.after.servers.length === size,
   ),
   claim(
     'majority-of-own-term',
     (scene, { node, to }) =>
       termIn(scene.is(node).log, to) === scene.is(node).currentTerm &&
-      quorums(scene, to).includes(true),
+      hasQuorumPerConfiguration(scene, to).includes(true),
   ),
-  claim('applied', ({ it, is }) => is(it).lastApplied === is(it).commitIndex),
+  claim('applied', ({ subject, is }) => is(subject).lastApplied === is(subject).commitIndex),
   claim(
     'commits-earlier',
     ({ hasCommitted }, { node, to, count, range: { values } }) =>
@@ -388,11 +407,13 @@ export const replication: readonly Claim[] = [
       values.last === to - 1 &&
       count === to - values.first,
   ),
-  claim('earlier-term-wrong', ({ it, is }) => {
-    const term = termIn(is(it).log, is(it).commitIndex);
-    return term !== null && term < is(it).currentTerm;
+  claim('earlier-term-wrong', ({ subject, is }) => {
+    const term = termIn(is(subject).log, is(subject).commitIndex);
+    return term !== null && term < is(subject).currentTerm;
   }),
-  claim('too-few-copies-wrong', (scene, { to }) => quorums(scene, to).includes(false)),
+  claim('too-few-copies-wrong', (scene, { to }) =>
+    hasQuorumPerConfiguration(scene, to).includes(false),
+  ),
   claim(
     'learns-commit',
     (
@@ -415,14 +436,14 @@ export const replication: readonly Claim[] = [
   claim(
     'applies-up-to',
     (scene, { to: index }) =>
-      scene.was(scene.it).lastApplied < index && scene.is(scene.it).lastApplied === index,
+      scene.was(scene.subject).lastApplied < index && scene.is(scene.subject).lastApplied === index,
   ),
   claim('commits-beyond-wrong', (scene, { leaderCommit: commitIndex, vouched }) => {
     const { leaderCommit, prevLogIndex, entries } = requestOf(scene);
     return (
       leaderCommit === commitIndex &&
       prevLogIndex + entries.length === vouched &&
-      scene.is(scene.it).commitIndex > vouched
+      scene.is(scene.subject).commitIndex > vouched
     );
   }),
   claim('applies', (scene, { node, range }) =>

@@ -1,38 +1,39 @@
 import { appliedSince } from '../applied.js';
 import { endedCalls, newCall } from '../calls.js';
 import type { Claim } from '../claims.js';
-import { agree, entryIn, termIn } from '../paper.js';
-import { claim, done } from '../said.js';
+import { logsAgree, entryIn, termIn } from '../paper.js';
+import { claim, claimsByUserOrNot } from '../said.js';
 import type { Scene } from '../scene.js';
-import { isShort } from './replication.js';
+import { isShortFormOf } from './replication.js';
 
-export const offered = (scene: Scene) => scene.taken('/install_snapshot', 'request')?.request;
+export const snapshotRequest = (scene: Scene) =>
+  scene.received('/install_snapshot', 'request')?.request;
 
 type Offer = Readonly<Record<'node' | 'leader', string> & Record<'lastIncludedIndex', number>>;
 
 const isOffered = (scene: Scene, { node, leader, lastIncludedIndex }: Offer) =>
   scene.actor === node &&
-  offered(scene)?.leaderId === leader &&
-  offered(scene)?.lastIncludedIndex === lastIncludedIndex;
+  snapshotRequest(scene)?.leaderId === leader &&
+  snapshotRequest(scene)?.lastIncludedIndex === lastIncludedIndex;
 
 /** Figure 13, rule 6. */
-export const hadLast = (scene: Scene) =>
-  termIn(scene.was(scene.actor).log, offered(scene)?.lastIncludedIndex ?? NaN) ===
-  offered(scene)?.lastIncludedTerm;
+export const hadLastIncludedEntry = (scene: Scene) =>
+  termIn(scene.was(scene.actor).log, snapshotRequest(scene)?.lastIncludedIndex ?? NaN) ===
+  snapshotRequest(scene)?.lastIncludedTerm;
 
-const entriesOf = ({ is, it }: Scene) => [...is(it).log].length;
+const entryCount = ({ is, subject }: Scene) => [...is(subject).log].length;
 
 const isNumbered = (
   { is }: Scene,
-  f: Readonly<Record<'node' | 'client', string> & Record<'index' | 'sequence', number>>,
+  values: Readonly<Record<'node' | 'client', string> & Record<'index' | 'sequence', number>>,
 ) => {
-  const { client, sequence } = entryIn(is(f.node).log, f.index)?.session ?? {};
-  return client === f.client && sequence === f.sequence;
+  const { client, sequence } = entryIn(is(values.node).log, values.index)?.session ?? {};
+  return client === values.client && sequence === values.sequence;
 };
 
 /** Claims about snapshots (§7) and client sessions (D§6.3). */
-export const snapshots: readonly Claim[] = [
-  ...done(
+export const snapshotClaims: readonly Claim[] = [
+  ...claimsByUserOrNot(
     'you-compact',
     'is-to-compact',
     (scene, { node, index }) =>
@@ -45,19 +46,20 @@ export const snapshots: readonly Claim[] = [
   ),
   claim(
     'snapshot-holds',
-    ({ was, is }, f) =>
-      is(f.node).log.start === f.lastIncludedIndex &&
-      termIn(was(f.node).log, f.lastIncludedIndex) === f.lastIncludedTerm,
+    ({ was, is }, values) =>
+      is(values.node).log.start === values.lastIncludedIndex &&
+      termIn(was(values.node).log, values.lastIncludedIndex) === values.lastIncludedTerm,
   ),
   claim(
     'compacts-alone',
     ({ before, after, input }) => input === null && before.nextExchangeId === after.nextExchangeId,
   ),
-  claim('sends-snapshot', (scene, f) =>
+  claim('sends-snapshot', (scene, values) =>
     scene
-      .sentBy(f.node, '/install_snapshot')
+      .sentBy(values.node, '/install_snapshot')
       .some(
-        ({ to, request }) => to === f.follower && request.lastIncludedIndex === f.lastIncludedIndex,
+        ({ to, request }) =>
+          to === values.follower && request.lastIncludedIndex === values.lastIncludedIndex,
       ),
   ),
   claim(
@@ -68,95 +70,109 @@ export const snapshots: readonly Claim[] = [
   claim(
     'sent-snapshot',
     (scene, { node, leader }) =>
-      offered(scene)?.leaderId === leader && offered(scene)?.term === scene.is(node).currentTerm,
+      snapshotRequest(scene)?.leaderId === leader &&
+      snapshotRequest(scene)?.term === scene.is(node).currentTerm,
   ),
   claim(
     'snapshot-term-over',
-    (scene, f) =>
-      isOffered(scene, f) &&
-      offered(scene)?.term === f.term &&
-      f.term < scene.was(f.node).currentTerm,
+    (scene, values) =>
+      isOffered(scene, values) &&
+      snapshotRequest(scene)?.term === values.term &&
+      values.term < scene.was(values.node).currentTerm,
   ),
   claim(
     'ignores-snapshot',
-    (scene, f) =>
-      isOffered(scene, f) && scene.is(f.node).log.snapshot === scene.was(f.node).log.snapshot,
+    (scene, values) =>
+      isOffered(scene, values) &&
+      scene.is(values.node).log.snapshot === scene.was(values.node).log.snapshot,
   ),
   claim(
     'snapshot-is-old',
-    ({ was }, f) =>
-      was(f.node).commitIndex === f.commitIndex && f.lastIncludedIndex <= f.commitIndex,
+    ({ was }, values) =>
+      was(values.node).commitIndex === values.commitIndex &&
+      values.lastIncludedIndex <= values.commitIndex,
   ),
   claim(
     'snapshot-new-wrong',
-    ({ was }, f) =>
-      was(f.node).commitIndex === f.commitIndex && f.lastIncludedIndex > f.commitIndex,
+    ({ was }, values) =>
+      was(values.node).commitIndex === values.commitIndex &&
+      values.lastIncludedIndex > values.commitIndex,
   ),
   claim(
     'installs-snapshot',
-    (scene, f) => isOffered(scene, f) && scene.is(f.node).log.start === f.lastIncludedIndex,
+    (scene, values) =>
+      isOffered(scene, values) && scene.is(values.node).log.start === values.lastIncludedIndex,
   ),
   claim(
     'loses-log-to-snapshot',
-    (scene, f) =>
-      scene.is(f.node).log.length === f.lastIncludedIndex &&
-      scene.was(f.node).log.length >= f.lastIncludedIndex,
+    (scene, values) =>
+      scene.is(values.node).log.length === values.lastIncludedIndex &&
+      scene.was(values.node).log.length >= values.lastIncludedIndex,
   ),
   claim(
     'keeps-newer',
     (scene, { node, kept }) =>
-      hadLast(scene) &&
-      entriesOf(scene) === kept &&
-      agree(scene.was(node).log, scene.is(node).log, 1, scene.was(node).log.length),
+      hadLastIncludedEntry(scene) &&
+      entryCount(scene) === kept &&
+      logsAgree(scene.was(node).log, scene.is(node).log, 1, scene.was(node).log.length),
   ),
-  claim('replaces-log', (scene) => entriesOf(scene) === 0),
+  claim('replaces-log', (scene) => entryCount(scene) === 0),
   claim('takes-state', (scene, { node }) => {
     const { machine, sessions } = scene.processIs(node);
-    return JSON.stringify({ machine, sessions }) === JSON.stringify(offered(scene)?.data);
+    return JSON.stringify({ machine, sessions }) === JSON.stringify(snapshotRequest(scene)?.data);
   }),
-  claim('snapshot-old-wrong', ({ was }, f) => f.lastIncludedIndex <= was(f.node).commitIndex),
-  claim('snapshot-tail-kept-wrong', (scene) => !hadLast(scene) && entriesOf(scene) > 0),
+  claim(
+    'snapshot-old-wrong',
+    ({ was }, values) => values.lastIncludedIndex <= was(values.node).commitIndex,
+  ),
+  claim(
+    'snapshot-tail-kept-wrong',
+    (scene) => !hadLastIncludedEntry(scene) && entryCount(scene) > 0,
+  ),
   claim(
     'snapshot-tail-deleted-wrong',
-    (scene, { node }) => hadLast(scene) && scene.is(node).log.length < scene.was(node).log.length,
+    (scene, { node }) =>
+      hadLastIncludedEntry(scene) && scene.is(node).log.length < scene.was(node).log.length,
   ),
   claim(
     'confirms-snapshot',
-    (scene, { follower }) => scene.taken('/install_snapshot', 'reply')?.to === follower,
+    (scene, { follower }) => scene.received('/install_snapshot', 'reply')?.to === follower,
   ),
   claim('stores-nothing', ({ was, is }, { node }) =>
-    agree(was(node).log, is(node).log, 1, is(node).log.length),
+    logsAgree(was(node).log, is(node).log, 1, is(node).log.length),
   ),
   claim('snapshot-matches', (scene, { node, prevLogIndex }) => {
     const { log } = scene.was(node);
     return (
       log.start === prevLogIndex &&
-      termIn(log, log.start) === scene.taken('/append_entries', 'request')?.request.prevLogTerm
+      termIn(log, log.start) === scene.received('/append_entries', 'request')?.request.prevLogTerm
     );
   }),
   claim(
     'snapshot-covers',
-    ({ was }, f) => was(f.node).log.start === f.snapshot && f.prevLogIndex < f.snapshot,
+    ({ was }, values) =>
+      was(values.node).log.start === values.snapshot && values.prevLogIndex < values.snapshot,
   ),
   claim(
     'disk-with-snapshot',
-    (scene, f) =>
-      scene.is(f.node).currentTerm === f.term &&
-      scene.is(f.node).log.start === f.snapshot &&
-      entriesOf(scene) === f.entries,
+    (scene, values) =>
+      scene.is(values.node).currentTerm === values.term &&
+      scene.is(values.node).log.start === values.snapshot &&
+      entryCount(scene) === values.entries,
   ),
   claim(
     'finds-snapshot',
-    (scene, f) => scene.is(f.node).commitIndex === f.snapshot && entriesOf(scene) === f.entries,
+    (scene, values) =>
+      scene.is(values.node).commitIndex === values.snapshot && entryCount(scene) === values.entries,
   ),
 
-  claim('sends-numbered', (scene, f) => {
+  claim('sends-numbered', (scene, values) => {
     const { client, sequence, command } = scene.command('request') ?? {};
     return (
-      newCall(scene)?.node === f.node &&
-      command === f.command &&
-      client === f.client &&
-      sequence === f.sequence
+      newCall(scene)?.node === values.node &&
+      command === values.command &&
+      client === values.client &&
+      sequence === values.sequence
     );
   }),
   claim(
@@ -169,21 +185,22 @@ export const snapshots: readonly Claim[] = [
     'skips-command',
     ({ before, after, is }, { node, index, command }) =>
       index <= is(node).lastApplied &&
-      isShort(is(node).log.at(index).command, command) &&
+      isShortFormOf(is(node).log.at(index).command, command) &&
       appliedSince(before, after).every((one) => one.index !== index),
   ),
   claim(
     'executed-before',
-    (scene, f) =>
-      isNumbered(scene, f) &&
-      f.first !== f.index &&
-      (f.first <= scene.is(f.node).log.start || isNumbered(scene, { ...f, index: f.first })),
+    (scene, values) =>
+      isNumbered(scene, values) &&
+      values.first !== values.index &&
+      (values.first <= scene.is(values.node).log.start ||
+        isNumbered(scene, { ...values, index: values.first })),
   ),
   claim(
     'has-other-number',
-    (scene, f) =>
-      isNumbered(scene, f) &&
-      (scene.processIs(f.node).sessions[f.client]?.sequence ?? 0) > f.sequence,
+    (scene, values) =>
+      isNumbered(scene, values) &&
+      (scene.processIs(values.node).sessions[values.client]?.sequence ?? 0) > values.sequence,
   ),
   claim('answers-old-sequence', (scene, { node }) =>
     endedCalls(scene).some((call) => call.node === node),

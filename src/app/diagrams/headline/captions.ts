@@ -1,35 +1,40 @@
-import { situationOf } from '../../../teaching/explain/situation.js';
-import type { Action } from '../../../core/history/run-source.js';
-import { headlineOf } from '../../../core/history/fact-priority.js';
+import { classifySituation } from '../../../teaching/explain/situation.js';
+import type { UserAction } from '../../../core/history/run-source.js';
+import { mostImportantFact } from '../../../core/history/fact-priority.js';
 import type { Moment } from '../../../core/history/moment.js';
-import type { Messages } from '../../../i18n/en/messages.js';
+import type { Words } from '../../../i18n/en/messages.js';
 import type { Fact } from '../../../core/simulation/facts.js';
-import { outlook, type Coming } from '../../store/upcoming-events.js';
+import { upcomingEvents, type UpcomingEvent } from '../../store/upcoming-events.js';
 import type { Raftarium } from '../../store/store.js';
-import { freshIn, stillHolds, urgencyOf } from './fresh.js';
-import { sentencesOf } from './headline-text.js';
-import { newsOf, sayingAt, sayingOf, type Saying } from './paused-headline.js';
+import { topRecentFacts, isFactStillCurrent, captionPriorityOf } from './fresh.js';
+import { splitSentences } from './headline-text.js';
+import {
+  notableFactsOf,
+  pausedHeadline,
+  headlineForMoment,
+  type HeadlineContent,
+} from './paused-headline.js';
 
 /** Real time for noticing a caption, for reading a word, and at least for a caption, in ms. */
-const [NOTICED, PER_WORD, LEAST] = [200, 250, 1500];
+const [NOTICE_MS, MS_PER_WORD, MIN_CAPTION_MS] = [200, 250, 1500];
 /** At higher speeds, captions change faster, because too much happens in the meantime. In simulated ms per real ms. */
-const READABLE = 1 / 5;
+const MAX_READABLE_SPEED = 1 / 5;
 /** Time for which an important event can wait for its caption, in real ms. */
-const PATIENCE = 1000;
+const MAX_CAPTION_DELAY_MS = 1000;
 /** Minimum priority of an event for which the explanation of the one before is shortened. */
-const IMPORTANT = 7;
+const MIN_IMPORTANT_PRIORITY = 7;
 
 /** A caption of a playing run, which stays until it can be read. */
-interface Told {
-  readonly saying: Saying;
+interface ShownCaption {
+  readonly content: HeadlineContent;
   /** Empty if the caption describes the situation. */
   readonly facts: readonly Fact[];
   /** The moment at which the user paused. */
   readonly pausedAt?: Moment;
-  readonly words: Messages;
+  readonly words: Words;
   readonly branch: number;
   /** The user's last action. The next one has its caption at once. */
-  readonly action: Action | undefined;
+  readonly action: UserAction | undefined;
   /** Events up to this number have been considered for a caption. */
   readonly events: number;
   /** The time of the run at which it has been read at this speed, in ms. */
@@ -37,73 +42,84 @@ interface Told {
   readonly speed: number;
 }
 
-const toldOf = new WeakMap<Raftarium, Told>();
+const shownCaptions = new WeakMap<Raftarium, ShownCaption>();
 
 /**
  * The headline: the last event while the run is paused. While it plays, a caption stays until it can be read, less
  * important events pass without one, and an explanation is only as long as there is time for it.
  */
-export function captionOf(raftarium: Raftarium, words: Messages): Saying {
+export function pacedHeadline(raftarium: Raftarium, words: Words): HeadlineContent {
   const state = raftarium.store.getState();
   const { playing, branch, speed } = state;
   if (!playing) {
-    const kept = keptIn(raftarium);
-    return kept === null ? sayingAt(state, words) : sayingOf(state.moment, words, kept);
+    const pausedFacts = pausedCaptionFacts(raftarium);
+    return pausedFacts === null
+      ? pausedHeadline(state, words)
+      : headlineForMoment(state.moment, words, pausedFacts);
   }
   // The same moment as in the rest of the frame.
-  const here = raftarium.visible();
-  const { moment } = here;
+  const playhead = raftarium.visiblePlayhead();
+  const { moment } = playhead;
   const { events } = moment.world;
   const { actions } = branch;
-  const last = toldOf.get(raftarium);
-  const isAnswer = last !== undefined && last.action !== actions.at(-1);
+  const last = shownCaptions.get(raftarium);
+  const followsUserAction = last !== undefined && last.action !== actions.at(-1);
   const isCurrent = last?.words === words && last.branch === branch.id && last.events <= events;
-  if (isCurrent && !isAnswer && last.speed === speed && here.time < last.until) return last.saying;
-  const news = isAnswer
+  if (isCurrent && !followsUserAction && last.speed === speed && playhead.time < last.until)
+    return last.content;
+  const newFacts = followsUserAction
     ? moment.world.event.facts
-    : freshIn(moment, Math.min(speed, READABLE), isCurrent ? last.events : events - 1);
+    : topRecentFacts(
+        moment,
+        Math.min(speed, MAX_READABLE_SPEED),
+        isCurrent ? last.events : events - 1,
+      );
   // A split vote is not an event, but says more than the votes that led to it.
   const isSplit =
-    headlineOf(news)?.kind.startsWith('vote-') === true &&
-    situationOf(moment.world).kind === 'split';
-  const facts = isSplit && !isAnswer ? [] : news;
-  const weight = isAnswer ? Infinity : Math.max(0, ...news.map(urgencyOf));
-  const whole = sayingOf(moment, words, facts);
+    mostImportantFact(newFacts)?.kind.startsWith('vote-') === true &&
+    classifySituation(moment.world).kind === 'split';
+  const facts = isSplit && !followsUserAction ? [] : newFacts;
+  const priority = followsUserAction ? Infinity : Math.max(0, ...newFacts.map(captionPriorityOf));
+  const fullContent = headlineForMoment(moment, words, facts);
   // At high speeds, the next frame comes after the more important event, so no caption can wait for it.
-  const waits = isCurrent && speed <= READABLE;
-  const told =
-    readable(raftarium, whole, weight) ??
+  const canWait = isCurrent && speed <= MAX_READABLE_SPEED;
+  const caption =
+    trimToReadingTime(raftarium, fullContent, priority) ??
     // The first caption cannot wait, so it falls back to the short description of the situation.
-    (waits ? null : readable(raftarium, sayingOf(moment, words, []), Infinity));
+    (canWait ? null : trimToReadingTime(raftarium, headlineForMoment(moment, words, []), Infinity));
   // An event passes without a caption if a more important one comes before it could be read.
-  if (told === null) return waits ? last.saying : sayingOf(moment, words);
-  toldOf.set(raftarium, {
-    ...told,
-    facts: told.saying.title === whole.title ? facts : [],
+  if (caption === null) return canWait ? last.content : headlineForMoment(moment, words);
+  shownCaptions.set(raftarium, {
+    ...caption,
+    facts: caption.content.title === fullContent.title ? facts : [],
     words,
     branch: branch.id,
     action: actions.at(-1),
     speed,
     events,
   });
-  return told.saying;
+  return caption.content;
 }
 
 /**
  * The facts of the caption at which the user paused, so that it can be explained in full. Null after a step, if the
  * last event has its own headline, or if the caption is outdated.
  */
-export function keptIn(raftarium: Raftarium): readonly Fact[] | null {
-  const { moment } = raftarium.visible();
-  const told = toldOf.get(raftarium);
-  if (told === undefined) return null;
-  const { pausedAt = moment, facts } = told;
-  const fact = headlineOf(facts);
-  if (pausedAt !== moment || newsOf(moment).length > 0 || (fact && !stillHolds(moment, fact))) {
-    toldOf.delete(raftarium);
+export function pausedCaptionFacts(raftarium: Raftarium): readonly Fact[] | null {
+  const { moment } = raftarium.visiblePlayhead();
+  const caption = shownCaptions.get(raftarium);
+  if (caption === undefined) return null;
+  const { pausedAt = moment, facts } = caption;
+  const fact = mostImportantFact(facts);
+  if (
+    pausedAt !== moment ||
+    notableFactsOf(moment).length > 0 ||
+    (fact && !isFactStillCurrent(moment, fact))
+  ) {
+    shownCaptions.delete(raftarium);
     return null;
   }
-  toldOf.set(raftarium, { ...told, pausedAt });
+  shownCaptions.set(raftarium, { ...caption, pausedAt });
   return facts;
 }
 
@@ -111,44 +127,51 @@ export function keptIn(raftarium: Raftarium): readonly Fact[] | null {
  * The part of a headline that can be read before the next important event; null if there is not even time for its
  * title.
  */
-function readable(
+function trimToReadingTime(
   raftarium: Raftarium,
-  { title, why = '', section }: Saying,
-  weight: number,
-): Pick<Told, 'saying' | 'until'> | null {
+  { title, why = '', section }: HeadlineContent,
+  priority: number,
+): Pick<ShownCaption, 'content' | 'until'> | null {
   const { speed } = raftarium.store.getState();
-  const rate = Math.min(1, READABLE / speed);
-  const timeFor = (text: string) => wordsIn(text) * PER_WORD * rate;
-  const parts = section === undefined ? sentencesOf(why) : [...sentencesOf(why), section];
-  let read = Math.max(LEAST * rate, NOTICED * rate + timeFor(title));
-  const whole = parts.reduce((sum, part) => sum + timeFor(part), read);
-  const coming: Coming[] = [];
+  const rate = Math.min(1, MAX_READABLE_SPEED / speed);
+  const readingTimeOf = (text: string) => countWords(text) * MS_PER_WORD * rate;
+  const parts = section === undefined ? splitSentences(why) : [...splitSentences(why), section];
+  let readingMs = Math.max(MIN_CAPTION_MS * rate, NOTICE_MS * rate + readingTimeOf(title));
+  const fullReadingMs = parts.reduce((sum, part) => sum + readingTimeOf(part), readingMs);
+  const upcoming: UpcomingEvent[] = [];
   /** The real time until an important event, in ms. */
-  let free = Infinity;
-  for (const next of outlook(raftarium)) {
-    const { after, pauses, moment } = next;
-    const its = pauses ? Infinity : Math.max(...moment.world.event.facts.map(urgencyOf));
-    if (after < read - (pauses ? 0 : PATIENCE * rate) && its > weight) return null;
-    coming.push(next);
-    if (its >= IMPORTANT) free = Math.min(free, after);
-    if (after >= (free < Infinity ? read : whole)) break;
+  let availableMs = Infinity;
+  for (const next of upcomingEvents(raftarium)) {
+    const { delayMs, pauses, moment } = next;
+    const nextPriority = pauses
+      ? Infinity
+      : Math.max(...moment.world.event.facts.map(captionPriorityOf));
+    if (delayMs < readingMs - (pauses ? 0 : MAX_CAPTION_DELAY_MS * rate) && nextPriority > priority)
+      return null;
+    upcoming.push(next);
+    if (nextPriority >= MIN_IMPORTANT_PRIORITY) availableMs = Math.min(availableMs, delayMs);
+    if (delayMs >= (availableMs < Infinity ? readingMs : fullReadingMs)) break;
   }
-  let fitting = 0;
+  let fittingParts = 0;
   for (const part of parts) {
-    if (read + timeFor(part) > free) break;
-    read += timeFor(part);
-    fitting++;
+    if (readingMs + readingTimeOf(part) > availableMs) break;
+    readingMs += readingTimeOf(part);
+    fittingParts++;
   }
-  const saying = {
+  const content = {
     title,
-    why: sentencesOf(why).slice(0, fitting).join(''),
-    ...(section !== undefined && fitting === parts.length && { section }),
+    why: splitSentences(why).slice(0, fittingParts).join(''),
+    ...(section !== undefined && fittingParts === parts.length && { section }),
   };
-  const next = coming.find(({ after }) => after >= read);
-  return { saying, until: next?.timeAfter(read) ?? raftarium.visible().time + read * speed };
+  const next = upcoming.find(({ delayMs }) => delayMs >= readingMs);
+  return {
+    content,
+    until:
+      next?.simulatedTimeAfter(readingMs) ?? raftarium.visiblePlayhead().time + readingMs * speed,
+  };
 }
 
 /** Counts a word between spaces, or two Chinese characters. */
-function wordsIn(text: string): number {
+function countWords(text: string): number {
   return text.match(/\p{Script=Han}{1,2}|[^\s\p{Script=Han}]+/gu)?.length ?? 0;
 }

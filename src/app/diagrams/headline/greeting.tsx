@@ -1,31 +1,33 @@
-import { atWork } from '../../../teaching/explain/latest-write.js';
-import { greetingSayings } from '../../../i18n/describe/greeting.js';
-import { inWordsAll } from '../../../i18n/texts.js';
-import { leaderOf } from '../../../core/simulation/world.js';
-import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
-import { Said } from './headline-text.js';
-import { sayingOf } from './paused-headline.js';
+import { latestWriteStatus } from '../../../teaching/explain/latest-write.js';
+import { greetingPhrases } from '../../../i18n/describe/greeting.js';
+import { formatPhrases } from '../../../i18n/texts.js';
+import { findLeader } from '../../../core/simulation/world.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { HeadlineText } from './headline-text.js';
+import { headlineForMoment } from './paused-headline.js';
 
 /** Explains the purpose of Raft and the present state of the cluster to a newcomer. */
-export function Greeting() {
-  const words = useMessages();
+export function NewcomerGreeting() {
+  const words = useWords();
   const { title, now } = words.greeting;
-  const moment = useSlice((state) => state.moment);
-  const work = atWork(moment.world);
-  const say = (isBrief?: boolean) =>
-    work === null ? sayingOf(moment, words).title : inWordsAll(now, greetingSayings(work, isBrief));
+  const moment = useAppState((state) => state.moment);
+  const latestWrite = latestWriteStatus(moment.world);
+  const describe = (isBrief?: boolean) =>
+    latestWrite === null
+      ? headlineForMoment(moment, words).title
+      : formatPhrases(now, greetingPhrases(latestWrite, isBrief));
   return (
-    <Said title={title} why={say()} brief={say(true)}>
-      <CrashLeader />
-    </Said>
+    <HeadlineText title={title} why={describe()} brief={describe(true)}>
+      <CrashLeaderButton />
+    </HeadlineText>
   );
 }
 
 /** The first thing to try, for pages without a row of actions. */
-function CrashLeader() {
-  const { crash } = useMessages().greeting;
+function CrashLeaderButton() {
+  const { crash } = useWords().greeting;
   const { raftarium } = useApp();
-  const leader = useSlice((state) => leaderOf(state.moment.world)?.id);
+  const leader = useAppState((state) => findLeader(state.moment.world)?.id);
   if (leader === undefined) return null;
   return (
     <button

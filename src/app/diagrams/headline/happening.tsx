@@ -1,19 +1,19 @@
-import { useMessages, useSlice } from '../../ui/app-context.js';
-import { useCaption } from './use-caption.js';
-import { Said } from './headline-text.js';
-import { Why } from './why.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { useHeadlineContent } from './use-caption.js';
+import { HeadlineText } from './headline-text.js';
+import { WhyButton } from './why.js';
 
-export function Happening() {
-  const words = useMessages();
-  const unseen = useSlice((state) => state.stoppedUnseen);
-  const { title, why, section } = useCaption();
+export function CurrentEventHeadline() {
+  const words = useWords();
+  const pausedWhileHidden = useAppState((state) => state.pausedWhileHidden);
+  const { title, why, section } = useHeadlineContent();
   return (
-    <Said
+    <HeadlineText
       title={title}
-      why={unseen ? words.transport.hidden : why}
+      why={pausedWhileHidden ? words.playback.hidden : why}
       cite={section && words.sections(section)}
     >
-      <Why />
-    </Said>
+      <WhyButton />
+    </HeadlineText>
   );
 }

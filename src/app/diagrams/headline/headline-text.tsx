@@ -1,14 +1,14 @@
 import { useLayoutEffect, type ReactNode } from 'react';
-import { useAloud } from '../../ui/aloud.js';
-import { fit } from './fit.js';
+import { useAnnouncedRef } from '../../ui/aloud.js';
+import { fitHeadline } from './fit.js';
 
 /** A headline and its reason, in a space of fixed size. If they do not fit, whole sentences are left out. */
-export function Said({
+export function HeadlineText({
   title,
   why = '',
   brief,
   cite,
-  isAloud = false,
+  isAnnounced = false,
   children,
 }: {
   readonly title: string;
@@ -18,34 +18,34 @@ export function Said({
   /** The section of the paper. */
   readonly cite?: string | undefined;
   /** False for the run's own headlines, which are announced with their events. */
-  readonly isAloud?: boolean;
+  readonly isAnnounced?: boolean;
   /** Buttons that belong to the message. */
   readonly children?: ReactNode;
 }) {
-  const place = useAloud<HTMLDivElement>(isAloud);
+  const container = useAnnouncedRef<HTMLDivElement>(isAnnounced);
   useLayoutEffect(() => {
-    const element = place.current;
+    const element = container.current;
     if (element === null) return undefined;
-    const refit = () => fit(element);
+    const refit = () => fitHeadline(element);
     refit();
-    const sizes = new ResizeObserver(refit);
-    const words = new MutationObserver(refit);
+    const resizeObserver = new ResizeObserver(refit);
+    const mutationObserver = new MutationObserver(refit);
     const region = element.parentElement ?? element;
-    sizes.observe(region);
+    resizeObserver.observe(region);
     // A button beside the headline leaves it less room.
-    words.observe(region, { childList: true });
-    words.observe(element, { childList: true, characterData: true, subtree: true });
+    mutationObserver.observe(region, { childList: true });
+    mutationObserver.observe(element, { childList: true, characterData: true, subtree: true });
     return () => {
-      sizes.disconnect();
-      words.disconnect();
+      resizeObserver.disconnect();
+      mutationObserver.disconnect();
     };
-  }, [place]);
+  }, [container]);
   return (
-    <div className="headline" ref={place}>
+    <div className="headline" ref={container}>
       <h1>{title}</h1>
       <p className={brief === undefined ? undefined : 'has-brief'}>
         {brief !== undefined && <span className="brief">{brief}</span>}
-        {sentencesOf(why).map((sentence) => (
+        {splitSentences(why).map((sentence) => (
           <span key={sentence} className="part">
             {sentence}
           </span>
@@ -60,6 +60,6 @@ export function Said({
  * Splits a text into sentences with their trailing spaces, in either language. A section such as `§5.4.2` does not
  * end a sentence.
  */
-export function sentencesOf(text: string): readonly string[] {
+export function splitSentences(text: string): readonly string[] {
   return text.split(/(?<=[.?!]\s+)(?=\p{L})|(?<=[。？！])/u).filter((sentence) => sentence !== '');
 }

@@ -1,64 +1,65 @@
 import { Suspense } from 'react';
-import { isAside } from '../../store/detour.js';
-import { letterAt, remarkAt } from '../../store/view-actions.js';
-import { predictionOf, type State } from '../../store/state.js';
-import { AttachedNotice } from '../../features/attached/lazy.js';
-import { useIsSeen, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
-import { Greeting } from './greeting.js';
-import { Happening } from './happening.js';
-import { Speaker, type SpeakerName } from './headline-overrides.js';
-import { WayHome } from '../../features/presenter/lazy.js';
-import { MistakeMark } from './mistake-mark.js';
+import { isOnDetour } from '../../store/detour.js';
+import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js';
+import { predictionOf, type AppState } from '../../store/state.js';
+import { LiveActionErrorNotice } from '../../features/attached/lazy.js';
+import { useIsRecorded, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { NewcomerGreeting } from './greeting.js';
+import { CurrentEventHeadline } from './happening.js';
+import { HeadlineOverride, type HeadlineKind } from './headline-overrides.js';
+import { EndDetourButton } from '../../features/presenter/lazy.js';
+import { ActiveBugBadge } from './mistake-mark.js';
 
 /**
  * The headline: what is happening now, and why. Anything more urgent replaces it for a while, so nothing ever covers
  * anything else.
  */
-export function Sentence() {
-  const { label } = useMessages().headline;
-  const name = useSlice(speakerAt);
+export function HeadlineBar() {
+  const { label } = useWords().headline;
+  const name = useAppState(chooseHeadlineKind);
 
-  const isSeen = useIsSeen();
+  const isRecorded = useIsRecorded();
   return (
     <section className={`sentence by-${name}`} aria-label={label}>
-      <Suspense fallback={<Happening />}>
+      <Suspense fallback={<CurrentEventHeadline />}>
         {name === 'greeting' ? (
-          <Greeting />
-        ) : name === 'run' && !isSeen ? (
-          <Happening />
+          <NewcomerGreeting />
+        ) : name === 'run' && !isRecorded ? (
+          <CurrentEventHeadline />
         ) : (
-          <Speaker name={name} />
+          <HeadlineOverride name={name} />
         )}
       </Suspense>
-      <Suspense>{useWatched() && <AttachedNotice />}</Suspense>
-      <Suspense>{useSlice(isAside) && <WayHome />}</Suspense>
-      <Suspense>{useSlice(isChanged) && <MistakeMark />}</Suspense>
+      <Suspense>{useIsLive() && <LiveActionErrorNotice />}</Suspense>
+      <Suspense>{useAppState(isOnDetour) && <EndDetourButton />}</Suspense>
+      <Suspense>{useAppState(hasAlteredRules) && <ActiveBugBadge />}</Suspense>
     </section>
   );
 }
 
 /** True if any node departs from correct Raft. */
-const isChanged = ({ moment: { world } }: State) =>
+const hasAlteredRules = ({ moment: { world } }: AppState) =>
   world.preset === 'memory-only' ||
   Object.keys({ ...world.oddities.mistakes, ...world.edits }).length > 0;
 
 /** The conditions are ordered by urgency. */
-function speakerAt(state: State): SpeakerName | 'greeting' {
-  const { opening, problems, notes, moment, tool, lens, greets, explained } = state;
-  if (opening !== null) return 'opening';
+function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
+  const { loadProgress, problems, loadNotes, moment, tool, viewpoint, showsGreeting, causalChain } =
+    state;
+  if (loadProgress !== null) return 'opening';
   if (problems.length > 0) return 'problems';
-  if (notes !== null) return 'notes';
-  if (remarkAt(state) !== null) return 'remark';
-  const sign = state.lecture?.signAt(state);
-  if (sign === 'end' || sign === 'point') return 'sign';
+  if (loadNotes !== null) return 'notes';
+  if (visibleSenderNote(state) !== null) return 'remark';
+  const slide = state.lecture?.slideAt(state);
+  if (slide === 'end' || slide === 'point') return 'sign';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
   if (tool?.name === 'cut' || tool?.name === 'partition') return 'tool';
-  const turn = predictionOf(tool)?.turn;
-  if (turn?.said === null && turn.at === moment) return 'question';
-  if (lens !== null) return 'sight';
-  if (explained?.entry?.events === moment.world.events) return 'entry';
+  const pending = predictionOf(tool)?.pending;
+  if (pending?.answer === null && pending.moment === moment) return 'question';
+  if (viewpoint !== null) return 'sight';
+  if (causalChain?.entry?.events === moment.world.events) return 'entry';
   if (moment.safety.violations.length > 0) return 'broken';
   if (tool?.name === 'members') return 'members';
-  if (sign === 'title') return 'sign';
-  return greets ? 'greeting' : letterAt(state) === null ? 'run' : 'caption';
+  if (slide === 'title') return 'sign';
+  return showsGreeting ? 'greeting' : currentBookmark(state) === null ? 'run' : 'caption';
 }

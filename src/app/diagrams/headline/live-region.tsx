@@ -5,18 +5,18 @@ import { useApp } from '../../ui/app-context.js';
  * The element through which the announcer speaks. It stands outside all regions, because lessons and frames hide those,
  * and a hidden element is not read. Dialogs have their own status, because the page behind them is inert.
  */
-export function Spoken() {
+export function AriaLiveRegion() {
   const { announcer } = useApp();
-  const place = useRef<HTMLParagraphElement>(null);
+  const region = useRef<HTMLParagraphElement>(null);
   useEffect(
     () =>
-      announcer.speakThrough((text) => {
-        const { current } = place;
+      announcer.setOutput((text) => {
+        const { current } = region;
         // Screen readers ignore a repeated text, so a space is added.
         if (current !== null)
           current.textContent = current.textContent === text ? `${text}\u00A0` : text;
       }),
     [announcer],
   );
-  return <p className="in-words" role="status" ref={place} />;
+  return <p className="in-words" role="status" ref={region} />;
 }

@@ -1,21 +1,25 @@
-import { notesSentences, problemSentence, problemWords } from '../../../i18n/catalogs/problems.js';
-import { useAloud } from '../../ui/aloud.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
+import {
+  formatFileWarnings,
+  formatFileProblem,
+  fileProblemWords,
+} from '../../../i18n/catalogs/problems.js';
+import { useAnnouncedRef } from '../../ui/aloud.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 
 /** The reasons why a link or file could not be opened. The previous run stays on the page. */
-export function Problems() {
-  const words = useWordsOf(problemWords);
+export function LoadProblemsBanner() {
+  const words = useCatalogWords(fileProblemWords);
   const { raftarium } = useApp();
-  const problems = useSlice((state) => state.problems);
+  const problems = useAppState((state) => state.problems);
   return (
     <div className="complaint" role="alert">
       <p>
         {!problems.some(({ kind }) => kind === 'no-room' || kind === 'outgrown') && (
           <b>{words.title}. </b>
         )}
-        {problems.map((problem) => problemSentence(problem, words)).join(' ')}
+        {problems.map((problem) => formatFileProblem(problem, words)).join(' ')}
       </p>
-      <button type="button" onClick={() => raftarium.complain([])}>
+      <button type="button" onClick={() => raftarium.showProblems([])}>
         {words.dismiss}
       </button>
     </div>
@@ -23,15 +27,15 @@ export function Problems() {
 }
 
 /** Differences from the saved run, and fields that were ignored. */
-export function Notes() {
-  const words = useWordsOf(problemWords);
+export function LoadNotesBanner() {
+  const words = useCatalogWords(fileProblemWords);
   const { raftarium } = useApp();
-  const notes = useSlice((state) => state.notes);
-  const text = useAloud<HTMLParagraphElement>();
+  const notes = useAppState((state) => state.loadNotes);
+  const text = useAnnouncedRef<HTMLParagraphElement>();
   return (
     <div className="complaint">
-      <p ref={text}>{notes && notesSentences(notes, words).join(' ')}</p>
-      <button type="button" onClick={() => raftarium.note(null)}>
+      <p ref={text}>{notes && formatFileWarnings(notes, words).join(' ')}</p>
+      <button type="button" onClick={() => raftarium.setLoadNotes(null)}>
         {words.dismiss}
       </button>
     </div>
@@ -39,16 +43,18 @@ export function Notes() {
 }
 
 /** The progress of a run that is being opened. The previous run stays until it is ready. */
-export function Opening() {
-  const words = useWordsOf(problemWords);
+export function LoadProgressBanner() {
+  const words = useCatalogWords(fileProblemWords);
   const { raftarium } = useApp();
-  const percent = useSlice(({ opening }) => Math.floor((opening?.share ?? 0) * 100));
+  const percent = useAppState(({ loadProgress }) =>
+    Math.floor((loadProgress?.fraction ?? 0) * 100),
+  );
   const sentence = words.opening(percent);
   return (
     <div className="complaint">
       <p>{sentence}</p>
       <progress value={percent} max={100} aria-label={sentence} />
-      <button type="button" onClick={() => raftarium.tellOpening(null)}>
+      <button type="button" onClick={() => raftarium.setLoadProgress(null)}>
         {words.stop}
       </button>
     </div>

@@ -1,26 +1,28 @@
 import { useEffect, useState } from 'react';
-import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
-import { captionOf } from './captions.js';
-import { sayingAt, type Saying } from './paused-headline.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { pacedHeadline } from './captions.js';
+import { pausedHeadline, type HeadlineContent } from './paused-headline.js';
 
 /** Minimum real time between two checks for the next caption. */
-const OFTEN = 150;
+const POLL_INTERVAL_MS = 150;
 
 /** While the run plays, the headline changes only after there was time to read it. */
-export function useCaption(): Saying {
-  const words = useMessages();
+export function useHeadlineContent(): HeadlineContent {
+  const words = useWords();
   const { raftarium, frames } = useApp();
-  const playing = useSlice((state) => state.playing);
-  const preferences = useSlice((state) => state.preferences);
+  const playing = useAppState((state) => state.playing);
+  const preferences = useAppState((state) => state.preferences);
   // Until the first caption, the text of the pause stays.
-  const moment = useSlice(
+  const moment = useAppState(
     (state) => state.moment,
     (before, now) => before === now || raftarium.store.getState().playing,
   );
-  const [, say] = useState<Saying>();
+  const [, setContent] = useState<HeadlineContent>();
   useEffect(() => {
     // The next one can be due while nothing happens.
-    return playing ? frames.add(() => say(captionOf(raftarium, words)), OFTEN) : undefined;
+    return playing
+      ? frames.add(() => setContent(pacedHeadline(raftarium, words)), POLL_INTERVAL_MS)
+      : undefined;
   }, [playing, frames, raftarium, words]);
-  return captionOf(raftarium, words) ?? sayingAt({ moment, preferences }, words);
+  return pacedHeadline(raftarium, words) ?? pausedHeadline({ moment, preferences }, words);
 }

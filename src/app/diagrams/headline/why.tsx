@@ -1,19 +1,19 @@
-import { useExplained } from '../../ui/use-explained.js';
-import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
+import { useCausalChain } from '../../ui/use-explained.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { loadCauses } from '../../features/causes/lazy.js';
 
 /** Asks for the causes of the event at the playhead. */
-export function Why() {
-  const words = useMessages();
+export function WhyButton() {
+  const words = useWords();
   const { raftarium } = useApp();
-  const offered = useSlice(
+  const isAvailable = useAppState(
     ({ playing, moment }) => !playing && moment.world.event.facts.length > 0,
   );
-  const lit = useExplained() !== null;
-  if (!offered || lit) return null;
-  const ask = async () => (await loadCauses()).explainHere(raftarium);
+  const showsCauses = useCausalChain() !== null;
+  if (!isAvailable || showsCauses) return null;
+  const showCauses = async () => (await loadCauses()).explainCurrentEvent(raftarium);
   return (
-    <button type="button" className="ask" onClick={() => void ask()}>
+    <button type="button" className="ask" onClick={() => void showCauses()}>
       {words.headline.ask}
     </button>
   );

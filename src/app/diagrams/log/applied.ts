@@ -1,36 +1,42 @@
 import type { Moment } from '../../../core/history/moment.js';
-import { applyCommand, type Machine } from '../../../core/kv/machine.js';
+import { applyKvCommand, type KvState } from '../../../core/kv/machine.js';
 import type { Snapshot } from '../../../core/raft/log.js';
-import { figure2 } from '../../../core/raft/rules.js';
-import { stateAt } from '../../../core/server/checkpoints.js';
+import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
+import { replicatedStateAt } from '../../../core/server/checkpoints.js';
 import type { Server } from '../../../core/server/server.js';
-import { emptyState, execute, stateOf } from '../../../core/server/state.js';
+import {
+  EMPTY_REPLICATED_STATE,
+  executeEntry,
+  stateInSnapshot,
+} from '../../../core/server/state.js';
 
 /** The effects of the entries that a server has applied and still stores. */
-export interface Applied {
+export interface AppliedEntries {
   readonly isSkipped: (index: number) => boolean;
-  readonly valuesAt: (index: number) => Machine;
+  readonly valuesAt: (index: number) => KvState;
 }
 
 /** A recording can mention a snapshot without containing its data. */
-export const isOpaque = (snapshot: Snapshot | null): boolean =>
-  snapshot !== null && (snapshot.data ?? emptyState) === emptyState;
+export const isSnapshotContentUnknown = (snapshot: Snapshot | null): boolean =>
+  snapshot !== null && (snapshot.data ?? EMPTY_REPLICATED_STATE) === EMPTY_REPLICATED_STATE;
 
 /** For a correct server, this follows from its log. One with a bug may have done otherwise, so its facts decide. */
-export function appliedBy({ id, node }: Server, { world, feed }: Moment): Applied {
+export function appliedEntriesOf({ id, node }: Server, { world, feed }: Moment): AppliedEntries {
   const { log, lastApplied } = node;
-  const isNumbered = (index: number) => index <= lastApplied && log.at(index).session !== undefined;
+  const isAppliedWithSession = (index: number) =>
+    index <= lastApplied && log.at(index).session !== undefined;
   if (world.oddities.mistakes[id] === undefined && Object.keys(world.edits).length === 0) {
     return {
       isSkipped: (index) =>
-        isNumbered(index) &&
-        execute(stateAt(log, index - 1), log.at(index), index, figure2).skippedBy !== null,
-      valuesAt: (index) => stateAt(log, index).machine,
+        isAppliedWithSession(index) &&
+        executeEntry(replicatedStateAt(log, index - 1), log.at(index), index, FIGURE_2_RULES)
+          .skippedBy !== null,
+      valuesAt: (index) => replicatedStateAt(log, index).machine,
     };
   }
   let skipped: ReadonlySet<number> | undefined;
   const isSkipped = (index: number) =>
-    isNumbered(index) && (skipped ??= skippedIn(feed, id)).has(index);
+    isAppliedWithSession(index) && (skipped ??= skippedIndexesOf(feed, id)).has(index);
   return {
     isSkipped,
     valuesAt: (index) =>
@@ -38,14 +44,14 @@ export function appliedBy({ id, node }: Server, { world, feed }: Moment): Applie
         .slice(1, index)
         .filter((_, i) => !isSkipped(log.start + 1 + i))
         .reduce(
-          (values, { command }) => applyCommand(values, command).machine,
-          stateOf(log.snapshot).machine,
+          (values, { command }) => applyKvCommand(values, command).machine,
+          stateInSnapshot(log.snapshot).machine,
         ),
   };
 }
 
 /** The indexes that a server has skipped since it last started. */
-function skippedIn(feed: Moment['feed'], id: string): ReadonlySet<number> {
+function skippedIndexesOf(feed: Moment['feed'], id: string): ReadonlySet<number> {
   const skipped = new Set<number>();
   for (let i = feed.length; i > 0; i--) {
     const { fact } = feed.at(i);

@@ -2,11 +2,11 @@ import type { ReactNode } from 'react';
 import { logWords } from '../../../i18n/catalogs/log.js';
 import type { Server } from '../../../core/server/server.js';
 import type { World } from '../../../core/simulation/world.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
-import { looksOf } from './looks.js';
-import { DiskLine, LeaderNote, SkippedTerm } from './notes.js';
-import { rowsOf } from './parts.js';
-import type { Additions } from './row.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { entryAppearancesOf } from './looks.js';
+import { PersistedEntriesLine, LeaderRowNote, ConflictRangeBracket } from './notes.js';
+import { orderLogRows } from './parts.js';
+import type { LogRowExtras } from './row.js';
 import { SnapshotBlock } from './snapshot.js';
 import './beyond.css';
 
@@ -15,38 +15,41 @@ interface Props {
   /** Width of a column, in px. */
   readonly cell: number;
   /** The number of columns that have scrolled out of view. */
-  readonly hidden: number;
-  readonly rowOf: (server: Server, additions: Additions) => ReactNode;
+  readonly hiddenColumns: number;
+  readonly renderRow: (server: Server, additions: LogRowExtras) => ReactNode;
 }
 
 /** The rows of a cluster with capabilities, with the marks that those add. */
-export function RowsBeyond({ world, cell, hidden, rowOf }: Props) {
+export function CapabilityLogRows({ world, cell, hiddenColumns, renderRow }: Props) {
   const { raftarium } = useApp();
-  const words = useWordsOf(logWords);
+  const words = useCatalogWords(logWords);
 
   const { moment } = raftarium.store.getState();
   const x = (index: number) => index * cell;
-  return rowsOf(world).map(({ server, part }) => {
+  return orderLogRows(world).map(({ server, memberKind }) => {
     const { id, node } = server;
     const { start, snapshot } = node.log;
-    function open(): void {
+    function openStateMachineView(): void {
       raftarium.select({ kind: 'node', id });
-      raftarium.show('fold');
+      raftarium.showView('fold');
     }
-    return rowOf(server, {
-      lookOf: looksOf(server, moment, words),
-      ...(part !== 'voter' && { part: words.parts[part] }),
-      drawn: (
+    return renderRow(server, {
+      appearanceOf: entryAppearancesOf(server, moment, words),
+      ...(memberKind !== 'voter' && { memberLabel: words.parts[memberKind] }),
+      underlay: (
         <>
           <SnapshotBlock
             log={node.log}
             x={x}
-            from={Math.max(0, Math.min(hidden, start - 1))}
-            press={{ label: words.opens(id, start, snapshot?.lastIncludedTerm ?? 0), act: open }}
+            from={Math.max(0, Math.min(hiddenColumns, start - 1))}
+            press={{
+              label: words.opens(id, start, snapshot?.lastIncludedTerm ?? 0),
+              action: openStateMachineView,
+            }}
           />
-          <DiskLine server={server} x={x} />
-          <SkippedTerm server={server} x={x} />
-          <LeaderNote server={server} x={x} />
+          <PersistedEntriesLine server={server} x={x} />
+          <ConflictRangeBracket server={server} x={x} />
+          <LeaderRowNote server={server} x={x} />
         </>
       ),
     });

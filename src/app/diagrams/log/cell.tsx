@@ -1,55 +1,55 @@
-import type { Messages } from '../../../i18n/en/messages.js';
+import type { Words } from '../../../i18n/en/messages.js';
 import { shortCommand } from '../../../i18n/short.js';
 import type { Entry } from '../../../core/raft/node.js';
-import { isRunning, type Server } from '../../../core/server/server.js';
-import { useApp, useMessages } from '../../ui/app-context.js';
-import { onPress } from '../space-time/press.js';
-import { termClass } from '../../ui/terms.js';
-import type { Look } from './looks.js';
+import { isServerRunning, type Server } from '../../../core/server/server.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { buttonPressProps } from '../space-time/press.js';
+import { termColorClass } from '../../ui/terms.js';
+import type { EntryAppearance } from './looks.js';
 import { loadCauses } from '../../features/causes/lazy.js';
 
 interface Props {
   readonly node: string;
   readonly entry: Entry;
   readonly index: number;
-  readonly state: keyof Messages['log']['states'];
-  readonly look?: Look | undefined;
+  readonly state: keyof Words['log']['states'];
+  readonly appearance?: EntryAppearance | undefined;
 }
 
-export function stateIn(server: Server, index: number): Props['state'] {
+export function logCellState(server: Server, index: number): Props['state'] {
   if (server.status === 'down') return 'kept';
-  if (!isRunning(server)) return 'seen';
+  if (!isServerRunning(server)) return 'seen';
   return index <= server.node.commitIndex ? 'committed' : 'stored';
 }
 
 /** An entry in a log. Pressing it highlights its causes. */
-export function Cell({ node, entry, index, state, look }: Props) {
-  const words = useMessages();
+export function LogCell({ node, entry, index, state, appearance }: Props) {
+  const words = useWords();
   const { raftarium } = useApp();
   const label = words.log.cell(
     index,
-    look?.told ?? entry.command,
+    appearance?.description ?? entry.command,
     entry.term,
     words.log.states[state],
   );
-  const press = onPress(() => {
+  const pressProps = buttonPressProps(() => {
     void loadCauses().then(({ explainEntry }) => explainEntry(raftarium, node, index));
   });
   return (
     <span
-      className={`cell ${state} ${termClass(entry.term)} ${look?.kind ?? ''}`}
+      className={`cell ${state} ${termColorClass(entry.term)} ${appearance?.className ?? ''}`}
       role="button"
       tabIndex={-1}
       aria-label={words.log.cellOf(node, label)}
       title={label}
-      {...press}
+      {...pressProps}
     >
       {entry.term < 0 ? (
         // Only the position of this entry is known.
         <code>?</code>
       ) : (
         <>
-          <code>{look?.text ?? shortCommand(entry.command)}</code>
+          <code>{appearance?.text ?? shortCommand(entry.command)}</code>
           <small>
             <i>t</i>
             {entry.term}

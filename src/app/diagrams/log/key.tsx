@@ -1,46 +1,46 @@
 import { Check, X } from 'lucide-react';
 import { Suspense } from 'react';
-import { propertiesOf } from '../../../core/safety/safety-state.js';
-import { useMessages, useSlice, useUntold } from '../../ui/app-context.js';
-import { Explained } from '../../ui/glossary-term.js';
-import { ToFold } from '../../features/state-machine/lazy.js';
+import { checkedProperties } from '../../../core/safety/safety-state.js';
+import { useWords, useAppState, useUnrecordedFields } from '../../ui/app-context.js';
+import { GlossaryTerm } from '../../ui/glossary-term.js';
+import { StateMachineViewButton } from '../../features/state-machine/lazy.js';
 
-const STATES = ['committed', 'stored', 'kept', 'missing'] as const;
+const CELL_STATES = ['committed', 'stored', 'kept', 'missing'] as const;
 
 /** A line below the logs that explains the cells and shows whether the safety properties hold. */
-export function LogKey({ empty }: { readonly empty: boolean }) {
-  const { log } = useMessages();
-  const untold = useUntold();
-  const folds = useSlice(({ moment }) => moment.world.capabilities.includes('snapshots'));
+export function LogLegend({ empty }: { readonly empty: boolean }) {
+  const { log } = useWords();
+  const unrecordedFields = useUnrecordedFields();
+  const hasSnapshots = useAppState(({ moment }) => moment.world.capabilities.includes('snapshots'));
   return (
     <div className="log-key">
       {empty ? (
-        <p className="empty">{untold.has('log') ? log.untold : log.empty}</p>
+        <p className="empty">{unrecordedFields.has('log') ? log.contentsUnknown : log.empty}</p>
       ) : (
-        <CellKey tabIndex={-1} />
+        <CellStateLegend tabIndex={-1} />
       )}
-      {!untold.has('promises') && <Promises />}
-      <Suspense>{folds && <ToFold />}</Suspense>
+      {!unrecordedFields.has('promises') && <SafetyStatus />}
+      <Suspense>{hasSnapshots && <StateMachineViewButton />}</Suspense>
     </div>
   );
 }
 
 /** Explains the cells. Items that do not fit are left out. */
-export function CellKey({ tabIndex = 0 }: { readonly tabIndex?: number }) {
-  const { log } = useMessages();
-  const isDown = useSlice(({ moment }) =>
+export function CellStateLegend({ tabIndex = 0 }: { readonly tabIndex?: number }) {
+  const { log } = useWords();
+  const isAnyNodeDown = useAppState(({ moment }) =>
     moment.world.servers.some(({ status }) => status === 'down'),
   );
   // The rarest kind of cell needs its explanation most.
-  const states = isDown ? [...new Set(['kept', ...STATES] as const)] : STATES;
+  const states = isAnyNodeDown ? [...new Set(['kept', ...CELL_STATES] as const)] : CELL_STATES;
   return (
     <ul>
       {states.map((state) => (
         <li key={state}>
           <i className={`swatch ${state}`} />
-          <Explained field={state} tabIndex={tabIndex}>
+          <GlossaryTerm field={state} tabIndex={tabIndex}>
             {log[state]}
-          </Explained>
+          </GlossaryTerm>
         </li>
       ))}
     </ul>
@@ -48,22 +48,22 @@ export function CellKey({ tabIndex = 0 }: { readonly tabIndex?: number }) {
 }
 
 /** The safety properties of Figure 3, and those that capabilities add, as one item. Pointing at it shows their names. */
-function Promises() {
-  const { safety } = useMessages();
-  const violations = useSlice((state) => state.moment.safety.violations);
-  const properties = propertiesOf(useSlice(({ moment }) => moment.world.capabilities));
-  const broken = properties.filter((one) => violations.some(({ property }) => property === one));
+function SafetyStatus() {
+  const { safety } = useWords();
+  const violations = useAppState((state) => state.moment.safety.violations);
+  const properties = checkedProperties(useAppState(({ moment }) => moment.world.capabilities));
+  const broken = properties.filter((name) => violations.some(({ property }) => property === name));
   const holds = broken.length === 0;
-  const Sign = holds ? Check : X;
+  const Icon = holds ? Check : X;
   return (
     <p
       className={`promises ${holds ? '' : 'broken'}`}
-      title={properties.map((one) => safety.properties[one]).join('\n')}
+      title={properties.map((name) => safety.properties[name]).join('\n')}
     >
-      <Sign aria-hidden="true" />{' '}
+      <Icon aria-hidden="true" />{' '}
       {holds
         ? safety.hold(properties.length)
-        : safety.broken(broken.map((one) => safety.properties[one]))}
+        : safety.broken(broken.map((name) => safety.properties[name]))}
     </p>
   );
 }

@@ -7,111 +7,130 @@ import {
   type ReactNode,
   type RefObject,
 } from 'react';
-import { headlineOf } from '../../../core/history/fact-priority.js';
-import { traitOf, type Touched } from '../../../core/history/fact-traits.js';
+import { mostImportantFact } from '../../../core/history/fact-priority.js';
+import { factTrait, type NodeEntryRange } from '../../../core/history/fact-traits.js';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import type { Server } from '../../../core/server/server.js';
-import { leaderOf, serverOf, type World } from '../../../core/simulation/world.js';
-import { tabOf } from '../../store/state.js';
-import { useMessages, useSlice, useStill, useWatched } from '../../ui/app-context.js';
+import { findLeader, findServer, type World } from '../../../core/simulation/world.js';
+import { visiblePanelTab } from '../../store/state.js';
+import { useWords, useAppState, useWorldIgnoringTimers, useIsLive } from '../../ui/app-context.js';
 import { useTextSize } from '../../ui/text-size.js';
-import { useSize } from '../../ui/use-size.js';
-import { WhenIdle } from '../../ui/when-idle.js';
-import { Lately, VotesByTerm } from '../../features/feed/lazy.js';
-import { EntryMark } from '../../features/bug-lab/lazy.js';
-import { violationAt } from '../../ui/violation-at.js';
-import { useSight } from '../../ui/use-node-view.js';
-import { goToNeighbour } from './arrows.js';
-import { LogAxis } from './axis.js';
-import { LogKey } from './key.js';
-import { BELOW, inStyle, layOut, leftFor, lengthsOf, NOTE, roomBelow } from './layout.js';
-import { Row, type Additions } from './row.js';
-import { KnownRow } from '../../features/node-knowledge/lazy.js';
-import { RowsBeyond } from './beyond.js';
-import { ChangeSteps } from '../../features/members/lazy.js';
+import { useElementSize } from '../../ui/use-size.js';
+import { RenderWhenIdle } from '../../ui/when-idle.js';
+import { RecentEventsList, VotesByTerm } from '../../features/feed/lazy.js';
+import { ConflictingEntryMark } from '../../features/bug-lab/lazy.js';
+import { findViolationAt } from '../../ui/violation-at.js';
+import { useNodeView } from '../../ui/use-node-view.js';
+import { focusAdjacentCell } from './arrows.js';
+import { LogIndexAxis } from './axis.js';
+import { LogLegend } from './key.js';
+import {
+  INVITATION_HEIGHTS_EM,
+  logLayoutCssVariables,
+  layOutLog,
+  logScrollLeftFor,
+  measureLogs,
+  LEADER_NOTE_WIDTH_EM,
+  countQuestionsFittingBelow,
+} from './layout.js';
+import { LogRow, type LogRowExtras } from './row.js';
+import { NodeViewLogRow } from '../../features/node-knowledge/lazy.js';
+import { CapabilityLogRows } from './beyond.js';
+import { MembershipChangeSteps } from '../../features/members/lazy.js';
 
 /** Number of extra columns drawn on each side, so scrolling shows no gaps. */
-const SPARE = 2;
+const OVERSCAN_COLUMNS = 2;
 
 /**
  * The logs of all nodes on one axis of indexes. Only the visible columns are drawn. `renderBelow` fills the room below
  * the logs. If more is left, it shows the votes and the latest events, unless one node's view is shown.
  */
 export function LogPanel({
-  below = null,
+  renderBelow = null,
 }: {
   /** The content below the logs, for the available number of questions. */
-  readonly below?: ((room: Room) => ReactNode) | null;
+  readonly renderBelow?: ((room: WelcomeRowCount) => ReactNode) | null;
 }) {
-  const words = useMessages();
-  const world = useStill();
+  const words = useWords();
+  const world = useWorldIgnoringTimers();
   const textSize = useTextSize();
-  const [panel, size] = useSize<HTMLElement>();
+  const [panel, size] = useElementSize<HTMLElement>();
   const scroll = useRef<HTMLDivElement>(null);
-  const [left, setLeft] = useState(0);
-  const clash = useSlice(({ moment }) => violationAt(moment, true));
+  const [left, setScrollLeft] = useState(0);
+  const logViolation = useAppState(({ moment }) => findViolationAt(moment, true));
   const { servers } = world;
-  const lengths = lengthsOf(servers);
+  const lengths = measureLogs(servers);
   const { entries } = lengths;
   // A lesson can mention any entry.
-  const isTaught = useSlice((state) => state.subject?.lesson !== undefined);
-  const wanted = isTaught ? entries + 1 : lengths.wanted;
-  const room = below === null ? null : roomBelow(size.height / textSize, servers.length);
-  const taken = room === null ? 0 : BELOW[room] * textSize;
+  const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
+  const minVisible = isLesson ? entries + 1 : lengths.minVisible;
+  const room =
+    renderBelow === null
+      ? null
+      : countQuestionsFittingBelow(size.height / textSize, servers.length);
+  const belowHeight = room === null ? 0 : INVITATION_HEIGHTS_EM[room] * textSize;
   const hasMembers = !servers.every(({ node }) => hasFixedMembers(node));
   const hasNote = servers.some(
     ({ node }) => node.log.configured ?? node.leadership?.beyond?.transfer,
   );
-  const isBeyond =
-    useWatched() ||
+  const needsCapabilityRows =
+    useIsLive() ||
     world.capabilities.length > 0 ||
     hasMembers ||
     servers.some(({ node }) => node.log.snapshot);
   const layout = useMemo(() => {
-    const left = { ...size, height: size.height - taken };
-    return layOut(left, textSize, {
+    const left = { ...size, height: size.height - belowHeight };
+    return layOutLog(left, textSize, {
       nodes: servers.length,
       entries,
-      wanted,
-      isPlain: taken > 0,
+      minVisible,
+      isPlain: belowHeight > 0,
       hasNote,
       hasMembers,
     });
-  }, [entries, hasMembers, hasNote, servers.length, size, taken, textSize, wanted]);
+  }, [entries, hasMembers, hasNote, servers.length, size, belowHeight, textSize, minVisible]);
   const { name, ends, column, marks, rest } = layout;
   // The "next" mark can be one column after the last entry.
-  const after = hasNote && column > 0 ? Math.ceil((NOTE * textSize) / column) : Math.sign(marks);
-  const columns = Math.max(layout.columns, entries + after);
-  const sheet = columns * column + name + ends;
-  const told = useSlice(({ moment }) => toldIn(moment.world), isSameStretch);
-  const onScroll = useFollow(scroll, leftFor(told, columns, layout), size.width, setLeft);
+  const extraColumns =
+    hasNote && column > 0
+      ? Math.ceil((LEADER_NOTE_WIDTH_EM * textSize) / column)
+      : Math.sign(marks);
+  const columns = Math.max(layout.columns, entries + extraColumns);
+  const contentWidth = columns * column + name + ends;
+  const mentioned = useAppState(({ moment }) => mentionedEntries(moment.world), isSameRange);
+  const onScroll = useAutoScrollHandler(
+    scroll,
+    logScrollLeftFor(mentioned, columns, layout),
+    size.width,
+    setScrollLeft,
+  );
 
-  const first = Math.max(1, Math.floor(left / column) + 1 - SPARE);
-  const last = Math.min(columns, Math.ceil(left / column) + layout.columns + SPARE);
-  const sight = useSight();
-  const selection = useSlice((state) => state.selection);
-  const viewer = sight === null ? null : serverOf(world, sight.knowledge.node);
-  const progress =
+  const first = Math.max(1, Math.floor(left / column) + 1 - OVERSCAN_COLUMNS);
+  const last = Math.min(columns, Math.ceil(left / column) + layout.columns + OVERSCAN_COLUMNS);
+  const nodeView = useNodeView();
+  const selection = useAppState((state) => state.selection);
+  const viewer = nodeView === null ? null : findServer(world, nodeView.knowledge.node);
+  const trackingLeader =
     viewer === null
-      ? (selectedLeader(servers, selection) ?? leaderOf(world))
+      ? (selectedLeader(servers, selection) ?? findLeader(world))
       : viewer?.node.leadership == null
         ? null
         : viewer;
 
-  function rowOf(server: Server, additions?: Additions): ReactNode {
-    const known = sight?.knowledge.others.find(({ id }) => id === server.id);
-    const leader = marks === 0 || progress?.id === server.id ? null : progress;
-    const place = { server, leader, first, last, cell: column };
-    return sight === null || known === undefined ? (
-      <Row key={server.id} {...place} {...additions}>
-        {clash && (
+  function renderRow(server: Server, extras?: LogRowExtras): ReactNode {
+    const known = nodeView?.knowledge.others.find(({ id }) => id === server.id);
+    const leader = marks === 0 || trackingLeader?.id === server.id ? null : trackingLeader;
+    const rowProps = { server, leader, first, last, cell: column };
+    return nodeView === null || known === undefined ? (
+      <LogRow key={server.id} {...rowProps} {...extras}>
+        {logViolation && (
           <Suspense>
-            <EntryMark node={server.id} violation={clash} cell={column} />
+            <ConflictingEntryMark node={server.id} violation={logViolation} cell={column} />
           </Suspense>
         )}
-      </Row>
+      </LogRow>
     ) : (
-      <KnownRow key={server.id} {...place} known={known} sight={sight} />
+      <NodeViewLogRow key={server.id} {...rowProps} known={known} view={nodeView} />
     );
   }
 
@@ -122,8 +141,8 @@ export function LogPanel({
       className={layout.rule === 0 ? 'log bare' : 'log'}
       aria-label={words.log.title}
       ref={panel}
-      style={inStyle(layout)}
-      onKeyDown={goToNeighbour}
+      style={logLayoutCssVariables(layout)}
+      onKeyDown={focusAdjacentCell}
     >
       <div
         className="log-scroll"
@@ -133,41 +152,44 @@ export function LogPanel({
         aria-label={words.log.title}
         onScroll={onScroll}
       >
-        <div className="log-sheet" style={{ width: columns > layout.columns ? sheet : undefined }}>
-          <LogAxis first={first} last={last} name={name} cell={column} />
+        <div
+          className="log-sheet"
+          style={{ width: columns > layout.columns ? contentWidth : undefined }}
+        >
+          <LogIndexAxis first={first} last={last} nameWidth={name} columnWidth={column} />
           <ul>
             <Suspense>
-              {isBeyond ? (
-                <RowsBeyond
+              {needsCapabilityRows ? (
+                <CapabilityLogRows
                   world={world}
                   cell={column}
-                  hidden={left / (column || 1)}
-                  rowOf={rowOf}
+                  hiddenColumns={left / (column || 1)}
+                  renderRow={renderRow}
                 />
               ) : (
-                servers.map((server) => rowOf(server))
+                servers.map((server) => renderRow(server))
               )}
             </Suspense>
           </ul>
         </div>
       </div>
-      {layout.key && <LogKey empty={entries === 0} />}
-      {below !== null && room !== null && (
-        <div className="log-below" style={{ height: taken }}>
-          {below(room)}
+      {layout.key && <LogLegend empty={entries === 0} />}
+      {renderBelow !== null && room !== null && (
+        <div className="log-below" style={{ height: belowHeight }}>
+          {renderBelow(room)}
         </div>
       )}
-      {rest > 0 && sight === null && (
+      {rest > 0 && nodeView === null && (
         <div className="log-rest">
-          <WhenIdle>
+          <RenderWhenIdle>
             {hasMembers ? (
-              <ChangeSteps room={rest / textSize}>
-                <Meanwhile room={rest / textSize} />
-              </ChangeSteps>
+              <MembershipChangeSteps room={rest / textSize}>
+                <VotesAndRecentEvents room={rest / textSize} />
+              </MembershipChangeSteps>
             ) : (
-              <Meanwhile room={rest / textSize} />
+              <VotesAndRecentEvents room={rest / textSize} />
             )}
-          </WhenIdle>
+          </RenderWhenIdle>
         </div>
       )}
     </section>
@@ -175,67 +197,70 @@ export function LogPanel({
 }
 
 /* In em: height of both headings, of a term, and the minimum height for showing the votes and the latest events. */
-const HEADS = 2.8;
-const TERM = 2.4;
-const LATELY = 5;
+const HEADINGS_EM = 2.8;
+const TERM_ROW_EM = 2.4;
+const MIN_RECENT_EVENTS_EM = 5;
 
 /**
  * The votes of the newest terms and the latest events, within a height in em. Content that the panel already shows
  * is left out.
  */
-function Meanwhile({ room }: { readonly room: number }) {
-  const tab = useSlice(tabOf);
-  const votes = useSlice(({ moment }) => moment.votes.length);
+function VotesAndRecentEvents({ room }: { readonly room: number }) {
+  const tab = useAppState(visiblePanelTab);
+  const votes = useAppState(({ moment }) => moment.votes.length);
   // Where members can change, a term has a line for each candidate.
-  const height = useSlice(({ moment }) => (moment.votes.last()?.voters ? 2 * TERM : TERM));
-  const terms = tab === 'votes' ? 0 : Math.min(votes, 3, Math.floor((room - HEADS) / height));
-  const left = terms > 0 ? room - HEADS - terms * height : room;
+  const height = useAppState(({ moment }) =>
+    moment.votes.last()?.voters ? 2 * TERM_ROW_EM : TERM_ROW_EM,
+  );
+  const terms = tab === 'votes' ? 0 : Math.min(votes, 3, Math.floor((room - HEADINGS_EM) / height));
+  const remaining = terms > 0 ? room - HEADINGS_EM - terms * height : room;
   return (
     <>
-      {terms > 0 && <VotesByTerm newest={terms} />}
-      {left >= LATELY && tab !== 'events' && <Lately />}
+      {terms > 0 && <VotesByTerm maxTerms={terms} />}
+      {remaining >= MIN_RECENT_EVENTS_EM && tab !== 'events' && <RecentEventsList />}
     </>
   );
 }
 
 /** The entries that the caption is about; null if it mentions none. */
-function toldIn({ event }: World): Touched | null {
-  const news = headlineOf(event.facts);
-  return news && traitOf(news, 'entries');
+function mentionedEntries({ event }: World): NodeEntryRange | null {
+  const mainFact = mostImportantFact(event.facts);
+  return mainFact && factTrait(mainFact, 'entries');
 }
 
-const isSameStretch = (a: Touched | null, b: Touched | null) =>
+const isSameRange = (a: NodeEntryRange | null, b: NodeEntryRange | null) =>
   a?.from === b?.from && a?.to === b?.to;
 
 /**
  * Keeps `left`, in px, in view while the log grows and the run goes on, unless the user has scrolled away. Returns the
  * scroll handler.
  */
-function useFollow(
+function useAutoScrollHandler(
   box: RefObject<HTMLDivElement | null>,
   left: number,
   width: number,
-  onLeft: (left: number) => void,
+  onScrollLeft: (left: number) => void,
 ): () => void {
-  const follows = useRef(true);
-  const put = useRef({ left: 0, clientWidth: 0, scrollWidth: 0 });
+  const isFollowing = useRef(true);
+  const lastAutoScroll = useRef({ left: 0, clientWidth: 0, scrollWidth: 0 });
   useLayoutEffect(() => {
-    if (!follows.current || box.current === null || width === 0) return;
+    if (!isFollowing.current || box.current === null || width === 0) return;
     box.current.scrollTo({ left });
     const { scrollLeft, clientWidth, scrollWidth } = box.current;
-    put.current = { left: scrollLeft, clientWidth, scrollWidth };
+    lastAutoScroll.current = { left: scrollLeft, clientWidth, scrollWidth };
   }, [box, left, width]);
   return () => {
     if (box.current === null) return;
     const { scrollLeft, clientWidth, scrollWidth } = box.current;
     // When something opens or closes beside the log, the browser moves it, not the user.
     const isResized =
-      clientWidth !== put.current.clientWidth || scrollWidth < put.current.scrollWidth;
-    const isPut = Math.abs(scrollLeft - put.current.left) < 8;
+      clientWidth !== lastAutoScroll.current.clientWidth ||
+      scrollWidth < lastAutoScroll.current.scrollWidth;
+    const isAtAutoScroll = Math.abs(scrollLeft - lastAutoScroll.current.left) < 8;
     if (!isResized) {
-      follows.current = isPut || scrollLeft + clientWidth >= scrollWidth - 8;
+      isFollowing.current = isAtAutoScroll || scrollLeft + clientWidth >= scrollWidth - 8;
     }
-    onLeft(scrollLeft);
+    onScrollLeft(scrollLeft);
   };
 }
 
@@ -248,4 +273,4 @@ function selectedLeader(
 }
 
 /** The content that fits: the question for learners, also the one for lecturers, or both with three scenarios. */
-export type Room = 1 | 2 | 3;
+export type WelcomeRowCount = 1 | 2 | 3;

@@ -1,11 +1,11 @@
 import { HardDrive } from 'lucide-react';
 import { logWords } from '../../../i18n/catalogs/log.js';
 import { configurationOf } from '../../../core/raft/node.js';
-import { holdersOf } from '../../../core/raft/quorum.js';
-import { isRunning, type Server } from '../../../core/server/server.js';
+import { nodesWithEntry } from '../../../core/raft/quorum.js';
+import { isServerRunning, type Server } from '../../../core/server/server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
-import { useSlice, useWordsOf } from '../../ui/app-context.js';
-import { Tallies } from './tally.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { MajorityTallies } from './tally.js';
 
 interface Props {
   readonly server: Server;
@@ -14,10 +14,10 @@ interface Props {
 }
 
 /** After a leader's last entry: that it is handing over, or the copies of that entry while the members change. */
-export function LeaderNote({ server, x }: Props) {
-  const words = useWordsOf(logWords);
+export function LeaderRowNote({ server, x }: Props) {
+  const words = useCatalogWords(logWords);
   const { leadership, log, commitIndex } = server.node;
-  if (leadership === null || !isRunning(server)) return null;
+  if (leadership === null || !isServerRunning(server)) return null;
   const to = leadership.beyond?.transfer?.to;
   const style = { left: x(log.length) };
   if (to !== undefined) {
@@ -30,25 +30,25 @@ export function LeaderNote({ server, x }: Props) {
   if (log.configured === null || log.length <= commitIndex) return null;
   return (
     <div className="log-note" style={style}>
-      <Tallies
+      <MajorityTallies
         voters={configurationOf(server.node).voters}
-        counted={holdersOf(server.node, log.length)}
-        only={words.votes.count}
-        inWords={(...tally) => words.tally(log.length, ...tally)}
+        counted={nodesWithEntry(server.node, log.length)}
+        singleSetLabel={words.votes.count}
+        ariaLabel={(...tally) => words.tally(log.length, ...tally)}
       />
     </div>
   );
 }
 
 /** A bracket around the entries that one rejection covers, while it is on its way and when the leader reads it. */
-export function SkippedTerm({ server: { id }, x }: Props) {
-  const words = useWordsOf(logWords);
-  const found = useSlice(
-    ({ moment }) => skippedAt(moment.world, id),
+export function ConflictRangeBracket({ server: { id }, x }: Props) {
+  const words = useCatalogWords(logWords);
+  const conflict = useAppState(
+    ({ moment }) => findConflictRange(moment.world, id),
     (a, b) => JSON.stringify(a) === JSON.stringify(b),
   );
-  if (found === null) return null;
-  const { from, to, term } = found;
+  if (conflict === null) return null;
+  const { from, to, term } = conflict;
   return (
     <div className="skipped-term" style={{ left: x(from - 1), width: x(to) - x(from - 1) }}>
       <b>{term === null ? words.skips(to - from + 1) : words.conflict(term)}</b>
@@ -56,7 +56,7 @@ export function SkippedTerm({ server: { id }, x }: Props) {
   );
 }
 
-function skippedAt({ event, exchanges }: World, id: string) {
+function findConflictRange({ event, exchanges }: World, id: string) {
   for (const fact of event.facts) {
     if (
       fact.kind === 'next-index-lowered' &&
@@ -79,11 +79,11 @@ function skippedAt({ event, exchanges }: World, id: string) {
 }
 
 /** A line under everything that survives a crash: for real processes, and where snapshots change what a disk holds. */
-export function DiskLine({ server: { id, node }, x }: Props) {
-  const label = useWordsOf(logWords).onDisk(node.log.length);
-  const isShown = useSlice(
-    ({ watched, moment: { world } }) =>
-      (watched !== null || world.capabilities.includes('snapshots')) &&
+export function PersistedEntriesLine({ server: { id, node }, x }: Props) {
+  const label = useCatalogWords(logWords).onDisk(node.log.length);
+  const isShown = useAppState(
+    ({ liveSource, moment: { world } }) =>
+      (liveSource !== null || world.capabilities.includes('snapshots')) &&
       rulesOf(world, id).stateAfterCrash(node).log.length === node.log.length,
   );
   if (!isShown || node.log.length === 0) return null;

@@ -1,27 +1,27 @@
 import { memo, Suspense, type ReactNode } from 'react';
-import { isRunning, standingOf, type Server } from '../../../core/server/server.js';
-import { useMessages, useUntold } from '../../ui/app-context.js';
-import { sameButTimers } from '../../store/equal-ignoring-timers.js';
+import { isServerRunning, roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { useWords, useUnrecordedFields } from '../../ui/app-context.js';
+import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { RoleIcon } from '../../ui/icons.js';
-import { useExplained } from '../../ui/use-explained.js';
-import { Cell, stateIn } from './cell.js';
-import type { Look } from './looks.js';
-import { LitCells } from '../../features/causes/lazy.js';
+import { useCausalChain } from '../../ui/use-explained.js';
+import { LogCell, logCellState } from './cell.js';
+import type { EntryAppearance } from './looks.js';
+import { LogCauseHighlights } from '../../features/causes/lazy.js';
 
-export function range(first: number, last: number): readonly number[] {
+export function inclusiveRange(first: number, last: number): readonly number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
 }
 
 /** The parts that capabilities add to a row. */
-export interface Additions {
-  readonly lookOf?: (index: number) => Look;
+export interface LogRowExtras {
+  readonly appearanceOf?: (index: number) => EntryAppearance;
   /** The word for a node that is not a voter. */
-  readonly part?: string;
+  readonly memberLabel?: string;
   /** Drawn before the cells, as a snapshot is. */
-  readonly drawn?: ReactNode;
+  readonly underlay?: ReactNode;
 }
 
-interface RowProps extends Additions {
+interface RowProps extends LogRowExtras {
   readonly server: Server;
   /** The leader whose knowledge about this follower is shown above the row. */
   readonly leader: Server | null;
@@ -34,62 +34,74 @@ interface RowProps extends Additions {
 }
 
 /** One node's log: its entries, how far they are committed and applied, and what the leader knows about them. */
-export const Row = memo(function Row(props: RowProps) {
-  const { server, leader, first, last, cell, children, lookOf, part, drawn } = props;
-  const words = useMessages();
+export const LogRow = memo(function LogRow(props: RowProps) {
+  const { server, leader, first, last, cell, children, appearanceOf, memberLabel, underlay } =
+    props;
+  const words = useWords();
   const { id, node } = server;
-  const gone = !isRunning(server);
-  const role = standingOf(server);
+  const isStopped = !isServerRunning(server);
+  const role = roleOrStatusOf(server);
   const { log, commitIndex, lastApplied } = node;
-  const lit = useExplained();
-  const untold = useUntold();
+  const causalChain = useCausalChain();
+  const unrecordedFields = useUnrecordedFields();
   return (
     <li
-      className={`log-row ${role} ${part === undefined ? '' : 'apart'}`}
+      className={`log-row ${role} ${memberLabel === undefined ? '' : 'apart'}`}
       aria-label={words.log.row(id, words.roles[role], log.length - log.start, commitIndex)}
     >
       <div className="log-name">
         <RoleIcon role={role} />
         <b>
           {id}
-          {part && <small>{part}</small>}
+          {memberLabel && <small>{memberLabel}</small>}
         </b>
       </div>
       <div className="log-cells">
         <Suspense>
-          {lit !== null && <LitCells trail={lit} node={id} first={first} last={last} cell={cell} />}
+          {causalChain !== null && (
+            <LogCauseHighlights
+              trail={causalChain}
+              node={id}
+              first={first}
+              last={last}
+              cell={cell}
+            />
+          )}
         </Suspense>
-        {drawn}
-        {range(Math.max(first, log.start + 1), last).map((index) => (
+        {underlay}
+        {inclusiveRange(Math.max(first, log.start + 1), last).map((index) => (
           <span key={index} style={{ left: (index - 1) * cell, width: cell }}>
             {index > log.length ? (
               <i className="missing-dot" />
             ) : (
-              <Cell
+              <LogCell
                 node={id}
                 entry={log.at(index)}
                 index={index}
-                state={stateIn(server, index)}
-                look={lookOf?.(index)}
+                state={logCellState(server, index)}
+                appearance={appearanceOf?.(index)}
               />
             )}
           </span>
         ))}
-        {!gone && <CommitRule commitIndex={commitIndex} lastApplied={lastApplied} cell={cell} />}
-        {leader?.node.leadership?.nextIndex[id] !== undefined && !untold.has('nextIndex') && (
-          <Marks leader={leader} follower={id} cell={cell} />
+        {!isStopped && (
+          <CommitIndexLine commitIndex={commitIndex} lastApplied={lastApplied} cell={cell} />
         )}
+        {leader?.node.leadership?.nextIndex[id] !== undefined &&
+          !unrecordedFields.has('nextIndex') && (
+            <MatchAndNextIndexMarks leader={leader} follower={id} cell={cell} />
+          )}
         {children}
       </div>
       <div className="log-ends">
-        {gone ? <small>—</small> : untold.has('commitIndex') ? '?' : commitIndex}
+        {isStopped ? <small>—</small> : unrecordedFields.has('commitIndex') ? '?' : commitIndex}
       </div>
     </li>
   );
-}, sameButTimers);
+}, arePropsEqualIgnoringTimers);
 
 /** A line from index 1 to commitIndex, with a diamond at lastApplied. */
-export function CommitRule({
+export function CommitIndexLine({
   commitIndex,
   lastApplied,
   cell,
@@ -108,7 +120,7 @@ export function CommitRule({
 }
 
 /** The leader's knowledge of a follower: the last index known to match, if any, and the next one to send. */
-export function Marks({
+export function MatchAndNextIndexMarks({
   leader,
   follower,
   cell,
@@ -117,18 +129,18 @@ export function Marks({
   readonly follower: string;
   readonly cell: number;
 }) {
-  const words = useMessages();
+  const words = useWords();
   const match = leader.node.leadership?.matchIndex[follower] ?? 0;
   const next = leader.node.leadership?.nextIndex[follower] ?? 1;
-  const at = (index: number) => ({ left: (index - 1) * cell, width: cell });
+  const columnStyle = (index: number) => ({ left: (index - 1) * cell, width: cell });
   return (
     <>
       {match > 0 && (
-        <span className="log-mark" style={at(match)}>
+        <span className="log-mark" style={columnStyle(match)}>
           <Triangle filled /> <span>{words.log.match}</span>
         </span>
       )}
-      <span className="log-mark" style={at(next)}>
+      <span className="log-mark" style={columnStyle(next)}>
         <Triangle filled={false} /> <span>{words.log.next}</span>
       </span>
     </>

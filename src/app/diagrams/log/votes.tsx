@@ -1,30 +1,30 @@
 import { Fragment } from 'react';
-import { countsOf, isSplit } from '../../../core/history/split-vote.js';
+import { countBallotsByCandidate, isSplitVote } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/votes.js';
 import { logWords } from '../../../i18n/catalogs/log.js';
-import { useIds, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { Slip } from '../../ui/icons.js';
-import { formatMs, termClass } from '../../ui/terms.js';
+import { useNodeIds, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { BallotIcon } from '../../ui/icons.js';
+import { formatMs, termColorClass } from '../../ui/terms.js';
 import { rulesOf } from '../../../core/simulation/world.js';
-import { Tallies } from './tally.js';
+import { MajorityTallies } from './tally.js';
 import './votes.css';
 
 /** Maximum number of terms in the table, counted from the newest. */
-const MOST_TERMS = 30;
+const MAX_TERMS = 30;
 
 /** The votes and the winner of each term. */
-export function VotesByTerm({ newest = MOST_TERMS }: { readonly newest?: number }) {
-  const words = useWordsOf(logWords);
-  const termName = useMessages().term;
-  const votes = useSlice((state) => state.moment.votes);
-  const ids = useIds();
-  const highest = useSlice(({ moment }) =>
+export function VoteTable({ maxTerms = MAX_TERMS }: { readonly maxTerms?: number }) {
+  const words = useCatalogWords(logWords);
+  const termName = useWords().term;
+  const votes = useAppState((state) => state.moment.votes);
+  const ids = useNodeIds();
+  const highestTerm = useAppState(({ moment }) =>
     Math.max(...moment.world.servers.map(({ node }) => node.currentTerm)),
   );
-  const needed = useSlice(({ moment }) =>
+  const needed = useAppState(({ moment }) =>
     rulesOf(moment.world).majority(moment.world.servers.length),
   );
-  const shown = votes.slice(Math.max(1, votes.length - newest + 1));
+  const shown = votes.slice(Math.max(1, votes.length - maxTerms + 1));
   return (
     <section className="votes" aria-label={words.votes.title}>
       {shown.length === 0 ? (
@@ -47,8 +47,8 @@ export function VotesByTerm({ newest = MOST_TERMS }: { readonly newest?: number 
           <tbody>
             {shown.map((term) => (
               <Fragment key={term.term}>
-                <tr className={termClass(term.term)}>
-                  <th scope="row" className={term.term === highest ? 'now' : ''}>
+                <tr className={termColorClass(term.term)}>
+                  <th scope="row" className={term.term === highestTerm ? 'now' : ''}>
                     {termName(term.term)}
                   </th>
                   {ids.map((id) => (
@@ -60,15 +60,15 @@ export function VotesByTerm({ newest = MOST_TERMS }: { readonly newest?: number 
                     </td>
                   ))}
                   <td className="outcome">
-                    <Outcome
+                    <ElectionOutcome
                       votes={term}
                       nodes={ids.length}
                       needed={needed}
-                      open={term.term === highest}
+                      isOpen={term.term === highestTerm}
                     />
                   </td>
                 </tr>
-                <BySet votes={term} columns={ids.length + 2} />
+                <VoterSetTallyRows votes={term} columns={ids.length + 2} />
               </Fragment>
             ))}
           </tbody>
@@ -79,26 +79,26 @@ export function VotesByTerm({ newest = MOST_TERMS }: { readonly newest?: number 
 }
 
 /** With membership changes, each candidate counts its votes in the voter sets of its own configuration. */
-function BySet({
+function VoterSetTallyRows({
   votes: { voters, ballots },
   columns,
 }: {
   readonly votes: TermVotes;
   readonly columns: number;
 }) {
-  const words = useWordsOf(logWords).votes;
+  const words = useCatalogWords(logWords).votes;
   return Object.entries(voters ?? {}).map(([candidate, sets]) => (
     <tr key={candidate} className="by-set">
       <td colSpan={columns}>
         <div>
           {words.votesFor(candidate)}
-          <Tallies
+          <MajorityTallies
             voters={sets}
             counted={ballots
-              .filter((one) => one.candidate === candidate && one.state === 'counted')
+              .filter((ballot) => ballot.candidate === candidate && ballot.state === 'counted')
               .map(({ voter }) => voter)}
-            only={words.count}
-            inWords={(...tally) => words.inSet(candidate, ...tally)}
+            singleSetLabel={words.count}
+            ariaLabel={(...tally) => words.inSet(candidate, ...tally)}
           />
         </div>
       </td>
@@ -113,9 +113,9 @@ function VoteCell({
   readonly voter: string;
   readonly ballots: readonly Ballot[];
 }) {
-  const words = useWordsOf(logWords);
-  const given = ballots.filter(({ state }) => state !== 'refused');
-  const shown = given.length > 0 ? given : ballots.slice(-1);
+  const words = useCatalogWords(logWords);
+  const granted = ballots.filter(({ state }) => state !== 'refused');
+  const shown = granted.length > 0 ? granted : ballots.slice(-1);
   if (shown.length === 0) {
     return (
       <span className="no-vote" role="img" aria-label={words.votes.notVoted(voter)}>
@@ -123,40 +123,40 @@ function VoteCell({
       </span>
     );
   }
-  const slips = shown.map(({ candidate, state, at }) => {
+  const icons = shown.map(({ candidate, state, at }) => {
     const label = words.votes.cell(voter, candidate, words.votes.states[state]);
     return (
       <svg key={candidate} viewBox="0 0 34 28" width="34" height="28" role="img" aria-label={label}>
         <title>{`${label}, ${formatMs(at)} ms`}</title>
-        <Slip name={candidate} state={state} />
+        <BallotIcon name={candidate} state={state} />
       </svg>
     );
   });
-  return given.length > 1 ? <span className="twice">{slips}</span> : slips;
+  return granted.length > 1 ? <span className="twice">{icons}</span> : icons;
 }
 
 interface OutcomeProps {
   readonly votes: TermVotes;
   readonly nodes: number;
   readonly needed: number;
-  readonly open: boolean;
+  readonly isOpen: boolean;
 }
 
-function Outcome({ votes, nodes, needed, open }: OutcomeProps) {
-  const words = useWordsOf(logWords);
+function ElectionOutcome({ votes, nodes, needed, isOpen }: OutcomeProps) {
+  const words = useCatalogWords(logWords);
   const { ballots, leader } = votes;
-  const given = ballots.filter(({ state }) => state !== 'refused');
-  const counted = countsOf(ballots.filter(({ state }) => state === 'counted'));
-  const rivals = useSlice(({ moment }) =>
+  const granted = ballots.filter(({ state }) => state !== 'refused');
+  const counted = countBallotsByCandidate(ballots.filter(({ state }) => state === 'counted'));
+  const hasTwoLeaders = useAppState(({ moment }) =>
     moment.safety.violations.some(
       ({ property, term }) => property === 'election-safety' && term === votes.term,
     ),
   );
-  if (rivals) {
+  if (hasTwoLeaders) {
     return (
       <>
         <b className="rivals">{words.votes.rivals}</b>
-        <span>{words.votes.given(given.length)}</span>
+        <span>{words.votes.given(granted.length)}</span>
       </>
     );
   }
@@ -171,16 +171,18 @@ function Outcome({ votes, nodes, needed, open }: OutcomeProps) {
       </>
     );
   }
-  const split = isSplit(votes, nodes, needed);
+  const split = isSplitVote(votes, nodes, needed);
   return (
     <>
-      <b>{split ? words.votes.split : open ? words.votes.open : words.votes.over}</b>
+      <b>{split ? words.votes.split : isOpen ? words.votes.open : words.votes.over}</b>
       <span>
-        {votes.voters === undefined && counted.size <= NAMED && words.votes.tally(counted)}
+        {votes.voters === undefined &&
+          counted.size <= MAX_NAMED_CANDIDATES &&
+          words.votes.tally(counted)}
       </span>
     </>
   );
 }
 
 /** With more candidates than this, the numbers of votes are only shown by the ballots. */
-const NAMED = 2;
+const MAX_NAMED_CANDIDATES = 2;

@@ -1,44 +1,53 @@
-import type { Flight } from '../../../teaching/explain/traffic.js';
+import type { MessageFlight } from '../../../teaching/explain/traffic.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
-import type { CallPath, Calls, Exchange } from '../../../core/simulation/exchange.js';
+import type { CallPath, CallBodies, Exchange } from '../../../core/simulation/exchange.js';
 import { isHeartbeat } from '../stage/glyphs.js';
-import { saysYes } from '../stage/message-words.js';
+import { hasPositiveReply } from '../stage/message-words.js';
 
-type Label = keyof SpaceTimeWords['short'];
+type LabelKey = keyof SpaceTimeWords['short'];
 /** Labels of a request, of a positive reply and of a negative one. */
-type Labels = readonly [request: Label, yes: Label, no: Label];
+type LabelKeys = readonly [request: LabelKey, yes: LabelKey, no: LabelKey];
 
-const calls: {
+const RPC_STYLES: {
   readonly [Path in CallPath]: {
-    readonly labels: Labels;
+    readonly labels: LabelKeys;
     /** Half the width of a small request in px, before scaling. */
-    readonly reach: (request: Calls[Path]['request']) => number;
+    readonly halfWidth: (request: CallBodies[Path]['request']) => number;
   };
 } = {
-  '/request_vote': { labels: ['vote', 'granted', 'refused'], reach: () => 13 },
+  '/request_vote': { labels: ['vote', 'granted', 'refused'], halfWidth: () => 13 },
   '/append_entries': {
     labels: ['entries', 'stored', 'refused'],
     // Of several entries, it shows two and the number of the rest.
-    reach: ({ entries }) => (entries.length > 2 ? 42 : 30),
+    halfWidth: ({ entries }) => (entries.length > 2 ? 42 : 30),
   },
-  '/pre_vote': { labels: ['preVote', 'granted', 'refused'], reach: () => 13 },
-  '/timeout_now': { labels: ['transfer', 'reply', 'reply'], reach: () => 13 },
-  '/install_snapshot': { labels: ['snapshot', 'reply', 'refused'], reach: () => 36 },
-  '/request': { labels: ['forwarded', 'answer', 'answer'], reach: () => 44 },
+  '/pre_vote': { labels: ['preVote', 'granted', 'refused'], halfWidth: () => 13 },
+  '/timeout_now': { labels: ['transfer', 'reply', 'reply'], halfWidth: () => 13 },
+  '/install_snapshot': { labels: ['snapshot', 'reply', 'refused'], halfWidth: () => 36 },
+  '/request': { labels: ['forwarded', 'answer', 'answer'], halfWidth: () => 44 },
 };
-const HEARTBEAT: Labels = ['heartbeat', 'reply', 'refused'];
+const HEARTBEAT_LABELS: LabelKeys = ['heartbeat', 'reply', 'refused'];
 
 /** A short label beside a message; empty if its glyph is clear enough. */
-export function shortLabel({ exchange, lost }: Flight, { short }: SpaceTimeWords): string {
+export function shortMessageLabel(
+  { exchange, lost }: MessageFlight,
+  { short }: SpaceTimeWords,
+): string {
   if (lost) return short.lost;
   const { path, phase, reply } = exchange;
-  const [asks, agrees, refuses] = isHeartbeat(exchange) ? HEARTBEAT : calls[path].labels;
-  if (phase !== 'reply') return short[asks];
+  const [requestKey, successKey, rejectionKey] = isHeartbeat(exchange)
+    ? HEARTBEAT_LABELS
+    : RPC_STYLES[path].labels;
+  if (phase !== 'reply') return short[requestKey];
   if (reply?.failure != null) return short.failed;
-  return short[saysYes(exchange) ? agrees : refuses];
+  return short[hasPositiveReply(exchange) ? successKey : rejectionKey];
 }
 
 /** Half the width of a small glyph in px, before scaling. */
-export function reachOf<Path extends CallPath>({ phase, path, request }: Exchange<Path>): number {
-  return phase === 'reply' ? 13 : calls[path].reach(request);
+export function glyphHalfWidth<Path extends CallPath>({
+  phase,
+  path,
+  request,
+}: Exchange<Path>): number {
+  return phase === 'reply' ? 13 : RPC_STYLES[path].halfWidth(request);
 }

@@ -1,21 +1,26 @@
 import { useRef, type PointerEvent, type WheelEvent } from 'react';
-import type { Window } from '../../store/state.js';
+import type { TimeWindow } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
-import { endOf, pan, windowOf, zoom } from '../timeline/window.js';
-import { pointIn } from '../../ui/zoom.js';
-import type { Layout } from './layout.js';
-import { windowAt } from './window.js';
+import {
+  branchEndTime,
+  panTimeWindow,
+  effectiveTimeWindow,
+  zoomTimeWindow,
+} from '../timeline/window.js';
+import { pointerPositionIn } from '../../ui/zoom.js';
+import type { SpaceTimeLayout } from './layout.js';
+import { windowAroundPlayhead } from './window.js';
 
 /** Maximum movement of a press, in px. Anything longer is a drag. */
-const STILL = 4;
+const MAX_PRESS_MOVE_PX = 4;
 /** Fingers closer than this, in px, count as this far apart, so that the zoom has limits. */
-const LEAST_APART = 20;
+const MIN_PINCH_PX = 20;
 
 /** A press or a drag, and where it started, in px and in ms. */
 interface Drag {
   readonly x: number;
   readonly time: number;
-  last: number;
+  lastX: number;
   moved: boolean;
 }
 
@@ -23,32 +28,37 @@ interface Drag {
  * The wheel and two fingers zoom. Dragging moves the visible part of the run or, if the picture follows the playhead, the playhead.
  * Pressing the time axis jumps there.
  */
-export function useGestures(raftarium: Raftarium, layout: Layout) {
+export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout) {
   const drag = useRef<Drag | null>(null);
   const fingers = useRef(new Map<number, number>());
 
-  function seen(): Window {
-    const { window } = raftarium.store.getState();
-    return window ?? windowAt(raftarium.playhead().time, layout);
+  function visibleWindow(): TimeWindow {
+    const { timeWindow } = raftarium.store.getState();
+    return timeWindow ?? windowAroundPlayhead(raftarium.playhead().time, layout);
   }
 
   function timeAt(x: number): number {
-    const [from, to] = seen();
-    return from + ((x - layout.names) / layout.width) * (to - from);
+    const [from, to] = visibleWindow();
+    return from + ((x - layout.namesWidth) / layout.width) * (to - from);
   }
 
   function onWheel(event: WheelEvent): void {
     const { shiftKey, deltaX, deltaY } = event;
-    const { window } = raftarium.store.getState();
+    const { timeWindow } = raftarium.store.getState();
     if (shiftKey || Math.abs(deltaX) > Math.abs(deltaY)) {
-      const share = Math.sign(deltaX + deltaY) * 0.15;
-      const [from, to] = seen();
-      if (window === null) raftarium.seekTime(raftarium.playhead().time + share * (to - from));
-      else pan(raftarium, share);
+      const fraction = Math.sign(deltaX + deltaY) * 0.15;
+      const [from, to] = visibleWindow();
+      if (timeWindow === null)
+        raftarium.seekTime(raftarium.playhead().time + fraction * (to - from));
+      else panTimeWindow(raftarium, fraction);
       return;
     }
-    if (window === null) raftarium.look(seen());
-    zoomWithin(raftarium, deltaY > 0 ? 1.25 : 0.8, timeAt(pointIn(event.currentTarget, event).x));
+    if (timeWindow === null) raftarium.setTimeWindow(visibleWindow());
+    zoomWithinRun(
+      raftarium,
+      deltaY > 0 ? 1.25 : 0.8,
+      timeAt(pointerPositionIn(event.currentTarget, event).x),
+    );
   }
 
   /** Two fingers zoom by the change of their distance. */
@@ -56,15 +66,19 @@ export function useGestures(raftarium: Raftarium, layout: Layout) {
     const [other] = [...fingers.current].filter(([id]) => id !== event.pointerId);
     const before = fingers.current.get(event.pointerId);
     if (other === undefined || before === undefined) return;
-    const apart = (at: number) => Math.max(LEAST_APART, Math.abs(at - other[1]));
-    if (raftarium.store.getState().window === null) raftarium.look(seen());
-    zoomWithin(raftarium, apart(before) / apart(x), timeAt((x + other[1]) / 2));
+    const distanceToOther = (at: number) => Math.max(MIN_PINCH_PX, Math.abs(at - other[1]));
+    if (raftarium.store.getState().timeWindow === null) raftarium.setTimeWindow(visibleWindow());
+    zoomWithinRun(
+      raftarium,
+      distanceToOther(before) / distanceToOther(x),
+      timeAt((x + other[1]) / 2),
+    );
     fingers.current.set(event.pointerId, x);
   }
 
   function onPointerDown(event: PointerEvent): void {
     if (event.pointerType === 'touch') {
-      fingers.current.set(event.pointerId, pointIn(event.currentTarget, event).x);
+      fingers.current.set(event.pointerId, pointerPositionIn(event.currentTarget, event).x);
       if (fingers.current.size > 1) {
         drag.current = null;
         return;
@@ -72,36 +86,36 @@ export function useGestures(raftarium: Raftarium, layout: Layout) {
     }
     if (event.button !== 0) return;
     const { time } = raftarium.playhead();
-    const { x } = pointIn(event.currentTarget, event);
-    drag.current = { x, time, last: x, moved: false };
+    const { x } = pointerPositionIn(event.currentTarget, event);
+    drag.current = { x, time, lastX: x, moved: false };
   }
 
   function onPointerMove(event: PointerEvent): void {
     if (fingers.current.size > 1) {
-      pinch(event, pointIn(event.currentTarget, event).x);
+      pinch(event, pointerPositionIn(event.currentTarget, event).x);
       return;
     }
-    const now = drag.current;
-    if (now === null || event.buttons !== 1) return;
-    const { x } = pointIn(event.currentTarget, event);
-    if (!now.moved && Math.abs(x - now.x) <= STILL) return;
-    if (!now.moved) event.currentTarget.setPointerCapture(event.pointerId);
-    now.moved = true;
-    const [from, to] = seen();
-    if (raftarium.store.getState().window === null) {
-      raftarium.seekTime(now.time - ((x - now.x) / layout.width) * (to - from));
+    const current = drag.current;
+    if (current === null || event.buttons !== 1) return;
+    const { x } = pointerPositionIn(event.currentTarget, event);
+    if (!current.moved && Math.abs(x - current.x) <= MAX_PRESS_MOVE_PX) return;
+    if (!current.moved) event.currentTarget.setPointerCapture(event.pointerId);
+    current.moved = true;
+    const [from, to] = visibleWindow();
+    if (raftarium.store.getState().timeWindow === null) {
+      raftarium.seekTime(current.time - ((x - current.x) / layout.width) * (to - from));
     } else {
-      pan(raftarium, (now.last - x) / layout.width);
+      panTimeWindow(raftarium, (current.lastX - x) / layout.width);
     }
-    now.last = x;
+    current.lastX = x;
   }
 
   function onPointerUp(event: PointerEvent): void {
     fingers.current.delete(event.pointerId);
-    const now = drag.current;
+    const current = drag.current;
     drag.current = null;
-    const { x, y } = pointIn(event.currentTarget, event);
-    if (now === null || now.moved || y < layout.axis) return;
+    const { x, y } = pointerPositionIn(event.currentTarget, event);
+    if (current === null || current.moved || y < layout.axisTop) return;
     raftarium.seekTime(timeAt(x));
   }
 
@@ -114,10 +128,10 @@ export function useGestures(raftarium: Raftarium, layout: Layout) {
 }
 
 /** Zooms in or out, but never beyond the whole run. */
-function zoomWithin(raftarium: Raftarium, factor: number, around: number): void {
-  const before = raftarium.store.getState().window;
-  zoom(raftarium, factor, around);
-  if (before === null || raftarium.store.getState().window !== null) return;
-  const end = endOf(raftarium);
-  raftarium.look(windowOf(null, end));
+function zoomWithinRun(raftarium: Raftarium, factor: number, around: number): void {
+  const before = raftarium.store.getState().timeWindow;
+  zoomTimeWindow(raftarium, factor, around);
+  if (before === null || raftarium.store.getState().timeWindow !== null) return;
+  const end = branchEndTime(raftarium);
+  raftarium.setTimeWindow(effectiveTimeWindow(null, end));
 }

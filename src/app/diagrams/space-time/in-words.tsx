@@ -1,12 +1,12 @@
-import type { Traffic } from '../../../teaching/explain/traffic.js';
-import { eventInWords, flightInWords, useWords } from './words.js';
+import type { WindowTraffic } from '../../../teaching/explain/traffic.js';
+import { describeLaneEvent, describeFlight, useSpaceTimeWords } from './words.js';
 
 /** Only this many items are listed, the newest ones. Nobody listens to hundreds. */
-const MOST = 40;
+const MAX_ITEMS = 40;
 
 /** The picture as text lists for screen readers. */
-export function TrafficInWords({ traffic }: { readonly traffic: Traffic }) {
-  const words = useWords();
+export function SpaceTimeScreenReaderLists({ traffic }: { readonly traffic: WindowTraffic }) {
+  const words = useSpaceTimeWords();
   const { events, messages, none } = words.spaceTime.lists;
   return (
     <div className="in-words">
@@ -15,8 +15,8 @@ export function TrafficInWords({ traffic }: { readonly traffic: Traffic }) {
         <p>{none}</p>
       ) : (
         <ul>
-          {traffic.events.slice(-MOST).map((event, i) => (
-            <li key={`${event.event} ${i}`}>{eventInWords(event, words)}</li>
+          {traffic.events.slice(-MAX_ITEMS).map((event, i) => (
+            <li key={`${event.event} ${i}`}>{describeLaneEvent(event, words)}</li>
           ))}
         </ul>
       )}
@@ -25,9 +25,9 @@ export function TrafficInWords({ traffic }: { readonly traffic: Traffic }) {
         <p>{words.stage.noMessages}</p>
       ) : (
         <ul>
-          {traffic.flights.slice(-MOST).map((flight) => (
+          {traffic.flights.slice(-MAX_ITEMS).map((flight) => (
             <li key={`${flight.exchange.id} ${flight.exchange.phase}`}>
-              {flightInWords(flight, words)}
+              {describeFlight(flight, words)}
             </li>
           ))}
         </ul>

@@ -1,1 +1,1 @@
-export { SpaceTime } from './space-time.js';
+export { SpaceTimeDiagram } from './space-time.js';

@@ -1,16 +1,16 @@
 import { memo } from 'react';
-import type { Stretch } from '../../../core/history/timeline.js';
-import type { TimerStretch } from '../../../teaching/explain/traffic.js';
-import type { Sequence } from '../../../core/util/persistent-list.js';
-import { termClass } from '../../ui/terms.js';
-import type { Window } from '../../store/state.js';
-import { fuseOf, type LaneLayout } from './layout.js';
+import type { RolePeriod } from '../../../core/history/timeline.js';
+import type { ElectionTimerSpan } from '../../../teaching/explain/traffic.js';
+import type { PersistentList } from '../../../core/util/persistent-list.js';
+import { termColorClass } from '../../ui/terms.js';
+import type { TimeWindow } from '../../store/state.js';
+import { timerWedgeShape, type LaneLayout } from './layout.js';
 
 interface Props {
-  readonly lanes: readonly Sequence<Stretch>[];
-  readonly timers: readonly TimerStretch[];
+  readonly lanes: readonly PersistentList<RolePeriod>[];
+  readonly timers: readonly ElectionTimerSpan[];
   readonly layout: LaneLayout;
-  readonly window: Window;
+  readonly window: TimeWindow;
   readonly x: (time: number) => number;
   /** The node whose view is shown. Other nodes' lanes are pale. */
   readonly viewer?: string | null;
@@ -20,7 +20,7 @@ interface Props {
  * A lane for each node, with the rest of its election timer below. Colour shows the term, and thickness shows the
  * role.
  */
-export const Lanes = memo(function Lanes({
+export const NodeLanes = memo(function NodeLanes({
   lanes,
   timers,
   layout,
@@ -28,7 +28,7 @@ export const Lanes = memo(function Lanes({
   x,
   viewer = null,
 }: Props) {
-  const shown = timers.filter(({ node }) => viewer === null || node === viewer);
+  const visibleTimers = timers.filter(({ node }) => viewer === null || node === viewer);
   return (
     <g aria-hidden="true">
       <defs>
@@ -42,8 +42,8 @@ export const Lanes = memo(function Lanes({
           <path className="lane-hatch" d="M0,0V5" />
         </pattern>
       </defs>
-      {shown.map((timer) => (
-        <Fuse
+      {visibleTimers.map((timer) => (
+        <ElectionTimerWedge
           key={`${timer.node} ${timer.from} ${timer.deadline}`}
           timer={timer}
           layout={layout}
@@ -52,21 +52,26 @@ export const Lanes = memo(function Lanes({
         />
       ))}
       {lanes.map((lane, i) =>
-        stretchesIn(lane, window).map(({ from, to, term, role }) => {
-          const thick = role === 'follower' ? layout.thin : layout.thick;
+        roleRangesInWindow(lane, window).map(({ from, to, term, role }) => {
+          const thickness = role === 'follower' ? layout.thin : layout.thick;
           const middle = layout.middles[i];
           if (middle === undefined || role === 'absent') return null;
           const [left, right] = [x(from), Math.max(x(from) + 1, x(to))];
           const pale = viewer !== null && layout.ids[i] !== viewer ? 'pale' : '';
-          const className = `lane ${role} ${termClass(term)} ${pale}`;
+          const className = `lane ${role} ${termColorClass(term)} ${pale}`;
           if (role === 'down' || role === 'unreachable') {
             return <path key={from} className={className} d={`M${left},${middle}H${right}`} />;
           }
-          const place = { x: left, y: middle - thick / 2, width: right - left, height: thick };
+          const bounds = {
+            x: left,
+            y: middle - thickness / 2,
+            width: right - left,
+            height: thickness,
+          };
           return (
             <g key={from} className={className}>
-              <rect {...place} />
-              {role === 'candidate' && <rect className="hatched" {...place} />}
+              <rect {...bounds} />
+              {role === 'candidate' && <rect className="hatched" {...bounds} />}
             </g>
           );
         }),
@@ -75,42 +80,49 @@ export const Lanes = memo(function Lanes({
   );
 });
 
-interface Shown extends Stretch {
+interface VisibleRange extends RolePeriod {
   readonly to: number;
 }
 
 /** Each range lasts until the next one begins. */
-export function stretchesIn(lane: Sequence<Stretch>, [start, end]: Window): readonly Shown[] {
-  const shown: Shown[] = [];
+export function roleRangesInWindow(
+  lane: PersistentList<RolePeriod>,
+  [start, end]: TimeWindow,
+): readonly VisibleRange[] {
+  const ranges: VisibleRange[] = [];
   let to = end;
   for (let i = lane.length; i > 0 && to > start; i--) {
-    const stretch = lane.at(i);
-    const from = Math.max(start, stretch.from);
+    const range = lane.at(i);
+    const from = Math.max(start, range.from);
     // An election begins a term. A node that only asks for pre-votes stays in its own, and keeps a thin lane.
-    const asks = stretch.role === 'candidate' && i > 1 && lane.at(i - 1).term === stretch.term;
-    if (from < to) shown.unshift({ ...stretch, from, to, ...(asks && { role: 'follower' }) });
-    to = Math.min(to, stretch.from);
+    const isPreCandidate =
+      range.role === 'candidate' && i > 1 && lane.at(i - 1).term === range.term;
+    if (from < to)
+      ranges.unshift({ ...range, from, to, ...(isPreCandidate && { role: 'follower' }) });
+    to = Math.min(to, range.from);
   }
-  return shown;
+  return ranges;
 }
 
 /** An election timer from the moment it was set until it was reset. The height shows the remaining time. */
-function Fuse({
+function ElectionTimerWedge({
   timer,
   layout,
   window,
   x,
-}: Omit<Props, 'lanes' | 'timers' | 'viewer'> & { readonly timer: TimerStretch }) {
-  const fuse = fuseOf(timer, layout, window[1]);
-  if (fuse === null) return null;
-  const { top, to, high } = fuse;
+}: Omit<Props, 'lanes' | 'timers' | 'viewer'> & { readonly timer: ElectionTimerSpan }) {
+  const wedge = timerWedgeShape(timer, layout, window[1]);
+  if (wedge === null) return null;
+  const { top, to, heightAt } = wedge;
   const [left, right] = [x(timer.from), x(to)];
   return (
     <g className="fuse">
-      <path d={`M${left},${top}H${right}V${top + high(to)}L${left},${top + high(timer.from)}Z`} />
+      <path
+        d={`M${left},${top}H${right}V${top + heightAt(to)}L${left},${top + heightAt(timer.from)}Z`}
+      />
       <path
         className="edge"
-        d={`M${left},${top}V${top + high(timer.from)}L${right},${top + high(to)}`}
+        d={`M${left},${top}V${top + heightAt(timer.from)}L${right},${top + heightAt(to)}`}
       />
     </g>
   );

@@ -1,5 +1,5 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadSpaceTime = () => import('./index.js');
 
-export const SpaceTime = fetched(async () => (await loadSpaceTime()).SpaceTime);
+export const SpaceTimeDiagram = lazyComponent(async () => (await loadSpaceTime()).SpaceTimeDiagram);

@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react';
 import type { LaneEvent } from '../../../teaching/explain/traffic.js';
-import { CROWN } from '../../ui/icons.js';
+import { CROWN_PATH } from '../../ui/icons.js';
 
-const SNAPSHOT = (
+const SNAPSHOT_ICON = (
   <>
     <rect className="outline" x="-12" y="-8" width="24" height="16" rx="3" />
     <path className="solid" d="M-12,-8h7v16h-7Z" />
   </>
 );
 
-const MARKS: Readonly<Record<LaneEvent['kind'], ReactNode>> = {
+const ICON_BY_KIND: Readonly<Record<LaneEvent['kind'], ReactNode>> = {
   election: <rect className="outline" x="-8" y="-8" width="16" height="16" rx="1" />,
   leader: (
     <>
       <circle className="solid" r="13" />
-      <path className="on-solid" d={CROWN} transform="scale(0.8)" />
+      <path className="on-solid" d={CROWN_PATH} transform="scale(0.8)" />
     </>
   ),
   request: <path className="solid" d="M-10,-8H10L0,8Z" />,
@@ -49,7 +49,7 @@ const MARKS: Readonly<Record<LaneEvent['kind'], ReactNode>> = {
   transfer: (
     <>
       <circle className="outline" r="12" />
-      <path className="solid" d={CROWN} transform="scale(0.75)" />
+      <path className="solid" d={CROWN_PATH} transform="scale(0.75)" />
     </>
   ),
   read: (
@@ -58,10 +58,10 @@ const MARKS: Readonly<Record<LaneEvent['kind'], ReactNode>> = {
       <circle className="solid" r="4" />
     </>
   ),
-  snapshot: SNAPSHOT,
+  snapshot: SNAPSHOT_ICON,
   install: (
     <>
-      {SNAPSHOT}
+      {SNAPSHOT_ICON}
       <path className="solid" d="M-2,-4H9L3.5,5Z" />
     </>
   ),
@@ -70,6 +70,6 @@ const MARKS: Readonly<Record<LaneEvent['kind'], ReactNode>> = {
 };
 
 /** The shape of an event on a lane: at most 26 × 26 px, around the origin. */
-export function EventMark({ kind }: Pick<LaneEvent, 'kind'>) {
-  return MARKS[kind];
+export function LaneEventIcon({ kind }: Pick<LaneEvent, 'kind'>) {
+  return ICON_BY_KIND[kind];
 }

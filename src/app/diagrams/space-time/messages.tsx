@@ -1,46 +1,50 @@
 import { select } from 'd3';
 import { memo, useLayoutEffect, useRef } from 'react';
-import type { Flight } from '../../../teaching/explain/traffic.js';
+import type { MessageFlight } from '../../../teaching/explain/traffic.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { drawGlyph, isHeartbeat, termOf } from '../stage/glyphs.js';
-import { termClass } from '../../ui/terms.js';
-import type { Line } from './boxes.js';
-import { SMALL } from './layout.js';
-import { isPlain, type DrawnFlight } from './picture.js';
-import { onPress } from './press.js';
-import { flightInWords, type Words } from './words.js';
+import { drawMessageGlyph, isHeartbeat, messageTerm } from '../stage/glyphs.js';
+import { termColorClass } from '../../ui/terms.js';
+import type { LineSegment } from './boxes.js';
+import { SMALL_GLYPH_SCALE } from './layout.js';
+import { isDrawnAsPlainLine, type PlacedMessage } from './picture.js';
+import { buttonPressProps } from './press.js';
+import { describeFlight, type SpaceTimeDiagramWords } from './words.js';
 
 interface Props {
-  readonly flights: readonly DrawnFlight[];
+  readonly flights: readonly PlacedMessage[];
   /** The number of the selected exchange. */
   readonly selected: number | null;
   /** The keys of messages that the viewing node cannot know. */
   readonly unknown: ReadonlySet<string>;
-  readonly onSelect: (flight: Flight) => void;
+  readonly onSelect: (flight: MessageFlight) => void;
 }
 
 /** Slanted lines between lanes. They are drawn below all glyphs, so each glyph can be seen and pressed. */
-export const Ways = memo(function Ways({
+export const MessageArrows = memo(function MessageArrows({
   flights,
   selected,
   unknown,
-  lit,
+  highlighted,
   onSelect,
-}: Props & { readonly lit: ReadonlySet<string> }) {
+}: Props & { readonly highlighted: ReadonlySet<string> }) {
   return (
     <g aria-hidden="true">
       {flights.map(({ key, flight, line, arrives }) => (
         <g
           key={key}
-          className={`way ${lit.has(key) ? 'lit' : ''} ${unknown.has(key) ? 'unknown' : ''} ${classOf(flight, arrives, flight.exchange.id === selected)}`}
+          className={`way ${highlighted.has(key) ? 'lit' : ''} ${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
           onClick={() => onSelect(flight)}
         >
           <path className="reach" d={pathOf(line)} />
           <path className="trail" d={pathOf(line)} />
           {arrives ? (
-            <path className="arrow" d={ARROW} transform={atEnd(line)} />
+            <path className="arrow" d={ARROWHEAD_PATH} transform={transformAtEnd(line)} />
           ) : (
-            <path className="stop" d={CROSS} transform={`translate(${line.to.x},${line.to.y})`} />
+            <path
+              className="stop"
+              d={CROSS_PATH}
+              transform={`translate(${line.to.x},${line.to.y})`}
+            />
           )}
         </g>
       ))}
@@ -49,22 +53,22 @@ export const Ways = memo(function Ways({
 });
 
 /** The shapes and labels of the messages on those lines. */
-export const Messages = memo(function Messages({
+export const MessageGlyphs = memo(function MessageGlyphs({
   flights,
   scale,
   selected,
   unknown,
   words,
   onSelect,
-}: Props & { readonly scale: number; readonly words: Words }) {
+}: Props & { readonly scale: number; readonly words: SpaceTimeDiagramWords }) {
   return flights.map(({ key, flight, line, arrives, glyph, label }) => (
     <g
       key={key}
-      className={`${unknown.has(key) ? 'unknown' : ''} ${classOf(flight, arrives, flight.exchange.id === selected)}`}
+      className={`${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
       role="button"
       tabIndex={0}
-      aria-label={flightInWords(flight, words)}
-      {...onPress(() => onSelect(flight))}
+      aria-label={describeFlight(flight, words)}
+      {...buttonPressProps(() => onSelect(flight))}
     >
       <path className="focus-line" d={pathOf(line)} />
       {glyph !== null && (
@@ -81,16 +85,20 @@ export const Messages = memo(function Messages({
   ));
 });
 
-const ARROW = 'M0,0L-10,-4.5V4.5Z';
-const CROSS = 'M-6,-6L6,6M6,-6L-6,6';
+const ARROWHEAD_PATH = 'M0,0L-10,-4.5V4.5Z';
+const CROSS_PATH = 'M-6,-6L6,6M6,-6L-6,6';
 
-function classOf({ exchange, lost }: Flight, arrives: boolean, selected: boolean): string {
+function flightClassNames(
+  { exchange, lost }: MessageFlight,
+  arrives: boolean,
+  selected: boolean,
+): string {
   return [
     'message',
     exchange.phase,
-    termClass(termOf(exchange)),
+    termColorClass(messageTerm(exchange)),
     isHeartbeat(exchange) && 'heartbeat',
-    isPlain(exchange) && 'plain',
+    isDrawnAsPlainLine(exchange) && 'plain',
     (lost || !arrives) && 'astray',
     selected && 'selected',
   ]
@@ -98,12 +106,12 @@ function classOf({ exchange, lost }: Flight, arrives: boolean, selected: boolean
     .join(' ');
 }
 
-function pathOf({ from, to }: Line): string {
+function pathOf({ from, to }: LineSegment): string {
   return `M${from.x},${from.y}L${to.x},${to.y}`;
 }
 
 /** The transform that puts a mark at the end of a line, in its direction. */
-function atEnd({ from, to }: Line): string {
+function transformAtEnd({ from, to }: LineSegment): string {
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   return `translate(${to.x},${to.y}) rotate(${angle})`;
 }
@@ -115,7 +123,7 @@ function Glyph({ exchange }: { readonly exchange: Exchange }) {
     if (group.current === null) return undefined;
     const drawn = select<SVGGElement, unknown>(group.current).append('g');
     drawn.append('circle').attr('class', 'halo').attr('r', 23);
-    drawGlyph(drawn, exchange, SMALL);
+    drawMessageGlyph(drawn, exchange, SMALL_GLYPH_SCALE);
     return () => {
       drawn.remove();
     };

@@ -1,12 +1,12 @@
 import { useLayoutEffect, type RefObject } from 'react';
-import type { Window } from '../../store/state.js';
+import type { TimeWindow } from '../../store/state.js';
 import { useApp } from '../../ui/app-context.js';
-import { whenChanged } from '../../ui/frame-loop.js';
-import { useInView } from '../timeline/use-in-view.js';
-import { paceOf, type Layout } from './layout.js';
-import { BEYOND, stepOf, windowAt } from './window.js';
+import { skipUnchanged } from '../../ui/frame-loop.js';
+import { useKeepPlayheadInView } from '../timeline/use-in-view.js';
+import { pixelsPerMs, type SpaceTimeLayout } from './layout.js';
+import { OVERDRAW_MS, quantizeRenderTime, windowAroundPlayhead } from './window.js';
 
-export interface MovingParts {
+export interface AnimatedElementRefs {
   /** The whole picture. It slides to the left while it follows the playhead. */
   readonly sheet: RefObject<HTMLDivElement | null>;
   /** Clips the lanes at the present moment. Its content is moved back by the same distance. */
@@ -18,27 +18,27 @@ export interface MovingParts {
 }
 
 /** Width of the past compared with the picture, so it always starts to the left of the picture. */
-export const PAST = 3;
+export const PAST_CLIP_WIDTH_FACTOR = 3;
 /** Minimum time between two drawings of the picture while the run plays, in real ms. */
-const REDRAW_EVERY = 80;
+const REDRAW_INTERVAL_MS = 80;
 
 /**
  * Updates everything that moves on each frame. Once the playhead leaves `drawnWindow`, `onRenderTime` gets the time for
  * which to draw the next picture.
  */
-export function useMoving(
-  { sheet, past, lanes, veil, playhead }: MovingParts,
-  layout: Layout,
-  drawn: Window,
-  step: number | null,
-  onStep: (step: number) => void,
+export function usePlayheadAnimation(
+  { sheet, past, lanes, veil, playhead }: AnimatedElementRefs,
+  layout: SpaceTimeLayout,
+  drawnWindow: TimeWindow,
+  renderTime: number | null,
+  onRenderTime: (renderTime: number) => void,
 ): void {
   const { frames, raftarium } = useApp();
-  const keepInView = useInView();
+  const keepInView = useKeepPlayheadInView();
   useLayoutEffect(() => {
-    const pace = paceOf(layout, drawn);
+    const pxPerMs = pixelsPerMs(layout, drawnWindow);
     const slide = (part: RefObject<HTMLElement | SVGElement | null>) =>
-      whenChanged((px: number) => {
+      skipUnchanged((px: number) => {
         if (part.current !== null) part.current.style.transform = `translateX(${px}px)`;
       });
     const [slideSheet, slideVeil, slidePlayhead] = [slide(sheet), slide(veil), slide(playhead)];
@@ -48,34 +48,34 @@ export function useMoving(
       const { branch, moment: published, playing } = raftarium.store.getState();
       keepInView(time);
       // Only published moments can be drawn.
-      const news = moment === published ? Infinity : published.world.time + BEYOND;
-      const wanted = stepOf(Math.min(time, news), playing);
-      const mayDraw = !playing || performance.now() - drawnAt >= REDRAW_EVERY;
-      if (step !== null && wanted !== step && mayDraw) onStep(wanted);
-      const from = step === null ? drawn[0] : windowAt(time, layout)[0];
-      const shift = Math.max(-BEYOND, Math.min(BEYOND, from - drawn[0]));
-      const at = (ms: number) => Math.round((ms - drawn[0] - shift) * pace * 2) / 2;
-      const now = Math.max(-20, Math.min(layout.width, at(time)));
-      slideSheet(-shift * pace);
-      const reached = at(Math.max(time, branch.tip.world.time)) + shift * pace;
-      const end = Math.min(reached, 2 * layout.width) - PAST * layout.width;
+      const latestDrawable = moment === published ? Infinity : published.world.time + OVERDRAW_MS;
+      const wanted = quantizeRenderTime(Math.min(time, latestDrawable), playing);
+      const mayDraw = !playing || performance.now() - drawnAt >= REDRAW_INTERVAL_MS;
+      if (renderTime !== null && wanted !== renderTime && mayDraw) onRenderTime(wanted);
+      const from = renderTime === null ? drawnWindow[0] : windowAroundPlayhead(time, layout)[0];
+      const shift = Math.max(-OVERDRAW_MS, Math.min(OVERDRAW_MS, from - drawnWindow[0]));
+      const xAt = (ms: number) => Math.round((ms - drawnWindow[0] - shift) * pxPerMs * 2) / 2;
+      const playheadX = Math.max(-20, Math.min(layout.width, xAt(time)));
+      slideSheet(-shift * pxPerMs);
+      const reachedX = xAt(Math.max(time, branch.tip.world.time)) + shift * pxPerMs;
+      const end = Math.min(reachedX, 2 * layout.width) - PAST_CLIP_WIDTH_FACTOR * layout.width;
       slidePast(end);
       slideLanes(-end);
-      slideVeil(now);
-      slidePlayhead(now);
+      slideVeil(playheadX);
+      slidePlayhead(playheadX);
     });
   }, [
-    drawn,
+    drawnWindow,
     frames,
     keepInView,
     layout,
-    onStep,
+    onRenderTime,
     lanes,
     past,
     playhead,
     raftarium,
     sheet,
-    step,
+    renderTime,
     veil,
   ]);
 }

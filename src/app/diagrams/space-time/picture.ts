@@ -1,130 +1,139 @@
 import type {
-  Flight,
+  MessageFlight,
   LaneEvent,
-  TimerStretch,
-  Traffic,
+  ElectionTimerSpan,
+  WindowTraffic,
 } from '../../../teaching/explain/traffic.js';
-import { legOf } from '../../../teaching/explain/traffic.js';
+import { messageKeyOf } from '../../../teaching/explain/traffic.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { Box, Point } from '../stage/geometry.js';
 import { isHeartbeat } from '../stage/glyphs.js';
-import { textWidth } from '../../ui/text-width.js';
-import { saysYes } from '../stage/message-words.js';
-import { reachOf, shortLabel } from './calls.js';
-import { Board, boxAround, pointAt, type Line } from './boxes.js';
-import { fuseOf, middleOf, type Layout } from './layout.js';
-import { eventLabel, type Words } from './words.js';
+import { textWidthInChars } from '../../ui/text-width.js';
+import { hasPositiveReply } from '../stage/message-words.js';
+import { glyphHalfWidth, shortMessageLabel } from './calls.js';
+import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './boxes.js';
+import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './layout.js';
+import { laneEventLabel, type SpaceTimeDiagramWords } from './words.js';
 
 /** A text and the box that it fills, in px. */
-export interface Label extends Box {
+export interface PlacedLabel extends Box {
   readonly text: string;
 }
 
-export interface DrawnFlight {
+export interface PlacedMessage {
   readonly key: string;
-  readonly flight: Flight;
+  readonly flight: MessageFlight;
   /** The path that the message covers. A lost message stops on the way. */
-  readonly line: Line;
+  readonly line: LineSegment;
   readonly arrives: boolean;
   /** The place of its glyph, or null if it has none or there is no room. */
   readonly glyph: Point | null;
-  readonly label: Label | null;
+  readonly label: PlacedLabel | null;
 }
 
-export interface DrawnEvent extends Point {
+export interface PlacedEvent extends Point {
   readonly key: string;
   readonly event: LaneEvent;
-  readonly label: Label | null;
+  readonly label: PlacedLabel | null;
 }
 
 /** Messages and events with their places in px. */
-export interface Picture {
-  readonly flights: readonly DrawnFlight[];
-  readonly events: readonly DrawnEvent[];
+export interface SpaceTimePlacement {
+  readonly flights: readonly PlacedMessage[];
+  readonly events: readonly PlacedEvent[];
   /** The reasons why election timers were set, below the lanes. */
-  readonly timers: readonly Label[];
+  readonly timers: readonly PlacedLabel[];
 }
 
 /** Maximum number of messages that can be told apart. */
-const MOST_FLIGHTS = 150;
+const MAX_MESSAGES = 150;
 /** The fraction of its path at which a lost message stops. */
-const LOST_AT = 0.8;
+const LOST_AT_FRACTION = 0.8;
 /** Height of a line and width of a character, in em. */
-const LINE_HEIGHT = 1.15;
-const LETTER = 0.51;
-const BOLD_LETTER = 0.545;
+const LINE_HEIGHT_EM = 1.15;
+const CHAR_WIDTH_EM = 0.51;
+const BOLD_CHAR_WIDTH_EM = 0.545;
 /** Space around a label, in em. */
-const AIR = 0.3;
+const LABEL_PADDING_EM = 0.3;
 
 /** True if there are too many messages to draw without zooming in. */
-export function isCrowded({ flights }: Traffic): boolean {
-  return flights.length > MOST_FLIGHTS;
+export function hasTooManyMessages({ flights }: WindowTraffic): boolean {
+  return flights.length > MAX_MESSAGES;
 }
 
 /** Finds a place for everything. The places of marks are fixed, then come glyphs, then labels. */
-export function compose(
-  traffic: Traffic,
-  layout: Layout,
+export function placeSpaceTimeElements(
+  traffic: WindowTraffic,
+  layout: SpaceTimeLayout,
   x: (time: number) => number,
-  words: Words,
-): Picture {
-  const shown = isCrowded(traffic) ? [] : traffic.flights;
+  words: SpaceTimeDiagramWords,
+): SpaceTimePlacement {
+  const shown = hasTooManyMessages(traffic) ? [] : traffic.flights;
   const { width } = layout;
-  const board = new Board({ x: 0, y: 0, width, height: layout.axis });
+  const collisions = new CollisionMap({ x: 0, y: 0, width, height: layout.axisTop });
   for (const y of layout.middles) {
-    board.put(boxAround({ x: width / 2, y }, 3 * width, layout.thin + 2));
+    collisions.addBox(boxCenteredAt({ x: width / 2, y }, 3 * width, layout.thin + 2));
   }
   const lines = shown.flatMap((flight) => {
     const line = lineOf(flight, layout, x);
     if (line === null) return [];
-    board.draw(line);
+    collisions.addLine(line);
     return [{ flight, line }];
   });
-  const marks = marksOf(traffic.events, layout, x);
-  for (const { box } of marks) board.put(box);
-  const glyphs = lines.map(({ flight, line }) => glyphFor(flight, line, layout, board));
+  const marks = placeEventMarks(traffic.events, layout, x);
+  for (const { box } of marks) collisions.addBox(box);
+  const glyphs = lines.map(({ flight, line }) => placeGlyph(flight, line, layout, collisions));
   const events = marks.map(({ event, point }, i) => ({
     ...point,
     key: `${event.event} ${event.node} ${event.kind} ${i}`,
     event,
-    label: labelOfEvent(marks, i, eventLabel(event, words), layout, board),
+    label: placeEventLabel(marks, i, laneEventLabel(event, words), layout, collisions),
   }));
   const flights = lines.map(({ flight, line }, i) => ({
-    key: legOf(flight.exchange),
+    key: messageKeyOf(flight.exchange),
     flight,
     line,
     arrives: arrives(flight),
     glyph: glyphs[i] ?? null,
-    label: labelOfFlight(
-      shortLabel(flight, words.spaceTime),
+    label: placeMessageLabel(
+      shortMessageLabel(flight, words.spaceTime),
       flight,
       line,
       glyphs[i] ?? null,
       layout,
-      board,
+      collisions,
     ),
   }));
-  const timers = traffic.timers.flatMap((timer) => labelOfTimer(timer, layout, x, words, board));
+  const timers = traffic.timers.flatMap((timer) =>
+    placeTimerLabel(timer, layout, x, words, collisions),
+  );
   return { flights, events, timers };
 }
 
-function arrives({ lost, endsAt, arrivesAt }: Flight): boolean {
+function arrives({ lost, endsAt, arrivesAt }: MessageFlight): boolean {
   return !lost && endsAt >= arrivesAt;
 }
 
 /** The line between two lanes, in px, or null if an end has no lane. */
-function lineOf(flight: Flight, layout: Layout, x: (time: number) => number): Line | null {
-  const from = middleOf(layout, flight.from);
-  const to = middleOf(layout, flight.to);
+function lineOf(
+  flight: MessageFlight,
+  layout: SpaceTimeLayout,
+  x: (time: number) => number,
+): LineSegment | null {
+  const from = nodeLaneY(layout, flight.from);
+  const to = nodeLaneY(layout, flight.to);
   if (from === null || to === null) return null;
-  const off = (layout.thick / 2 + 2) * Math.sign(to - from);
-  const whole = {
-    from: { x: x(flight.sentAt), y: from + off },
-    to: { x: x(flight.arrivesAt), y: to - off },
+  const offset = (layout.thick / 2 + 2) * Math.sign(to - from);
+  const fullLine = {
+    from: { x: x(flight.sentAt), y: from + offset },
+    to: { x: x(flight.arrivesAt), y: to - offset },
   };
-  if (arrives(flight)) return whole;
-  const share = (flight.endsAt - flight.sentAt) / (flight.arrivesAt - flight.sentAt || 1);
-  return { from: whole.from, to: pointAt(whole, Math.min(share, flight.lost ? LOST_AT : 1)) };
+  if (arrives(flight)) return fullLine;
+  const fraction = (flight.endsAt - flight.sentAt) / (flight.arrivesAt - flight.sentAt || 1);
+  return {
+    from: fullLine.from,
+    to: pointAlongLine(fullLine, Math.min(fraction, flight.lost ? LOST_AT_FRACTION : 1)),
+  };
 }
 
 interface Mark {
@@ -134,15 +143,15 @@ interface Mark {
 }
 
 /** The marks of the events. If two fall on the same time and lane, the later one is placed beside the earlier one. */
-function marksOf(
+function placeEventMarks(
   events: readonly LaneEvent[],
-  layout: Layout,
+  layout: SpaceTimeLayout,
   x: (time: number) => number,
 ): readonly Mark[] {
   const last = new Map<string, Mark>();
   return events.map((event) => {
     const before = last.get(event.node);
-    const mark = markOf(event, layout, x);
+    const mark = placeEventMark(event, layout, x);
     const beside = (before?.point.x ?? -Infinity) + 24 * layout.scale;
     const moved = event.at === before?.event.at ? movedTo(beside, mark) : mark;
     last.set(event.node, moved);
@@ -154,35 +163,44 @@ function movedTo(x: number, { event, point, box }: Mark): Mark {
   return { event, point: { ...point, x }, box: { ...box, x: box.x + x - point.x } };
 }
 
-function markOf(event: LaneEvent, layout: Layout, x: (time: number) => number): Mark {
-  const middle = middleOf(layout, event.node) ?? 0;
+function placeEventMark(
+  event: LaneEvent,
+  layout: SpaceTimeLayout,
+  x: (time: number) => number,
+): Mark {
+  const middle = nodeLaneY(layout, event.node) ?? 0;
   const up = event.kind === 'request' ? layout.thick / 2 + 6 * layout.scale : 0;
   const point = { x: x(event.at), y: middle - up };
-  return { event, point, box: boxAround(point, 26 * layout.scale, 26 * layout.scale) };
+  return { event, point, box: boxCenteredAt(point, 26 * layout.scale, 26 * layout.scale) };
 }
 
 /** True if a message is drawn as a plain line: a heartbeat, or a positive reply to one. */
-export function isPlain(exchange: Exchange): boolean {
-  return isHeartbeat(exchange) && (exchange.phase === 'request' || saysYes(exchange));
+export function isDrawnAsPlainLine(exchange: Exchange): boolean {
+  return isHeartbeat(exchange) && (exchange.phase === 'request' || hasPositiveReply(exchange));
 }
 
 /**
  * A glyph is placed between two lanes, preferably near the receiver's lane, where messages from the same sender are
  * furthest apart.
  */
-function glyphFor(flight: Flight, line: Line, layout: Layout, board: Board): Point | null {
+function placeGlyph(
+  flight: MessageFlight,
+  line: LineSegment,
+  layout: SpaceTimeLayout,
+  collisions: CollisionMap,
+): Point | null {
   const { exchange } = flight;
-  if (isPlain(exchange) || !layout.hasGlyphs) return null;
+  if (isDrawnAsPlainLine(exchange) || !layout.hasGlyphs) return null;
   const gaps = Math.abs(layout.ids.indexOf(flight.from) - layout.ids.indexOf(flight.to));
-  const shares = Array.from({ length: gaps }, (_, i) => (i + 0.5) / gaps);
-  if (exchange.phase !== 'reply') shares.reverse();
-  const width = 2 * reachOf(exchange) * layout.scale + 4;
+  const fractions = Array.from({ length: gaps }, (_, i) => (i + 0.5) / gaps);
+  if (exchange.phase !== 'reply') fractions.reverse();
+  const width = 2 * glyphHalfWidth(exchange) * layout.scale + 4;
   const height = 30 * layout.scale;
-  for (const share of flight.lost ? [0.45 / gaps] : shares) {
-    const point = pointAt(line, share);
-    const box = boxAround(point, width, height);
-    if (!board.isFree(box)) continue;
-    board.put(box);
+  for (const fraction of flight.lost ? [0.45 / gaps] : fractions) {
+    const point = pointAlongLine(line, fraction);
+    const box = boxCenteredAt(point, width, height);
+    if (!collisions.isFree(box)) continue;
+    collisions.addBox(box);
     return point;
   }
   return null;
@@ -194,26 +212,26 @@ function glyphFor(flight: Flight, line: Line, layout: Layout, board: Board): Poi
  * above the mark or below the lane. It never covers another mark of the same lane, since it would seem to belong to
  * that one.
  */
-function labelOfEvent(
+function placeEventLabel(
   marks: readonly Mark[],
-  own: number,
+  index: number,
   text: string,
-  layout: Layout,
-  board: Board,
-): Label | null {
-  const { event, box: mark } = marks[own] as Mark;
-  const [height, air] = [LINE_HEIGHT * layout.em, AIR * layout.em];
-  const width = textWidth(text) * BOLD_LETTER * layout.em + air;
+  layout: SpaceTimeLayout,
+  collisions: CollisionMap,
+): PlacedLabel | null {
+  const { event, box: mark } = marks[index] as Mark;
+  const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
+  const width = textWidthInChars(text) * BOLD_CHAR_WIDTH_EM * layout.em + padding;
   const middle = mark.y + mark.height / 2;
-  const above = middle - layout.thick / 2 - height - air;
+  const above = middle - layout.thick / 2 - height - padding;
   const at = (x: number, y: number) => ({ x, y, width, height, text });
   const centre = mark.x + mark.width / 2 - width / 2;
-  const right = mark.x + mark.width + air;
-  const left = mark.x - width - air;
-  const begins = event.kind === 'leader' || event.kind === 'crash';
+  const right = mark.x + mark.width + padding;
+  const left = mark.x - width - padding;
+  const startsPeriod = event.kind === 'leader' || event.kind === 'crash';
   const over = (x: number) => at(x, mark.y - height);
-  const below = middle + layout.thick / 2 + air;
-  const places = begins
+  const below = middle + layout.thick / 2 + padding;
+  const candidates = startsPeriod
     ? [at(right, above), over(mark.x), over(centre), at(right, below)]
     : [
         at(left, above),
@@ -223,33 +241,36 @@ function labelOfEvent(
         at(left, below),
         at(right, below),
       ];
-  const isOwn = (place: Label) =>
+  const coversNoOtherMark = (candidate: PlacedLabel) =>
     !marks.some(
       ({ event: other, point }, i) =>
-        i !== own && other.node === event.node && point.x > place.x && point.x < place.x + width,
+        i !== index &&
+        other.node === event.node &&
+        point.x > candidate.x &&
+        point.x < candidate.x + width,
     );
-  return board.take(places.filter(isOwn));
+  return collisions.claimFirstFree(candidates.filter(coversNoOtherMark));
 }
 
 /** The label of a message is placed beside its glyph or, without a glyph, beside its line. */
-function labelOfFlight(
+function placeMessageLabel(
   text: string,
-  { exchange }: Flight,
-  line: Line,
+  { exchange }: MessageFlight,
+  line: LineSegment,
   glyph: Point | null,
-  layout: Layout,
-  board: Board,
-): Label | null {
+  layout: SpaceTimeLayout,
+  collisions: CollisionMap,
+): PlacedLabel | null {
   if (text === '') return null;
-  const [height, air] = [LINE_HEIGHT * layout.em, AIR * layout.em];
-  const width = textWidth(text) * LETTER * layout.em + air;
-  const reach = air + (glyph === null ? 0 : reachOf(exchange) * layout.scale);
-  const shares = glyph === null ? [0.5, 0.35, 0.65] : [0];
-  const places = shares.flatMap((share) => {
-    const { x, y } = glyph ?? pointAt(line, share);
+  const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
+  const width = textWidthInChars(text) * CHAR_WIDTH_EM * layout.em + padding;
+  const clearance = padding + (glyph === null ? 0 : glyphHalfWidth(exchange) * layout.scale);
+  const fractions = glyph === null ? [0.5, 0.35, 0.65] : [0];
+  const candidates = fractions.flatMap((fraction) => {
+    const { x, y } = glyph ?? pointAlongLine(line, fraction);
     const skew = glyph === null ? slant(line, height) : 0;
     const top = y - height / 2;
-    return [x + reach + skew, x - reach - skew - width].map((left) => ({
+    return [x + clearance + skew, x - clearance - skew - width].map((left) => ({
       x: left,
       y: top,
       width,
@@ -257,34 +278,34 @@ function labelOfFlight(
       text,
     }));
   });
-  return board.take(places);
+  return collisions.claimFirstFree(candidates);
 }
 
 /** Sideways movement of a line within half the height of a text, in px. */
-function slant({ from, to }: Line, height: number): number {
+function slant({ from, to }: LineSegment, height: number): number {
   const rise = Math.abs(to.y - from.y);
   return rise === 0 ? 0 : (Math.abs(to.x - from.x) / rise) * (height / 2);
 }
 
 /** A timer's label is placed inside its wedge, if that is large enough. */
-function labelOfTimer(
-  timer: TimerStretch,
-  layout: Layout,
+function placeTimerLabel(
+  timer: ElectionTimerSpan,
+  layout: SpaceTimeLayout,
   x: (time: number) => number,
-  words: Words,
-  board: Board,
-): readonly Label[] {
-  const fuse = fuseOf(timer, layout, Infinity);
+  words: SpaceTimeDiagramWords,
+  collisions: CollisionMap,
+): readonly PlacedLabel[] {
+  const wedge = timerWedgeShape(timer, layout, Infinity);
   const { em } = layout;
-  if (timer.cause === null || fuse === null || fuse.high(fuse.to) < em) return [];
+  if (timer.cause === null || wedge === null || wedge.heightAt(wedge.to) < em) return [];
   const text = words.spaceTime.timer[timer.cause];
-  const width = textWidth(text) * LETTER * em;
-  const left = x(timer.from) + AIR * em;
-  const right = Math.min(x(fuse.to), layout.width) - width - AIR * em;
-  const places = [];
-  for (let at = left; at <= right && places.length < 8; at += 1.7 * em) {
-    places.push({ x: at, y: fuse.top + 1, width, height: em, text });
+  const width = textWidthInChars(text) * CHAR_WIDTH_EM * em;
+  const left = x(timer.from) + LABEL_PADDING_EM * em;
+  const right = Math.min(x(wedge.to), layout.width) - width - LABEL_PADDING_EM * em;
+  const candidates = [];
+  for (let at = left; at <= right && candidates.length < 8; at += 1.7 * em) {
+    candidates.push({ x: at, y: wedge.top + 1, width, height: em, text });
   }
-  const label = board.take(places);
+  const label = collisions.claimFirstFree(candidates);
   return label === null ? [] : [label];
 }

@@ -1,62 +1,79 @@
 import { X } from 'lucide-react';
 import { Suspense, useCallback, useMemo, useRef, useState } from 'react';
-import { legOf, trafficOf, type Flight, type Traffic } from '../../../teaching/explain/traffic.js';
-import type { Trail } from '../../../teaching/explain/causal-chain.js';
-import type { Window } from '../../store/state.js';
-import { useApp, useIds, useSlice } from '../../ui/app-context.js';
-import { useExplained } from '../../ui/use-explained.js';
-import type { Sight } from '../../../teaching/explain/node-view.js';
-import { useSight } from '../../ui/use-node-view.js';
+import {
+  messageKeyOf,
+  collectTraffic,
+  type MessageFlight,
+  type WindowTraffic,
+} from '../../../teaching/explain/traffic.js';
+import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import type { TimeWindow } from '../../store/state.js';
+import { useApp, useNodeIds, useAppState } from '../../ui/app-context.js';
+import { useCausalChain } from '../../ui/use-explained.js';
+import type { NodeView } from '../../../teaching/explain/node-view.js';
+import { useNodeView } from '../../ui/use-node-view.js';
 import { useTextSize } from '../../ui/text-size.js';
-import { useSize } from '../../ui/use-size.js';
-import { Axis } from './axis.js';
-import { Events } from './events.js';
-import { useGestures } from './gestures.js';
-import { TrafficInWords } from './in-words.js';
-import { Lanes } from './lanes.js';
-import { layOut, paceOf, type Layout } from './layout.js';
-import { Messages, Ways } from './messages.js';
-import { PAST, useMoving } from './moving.js';
-import { Names } from './names.js';
-import { compose, isCrowded } from './picture.js';
-import { drawnWindow, stepOf, windowAt } from './window.js';
-import { useWords } from './words.js';
-import { loadCauses, LitLanes, LitSpots } from '../../features/causes/lazy.js';
+import { useElementSize } from '../../ui/use-size.js';
+import { TimeAxis } from './axis.js';
+import { LaneEventMarkers } from './events.js';
+import { usePanZoomHandlers } from './gestures.js';
+import { SpaceTimeScreenReaderLists } from './in-words.js';
+import { NodeLanes } from './lanes.js';
+import { layOutSpaceTime, pixelsPerMs, type SpaceTimeLayout } from './layout.js';
+import { MessageGlyphs, MessageArrows } from './messages.js';
+import { PAST_CLIP_WIDTH_FACTOR, usePlayheadAnimation } from './moving.js';
+import { LaneNames } from './names.js';
+import { placeSpaceTimeElements, hasTooManyMessages } from './picture.js';
+import { windowWithOverdraw, quantizeRenderTime, windowAroundPlayhead } from './window.js';
+import { useSpaceTimeWords } from './words.js';
+import {
+  loadCauses,
+  SpaceTimeCauseNumbers,
+  SpaceTimeCauseHighlights,
+} from '../../features/causes/lazy.js';
 import './space-time.css';
 
 /** In a window longer than this, in ms, only the lanes are drawn. Other marks could not be told apart. */
-const LONGEST = 4000;
-const NOTHING: Traffic = { flights: [], timers: [], events: [] };
+const MAX_DETAILED_WINDOW_MS = 4000;
+const NO_TRAFFIC: WindowTraffic = { flights: [], timers: [], events: [] };
 
 /**
  * The space-time diagram: a lane for each node, time from left to right, and messages as slanted lines between
  * lanes.
  */
-export function SpaceTime() {
+export function SpaceTimeDiagram() {
   const { raftarium } = useApp();
-  const words = useWords();
-  const ids = useIds();
-  const branch = useSlice((state) => state.branch);
-  const chosen = useSlice((state) => state.window);
-  const lit = useExplained() !== null;
-  const [box, size] = useSize<HTMLDivElement>();
+  const words = useSpaceTimeWords();
+  const ids = useNodeIds();
+  const branch = useAppState((state) => state.branch);
+  const zoomedWindow = useAppState((state) => state.timeWindow);
+  const showsCauses = useCausalChain() !== null;
+  const [box, size] = useElementSize<HTMLDivElement>();
   const textSize = useTextSize();
-  const layout = useMemo(() => layOut(ids, size, textSize), [ids, size, textSize]);
-  const [step, setStep] = useState(() => stepOf(raftarium.playhead().time, false));
-  const shown = useMemo(() => chosen ?? windowAt(step, layout), [chosen, layout, step]);
-  const drawn = useMemo(() => drawnWindow(shown), [shown]);
-  const tooLong = drawn[1] - drawn[0] > LONGEST;
+  const layout = useMemo(() => layOutSpaceTime(ids, size, textSize), [ids, size, textSize]);
+  const [renderTime, setRenderTime] = useState(() =>
+    quantizeRenderTime(raftarium.playhead().time, false),
+  );
+  const shown = useMemo(
+    () => zoomedWindow ?? windowAroundPlayhead(renderTime, layout),
+    [zoomedWindow, layout, renderTime],
+  );
+  const drawn = useMemo(() => windowWithOverdraw(shown), [shown]);
+  const tooLong = drawn[1] - drawn[0] > MAX_DETAILED_WINDOW_MS;
   const traffic = useMemo(
-    () => (tooLong ? NOTHING : trafficOf(raftarium.chronicle(), branch, ...drawn)),
+    () => (tooLong ? NO_TRAFFIC : collectTraffic(raftarium.runSource(), branch, ...drawn)),
     [branch, drawn, raftarium, tooLong],
   );
   return (
-    <section className={`space-time ${lit ? 'lit' : ''}`} aria-label={words.spaceTime.label}>
+    <section
+      className={`space-time ${showsCauses ? 'lit' : ''}`}
+      aria-label={words.spaceTime.label}
+    >
       <header>
         <h2>{words.view.names['space-time']}</h2>
-        <p>{(tooLong || isCrowded(traffic)) && words.spaceTime.closer}</p>
-        {chosen !== null && (
-          <button type="button" onClick={() => raftarium.look(null)}>
+        <p>{(tooLong || hasTooManyMessages(traffic)) && words.spaceTime.closer}</p>
+        {zoomedWindow !== null && (
+          <button type="button" onClick={() => raftarium.setTimeWindow(null)}>
             {words.spaceTime.follow}
           </button>
         )}
@@ -65,17 +82,17 @@ export function SpaceTime() {
           className="icon"
           aria-label={words.spaceTime.close}
           title={words.spaceTime.close}
-          onClick={() => raftarium.show('cluster')}
+          onClick={() => raftarium.showView('cluster')}
         >
           <X size="1.3em" />
         </button>
       </header>
       <div className="space-time-box" ref={box}>
         {size.width > 0 && (
-          <Diagram
+          <DiagramBody
             {...{ layout, shown, drawn, traffic }}
-            step={chosen === null ? step : null}
-            onStep={setStep}
+            renderTime={zoomedWindow === null ? renderTime : null}
+            onRenderTime={setRenderTime}
           />
         )}
       </div>
@@ -84,75 +101,90 @@ export function SpaceTime() {
 }
 
 interface DiagramProps {
-  readonly layout: Layout;
+  readonly layout: SpaceTimeLayout;
   /** The visible part of the run, and the larger part that is drawn. */
-  readonly shown: Window;
-  readonly drawn: Window;
-  readonly traffic: Traffic;
+  readonly shown: TimeWindow;
+  readonly drawn: TimeWindow;
+  readonly traffic: WindowTraffic;
   /** The time for which the picture is drawn; null if the user looks at a part without the playhead. */
-  readonly step: number | null;
-  readonly onStep: (step: number) => void;
+  readonly renderTime: number | null;
+  readonly onRenderTime: (step: number) => void;
 }
 
-function Diagram({ layout, shown, drawn, traffic, step, onStep }: DiagramProps) {
+function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }: DiagramProps) {
   const { raftarium } = useApp();
-  const words = useWords();
-  const branch = useSlice((state) => state.branch);
-  const selection = useSlice((state) => state.selection);
+  const words = useSpaceTimeWords();
+  const branch = useAppState((state) => state.branch);
+  const selection = useAppState((state) => state.selection);
   const sheet = useRef<HTMLDivElement>(null);
   const past = useRef<HTMLDivElement>(null);
   const lanes = useRef<SVGSVGElement>(null);
   const veil = useRef<HTMLDivElement>(null);
   const playhead = useRef<HTMLDivElement>(null);
   const { width } = layout;
-  const explained = useExplained();
-  const lit = useMemo(() => legsOf(explained), [explained]);
-  const sight = useSight();
-  const viewer = sight?.knowledge.node ?? null;
-  const servers = useSlice((state) => state.moment.world.servers);
+  const causalChain = useCausalChain();
+  const highlighted = useMemo(() => messageKeysInChain(causalChain), [causalChain]);
+  const nodeView = useNodeView();
+  const viewer = nodeView?.knowledge.node ?? null;
+  const servers = useAppState((state) => state.moment.world.servers);
   const selected = selection?.kind === 'message' ? selection.exchange.id : null;
 
-  useMoving({ sheet, past, lanes, veil, playhead }, layout, shown, step, onStep);
-  const gestures = useGestures(raftarium, layout);
+  usePlayheadAnimation(
+    { sheet, past, lanes, veil, playhead },
+    layout,
+    shown,
+    renderTime,
+    onRenderTime,
+  );
+  const gestures = usePanZoomHandlers(raftarium, layout);
 
   const x = useMemo(() => {
-    const pace = paceOf(layout, shown);
-    return (time: number) => Math.round((time - shown[0]) * pace * 10) / 10;
+    const pxPerMs = pixelsPerMs(layout, shown);
+    return (time: number) => Math.round((time - shown[0]) * pxPerMs * 10) / 10;
   }, [layout, shown]);
-  const picture = useMemo(() => compose(traffic, layout, x, words), [layout, traffic, words, x]);
-  const unknown = useMemo(() => unknownTo(sight, traffic), [sight, traffic]);
+  const placement = useMemo(
+    () => placeSpaceTimeElements(traffic, layout, x, words),
+    [layout, traffic, words, x],
+  );
+  const unknown = useMemo(() => messageKeysUnknownTo(nodeView, traffic), [nodeView, traffic]);
 
   const select = useCallback(
-    ({ exchange }: Flight) => {
-      const now = raftarium.playhead().moment.world.exchanges.find(({ id }) => id === exchange.id);
-      raftarium.inspect({ kind: 'message', exchange, over: now?.phase !== exchange.phase });
+    ({ exchange }: MessageFlight) => {
+      const current = raftarium
+        .playhead()
+        .moment.world.exchanges.find(({ id }) => id === exchange.id);
+      raftarium.inspect({ kind: 'message', exchange, hasEnded: current?.phase !== exchange.phase });
     },
     [raftarium],
   );
 
-  const go = useCallback(
+  const seekAndExplain = useCallback(
     (event: number) => {
-      raftarium.seek(event);
+      raftarium.seekEvent(event);
       void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, event));
     },
     [raftarium],
   );
 
   return (
-    <div className="diagram" {...gestures} onDoubleClick={() => raftarium.look(null)}>
-      <Names layout={layout} servers={sight?.world.servers ?? servers} />
-      <div className="window" style={{ left: layout.names }}>
+    <div className="diagram" {...gestures} onDoubleClick={() => raftarium.setTimeWindow(null)}>
+      <LaneNames layout={layout} servers={nodeView?.world.servers ?? servers} />
+      <div className="window" style={{ left: layout.namesWidth }}>
         <div className="drawing" ref={sheet}>
           <svg width={width} height={layout.height} aria-hidden="true">
-            <Axis layout={layout} window={drawn} x={x} />
-            {selection?.kind === 'node' && <Chosen layout={layout} id={selection.id} />}
+            <TimeAxis layout={layout} window={drawn} x={x} />
+            {selection?.kind === 'node' && (
+              <SelectedLaneHighlight layout={layout} id={selection.id} />
+            )}
             <Suspense>
-              {explained !== null && <LitSpots trail={explained} layout={layout} x={x} />}
+              {causalChain !== null && (
+                <SpaceTimeCauseHighlights trail={causalChain} layout={layout} x={x} />
+              )}
             </Suspense>
           </svg>
-          <div className="past" ref={past} style={{ width: PAST * width }}>
+          <div className="past" ref={past} style={{ width: PAST_CLIP_WIDTH_FACTOR * width }}>
             <svg width={width} height={layout.height} aria-hidden="true" ref={lanes}>
-              <Lanes
+              <NodeLanes
                 lanes={branch.tip.timeline.lanes}
                 timers={traffic.timers}
                 layout={layout}
@@ -164,69 +196,88 @@ function Diagram({ layout, shown, drawn, traffic, step, onStep }: DiagramProps) 
           </div>
           <svg width={width} height={layout.height} role="group" aria-label={words.spaceTime.label}>
             <g className="causes" aria-hidden="true">
-              {(sight === null ? picture.timers : []).map(({ x: left, y, text }) => (
+              {(nodeView === null ? placement.timers : []).map(({ x: left, y, text }) => (
                 <text key={`${left} ${y}`} x={left} y={y} dy="0.95em">
                   {text}
                 </text>
               ))}
             </g>
-            <Ways
-              flights={picture.flights}
+            <MessageArrows
+              flights={placement.flights}
               selected={selected}
               unknown={unknown}
-              lit={lit}
+              highlighted={highlighted}
               onSelect={select}
             />
-            <Messages
-              flights={picture.flights}
+            <MessageGlyphs
+              flights={placement.flights}
               scale={layout.scale}
               selected={selected}
               unknown={unknown}
               words={words}
               onSelect={select}
             />
-            <Events
-              events={picture.events}
+            <LaneEventMarkers
+              events={placement.events}
               viewer={viewer}
               scale={layout.scale}
               words={words}
-              onGo={go}
+              onSeek={seekAndExplain}
             />
             <Suspense>
-              {explained !== null && <LitLanes trail={explained} layout={layout} x={x} />}
+              {causalChain !== null && (
+                <SpaceTimeCauseNumbers trail={causalChain} layout={layout} x={x} />
+              )}
             </Suspense>
           </svg>
         </div>
-        <div className="veil" ref={veil} style={{ height: layout.axis }} />
+        <div className="veil" ref={veil} style={{ height: layout.axisTop }} />
       </div>
-      <div className="now" ref={playhead} style={{ left: layout.names, height: layout.axis }}>
+      <div
+        className="now"
+        ref={playhead}
+        style={{ left: layout.namesWidth, height: layout.axisTop }}
+      >
         <svg viewBox="0 0 16 14" width="16" height="14" aria-hidden="true">
           <path d="M0,0H16V8L8,14L0,8Z" fill="currentColor" />
         </svg>
       </div>
-      <TrafficInWords traffic={traffic} />
+      <SpaceTimeScreenReaderLists traffic={traffic} />
     </div>
   );
 }
 
 /** The messages that connect the causes. */
-function legsOf(trail: Trail | null): ReadonlySet<string> {
-  const ways = trail?.steps.flatMap(({ leads }) => leads.map(({ way }) => way)) ?? [];
-  return new Set(ways.flatMap((way) => (way.by === 'message' ? legOf(way.flight.exchange) : [])));
+function messageKeysInChain(chain: CausalChain | null): ReadonlySet<string> {
+  const ways = chain?.steps.flatMap(({ leads }) => leads.map(({ way }) => way)) ?? [];
+  return new Set(
+    ways.flatMap((way) => (way.by === 'message' ? messageKeyOf(way.flight.exchange) : [])),
+  );
 }
 
 /** The messages that a node cannot know yet, since it neither sent nor received them. */
-function unknownTo(sight: Sight | null, { flights }: Traffic): ReadonlySet<string> {
-  if (sight === null) return new Set();
-  const { node } = sight.knowledge;
-  const { time } = sight.world;
-  const isKnown = ({ from, to, lost, endsAt }: Flight) =>
+function messageKeysUnknownTo(
+  nodeView: NodeView | null,
+  { flights }: WindowTraffic,
+): ReadonlySet<string> {
+  if (nodeView === null) return new Set();
+  const { node } = nodeView.knowledge;
+  const { time } = nodeView.world;
+  const isKnown = ({ from, to, lost, endsAt }: MessageFlight) =>
     from === node || (to === node && !lost && endsAt <= time);
-  return new Set(flights.filter((one) => !isKnown(one)).map(({ exchange }) => legOf(exchange)));
+  return new Set(
+    flights.filter((flight) => !isKnown(flight)).map(({ exchange }) => messageKeyOf(exchange)),
+  );
 }
 
 /** The highlight under the selected node's lane. */
-function Chosen({ layout, id }: { readonly layout: Layout; readonly id: string }) {
+function SelectedLaneHighlight({
+  layout,
+  id,
+}: {
+  readonly layout: SpaceTimeLayout;
+  readonly id: string;
+}) {
   const middle = layout.middles[layout.ids.indexOf(id)];
   if (middle === undefined) return null;
   const height = Math.min(layout.pitch - 2, layout.thick + 8);

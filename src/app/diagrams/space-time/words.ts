@@ -1,34 +1,34 @@
 import { useMemo } from 'react';
-import type { Flight, LaneEvent } from '../../../teaching/explain/traffic.js';
-import type { Messages } from '../../../i18n/en/messages.js';
+import type { MessageFlight, LaneEvent } from '../../../teaching/explain/traffic.js';
+import type { Words } from '../../../i18n/en/messages.js';
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import { shortCommand } from '../../../i18n/short.js';
 import { spaceTimeWords } from '../../../i18n/catalogs/space-time.js';
-import { useMessages, useWordsOf } from '../../ui/app-context.js';
-import { wordOf } from '../stage/message-verbs.js';
+import { useWords, useCatalogWords } from '../../ui/app-context.js';
+import { messageVerbPhrase } from '../stage/message-verbs.js';
 import { formatMs } from '../../ui/terms.js';
 
 /** The page's text, with that of the diagram. */
-export type Words = Messages & { readonly spaceTime: SpaceTimeWords };
+export type SpaceTimeDiagramWords = Words & { readonly spaceTime: SpaceTimeWords };
 
-export function useWords(): Words {
-  const words = useMessages();
-  const spaceTime = useWordsOf(spaceTimeWords);
+export function useSpaceTimeWords(): SpaceTimeDiagramWords {
+  const words = useWords();
+  const spaceTime = useCatalogWords(spaceTimeWords);
   return useMemo(() => ({ ...words, spaceTime }), [spaceTime, words]);
 }
 
 /** A message as a sentence, with sender, receiver and times. */
-export function flightInWords(flight: Flight, words: Words): string {
+export function describeFlight(flight: MessageFlight, words: SpaceTimeDiagramWords): string {
   const { exchange, from, to, sentAt, arrivesAt, endsAt, lost } = flight;
-  const word = wordOf(exchange, words);
+  const verb = messageVerbPhrase(exchange, words);
   const { sentence, sentenceLost } = words.spaceTime;
   return lost || endsAt < arrivesAt
-    ? sentenceLost(from, to, word, formatMs(sentAt))
-    : sentence(from, to, word, formatMs(sentAt), formatMs(arrivesAt));
+    ? sentenceLost(from, to, verb, formatMs(sentAt))
+    : sentence(from, to, verb, formatMs(sentAt), formatMs(arrivesAt));
 }
 
 /** A short label for an event. */
-export function eventLabel(event: LaneEvent, { spaceTime }: Words): string {
+export function laneEventLabel(event: LaneEvent, { spaceTime }: SpaceTimeDiagramWords): string {
   const { events } = spaceTime;
   switch (event.kind) {
     case 'leader':
@@ -53,6 +53,6 @@ export function eventLabel(event: LaneEvent, { spaceTime }: Words): string {
   }
 }
 
-export function eventInWords(event: LaneEvent, words: Words): string {
-  return words.spaceTime.event(formatMs(event.at), event.node, eventLabel(event, words));
+export function describeLaneEvent(event: LaneEvent, words: SpaceTimeDiagramWords): string {
+  return words.spaceTime.event(formatMs(event.at), event.node, laneEventLabel(event, words));
 }

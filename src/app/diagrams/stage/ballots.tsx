@@ -1,98 +1,101 @@
-import { isAsking } from '../../../core/raft/node.js';
-import { tallyIn, votersOf } from '../../../core/raft/quorum.js';
+import { isPreCandidate } from '../../../core/raft/node.js';
+import { tallyVoterSet, voterSetsOf } from '../../../core/raft/quorum.js';
 import type { Server } from '../../../core/server/server.js';
 import { rulesOf } from '../../../core/simulation/world.js';
-import { useMessages, useSlice } from '../../ui/app-context.js';
-import { Slip } from '../../ui/icons.js';
-import { termClass } from '../../ui/terms.js';
-import type { Geometry, Spot } from './geometry.js';
-import { inRest, linesOf, textBy } from './node-label.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { BallotIcon } from '../../ui/icons.js';
+import { termColorClass } from '../../ui/terms.js';
+import type { StageGeometry, NodePlacement } from './geometry.js';
+import { placeInSpareArea, layOutNodeLabel, spareAreaTextProps } from './node-label.js';
 
 /** In em: distance between ballots, ballot width, height of a row, and line height. */
-const [PITCH, SLIP, ROW, LINE] = [1.92, 1.85, 1.65, 1.15];
+const [BALLOT_PITCH_EM, BALLOT_WIDTH_EM, ROW_HEIGHT_EM, LINE_HEIGHT_EM] = [1.92, 1.85, 1.65, 1.15];
 /** Gap between the number of votes and the timer, in em. */
-const GAP = 0.35;
+const GAP_EM = 0.35;
 /** Width of a ballot in its own drawing, in px. */
-const DRAWN = 34;
+const BALLOT_ICON_WIDTH_PX = 34;
 
 /**
  * A ballot for each voter and the number of votes, in a candidate's label; only the number where space is short. With
  * two sets of voters, the members feature draws their tallies instead.
  */
-export function Ballots({
+export function CandidateBallots({
   server,
   spot,
   geometry,
-  asked = false,
-  counted = false,
+  hasClient = false,
+  countedOnly = false,
 }: {
   readonly server: Server;
-  readonly spot: Spot;
-  readonly geometry: Geometry;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
   /** True if a client needs the space of the ballots. */
-  readonly asked?: boolean;
+  readonly hasClient?: boolean;
   /** True to show only the votes that the candidate has counted, without those on their way. */
-  readonly counted?: boolean;
+  readonly countedOnly?: boolean;
 }) {
-  const { stage } = useMessages();
-  const stateOf = useBallots(server, counted);
-  const rules = useSlice(({ moment }) => rulesOf(moment.world));
-  const lines = linesOf(spot, geometry);
+  const { stage } = useWords();
+  const ballotStateOf = useBallotStateLookup(server, countedOnly);
+  const rules = useAppState(({ moment }) => rulesOf(moment.world));
+  const lines = layOutNodeLabel(spot, geometry);
   const { em, level } = geometry;
   const { candidacy, currentTerm } = server.node;
   if (candidacy === null || lines === null || level === null) return null;
-  const sets = votersOf(server.node);
+  const sets = voterSetsOf(server.node);
   const [voters = []] = sets;
-  const n = voters.length;
-  const counts = sets.map((set) => tallyIn(set, candidacy.granted).count);
+  const voterCount = voters.length;
+  const counts = sets.map((set) => tallyVoterSet(set, candidacy.granted).count);
   const [votes = 0] = counts;
-  if (sets.length > 1 && !counted) return null;
-  if (sets.length > 1 || asked || level.client === 'mark') {
+  if (sets.length > 1 && !countedOnly) return null;
+  if (sets.length > 1 || hasClient || level.client === 'mark') {
     // It replaces the role's shape but is wider, so it grows away from the text beside it.
-    const { x, y, anchor } = lines.first;
-    const [side, away] = anchor === 'start' ? (['end', -GAP] as const) : (['start', GAP] as const);
+    const { x, y, anchor } = lines.textStart;
+    const [side, away] =
+      anchor === 'start' ? (['end', -GAP_EM] as const) : (['start', GAP_EM] as const);
     return (
       <text className="ballots strong" textAnchor={side} x={x + away * em} y={y}>
-        {sets.length > 1 ? counts.join('|') : `${votes}/${n}`}
+        {sets.length > 1 ? counts.join('|') : `${votes}/${voterCount}`}
       </text>
     );
   }
-  const slips = n <= level.ballots;
-  const box = inRest(lines, {
-    width: ((n - 1) * PITCH + SLIP) * em,
-    height: ((slips ? ROW : 0) + LINE) * em,
+  const showsBallots = voterCount <= level.ballots;
+  const box = placeInSpareArea(lines, {
+    width: ((voterCount - 1) * BALLOT_PITCH_EM + BALLOT_WIDTH_EM) * em,
+    height: ((showsBallots ? ROW_HEIGHT_EM : 0) + LINE_HEIGHT_EM) * em,
   });
   const isLong = level.client === 'all';
-  const inWords = isAsking(server.node) ? stage.support : stage.ballots;
+  const formatCount = isPreCandidate(server.node) ? stage.support : stage.ballots;
   return (
-    <g className={`ballots ${termClass(currentTerm)}`} aria-hidden="true">
-      {slips &&
+    <g className={`ballots ${termColorClass(currentTerm)}`} aria-hidden="true">
+      {showsBallots &&
         voters.map((id, i) => (
           <g
             key={id}
-            transform={`translate(${box.x + i * PITCH * em},${box.y}) scale(${(SLIP * em) / DRAWN})`}
+            transform={`translate(${box.x + i * BALLOT_PITCH_EM * em},${box.y}) scale(${(BALLOT_WIDTH_EM * em) / BALLOT_ICON_WIDTH_PX})`}
           >
-            <Slip name={id} state={stateOf(id)} />
+            <BallotIcon name={id} state={ballotStateOf(id)} />
           </g>
         ))}
-      <text {...textBy(lines, box.y + box.height - 0.3 * em)}>
-        <tspan className="strong">{isLong ? inWords(votes, n) : `${votes}/${n}`}</tspan>
-        <tspan>{stage.needs(rules.majority(n))}</tspan>
+      <text {...spareAreaTextProps(lines, box.y + box.height - 0.3 * em)}>
+        <tspan className="strong">
+          {isLong ? formatCount(votes, voterCount) : `${votes}/${voterCount}`}
+        </tspan>
+        <tspan>{stage.needs(rules.majority(voterCount))}</tspan>
       </text>
     </g>
   );
 }
 
-function useBallots({ id, node }: Server, counted: boolean) {
-  const votes = useSlice((state) => state.moment.votes);
+function useBallotStateLookup({ id, node }: Server, countedOnly: boolean) {
+  const votes = useAppState((state) => state.moment.votes);
   const term = votes
     .slice(Math.max(1, votes.length - 5))
-    .find((one) => one.term === node.currentTerm);
+    .find((item) => item.term === node.currentTerm);
   return (voter: string) => {
     if (node.candidacy?.granted.includes(voter)) return 'counted';
     if (node.candidacy?.refused.includes(voter)) return 'refused';
-    if (counted || isAsking(node)) return 'pending';
-    const ballot = term?.ballots.find((one) => one.voter === voter && one.candidate === id);
+    if (countedOnly || isPreCandidate(node)) return 'pending';
+    const ballot = term?.ballots.find((item) => item.voter === voter && item.candidate === id);
     return ballot?.state === 'granted' ? 'granted' : 'pending';
   };
 }

@@ -1,86 +1,98 @@
 import { Suspense, useCallback, useMemo, useReducer, useState, type ReactNode } from 'react';
-import type { Sight } from '../../../teaching/explain/node-view.js';
-import { isRunning, type Server } from '../../../core/server/server.js';
-import { serverOf } from '../../../core/simulation/world.js';
-import { useExplained } from '../../ui/use-explained.js';
-import { useApp, useIds, useMessages, useSlice, useStill } from '../../ui/app-context.js';
+import type { NodeView } from '../../../teaching/explain/node-view.js';
+import { isServerRunning, type Server } from '../../../core/server/server.js';
+import { findServer } from '../../../core/simulation/world.js';
+import { useCausalChain } from '../../ui/use-explained.js';
+import {
+  useApp,
+  useNodeIds,
+  useWords,
+  useAppState,
+  useWorldIgnoringTimers,
+} from '../../ui/app-context.js';
 import { useTextSize } from '../../ui/text-size.js';
-import { useSize } from '../../ui/use-size.js';
-import { WhenIdle } from '../../ui/when-idle.js';
-import { FaultLayer, GroupNumbers, OddRings } from '../../features/faults/lazy.js';
-import { Majorities } from '../../features/bug-lab/lazy.js';
-import { violationAt } from '../../ui/violation-at.js';
-import { useSight } from '../../ui/use-node-view.js';
-import { Ballots } from './ballots.js';
-import type { Asked, Box, Geometry, Spot } from './geometry.js';
-import type { layOut } from './lay-out.js';
-import { Links } from './links.js';
-import { Moving } from './moving.js';
-import { NodeDisc, type Guise } from './node.js';
+import { useElementSize } from '../../ui/use-size.js';
+import { RenderWhenIdle } from '../../ui/when-idle.js';
+import {
+  StageFaultLayer,
+  PartitionGroupNumbers,
+  FrozenAndClockRateMarks,
+} from '../../features/faults/lazy.js';
+import { TwoLeadersVoterBrackets } from '../../features/bug-lab/lazy.js';
+import { findViolationAt } from '../../ui/violation-at.js';
+import { useNodeView } from '../../ui/use-node-view.js';
+import { CandidateBallots } from './ballots.js';
+import type { ClientSpaceByNode, Box, StageGeometry, NodePlacement } from './geometry.js';
+import type { layOutStage } from './lay-out.js';
+import { StaticNetworkLinks } from './links.js';
+import { StageAnimationLayer } from './moving.js';
+import { SelectableNode, type NodeDecoration } from './node.js';
 import { plannedGroupsOf } from '../../store/state.js';
-import { StepNumbers, LitStage } from '../../features/causes/lazy.js';
-import { SightInWords, KnownNodes } from '../../features/node-knowledge/lazy.js';
-import { AllClients } from './clients.js';
-import { StageInWords } from './in-words.js';
+import { StageCauseNumbers, StageCauseHighlights } from '../../features/causes/lazy.js';
+import { NodeViewScreenReaderLists, NodeViewNodes } from '../../features/node-knowledge/lazy.js';
+import { AllClientQueues } from './clients.js';
+import { StageScreenReaderLists } from './in-words.js';
 
-const NOBODY: Asked = new Map();
+const NO_CLIENTS: ClientSpaceByNode = new Map();
 
 /** All props except `arrange` are for clusters with capabilities. */
-interface Props<Layout extends Geometry> {
-  readonly arrange: (...room: Parameters<typeof layOut>) => Layout;
-  readonly guiseOf?: (server: Server, spot: Spot, layout: Layout) => Guise;
+interface Props<Layout extends StageGeometry> {
+  readonly arrange: (...room: Parameters<typeof layOutStage>) => Layout;
+  readonly decorationOf?: (server: Server, spot: NodePlacement, layout: Layout) => NodeDecoration;
   /** Drawn before and after everything else. */
-  readonly under?: (layout: Layout) => ReactNode;
-  readonly over?: (layout: Layout, asked: Asked) => ReactNode;
+  readonly renderUnder?: (layout: Layout) => ReactNode;
+  readonly renderOver?: (layout: Layout, clientSpace: ClientSpaceByNode) => ReactNode;
   /** Replaces the default action of a press on a node. */
-  readonly onPress?: ((id: string) => void) | undefined;
+  readonly onNodePress?: ((id: string) => void) | undefined;
 }
 
 /** The cluster in any size: clients, nodes, links and messages in flight. */
-export function Cluster<Layout extends Geometry>({
+export function ClusterDiagram<Layout extends StageGeometry>({
   arrange,
-  guiseOf,
-  under,
-  over,
-  onPress,
+  decorationOf,
+  renderUnder,
+  renderOver,
+  onNodePress,
 }: Props<Layout>) {
-  const words = useMessages();
+  const words = useWords();
   const { raftarium } = useApp();
-  const world = useStill();
-  const selected = useSlice(({ selection }) => (selection?.kind === 'node' ? selection.id : null));
-  const [box, size] = useSize<HTMLDivElement>();
+  const world = useWorldIgnoringTimers();
+  const selected = useAppState(({ selection }) =>
+    selection?.kind === 'node' ? selection.id : null,
+  );
+  const [box, size] = useElementSize<HTMLDivElement>();
   const em = useTextSize();
-  const ids = useIds();
+  const ids = useNodeIds();
   const geometry = useMemo(() => arrange(ids, size, em), [arrange, ids, size, em]);
-  const [walls, putWalls] = useReducer(newer, []);
-  const explained = useExplained();
-  const sight = useSight();
-  const tool = useSlice((state) => state.tool?.name);
-  const groups = useSlice((state) => plannedGroupsOf(state.tool));
-  const [asked, putAsked] = useState<Asked>(NOBODY);
+  const [walls, setWalls] = useReducer(replaceUnlessBothEmpty, []);
+  const causalChain = useCausalChain();
+  const nodeView = useNodeView();
+  const tool = useAppState((state) => state.tool?.name);
+  const groups = useAppState((state) => plannedGroupsOf(state.tool));
+  const [clientSpace, setClientSpace] = useState<ClientSpaceByNode>(NO_CLIENTS);
 
-  const press = useCallback(
+  const pressNode = useCallback(
     (id: string) => {
-      const inHand = raftarium.store.getState().tool;
-      if (inHand?.node === undefined) raftarium.inspect({ kind: 'node', id });
-      else inHand.node(id);
+      const activeTool = raftarium.store.getState().tool;
+      if (activeTool?.onNodePress === undefined) raftarium.inspect({ kind: 'node', id });
+      else activeTool.onNodePress(id);
     },
     [raftarium],
   );
 
-  const odd =
+  const hasNodeOverrides =
     world.servers.some(({ status }) => status === 'paused') ||
     Object.keys(world.oddities.clocks).length > 0;
-  const rivalry = useSlice(({ moment }) => violationAt(moment, false));
+  const electionViolation = useAppState(({ moment }) => findViolationAt(moment, false));
   return (
     <section
-      className={`stage ${tool ?? ''} ${explained === null ? '' : 'lit'}`}
+      className={`stage ${tool ?? ''} ${causalChain === null ? '' : 'lit'}`}
       aria-label={words.stage.label}
     >
       <div className="stage-box" ref={box}>
         {size.width > 0 && (
           <>
-            {under?.(geometry)}
+            {renderUnder?.(geometry)}
             <svg
               className="still"
               width={size.width}
@@ -88,79 +100,101 @@ export function Cluster<Layout extends Geometry>({
               role="group"
               aria-label={words.stage.label}
             >
-              <WhenIdle meanwhile={<Links world={world} geometry={geometry} />}>
-                <FaultLayer world={sight?.world ?? world} geometry={geometry} onTaken={putWalls} />
-              </WhenIdle>
+              <RenderWhenIdle fallback={<StaticNetworkLinks world={world} geometry={geometry} />}>
+                <StageFaultLayer
+                  world={nodeView?.world ?? world}
+                  geometry={geometry}
+                  onTaken={setWalls}
+                />
+              </RenderWhenIdle>
               <Suspense>
-                {explained !== null && <LitStage trail={explained} geometry={geometry} />}
+                {causalChain !== null && (
+                  <StageCauseHighlights trail={causalChain} geometry={geometry} />
+                )}
               </Suspense>
               <Suspense>
-                {rivalry && <Majorities geometry={geometry} violation={rivalry} />}
+                {electionViolation && (
+                  <TwoLeadersVoterBrackets geometry={geometry} violation={electionViolation} />
+                )}
               </Suspense>
-              {sight !== null && (
+              {nodeView !== null && (
                 <Suspense>
-                  <KnownNodes sight={sight} geometry={geometry} onPress={press} />
+                  <NodeViewNodes view={nodeView} geometry={geometry} onPress={pressNode} />
                 </Suspense>
               )}
-              {sight === null &&
+              {nodeView === null &&
                 geometry.spots.map((spot) => {
-                  const server = serverOf(world, spot.id);
+                  const server = findServer(world, spot.id);
                   return (
                     server && (
                       <g key={spot.id}>
-                        <NodeDisc
+                        <SelectableNode
                           server={server}
                           spot={spot}
                           geometry={geometry}
                           selected={selected === spot.id}
                           words={words}
-                          asked={asked.get(spot.id)}
-                          onSelect={onPress ?? press}
-                          {...guiseOf?.(server, spot, geometry)}
+                          clientSpace={clientSpace.get(spot.id)}
+                          onSelect={onNodePress ?? pressNode}
+                          {...decorationOf?.(server, spot, geometry)}
                         />
-                        <Ballots
+                        <CandidateBallots
                           server={server}
 
                           spot={spot}
                           geometry={geometry}
 
-                          asked={asked.has(spot.id)}
+                          hasClient={clientSpace.has(spot.id)}
                         />
                       </g>
                     )
                   );
                 })}
-              {sight === null && <AllClients geometry={geometry} onAsked={putAsked} />}
+              {nodeView === null && (
+                <AllClientQueues geometry={geometry} onSpaceUsed={setClientSpace} />
+              )}
             </svg>
-            <Moving
+            <StageAnimationLayer
               geometry={geometry}
               walls={walls}
-              asked={asked}
-              viewer={sight === null ? null : viewerOf(sight)}
+              clientSpace={clientSpace}
+              viewer={nodeView === null ? null : runningViewerId(nodeView)}
             />
             <svg className="over" role="presentation" width={size.width} height={size.height}>
               <Suspense>
-                {explained !== null && <StepNumbers trail={explained} geometry={geometry} />}
-                {odd && <OddRings world={sight?.world ?? world} geometry={geometry} />}
-                {groups !== undefined && <GroupNumbers groups={groups} geometry={geometry} />}
+                {causalChain !== null && (
+                  <StageCauseNumbers trail={causalChain} geometry={geometry} />
+                )}
+                {hasNodeOverrides && (
+                  <FrozenAndClockRateMarks world={nodeView?.world ?? world} geometry={geometry} />
+                )}
+                {groups !== undefined && (
+                  <PartitionGroupNumbers groups={groups} geometry={geometry} />
+                )}
               </Suspense>
             </svg>
-            {over?.(geometry, asked)}
+            {renderOver?.(geometry, clientSpace)}
           </>
         )}
       </div>
-      <Suspense>{sight === null ? <StageInWords /> : <SightInWords sight={sight} />}</Suspense>
+      <Suspense>
+        {nodeView === null ? (
+          <StageScreenReaderLists />
+        ) : (
+          <NodeViewScreenReaderLists view={nodeView} />
+        )}
+      </Suspense>
     </section>
   );
 }
 
 /** Keeps the old empty list, so that nothing is rendered again. */
-function newer(old: readonly Box[], boxes: readonly Box[]): readonly Box[] {
+function replaceUnlessBothEmpty(old: readonly Box[], boxes: readonly Box[]): readonly Box[] {
   return old.length + boxes.length === 0 ? old : boxes;
 }
 
 /** The node that knows its own timers and messages. A stopped node knows none. */
-function viewerOf({ knowledge: { node }, world }: Sight): string {
-  const server = serverOf(world, node);
-  return server !== undefined && isRunning(server) ? node : '';
+function runningViewerId({ knowledge: { node }, world }: NodeView): string {
+  const server = findServer(world, node);
+  return server !== undefined && isServerRunning(server) ? node : '';
 }

@@ -1,107 +1,120 @@
 import { range, select } from 'd3';
 import type { Moment } from '../../../core/history/moment.js';
-import type { Messages } from '../../../i18n/en/messages.js';
+import type { Words } from '../../../i18n/en/messages.js';
 import type { Timer } from '../../../core/raft/node.js';
 import type { Server } from '../../../core/server/server.js';
 import type { Playhead } from '../../store/playback.js';
-import { textIn, whenChanged, type Draw } from '../../ui/frame-loop.js';
-import { spotOf, type Asked, type Geometry, type Spot } from './geometry.js';
-import { elementOf, markerIn, type Group } from './glyphs.js';
-import { listed, onRing, round } from './lanes.js';
-import { linesOf } from './node-label.js';
+import { insertTextNode, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
 import {
-  ABOUT_TO_FIRE,
-  beadSize,
-  beadsLeft,
-  beadsOn,
-  shareLeft,
-  shortTimeLeft,
-  shownTimer,
-  unsureShare,
+  findNodePlacement,
+  type ClientSpaceByNode,
+  type StageGeometry,
+  type NodePlacement,
+} from './geometry.js';
+import { selectionElement, appendSvgMarker, type SvgGroupSelection } from './glyphs.js';
+import { formatSvgPoints, pointOnCircle, roundToTenth } from './lanes.js';
+import { layOutNodeLabel } from './node-label.js';
+import {
+  TIMER_WARNING_FRACTION,
+  heartbeatBeadRadius,
+  countFilledBeads,
+  heartbeatBeadPositions,
+  remainingTimerFraction,
+  formatShortTimeLeft,
+  displayedTimerOf,
+  uncertainTimerFraction,
 } from './timers.js';
 
 /** One countdown. If its kind or its label changes, it is drawn again. */
 interface Countdown {
   readonly kind: 'arc' | 'beads';
   /** The text after the number; null if a client takes the place of both. */
-  readonly behind: string | null;
-  readonly unsure: number;
+  readonly suffix: string | null;
+  readonly uncertainFraction: number;
   readonly element: SVGGElement;
   /** Writes the remaining fraction of the duration. */
-  readonly writeRing: (share: number) => void;
+  readonly writeRing: (fraction: number) => void;
   /** Writes the remaining ms of a timer. */
   readonly writeNumber: (timer: Timer, time: number) => void;
   /** The timer whose number was written last. */
-  numbered: Timer | null;
+  lastWrittenTimer: Timer | null;
 }
 
 /**
  * The countdowns, in a group that only this layer writes to: an arc for the election timer, dots for the heartbeat
  * timer, and the remaining ms.
  */
-export function countdownLayer(
+export function createCountdownLayer(
   root: SVGGElement,
-  geometry: Geometry,
-  words: Messages,
+  geometry: StageGeometry,
+  words: Words,
   isShown: (server: Server) => boolean,
-  asked?: () => Asked,
-): { readonly rings: Draw; readonly numbers: Draw } {
-  const drawn = new Map<string, Countdown>();
-  let shown: readonly Server[] = [];
-  let taken: Asked | undefined;
+  getClientSpace?: () => ClientSpaceByNode,
+): { readonly rings: FrameCallback; readonly numbers: FrameCallback } {
+  const countdowns = new Map<string, Countdown>();
+  let syncedServers: readonly Server[] = [];
+  let clientSpace: ClientSpaceByNode | undefined;
   const shownTimerOf = (server: Server | undefined) =>
     server === undefined || server.status === 'paused' || !isShown(server)
       ? null
-      : shownTimer(server.node);
+      : displayedTimerOf(server.node);
 
-  function join(moment: Moment): void {
+  function syncElements(moment: Moment): void {
     const { servers } = moment.world;
-    if (servers === shown && asked?.() === taken) return;
-    shown = servers;
-    taken = asked?.();
-    for (const [id, { element }] of drawn) {
+    if (servers === syncedServers && getClientSpace?.() === clientSpace) return;
+    syncedServers = servers;
+    clientSpace = getClientSpace?.();
+    for (const [id, { element }] of countdowns) {
       const timer = shownTimerOf(servers.find((server) => server.id === id));
       if (timer !== null) continue;
       element.remove();
-      drawn.delete(id);
+      countdowns.delete(id);
     }
     for (const server of servers) {
-      const spot = spotOf(geometry, server.id);
+      const spot = findNodePlacement(geometry, server.id);
       const timer = shownTimerOf(server);
       if (spot === undefined || timer === null) continue;
       const kind = kindOf(server);
-      const behind = { rest: behindNumber(server, geometry, words), unit: '', timer: null }[
-        taken?.get(server.id) ?? 'rest'
+      const suffix = { rest: timerSuffix(server, geometry, words), unit: '', timer: null }[
+        clientSpace?.get(server.id) ?? 'rest'
       ];
-      const old = drawn.get(server.id);
-      const unsure = unsureShare(timer);
-      if (old?.kind === kind && old.behind === behind && old.unsure === unsure) continue;
+      const old = countdowns.get(server.id);
+      const uncertainFraction = uncertainTimerFraction(timer);
+      if (
+        old?.kind === kind &&
+        old.suffix === suffix &&
+        old.uncertainFraction === uncertainFraction
+      )
+        continue;
       old?.element.remove();
-      const one = enter(root, spot, geometry, kind, behind, unsure);
-      drawn.set(server.id, one);
+      const countdown = createCountdown(root, spot, geometry, kind, suffix, uncertainFraction);
+      countdowns.set(server.id, countdown);
     }
   }
 
-  function write({ moment }: Playhead, writeOne: (one: Countdown, timer: Timer) => void): void {
+  function write(
+    { moment }: Playhead,
+    writeOne: (countdown: Countdown, timer: Timer) => void,
+  ): void {
     const { servers } = moment.world;
-    join(moment);
+    syncElements(moment);
     for (const server of servers) {
       const timer = shownTimerOf(server);
-      const one = drawn.get(server.id);
-      if (timer !== null && one !== undefined) writeOne(one, timer);
+      const countdown = countdowns.get(server.id);
+      if (timer !== null && countdown !== undefined) writeOne(countdown, timer);
     }
   }
 
   return {
-    rings(at) {
-      write(at, (one, timer) => {
-        one.writeRing(shareLeft(timer, at.time));
+    rings(playhead) {
+      write(playhead, (countdown, timer) => {
+        countdown.writeRing(remainingTimerFraction(timer, playhead.time));
         // A ring and its number always show the same timer.
-        if (one.numbered !== timer) one.writeNumber(timer, at.time);
+        if (countdown.lastWrittenTimer !== timer) countdown.writeNumber(timer, playhead.time);
       });
     },
-    numbers(at) {
-      write(at, (one, timer) => one.writeNumber(timer, at.time));
+    numbers(playhead) {
+      write(playhead, (countdown, timer) => countdown.writeNumber(timer, playhead.time));
     },
   };
 }
@@ -110,23 +123,30 @@ export function countdownLayer(
 export function drawCountdown(
   root: SVGGElement,
   server: Server,
-  geometry: Geometry,
-  words: Messages,
+  geometry: StageGeometry,
+  words: Words,
   time: number,
 ): void {
-  const timer = shownTimer(server.node);
-  const spot = spotOf(geometry, server.id);
+  const timer = displayedTimerOf(server.node);
+  const spot = findNodePlacement(geometry, server.id);
   if (timer === null || spot === undefined) return;
-  const behind = behindNumber(server, geometry, words);
-  const one = enter(root, spot, geometry, kindOf(server), behind, unsureShare(timer));
-  one.writeRing(shareLeft(timer, time));
-  one.writeNumber(timer, time);
+  const suffix = timerSuffix(server, geometry, words);
+  const countdown = createCountdown(
+    root,
+    spot,
+    geometry,
+    kindOf(server),
+    suffix,
+    uncertainTimerFraction(timer),
+  );
+  countdown.writeRing(remainingTimerFraction(timer, time));
+  countdown.writeNumber(timer, time);
 }
 
 /** The unit of a timer, and its name if there is room. */
-function behindNumber({ node }: Server, { level }: Geometry, { stage }: Messages): string {
+function timerSuffix({ node }: Server, { level }: StageGeometry, { stage }: Words): string {
   // A range leaves no room for the name.
-  if (shownTimer(node)?.unsure) return ' s';
+  if (displayedTimerOf(node)?.unsure) return ' s';
   if (level?.names !== true) return ' ms';
   return ` ${node.leadership === null ? stage.electionTimer : stage.heartbeatTimer}`;
 }
@@ -135,98 +155,107 @@ function kindOf({ node }: Server): Countdown['kind'] {
   return node.leadership === null ? 'arc' : 'beads';
 }
 
-function enter(
+function createCountdown(
   root: SVGGElement,
-  spot: Spot,
-  geometry: Geometry,
+  spot: NodePlacement,
+  geometry: StageGeometry,
   kind: Countdown['kind'],
-  behind: string | null,
-  unsure: number,
+  suffix: string | null,
+  uncertainFraction: number,
 ): Countdown {
   const group = select(root)
     .append('g')
     .attr('class', 'countdown')
     .attr('transform', `translate(${spot.x},${spot.y})`);
-  const line = linesOf(spot, geometry)?.timer;
+  const line = layOutNodeLabel(spot, geometry)?.timer;
   const text = group
     .append('text')
     .attr('x', (line?.x ?? 0) - spot.x)
     .attr('y', (line?.y ?? 0) - spot.y)
     .attr('text-anchor', line?.anchor ?? null)
-    .attr('display', line === undefined || behind === null ? 'none' : null);
-  const number = textIn(elementOf(text.append('tspan').attr('class', 'ms')));
-  text.append('tspan').attr('class', 'unit').text(behind);
-  const writeMs = whenChanged((ms: string) => {
+    .attr('display', line === undefined || suffix === null ? 'none' : null);
+  const number = insertTextNode(selectionElement(text.append('tspan').attr('class', 'ms')));
+  text.append('tspan').attr('class', 'unit').text(suffix);
+  const writeMs = skipUnchanged((ms: string) => {
     number.data = ms;
   });
   return {
     kind,
-    behind,
-    unsure,
-    element: elementOf(group),
-    writeRing: (kind === 'arc' ? arcIn : beadsIn)(group, { ...geometry, ...spot.size }, unsure),
+    suffix,
+    uncertainFraction,
+    element: selectionElement(group),
+    writeRing: (kind === 'arc' ? appendArc : appendBeads)(
+      group,
+      { ...geometry, ...spot.size },
+      uncertainFraction,
+    ),
     writeNumber(timer, time) {
-      this.numbered = timer;
-      writeMs(shortTimeLeft(timer, time));
+      this.lastWrittenTimer = timer;
+      writeMs(formatShortTimeLeft(timer, time));
     },
-    numbered: null,
+    lastWrittenTimer: null,
   };
 }
 
 /** The arc is drawn in straight pieces of this many degrees, too short to be noticed. */
-const PIECE = 8;
+const ARC_SEGMENT_DEGREES = 8;
 
-function arcIn(
-  group: Group,
-  { ring, ringWidth }: Geometry,
-  unsure: number,
-): (share: number) => void {
+function appendArc(
+  group: SvgGroupSelection,
+  { ring, ringWidth }: StageGeometry,
+  uncertainFraction: number,
+): (fraction: number) => void {
   group.append('circle').attr('class', 'track').attr('r', ring).attr('stroke-width', ringWidth);
   const arc = group.append('polyline').attr('class', 'arc');
-  if (unsure > 0) {
+  if (uncertainFraction > 0) {
     group
       .append('circle')
       .attr('class', 'unsure')
       .attr('r', ring)
       .attr('stroke-width', ringWidth)
       .attr('pathLength', 1)
-      .attr('stroke-dasharray', `${unsure} 1`);
+      .attr('stroke-dasharray', `${uncertainFraction} 1`);
   }
   group
     .append('path')
     .attr('class', 'tick')
     .attr('d', `M0,${-ring - ringWidth * 0.9}V${-ring + ringWidth * 0.9}`);
-  const corners = range(0, 360, PIECE).map((degrees) => onRing(ring, degrees));
-  const beginnings = corners.map((_, i) => listed(corners.slice(0, i + 1)));
-  const element = elementOf(arc);
-  const writeWidth = whenChanged((width: number) => arc.attr('stroke-width', width));
+  const corners = range(0, 360, ARC_SEGMENT_DEGREES).map((degrees) => pointOnCircle(ring, degrees));
+  const prefixes = corners.map((_, i) => formatSvgPoints(corners.slice(0, i + 1)));
+  const element = selectionElement(arc);
+  const writeWidth = skipUnchanged((width: number) => arc.attr('stroke-width', width));
   // The arc runs clockwise from 12 o'clock. It is written as points, like a message's trail.
-  const writeEnd = whenChanged((degrees: number) => {
-    const whole = beginnings[Math.max(0, Math.ceil(degrees / PIECE) - 1)];
-    element.setAttribute('points', `${whole} ${listed([onRing(ring, degrees)])}`);
+  const writeEnd = skipUnchanged((degrees: number) => {
+    const prefix = prefixes[Math.max(0, Math.ceil(degrees / ARC_SEGMENT_DEGREES) - 1)];
+    element.setAttribute('points', `${prefix} ${formatSvgPoints([pointOnCircle(ring, degrees)])}`);
   });
-  return (share) => {
-    writeWidth(share < ABOUT_TO_FIRE ? ringWidth + 2 : ringWidth);
-    writeEnd(round(360 * share));
+  return (fraction) => {
+    writeWidth(fraction < TIMER_WARNING_FRACTION ? ringWidth + 2 : ringWidth);
+    writeEnd(roundToTenth(360 * fraction));
   };
 }
 
-function beadsIn(group: Group, { ring, ringWidth }: Geometry): (share: number) => void {
-  const size = beadSize(ringWidth);
-  const places = beadsOn(ring);
+function appendBeads(
+  group: SvgGroupSelection,
+  { ring, ringWidth }: StageGeometry,
+): (fraction: number) => void {
+  const size = heartbeatBeadRadius(ringWidth);
+  const positions = heartbeatBeadPositions(ring);
   group
     .selectAll('circle')
-    .data(places)
+    .data(positions)
     .join('circle')
     .attr('class', 'bead')
     .attr('cx', ({ x }) => x)
     .attr('cy', ({ y }) => y)
     .attr('r', size);
   // The remaining dots are markers at the corners of an invisible line.
-  const { marker, url } = markerIn(group);
+  const { marker, url } = appendSvgMarker(group);
   marker.append('circle').attr('class', 'bead left').attr('r', size);
   const line = group.append('polyline').attr('class', 'beads');
   for (const corner of ['start', 'mid', 'end']) line.attr(`marker-${corner}`, url);
-  const write = whenChanged((left: number) => line.attr('points', listed(places.slice(0, left))));
-  return (share) => write(beadsLeft(share));
+  const write = skipUnchanged((left: number) =>
+    line.attr('points', formatSvgPoints(positions.slice(0, left))),
+  );
+  return (fraction) => write(countFilledBeads(fraction));
 }

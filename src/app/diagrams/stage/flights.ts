@@ -1,36 +1,39 @@
-import { isFlying, type Exchange } from '../../../core/simulation/exchange.js';
-import { spotOf, type Geometry, type Spot } from './geometry.js';
-import { laneBetween, type Lane } from './lanes.js';
+import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
+import { findNodePlacement, type StageGeometry, type NodePlacement } from './geometry.js';
+import { laneBetween, type MessageLane } from './lanes.js';
 
-export interface Flight {
+export interface StageFlight {
   readonly key: string;
   readonly exchange: Exchange;
-  readonly lane: Lane;
-  readonly from: Spot;
-  readonly to: Spot;
+  readonly lane: MessageLane;
+  readonly from: NodePlacement;
+  readonly to: NodePlacement;
   readonly sentAt: number;
   readonly arrivesAt: number;
 }
 
 /** Messages between nodes. If several wait at a frozen node, there is one for each sender. */
-export function flightsOn(geometry: Geometry, exchanges: readonly Exchange[]): readonly Flight[] {
-  const doors = new Set<string>();
+export function stageFlightsOf(
+  geometry: StageGeometry,
+  exchanges: readonly Exchange[],
+): readonly StageFlight[] {
+  const heldLinks = new Set<string>();
   return exchanges.flatMap((exchange) => {
-    const flight = flightOf(exchange, geometry);
+    const flight = toStageFlight(exchange, geometry);
     if (flight === null) return [];
-    if (isFlying(exchange)) return flight;
-    const door = `${flight.from.id}>${flight.to.id}`;
-    if (!exchange.held || doors.has(door)) return [];
-    doors.add(door);
+    if (isInFlight(exchange)) return flight;
+    const link = `${flight.from.id}>${flight.to.id}`;
+    if (!exchange.held || heldLinks.has(link)) return [];
+    heldLinks.add(link);
     return flight;
   });
 }
 
-function flightOf(exchange: Exchange, geometry: Geometry): Flight | null {
+function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageFlight | null {
   const { id, phase, reply } = exchange;
-  const back = phase === 'reply';
-  const ends = [exchange.from, exchange.to].map((end) => spotOf(geometry, end));
-  const [from, to] = back ? ends.toReversed() : ends;
+  const isReply = phase === 'reply';
+  const ends = [exchange.from, exchange.to].map((end) => findNodePlacement(geometry, end));
+  const [from, to] = isReply ? ends.toReversed() : ends;
   if (from === undefined || to === undefined) return null;
   return {
     key: `${id}${phase}${exchange.lost ? '!' : ''}`,
@@ -38,7 +41,7 @@ function flightOf(exchange: Exchange, geometry: Geometry): Flight | null {
     lane: laneBetween(geometry, from, to),
     from,
     to,
-    sentAt: back ? (reply?.sentAt ?? 0) : exchange.sentAt,
-    arrivesAt: back ? (reply?.arrivesAt ?? 0) : exchange.arrivesAt,
+    sentAt: isReply ? (reply?.sentAt ?? 0) : exchange.sentAt,
+    arrivesAt: isReply ? (reply?.arrivesAt ?? 0) : exchange.arrivesAt,
   };
 }

@@ -1,31 +1,35 @@
 import { clientWords } from '../../../i18n/catalogs/clients.js';
-import { isFlying } from '../../../core/simulation/exchange.js';
-import { useMessages, useTold, useWordsOf } from '../../ui/app-context.js';
-import { nodeLabel } from '../../ui/terms.js';
-import { clientsIn } from './use-clients.js';
-import { letterOf, stateInWords, valueOf } from './client-words.js';
-import { inWords } from './message-verbs.js';
-import { shownTimer, timeLeft } from './timers.js';
+import { isInFlight } from '../../../core/simulation/exchange.js';
+import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
+import { nodeAriaLabel } from '../../ui/terms.js';
+import { visibleClients } from './use-clients.js';
+import { clientLetter, describeClientStatus, clientResultValue } from './client-words.js';
+import { describeMessageInFlight } from './message-verbs.js';
+import { displayedTimerOf, formatTimeLeft } from './timers.js';
 
 /** Nodes, clients and messages in flight as text lists for screen readers. */
-export function StageInWords() {
-  const words = useMessages();
-  const said = useWordsOf(clientWords);
-  const told = useTold();
-  const { world } = told.moment;
-  const clients = clientsIn(told);
-  const flying = world.exchanges.filter(isFlying);
+export function StageScreenReaderLists() {
+  const words = useWords();
+  const clientText = useCatalogWords(clientWords);
+  const appState = useScreenReaderState();
+  const { world } = appState.moment;
+  const clients = visibleClients(appState);
+  const flying = world.exchanges.filter(isInFlight);
   return (
     <div className="in-words">
       <h2>{words.stage.nodes}</h2>
       <ul>
         {world.servers.map((server) => {
           const { id, node } = server;
-          const timer = shownTimer(node);
-          const left = timer === null ? '' : timeLeft(timer, world.time);
-          const word =
+          const timer = displayedTimerOf(node);
+          const remaining = timer === null ? '' : formatTimeLeft(timer, world.time);
+          const formatRemaining =
             node.leadership === null ? words.stage.electionLeft : words.stage.heartbeatLeft;
-          return <li key={id}>{nodeLabel(server, words, timer === null ? '' : word(left))}</li>;
+          return (
+            <li key={id}>
+              {nodeAriaLabel(server, words, timer === null ? '' : formatRemaining(remaining))}
+            </li>
+          );
         })}
       </ul>
       {clients.length > 0 && (
@@ -34,14 +38,14 @@ export function StageInWords() {
           <ul>
             {clients.map((client) => {
               const { call, node, command, session } = client;
-              const state = stateInWords(client, world.time, said);
+              const state = describeClientStatus(client, world.time, clientText);
               return (
                 <li key={call}>
-                  {said.inWords(
-                    session?.client ?? letterOf(client),
+                  {clientText.inWords(
+                    session?.client ?? clientLetter(client),
                     node,
-                    session ? said.numbered(command, session.sequence) : command,
-                    valueOf(client) ? said.doneWith(state) : state,
+                    session ? clientText.numbered(command, session.sequence) : command,
+                    clientResultValue(client) ? clientText.doneWith(state) : state,
                   )}
                 </li>
               );
@@ -55,7 +59,7 @@ export function StageInWords() {
       ) : (
         <ul>
           {flying.map((exchange) => (
-            <li key={exchange.id}>{inWords(exchange, world.time, words)}</li>
+            <li key={exchange.id}>{describeMessageInFlight(exchange, world.time, words)}</li>
           ))}
         </ul>
       )}

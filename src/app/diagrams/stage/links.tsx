@@ -1,42 +1,44 @@
 import { memo } from 'react';
 import { linkName, type World } from '../../../core/simulation/world.js';
-import type { Geometry, Spot } from './geometry.js';
-import { axisBetween, laneBetween, pathTo, pointOn } from './lanes.js';
+import type { StageGeometry, NodePlacement } from './geometry.js';
+import { linkCurveBetween, laneBetween, lanePathData, pointOnLane } from './lanes.js';
 
 /**
  * The links, whole or cut, until the ones that can be pressed are loaded. From six nodes on, only cut ones are
  * shown, since the others would hide the nodes.
  */
-export function Links({
+export function StaticNetworkLinks({
   world: { cuts },
   geometry,
 }: {
   readonly world: World;
-  readonly geometry: Geometry;
+  readonly geometry: StageGeometry;
 }) {
   return (
     <g className="links" aria-hidden="true">
-      {pairsOf(geometry).map(([a, b]) => {
+      {nodePairs(geometry).map(([a, b]) => {
         const there = cuts.includes(linkName(a.id, b.id));
         const back = cuts.includes(linkName(b.id, a.id));
         if (geometry.spots.length >= 6 && !there && !back) return null;
-        return <LinkShape key={`${a.id}${b.id}`} {...{ geometry, a, b, there, back }} />;
+        return <NetworkLinkLine key={`${a.id}${b.id}`} {...{ geometry, a, b, there, back }} />;
       })}
     </g>
   );
 }
 
 /** Each pair of nodes, once. */
-export function pairsOf({ spots }: Geometry): readonly (readonly [Spot, Spot])[] {
+export function nodePairs({
+  spots,
+}: StageGeometry): readonly (readonly [NodePlacement, NodePlacement])[] {
   return spots.flatMap((a, i) => spots.slice(i + 1).map((b) => [a, b] as const));
 }
 
-export const SLASHES = 'M-9,9L-1,-9M1,9L9,-9';
+export const CUT_SLASHES_PATH = 'M-9,9L-1,-9M1,9L9,-9';
 
 interface ShapeProps {
-  readonly geometry: Geometry;
-  readonly a: Spot;
-  readonly b: Spot;
+  readonly geometry: StageGeometry;
+  readonly a: NodePlacement;
+  readonly b: NodePlacement;
   /** True if messages from `a` to `b` are cut off, and those from `b` to `a`. */
   readonly there: boolean;
   readonly back: boolean;
@@ -47,20 +49,23 @@ interface ShapeProps {
 }
 
 /** A link between two nodes, which can be cut in either direction. */
-export const LinkShape = memo(function LinkShape(props: ShapeProps) {
+export const NetworkLinkLine = memo(function NetworkLinkLine(props: ShapeProps) {
   const { geometry, a, b, there, back } = props;
   const { slashed = true, broken = false, faint = false, selected = false } = props;
-  const axis = axisBetween(geometry, a, b);
-  const path = pathTo(axis, 1);
-  const both = there && back;
-  const middle = pointOn(axis, 0.5);
+  const axis = linkCurveBetween(geometry, a, b);
+  const path = lanePathData(axis, 1);
+  const isCutBothWays = there && back;
+  const middle = pointOnLane(axis, 0.5);
   return (
     <>
       <path className={`halo ${selected ? 'selected' : ''}`} d={path} />
-      <path className={`link ${both || broken ? 'broken' : ''} ${faint ? 'faint' : ''}`} d={path} />
-      {both && slashed && <Slashes {...middle} />}
-      {there && !back && <OneWay geometry={geometry} from={a} to={b} />}
-      {back && !there && <OneWay geometry={geometry} from={b} to={a} />}
+      <path
+        className={`link ${isCutBothWays || broken ? 'broken' : ''} ${faint ? 'faint' : ''}`}
+        d={path}
+      />
+      {isCutBothWays && slashed && <Slashes {...middle} />}
+      {there && !back && <OneWayCut geometry={geometry} from={a} to={b} />}
+      {back && !there && <OneWayCut geometry={geometry} from={b} to={a} />}
     </>
   );
 });
@@ -75,35 +80,39 @@ function Slashes({
   readonly angle: number;
 }) {
   // Text must not be upside down.
-  const turned = angle > 90 ? angle - 180 : angle < -90 ? angle + 180 : angle;
+  const uprightAngle = angle > 90 ? angle - 180 : angle < -90 ? angle + 180 : angle;
   return (
-    <path className="slashes" d={SLASHES} transform={`translate(${x},${y}) rotate(${turned})`} />
+    <path
+      className="slashes"
+      d={CUT_SLASHES_PATH}
+      transform={`translate(${x},${y}) rotate(${uprightAngle})`}
+    />
   );
 }
 
-export const ARROW = 'M0,-5L10,0L0,5Z';
+export const ARROWHEAD_PATH = 'M0,-5L10,0L0,5Z';
 
 /** A link that is cut in one direction: a dotted path with slashes and an arrow. */
-function OneWay({
+function OneWayCut({
   geometry,
   from,
   to,
 }: {
-  readonly geometry: Geometry;
-  readonly from: Spot;
-  readonly to: Spot;
+  readonly geometry: StageGeometry;
+  readonly from: NodePlacement;
+  readonly to: NodePlacement;
 }) {
   const lane = laneBetween(geometry, from, to);
-  const end = pointOn(lane, 1);
+  const end = pointOnLane(lane, 1);
   return (
     <>
-      <path className="link broken one-way" d={pathTo(lane, 1)} />
+      <path className="link broken one-way" d={lanePathData(lane, 1)} />
       <path
         className="arrow"
-        d={ARROW}
+        d={ARROWHEAD_PATH}
         transform={`translate(${end.x},${end.y}) rotate(${end.angle})`}
       />
-      <Slashes {...pointOn(lane, 0.5)} />
+      <Slashes {...pointOnLane(lane, 0.5)} />
     </>
   );
 }

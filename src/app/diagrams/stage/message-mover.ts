@@ -1,129 +1,155 @@
 import { range } from 'd3';
-import { whenChanged } from '../../ui/frame-loop.js';
-import { boxOn, clearWay, outside } from './extent.js';
-import type { Flight } from './flights.js';
-import { meet, type Box, type Geometry, type Point } from './geometry.js';
-import { drawShape, elementOf, markerIn, type Form, type Group, type Shape } from './glyphs.js';
-import { listed, pointOn, pointsTo, round } from './lanes.js';
+import { skipUnchanged } from '../../ui/frame-loop.js';
+import { glyphBoundingBox, unobstructedLaneRange, signedDistanceToShape } from './extent.js';
+import type { StageFlight } from './flights.js';
+import { boxesCollide, type Box, type StageGeometry, type Point } from './geometry.js';
+import {
+  drawDirectedGlyph,
+  selectionElement,
+  appendSvgMarker,
+  type GlyphDetailLevel,
+  type SvgGroupSelection,
+  type DirectedGlyph,
+} from './glyphs.js';
+import { formatSvgPoints, pointOnLane, lanePolylinePoints, roundToTenth } from './lanes.js';
 
 /** A lost message stops at this fraction of its path at the latest. */
-const LOST_AT = 0.6;
+const LOST_AT_FRACTION = 0.6;
 /**
  * Height of the area in which a message can be pressed, in em above and below its middle. It is never smaller than a
  * thumb needs.
  */
-const HALO = 1.9;
-const TOUCHED = 22;
+const HIT_AREA_EM = 1.9;
+const MIN_HIT_AREA_PX = 22;
 /** In em: free space around a message, and half the size of the slashes on a cut link. */
-const [AIR, SLASHES] = [0.15, 0.5];
+const [PADDING_EM, SLASHES_HALF_SIZE_EM] = [0.15, 0.5];
 
 /** From the most to the least detail. */
-const FORMS: readonly Form[] = ['whole', 'small', 'bead'];
+const FORMS: readonly GlyphDetailLevel[] = ['whole', 'small', 'bead'];
 /** The part of the path on which messages show if two nodes almost touch. */
-const CROWDED = [0.4, 0.6] as const;
+const CROWDED_LANE_RANGE = [0.4, 0.6] as const;
 
 /**
  * Moves a message to a fraction of its path, in the most detailed form that fits there, and marks that space as taken.
  */
-export type Move = (way: number, taken: Box[]) => void;
+export type MessageMover = (progress: number, taken: Box[]) => void;
 
 /**
  * Draws a message and returns a function that moves it. The glyph is the marker at the end of its trail, so one
  * attribute moves both. Moving a group would make the browser check all layers of the page again.
  */
-export function moverOf(
-  group: Group,
-  { exchange, lane, from, to }: Flight,
-  geometry: Geometry,
+export function createMessageMover(
+  group: SvgGroupSelection,
+  { exchange, lane, from, to }: StageFlight,
+  geometry: StageGeometry,
   walls: readonly Box[],
-): Move {
-  const { em, reach, spots } = geometry;
-  const halo = elementOf(group.append('polygon').attr('class', 'halo'));
-  const trail = elementOf(group.append('polyline').attr('class', 'trail'));
-  const shapeIn = shapesIn(group, (marker, form) => drawShape(marker, exchange, form, em));
+): MessageMover {
+  const { em, outerRadius, spots } = geometry;
+  const halo = selectionElement(group.append('polygon').attr('class', 'halo'));
+  const trail = selectionElement(group.append('polyline').attr('class', 'trail'));
+  const shapeFor = createShapeCache(group, (marker, form) =>
+    drawDirectedGlyph(marker, exchange, form, em),
+  );
   // On a short path, only small forms fit.
-  const isRoomy = (form: Form) =>
-    clearWay(lane, [from, to], shapeIn(form).extent, geometry) !== null;
-  const forms = FORMS.slice(FORMS.findIndex((form) => form === 'bead' || isRoomy(form)));
-  const { extent, ahead } = shapeIn(forms[0] ?? 'bead');
-  const [first, last] = clearWay(lane, [from, to], extent, geometry) ?? CROWDED;
-  const alongLane = (share: number) => first + share * (last - first);
+  const fitsOnLane = (form: GlyphDetailLevel) =>
+    unobstructedLaneRange(lane, [from, to], shapeFor(form).extent, geometry) !== null;
+  const forms = FORMS.slice(FORMS.findIndex((form) => form === 'bead' || fitsOnLane(form)));
+  const { extent, arrowLength } = shapeFor(forms[0] ?? 'bead');
+  const [first, last] =
+    unobstructedLaneRange(lane, [from, to], extent, geometry) ?? CROWDED_LANE_RANGE;
+  const alongLane = (fraction: number) => first + fraction * (last - first);
 
   const { lost } = exchange;
-  const barriers = lost === 'cut' ? [...walls, around(pointOn(lane, 0.5), SLASHES * em)] : [];
-  const isBefore = (share: number) => {
-    const box = boxOn(extent, pointOn(lane, alongLane(share)), ahead);
-    return !barriers.some((barrier) => meet(box, barrier, 2 * AIR * em));
+  const barriers =
+    lost === 'cut'
+      ? [...walls, squareAround(pointOnLane(lane, 0.5), SLASHES_HALF_SIZE_EM * em)]
+      : [];
+  const isBeforeBarrier = (fraction: number) => {
+    const box = glyphBoundingBox(extent, pointOnLane(lane, alongLane(fraction)), arrowLength);
+    return !barriers.some((barrier) => boxesCollide(box, barrier, 2 * PADDING_EM * em));
   };
-  const end = lost === null ? 1 : lastWhere(isBefore);
+  const end = lost === null ? 1 : lastFractionWhere(isBeforeBarrier);
 
-  const up = Math.max(TOUCHED, HALO * em);
-  const rim = pill(Math.max(up, extent.aside + 0.85 * em), up);
-  const show = whenChanged((url: string | null) =>
+  const halfHeight = Math.max(MIN_HIT_AREA_PX, HIT_AREA_EM * em);
+  const hitOutline = pillOutline(Math.max(halfHeight, extent.halfWidth + 0.85 * em), halfHeight);
+  const setMarker = skipUnchanged((url: string | null) =>
     url === null ? trail.removeAttribute('marker-end') : trail.setAttribute('marker-end', url),
   );
-  const stop = whenChanged((gone: boolean) => elementOf(group).classList.toggle('gone', gone));
-  return (way, taken) => {
+  const setGone = skipUnchanged((gone: boolean) =>
+    selectionElement(group).classList.toggle('gone', gone),
+  );
+  return (progress, taken) => {
     // A message dropped by the user disappears at once, wherever it is.
-    const share = lost === 'dropped' ? end : Math.min(way, end);
-    const place = pointOn(lane, alongLane(share));
-    const isFree = (shape: Shape, box: Box) =>
+    const fraction = lost === 'dropped' ? end : Math.min(progress, end);
+    const position = pointOnLane(lane, alongLane(fraction));
+    const isFree = (shape: DirectedGlyph, box: Box) =>
       spots.every(
-        ({ x, y }) => outside(shape.extent, { x: x - place.x, y: y - place.y }) >= reach,
-      ) && !taken.some((other) => meet(box, other, AIR * em));
-    const form = forms.find((one) => {
-      const shape = shapeIn(one);
-      const box = boxOn(shape.extent, place, shape.ahead);
-      const isTaken = isFree(shape, box);
-      if (isTaken) taken.push(box);
-      return isTaken;
+        ({ x, y }) =>
+          signedDistanceToShape(shape.extent, { x: x - position.x, y: y - position.y }) >=
+          outerRadius,
+      ) && !taken.some((other) => boxesCollide(box, other, PADDING_EM * em));
+    const form = forms.find((candidate) => {
+      const shape = shapeFor(candidate);
+      const box = glyphBoundingBox(shape.extent, position, shape.arrowLength);
+      const fits = isFree(shape, box);
+      if (fits) taken.push(box);
+      return fits;
     });
     // A message without space is hidden for the moment, or its trail would cover something else.
-    trail.setAttribute('points', form === undefined ? '' : pointsTo(lane, alongLane(share)));
+    trail.setAttribute(
+      'points',
+      form === undefined ? '' : lanePolylinePoints(lane, alongLane(fraction)),
+    );
     halo.setAttribute(
       'points',
-      listed(rim.map(({ x, y }) => ({ x: place.x + x, y: place.y + y }))),
+      formatSvgPoints(hitOutline.map(({ x, y }) => ({ x: position.x + x, y: position.y + y }))),
     );
-    const shape = form && shapeIn(form);
-    shape?.turn(round(place.angle));
-    show(shape?.url ?? null);
-    stop(lost !== null && share >= end);
+    const shape = form && shapeFor(form);
+    shape?.rotateArrow(roundToTenth(position.angle));
+    setMarker(shape?.url ?? null);
+    setGone(lost !== null && fraction >= end);
   };
 }
 
 /** The shapes of a message. Each is a named marker, drawn when it is first needed. */
-function shapesIn(group: Group, draw: (marker: Group, form: Form) => Shape) {
-  const shapes = new Map<Form, Shape & { readonly url: string }>();
-  return (form: Form) => {
-    const known = shapes.get(form);
-    if (known !== undefined) return known;
-    const { marker, url } = markerIn(group);
+function createShapeCache(
+  group: SvgGroupSelection,
+  draw: (marker: SvgGroupSelection, form: GlyphDetailLevel) => DirectedGlyph,
+) {
+  const shapes = new Map<GlyphDetailLevel, DirectedGlyph & { readonly url: string }>();
+  return (form: GlyphDetailLevel) => {
+    const cached = shapes.get(form);
+    if (cached !== undefined) return cached;
+    const { marker, url } = appendSvgMarker(group);
     const shape = { ...draw(marker, form), url };
     shapes.set(form, shape);
     return shape;
   };
 }
 
-function around({ x, y }: Point, reach: number): Box {
+function squareAround({ x, y }: Point, reach: number): Box {
   return { x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach };
 }
 
 /** The last fraction of the path for which a condition holds. */
-function lastWhere(holds: (share: number) => boolean): number {
-  const shares = range(0, LOST_AT, 0.02);
-  const over = shares.findIndex((share) => !holds(share));
-  return over < 0 ? LOST_AT : (shares[over - 1] ?? 0);
+function lastFractionWhere(holds: (fraction: number) => boolean): number {
+  const fractions = range(0, LOST_AT_FRACTION, 0.02);
+  const firstFailing = fractions.findIndex((fraction) => !holds(fraction));
+  return firstFailing < 0 ? LOST_AT_FRACTION : (fractions[firstFailing - 1] ?? 0);
 }
 
 /** Number of points at each end of a pill. */
-const END = 9;
+const POINTS_PER_CAP = 9;
 
 /** The outline of a pill around the origin, from half its width and half its height in px. */
-function pill(aside: number, up: number): readonly Point[] {
-  const end = (side: 1 | -1) =>
-    range(END).map((i) => {
-      const angle = (i / (END - 1)) * Math.PI;
-      return { x: side * (aside - up + up * Math.sin(angle)), y: -side * up * Math.cos(angle) };
+function pillOutline(halfWidth: number, halfHeight: number): readonly Point[] {
+  const cap = (side: 1 | -1) =>
+    range(POINTS_PER_CAP).map((i) => {
+      const angle = (i / (POINTS_PER_CAP - 1)) * Math.PI;
+      return {
+        x: side * (halfWidth - halfHeight + halfHeight * Math.sin(angle)),
+        y: -side * halfHeight * Math.cos(angle),
+      };
     });
-  return [...end(1), ...end(-1)];
+  return [...cap(1), ...cap(-1)];
 }

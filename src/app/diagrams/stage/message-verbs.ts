@@ -1,10 +1,10 @@
-import type { Messages } from '../../../i18n/en/messages.js';
-import { verbWords } from '../../../i18n/catalogs/verbs.js';
-import { arrivalOf, type Exchange } from '../../../core/simulation/exchange.js';
-import { endsOf, saysYes } from './message-words.js';
+import type { Words } from '../../../i18n/en/messages.js';
+import { messageDescriptionWords } from '../../../i18n/catalogs/verbs.js';
+import { arrivalTimeOf, type Exchange } from '../../../core/simulation/exchange.js';
+import { senderAndReceiver, hasPositiveReply } from './message-words.js';
 
 /** The key of each RPC's verbs in the language files. */
-const VERBS = {
+const VERB_KEY_BY_PATH = {
   '/request_vote': 'vote',
   '/append_entries': 'append',
   '/pre_vote': 'preVote',
@@ -14,13 +14,13 @@ const VERBS = {
 } as const;
 
 /** The meaning of a message as a verb, for example "grants its vote". */
-export function wordOf(exchange: Exchange, { language }: Messages): string {
-  const words = verbWords[language];
+export function messageVerbPhrase(exchange: Exchange, { language }: Words): string {
+  const words = messageDescriptionWords[language];
   const { path, phase, request, reply } = exchange;
-  const verbs = words[VERBS[path]];
+  const verbs = words[VERB_KEY_BY_PATH[path]];
   if (phase === 'reply') {
     if (reply?.failure != null) return words.failure;
-    return saysYes(exchange) ? verbs.yes : verbs.no;
+    return hasPositiveReply(exchange) ? verbs.yes : verbs.no;
   }
   if ('request' in verbs) return verbs.request;
   const count = 'entries' in request ? request.entries.length : 0;
@@ -28,12 +28,12 @@ export function wordOf(exchange: Exchange, { language }: Messages): string {
 }
 
 /** A message as a sentence: "S2 to S3: asks for a vote, term 2, arrives in 8 ms". */
-export function inWords(exchange: Exchange, now: number, words: Messages): string {
-  const verbs = verbWords[words.language];
-  const [from, to] = endsOf(exchange);
-  const word = wordOf(exchange, words);
-  if (exchange.lost) return verbs.inWordsLost(from, to, word);
+export function describeMessageInFlight(exchange: Exchange, now: number, words: Words): string {
+  const verbs = messageDescriptionWords[words.language];
+  const [from, to] = senderAndReceiver(exchange);
+  const verb = messageVerbPhrase(exchange, words);
+  if (exchange.lost) return verbs.inWordsLost(from, to, verb);
   const term = 'term' in exchange.request ? words.term(exchange.request.term) : '';
-  const left = Math.max(0, Math.ceil(arrivalOf(exchange) - now));
-  return verbs.inWords(from, to, word, term, left);
+  const remainingMs = Math.max(0, Math.ceil(arrivalTimeOf(exchange) - now));
+  return verbs.inWords(from, to, verb, term, remainingMs);
 }

@@ -1,51 +1,51 @@
-import type { Messages } from '../../../i18n/en/messages.js';
+import type { Words } from '../../../i18n/en/messages.js';
 import { shortCommand } from '../../../i18n/short.js';
-import type { CallPath, Calls, Exchange } from '../../../core/simulation/exchange.js';
+import type { CallPath, CallBodies, Exchange } from '../../../core/simulation/exchange.js';
 
 /** The two lines beside a message: its HTTP form and its meaning. */
-export interface Label {
+export interface MessageLabel {
   readonly http: string;
   readonly meaning: string;
 }
 
-type Words = Messages['messages'];
+type MessageWords = Words['messages'];
 
-interface Wording<Request, Reply> {
+interface RpcWording<Request, Reply> {
   /** The meaning of the request and of its reply. */
-  readonly request: (words: Words, request: Request) => string;
-  readonly reply: (words: Words, reply: Reply, request: Request) => string;
+  readonly request: (words: MessageWords, request: Request) => string;
+  readonly reply: (words: MessageWords, reply: Reply, request: Request) => string;
   /** The reply's field that says yes or no. Without one, the status or the term decides. */
-  readonly says?: keyof Reply & string;
+  readonly successField?: keyof Reply & string;
 }
 
-const wordings: {
-  readonly [Path in CallPath]: Wording<Calls[Path]['request'], Calls[Path]['reply']>;
+const WORDING_BY_PATH: {
+  readonly [Path in CallPath]: RpcWording<CallBodies[Path]['request'], CallBodies[Path]['reply']>;
 } = {
   '/request_vote': {
     request: (words, { term, lastLogIndex, lastLogTerm }) =>
       words.vote(term, lastLogIndex, lastLogTerm),
     reply: (words, { term }) => words.reply(term),
-    says: 'voteGranted',
+    successField: 'voteGranted',
   },
   '/append_entries': {
     request: (words, { entries, term, prevLogIndex }) => {
       const [first, ...more] = entries;
       if (first === undefined) return words.heartbeat(term);
-      const what = shortCommand(first.command) + (more.length === 0 ? '' : ` +${more.length}`);
-      return words.entries(what, prevLogIndex);
+      const summary = shortCommand(first.command) + (more.length === 0 ? '' : ` +${more.length}`);
+      return words.entries(summary, prevLogIndex);
     },
     reply: (words, { term, success, matchIndex }, request) => {
       if (success)
         return request.entries.length === 0 ? words.reply(term) : words.matches(matchIndex);
       return term > request.term ? words.staleTerm(term) : words.noMatch(request.prevLogIndex);
     },
-    says: 'success',
+    successField: 'success',
   },
   '/pre_vote': {
     request: (words, { term, lastLogIndex, lastLogTerm }) =>
       words.vote(term, lastLogIndex, lastLogTerm),
     reply: (words, { term }) => words.reply(term),
-    says: 'voteGranted',
+    successField: 'voteGranted',
   },
   '/timeout_now': {
     request: (words, { term }) => words.transfer(term),
@@ -61,12 +61,12 @@ const wordings: {
   },
 };
 
-export function labelOf<Path extends CallPath>(
+export function messageLabelOf<Path extends CallPath>(
   exchange: Exchange<Path>,
-  { messages }: Messages,
-): Label {
+  { messages }: Words,
+): MessageLabel {
   const { path, phase, request, reply } = exchange;
-  const wording = wordings[path];
+  const wording = WORDING_BY_PATH[path];
   if (phase !== 'reply' || reply === null) {
     return { http: `POST ${path}`, meaning: wording.request(messages, request) };
   }
@@ -75,21 +75,30 @@ export function labelOf<Path extends CallPath>(
     return { http: reply.failure === 'connection-refused' ? refused : reset, meaning: path };
   }
   const { status, body } = reply;
-  const { says } = wording;
-  const said = says === undefined ? '' : ` { ${says}: ${String(body[says])} }`;
-  return { http: `${status}${said}`, meaning: wording.reply(messages, body, request) };
+  const { successField } = wording;
+  const bodyText =
+    successField === undefined ? '' : ` { ${successField}: ${String(body[successField])} }`;
+  return { http: `${status}${bodyText}`, meaning: wording.reply(messages, body, request) };
 }
 
 /** True if the reply in flight is positive. */
-export function saysYes<Path extends CallPath>({ path, request, reply }: Exchange<Path>): boolean {
+export function hasPositiveReply<Path extends CallPath>({
+  path,
+  request,
+  reply,
+}: Exchange<Path>): boolean {
   if (reply === null || reply.failure !== null) return false;
-  const { says } = wordings[path];
-  if (says !== undefined) return reply.body[says] === true;
+  const { successField } = WORDING_BY_PATH[path];
+  if (successField !== undefined) return reply.body[successField] === true;
   const isStale = 'term' in request && 'term' in reply.body && reply.body.term > request.term;
   return reply.status === 200 && !(path === '/install_snapshot' && isStale);
 }
 
 /** Sender and receiver of the message in flight. */
-export function endsOf({ phase, from, to }: Exchange): readonly [from: string, to: string] {
+export function senderAndReceiver({
+  phase,
+  from,
+  to,
+}: Exchange): readonly [from: string, to: string] {
   return phase === 'reply' ? [to, from] : [from, to];
 }

@@ -1,80 +1,80 @@
 import { memo, useEffect, useLayoutEffect, useRef } from 'react';
-import { useApp, useMessages } from '../../ui/app-context.js';
-import { READABLE, type Draw } from '../../ui/frame-loop.js';
-import { countdownLayer } from './countdowns.js';
-import type { Asked, Box, Geometry } from './geometry.js';
-import { messageLayer } from './message-layer.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { TEXT_UPDATE_INTERVAL_MS, type FrameCallback } from '../../ui/frame-loop.js';
+import { createCountdownLayer } from './countdowns.js';
+import type { ClientSpaceByNode, Box, StageGeometry } from './geometry.js';
+import { createMessageLayer } from './message-layer.js';
 
 /** Duration of a frame at 60 Hz, in real ms. */
-const FRAME = 1000 / 60;
+const FRAME_MS = 1000 / 60;
 
 /** Everything that the frame loop writes: countdowns and messages, in a separate drawing over React's. */
-export const Moving = memo(function Moving({
+export const StageAnimationLayer = memo(function StageAnimationLayer({
   geometry,
   walls,
-  asked,
+  clientSpace,
   viewer,
 }: {
-  readonly geometry: Geometry;
+  readonly geometry: StageGeometry;
   /** The space that walls take. */
   readonly walls: readonly Box[];
-  readonly asked: Asked;
+  readonly clientSpace: ClientSpaceByNode;
   /** The node whose view is shown. It knows neither the others' timers nor their messages in flight. */
   readonly viewer: string | null;
 }) {
   const { raftarium, frames } = useApp();
-  const words = useMessages();
+  const words = useWords();
   const countdowns = useRef<SVGGElement>(null);
   const messages = useRef<SVGGElement>(null);
-  const askedNow = useRef(asked);
-  const drawRings = useRef<Draw>(null);
+  const clientSpaceRef = useRef(clientSpace);
+  const drawRings = useRef<FrameCallback>(null);
   useLayoutEffect(() => {
-    askedNow.current = asked;
-    drawRings.current?.(raftarium.visible());
-  }, [asked, raftarium]);
+    clientSpaceRef.current = clientSpace;
+    drawRings.current?.(raftarium.visiblePlayhead());
+  }, [clientSpace, raftarium]);
   useEffect(() => {
     if (countdowns.current === null || messages.current === null) return undefined;
     const roots = [countdowns.current, messages.current] as const;
     const isUnknown = (id: string) => viewer !== null && id !== viewer;
-    const countdown = countdownLayer(
+    const countdown = createCountdownLayer(
       roots[0],
       geometry,
       words,
       ({ id }) => !isUnknown(id),
-      () => askedNow.current,
+      () => clientSpaceRef.current,
     );
     drawRings.current = countdown.rings;
-    const drawMessages = messageLayer(roots[1], {
+    const drawMessages = createMessageLayer(roots[1], {
       geometry,
       words,
       walls,
-      isAsked: (id) => askedNow.current.has(id),
-      shortest() {
+      hasClient: (id) => clientSpaceRef.current.has(id),
+      minFlightMs() {
         const { playing, speed } = raftarium.store.getState();
-        return playing ? FRAME * speed : 0;
+        return playing ? FRAME_MS * speed : 0;
       },
       isUnknown,
       selected() {
         const { selection } = raftarium.store.getState();
         return selection?.kind === 'message' ? selection.exchange.id : null;
       },
-      inRows: () => raftarium.store.getState().tool?.name === 'by-hand',
+      linesUpMessages: () => raftarium.store.getState().tool?.name === 'by-hand',
       onPress(exchange) {
         const { tool } = raftarium.store.getState();
-        if (tool?.message !== undefined) tool.message(exchange);
-        else raftarium.inspect({ kind: 'message', exchange, over: false });
+        if (tool?.onMessagePress !== undefined) tool.onMessagePress(exchange);
+        else raftarium.inspect({ kind: 'message', exchange, hasEnded: false });
       },
     });
-    const stops = [
+    const unsubscribers = [
       frames.add((playhead) => {
         countdown.rings(playhead);
         drawMessages(playhead);
       }),
-      frames.add(countdown.numbers, READABLE),
+      frames.add(countdown.numbers, TEXT_UPDATE_INTERVAL_MS),
     ];
     return () => {
       drawRings.current = null;
-      for (const stop of stops) stop();
+      for (const unsubscribe of unsubscribers) unsubscribe();
       for (const root of roots) root.replaceChildren();
     };
   }, [frames, geometry, raftarium, viewer, walls, words]);

@@ -1,20 +1,20 @@
-import { clientsOf, type Client } from '../../../core/history/clients.js';
-import type { State } from '../../store/state.js';
-import { useSlice } from '../../ui/app-context.js';
+import { visibleClientCalls, type ClientCall } from '../../../core/history/clients.js';
+import type { AppState } from '../../store/state.js';
+import { useAppState } from '../../ui/app-context.js';
 
 /** Real nodes run at real speed, so the result of a request stays visible for this time, in ms. */
-const READ = 2000;
+const LIVE_RESULT_DISPLAY_MS = 2000;
 
 /** The present clients. The list keeps its identity until one of them changes. */
-export function useClients(): readonly Client[] {
-  return useSlice(clientsIn, looksTheSame);
+export function useVisibleClients(): readonly ClientCall[] {
+  return useAppState(visibleClients, areClientsEqual);
 }
 
-export function clientsIn({ moment, watched }: State): readonly Client[] {
-  return clientsOf(moment, watched === null ? undefined : READ);
+export function visibleClients({ moment, liveSource }: AppState): readonly ClientCall[] {
+  return visibleClientCalls(moment, liveSource === null ? undefined : LIVE_RESULT_DISPLAY_MS);
 }
 
-function looksTheSame(before: readonly Client[], now: readonly Client[]): boolean {
+function areClientsEqual(before: readonly ClientCall[], now: readonly ClientCall[]): boolean {
   return (
     before.length === now.length &&
     before.every(({ call, end }, i) => call === now[i]?.call && end?.at === now[i].end?.at)

@@ -1,22 +1,27 @@
-import type { Reign, Stretch, Timeline } from '../../../core/history/timeline.js';
-import { MARKS } from '../../../core/history/fact-traits.js';
-import type { Messages } from '../../../i18n/en/messages.js';
-import { Sequence } from '../../../core/util/persistent-list.js';
-import { middleOf, type Layout, type TimeScale } from './layout.js';
-import { termName, type Pen } from './pen.js';
-import { drawLane, drawMark } from './signs.js';
-import { marksIn, spansOf, type Edges, type Span } from './spans.js';
+import type { TermPeriod, RolePeriod, RunTimeline } from '../../../core/history/timeline.js';
+import { TIMELINE_MARK_KINDS } from '../../../core/history/fact-traits.js';
+import type { Words } from '../../../i18n/en/messages.js';
+import { PersistentList } from '../../../core/util/persistent-list.js';
+import { timelineLaneY, type TimelineLayout, type TimeScale } from './layout.js';
+import { termColorVariable, type CanvasPen } from './pen.js';
+import { drawTimelineLane, drawTimelineMark } from './signs.js';
+import {
+  visibleTimelineMarks,
+  visiblePixelSpans,
+  type HorizontalBounds,
+  type PixelSpan,
+} from './spans.js';
 
 /** Another branch, drawn as a thin line from where it leaves this one to its end, in ms. */
-export interface Course {
+export interface TimelineBranchLine {
   readonly name: string;
   readonly from: number;
   readonly to: number;
 }
 
-interface Picture {
+interface TimelineScene {
   /** The whole branch. */
-  readonly timeline: Timeline;
+  readonly timeline: RunTimeline;
   /** The playhead and the end of the branch, in ms. */
   readonly time: number;
   readonly end: number;
@@ -24,37 +29,37 @@ interface Picture {
    * The picture extends this many px beyond both, as if nothing else happened. That part is hidden under a veil
    * until it is needed.
    */
-  readonly ahead: number;
-  readonly courses: readonly Course[];
+  readonly overdrawPx: number;
+  readonly branchLines: readonly TimelineBranchLine[];
   /** The time of the first violation, in ms; null if there is none. */
-  readonly stopped: number | null;
+  readonly violationAt: number | null;
   readonly scale: TimeScale;
-  readonly layout: Layout;
-  readonly words: Messages;
+  readonly layout: TimelineLayout;
+  readonly words: Words;
   readonly ids: readonly string[];
 }
 
 /** Draws the run. Everything after the playhead is paler. */
-export function draw(pen: Pen, picture: Picture): void {
+export function drawTimeline(pen: CanvasPen, scene: TimelineScene): void {
   const { context } = pen;
-  const { scale, layout } = picture;
+  const { scale, layout } = scene;
   const { left, width, height } = layout;
-  const flag = flagOf(pen, picture);
+  const flag = violationFlagEdges(pen, scene);
   context.clearRect(0, 0, width, height);
   context.save();
   context.beginPath();
   context.rect(left, 0, width - left, height);
   context.clip();
-  drawRun(pen, picture, flag);
-  fade(pen, Math.max(left, scale(picture.time) + picture.ahead), width, height);
+  drawRun(pen, scene, flag);
+  fade(pen, Math.max(left, scale(scene.time) + scene.overdrawPx), width, height);
   context.restore();
-  if (layout.hasNames) drawNames(pen, picture);
-  drawCourses(pen, picture);
-  if (flag !== null) drawFlag(pen, picture, flag);
+  if (layout.hasNames) drawNames(pen, scene);
+  drawBranchLines(pen, scene);
+  if (flag !== null) drawViolationFlag(pen, scene, flag);
 }
 
 /** Fades a part of the drawing. */
-function fade({ context }: Pen, from: number, to: number, height: number): void {
+function fade({ context }: CanvasPen, from: number, to: number, height: number): void {
   if (from >= to) return;
   context.globalCompositeOperation = 'destination-out';
   context.globalAlpha = 0.5;
@@ -64,55 +69,61 @@ function fade({ context }: Pen, from: number, to: number, height: number): void 
 }
 
 /** Maximum distance of a drawing from its position, in px. */
-const REACH = 8;
+const EDGE_MARGIN_PX = 8;
 
 /** Draws everything that touches the visible part. */
-function drawRun(pen: Pen, picture: Picture, flag: Edges | null): void {
-  const { timeline, scale, layout } = picture;
-  const edges: Edges = [layout.left - REACH, layout.width + REACH];
-  const end = scale.invert(scale(picture.end) + picture.ahead);
-  const reigns = spansOf(timeline.reigns, end, scale, edges, strengthOfReign);
-  drawReigns(pen, picture, reigns, flag);
+function drawRun(pen: CanvasPen, scene: TimelineScene, flag: HorizontalBounds | null): void {
+  const { timeline, scale, layout } = scene;
+  const edges: HorizontalBounds = [layout.left - EDGE_MARGIN_PX, layout.width + EDGE_MARGIN_PX];
+  const end = scale.invert(scale(scene.end) + scene.overdrawPx);
+  const termSpans = visiblePixelSpans(timeline.termPeriods, end, scale, edges, termPriority);
+  drawTermBands(pen, scene, termSpans, flag);
   if (layout.pitch > 0) {
     timeline.lanes.forEach((lane, i) => {
-      const spans = spansOf(lane, end, scale, edges, strengthOfStretch);
-      drawLane(pen, spans, middleOf(layout, i), layout.pitch * 0.78);
+      const spans = visiblePixelSpans(lane, end, scale, edges, rolePriority);
+      drawTimelineLane(pen, spans, timelineLaneY(layout, i), layout.pitch * 0.78);
     });
   }
-  if (layout.marks > 0) drawMarks(pen, picture, edges);
+  if (layout.marksHeight > 0) drawMarks(pen, scene, edges);
 }
 
 /** The order in which marks get space: rare kinds first. Marks never overlap. */
-const RARE_FIRST = ['crash', 'restart', 'election', 'cut', 'commit', 'request'] as const;
+const MARK_PRIORITY = ['crash', 'restart', 'election', 'cut', 'commit', 'request'] as const;
 
-function drawMarks(pen: Pen, { timeline, scale, layout }: Picture, edges: Edges): void {
-  const width = 0.85 * layout.text;
+function drawMarks(
+  pen: CanvasPen,
+  { timeline, scale, layout }: TimelineScene,
+  edges: HorizontalBounds,
+): void {
+  const width = 0.85 * layout.fontSize;
   /** Marks by slots as wide as a mark. A mark that is too close stands in the same slot or in a neighbouring one. */
   const taken = new Map<number, number>();
-  const isFree = (x: number, spot: number) =>
-    [spot - 1, spot, spot + 1].every((one) => Math.abs((taken.get(one) ?? Infinity) - x) >= width);
-  for (const kind of RARE_FIRST) {
-    const marks = timeline.marks[MARKS.indexOf(kind)] ?? Sequence.empty;
-    for (const { at } of marksIn(marks, scale, edges)) {
+  const isFree = (x: number, slot: number) =>
+    [slot - 1, slot, slot + 1].every(
+      (neighbor) => Math.abs((taken.get(neighbor) ?? Infinity) - x) >= width,
+    );
+  for (const kind of MARK_PRIORITY) {
+    const marks = timeline.marks[TIMELINE_MARK_KINDS.indexOf(kind)] ?? PersistentList.empty;
+    for (const { at } of visibleTimelineMarks(marks, scale, edges)) {
       const x = scale(at);
-      const spot = Math.round(x / width);
-      if (!isFree(x, spot)) continue;
-      taken.set(spot, x);
-      drawMark(pen, kind, x, layout.height - layout.marks / 2, layout.text / 12);
+      const slot = Math.round(x / width);
+      if (!isFree(x, slot)) continue;
+      taken.set(slot, x);
+      drawTimelineMark(pen, kind, x, layout.height - layout.marksHeight / 2, layout.fontSize / 12);
     }
   }
 }
 
-function strengthOfReign({ leader }: Reign): number {
+function termPriority({ leader }: TermPeriod): number {
   return leader === null ? 0 : 1;
 }
 
-function strengthOfStretch({ role }: Stretch): number {
-  return STRENGTH[role];
+function rolePriority({ role }: RolePeriod): number {
+  return ROLE_PRIORITY[role];
 }
 
 /** Determines the role that shows if several share a pixel. */
-const STRENGTH: Readonly<Record<Stretch['role'], number>> = {
+const ROLE_PRIORITY: Readonly<Record<RolePeriod['role'], number>> = {
   leader: 3,
   candidate: 2,
   down: 1,
@@ -122,41 +133,44 @@ const STRENGTH: Readonly<Record<Stretch['role'], number>> = {
 };
 
 /** A band for each term. Its label avoids the flag, and is left out if it does not fit. */
-function drawReigns(
-  { context, colour, face }: Pen,
-  { scale, end, words, layout }: Picture,
-  reigns: readonly Span<Reign>[],
-  flag: Edges | null,
+function drawTermBands(
+  { context, colour, fontFamily }: CanvasPen,
+  { scale, end, words, layout }: TimelineScene,
+  termSpans: readonly PixelSpan<TermPeriod>[],
+  flag: HorizontalBounds | null,
 ): void {
-  const { left, band, text: letters } = layout;
-  const unveiled = scale(end);
-  context.font = `650 ${letters}px ${face}`;
+  const { left, bandHeight, fontSize } = layout;
+  const endX = scale(end);
+  context.font = `650 ${fontSize}px ${fontFamily}`;
   context.textAlign = 'left';
-  for (const { item, x: start, until } of reigns) {
+  for (const { item, x: start, until } of termSpans) {
     const { term, leader } = item;
     const x = Math.max(left, start);
-    context.fillStyle = colour(`${termName(term)}-tint`);
-    context.fillRect(x, 0, until - x, band);
-    if (until - x < NARROWEST) continue;
-    context.fillStyle = colour(`${termName(term)}-line`);
+    context.fillStyle = colour(`${termColorVariable(term)}-tint`);
+    context.fillRect(x, 0, until - x, bandHeight);
+    if (until - x < MIN_LABELED_BAND_PX) continue;
+    context.fillStyle = colour(`${termColorVariable(term)}-line`);
     const labels =
       term === 0
         ? [item.from > 0 ? words.newCluster : words.noTerm]
         : leader === null
           ? [words.term(term)]
-          : [words.transport.leads(term, leader), words.term(term)];
-    const free = besides([x, Math.min(until, unveiled)], flag);
-    const fits = (text: string, [from, to]: Edges) =>
+          : [words.playback.leads(term, leader), words.term(term)];
+    const free = splitAroundFlag([x, Math.min(until, endX)], flag);
+    const fits = (text: string, [from, to]: HorizontalBounds) =>
       context.measureText(text).width + 14 < to - from;
     const label = labels.find((text) => free.some((part) => fits(text, part)));
-    const part = free.find((one) => label !== undefined && fits(label, one));
+    const part = free.find((candidate) => label !== undefined && fits(label, candidate));
     if (label !== undefined && part !== undefined)
-      context.fillText(label, part[0] + 7, baseline(band / 2, letters));
+      context.fillText(label, part[0] + 7, baseline(bandHeight / 2, fontSize));
   }
 }
 
 /** The parts of a band before and after a flag. */
-function besides([from, to]: Edges, flag: Edges | null): readonly Edges[] {
+function splitAroundFlag(
+  [from, to]: HorizontalBounds,
+  flag: HorizontalBounds | null,
+): readonly HorizontalBounds[] {
   if (flag === null || flag[1] < from || flag[0] > to) return [[from, to]];
   return [
     [from, flag[0]],
@@ -165,54 +179,65 @@ function besides([from, to]: Edges, flag: Edges | null): readonly Edges[] {
 }
 
 /** The edges of the flag. It stands after the violation or, if there is no room, before it. */
-function flagOf({ context, face }: Pen, { scale, words, stopped, layout }: Picture): Edges | null {
-  if (stopped === null) return null;
-  const at = scale(stopped);
+function violationFlagEdges(
+  { context, fontFamily }: CanvasPen,
+  { scale, words, violationAt, layout }: TimelineScene,
+): HorizontalBounds | null {
+  if (violationAt === null) return null;
+  const at = scale(violationAt);
   if (at < layout.left || at > layout.width) return null;
-  context.font = `650 ${layout.text}px ${face}`;
-  const width = context.measureText(words.transport.stopped).width + 16;
+  context.font = `650 ${layout.fontSize}px ${fontFamily}`;
+  const width = context.measureText(words.playback.stopped).width + 16;
   const x = at + 10 + width < layout.width ? at + 10 : at - 10 - width;
   return [x, x + width];
 }
 
 /** The baseline at which letters of a given size are vertically centred. */
-function baseline(middle: number, letters: number): number {
-  return middle + letters * 0.36;
+function baseline(middle: number, fontSize: number): number {
+  return middle + fontSize * 0.36;
 }
 
-function drawFlag(
-  { context, colour, face }: Pen,
-  { words, layout: { band, text } }: Picture,
-  [x, until]: Edges,
+function drawViolationFlag(
+  { context, colour, fontFamily }: CanvasPen,
+  { words, layout: { bandHeight, fontSize } }: TimelineScene,
+  [x, until]: HorizontalBounds,
 ): void {
-  const height = Math.min(band, text + 5);
-  context.font = `650 ${text}px ${face}`;
+  const height = Math.min(bandHeight, fontSize + 5);
+  context.font = `650 ${fontSize}px ${fontFamily}`;
   context.fillStyle = colour('--no');
-  context.fillRect(x, (band - height) / 2, until - x, height);
+  context.fillRect(x, (bandHeight - height) / 2, until - x, height);
   context.fillStyle = colour('--no-on');
   context.textAlign = 'left';
-  context.fillText(words.transport.stopped, x + 8, baseline(band / 2, text));
+  context.fillText(words.playback.stopped, x + 8, baseline(bandHeight / 2, fontSize));
 }
 
 /** Minimum width of a band with a label, in px. */
-const NARROWEST = 40;
+const MIN_LABELED_BAND_PX = 40;
 
-function drawNames({ context, colour, face }: Pen, { ids, layout }: Picture): void {
-  context.font = `600 ${layout.text}px ${face}`;
+function drawNames(
+  { context, colour, fontFamily }: CanvasPen,
+  { ids, layout }: TimelineScene,
+): void {
+  context.font = `600 ${layout.fontSize}px ${fontFamily}`;
   context.fillStyle = colour('--ink2');
   context.textAlign = 'left';
-  ids.forEach((id, i) => context.fillText(id, 0, baseline(middleOf(layout, i), layout.text)));
+  ids.forEach((id, i) =>
+    context.fillText(id, 0, baseline(timelineLaneY(layout, i), layout.fontSize)),
+  );
 }
 
 /** A line for each other branch that fits, with a ring at its end and, if there is room, its name. */
-function drawCourses({ context, colour, face }: Pen, { courses, scale, layout }: Picture): void {
-  const { left, width, text, course } = layout;
-  const top = layout.height - layout.marks - layout.courses * course;
-  context.font = `${text}px ${face}`;
+function drawBranchLines(
+  { context, colour, fontFamily }: CanvasPen,
+  { branchLines, scale, layout }: TimelineScene,
+): void {
+  const { left, width, fontSize, branchRowHeight } = layout;
+  const top = layout.height - layout.marksHeight - layout.branchRows * branchRowHeight;
+  context.font = `${fontSize}px ${fontFamily}`;
   context.textAlign = 'right';
   context.lineWidth = 1.2;
-  courses.slice(courses.length - layout.courses).forEach(({ name, from, to }, i) => {
-    const y = top + (i + 0.5) * course;
+  branchLines.slice(branchLines.length - layout.branchRows).forEach(({ name, from, to }, i) => {
+    const y = top + (i + 0.5) * branchRowHeight;
     const x = Math.max(left, scale(from));
     const end = scale(to);
     if (end < left || x > width) return;
@@ -224,8 +249,8 @@ function drawCourses({ context, colour, face }: Pen, { courses, scale, layout }:
     context.moveTo(end + 2, y);
     context.arc(end, y, 2, 0, 2 * Math.PI);
     context.stroke();
-    if (course < text || context.measureText(name).width > x - left - 8) return;
+    if (branchRowHeight < fontSize || context.measureText(name).width > x - left - 8) return;
     context.fillStyle = colour('--ink2');
-    context.fillText(name, x - 5, baseline(y, text));
+    context.fillText(name, x - 5, baseline(y, fontSize));
   });
 }

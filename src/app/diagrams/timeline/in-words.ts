@@ -1,12 +1,12 @@
-import type { Messages } from '../../../i18n/en/messages.js';
-import { leaderOf, type World } from '../../../core/simulation/world.js';
+import type { Words } from '../../../i18n/en/messages.js';
+import { findLeader, type World } from '../../../core/simulation/world.js';
 import { formatMs } from '../../ui/terms.js';
 
 /** The timeline for a screen reader: how long the run is, and who leads. */
-export function timelineInWords(world: World, { transport }: Messages): string {
-  const leader = leaderOf(world);
+export function describeTimeline(world: World, { playback }: Words): string {
+  const leader = findLeader(world);
   // Without a leader, the highest term is the one with the current election.
   const term =
     leader?.node.currentTerm ?? Math.max(...world.servers.map(({ node }) => node.currentTerm));
-  return transport.timelineLabel(formatMs(world.time), term, leader?.id ?? '');
+  return playback.timelineLabel(formatMs(world.time), term, leader?.id ?? '');
 }

@@ -1,10 +1,10 @@
 import type { Size } from '../../ui/use-size.js';
-import { zoomOf } from '../../ui/zoom.js';
+import { cssZoomOf } from '../../ui/zoom.js';
 
-export interface Pen {
+export interface CanvasPen {
   readonly context: OffscreenCanvasRenderingContext2D;
   readonly colour: (name: string) => string;
-  readonly face: string;
+  readonly fontFamily: string;
 }
 
 /**
@@ -12,45 +12,45 @@ export interface Pen {
  * off screen and then shown as a bitmap, because browsers check a canvas that may change again for every frame of
  * the page.
  */
-export function painterFor(
+export function createCanvasPainter(
   canvas: HTMLCanvasElement | null,
   { width, height }: Size,
-): ((draw: (pen: Pen) => void) => void) | null {
+): ((draw: (pen: CanvasPen) => void) => void) | null {
   if (canvas === null || width === 0 || height === 0) return null;
-  const pixels = window.devicePixelRatio * zoomOf(canvas);
-  canvas.width = Math.round(width * pixels);
-  canvas.height = Math.round(height * pixels);
+  const pixelRatio = window.devicePixelRatio * cssZoomOf(canvas);
+  canvas.width = Math.round(width * pixelRatio);
+  canvas.height = Math.round(height * pixelRatio);
   canvas.style.width = `${width}px`;
   canvas.style.height = `${height}px`;
-  const shown = canvas.getContext('bitmaprenderer');
-  const hidden = new OffscreenCanvas(canvas.width, canvas.height);
-  const context = hidden.getContext('2d');
-  if (shown === null || context === null) return null;
+  const screenContext = canvas.getContext('bitmaprenderer');
+  const offscreen = new OffscreenCanvas(canvas.width, canvas.height);
+  const context = offscreen.getContext('2d');
+  if (screenContext === null || context === null) return null;
   const style = getComputedStyle(canvas);
-  const pen = { context, colour: coloursOf(style), face: style.fontFamily };
+  const pen = { context, colour: createColorLookup(style), fontFamily: style.fontFamily };
   return (draw) => {
-    context.setTransform(pixels, 0, 0, pixels, 0, 0);
+    context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
     draw(pen);
-    shown.transferFromImageBitmap(hidden.transferToImageBitmap());
+    screenContext.transferFromImageBitmap(offscreen.transferToImageBitmap());
   };
 }
 
 /** Colours of backgrounds and of text on them, used if the reader's own colours replace all others. */
-const PAPER = /bg|tint|-on$/;
+const BACKGROUND_COLOR_NAME = /bg|tint|-on$/;
 
-function coloursOf(style: CSSStyleDeclaration): Pen['colour'] {
+function createColorLookup(style: CSSStyleDeclaration): CanvasPen['colour'] {
   if (window.matchMedia('(forced-colors: active)').matches) {
     const { color, backgroundColor } = style;
-    return (name) => (PAPER.test(name) ? backgroundColor : color);
+    return (name) => (BACKGROUND_COLOR_NAME.test(name) ? backgroundColor : color);
   }
-  const known = new Map<string, string>();
+  const cache = new Map<string, string>();
   return (name) => {
-    const value = known.get(name) ?? style.getPropertyValue(name).trim();
-    known.set(name, value);
+    const value = cache.get(name) ?? style.getPropertyValue(name).trim();
+    cache.set(name, value);
     return value;
   };
 }
 
-export function termName(term: number): string {
+export function termColorVariable(term: number): string {
   return `--t${term === 0 ? 0 : ((term - 1) % 6) + 1}`;
 }

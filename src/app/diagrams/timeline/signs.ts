@@ -1,15 +1,15 @@
-import type { Stretch } from '../../../core/history/timeline.js';
-import type { MarkKind } from '../../../core/history/fact-traits.js';
-import { termName, type Pen } from './pen.js';
-import type { Span } from './spans.js';
+import type { RolePeriod } from '../../../core/history/timeline.js';
+import type { TimelineMarkKind } from '../../../core/history/fact-traits.js';
+import { termColorVariable, type CanvasPen } from './pen.js';
+import type { PixelSpan } from './spans.js';
 
 /**
  * The colour shows the term, and the line shows the role: thin for a follower, hatched for a candidate, full for a
  * leader, dotted while down.
  */
-export function drawLane(
-  { context, colour }: Pen,
-  lane: readonly Span<Stretch>[],
+export function drawTimelineLane(
+  { context, colour }: CanvasPen,
+  lane: readonly PixelSpan<RolePeriod>[],
   middle: number,
   height: number,
 ): void {
@@ -17,24 +17,35 @@ export function drawLane(
     const { term, role } = item;
     if (role === 'absent') continue;
     const width = Math.max(until - x, 0.5);
-    const name = termName(term);
+    const name = termColorVariable(term);
     if (role === 'down' || role === 'unreachable') {
       context.fillStyle = colour('--ctl');
       for (let dot = x; dot < until; dot += 5) context.fillRect(dot, middle - 0.75, 2, 1.5);
       continue;
     }
-    const thick = role === 'follower' ? Math.max(2, height * 0.4) : height;
+    const thickness = role === 'follower' ? Math.max(2, height * 0.4) : height;
     context.fillStyle = colour(role === 'candidate' ? '--bg' : name);
-    context.fillRect(x, middle - thick / 2, width, thick);
+    context.fillRect(x, middle - thickness / 2, width, thickness);
     context.strokeStyle = colour(`${name}-line`);
     context.lineWidth = 1;
-    if (role === 'candidate') hatch(context, x, middle - thick / 2, width, thick);
+    if (role === 'candidate') drawHatching(context, x, middle - thickness / 2, width, thickness);
     if (role !== 'follower')
-      context.strokeRect(x + 0.5, middle - thick / 2 + 0.5, Math.max(0, width - 1), thick - 1);
+      context.strokeRect(
+        x + 0.5,
+        middle - thickness / 2 + 0.5,
+        Math.max(0, width - 1),
+        thickness - 1,
+      );
   }
 }
 
-function hatch(context: Pen['context'], x: number, y: number, width: number, height: number): void {
+function drawHatching(
+  context: CanvasPen['context'],
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+): void {
   context.save();
   context.beginPath();
   context.rect(x, y, width, height);
@@ -49,7 +60,7 @@ function hatch(context: Pen['context'], x: number, y: number, width: number, hei
 }
 
 /** The marks as path data around the origin. */
-const SIGNS: Readonly<Record<MarkKind, string>> = {
+const MARK_PATHS: Readonly<Record<TimelineMarkKind, string>> = {
   request: 'M-4.5,-4H4.5L0,5Z',
   commit: 'M-5,0L-1.5,4L5,-4.5',
   election: 'M-4,-4H4V4H-4Z',
@@ -59,9 +70,9 @@ const SIGNS: Readonly<Record<MarkKind, string>> = {
 };
 
 /** Draws a mark around a point in px, with a scale. */
-export function drawMark(
-  { context, colour }: Pen,
-  kind: MarkKind,
+export function drawTimelineMark(
+  { context, colour }: CanvasPen,
+  kind: TimelineMarkKind,
   x: number,
   y: number,
   scale = 1,
@@ -72,8 +83,8 @@ export function drawMark(
   context.lineWidth = 2;
   context.strokeStyle = colour(kind === 'crash' ? '--no-line' : '--ink');
   context.fillStyle = colour('--ink');
-  const sign = new Path2D(SIGNS[kind]);
-  if (kind === 'request') context.fill(sign);
-  else context.stroke(sign);
+  const path = new Path2D(MARK_PATHS[kind]);
+  if (kind === 'request') context.fill(path);
+  else context.stroke(path);
   context.restore();
 }

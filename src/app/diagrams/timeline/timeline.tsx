@@ -1,35 +1,35 @@
 import { Suspense, useEffect, useMemo, useRef, type PointerEvent, type WheelEvent } from 'react';
-import type { Timeline } from '../../../core/history/timeline.js';
-import { lessonProgressOf, type State, type Window } from '../../store/state.js';
-import { useApp, useMessages, useSlice, useTold } from '../../ui/app-context.js';
-import { branchName } from '../../ui/branch-name.js';
-import { useExplained } from '../../ui/use-explained.js';
-import { READABLE, whenChanged, type Draw } from '../../ui/frame-loop.js';
+import type { RunTimeline } from '../../../core/history/timeline.js';
+import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/state.js';
+import { useApp, useWords, useAppState, useScreenReaderState } from '../../ui/app-context.js';
+import { branchDisplayName } from '../../ui/branch-name.js';
+import { useCausalChain } from '../../ui/use-explained.js';
+import { TEXT_UPDATE_INTERVAL_MS, skipUnchanged, type FrameCallback } from '../../ui/frame-loop.js';
 import { useTextSize } from '../../ui/text-size.js';
-import { useSize } from '../../ui/use-size.js';
-import { pointIn } from '../../ui/zoom.js';
-import { draw } from './drawing.js';
-import { timelineInWords } from './in-words.js';
-import { layOut, middleOf, scaleFor } from './layout.js';
-import { painterFor } from './pen.js';
-import { coursesBeside } from './branch-lines.js';
-import { markAt } from './spans.js';
-import { useInView } from './use-in-view.js';
-import { pan, windowOf, zoom } from './window.js';
-import { loadCauses, LitTimeline } from '../../features/causes/lazy.js';
-import { Bookmarks } from './bookmarks.js';
+import { useElementSize } from '../../ui/use-size.js';
+import { pointerPositionIn } from '../../ui/zoom.js';
+import { drawTimeline } from './drawing.js';
+import { describeTimeline } from './in-words.js';
+import { layOutTimeline, timelineLaneY, createTimeScale } from './layout.js';
+import { createCanvasPainter } from './pen.js';
+import { otherBranchRanges } from './branch-lines.js';
+import { findMarkNear } from './spans.js';
+import { useKeepPlayheadInView } from './use-in-view.js';
+import { panTimeWindow, effectiveTimeWindow, zoomTimeWindow } from './window.js';
+import { loadCauses, TimelineCauseHighlights } from '../../features/causes/lazy.js';
+import { BookmarkButtons } from './bookmarks.js';
 
 /** In the past, the picture is drawn again once the playhead has moved this many px. */
-const FINE = 4;
+const REDRAW_STEP_PX = 4;
 /**
  * While the run grows, the picture is drawn this many px ahead, as if nothing else happened, and drawn again once
  * half of them are used. The part ahead is veiled.
  */
-const AHEAD = 128;
+const OVERDRAW_PX = 128;
 /** Minimum distance of a drag that begins at a mark, in px. */
-const DRAG = 8;
+const MIN_DRAG_PX = 8;
 /** Pulling the timeline up by this many em opens the space-time diagram. */
-const PULL = 3;
+const PULL_UP_EM = 3;
 
 /**
  * An overview of the whole run on a canvas: terms as bands, a lane for each node, other branches, and marks below,
@@ -37,54 +37,54 @@ const PULL = 3;
  * space-time diagram.
  */
 export function TimelineView() {
-  const words = useMessages();
+  const words = useWords();
   const { frames, raftarium } = useApp();
-  const branches = useSlice((state) => state.branches);
-  const chosen = useSlice((state) => state.window);
-  const here = useSlice((state) => state.branch.id);
-  const [box, size] = useSize<HTMLDivElement>();
+  const branches = useAppState((state) => state.branches);
+  const zoomedWindow = useAppState((state) => state.timeWindow);
+  const branchId = useAppState((state) => state.branch.id);
+  const [box, size] = useElementSize<HTMLDivElement>();
   const canvas = useRef<HTMLCanvasElement>(null);
   const playhead = useRef<SVGPolygonElement>(null);
   const veil = useRef<SVGPolygonElement>(null);
   const pressed = useRef<{ readonly event: number; readonly x: number } | null>(null);
-  const keepInView = useInView();
+  const keepInView = useKeepPlayheadInView();
   // One for each node that the run ever had, in any of its clusters.
-  const ids = useSlice(
+  const ids = useAppState(
     ({ branch: { tip } }) =>
       tip.timeline.lanes.map((_, i) => tip.world.servers[i]?.id ?? `S${i + 1}`),
     (before, now) => before.join() === now.join(),
   );
-  const explained = useExplained();
-  const subject = useSlice((state) => state.subject);
+  const causalChain = useCausalChain();
+  const subject = useAppState((state) => state.subject);
   const textSize = useTextSize();
 
   // Only the visible branch grows.
-  const courses = useMemo(
+  const branchLines = useMemo(
     () =>
-      coursesBeside(raftarium.run(), branches, here).map(({ branch, from, to }) => ({
-        name: branchName(branch, words),
+      otherBranchRanges(raftarium.run(), branches, branchId).map(({ branch, from, to }) => ({
+        name: branchDisplayName(branch, words),
         from,
         to,
       })),
-    [branches, here, raftarium, words],
+    [branches, branchId, raftarium, words],
   );
 
   const layout = useMemo(
-    () => layOut(size, textSize, ids.length, courses.length),
-    [courses, ids, size, textSize],
+    () => layOutTimeline(size, textSize, ids.length, branchLines.length),
+    [branchLines, ids, size, textSize],
   );
   const { left } = layout;
 
   useEffect(() => {
-    const paint = painterFor(canvas.current, size);
+    const paint = createCanvasPainter(canvas.current, size);
     if (paint === null) return undefined;
-    const scaleOf = lastScale(left, size.width);
-    const bottom = layout.pitch > 0 ? middleOf(layout, ids.length - 0.5) : layout.band;
-    const writePlayhead = whenChanged((px: number) => {
-      const out = px < left - 1 || px > size.width;
-      playhead.current?.setAttribute('points', out ? '' : playheadAt(px, size.height));
+    const scaleOf = memoizeScale(left, size.width);
+    const bottom = layout.pitch > 0 ? timelineLaneY(layout, ids.length - 0.5) : layout.bandHeight;
+    const writePlayhead = skipUnchanged((px: number) => {
+      const isOutside = px < left - 1 || px > size.width;
+      playhead.current?.setAttribute('points', isOutside ? '' : playheadPoints(px, size.height));
     });
-    const writeVeil = whenChanged((px: number) => {
+    const writeVeil = skipUnchanged((px: number) => {
       const from = Math.max(left, px);
       veil.current?.setAttribute(
         'points',
@@ -93,116 +93,123 @@ export function TimelineView() {
           : '',
       );
     });
-    const glide: Draw = ({ time }) => {
+    const movePlayhead: FrameCallback = ({ time }) => {
       const state = raftarium.store.getState();
-      const window = windowOf(chosen, Math.max(time, state.branch.tip.world.time));
+      const window = effectiveTimeWindow(zoomedWindow, Math.max(time, state.branch.tip.world.time));
       keepInView(time);
       const x = Math.round(scaleOf(window)(time));
       writePlayhead(x);
       // A lesson must not reveal what comes next.
-      const isVeiled = grows(state, time) || lessonProgressOf(state.tool) !== undefined;
+      const isVeiled = isExtendingRun(state, time) || lessonProgressOf(state.tool) !== undefined;
       writeVeil(isVeiled ? x : size.width);
     };
-    let drawnFor: Timeline | null = null;
-    let drawnStop: number | null = null;
-    let drawnTo = -Infinity;
+    let drawnTimeline: RunTimeline | null = null;
+    let drawnViolationAt: number | null = null;
+    let drawnX = -Infinity;
     let drawnEnd = 0;
-    let drawnAhead = 0;
-    const picture: Draw = ({ time }) => {
+    let drawnOverdraw = 0;
+    const redrawCanvas: FrameCallback = ({ time }) => {
       const state = raftarium.store.getState();
       const { branch, playing } = state;
       const { timeline, safety } = branch.tip;
-      const stopped = safety.violations[0]?.at ?? null;
+      const violationAt = safety.violations[0]?.at ?? null;
       const reached = Math.max(time, branch.tip.world.time);
-      const window = windowOf(chosen, reached);
+      const window = effectiveTimeWindow(zoomedWindow, reached);
       const scale = scaleOf(window);
-      const ahead = grows(state, time) ? AHEAD : 0;
+      const overdrawPx = isExtendingRun(state, time) ? OVERDRAW_PX : 0;
       const x = scale(time);
-      const far = ahead > 0 ? ahead / 2 : playing ? FINE : 0.5;
-      const moved = Math.abs(x - drawnTo) >= far || window[1] !== drawnEnd || ahead !== drawnAhead;
-      if (timeline === drawnFor && stopped === drawnStop && !moved) return;
-      drawnFor = timeline;
-      drawnStop = stopped;
-      drawnTo = x;
+      const threshold = overdrawPx > 0 ? overdrawPx / 2 : playing ? REDRAW_STEP_PX : 0.5;
+      const moved =
+        Math.abs(x - drawnX) >= threshold || window[1] !== drawnEnd || overdrawPx !== drawnOverdraw;
+      if (timeline === drawnTimeline && violationAt === drawnViolationAt && !moved) return;
+      drawnTimeline = timeline;
+      drawnViolationAt = violationAt;
+      drawnX = x;
       drawnEnd = window[1];
-      drawnAhead = ahead;
-      const run = {
+      drawnOverdraw = overdrawPx;
+      const scene = {
         timeline,
         time,
         end: reached,
-        ahead,
+        overdrawPx,
         scale,
         layout,
         words,
         ids,
-        courses,
-        stopped,
+        branchLines,
+        violationAt,
       };
-      paint((pen) => draw(pen, run));
+      paint((pen) => drawTimeline(pen, scene));
     };
-    const stops = [frames.add(glide), frames.add(picture, READABLE)];
+    const unsubscribers = [
+      frames.add(movePlayhead),
+      frames.add(redrawCanvas, TEXT_UPDATE_INTERVAL_MS),
+    ];
     return () => {
-      for (const stop of stops) stop();
+      for (const unsubscribe of unsubscribers) unsubscribe();
     };
-  }, [chosen, courses, frames, ids, keepInView, layout, left, raftarium, size, words]);
+  }, [zoomedWindow, branchLines, frames, ids, keepInView, layout, left, raftarium, size, words]);
 
   /** The scale of the visible part, and a position in it, in px. */
-  function placeOf(event: PointerEvent | WheelEvent) {
+  function locatePointer(event: PointerEvent | WheelEvent) {
     const { time } = raftarium.playhead();
-    const window = windowOf(chosen, Math.max(time, raftarium.branch().tip.world.time));
-    const scale = scaleFor(window, left, size.width);
-    return { scale, ...pointIn(event.currentTarget, event) };
+    const window = effectiveTimeWindow(
+      zoomedWindow,
+      Math.max(time, raftarium.branch().tip.world.time),
+    );
+    const scale = createTimeScale(window, left, size.width);
+    return { scale, ...pointerPositionIn(event.currentTarget, event) };
   }
 
-  function press(event: PointerEvent<HTMLDivElement>): void {
+  function onPointerDown(event: PointerEvent<HTMLDivElement>): void {
     if (event.buttons !== 1) return;
-    const { scale, x, y } = placeOf(event);
-    const isAtMarks = y > size.height - layout.marks;
-    const mark = isAtMarks ? markAt(raftarium.branch().tip.timeline, scale, x) : null;
+    const { scale, x, y } = locatePointer(event);
+    const isAtMarks = y > size.height - layout.marksHeight;
+    const mark = isAtMarks ? findMarkNear(raftarium.branch().tip.timeline, scale, x) : null;
     event.currentTarget.setPointerCapture(event.pointerId);
     pressed.current = mark === null ? null : { event: mark.event, x };
     if (mark === null) raftarium.seekTime(scale.invert(x));
-    else raftarium.seek(mark.event);
+    else raftarium.seekEvent(mark.event);
   }
 
   /** A press on a mark explains its event, unless it became a drag. */
-  function release(): void {
+  function onPointerUp(): void {
     const mark = pressed.current;
     pressed.current = null;
     if (mark === null) return;
     void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, mark.event));
   }
 
-  function scrub(event: PointerEvent<HTMLDivElement>): void {
+  function onPointerMove(event: PointerEvent<HTMLDivElement>): void {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
-    const { scale, x, y } = placeOf(event);
-    if (pressed.current !== null && Math.abs(x - pressed.current.x) < DRAG) return;
+    const { scale, x, y } = locatePointer(event);
+    if (pressed.current !== null && Math.abs(x - pressed.current.x) < MIN_DRAG_PX) return;
     pressed.current = null;
     // A thumb drifts upwards, so touch never opens the space-time diagram.
-    if (event.pointerType === 'touch' || y > -PULL * textSize) {
+    if (event.pointerType === 'touch' || y > -PULL_UP_EM * textSize) {
       raftarium.seekTime(scale.invert(x));
       return;
     }
     event.currentTarget.releasePointerCapture(event.pointerId);
-    raftarium.show('space-time');
+    raftarium.showView('space-time');
   }
 
-  function turn(event: WheelEvent<HTMLDivElement>): void {
+  function onWheel(event: WheelEvent<HTMLDivElement>): void {
     if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
-      pan(raftarium, Math.sign(event.deltaX + event.deltaY) * 0.15);
+      panTimeWindow(raftarium, Math.sign(event.deltaX + event.deltaY) * 0.15);
     } else {
-      const { scale, x } = placeOf(event);
-      zoom(raftarium, event.deltaY > 0 ? 1.25 : 0.8, scale.invert(x));
+      const { scale, x } = locatePointer(event);
+      zoomTimeWindow(raftarium, event.deltaY > 0 ? 1.25 : 0.8, scale.invert(x));
     }
   }
 
-  const told = useTold();
-  const { world } = told.moment;
+  const throttledState = useScreenReaderState();
+  const { world } = throttledState.moment;
   return (
     <>
       <Suspense>
         {subject?.marks !== undefined && (
-          <Bookmarks subject={subject} left={left} width={size.width} />
+          <BookmarkButtons subject={subject} left={left} width={size.width} />
         )}
       </Suspense>
       <div className="timeline" ref={box}>
@@ -210,20 +217,20 @@ export function TimelineView() {
           className="scrubber"
           role="slider"
           tabIndex={0}
-          aria-label={words.transport.timeline}
+          aria-label={words.playback.timeline}
           aria-valuemin={0}
-          aria-valuemax={Math.max(told.branch.tip.world.time, world.time)}
+          aria-valuemax={Math.max(throttledState.branch.tip.world.time, world.time)}
           aria-valuenow={world.time}
-          aria-valuetext={timelineInWords(world, words)}
-          onPointerDown={press}
-          onPointerMove={scrub}
-          onPointerUp={release}
-          onWheel={turn}
-          onDoubleClick={() => raftarium.look(null)}
+          aria-valuetext={describeTimeline(world, words)}
+          onPointerDown={onPointerDown}
+          onPointerMove={onPointerMove}
+          onPointerUp={onPointerUp}
+          onWheel={onWheel}
+          onDoubleClick={() => raftarium.setTimeWindow(null)}
         >
           <Suspense>
-            {explained !== null && size.width > 0 && (
-              <LitTimeline trail={explained} ids={ids} layout={layout} />
+            {causalChain !== null && size.width > 0 && (
+              <TimelineCauseHighlights trail={causalChain} ids={ids} layout={layout} />
             )}
           </Suspense>
           <canvas ref={canvas} aria-hidden="true" />
@@ -242,12 +249,12 @@ export function TimelineView() {
  * True if the playhead is at the end of a playing run. A paused or stopped run shows flags and steps beyond the
  * playhead.
  */
-function grows({ playing, branch: { tip } }: State, time: number): boolean {
+function isExtendingRun({ playing, branch: { tip } }: AppState, time: number): boolean {
   return playing && time >= tip.world.time && tip.safety.violations.length === 0;
 }
 
 /** A vertical line with a handle on top; its height is in px. */
-function playheadAt(x: number, height: number): string {
+function playheadPoints(x: number, height: number): string {
   const at = (dx: number, y: number) => `${x + dx},${y}`;
   return [
     at(-8, 0),
@@ -262,13 +269,16 @@ function playheadAt(x: number, height: number): string {
 }
 
 /** The scale for a window. The last one is kept, because creating it takes longer than using it. */
-function lastScale(left: number, width: number): (window: Window) => ReturnType<typeof scaleFor> {
+function memoizeScale(
+  left: number,
+  width: number,
+): (window: TimeWindow) => ReturnType<typeof createTimeScale> {
   let [from, to] = [NaN, NaN];
-  let scale = scaleFor([0, 1], left, width);
+  let scale = createTimeScale([0, 1], left, width);
   return (window) => {
     if (window[0] !== from || window[1] !== to) {
       [from, to] = window;
-      scale = scaleFor(window, left, width);
+      scale = createTimeScale(window, left, width);
     }
     return scale;
   };

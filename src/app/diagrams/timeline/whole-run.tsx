@@ -1,13 +1,13 @@
-import { goToWords } from '../../../i18n/catalogs/go-to.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
+import { playbackWords } from '../../../i18n/catalogs/go-to.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
 import './whole-run.css';
 
 /** Shows that the timeline is zoomed, and undoes it. */
-export function WholeRun() {
-  const { whole } = useWordsOf(goToWords);
+export function ResetZoomButton() {
+  const { whole } = useCatalogWords(playbackWords);
   const { raftarium } = useApp();
   return (
-    <button type="button" className="whole-run" onClick={() => raftarium.look(null)}>
+    <button type="button" className="whole-run" onClick={() => raftarium.setTimeWindow(null)}>
       {whole}
     </button>
   );

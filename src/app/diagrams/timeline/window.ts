@@ -1,43 +1,43 @@
-import type { Window } from '../../store/state.js';
+import type { TimeWindow } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
-import { spanOf } from './layout.js';
+import { timelineLengthFor } from './layout.js';
 
 /** Minimum length of the visible part, in ms. */
-const CLOSEST = 40;
+const MIN_WINDOW_MS = 40;
 
 /** The visible part of the timeline: the user's choice, or the whole run with room to grow. */
-export function windowOf(chosen: Window | null, end: number): Window {
-  return chosen ?? [0, spanOf(end)];
+export function effectiveTimeWindow(zoomedWindow: TimeWindow | null, end: number): TimeWindow {
+  return zoomedWindow ?? [0, timelineLengthFor(end)];
 }
 
 /**
  * Changes the length of the visible part by a factor. `around`, a time in ms, stays in place; by default, that is
  * the playhead.
  */
-export function zoom(raftarium: Raftarium, factor: number, around?: number): void {
-  const { end, window } = seen(raftarium);
+export function zoomTimeWindow(raftarium: Raftarium, factor: number, around?: number): void {
+  const { end, window } = currentWindow(raftarium);
   const [from, to] = window;
-  const whole = spanOf(end);
-  const width = Math.max(CLOSEST, (to - from) * factor);
-  if (width >= whole) {
-    raftarium.look(null);
+  const fullLength = timelineLengthFor(end);
+  const width = Math.max(MIN_WINDOW_MS, (to - from) * factor);
+  if (width >= fullLength) {
+    raftarium.setTimeWindow(null);
     return;
   }
-  const fixed = Math.max(from, Math.min(to, around ?? raftarium.playhead().time));
-  const start = fixed - ((fixed - from) / (to - from)) * width;
-  raftarium.look(within(start, width, whole));
+  const pivot = Math.max(from, Math.min(to, around ?? raftarium.playhead().time));
+  const start = pivot - ((pivot - from) / (to - from)) * width;
+  raftarium.setTimeWindow(clampWindow(start, width, fullLength));
 }
 
 /** Moves the visible part by a fraction of its length. */
-export function pan(raftarium: Raftarium, share: number): void {
-  const { end, window } = seen(raftarium);
+export function panTimeWindow(raftarium: Raftarium, fraction: number): void {
+  const { end, window } = currentWindow(raftarium);
   const width = window[1] - window[0];
-  if (width >= spanOf(end)) return;
-  raftarium.look(within(window[0] + share * width, width, spanOf(end)));
+  if (width >= timelineLengthFor(end)) return;
+  raftarium.setTimeWindow(clampWindow(window[0] + fraction * width, width, timelineLengthFor(end)));
 }
 
 /** Moves the window so that it contains a time, if it does not yet. Runs never begin before 0. */
-export function windowAround(window: Window, time: number): Window {
+export function shiftWindowToInclude(window: TimeWindow, time: number): TimeWindow {
   const [from, to] = window;
   const width = to - from;
   if (time >= from && time <= to) return window;
@@ -46,16 +46,19 @@ export function windowAround(window: Window, time: number): Window {
 }
 
 /** The end of the visible branch so far, in ms. */
-export function endOf(raftarium: Raftarium): number {
+export function branchEndTime(raftarium: Raftarium): number {
   return Math.max(raftarium.playhead().time, raftarium.branch().tip.world.time);
 }
 
-function seen(raftarium: Raftarium): { readonly end: number; readonly window: Window } {
-  const end = endOf(raftarium);
-  return { end, window: windowOf(raftarium.store.getState().window, end) };
+function currentWindow(raftarium: Raftarium): {
+  readonly end: number;
+  readonly window: TimeWindow;
+} {
+  const end = branchEndTime(raftarium);
+  return { end, window: effectiveTimeWindow(raftarium.store.getState().timeWindow, end) };
 }
 
-function within(start: number, width: number, whole: number): Window {
-  const from = Math.max(0, Math.min(start, whole - width));
+function clampWindow(start: number, width: number, fullLength: number): TimeWindow {
+  const from = Math.max(0, Math.min(start, fullLength - width));
   return [from, from + width];
 }

@@ -1,13 +1,19 @@
 import { Suspense, useMemo, useState } from 'react';
-import { serverOf } from '../../../core/simulation/world.js';
-import type { Selection } from '../../store/state.js';
-import { RealActions } from '../attached/lazy.js';
-import { useApp, useMessages, useSlice, useStill, useWatched } from '../../ui/app-context.js';
-import { actsFor, inPlace, type Act } from './acts.js';
-import { ActsBeyond } from './beyond.js';
+import { findServer } from '../../../core/simulation/world.js';
+import type { DiagramSelection } from '../../store/state.js';
+import { LiveNodeActions } from '../attached/lazy.js';
+import {
+  useApp,
+  useWords,
+  useAppState,
+  useWorldIgnoringTimers,
+  useIsLive,
+} from '../../ui/app-context.js';
+import { availableActions, keepActionOrder, type AvailableAction } from './acts.js';
+import { CapabilityActionButtons } from './beyond.js';
 
 /** For a selected element, an action and its opposite share a React key, so the button keeps the focus. */
-const PAIRS: Readonly<Partial<Record<Act['name'], string>>> = {
+const SHARED_BUTTON_KEYS: Readonly<Partial<Record<AvailableAction['name'], string>>> = {
   restart: 'crash',
   thaw: 'freeze',
   heal: 'cut',
@@ -16,43 +22,46 @@ const PAIRS: Readonly<Partial<Record<Act['name'], string>>> = {
 };
 
 interface Props {
-  readonly on: Selection | null;
+  readonly selection: DiagramSelection | null;
   /** Limits the buttons to these actions. */
-  readonly only?: readonly Act['name'][];
+  readonly only?: readonly AvailableAction['name'][];
 }
 
 /** Buttons for the actions on the selected element or, if nothing is selected, for suggested actions. */
-export function ActButtons(props: Props) {
-  const isBeyond = useSlice(({ moment }) => moment.world.capabilities.length > 0);
-  const usual = <UsualActs {...props} />;
-  if (!isBeyond || props.only !== undefined) return usual;
-  return <ActsBeyond on={props.on}>{usual}</ActsBeyond>;
+export function ActionButtons(props: Props) {
+  const hasCapabilities = useAppState(({ moment }) => moment.world.capabilities.length > 0);
+  const basicButtons = <BasicActionButtons {...props} />;
+  if (!hasCapabilities || props.only !== undefined) return basicButtons;
+  return (
+    <CapabilityActionButtons selection={props.selection}>{basicButtons}</CapabilityActionButtons>
+  );
 }
 
-function UsualActs({ on, only }: Props) {
-  const words = useMessages().acts;
+function BasicActionButtons({ selection, only }: Props) {
+  const words = useWords().actions;
   const { raftarium } = useApp();
-  const world = useStill();
-  const possible = useMemo(() => actsFor(world, on), [on, world]);
-  const [placed, place] = useState({ possible, acts: possible });
-  if (placed.possible !== possible) place({ possible, acts: inPlace(placed.acts, possible) });
-  const { acts } = placed;
-  const watched = useWatched();
-  const greets = useSlice((state) => state.greets);
-  if (watched && on?.kind !== 'link') {
-    const server = on?.kind === 'node' ? serverOf(world, on.id) : undefined;
-    return <Suspense>{server !== undefined && <RealActions server={server} />}</Suspense>;
+  const world = useWorldIgnoringTimers();
+  const available = useMemo(() => availableActions(world, selection), [selection, world]);
+  const [ordered, setOrdered] = useState({ possible: available, actions: available });
+  if (ordered.possible !== available)
+    setOrdered({ possible: available, actions: keepActionOrder(ordered.actions, available) });
+  const { actions } = ordered;
+  const isLive = useIsLive();
+  const greets = useAppState((state) => state.showsGreeting);
+  if (isLive && selection?.kind !== 'link') {
+    const server = selection?.kind === 'node' ? findServer(world, selection.id) : undefined;
+    return <Suspense>{server !== undefined && <LiveNodeActions server={server} />}</Suspense>;
   }
-  const offered = acts.filter(({ name }) => only?.includes(name) ?? true);
-  return offered.map((act) => (
+  const shownActions = actions.filter(({ name }) => only?.includes(name) ?? true);
+  return shownActions.map((action) => (
     <button
-      key={(on !== null && PAIRS[act.name]) || act.name}
+      key={(selection !== null && SHARED_BUTTON_KEYS[action.name]) || action.name}
       type="button"
       // The greeting claims something about Raft, and this button tests it.
-      className={greets && act.name === 'crashLeader' ? 'primary' : undefined}
-      onClick={() => raftarium.dispatch(act.command)}
+      className={greets && action.name === 'crashLeader' ? 'primary' : undefined}
+      onClick={() => raftarium.dispatch(action.command)}
     >
-      {act.node === undefined ? words.names[act.name] : words[act.name](act.node)}
+      {action.node === undefined ? words.names[action.name] : words[action.name](action.node)}
     </button>
   ));
 }

@@ -1,34 +1,34 @@
 import { ChevronDown } from 'lucide-react';
-import type { Selection } from '../../store/state.js';
-import { useMessages, useSlice } from '../../ui/app-context.js';
+import type { DiagramSelection } from '../../store/state.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
 import { ClientForm } from '../client/client-form.js';
-import { SheetButton } from '../../ui/sheet-button.js';
-import { ActButtons } from './act-buttons.js';
-import { subjectOf } from './acts.js';
-import { useFitting } from './use-fitting.js';
+import { SheetToggleButton } from '../../ui/sheet-button.js';
+import { ActionButtons } from './act-buttons.js';
+import { actionableSelection } from './acts.js';
+import { useSingleLineRowRef } from './use-fitting.js';
 
 /** The client's command field, the actions for the selected element or suggested ones, and a button for all others. */
-export function Actions() {
-  const words = useMessages().acts;
-  const row = useFitting();
-  const selection = useSlice((state) => subjectOf(state.selection));
+export function ActionBar() {
+  const words = useWords().actions;
+  const row = useSingleLineRowRef();
+  const selection = useAppState((state) => actionableSelection(state.selection));
   return (
     <section className="acts" aria-label={words.title}>
       <div className="fitting" ref={row}>
-        {selection !== null && <b>{nameOf(selection)}</b>}
+        {selection !== null && <b>{formatSelection(selection)}</b>}
         {(selection === null || selection.kind === 'node') && (
           <ClientForm to={selection?.id ?? null} />
         )}
-        <ActButtons on={selection} />
+        <ActionButtons selection={selection} />
       </div>
-      <SheetButton sheet="act">
+      <SheetToggleButton sheet="act">
         {words.more} <ChevronDown size="1.1em" aria-hidden="true" />
-      </SheetButton>
+      </SheetToggleButton>
     </section>
   );
 }
 
-function nameOf(selection: Selection): string {
+function formatSelection(selection: DiagramSelection): string {
   switch (selection.kind) {
     case 'node':
       return selection.id;

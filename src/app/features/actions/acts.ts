@@ -1,18 +1,18 @@
 import {
-  leaderOf,
+  findLeader,
   linkName,
   rulesOf,
-  serverOf,
+  findServer,
   type World,
 } from '../../../core/simulation/world.js';
-import { hasQuorum, votersOf } from '../../../core/raft/quorum.js';
+import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import type { Server } from '../../../core/server/server.js';
-import { isFlying, type Exchange } from '../../../core/simulation/exchange.js';
-import type { Command } from '../../../core/simulation/command.js';
-import type { Selection } from '../../store/state.js';
+import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type { DiagramSelection } from '../../store/state.js';
 
 /** An action whose button need not name its target, because the target is selected. */
-type Name =
+type ActionName =
   | 'restart'
   | 'heal'
   | 'healLink'
@@ -28,46 +28,49 @@ type Name =
   | 'duplicate';
 
 /** An action: its name in the language files, its command, and its node if the button must name it. */
-export type Act = { readonly command: Command } & (
-  | { readonly name: Name; readonly node?: never }
+export type AvailableAction = { readonly command: SimulationCommand } & (
+  | { readonly name: ActionName; readonly node?: never }
   | { readonly name: 'restart' | 'crashLeader' | 'cutOff'; readonly node: string }
 );
 
 /** The selected element, if it allows actions. A finished message does not. */
-export function subjectOf(selection: Selection | null): Selection | null {
-  return selection?.kind === 'message' && (selection.over || !isFlying(selection.exchange))
+export function actionableSelection(selection: DiagramSelection | null): DiagramSelection | null {
+  return selection?.kind === 'message' && (selection.hasEnded || !isInFlight(selection.exchange))
     ? null
     : selection;
 }
 
 /** Actions for the selected element, the most useful first. Without a selection, suggested actions. */
-export function actsFor(world: World, selection: Selection | null): readonly Act[] {
+export function availableActions(
+  world: World,
+  selection: DiagramSelection | null,
+): readonly AvailableAction[] {
   switch (selection?.kind) {
     case 'node': {
-      const server = serverOf(world, selection.id);
-      return server === undefined ? [] : actsOnNode(world, server);
+      const server = findServer(world, selection.id);
+      return server === undefined ? [] : nodeActions(world, server);
     }
     case 'link':
-      return [linkAct(world, selection.from, selection.to)];
+      return [linkAction(world, selection.from, selection.to)];
     case 'message':
-      return actsOnMessage(selection.exchange);
+      return messageActions(selection.exchange);
     default:
-      return suggestions(world);
+      return suggestedActions(world);
   }
 }
 
-function actsOnNode(
+function nodeActions(
   world: World,
   { id: node, status, node: { electionTimer } }: Server,
-): readonly Act[] {
-  const isolate: Act = isCutOff(world, node)
+): readonly AvailableAction[] {
+  const isolate: AvailableAction = isCutOff(world, node)
     ? { name: 'heal', command: { do: 'heal-all' } }
     : { name: 'cutOff', command: { do: 'partition', groups: [[node]] } };
   if (status === 'down') return [{ name: 'restart', command: { do: 'restart', node } }, isolate];
-  const crash: Act = { name: 'crash', command: { do: 'kill', node } };
+  const crash: AvailableAction = { name: 'crash', command: { do: 'kill', node } };
   if (status === 'paused') return [{ name: 'thaw', command: { do: 'thaw', node } }, crash, isolate];
-  const freeze: Act = { name: 'freeze', command: { do: 'freeze', node } };
-  const timeOut: Act = { name: 'timeOut', command: { do: 'time-out', node } };
+  const freeze: AvailableAction = { name: 'freeze', command: { do: 'freeze', node } };
+  const timeOut: AvailableAction = { name: 'timeOut', command: { do: 'time-out', node } };
   // Last, so that no other button moves when the node is elected.
   return [crash, isolate, freeze, ...(electionTimer === null ? [] : [timeOut])];
 }
@@ -76,12 +79,17 @@ function actsOnNode(
  * Orders the current actions so that each keeps the position it had before. New actions fill the free positions, so no
  * button moves under the user's finger.
  */
-export function inPlace(before: readonly Act[], now: readonly Act[]): readonly Act[] {
-  const isIn = (acts: readonly Act[], { name, node }: Act) =>
-    acts.some((one) => one.name === name && one.node === node);
-  const added = now.filter((act) => !isIn(before, act));
-  const kept = before.map((old) => now.find((act) => isIn([old], act)) ?? added.shift());
-  return [...kept.filter((act) => act !== undefined), ...added];
+export function keepActionOrder(
+  previous: readonly AvailableAction[],
+  current: readonly AvailableAction[],
+): readonly AvailableAction[] {
+  const contains = (actions: readonly AvailableAction[], { name, node }: AvailableAction) =>
+    actions.some((one) => one.name === name && one.node === node);
+  const added = current.filter((action) => !contains(previous, action));
+  const kept = previous.map(
+    (old) => current.find((action) => contains([old], action)) ?? added.shift(),
+  );
+  return [...kept.filter((action) => action !== undefined), ...added];
 }
 
 /** True if a node cannot reach any other. */
@@ -90,60 +98,60 @@ function isCutOff({ servers, cuts }: World, node: string): boolean {
   return others.length > 0 && others.every(({ id }) => cuts.includes(linkName(node, id)));
 }
 
-function linkAct({ cuts }: World, from: string, to: string): Act {
+function linkAction({ cuts }: World, from: string, to: string): AvailableAction {
   const isCut = cuts.includes(linkName(from, to)) || cuts.includes(linkName(to, from));
   return isCut
     ? { name: 'healLink', command: { do: 'heal', from, to, both: true } }
     : { name: 'cut', command: { do: 'cut', from, to, both: true } };
 }
 
-const DELAY = 50;
+const MESSAGE_DELAY_MS = 50;
 
-function actsOnMessage({ id: exchange, lost }: Exchange): readonly Act[] {
-  const deliver: Act = { name: 'deliver', command: { do: 'deliver', exchange } };
+function messageActions({ id: exchange, lost }: Exchange): readonly AvailableAction[] {
+  const deliver: AvailableAction = { name: 'deliver', command: { do: 'deliver', exchange } };
   if (lost !== null) return [deliver];
   return [
     { name: 'drop', command: { do: 'drop', exchange } },
     deliver,
-    { name: 'delay', command: { do: 'delay', exchange, by: DELAY } },
+    { name: 'delay', command: { do: 'delay', exchange, by: MESSAGE_DELAY_MS } },
     { name: 'duplicate', command: { do: 'duplicate', exchange } },
   ];
 }
 
-const PROPOSED = 2;
+const MAX_SUGGESTIONS = 2;
 
 /**
  * Suggests restarting a node that is down, otherwise crashing the leader, and cutting off a follower. A majority
  * always remains, since otherwise nothing more could happen.
  */
-function suggestions(world: World): readonly Act[] {
+function suggestedActions(world: World): readonly AvailableAction[] {
   const { servers, cuts } = world;
   const up = servers.filter(({ status }) => status === 'up');
   const down = servers.find(({ status }) => status === 'down');
-  const leader = leaderOf(world);
-  const guide = leader ?? up[0];
-  const voters = guide === undefined ? [] : votersOf(guide.node);
-  const canSpare = ({ id }: Server) =>
+  const leader = findLeader(world);
+  const referenceServer = leader ?? up[0];
+  const voters = referenceServer === undefined ? [] : voterSetsOf(referenceServer.node);
+  const hasQuorumWithout = ({ id }: Server) =>
     hasQuorum(
       voters,
       up.map((one) => one.id).filter((one) => one !== id),
       rulesOf(world),
     );
   const follower = up.find(
-    (one) => one !== leader && voters.flat().includes(one.id) && canSpare(one),
+    (one) => one !== leader && voters.flat().includes(one.id) && hasQuorumWithout(one),
   );
-  const acts: Act[] = [];
+  const actions: AvailableAction[] = [];
   if (down !== undefined) {
-    acts.push({ name: 'restart', node: down.id, command: { do: 'restart', node: down.id } });
+    actions.push({ name: 'restart', node: down.id, command: { do: 'restart', node: down.id } });
   }
-  if (cuts.length > 0) acts.push({ name: 'heal', command: { do: 'heal-all' } });
-  if (leader?.status === 'up' && canSpare(leader)) {
+  if (cuts.length > 0) actions.push({ name: 'heal', command: { do: 'heal-all' } });
+  if (leader?.status === 'up' && hasQuorumWithout(leader)) {
     const { id: node } = leader;
-    acts.push({ name: 'crashLeader', node, command: { do: 'kill', node } });
+    actions.push({ name: 'crashLeader', node, command: { do: 'kill', node } });
   }
   if (follower !== undefined && cuts.length === 0) {
     const { id: node } = follower;
-    acts.push({ name: 'cutOff', node, command: { do: 'partition', groups: [[node]] } });
+    actions.push({ name: 'cutOff', node, command: { do: 'partition', groups: [[node]] } });
   }
-  return acts.slice(0, PROPOSED);
+  return actions.slice(0, MAX_SUGGESTIONS);
 }

@@ -1,45 +1,45 @@
 import type { ReactNode } from 'react';
-import { operationWords } from '../../../i18n/catalogs/operations.js';
-import type { Attachment } from '../../store/attached/attachment.js';
-import type { Selection } from '../../store/state.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
-import { MemberActs } from '../members/acts.js';
-import { useData } from '../members/hooks.js';
-import { operationsOn } from './operations.js';
+import { capabilityLabelWords } from '../../../i18n/catalogs/operations.js';
+import type { ClusterAttachment } from '../../store/attached/attachment.js';
+import type { DiagramSelection } from '../../store/state.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { MembershipActionButtons } from '../members/acts.js';
+import { useDeepEqualSlice } from '../members/hooks.js';
+import { availableCapabilityActions } from './operations.js';
 
 /** Adds the buttons for capabilities to the basic ones. In a short row, the first buttons stay visible. */
-export function ActsBeyond({
-  on,
-  children: usual,
+export function CapabilityActionButtons({
+  selection,
+  children: basicButtons,
 }: {
-  readonly on: Selection | null;
+  readonly selection: DiagramSelection | null;
   readonly children: ReactNode;
 }): ReactNode {
-  const words = useWordsOf(operationWords);
+  const words = useCatalogWords(capabilityLabelWords);
   const { raftarium } = useApp();
-  const id = on?.kind === 'node' ? on.id : null;
-  const operations = useData(({ moment, watched }) =>
-    operationsOn(moment, id, words).filter(
+  const id = selection?.kind === 'node' ? selection.id : null;
+  const actions = useDeepEqualSlice(({ moment, liveSource }) =>
+    availableCapabilityActions(moment, id, words).filter(
       // Only its type is imported, so that a simulated run does not load it.
-      ({ command }) => (watched as Attachment | null)?.offers(command) ?? true,
+      ({ command }) => (liveSource as ClusterAttachment | null)?.supportsCommand(command) ?? true,
     ),
   );
-  if (on !== null && id === null) return usual;
+  if (selection !== null && id === null) return basicButtons;
   const buttons = (
     <>
-      <MemberActs on={id} />
-      {operations.map(({ name, command }) => (
+      <MembershipActionButtons selectedNode={id} />
+      {actions.map(({ label, command }) => (
         <button key={command.do} type="button" onClick={() => raftarium.dispatch(command)}>
-          {name}
+          {label}
         </button>
       ))}
     </>
   );
   return (
     <>
-      {on === null && buttons}
-      {usual}
-      {on !== null && buttons}
+      {selection === null && buttons}
+      {basicButtons}
+      {selection !== null && buttons}
     </>
   );
 }

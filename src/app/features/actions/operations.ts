@@ -1,46 +1,48 @@
-import { numberedSince } from '../../../core/history/clients.js';
+import { sessionRequestsSince } from '../../../core/history/clients.js';
 import type { Moment } from '../../../core/history/moment.js';
-import type { OperationWords } from '../../../i18n/en/operations.js';
+import type { CapabilityLabelWords } from '../../../i18n/en/operations.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { otherVotersOf } from '../../../core/raft/quorum.js';
-import type { Command } from '../../../core/simulation/command.js';
-import { leaderOf, rulesOf, serverOf } from '../../../core/simulation/world.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import { findLeader, rulesOf, findServer } from '../../../core/simulation/world.js';
 
-export interface Operation {
-  readonly name: string;
-  readonly command: Command;
+export interface CapabilityAction {
+  readonly label: string;
+  readonly command: SimulationCommand;
 }
 
 /** The retry button is offered for requests of at most this age. */
-const RETRIED = 10_000;
+const RETRY_WINDOW_MS = 10_000;
 
 /** The actions that capabilities allow on a node now, or on the leader (null). */
-export function operationsOn(
+export function availableCapabilityActions(
   moment: Moment,
   id: NodeId | null,
-  words: OperationWords,
-): readonly Operation[] {
+  words: CapabilityLabelWords,
+): readonly CapabilityAction[] {
   const { world } = moment;
   const rules = rulesOf(world);
-  const leader = leaderOf(world);
-  const server = id === null ? leader : serverOf(world, id);
+  const leader = findLeader(world);
+  const server = id === null ? leader : findServer(world, id);
   if (server?.status !== 'up') return [];
-  const found: Operation[] = [];
-  const last = rules.hasSessions() && numberedSince(moment, world.time - RETRIED).at(-1);
-  if (last) {
-    found.push({
-      name: words.retry(last.client, last.sequence),
-      command: { do: 'request', to: server.id, ...last },
+  const actions: CapabilityAction[] = [];
+  const lastRequest =
+    rules.hasSessions() && sessionRequestsSince(moment, world.time - RETRY_WINDOW_MS).at(-1);
+  if (lastRequest) {
+    actions.push({
+      label: words.retry(lastRequest.client, lastRequest.sequence),
+      command: { do: 'request', to: server.id, ...lastRequest },
     });
   }
   if (rules.transfers() && leader?.status === 'up' && !leader.node.leadership?.beyond?.transfer) {
     const to = otherVotersOf(leader.node).find((one) =>
-      server === leader ? serverOf(world, one)?.status === 'up' : one === id,
+      server === leader ? findServer(world, one)?.status === 'up' : one === id,
     );
-    if (to !== undefined) found.push({ name: words.handOver(to), command: { do: 'transfer', to } });
+    if (to !== undefined)
+      actions.push({ label: words.handOver(to), command: { do: 'transfer', to } });
   }
   if (rules.compacts() && server.node.log.has(server.node.lastApplied)) {
-    found.push({ name: words.snapshot(server.id), command: { do: 'compact', node: server.id } });
+    actions.push({ label: words.snapshot(server.id), command: { do: 'compact', node: server.id } });
   }
-  return found;
+  return actions;
 }

@@ -1,26 +1,26 @@
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 
 /** For a row that wraps and shows only its first line: disables everything in the hidden lines. */
-export function useFitting(): RefObject<HTMLDivElement | null> {
+export function useSingleLineRowRef(): RefObject<HTMLDivElement | null> {
   const row = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = row.current;
     if (element === null) return undefined;
-    function fit(): void {
+    function hideWrappedItems(): void {
       const items = [...(element?.children ?? [])] as HTMLElement[];
-      const first = items[0]?.getBoundingClientRect().bottom ?? 0;
+      const firstLineBottom = items[0]?.getBoundingClientRect().bottom ?? 0;
       for (const item of items) {
-        item.style.visibility = item.getBoundingClientRect().top < first ? '' : 'hidden';
+        item.style.visibility = item.getBoundingClientRect().top < firstLineBottom ? '' : 'hidden';
       }
     }
-    fit();
-    const sizes = new ResizeObserver(fit);
-    const changes = new MutationObserver(fit);
-    sizes.observe(element);
-    changes.observe(element, { childList: true, characterData: true, subtree: true });
+    hideWrappedItems();
+    const resizeObserver = new ResizeObserver(hideWrappedItems);
+    const mutationObserver = new MutationObserver(hideWrappedItems);
+    resizeObserver.observe(element);
+    mutationObserver.observe(element, { childList: true, characterData: true, subtree: true });
     return () => {
-      sizes.disconnect();
-      changes.disconnect();
+      resizeObserver.disconnect();
+      mutationObserver.disconnect();
     };
   }, []);
   return row;

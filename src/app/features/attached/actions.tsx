@@ -1,30 +1,30 @@
 import type { Server } from '../../../core/server/server.js';
-import type { Attachment } from '../../store/attached/attachment.js';
+import type { ClusterAttachment } from '../../store/attached/attachment.js';
 import { useApp } from '../../ui/app-context.js';
-import { useAttachment, useView } from './use-attachment.js';
+import { useAttachment, useAttachmentState } from './use-attachment.js';
 import { useLiveWords } from './words.js';
 
 /** Buttons that stop, start, pause and resume a live node's process, if it allows faults. */
-export function RealActions({ server }: { readonly server: Server }) {
+export function LiveNodeActions({ server }: { readonly server: Server }) {
   const attachment = useAttachment();
   if (attachment === null || server.status === 'unreachable') return null;
-  return <Actions server={server} attachment={attachment} />;
+  return <ProcessButtons server={server} attachment={attachment} />;
 }
 
-function Actions({
+function ProcessButtons({
   server: { id, status },
   attachment,
 }: {
   readonly server: Server;
-  readonly attachment: Attachment;
+  readonly attachment: ClusterAttachment;
 }) {
   const words = useLiveWords().actions;
   const { raftarium } = useApp();
-  const allowed = useView(
+  const allowsFaults = useAttachmentState(
     attachment,
-    ({ nodes }) => nodes.find((node) => node.id === id)?.met?.allowsFaults === true,
+    ({ nodes }) => nodes.find((node) => node.id === id)?.info?.allowsFaults === true,
   );
-  const reason = allowed ? undefined : words.noFaults;
+  const reason = allowsFaults ? undefined : words.noFaults;
   const paused = status === 'paused';
   if (status === 'down') {
     return (
@@ -37,7 +37,7 @@ function Actions({
     <>
       <button
         type="button"
-        disabled={!allowed}
+        disabled={!allowsFaults}
         title={reason}
         onClick={() => raftarium.dispatch({ do: 'kill', node: id })}
       >
@@ -45,7 +45,7 @@ function Actions({
       </button>
       <button
         type="button"
-        disabled={!allowed}
+        disabled={!allowsFaults}
         title={reason}
         onClick={() => raftarium.dispatch({ do: paused ? 'thaw' : 'freeze', node: id })}
       >

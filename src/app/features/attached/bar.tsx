@@ -1,33 +1,33 @@
 import { Radio } from 'lucide-react';
-import { detach } from '../../store/attached/attach.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
-import { AboutEtcd } from './etcd.js';
-import { useAttachment, useView } from './use-attachment.js';
+import { detachFromCluster } from '../../store/attached/attach.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { EtcdInfoButton } from './etcd.js';
+import { useAttachment, useAttachmentState } from './use-attachment.js';
 import { useLiveWords } from './words.js';
-import type { Attachment } from '../../store/attached/attachment.js';
+import type { ClusterAttachment } from '../../store/attached/attachment.js';
 import './attached.css';
 
 /** Shows in the top bar that the page is attached to real nodes and whether it is live, with a button to detach. */
-export function AttachedBar() {
+export function AttachedStatusBar() {
   const attachment = useAttachment();
-  return attachment === null ? null : <Bar attachment={attachment} />;
+  return attachment === null ? null : <StatusBar attachment={attachment} />;
 }
 
-function Bar({ attachment }: { readonly attachment: Attachment }) {
+function StatusBar({ attachment }: { readonly attachment: ClusterAttachment }) {
   const words = useLiveWords().bar;
   const { raftarium } = useApp();
-  const follows = useSlice((state) => state.follows);
-  const nodes = useView(attachment, (state) => state.nodes);
-  const where = nodes
-    .map(({ id, origin, met }) => [id, origin, ...(met?.capabilities ?? [])].join(' '))
+  const follows = useAppState((state) => state.followsLive);
+  const nodes = useAttachmentState(attachment, (state) => state.nodes);
+  const nodeList = nodes
+    .map(({ id, origin, info }) => [id, origin, ...(info?.capabilities ?? [])].join(' '))
     .join('\n');
-  const version = nodes.find(({ met }) => met?.etcd)?.met?.etcd?.version;
+  const version = nodes.find(({ info }) => info?.etcd)?.info?.etcd?.version;
   return (
     <>
       {version !== undefined ? (
-        <AboutEtcd attachment={attachment} version={version} />
+        <EtcdInfoButton attachment={attachment} version={version} />
       ) : (
-        <span className="attached" title={where}>
+        <span className="attached" title={nodeList}>
           {words.attached}
         </span>
       )}
@@ -36,7 +36,7 @@ function Bar({ attachment }: { readonly attachment: Attachment }) {
         className="live"
         aria-pressed={follows}
         title={words.follow}
-        onClick={() => raftarium.follow()}
+        onClick={() => raftarium.followLive()}
       >
         <Radio size={16} aria-hidden="true" /> {words.live}
       </button>
@@ -44,7 +44,7 @@ function Bar({ attachment }: { readonly attachment: Attachment }) {
         type="button"
         className="plain"
         title={words.detachNote}
-        onClick={() => detach(raftarium)}
+        onClick={() => detachFromCluster(raftarium)}
       >
         {words.detach}
       </button>

@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useRef, useState, type SyntheticEvent } from 'react';
-import type { LiveWords } from '../../../i18n/en/live.js';
-import { leadsAway, type AttachProblem } from '../../store/attached/addresses.js';
-import { attach } from '../../store/attached/attach.js';
-import { useApp, useMessages } from '../../ui/app-context.js';
-import { Dialog } from '../../ui/dialog.js';
+import type { AttachedWords } from '../../../i18n/en/live.js';
+import { hasRemoteAddress, type AttachProblem } from '../../store/attached/addresses.js';
+import { attachToCluster } from '../../store/attached/attach.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { ModalDialog } from '../../ui/dialog.js';
 import { useLiveWords } from './words.js';
 import './attached.css';
 
@@ -11,25 +11,27 @@ import './attached.css';
  * Asks for the addresses of real nodes and attaches the page. Initial addresses on this computer are tried at once; any
  * others need a click.
  */
-export function AttachDialog({ offered }: { readonly offered: string }) {
+export function AttachDialog({ initialAddresses }: { readonly initialAddresses: string }) {
   const words = useLiveWords();
-  const { close } = useMessages().help;
+  const { close } = useWords().help;
   const { raftarium } = useApp();
-  const [text, setText] = useState(offered);
+  const [text, setText] = useState(initialAddresses);
   const [busy, setBusy] = useState<'looking' | 'permission' | null>(null);
   const [problem, setProblem] = useState<AttachProblem | null>(null);
-  const asks = leadsAway(offered);
-  const tried = useRef(false);
+  const needsConfirmation = hasRemoteAddress(initialAddresses);
+  const hasTried = useRef(false);
   const input = useRef<HTMLInputElement>(null);
 
-  const look = useCallback(
+  const tryAttach = useCallback(
     async (addresses: string) => {
       setBusy('looking');
       setProblem(null);
-      const found = await attach(raftarium, addresses, () => setBusy('permission'));
+      const attachProblem = await attachToCluster(raftarium, addresses, () =>
+        setBusy('permission'),
+      );
       setBusy(null);
-      setProblem(found);
-      if (found === null) raftarium.offer(null);
+      setProblem(attachProblem);
+      if (attachProblem === null) raftarium.setAttachOffer(null);
     },
     [raftarium],
   );
@@ -37,22 +39,22 @@ export function AttachDialog({ offered }: { readonly offered: string }) {
   useEffect(() => input.current?.focus(), []);
 
   useEffect(() => {
-    if (offered === '' || asks || tried.current) return;
-    tried.current = true;
-    void look(offered);
-  }, [asks, look, offered]);
+    if (initialAddresses === '' || needsConfirmation || hasTried.current) return;
+    hasTried.current = true;
+    void tryAttach(initialAddresses);
+  }, [needsConfirmation, tryAttach, initialAddresses]);
 
   function submit(event: SyntheticEvent): void {
     event.preventDefault();
-    if (busy === null) void look(text);
+    if (busy === null) void tryAttach(text);
   }
 
   return (
-    <Dialog
+    <ModalDialog
       title={words.dialog.title}
-      close={close}
+      closeLabel={close}
       className="attach"
-      onClose={() => raftarium.offer(null)}
+      onClose={() => raftarium.setAttachOffer(null)}
     >
       <p>{words.dialog.intro}</p>
       <form onSubmit={submit} noValidate>
@@ -80,16 +82,16 @@ export function AttachDialog({ offered }: { readonly offered: string }) {
         {busy !== null
           ? words.dialog[busy]
           : problem === null
-            ? asks && text === offered
+            ? needsConfirmation && text === initialAddresses
               ? words.dialog.asks
               : words.dialog.note
-            : sentence(problem, words.problems)}
+            : formatProblem(problem, words.problems)}
       </p>
-    </Dialog>
+    </ModalDialog>
   );
 }
 
-function sentence(problem: AttachProblem, words: LiveWords['problems']): string {
+function formatProblem(problem: AttachProblem, words: AttachedWords['problems']): string {
   switch (problem.kind) {
     case 'no-address':
     case 'not-allowed':

@@ -1,25 +1,25 @@
 import { useState } from 'react';
 import { isVoter } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
-import { serverOf } from '../../../core/simulation/world.js';
-import type { Attachment } from '../../store/attached/attachment.js';
-import { useApp, useMessages } from '../../ui/app-context.js';
-import { Dialog } from '../../ui/dialog.js';
-import { CopyField } from '../../ui/copy-field.js';
-import { simulate } from './simulate.js';
-import { useView } from './use-attachment.js';
+import { findServer } from '../../../core/simulation/world.js';
+import type { ClusterAttachment } from '../../store/attached/attachment.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { ModalDialog } from '../../ui/dialog.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import { simulateLiveFaultsInNewTab } from './simulate.js';
+import { useAttachmentState } from './use-attachment.js';
 import { useLiveWords } from './words.js';
 
 /** Says in the top bar that this is a real etcd. A click explains it, and how to write with etcdctl. */
-export function AboutEtcd({
+export function EtcdInfoButton({
   attachment,
   version,
 }: {
-  readonly attachment: Attachment;
+  readonly attachment: ClusterAttachment;
   readonly version: string;
 }) {
   const { bar, etcd: words } = useLiveWords();
-  const { close } = useMessages().help;
+  const { close } = useWords().help;
   const [isOpen, setOpen] = useState(false);
   const { raftarium } = useApp();
 
@@ -29,9 +29,9 @@ export function AboutEtcd({
         {bar.etcd(version)}
       </button>
       {isOpen && (
-        <Dialog
+        <ModalDialog
           title={words.title(version)}
-          close={close}
+          closeLabel={close}
           className="attach etcd"
           onClose={() => setOpen(false)}
         >
@@ -41,60 +41,72 @@ export function AboutEtcd({
             type="button"
             onClick={() => {
               setOpen(false);
-              simulate(raftarium, attachment);
+              simulateLiveFaultsInNewTab(raftarium, attachment);
             }}
           >
             {words.again}
           </button>
           <p className="note">{words.againNote}</p>
-          <Commands attachment={attachment} />
+          <EtcdctlCommands attachment={attachment} />
           <h3>{words.snapshots}</h3>
           <p>{words.snapshotsNote}</p>
-        </Dialog>
+        </ModalDialog>
       )}
     </>
   );
 }
 
 /** The port suggested for a new member is this plus its number. The members' random ports are higher. */
-const PEER_PORTS = 9800;
+const PEER_PORT_BASE = 9800;
 
-function Commands({ attachment }: { readonly attachment: Attachment }) {
+function EtcdctlCommands({ attachment }: { readonly attachment: ClusterAttachment }) {
   const words = useLiveWords().etcd;
-  const nodes = useView(attachment, (state) => state.nodes);
+  const nodes = useAttachmentState(attachment, (state) => state.nodes);
   // Learners reject writes, and etcdctl would wait for a paused member.
   const serving = nodes.filter(({ id }) => {
-    const server = serverOf(attachment.chronicle.tip.world, id);
+    const server = findServer(attachment.run.tip.world, id);
     return server?.status === 'up' && isVoter(configurationOf(server.node), id);
   });
   const endpoints = (serving.length > 0 ? serving : nodes).flatMap(
-    ({ met }) => met?.etcd?.client ?? [],
+    ({ info }) => info?.etcd?.client ?? [],
   );
-  const at = `--endpoints=${endpoints.join()}`;
-  const next = nodes.length + 1;
-  const add = `member add S${next} --learner --peer-urls=http://127.0.0.1:${PEER_PORTS + next}`;
+  const endpointsFlag = `--endpoints=${endpoints.join()}`;
+  const nextNumber = nodes.length + 1;
+  const addArguments = `member add S${nextNumber} --learner --peer-urls=http://127.0.0.1:${PEER_PORT_BASE + nextNumber}`;
   return (
     <>
-      <Line title={words.write} note={words.writeNote} line={`etcdctl put x 5 ${at}`} />
-      <Line title={words.add} note={words.addNote} line={`etcdctl ${add} ${at}`} />
+      <CopyableCommand
+        title={words.write}
+        note={words.writeNote}
+        line={`etcdctl put x 5 ${endpointsFlag}`}
+      />
+      <CopyableCommand
+        title={words.add}
+        note={words.addNote}
+        line={`etcdctl ${addArguments} ${endpointsFlag}`}
+      />
     </>
   );
 }
 
-function Line({ title, note, line }: Readonly<Record<'title' | 'note' | 'line', string>>) {
+function CopyableCommand({
+  title,
+  note,
+  line,
+}: Readonly<Record<'title' | 'note' | 'line', string>>) {
   const words = useLiveWords().etcd;
   const [copied, setCopied] = useState(false);
   return (
     <>
       <h3>{title}</h3>
-      <CopyField
+      <CopyableTextField
         label={title}
         value={line}
-        fresh={() => Promise.resolve(line)}
+        getLatest={() => Promise.resolve(line)}
         onCopied={() => setCopied(true)}
       >
         {words.copy}
-      </CopyField>
+      </CopyableTextField>
       <p className="note" role="status">
         {copied ? words.copied : note}
       </p>

@@ -1,5 +1,5 @@
-export { RealActions } from './actions.js';
-export { AttachedBar } from './bar.js';
+export { LiveNodeActions } from './actions.js';
+export { AttachedStatusBar } from './bar.js';
 export { AttachDialog } from './dialog.js';
-export { AttachedNotice } from './notice.js';
-export { SaveRecording } from './save.js';
+export { LiveActionErrorNotice } from './notice.js';
+export { SaveRecordingButton } from './save.js';

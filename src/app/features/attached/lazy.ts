@@ -1,9 +1,19 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadAttached = () => import('./index.js');
 
-export const AttachDialog = fetched(async () => (await loadAttached()).AttachDialog);
-export const AttachedBar = fetched(async () => (await loadAttached()).AttachedBar);
-export const AttachedNotice = fetched(async () => (await loadAttached()).AttachedNotice);
-export const SaveRecording = fetched(async () => (await loadAttached()).SaveRecording, null);
-export const RealActions = fetched(async () => (await loadAttached()).RealActions, null);
+export const AttachDialog = lazyComponent(async () => (await loadAttached()).AttachDialog);
+export const AttachedStatusBar = lazyComponent(
+  async () => (await loadAttached()).AttachedStatusBar,
+);
+export const LiveActionErrorNotice = lazyComponent(
+  async () => (await loadAttached()).LiveActionErrorNotice,
+);
+export const SaveRecordingButton = lazyComponent(
+  async () => (await loadAttached()).SaveRecordingButton,
+  null,
+);
+export const LiveNodeActions = lazyComponent(
+  async () => (await loadAttached()).LiveNodeActions,
+  null,
+);

@@ -1,19 +1,19 @@
 import { useState } from 'react';
-import { mixedAmong } from '../../store/attached/addresses.js';
-import type { Attachment, Notice } from '../../store/attached/attachment.js';
-import { useAttachment, useView } from './use-attachment.js';
+import { findCapabilityMismatch } from '../../store/attached/addresses.js';
+import type { ClusterAttachment, AttachmentNotice } from '../../store/attached/attachment.js';
+import { useAttachment, useAttachmentState } from './use-attachment.js';
 import { useLiveWords } from './words.js';
 
 /** The reason why an action on a real node failed. */
-export function AttachedNotice() {
+export function LiveActionErrorNotice() {
   const attachment = useAttachment();
-  return attachment === null ? null : <NoticeOf attachment={attachment} />;
+  return attachment === null ? null : <NoticeBanner attachment={attachment} />;
 }
 
-function NoticeOf({ attachment }: { readonly attachment: Attachment }) {
+function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }) {
   const words = useLiveWords().notices;
-  const notice = useView(attachment, (state) => state.notice);
-  const mixed = mixedAmong(useView(attachment, (state) => state.nodes));
+  const notice = useAttachmentState(attachment, (state) => state.notice);
+  const mixed = findCapabilityMismatch(useAttachmentState(attachment, (state) => state.nodes));
   const [isWarned, setWarned] = useState(false);
   if (notice === null) {
     return mixed === null || isWarned ? null : (
@@ -29,15 +29,18 @@ function NoticeOf({ attachment }: { readonly attachment: Attachment }) {
     <div className="complaint" role="alert">
       <p>
         {notice.kind !== 'unfinished' && <b>{words.title}. </b>}
-        {sentence(notice, words)} {'reason' in notice && <q lang="en">{notice.reason}</q>}
+        {formatNotice(notice, words)} {'reason' in notice && <q lang="en">{notice.reason}</q>}
       </p>
-      <button type="button" onClick={() => attachment.tell(null)}>
+      <button type="button" onClick={() => attachment.showNotice(null)}>
         {words.dismiss}
       </button>
     </div>
   );
 }
 
-function sentence(notice: Notice, words: ReturnType<typeof useLiveWords>['notices']): string {
+function formatNotice(
+  notice: AttachmentNotice,
+  words: ReturnType<typeof useLiveWords>['notices'],
+): string {
   return 'node' in notice ? words[notice.kind](notice.node) : words[notice.kind];
 }

@@ -3,7 +3,7 @@ import { useAttachment } from './use-attachment.js';
 import { useLiveWords } from './words.js';
 
 /** Saves everything that the real nodes have reported as a file that this page can open. */
-export function SaveRecording() {
+export function SaveRecordingButton() {
   const { share } = useLiveWords();
   const attachment = useAttachment();
   if (attachment === null) return null;

@@ -1,16 +1,16 @@
 import { useStore } from 'zustand';
-import { Attachment } from '../../store/attached/attachment.js';
-import { useSlice } from '../../ui/app-context.js';
+import { ClusterAttachment } from '../../store/attached/attachment.js';
+import { useAppState } from '../../ui/app-context.js';
 
 /** The connection to real nodes, or null. */
-export function useAttachment(): Attachment | null {
-  const watched = useSlice((state) => state.watched);
-  return watched instanceof Attachment ? watched : null;
+export function useAttachment(): ClusterAttachment | null {
+  const liveSource = useAppState((state) => state.liveSource);
+  return liveSource instanceof ClusterAttachment ? liveSource : null;
 }
 
-export function useView<Slice>(
-  attachment: Attachment,
-  selector: (state: ReturnType<Attachment['view']['getState']>) => Slice,
+export function useAttachmentState<Slice>(
+  attachment: ClusterAttachment,
+  selector: (state: ReturnType<ClusterAttachment['store']['getState']>) => Slice,
 ): Slice {
-  return useStore(attachment.view, selector);
+  return useStore(attachment.store, selector);
 }

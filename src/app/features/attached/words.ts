@@ -1,7 +1,7 @@
-import type { LiveWords } from '../../../i18n/en/live.js';
-import { liveWords } from '../../../i18n/catalogs/live.js';
-import { useWordsOf } from '../../ui/app-context.js';
+import type { AttachedWords } from '../../../i18n/en/live.js';
+import { attachedWords } from '../../../i18n/catalogs/live.js';
+import { useCatalogWords } from '../../ui/app-context.js';
 
-export function useLiveWords(): LiveWords {
-  return useWordsOf(liveWords);
+export function useLiveWords(): AttachedWords {
+  return useCatalogWords(attachedWords);
 }

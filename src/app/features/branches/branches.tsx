@@ -1,23 +1,23 @@
 import { ArrowRight, Scale, Trash2 } from 'lucide-react';
 import { branchesWords } from '../../../i18n/catalogs/branches.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { branchName } from '../../ui/branch-name.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { branchDisplayName } from '../../ui/branch-name.js';
 import { formatMs } from '../../ui/terms.js';
 import './branches.css';
 
 /** The branches of the run, with buttons to rename, open, compare and delete them. */
-export function BranchesFields({ onCompare }: { readonly onCompare: (id: number) => void }) {
-  const messages = useMessages();
-  const words = useWordsOf(branchesWords);
+export function BranchList({ onCompare }: { readonly onCompare: (id: number) => void }) {
+  const pageWords = useWords();
+  const words = useCatalogWords(branchesWords);
   const { raftarium } = useApp();
-  const branches = useSlice((state) => state.branches);
-  const current = useSlice((state) => state.branch.id);
-  const deleted = useSlice((state) => state.deleted);
+  const branches = useAppState((state) => state.branches);
+  const current = useAppState((state) => state.branch.id);
+  const deleted = useAppState((state) => state.lastDeletedBranch);
   return (
     <>
       {deleted !== null && (
         <p className="row" role="status">
-          {words.deleted(branchName(deleted, messages))}{' '}
+          {words.deleted(branchDisplayName(deleted, pageWords))}{' '}
           <button type="button" onClick={() => raftarium.restoreBranch()}>
             {words.restore}
           </button>
@@ -27,16 +27,16 @@ export function BranchesFields({ onCompare }: { readonly onCompare: (id: number)
         {branches.map((branch) => (
           <li key={branch.id} aria-current={branch.id === current}>
             <input
-              key={branchName(branch, messages)}
+              key={branchDisplayName(branch, pageWords)}
               aria-label={words.name}
-              defaultValue={branchName(branch, messages)}
-              maxLength={MOST_LETTERS}
+              defaultValue={branchDisplayName(branch, pageWords)}
+              maxLength={MAX_NAME_LENGTH}
               onKeyDown={(event) => {
                 if (event.key === 'Enter') event.currentTarget.blur();
               }}
               onBlur={(event) => {
                 const name = event.target.value.trim();
-                if (name !== branchName(branch, messages))
+                if (name !== branchDisplayName(branch, pageWords))
                   raftarium.renameBranch(branch.id, name === '' ? null : name);
               }}
             />
@@ -49,8 +49,8 @@ export function BranchesFields({ onCompare }: { readonly onCompare: (id: number)
                 <button
                   type="button"
                   className="icon"
-                  aria-label={words.goTo(branchName(branch, messages))}
-                  title={words.goTo(branchName(branch, messages))}
+                  aria-label={words.goTo(branchDisplayName(branch, pageWords))}
+                  title={words.goTo(branchDisplayName(branch, pageWords))}
                   onClick={() => raftarium.goToBranch(branch.id)}
                 >
                   <ArrowRight size={18} />
@@ -58,8 +58,8 @@ export function BranchesFields({ onCompare }: { readonly onCompare: (id: number)
                 <button
                   type="button"
                   className="icon"
-                  aria-label={words.compareWith(branchName(branch, messages))}
-                  title={words.compareWith(branchName(branch, messages))}
+                  aria-label={words.compareWith(branchDisplayName(branch, pageWords))}
+                  title={words.compareWith(branchDisplayName(branch, pageWords))}
                   onClick={() => onCompare(branch.id)}
                 >
                   <Scale size={18} />
@@ -70,8 +70,8 @@ export function BranchesFields({ onCompare }: { readonly onCompare: (id: number)
               <button
                 type="button"
                 className="icon"
-                aria-label={words.remove(branchName(branch, messages))}
-                title={words.remove(branchName(branch, messages))}
+                aria-label={words.remove(branchDisplayName(branch, pageWords))}
+                title={words.remove(branchDisplayName(branch, pageWords))}
                 onClick={() => raftarium.removeBranch(branch.id)}
               >
                 <Trash2 size={18} />
@@ -85,4 +85,4 @@ export function BranchesFields({ onCompare }: { readonly onCompare: (id: number)
   );
 }
 
-const MOST_LETTERS = 60;
+const MAX_NAME_LENGTH = 60;

@@ -2,55 +2,60 @@ import type { Moment } from '../../../core/history/moment.js';
 import { branchesWords } from '../../../i18n/catalogs/branches.js';
 import type { BranchesWords } from '../../../i18n/en/branches.js';
 import { shortCommand } from '../../../i18n/short.js';
-import { isRunning, standingOf, type Server } from '../../../core/server/server.js';
-import { leadersOf, serverOf } from '../../../core/simulation/world.js';
-import type { Messages } from '../../../i18n/en/messages.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { branchName } from '../../ui/branch-name.js';
-import { Dialog } from '../../ui/dialog.js';
+import { isServerRunning, roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { findAllLeaders, findServer } from '../../../core/simulation/world.js';
+import type { Words } from '../../../i18n/en/messages.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { branchDisplayName } from '../../ui/branch-name.js';
+import { ModalDialog } from '../../ui/dialog.js';
 import { formatMs } from '../../ui/terms.js';
 import './compare.css';
 
 type CompareWords = BranchesWords['compare'];
 
 /** Number of entries shown per log, counted from the newest. */
-const ENTRIES = 4;
+const MAX_ENTRIES_SHOWN = 4;
 
 /** Two branches side by side at the playhead's time: where they diverge, and what differs. */
-export function Compare({
-  with: id,
+export function BranchComparisonDialog({
+  otherBranchId: id,
   onClose,
 }: {
-  readonly with: number;
+  readonly otherBranchId: number;
   readonly onClose: () => void;
 }) {
-  const words = useMessages();
-  const own = useWordsOf(branchesWords).compare;
+  const words = useWords();
+  const compareWords = useCatalogWords(branchesWords).compare;
   const { raftarium } = useApp();
-  const here = useSlice((state) => state.branch);
-  const moment = useSlice((state) => state.moment);
+  const currentBranch = useAppState((state) => state.branch);
+  const moment = useAppState((state) => state.moment);
   const run = raftarium.run();
-  const there = run.branch(id);
+  const otherBranch = run.branch(id);
   const { time } = raftarium.playhead();
-  const other = run.atTime(id, time);
-  const { events } = run.parting(here.id, id).world;
-  const rows = rowsOf(moment, other, words, own);
+  const otherMoment = run.atTime(id, time);
+  const { events } = run.lastSharedMoment(currentBranch.id, id).world;
+  const rows = comparisonRows(moment, otherMoment, words, compareWords);
   return (
-    <Dialog title={own.title} close={words.help.close} className="compare" onClose={onClose}>
-      <p>{own.parting(formatMs(run.partsAt(here.id, id)), events)}</p>
-      {there.tip.world.time < time && (
-        <p className="note">{own.shorter(formatMs(there.tip.world.time))}</p>
+    <ModalDialog
+      title={compareWords.title}
+      closeLabel={words.help.close}
+      className="compare"
+      onClose={onClose}
+    >
+      <p>{compareWords.parting(formatMs(run.divergenceTime(currentBranch.id, id)), events)}</p>
+      {otherBranch.tip.world.time < time && (
+        <p className="note">{compareWords.shorter(formatMs(otherBranch.tip.world.time))}</p>
       )}
       <table>
         <thead>
           <tr>
-            <th scope="col">{own.at(formatMs(time))}</th>
-            <th scope="col">{branchName(here, words)}</th>
-            <th scope="col">{branchName(there, words)}</th>
+            <th scope="col">{compareWords.at(formatMs(time))}</th>
+            <th scope="col">{branchDisplayName(currentBranch, words)}</th>
+            <th scope="col">{branchDisplayName(otherBranch, words)}</th>
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, here: a, there: b }) => (
+          {rows.map(({ name, current: a, other: b }) => (
             <tr key={name} className={a === b ? 'same' : 'different'}>
               <th scope="row">{name}</th>
               <td>{a}</td>
@@ -59,52 +64,57 @@ export function Compare({
           ))}
         </tbody>
       </table>
-      {rows.every((row) => row.here === row.there) && <p>{own.same}</p>}
-    </Dialog>
+      {rows.every((row) => row.current === row.other) && <p>{compareWords.same}</p>}
+    </ModalDialog>
   );
 }
 
 interface Row {
   readonly name: string;
-  readonly here: string;
-  readonly there: string;
+  readonly current: string;
+  readonly other: string;
 }
 
-function rowsOf(here: Moment, there: Moment, words: Messages, own: CompareWords): readonly Row[] {
-  const row = (name: string, of: (moment: Moment) => string): Row => ({
+function comparisonRows(
+  current: Moment,
+  other: Moment,
+  words: Words,
+  compareWords: CompareWords,
+): readonly Row[] {
+  const row = (name: string, format: (moment: Moment) => string): Row => ({
     name,
-    here: of(here),
-    there: of(there),
+    current: format(current),
+    other: format(other),
   });
-  const ofNode = (id: string, label: string, of: (server: Server) => string): Row =>
+  const nodeRow = (id: string, label: string, format: (server: Server) => string): Row =>
     row(`${id} ${label}`, ({ world }) => {
-      const server = serverOf(world, id);
-      return server === undefined ? '' : of(server);
+      const server = findServer(world, id);
+      return server === undefined ? '' : format(server);
     });
   return [
     row(
       words.roles.leader,
       ({ world }) =>
-        leadersOf(world)
+        findAllLeaders(world)
           .map(({ id }) => id)
-          .join(', ') || own.nobody,
+          .join(', ') || compareWords.nobody,
     ),
-    ...here.world.servers.flatMap(({ id }) => [
-      ofNode(id, own.role, (server) =>
-        own.roleIn(words.roles[standingOf(server)], server.node.currentTerm),
+    ...current.world.servers.flatMap(({ id }) => [
+      nodeRow(id, compareWords.role, (server) =>
+        compareWords.roleIn(words.roles[roleOrStatusOf(server)], server.node.currentTerm),
       ),
-      ofNode(id, 'votedFor', ({ node }) => node.votedFor ?? words.stage.nobody),
-      ofNode(id, 'log[]', ({ node }) => logOf(node, own)),
-      ofNode(id, 'commitIndex', (server) =>
-        isRunning(server) ? `${server.node.commitIndex}` : '—',
+      nodeRow(id, 'votedFor', ({ node }) => node.votedFor ?? words.stage.nobody),
+      nodeRow(id, 'log[]', ({ node }) => formatLog(node, compareWords)),
+      nodeRow(id, 'commitIndex', (server) =>
+        isServerRunning(server) ? `${server.node.commitIndex}` : '—',
       ),
     ]),
   ];
 }
 
-function logOf({ log }: Server['node'], own: CompareWords): string {
-  if (log.length === 0) return own.empty;
-  const from = Math.max(1, log.length - ENTRIES + 1);
+function formatLog({ log }: Server['node'], compareWords: CompareWords): string {
+  if (log.length === 0) return compareWords.empty;
+  const from = Math.max(1, log.length - MAX_ENTRIES_SHOWN + 1);
   const shown = log.slice(from).map(({ term, command }) => `${shortCommand(command)} t${term}`);
   return `${from > 1 ? '… ' : ''}${shown.join(', ')}`;
 }

@@ -1,19 +1,19 @@
-import type { DiffLine } from '../../../teaching/bug-lab/diffs.js';
-import { useLabWords } from './words.js';
+import type { BugDiffLine } from '../../../teaching/bug-lab/diffs.js';
+import { useBugLabWords } from './words.js';
 import './diff.css';
 
-const CLASS = { '-': 'wrong', '+': 'right', ' ': 'both' } as const;
+const CLASS_BY_SIGN = { '-': 'wrong', '+': 'right', ' ': 'both' } as const;
 
 /**
  * Pseudocode with wrong and correct lines. Each is marked for screen readers, and the first of a group also has a
  * label.
  */
-export function Diff({ lines }: { readonly lines: readonly DiffLine[] }) {
-  const words = useLabWords();
+export function PseudocodeDiff({ lines }: { readonly lines: readonly BugDiffLine[] }) {
+  const words = useBugLabWords();
   return (
     <ol className="diff" translate="no">
       {lines.map(({ sign, depth, text }, i) => (
-        <li key={`${lines.length - i} ${text}`} className={`${CLASS[sign]} depth-${depth}`}>
+        <li key={`${lines.length - i} ${text}`} className={`${CLASS_BY_SIGN[sign]} depth-${depth}`}>
           {sign !== ' ' && (
             <span className={sign === lines[i - 1]?.sign ? 'in-words' : 'which'}>
               {sign === '-' ? words.wrong : words.right}

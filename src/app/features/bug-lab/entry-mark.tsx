@@ -1,27 +1,27 @@
-import { proofOf } from '../../../teaching/explain/proof.js';
+import { buildViolationProof } from '../../../teaching/explain/proof.js';
 import { shortCommand } from '../../../i18n/short.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { Violation } from '../../../core/safety/safety.js';
-import { serverOf } from '../../../core/simulation/world.js';
-import { useSlice } from '../../ui/app-context.js';
+import type { SafetyViolation } from '../../../core/safety/safety.js';
+import { findServer } from '../../../core/simulation/world.js';
+import { useAppState } from '../../ui/app-context.js';
 import { useProofWords } from './words.js';
 import './entry-mark.css';
 
 interface Props {
   readonly node: NodeId;
-  readonly violation: Violation;
+  readonly violation: SafetyViolation;
   /** Width of a column, in px. */
   readonly cell: number;
 }
 
 /** Frames two entries that contradict each other, and shows the correct entry on the wrong one. */
-export function EntryMark({ node, violation, cell }: Props) {
+export function ConflictingEntryMark({ node, violation, cell }: Props) {
   const words = useProofWords();
-  const moment = useSlice((state) => state.moment);
-  const proof = proofOf(moment, violation);
+  const moment = useAppState((state) => state.moment);
+  const proof = buildViolationProof(moment, violation);
   if (proof?.kind !== 'entries' || (node !== proof.holder && node !== proof.other)) return null;
   const { index, entry, instead, other } = proof;
-  const length = serverOf(moment.world, node)?.node.log.length ?? 0;
+  const length = findServer(moment.world, node)?.node.log.length ?? 0;
   const label =
     instead === null
       ? words.missing(entry)

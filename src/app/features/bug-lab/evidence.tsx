@@ -1,140 +1,153 @@
 import { useMemo } from 'react';
-import { evidenceOf, type Evidence } from '../../../teaching/explain/evidence.js';
-import { flawOf } from '../../../teaching/explain/proof-gap.js';
-import { proofOf } from '../../../teaching/explain/proof.js';
-import { mistakesAt } from '../../../core/history/rerun.js';
-import { diffOf, diffs, memoryOnlyDiff } from '../../../teaching/bug-lab/diffs.js';
+import {
+  collectViolationEvidence,
+  type ViolationEvidence,
+} from '../../../teaching/explain/evidence.js';
+import { findProofGap } from '../../../teaching/explain/proof-gap.js';
+import { buildViolationProof } from '../../../teaching/explain/proof.js';
+import { activeBugsAt } from '../../../core/history/rerun.js';
+import {
+  diffAgainstFigure2,
+  BUG_DIFFS,
+  MEMORY_ONLY_DIFF,
+} from '../../../teaching/bug-lab/diffs.js';
 import { hasFixedMembers } from '../../../core/raft/node.js';
-import type { Violation } from '../../../core/safety/safety.js';
-import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
+import type { SafetyViolation } from '../../../core/safety/safety.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
-import { Diff } from './diff.js';
-import { MendButton } from './mend-button.js';
-import { useLabWords, useProofWords } from './words.js';
+import { PseudocodeDiff } from './diff.js';
+import { RerunWithoutBugButton } from './mend-button.js';
+import { useBugLabWords, useProofWords } from './words.js';
 
 /** The steps that led to a violation, the bug behind it, and the proof. */
-export function EvidencePanel({ violation }: { readonly violation: Violation }) {
+export function ViolationEvidencePanel({ violation }: { readonly violation: SafetyViolation }) {
   const words = useProofWords();
   const { raftarium } = useApp();
-  const branch = useSlice((state) => state.branch.id);
-  const { broken, evidence, argument } = useMemo(() => {
-    const run = raftarium.chronicle();
+  const branch = useAppState((state) => state.branch.id);
+  const { violationMoment, evidence, argument } = useMemo(() => {
+    const run = raftarium.runSource();
     const moment = run.at(branch, violation.event);
-    const found = evidenceOf(run, branch, violation);
-    const flaw = flawOf(violation, proofOf(moment, violation), found);
+    const steps = collectViolationEvidence(run, branch, violation);
+    const proofGap = findProofGap(violation, buildViolationProof(moment, violation), steps);
     const { servers } = moment.world;
     const size = servers.every(({ node }) => hasFixedMembers(node)) ? servers.length : null;
-    const why = words.why(violation.property, flaw, size);
-    return { broken: moment, evidence: found, argument: why };
+    const why = words.why(violation.property, proofGap, size);
+    return { violationMoment: moment, evidence: steps, argument: why };
   }, [branch, raftarium, violation, words]);
-  const now = useSlice((state) => state.moment.world.events);
-  const wrong = evidence.find((one) => one.wrong) ?? evidence.at(-1);
-  const { safety } = useMessages();
+  const currentEvent = useAppState((state) => state.moment.world.events);
+  const firstWrongStep = evidence.find((item) => item.wrong) ?? evidence.at(-1);
+  const { safety } = useWords();
   // After an earlier wrong step, a node can violate the property by following every rule.
-  const isFault = ({ event }: Evidence) => event < violation.event || wrong?.event === event;
-  const effects = evidence.filter((one) => one.wrong && !isFault(one));
-  const harm = effects.find(({ step }) => step.kind === 'leader') ?? effects.at(-1);
+  const isCause = ({ event }: ViolationEvidence) =>
+    event < violation.event || firstWrongStep?.event === event;
+  const effects = evidence.filter((item) => item.wrong && !isCause(item));
+  const violatingStep = effects.find(({ step }) => step.kind === 'leader') ?? effects.at(-1);
   return (
     <section className="proof" aria-label={words.title}>
       <h3>
         {words.evidence} <span className="note">{words.goThere}</span>
       </h3>
       <ol className="evidence">
-        {evidence.map((one) => {
-          const { at, event, step } = one;
-          const isWrong = one.wrong && isFault(one);
-          const isHarm = one === harm;
+        {evidence.map((item) => {
+          const { at, event, step } = item;
+          const isWrong = item.wrong && isCause(item);
+          const isViolatingStep = item === violatingStep;
           const sentence = words.step(step);
           return (
-            <li key={`${event} ${sentence}`} className={isWrong ? 'wrong' : isHarm ? 'harm' : ''}>
+            <li
+              key={`${event} ${sentence}`}
+              className={isWrong ? 'wrong' : isViolatingStep ? 'harm' : ''}
+            >
               <button
                 type="button"
-                aria-current={event === now ? 'step' : undefined}
-                onClick={() => raftarium.seek(event)}
+                aria-current={event === currentEvent ? 'step' : undefined}
+                onClick={() => raftarium.seekEvent(event)}
               >
                 <time>{formatMs(at)}</time>
                 <i aria-hidden="true" />
                 <span>
                   {isWrong && <span className="in-words">{words.wrongStep}: </span>}
                   {sentence}
-                  {isHarm && <b> {safety.violatedAt(safety.properties[violation.property])}</b>}
+                  {isViolatingStep && (
+                    <b> {safety.violatedAt(safety.properties[violation.property])}</b>
+                  )}
                 </span>
               </button>
             </li>
           );
         })}
       </ol>
-      <Blame broken={broken} />
-      <Buttons violation={violation} first={wrong} />
+      <RootCause violationMoment={violationMoment} />
+      <EvidenceButtons violation={violation} firstWrongStep={firstWrongStep} />
       <h3>{argument.title}</h3>
       <p className="argument">{argument.text}</p>
     </section>
   );
 }
 
-type Broken = Parameters<typeof mistakesAt>[0];
+type ViolationMoment = Parameters<typeof activeBugsAt>[0];
 
 /** The cause of the violation: an active bug, edited lines, or a cluster without a disk. */
-function Blame({ broken }: { readonly broken: Broken }) {
+function RootCause({ violationMoment }: { readonly violationMoment: ViolationMoment }) {
   const words = useProofWords();
-  const lab = useLabWords();
-  const names = useMessages().mistakes;
-  const on = mistakesAt(broken);
-  if (on.length > 0) {
-    return on.map(({ mistake, node }) => (
+  const labWords = useBugLabWords();
+  const bugNames = useWords().bugNames;
+  const activeBugs = activeBugsAt(violationMoment);
+  if (activeBugs.length > 0) {
+    return activeBugs.map(({ mistake, node }) => (
       <section key={`${mistake} ${node}`}>
         <h3>
-          {words.mistake(names[mistake])} {node !== null && <span className="note">{node}</span>}
+          {words.bug(bugNames[mistake])} {node !== null && <span className="note">{node}</span>}
         </h3>
-        <Diff lines={diffs[mistake]} />
-        <p>{lab.what[mistake]}</p>
+        <PseudocodeDiff lines={BUG_DIFFS[mistake]} />
+        <p>{labWords.descriptions[mistake]}</p>
       </section>
     ));
   }
-  const diff = diffOf(broken.world.edits);
+  const diff = diffAgainstFigure2(violationMoment.world.edits);
   if (diff.length > 0) {
     return (
       <section>
         <h3>{words.edited}</h3>
-        <Diff lines={diff} />
+        <PseudocodeDiff lines={diff} />
       </section>
     );
   }
-  return broken.world.preset === 'memory-only' ? (
+  return violationMoment.world.preset === 'memory-only' ? (
     <section>
       <h3>{words.memoryOnly}</h3>
-      <Diff lines={memoryOnlyDiff} />
+      <PseudocodeDiff lines={MEMORY_ONLY_DIFF} />
     </section>
   ) : (
     <p>
-      {broken.world.capabilities.includes('lease-reads')
-        ? words.noMistakeWithLeases
-        : words.noMistake}
+      {violationMoment.world.capabilities.includes('lease-reads')
+        ? words.noBugWithLeases
+        : words.noBug}
     </p>
   );
 }
 
-interface ButtonsProps {
-  readonly violation: Violation;
-  readonly first: { readonly at: number; readonly event: number } | undefined;
+interface EvidenceButtonsProps {
+  readonly violation: SafetyViolation;
+  readonly firstWrongStep: { readonly at: number; readonly event: number } | undefined;
 }
 
 /** Buttons to rerun without the bug, and to jump to the first wrong step or to the violation. */
-function Buttons({ violation, first }: ButtonsProps) {
+function EvidenceButtons({ violation, firstWrongStep }: EvidenceButtonsProps) {
   const words = useProofWords();
   const { raftarium } = useApp();
-  const now = useSlice((state) => state.moment.world.events);
+  const currentEvent = useAppState((state) => state.moment.world.events);
   const { event, at } = violation;
   return (
     <div className="choices">
-      <MendButton violation={violation} />
-      {first !== undefined && first.event !== event && (
-        <button type="button" onClick={() => raftarium.seek(first.event)}>
-          {words.goTo(formatMs(first.at))}
+      <RerunWithoutBugButton violation={violation} />
+      {firstWrongStep !== undefined && firstWrongStep.event !== event && (
+        <button type="button" onClick={() => raftarium.seekEvent(firstWrongStep.event)}>
+          {words.goTo(formatMs(firstWrongStep.at))}
         </button>
       )}
-      {now !== event && (
-        <button type="button" onClick={() => raftarium.seek(event)}>
+      {currentEvent !== event && (
+        <button type="button" onClick={() => raftarium.seekEvent(event)}>
           {words.goTo(formatMs(at))}
         </button>
       )}

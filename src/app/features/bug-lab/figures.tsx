@@ -1,33 +1,33 @@
 import { useEffect, useState } from 'react';
-import { originOf } from '../../../teaching/bug-lab/repro-builders.js';
-import { figuresOf, type Figures } from '../../../teaching/bug-lab/metrics.js';
-import { runs } from '../../../teaching/bug-lab/repros.js';
-import type { MistakeName } from '../../../core/edits/bugs.js';
+import { originOfRepro } from '../../../teaching/bug-lab/repro-builders.js';
+import { measureRun, type RunMetrics } from '../../../teaching/bug-lab/metrics.js';
+import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
+import type { BugName } from '../../../core/edits/bugs.js';
 import { formatMs } from '../../ui/terms.js';
-import { useLabWords } from './words.js';
+import { useBugLabWords } from './words.js';
 import './figures.css';
 
-interface Measured {
-  readonly wrong: Figures;
-  readonly right: Figures;
+interface MetricsComparison {
+  readonly withBug: RunMetrics;
+  readonly withoutBug: RunMetrics;
 }
 
 /** Runs are deterministic, so each bug is measured only once. */
-const known = new Map<MistakeName, Measured>();
+const cache = new Map<BugName, MetricsComparison>();
 
 /** The effect of a bug in numbers: ten seconds of a run with the bug and ten without it, played here. */
-export function FiguresTable({
-  mistake,
-  figure,
+export function BugMetricsTable({
+  bug,
+  metric,
 }: {
-  readonly mistake: MistakeName;
-  readonly figure: keyof Figures;
+  readonly bug: BugName;
+  readonly metric: keyof RunMetrics;
 }) {
-  const words = useLabWords().figures;
-  const measured = useMeasured(mistake);
+  const words = useBugLabWords().metrics;
+  const metrics = useMetricsComparison(bug);
   return (
     <table className="figures">
-      <caption>{measured === undefined ? words.measuring : words.title}</caption>
+      <caption>{metrics === undefined ? words.measuring : words.title}</caption>
       <thead>
         <tr>
           <th scope="col">{words.figure}</th>
@@ -37,9 +37,9 @@ export function FiguresTable({
       </thead>
       <tbody>
         <tr>
-          <th scope="row">{words.names[figure]}</th>
-          <td className="bad">{measured === undefined ? '…' : formatMs(measured.wrong[figure])}</td>
-          <td>{measured === undefined ? '…' : formatMs(measured.right[figure])}</td>
+          <th scope="row">{words.names[metric]}</th>
+          <td className="bad">{metrics === undefined ? '…' : formatMs(metrics.withBug[metric])}</td>
+          <td>{metrics === undefined ? '…' : formatMs(metrics.withoutBug[metric])}</td>
         </tr>
       </tbody>
     </table>
@@ -47,18 +47,18 @@ export function FiguresTable({
 }
 
 /** Each run takes a few ms, so it gets a task of its own and the page can draw in between. */
-function useMeasured(mistake: MistakeName): Measured | undefined {
+function useMetricsComparison(bug: BugName): MetricsComparison | undefined {
   const [, setDone] = useState(0);
   useEffect(() => {
-    if (known.has(mistake)) return undefined;
-    let next = setTimeout(() => {
-      const wrong = figuresOf(originOf(mistake, runs[mistake]));
-      next = setTimeout(() => {
-        known.set(mistake, { wrong, right: figuresOf(originOf(null, runs[mistake])) });
+    if (cache.has(bug)) return undefined;
+    let timer = setTimeout(() => {
+      const withBug = measureRun(originOfRepro(bug, BUG_REPROS[bug]));
+      timer = setTimeout(() => {
+        cache.set(bug, { withBug, withoutBug: measureRun(originOfRepro(null, BUG_REPROS[bug])) });
         setDone((done) => done + 1);
       });
     });
-    return () => clearTimeout(next);
-  }, [mistake]);
-  return known.get(mistake);
+    return () => clearTimeout(timer);
+  }, [bug]);
+  return cache.get(bug);
 }

@@ -1,6 +1,6 @@
-export { Majorities } from './majorities.js';
-export { Broken } from './broken.js';
-export { EntryMark } from './entry-mark.js';
-export { Lab } from './lab.js';
-export { Verdict } from './verdict.js';
-export { mend } from './rerun-without-bug.js';
+export { TwoLeadersVoterBrackets } from './majorities.js';
+export { ViolationHeadline } from './broken.js';
+export { ConflictingEntryMark } from './entry-mark.js';
+export { BugLabDialog } from './lab.js';
+export { ViolationPanel } from './verdict.js';
+export { openRerunWithoutBug } from './rerun-without-bug.js';

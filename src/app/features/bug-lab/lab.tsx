@@ -1,44 +1,46 @@
 import { useEffect, useRef, useState } from 'react';
-import { mistakesAt } from '../../../core/history/rerun.js';
-import { FIRST_FIVE, type MistakeName } from '../../../core/edits/bugs.js';
-import { GROUPS, type GroupName } from '../../../teaching/bug-lab/repros.js';
-import { useMessages, useSlice } from '../../ui/app-context.js';
-import { Dialog } from '../../ui/dialog.js';
-import { asHeading } from '../../ui/terms.js';
-import { MistakeCard } from './mistake-card.js';
-import { useLabWords } from './words.js';
+import { activeBugsAt } from '../../../core/history/rerun.js';
+import { BEGINNER_BUG_NAMES, type BugName } from '../../../core/edits/bugs.js';
+import { BUG_GROUPS, type BugGroupName } from '../../../teaching/bug-lab/repros.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { ModalDialog } from '../../ui/dialog.js';
+import { capitalizeName } from '../../ui/terms.js';
+import { BugCard } from './mistake-card.js';
+import { useBugLabWords } from './words.js';
 import './lab.css';
 
-const groups = Object.entries(GROUPS) as readonly [GroupName, readonly MistakeName[]][];
+const bugGroups = Object.entries(BUG_GROUPS) as readonly [BugGroupName, readonly BugName[]][];
 
 /** The bug lab: for each bug a description, its effect, and a run that shows it. */
-export function Lab({ onClose }: { readonly onClose: () => void }) {
-  const words = useLabWords();
-  const { help } = useMessages();
-  const moment = useSlice((state) => state.moment);
-  const on = mistakesAt(moment).map(({ mistake }) => mistake);
-  const [chosen, setChosen] = useState<MistakeName>(on[0] ?? (FIRST_FIVE[0] as MistakeName));
+export function BugLabDialog({ onClose }: { readonly onClose: () => void }) {
+  const words = useBugLabWords();
+  const { help } = useWords();
+  const moment = useAppState((state) => state.moment);
+  const activeBugs = activeBugsAt(moment).map(({ mistake }) => mistake);
+  const [selected, setSelected] = useState<BugName>(
+    activeBugs[0] ?? (BEGINNER_BUG_NAMES[0] as BugName),
+  );
   return (
-    <Dialog title={words.title} close={help.close} className="lab" onClose={onClose}>
+    <ModalDialog title={words.title} closeLabel={help.close} className="lab" onClose={onClose}>
       <p className="note">{words.intro}</p>
       <div className="lab-body">
-        <List chosen={chosen} on={on} onChoose={setChosen} />
-        <Select chosen={chosen} onChoose={setChosen} />
-        <MistakeCard key={chosen} mistake={chosen} onDone={onClose} />
+        <BugList selected={selected} on={activeBugs} onSelect={setSelected} />
+        <BugSelect selected={selected} onSelect={setSelected} />
+        <BugCard key={selected} bug={selected} onDone={onClose} />
       </div>
-    </Dialog>
+    </ModalDialog>
   );
 }
 
-interface ChoiceProps {
-  readonly chosen: MistakeName;
-  readonly on: readonly MistakeName[];
-  readonly onChoose: (mistake: MistakeName) => void;
+interface BugPickerProps {
+  readonly selected: BugName;
+  readonly on: readonly BugName[];
+  readonly onSelect: (bug: BugName) => void;
 }
 
-function List({ chosen, on, onChoose }: ChoiceProps) {
-  const words = useLabWords();
-  const names = useMessages().mistakes;
+function BugList({ selected, on, onSelect }: BugPickerProps) {
+  const words = useBugLabWords();
+  const bugNames = useWords().bugNames;
   const list = useRef<HTMLElement>(null);
   // The dialog opens after this effect, and cannot scroll before.
   useEffect(() => {
@@ -49,19 +51,19 @@ function List({ chosen, on, onChoose }: ChoiceProps) {
   }, []);
   return (
     <nav ref={list} className="lab-list" aria-label={words.list}>
-      {groups.map(([group, mistakes]) => (
+      {bugGroups.map(([group, bugs]) => (
         <section key={group} aria-label={words.groups[group]}>
           <h3>{words.groups[group]}</h3>
           <ul>
-            {mistakes.map((mistake) => (
-              <li key={mistake}>
+            {bugs.map((bug) => (
+              <li key={bug}>
                 <button
                   type="button"
-                  className={on.includes(mistake) ? 'on' : ''}
-                  aria-current={mistake === chosen}
-                  onClick={() => onChoose(mistake)}
+                  className={on.includes(bug) ? 'on' : ''}
+                  aria-current={bug === selected}
+                  onClick={() => onSelect(bug)}
                 >
-                  {asHeading(names[mistake])}
+                  {capitalizeName(bugNames[bug])}
                 </button>
               </li>
             ))}
@@ -73,21 +75,21 @@ function List({ chosen, on, onChoose }: ChoiceProps) {
 }
 
 /** Replaces the list on narrow pages. */
-function Select({ chosen, onChoose }: Omit<ChoiceProps, 'on'>) {
-  const words = useLabWords();
-  const names = useMessages().mistakes;
+function BugSelect({ selected, onSelect }: Omit<BugPickerProps, 'on'>) {
+  const words = useBugLabWords();
+  const bugNames = useWords().bugNames;
   return (
     <select
       className="lab-select"
       aria-label={words.list}
-      value={chosen}
-      onChange={(event) => onChoose(event.target.value as MistakeName)}
+      value={selected}
+      onChange={(event) => onSelect(event.target.value as BugName)}
     >
-      {groups.map(([group, mistakes]) => (
+      {bugGroups.map(([group, bugs]) => (
         <optgroup key={group} label={words.groups[group]}>
-          {mistakes.map((mistake) => (
-            <option key={mistake} value={mistake}>
-              {asHeading(names[mistake])}
+          {bugs.map((bug) => (
+            <option key={bug} value={bug}>
+              {capitalizeName(bugNames[bug])}
             </option>
           ))}
         </optgroup>

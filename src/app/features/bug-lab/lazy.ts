@@ -1,9 +1,15 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadBugLab = () => import('./index.js');
 
-export const Lab = fetched(async () => (await loadBugLab()).Lab);
-export const Broken = fetched(async () => (await loadBugLab()).Broken);
-export const Verdict = fetched(async () => (await loadBugLab()).Verdict);
-export const Majorities = fetched(async () => (await loadBugLab()).Majorities, null);
-export const EntryMark = fetched(async () => (await loadBugLab()).EntryMark, null);
+export const BugLabDialog = lazyComponent(async () => (await loadBugLab()).BugLabDialog);
+export const ViolationHeadline = lazyComponent(async () => (await loadBugLab()).ViolationHeadline);
+export const ViolationPanel = lazyComponent(async () => (await loadBugLab()).ViolationPanel);
+export const TwoLeadersVoterBrackets = lazyComponent(
+  async () => (await loadBugLab()).TwoLeadersVoterBrackets,
+  null,
+);
+export const ConflictingEntryMark = lazyComponent(
+  async () => (await loadBugLab()).ConflictingEntryMark,
+  null,
+);

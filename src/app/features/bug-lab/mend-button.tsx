@@ -1,34 +1,42 @@
 import { useMemo } from 'react';
-import { cureOf, mistakesAt } from '../../../core/history/rerun.js';
-import type { Violation } from '../../../core/safety/safety.js';
-import { useApp, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
-import { mend } from './rerun-without-bug.js';
+import { findRunCorrection, activeBugsAt } from '../../../core/history/rerun.js';
+import type { SafetyViolation } from '../../../core/safety/safety.js';
+import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { openRerunWithoutBug } from './rerun-without-bug.js';
 import { useProofWords } from './words.js';
 
 /** Repeats the same commands without the bug, if that is known to help. */
-export function MendButton({ violation }: { readonly violation: Violation }) {
+export function RerunWithoutBugButton({ violation }: { readonly violation: SafetyViolation }) {
   const words = useProofWords();
-  const names = useMessages().mistakes;
+  const bugNames = useWords().bugNames;
   const { raftarium } = useApp();
-  const watched = useWatched();
-  const branch = useSlice((state) => state.branch.id);
-  const broken = useMemo(
-    () => raftarium.chronicle().at(branch, violation.event),
+  const isLive = useIsLive();
+  const branch = useAppState((state) => state.branch.id);
+  const violationMoment = useMemo(
+    () => raftarium.runSource().at(branch, violation.event),
     [branch, raftarium, violation],
   );
-  const cure = useMemo(
-    () => (watched ? null : cureOf(raftarium.run(), broken)),
-    [broken, raftarium, watched],
+  const fix = useMemo(
+    () => (isLive ? null : findRunCorrection(raftarium.run(), violationMoment)),
+    [violationMoment, raftarium, isLive],
   );
-  if (cure === null) return null;
-  const [mistake] = mistakesAt(broken);
-  const { branch: mended, onDisk, unedited } = words.mended;
-  const isEdited = Object.keys(broken.world.edits).length > 0;
-  const name =
-    mistake === undefined ? (isEdited ? unedited : onDisk) : mended(names[mistake.mistake]);
+  if (fix === null) return null;
+  const [activeBug] = activeBugsAt(violationMoment);
+  const { branch: branchNameFor, onDisk, unedited } = words.rerun;
+  const isEdited = Object.keys(violationMoment.world.edits).length > 0;
+  const branchName =
+    activeBug === undefined
+      ? isEdited
+        ? unedited
+        : onDisk
+      : branchNameFor(bugNames[activeBug.mistake]);
   return (
-    <button type="button" className="primary" onClick={() => void mend(raftarium, broken, name)}>
-      {words.mend}
+    <button
+      type="button"
+      className="primary"
+      onClick={() => void openRerunWithoutBug(raftarium, violationMoment, branchName)}
+    >
+      {words.rerunFixed}
     </button>
   );
 }

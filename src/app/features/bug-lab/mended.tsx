@@ -1,35 +1,35 @@
 import { Check, X } from 'lucide-react';
 import { Suspense, useMemo, useState } from 'react';
-import { firstDifference } from '../../../core/history/rerun.js';
-import { tell } from '../../../i18n/facts.js';
-import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
+import { firstRerunDifference } from '../../../core/history/rerun.js';
+import { formatFact } from '../../../i18n/facts.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
 import { useProofWords } from './words.js';
-import { Compare } from '../branches/compare.js';
-import { Righted } from '../trace-report/lazy.js';
+import { BranchComparisonDialog } from '../branches/compare.js';
+import { AvoidedWrongStepNote } from '../trace-report/lazy.js';
 
 /** Shown on a branch that reruns another one without its bug: the first difference, and a link back. */
-export function Mended({ repeated }: { readonly repeated: number }) {
-  const words = useProofWords().mended;
-  const { help } = useMessages();
+export function RerunWithoutBugResult({ originalBranch }: { readonly originalBranch: number }) {
+  const words = useProofWords().rerun;
+  const { help } = useWords();
   const { raftarium } = useApp();
-  const [open, setOpen] = useState(true);
-  const [comparing, setComparing] = useState(false);
-  const end = useSlice((state) => state.branch.tip.world.time);
-  const { isSeen } = raftarium.run();
-  if (!open) return null;
+  const [isOpen, setOpen] = useState(true);
+  const [isComparing, setComparing] = useState(false);
+  const endTime = useAppState((state) => state.branch.tip.world.time);
+  const { isRecorded } = raftarium.run();
+  if (!isOpen) return null;
 
   function goBack(): void {
     const { fork } = raftarium.branch();
-    raftarium.goToBranch(repeated);
-    if (!isSeen) return;
+    raftarium.goToBranch(originalBranch);
+    if (!isRecorded) return;
     // In a recorded run, the first difference is the wrong step, which has its own tab.
-    raftarium.seek(fork + 1);
-    raftarium.turnTo('subject');
+    raftarium.seekEvent(fork + 1);
+    raftarium.selectTab('subject');
   }
 
-  function watch(): void {
-    raftarium.seek(raftarium.branch().fork);
+  function playFromFork(): void {
+    raftarium.seekEvent(raftarium.branch().fork);
     raftarium.play();
   }
 
@@ -46,10 +46,16 @@ export function Mended({ repeated }: { readonly repeated: number }) {
           <X size={18} />
         </button>
       </p>
-      <h2>{words.holds(formatMs(end))}</h2>
-      <Suspense>{isSeen ? <Righted /> : <Difference repeated={repeated} />}</Suspense>
+      <h2>{words.holds(formatMs(endTime))}</h2>
+      <Suspense>
+        {isRecorded ? (
+          <AvoidedWrongStepNote />
+        ) : (
+          <FirstDifference originalBranch={originalBranch} />
+        )}
+      </Suspense>
       <div className="choices">
-        <button type="button" className="primary" onClick={watch}>
+        <button type="button" className="primary" onClick={playFromFork}>
           {words.watch}
         </button>
         <button type="button" onClick={() => setComparing(true)}>
@@ -60,28 +66,33 @@ export function Mended({ repeated }: { readonly repeated: number }) {
         </button>
       </div>
       <Suspense>
-        {comparing && <Compare with={repeated} onClose={() => setComparing(false)} />}
+        {isComparing && (
+          <BranchComparisonDialog
+            otherBranchId={originalBranch}
+            onClose={() => setComparing(false)}
+          />
+        )}
       </Suspense>
     </section>
   );
 }
 
 /** The first event that only one of the two branches has. */
-function Difference({ repeated }: { readonly repeated: number }) {
-  const words = useProofWords().mended;
-  const { facts } = useMessages();
+function FirstDifference({ originalBranch }: { readonly originalBranch: number }) {
+  const words = useProofWords().rerun;
+  const { facts } = useWords();
   const { raftarium } = useApp();
-  const branch = useSlice((state) => state.branch.id);
+  const branch = useAppState((state) => state.branch.id);
   const difference = useMemo(
-    () => firstDifference(raftarium.run(), repeated, branch),
-    [branch, raftarium, repeated],
+    () => firstRerunDifference(raftarium.run(), originalBranch, branch),
+    [branch, raftarium, originalBranch],
   );
   if (difference === null) return null;
   const { isInRerun, timedFact } = difference;
   return (
     <p>
       {(isInRerun ? words.instead : words.not)(formatMs(timedFact.at))}{' '}
-      <q>{tell(facts, timedFact.fact).title}</q>
+      <q>{formatFact(facts, timedFact.fact).title}</q>
     </p>
   );
 }

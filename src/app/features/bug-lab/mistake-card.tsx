@@ -1,82 +1,83 @@
 import { Play } from 'lucide-react';
 import { useState } from 'react';
-import { needsOf } from '../../../core/edits/lines.js';
-import { mistakesAt } from '../../../core/history/rerun.js';
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
-import { clusterFor } from '../../../teaching/bug-lab/cluster.js';
-import { diffs } from '../../../teaching/bug-lab/diffs.js';
-import type { Harm } from '../../../teaching/bug-lab/repro-builders.js';
-import type { Figures } from '../../../teaching/bug-lab/metrics.js';
-import { runs } from '../../../teaching/bug-lab/repros.js';
-import { wild } from '../../../teaching/bug-lab/real-world-reports.js';
-import { mistakes, type MistakeName } from '../../../core/edits/bugs.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { asHeading } from '../../ui/terms.js';
-import { Diff } from './diff.js';
-import { FiguresTable } from './figures.js';
-import { mend } from './rerun-without-bug.js';
-import { showMistake } from './show-mistake.js';
-import { useLabWords, useProofWords } from './words.js';
+import { capabilitiesNeededByEdits } from '../../../core/edits/lines.js';
+import { activeBugsAt } from '../../../core/history/rerun.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
+import { clusterCommandForBug } from '../../../teaching/bug-lab/cluster.js';
+import { BUG_DIFFS } from '../../../teaching/bug-lab/diffs.js';
+import type { BugSymptom } from '../../../teaching/bug-lab/repro-builders.js';
+import type { RunMetrics } from '../../../teaching/bug-lab/metrics.js';
+import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
+import { REAL_WORLD_BUG_REPORTS } from '../../../teaching/bug-lab/real-world-reports.js';
+import { BUG_EDITS, type BugName } from '../../../core/edits/bugs.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { capitalizeName } from '../../ui/terms.js';
+import { PseudocodeDiff } from './diff.js';
+import { BugMetricsTable } from './figures.js';
+import { openRerunWithoutBug } from './rerun-without-bug.js';
+import { openBugRepro } from './show-mistake.js';
+import { useBugLabWords, useProofWords } from './words.js';
 
 interface Props {
-  readonly mistake: MistakeName;
+  readonly bug: BugName;
   /** Called when the page should show the run. */
   readonly onDone: () => void;
 }
 
 /** One bug: a short description, its lines, its effect, and the available actions. */
-export function MistakeCard({ mistake, onDone }: Props) {
-  const words = useLabWords();
-  const names = useMessages().mistakes;
-  const { breaks } = runs[mistake];
+export function BugCard({ bug, onDone }: Props) {
+  const words = useBugLabWords();
+  const bugNames = useWords().bugNames;
+  const { breaks } = BUG_REPROS[bug];
   return (
-    <section className="lab-card" aria-label={names[mistake]}>
-      <h3>{asHeading(names[mistake])}</h3>
-      <p>{words.what[mistake]}</p>
-      <Diff lines={diffs[mistake]} />
+    <section className="lab-card" aria-label={bugNames[bug]}>
+      <h3>{capitalizeName(bugNames[bug])}</h3>
+      <p>{words.descriptions[bug]}</p>
+      <PseudocodeDiff lines={BUG_DIFFS[bug]} />
       <p className="harm">
-        <span>{words.breaks}</span> <b>{useHarm(breaks)}</b>
+        <span>{words.breaks}</span> <b>{useEffectName(breaks)}</b>
       </p>
-      <Needs mistake={mistake} />
-      {isFigure(breaks) && <FiguresTable mistake={mistake} figure={breaks} />}
-      <Sightings mistake={mistake} />
-      <Controls mistake={mistake} onDone={onDone} />
+      <RequiredCapabilities bug={bug} />
+      {isMetric(breaks) && <BugMetricsTable bug={bug} metric={breaks} />}
+      <RealWorldReports bug={bug} />
+      <BugControls bug={bug} onDone={onDone} />
     </section>
   );
 }
 
-function useHarm(harm: Harm): string {
-  const words = useLabWords();
-  const { properties } = useMessages().safety;
-  return harm in properties
-    ? properties[harm as keyof typeof properties]
-    : words.harms[harm as keyof typeof words.harms];
+function useEffectName(effect: BugSymptom): string {
+  const words = useBugLabWords();
+  const { properties } = useWords().safety;
+  return effect in properties
+    ? properties[effect as keyof typeof properties]
+    : words.symptoms[effect as keyof typeof words.symptoms];
 }
 
-function isFigure(harm: Harm): harm is keyof Figures {
-  return harm !== 'panic' && !harm.includes('-');
+function isMetric(effect: BugSymptom): effect is keyof RunMetrics {
+  return effect !== 'panic' && !effect.includes('-');
 }
 
-function Needs({ mistake }: { readonly mistake: MistakeName }) {
-  const words = useLabWords();
-  const names = useWordsOf(whichRaftWords).names;
-  const needs = needsOf(mistakes[mistake]);
+function RequiredCapabilities({ bug }: { readonly bug: BugName }) {
+  const words = useBugLabWords();
+  const capabilityNames = useCatalogWords(capabilityWords).names;
+  const needs = capabilitiesNeededByEdits(BUG_EDITS[bug]);
   if (needs.length === 0) return null;
   return (
     <p className="harm">
-      <span>{words.needs}</span> {needs.map((need) => asHeading(names[need])).join(' + ')}
+      <span>{words.needs}</span>{' '}
+      {needs.map((need) => capitalizeName(capabilityNames[need])).join(' + ')}
     </p>
   );
 }
 
-function Sightings({ mistake }: { readonly mistake: MistakeName }) {
-  const words = useLabWords();
-  const seen = wild[mistake];
-  if (seen === undefined) return null;
+function RealWorldReports({ bug }: { readonly bug: BugName }) {
+  const words = useBugLabWords();
+  const reports = REAL_WORLD_BUG_REPORTS[bug];
+  if (reports === undefined) return null;
   return (
     <p className="sightings">
-      <span>{words.seen}</span>{' '}
-      {seen.map(({ title, url }) => (
+      <span>{words.reportedIn}</span>{' '}
+      {reports.map(({ title, url }) => (
         <a key={url} href={url} target="_blank" rel="noreferrer">
           {title}
         </a>
@@ -85,58 +86,58 @@ function Sightings({ mistake }: { readonly mistake: MistakeName }) {
   );
 }
 
-function Controls({ mistake, onDone }: Props) {
-  const words = useLabWords();
-  const proof = useProofWords();
-  const names = useMessages().mistakes;
+function BugControls({ bug, onDone }: Props) {
+  const words = useBugLabWords();
+  const proofWords = useProofWords();
+  const bugNames = useWords().bugNames;
   const { raftarium } = useApp();
-  const moment = useSlice((state) => state.moment);
+  const moment = useAppState((state) => state.moment);
   const [node, setNode] = useState<string | null>(null);
-  const here = mistakesAt(moment).filter((one) => one.mistake === mistake);
+  const activeOn = activeBugsAt(moment).filter((active) => active.mistake === bug);
   const ids = moment.world.servers.map(({ id }) => id);
-  const cluster = clusterFor(mistake, moment.world);
+  const cluster = clusterCommandForBug(bug, moment.world);
 
-  function show(): void {
-    showMistake(raftarium, mistake);
+  function showRepro(): void {
+    openBugRepro(raftarium, bug);
     onDone();
   }
 
-  function put(what: MistakeName | null, where: string | null): void {
-    if (what !== null && cluster !== null) raftarium.dispatch(cluster);
-    raftarium.dispatch({ do: 'mistake', mistake: what, node: where });
+  function setBug(nextBug: BugName | null, targetNode: string | null): void {
+    if (nextBug !== null && cluster !== null) raftarium.dispatch(cluster);
+    raftarium.dispatch({ do: 'mistake', mistake: nextBug, node: targetNode });
     onDone();
   }
 
   return (
     <div className="lab-controls">
-      {here.map((one) => (
-        <p key={one.node} className="on">
-          {words.on(one.node)}{' '}
-          <button type="button" onClick={() => put(null, one.node)}>
-            {words.takeOut}
+      {activeOn.map((active) => (
+        <p key={active.node} className="on">
+          {words.on(active.node)}{' '}
+          <button type="button" onClick={() => setBug(null, active.node)}>
+            {words.removeFromRun}
           </button>
         </p>
       ))}
-      {here.length > 0 && (
+      {activeOn.length > 0 && (
         <p>
           <button
             type="button"
             onClick={() => {
-              void mend(raftarium, moment, proof.mended.branch(names[mistake]));
+              void openRerunWithoutBug(raftarium, moment, proofWords.rerun.branch(bugNames[bug]));
               onDone();
             }}
           >
-            {words.mend}
+            {words.rerunFixed}
           </button>{' '}
-          <span className="note">{words.mendNote}</span>
+          <span className="note">{words.rerunFixedNote}</span>
         </p>
       )}
       <div className="choices">
-        <button type="button" className="primary" onClick={show}>
+        <button type="button" className="primary" onClick={showRepro}>
           <Play size={15} fill="currentColor" aria-hidden="true" /> {words.showIt}
         </button>
-        <button type="button" onClick={() => put(mistake, node)}>
-          {words.putOn}
+        <button type="button" onClick={() => setBug(bug, node)}>
+          {words.addToRun}
         </button>
         <label>
           <span>{words.where}</span>{' '}

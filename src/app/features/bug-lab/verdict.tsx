@@ -1,28 +1,30 @@
-import { repeatedBy } from '../../../core/history/rerun.js';
-import { tellViolation } from '../../../i18n/facts.js';
-import { useExplained } from '../../ui/use-explained.js';
-import { useApp, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
+import { findOriginalOfRerun } from '../../../core/history/rerun.js';
+import { formatViolation } from '../../../i18n/facts.js';
+import { useCausalChain } from '../../ui/use-explained.js';
+import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
-import { useChief } from './primary-violation.js';
-import { EvidencePanel } from './evidence.js';
-import { Mended } from './mended.js';
+import { usePrimaryViolation } from './primary-violation.js';
+import { ViolationEvidencePanel } from './evidence.js';
+import { RerunWithoutBugResult } from './mended.js';
 import './verdict.css';
 
 /**
  * The violation that the user asked about, with its evidence. On a rerun without the bug, shows that result instead.
  */
-export function Verdict() {
-  const words = useMessages();
+export function ViolationPanel() {
+  const words = useWords();
   const { raftarium } = useApp();
-  const branch = useSlice((state) => state.branch.id);
-  const watched = useWatched();
-  const violations = useSlice((state) => state.branch.tip.safety.violations);
-  const chief = useChief(violations);
-  const asked = useExplained()?.effect;
-  const violation = violations.findLast(({ event }) => event === asked) ?? chief;
+  const branch = useAppState((state) => state.branch.id);
+  const isLive = useIsLive();
+  const violations = useAppState((state) => state.branch.tip.safety.violations);
+  const primary = usePrimaryViolation(violations);
+  const explainedEvent = useCausalChain()?.effect;
+  const violation = violations.findLast(({ event }) => event === explainedEvent) ?? primary;
   if (violation === undefined) {
-    const repeated = watched ? null : repeatedBy(raftarium.run(), branch);
-    return repeated === null ? null : <Mended key={branch} repeated={repeated} />;
+    const originalBranch = isLive ? null : findOriginalOfRerun(raftarium.run(), branch);
+    return originalBranch === null ? null : (
+      <RerunWithoutBugResult key={branch} originalBranch={originalBranch} />
+    );
   }
   const name = words.safety.violatedAt(words.safety.properties[violation.property]);
   return (
@@ -30,8 +32,8 @@ export function Verdict() {
       <p className="violated">
         {name} <span>{words.safety.at(formatMs(violation.at))}</span>
       </p>
-      <h2>{tellViolation(words.facts, violation).title}</h2>
-      <EvidencePanel key={`${branch} ${violation.event}`} violation={violation} />
+      <h2>{formatViolation(words.facts, violation).title}</h2>
+      <ViolationEvidencePanel key={`${branch} ${violation.event}`} violation={violation} />
     </section>
   );
 }

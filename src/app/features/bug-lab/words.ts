@@ -1,13 +1,13 @@
-import { labWords } from '../../../i18n/catalogs/lab.js';
-import type { LabWords } from '../../../i18n/en/lab.js';
-import { proofWords } from '../../../i18n/catalogs/proof.js';
-import type { ProofWords } from '../../../i18n/en/proof.js';
-import { useWordsOf } from '../../ui/app-context.js';
+import { bugLabWords } from '../../../i18n/catalogs/lab.js';
+import type { BugLabWords } from '../../../i18n/en/lab.js';
+import { violationProofWords } from '../../../i18n/catalogs/proof.js';
+import type { ViolationProofWords } from '../../../i18n/en/proof.js';
+import { useCatalogWords } from '../../ui/app-context.js';
 
-export function useLabWords(): LabWords {
-  return useWordsOf(labWords);
+export function useBugLabWords(): BugLabWords {
+  return useCatalogWords(bugLabWords);
 }
 
-export function useProofWords(): ProofWords {
-  return useWordsOf(proofWords);
+export function useProofWords(): ViolationProofWords {
+  return useCatalogWords(violationProofWords);
 }

@@ -1,23 +1,23 @@
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
-import { useWordsOf } from '../../ui/app-context.js';
-import { callsIn } from './call-layout.js';
-import type { ChartLayout } from './chart-layout.js';
-import type { Call } from './story.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { layOutClientCalls } from './call-layout.js';
+import type { ComparisonChartLayout } from './chart-layout.js';
+import type { ChartClientCall } from './story.js';
 
 interface Props {
-  readonly calls: readonly Call[];
-  readonly layout: ChartLayout;
+  readonly calls: readonly ChartClientCall[];
+  readonly layout: ComparisonChartLayout;
 }
 
 /** Each call of a client as a line from request to answer. */
-export function Calls({ calls, layout }: Props) {
-  const words = useWordsOf(whichRaftWords);
-  const { calls: middle, em } = layout;
+export function ClientCallLines({ calls, layout }: Props) {
+  const words = useCatalogWords(capabilityWords);
+  const { callsY: middle, em } = layout;
   if (middle === null) return null;
   return (
     <>
       <text y={middle}>{words.client}</text>
-      {callsIn(calls, layout, words).map(({ left, right, state, isRaised, label }, i) => {
+      {layOutClientCalls(calls, layout, words).map(({ left, right, state, isRaised, label }, i) => {
         const y = isRaised ? middle - 0.45 * em : middle;
         return (
           <g key={i} className={`call ${state}`}>

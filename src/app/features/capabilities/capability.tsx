@@ -1,11 +1,11 @@
 import { Play } from 'lucide-react';
 import { useId, type ReactNode } from 'react';
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
-import { capabilities, type CapabilityName } from '../../../core/raft/capabilities.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { asHeading } from '../../ui/terms.js';
-import { beginCluster } from '../settings/cluster.js';
-import { flipped } from './choice.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
+import { CAPABILITY_DEFINITIONS, type CapabilityName } from '../../../core/raft/capabilities.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { capitalizeName } from '../../ui/terms.js';
+import { restartClusterWith } from '../settings/cluster.js';
+import { withCapabilityToggled } from './choice.js';
 
 interface Props {
   readonly name: CapabilityName;
@@ -16,22 +16,22 @@ interface Props {
 }
 
 /** A capability's switch, its description, and a button that compares runs without and with it. */
-export function Capability({ name, isCompared, onCompare, children }: Props) {
-  const words = useWordsOf(whichRaftWords);
+export function CapabilitySwitch({ name, isCompared, onCompare, children }: Props) {
+  const words = useCatalogWords(capabilityWords);
   const { raftarium, announcer } = useApp();
-  const on = useSlice(({ moment }) => moment.world.capabilities);
+  const enabled = useAppState(({ moment }) => moment.world.capabilities);
   const id = useId();
-  const { needs, excludes } = capabilities[name];
-  const about = (names: readonly CapabilityName[], say: typeof words.needs) =>
-    names.length === 0 ? '' : say(names.map((one) => words.names[one]));
+  const { needs, excludes } = CAPABILITY_DEFINITIONS[name];
+  const describe = (names: readonly CapabilityName[], format: typeof words.needs) =>
+    names.length === 0 ? '' : format(names.map((one) => words.names[one]));
 
-  function flip(): void {
-    const next = flipped(on, name);
-    const onlyIn = (a: typeof on, b: typeof on) =>
+  function toggle(): void {
+    const next = withCapabilityToggled(enabled, name);
+    const onlyIn = (a: typeof enabled, b: typeof enabled) =>
       a.filter((one) => one !== name && !b.includes(one));
-    announcer.say(about(onlyIn(next, on), words.alsoOn));
-    announcer.say(about(onlyIn(on, next), words.alsoOff));
-    beginCluster(raftarium, { preset: 'figure-2', capabilities: next });
+    announcer.announceNow(describe(onlyIn(next, enabled), words.alsoOn));
+    announcer.announceNow(describe(onlyIn(enabled, next), words.alsoOff));
+    restartClusterWith(raftarium, { preset: 'figure-2', capabilities: next });
   }
 
   return (
@@ -40,16 +40,16 @@ export function Capability({ name, isCompared, onCompare, children }: Props) {
         <input
           type="checkbox"
           role="switch"
-          checked={on.includes(name)}
-          aria-checked={on.includes(name)}
+          checked={enabled.includes(name)}
+          aria-checked={enabled.includes(name)}
           aria-describedby={id}
-          onChange={flip}
+          onChange={toggle}
         />
-        {asHeading(words.names[name])}
+        {capitalizeName(words.names[name])}
       </label>
       <p id={id}>
-        {words.does[name]} <small>{about(needs, words.needs)}</small>{' '}
-        <small>{excludes && about([excludes], words.excludes)}</small>
+        {words.does[name]} <small>{describe(needs, words.needs)}</small>{' '}
+        <small>{excludes && describe([excludes], words.excludes)}</small>
       </p>
       <button
         type="button"

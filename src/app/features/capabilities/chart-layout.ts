@@ -1,41 +1,45 @@
-import type { Window } from '../../store/state.js';
+import type { TimeWindow } from '../../store/state.js';
 import type { Size } from '../../ui/use-size.js';
 import type { LaneLayout } from '../../diagrams/space-time/layout.js';
-import type { Story } from './story.js';
+import type { ComparisonChartData } from './story.js';
 
 /** Positions in the chart of one run. All lengths are in px. */
-export interface ChartLayout extends LaneLayout, Size {
+export interface ComparisonChartLayout extends LaneLayout, Size {
   readonly em: number;
   readonly pitch: number;
-  readonly window: Window;
+  readonly window: TimeWindow;
   readonly x: (time: number) => number;
   /** The centres of the rows for cut links and for client calls; null if the row is left out. */
-  readonly cuts: number | null;
-  readonly calls: number | null;
+  readonly cutsY: number | null;
+  readonly callsY: number | null;
 }
 
-const NAMES = 3.2;
-const CUTS = 1.15;
-const CALLS = 2;
-const PITCH = { least: 0.95, most: 3.6 };
+const NAMES_WIDTH_EM = 3.2;
+const CUTS_HEIGHT_EM = 1.15;
+const CALLS_HEIGHT_EM = 2;
+const LANE_PITCH_EM = { min: 0.95, max: 3.6 };
 
-export const LETTER = 0.49;
+export const CHART_CHAR_WIDTH_EM = 0.49;
 
 /** If space is short, the row for cut links is left out first, then the one for client calls. */
-export function chartIn(
-  story: Story,
+export function layOutComparisonChart(
+  data: ComparisonChartData,
   { from, to }: { readonly from: number; readonly to: number },
   { width, height }: Size,
   em: number,
-): ChartLayout {
-  const ids = story.last.world.servers.map(({ id }) => id);
-  const spare = height / em - ids.length * PITCH.least;
-  const calls = story.calls.length > 0 && spare >= CALLS ? CALLS : 0;
-  const cuts = story.cuts.length > 0 && spare - calls >= CUTS ? CUTS : 0;
-  const pitch = Math.min(PITCH.most * em, (height - (cuts + calls) * em) / ids.length);
+): ComparisonChartLayout {
+  const ids = data.lastMoment.world.servers.map(({ id }) => id);
+  const spareHeight = height / em - ids.length * LANE_PITCH_EM.min;
+  const callsHeight = data.calls.length > 0 && spareHeight >= CALLS_HEIGHT_EM ? CALLS_HEIGHT_EM : 0;
+  const cutsHeight =
+    data.cuts.length > 0 && spareHeight - callsHeight >= CUTS_HEIGHT_EM ? CUTS_HEIGHT_EM : 0;
+  const pitch = Math.min(
+    LANE_PITCH_EM.max * em,
+    (height - (cutsHeight + callsHeight) * em) / ids.length,
+  );
   const thick = Math.min(1.15 * em, 0.6 * pitch);
-  const top = cuts * em + Math.min(0.75 * em, pitch / 2);
-  const pace = (width - (NAMES + 0.5) * em) / (to - from);
+  const top = cutsHeight * em + Math.min(0.75 * em, pitch / 2);
+  const pxPerMs = (width - (NAMES_WIDTH_EM + 0.5) * em) / (to - from);
   return {
     width,
     height,
@@ -45,10 +49,10 @@ export function chartIn(
     middles: ids.map((_, i) => top + i * pitch),
     thick,
     thin: 0.35 * thick,
-    fuse: 0,
+    timerHeight: 0,
     window: [from, to],
-    x: (time) => NAMES * em + (Math.max(from, Math.min(to, time)) - from) * pace,
-    cuts: cuts === 0 ? null : (cuts * em) / 2,
-    calls: calls === 0 ? null : (cuts + 0.5) * em + ids.length * pitch,
+    x: (time) => NAMES_WIDTH_EM * em + (Math.max(from, Math.min(to, time)) - from) * pxPerMs,
+    cutsY: cutsHeight === 0 ? null : (cutsHeight * em) / 2,
+    callsY: callsHeight === 0 ? null : (cutsHeight + 0.5) * em + ids.length * pitch,
   };
 }

@@ -1,38 +1,39 @@
 import { useEffect, useRef } from 'react';
 
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
-import { termClass } from '../../ui/terms.js';
-import { textWidth } from '../../ui/text-width.js';
-import { Board, boxAround } from '../../diagrams/space-time/boxes.js';
-import { Lanes, stretchesIn } from '../../diagrams/space-time/lanes.js';
-import { middleOf } from '../../diagrams/space-time/layout.js';
-import { EventMark } from '../../diagrams/space-time/marks.js';
-import { eventInWords, useWords } from '../../diagrams/space-time/words.js';
-import { saysYes } from '../../diagrams/stage/message-words.js';
-import { Calls } from './calls.js';
-import { LETTER, type ChartLayout } from './chart-layout.js';
-import type { Story } from './story.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { termColorClass } from '../../ui/terms.js';
+import { textWidthInChars } from '../../ui/text-width.js';
+import { CollisionMap, boxCenteredAt } from '../../diagrams/space-time/boxes.js';
+import { NodeLanes, roleRangesInWindow } from '../../diagrams/space-time/lanes.js';
+import { nodeLaneY } from '../../diagrams/space-time/layout.js';
+import { LaneEventIcon } from '../../diagrams/space-time/marks.js';
+import { describeLaneEvent, useSpaceTimeWords } from '../../diagrams/space-time/words.js';
+import { hasPositiveReply } from '../../diagrams/stage/message-words.js';
+import { ClientCallLines } from './calls.js';
+import { CHART_CHAR_WIDTH_EM, type ComparisonChartLayout } from './chart-layout.js';
+import type { ComparisonChartData } from './story.js';
 import '../../diagrams/space-time/space-time.css';
 
 interface Props {
-  readonly story: Story;
-  readonly layout: ChartLayout;
+  readonly data: ComparisonChartData;
+  readonly layout: ComparisonChartLayout;
 }
 
 /** Events that need no mark, because the lanes or the row for client calls already show them. */
-const SHOWN = new Set(['election', 'leader', 'request']);
+const UNMARKED_KINDS = new Set(['election', 'leader', 'request']);
 
 /** A narrower message is drawn as an almost vertical line, and would only hide the lanes. */
-const SLANT = 5;
+const MIN_MESSAGE_WIDTH_PX = 5;
 
 /** A small space-time diagram of a whole run. The part after the playhead is pale. */
-export function Chart({ story, layout }: Props) {
+export function ComparisonChart({ data, layout }: Props) {
   const { frames } = useApp();
   const { width, height, ids, middles, x } = layout;
-  const future = useRef<HTMLDivElement>(null);
+  const futureShade = useRef<HTMLDivElement>(null);
   useEffect(
-    () => frames.add(({ time }) => future.current?.style.setProperty('translate', `${x(time)}px`)),
+    () =>
+      frames.add(({ time }) => futureShade.current?.style.setProperty('translate', `${x(time)}px`)),
     [frames, x],
   );
   return (
@@ -43,36 +44,42 @@ export function Chart({ story, layout }: Props) {
             {id}
           </text>
         ))}
-        <Flights story={story} layout={layout} />
-        <Lanes
-          lanes={story.last.timeline.lanes}
+        <MessageLines data={data} layout={layout} />
+        <NodeLanes
+          lanes={data.lastMoment.timeline.lanes}
           timers={[]}
           layout={layout}
           window={layout.window}
           x={x}
         />
-        <Terms story={story} layout={layout} />
-        <Marks story={story} layout={layout} />
-        <Cuts story={story} layout={layout} />
-        <Calls calls={story.calls} layout={layout} />
+        <TermLabels data={data} layout={layout} />
+        <EventMarks data={data} layout={layout} />
+        <CutPeriods data={data} layout={layout} />
+        <ClientCallLines calls={data.calls} layout={layout} />
       </svg>
-      <div className="future" ref={future} />
+      <div className="future" ref={futureShade} />
     </>
   );
 }
 
 /** With more commits than this, their marks would hide rarer ones. The row for client calls shows them too. */
-const MOST_COMMITS = 5;
+const MAX_COMMIT_MARKS = 5;
 
-function markedIn({ traffic }: Story) {
-  const isBusy = traffic.events.filter(({ kind }) => kind === 'commit').length > MOST_COMMITS;
-  return traffic.events.filter(({ kind }) => !SHOWN.has(kind) && !(isBusy && kind === 'commit'));
+function markedEvents({ traffic }: ComparisonChartData) {
+  const isBusy = traffic.events.filter(({ kind }) => kind === 'commit').length > MAX_COMMIT_MARKS;
+  return traffic.events.filter(
+    ({ kind }) => !UNMARKED_KINDS.has(kind) && !(isBusy && kind === 'commit'),
+  );
 }
 
 /** Explains the marks that occur in the given charts. */
-export function ChartKey({ stories }: { readonly stories: readonly Story[] }) {
-  const { marks } = useWordsOf(whichRaftWords);
-  const kinds = new Set(stories.flatMap(markedIn).map(({ kind }) => kind));
+export function ComparisonChartLegend({
+  charts,
+}: {
+  readonly charts: readonly ComparisonChartData[];
+}) {
+  const { marks } = useCatalogWords(capabilityWords);
+  const kinds = new Set(charts.flatMap(markedEvents).map(({ kind }) => kind));
   return (
     <ul className="chart-key" aria-hidden="true">
       <li>{marks.leader}</li>
@@ -81,7 +88,7 @@ export function ChartKey({ stories }: { readonly stories: readonly Story[] }) {
         <li key={kind}>
           <svg viewBox="-13 -13 26 26">
             <g className="lane-event">
-              <EventMark kind={kind} />
+              <LaneEventIcon kind={kind} />
             </g>
           </svg>
           {marks[kind]}
@@ -91,34 +98,40 @@ export function ChartKey({ stories }: { readonly stories: readonly Story[] }) {
   );
 }
 
-function Marks({ story, layout }: Props) {
-  const words = useWords();
+function EventMarks({ data, layout }: Props) {
+  const words = useSpaceTimeWords();
   const scale = Math.min(1.3 * layout.em, layout.pitch) / 26;
-  return markedIn(story).map((event, i) => (
+  return markedEvents(data).map((event, i) => (
     <g
       key={i}
       className="lane-event"
-      transform={`translate(${layout.x(event.at)},${middleOf(layout, event.node)}) scale(${scale})`}
+      transform={`translate(${layout.x(event.at)},${nodeLaneY(layout, event.node)}) scale(${scale})`}
     >
-      <title>{eventInWords(event, words)}</title>
-      <EventMark kind={event.kind} />
+      <title>{describeLaneEvent(event, words)}</title>
+      <LaneEventIcon kind={event.kind} />
     </g>
   ));
 }
 
 /** Messages that arrive. Rejections are red and dashed. */
-function Flights({ story, layout }: Props) {
+function MessageLines({ data, layout }: Props) {
   const { x, window } = layout;
-  if (x(window[0] + story.last.world.settings.latency[0]) - x(window[0]) < SLANT) return null;
-  return story.traffic.flights.map(({ exchange, from, to, sentAt, arrivesAt, endsAt, lost }, i) => {
-    const [start, end] = [middleOf(layout, from), middleOf(layout, to)];
-    const isWhole = !lost && endsAt >= arrivesAt && sentAt >= window[0] && arrivesAt <= window[1];
-    if (start === null || end === null || !isWhole || exchange.reply?.failure != null) return null;
-    const isNo = exchange.phase === 'reply' && !saysYes(exchange);
+  if (
+    x(window[0] + data.lastMoment.world.settings.latency[0]) - x(window[0]) <
+    MIN_MESSAGE_WIDTH_PX
+  )
+    return null;
+  return data.traffic.flights.map(({ exchange, from, to, sentAt, arrivesAt, endsAt, lost }, i) => {
+    const [start, end] = [nodeLaneY(layout, from), nodeLaneY(layout, to)];
+    const isFullyVisible =
+      !lost && endsAt >= arrivesAt && sentAt >= window[0] && arrivesAt <= window[1];
+    if (start === null || end === null || !isFullyVisible || exchange.reply?.failure != null)
+      return null;
+    const isRejection = exchange.phase === 'reply' && !hasPositiveReply(exchange);
     return (
       <path
         key={i}
-        className={isNo ? 'flight no' : 'flight'}
+        className={isRejection ? 'flight no' : 'flight'}
         d={`M${x(sentAt)},${start}L${x(arrivesAt)},${end}`}
       />
     );
@@ -126,21 +139,22 @@ function Flights({ story, layout }: Props) {
 }
 
 /** Labels each term where it begins on a lane. If space is short, the newest terms take priority. */
-function Terms({ story, layout }: Props) {
+function TermLabels({ data, layout }: Props) {
   const { x, em, pitch, thick, middles, window } = layout;
   const isBelow = pitch - thick >= 0.85 * em;
-  const board = new Board({ ...layout, x: 0, y: -em, height: Infinity });
+  const board = new CollisionMap({ ...layout, x: 0, y: -em, height: Infinity });
   // On a lane, a number must not lie under a mark.
-  for (const { at, node, kind } of isBelow ? [] : story.traffic.events) {
-    if (!SHOWN.has(kind)) board.put(boxAround({ x: x(at), y: middleOf(layout, node) ?? 0 }, em, 2));
+  for (const { at, node, kind } of isBelow ? [] : data.traffic.events) {
+    if (!UNMARKED_KINDS.has(kind))
+      board.addBox(boxCenteredAt({ x: x(at), y: nodeLaneY(layout, node) ?? 0 }, em, 2));
   }
-  return story.last.timeline.lanes.map((lane, i) =>
-    stretchesIn(lane, window)
+  return data.lastMoment.timeline.lanes.map((lane, i) =>
+    roleRangesInWindow(lane, window)
       .filter(({ term }, k, all) => term > 0 && term !== all[k - 1]?.term)
       .toReversed()
       .map(({ from, to, term }) => {
         const y = (middles[i] ?? 0) + (isBelow ? thick / 2 + 0.5 * em : 0);
-        const place = board.take(
+        const box = board.claimFirstFree(
           (isBelow ? [0] : [0, 0.7, 1.4, 2.1])
             .map((shift) => ({
               x: x(from) + shift * em,
@@ -151,12 +165,12 @@ function Terms({ story, layout }: Props) {
             .filter((one) => one.x < x(to)),
         );
         return (
-          place && (
-            <g key={from} className={`lane-term ${termClass(term)}`}>
+          box && (
+            <g key={from} className={`lane-term ${termColorClass(term)}`}>
               {!isBelow && (
-                <rect x={place.x} y={y - 0.45 * em} width={place.width} height={0.9 * em} rx="2" />
+                <rect x={box.x} y={y - 0.45 * em} width={box.width} height={0.9 * em} rx="2" />
               )}
-              <text x={place.x + 2} y={y}>
+              <text x={box.x + 2} y={y}>
                 t{term}
               </text>
             </g>
@@ -166,13 +180,13 @@ function Terms({ story, layout }: Props) {
   );
 }
 
-function Cuts({ story, layout: { cuts: y, x, em } }: Props) {
-  const words = useWordsOf(whichRaftWords);
+function CutPeriods({ data, layout: { cutsY: y, x, em } }: Props) {
+  const words = useCatalogWords(capabilityWords);
   if (y === null) return null;
-  return story.cuts.map(({ from, to, apart }) => {
-    const text = apart.length === 0 ? words.cut : words.cutOff(apart);
+  return data.cuts.map(({ from, to, isolated }) => {
+    const text = isolated.length === 0 ? words.cut : words.cutOff(isolated);
     const [left, right] = [x(from) + 1, x(to) - 1];
-    const arm = (right - left - textWidth(text) * LETTER * em) / 2;
+    const arm = (right - left - textWidthInChars(text) * CHART_CHAR_WIDTH_EM * em) / 2;
     const reach = arm > 0 ? arm : (right - left) / 2;
     return (
       <g key={from} className="cut-period">

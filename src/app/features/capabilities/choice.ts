@@ -1,39 +1,42 @@
 import {
-  AS_ETCD,
-  capabilities,
-  complete,
+  ETCD_CAPABILITIES,
+  CAPABILITY_DEFINITIONS,
+  withRequiredCapabilities,
   type CapabilityName,
 } from '../../../core/raft/capabilities.js';
 import type { World } from '../../../core/simulation/world.js';
 
-type Raft = Pick<World, 'preset' | 'capabilities'>;
+type RaftSetup = Pick<World, 'preset' | 'capabilities'>;
 
 /** A run stores the list of capabilities, never the variant's name. */
-export const KINDS = {
+export const NAMED_RAFT_VARIANTS = {
   minimal: { preset: 'memory-only', capabilities: [] },
   'figure-2': { preset: 'figure-2', capabilities: [] },
-  etcd: { preset: 'figure-2', capabilities: AS_ETCD },
-} as const satisfies Record<string, Raft>;
+  etcd: { preset: 'figure-2', capabilities: ETCD_CAPABILITIES },
+} as const satisfies Record<string, RaftSetup>;
 
-export type Kind = keyof typeof KINDS | 'own';
+export type RaftVariant = keyof typeof NAMED_RAFT_VARIANTS | 'own';
 
-export function kindOf({ preset, capabilities: on }: Raft): Kind {
+export function raftVariantOf({ preset, capabilities: enabled }: RaftSetup): RaftVariant {
   if (preset === 'memory-only') return 'minimal';
-  if (on.length === 0) return 'figure-2';
-  return complete(on).join() === complete(AS_ETCD).join() ? 'etcd' : 'own';
+  if (enabled.length === 0) return 'figure-2';
+  return withRequiredCapabilities(enabled).join() ===
+    withRequiredCapabilities(ETCD_CAPABILITIES).join()
+    ? 'etcd'
+    : 'own';
 }
 
 /**
  * Turns one capability on or off. Turning it on adds its requirements and removes conflicts; turning it off removes the
  * capabilities that depend on it.
  */
-export function flipped(
-  on: readonly CapabilityName[],
+export function withCapabilityToggled(
+  enabled: readonly CapabilityName[],
   name: CapabilityName,
 ): readonly CapabilityName[] {
-  const without = (gone?: CapabilityName) =>
-    on.filter((one) => complete([one]).every((needed) => needed !== gone));
-  return on.includes(name)
+  const without = (removed?: CapabilityName) =>
+    enabled.filter((one) => withRequiredCapabilities([one]).every((needed) => needed !== removed));
+  return enabled.includes(name)
     ? without(name)
-    : complete([...without(capabilities[name].excludes), name]);
+    : withRequiredCapabilities([...without(CAPABILITY_DEFINITIONS[name].excludes), name]);
 }

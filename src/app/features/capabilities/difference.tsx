@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { differenceWords } from '../../../i18n/catalogs/differences.js';
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
+import { capabilityComparisonWords } from '../../../i18n/catalogs/differences.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
-import { differenceOf } from '../../../teaching/scenarios/differences.js';
-import { useAloud } from '../../ui/aloud.js';
-import { AppProvider, useApp, useWordsOf } from '../../ui/app-context.js';
-import { Said } from '../../diagrams/headline/headline-text.js';
-import { ChartKey } from './chart.js';
-import { Controls } from './controls.js';
-import { createDuet, SIDES } from './paired-runs.js';
-import { Half } from './half.js';
+import { comparisonForCapability } from '../../../teaching/scenarios/differences.js';
+import { useAnnouncedRef } from '../../ui/aloud.js';
+import { AppProvider, useApp, useCatalogWords } from '../../ui/app-context.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { ComparisonChartLegend } from './chart.js';
+import { ComparisonPlaybackControls } from './controls.js';
+import { createPairedRuns, COMPARISON_SIDES } from './paired-runs.js';
+import { ComparisonSidePanel } from './half.js';
 import './difference.css';
 
 interface Props {
@@ -19,44 +19,49 @@ interface Props {
 }
 
 /** Compares a run without and with a capability. It replaces the headline, the cluster and the playback bar. */
-export function Difference({ name, onClose }: Props) {
+export function CapabilityComparison({ name, onClose }: Props) {
   const app = useApp();
   const { raftarium, root } = app;
-  const words = useWordsOf(whichRaftWords);
-  const { setup } = useWordsOf(differenceWords)[name];
-  const [duet] = useState(() =>
-    createDuet(differenceOf(name), raftarium.store.getState().preferences),
+  const words = useCatalogWords(capabilityWords);
+  const { setup } = useCatalogWords(capabilityComparisonWords)[name];
+  const [runs] = useState(() =>
+    createPairedRuns(comparisonForCapability(name), raftarium.store.getState().preferences),
   );
-  const results = useAloud<HTMLElement>();
+  const results = useAnnouncedRef<HTMLElement>();
   useEffect(() => {
     raftarium.pause();
-    raftarium.pull(false);
-    duet.seek(duet.to);
-    if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) duet.toggle();
+    raftarium.setPanelExpanded(false);
+    runs.seek(runs.to);
+    if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) runs.toggle();
     // On a phone, the list has just become shorter.
     root.querySelector('.compared')?.scrollIntoView({ block: 'nearest' });
-  }, [duet, raftarium, root]);
+  }, [runs, raftarium, root]);
   // The setup can be open in the presenter window, but the comparison belongs on the projector.
-  const page = useMemo(() => ({ ...app, root: document.documentElement }), [app]);
+  const mainWindowApp = useMemo(() => ({ ...app, root: document.documentElement }), [app]);
   const main = document.querySelector('.page > main');
   if (main?.parentElement == null) return null;
   return (
     <>
       {createPortal(
-        <AppProvider value={page}>
+        <AppProvider value={mainWindowApp}>
           <div className="sentence of-difference">
-            <Said title={words.headline(words.names[name])} why={setup} isAloud />
+            <HeadlineText title={words.headline(words.names[name])} why={setup} isAnnounced />
           </div>
           <section className="difference" aria-label={words.twice} ref={results}>
-            {SIDES.map((side) => (
-              <Half key={side} duet={duet} name={name} side={side} />
+            {COMPARISON_SIDES.map((side) => (
+              <ComparisonSidePanel key={side} runs={runs} name={name} side={side} />
             ))}
-            <ChartKey stories={SIDES.map((side) => duet.halves[side].story)} />
+            <ComparisonChartLegend
+              charts={COMPARISON_SIDES.map((side) => runs.sides[side].chartData)}
+            />
           </section>
         </AppProvider>,
         main,
       )}
-      {createPortal(<Controls duet={duet} onClose={onClose} />, main.parentElement)}
+      {createPortal(
+        <ComparisonPlaybackControls runs={runs} onClose={onClose} />,
+        main.parentElement,
+      )}
     </>
   );
 }

@@ -1,21 +1,21 @@
 import { ArrowUpRight } from 'lucide-react';
 import { useMemo } from 'react';
-import { differenceWords } from '../../../i18n/catalogs/differences.js';
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
+import { capabilityComparisonWords } from '../../../i18n/catalogs/differences.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import { createAnnouncer } from '../../ui/announcer.js';
-import { AppProvider, useApp, useWordsOf } from '../../ui/app-context.js';
+import { AppProvider, useApp, useCatalogWords } from '../../ui/app-context.js';
 import { useTextSize } from '../../ui/text-size.js';
-import { useSize } from '../../ui/use-size.js';
+import { useElementSize } from '../../ui/use-size.js';
 import { openScenario } from '../scenarios/open.js';
 import { Stage } from '../../diagrams/stage/stage.js';
-import { Chart } from './chart.js';
-import { chartIn } from './chart-layout.js';
-import type { Duet, Side } from './paired-runs.js';
-import { SmallLogs } from './small-logs.js';
+import { ComparisonChart } from './chart.js';
+import { layOutComparisonChart } from './chart-layout.js';
+import type { PairedRuns, ComparisonSide } from './paired-runs.js';
+import { ComparisonLogs } from './small-logs.js';
 
 /** The diagram beside the chart: the one that shows the capability's effect best. */
-const BESIDE: Readonly<Record<CapabilityName, 'logs' | 'cluster'>> = {
+const SIDE_DIAGRAM: Readonly<Record<CapabilityName, 'logs' | 'cluster'>> = {
   'no-op': 'logs',
   'fast-backup': 'logs',
   'pre-vote': 'cluster',
@@ -31,34 +31,40 @@ const BESIDE: Readonly<Record<CapabilityName, 'logs' | 'cluster'>> = {
 };
 
 interface Props {
-  readonly duet: Duet;
+  readonly runs: PairedRuns;
   readonly name: CapabilityName;
-  readonly side: Side;
+  readonly side: ComparisonSide;
 }
 
 /** One of the two compared runs: its result, its chart, and its state at the playhead. */
-export function Half({ duet, name, side }: Props) {
-  const page = useApp();
-  const words = useWordsOf(whichRaftWords);
-  const { title, why } = useWordsOf(differenceWords)[name][side];
-  const { raftarium, frames, story } = duet.halves[side];
+export function ComparisonSidePanel({ runs, name, side }: Props) {
+  const app = useApp();
+  const words = useCatalogWords(capabilityWords);
+  const { title, why } = useCatalogWords(capabilityComparisonWords)[name][side];
+  const { raftarium, frames, chartData } = runs.sides[side];
   // This announcer has no output, because the headline already announces the result.
-  const own = useMemo(
-    () => ({ raftarium, frames, announcer: createAnnouncer(), root: page.root }),
-    [frames, page.root, raftarium],
+  const sideApp = useMemo(
+    () => ({ raftarium, frames, announcer: createAnnouncer(), root: app.root }),
+    [frames, app.root, raftarium],
   );
-  const [box, size] = useSize<HTMLDivElement>();
+  const [box, size] = useElementSize<HTMLDivElement>();
   const em = useTextSize();
-  const layout = useMemo(() => chartIn(story, duet, size, em), [duet, em, size, story]);
-  const entries = Math.max(duet.halves.without.story.entries, duet.halves.with.story.entries);
+  const layout = useMemo(
+    () => layOutComparisonChart(chartData, runs, size, em),
+    [runs, em, size, chartData],
+  );
+  const entries = Math.max(
+    runs.sides.without.chartData.maxLogLength,
+    runs.sides.with.chartData.maxLogLength,
+  );
 
-  function open(): void {
-    page.raftarium.unfold(null);
-    openScenario(page.raftarium, `${side}-${name}`, true);
+  function openAsScenario(): void {
+    app.raftarium.toggleSheet(null);
+    openScenario(app.raftarium, `${side}-${name}`, true);
   }
 
   return (
-    <div className={`half beside-${BESIDE[name]}`}>
+    <div className={`half beside-${SIDE_DIAGRAM[name]}`}>
       <h2>{title}</h2>
       <p>{why}</p>
       <button
@@ -66,16 +72,20 @@ export function Half({ duet, name, side }: Props) {
         className="icon"
         aria-label={words.open(title)}
         title={words.open(title)}
-        onClick={open}
+        onClick={openAsScenario}
       >
         <ArrowUpRight size="1.3em" />
       </button>
-      <AppProvider value={own}>
+      <AppProvider value={sideApp}>
         <div className="chart" ref={box} aria-hidden="true">
-          {size.width > 0 && <Chart story={story} layout={layout} />}
+          {size.width > 0 && <ComparisonChart data={chartData} layout={layout} />}
         </div>
         <div className="at-playhead" aria-hidden="true" inert>
-          {BESIDE[name] === 'cluster' ? <Stage /> : <SmallLogs layout={layout} columns={entries} />}
+          {SIDE_DIAGRAM[name] === 'cluster' ? (
+            <Stage />
+          ) : (
+            <ComparisonLogs layout={layout} columns={entries} />
+          )}
         </div>
       </AppProvider>
     </div>

@@ -1,2 +1,2 @@
-export { RaftName } from './raft-name.js';
-export { StageBeyond } from './stage/stage.js';
+export { RaftVariantName } from './raft-name.js';
+export { CapabilityStage } from './stage/stage.js';

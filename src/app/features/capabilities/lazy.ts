@@ -1,6 +1,11 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadCapabilities = () => import('./index.js');
 
-export const RaftName = fetched(async () => (await loadCapabilities()).RaftName, null);
-export const StageBeyond = fetched(async () => (await loadCapabilities()).StageBeyond);
+export const RaftVariantName = lazyComponent(
+  async () => (await loadCapabilities()).RaftVariantName,
+  null,
+);
+export const CapabilityStage = lazyComponent(
+  async () => (await loadCapabilities()).CapabilityStage,
+);

@@ -1,35 +1,43 @@
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
-import { limits, SNAPSHOT_AFTER } from '../../../core/simulation/settings.js';
-import { firstMembersOf } from '../../../core/simulation/first-members.js';
-import { useApp, useIds, useSlice, useStill, useWordsOf } from '../../ui/app-context.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
+import { SETTING_LIMITS, DEFAULT_ENTRIES_PER_SNAPSHOT } from '../../../core/simulation/settings.js';
+import { initialMembersOf } from '../../../core/simulation/first-members.js';
+import {
+  useApp,
+  useNodeIds,
+  useAppState,
+  useWorldIgnoringTimers,
+  useCatalogWords,
+} from '../../ui/app-context.js';
 import { NumberField } from '../settings/number-field.js';
-import { beginCluster, changesMembers } from '../settings/cluster.js';
+import { restartClusterWith, allowsMembershipChanges } from '../settings/cluster.js';
 import '../../ui/check.css';
 
 /** The number of entries after which nodes take a snapshot automatically. It can change while the cluster runs. */
-export function SnapshotAfter() {
-  const words = useWordsOf(whichRaftWords);
+export function SnapshotThresholdField() {
+  const words = useCatalogWords(capabilityWords);
   const { raftarium } = useApp();
-  const after = useSlice(({ moment }) => moment.world.settings.snapshotAfter ?? SNAPSHOT_AFTER);
-  const set = (snapshotAfter: number) =>
+  const threshold = useAppState(
+    ({ moment }) => moment.world.settings.snapshotAfter ?? DEFAULT_ENTRIES_PER_SNAPSHOT,
+  );
+  const setThreshold = (snapshotAfter: number) =>
     raftarium.dispatch({ do: 'configure', settings: { snapshotAfter } });
   return (
     <div className="row snapshot-after">
       <label className="check">
         <input
           type="checkbox"
-          checked={after > 0}
-          onChange={() => set(after > 0 ? 0 : SNAPSHOT_AFTER)}
+          checked={threshold > 0}
+          onChange={() => setThreshold(threshold > 0 ? 0 : DEFAULT_ENTRIES_PER_SNAPSHOT)}
         />
         {words.byThemselves}
       </label>
-      {after > 0 && (
+      {threshold > 0 && (
         <NumberField
           label={words.snapshotAfter}
           unit={words.entries}
-          value={after}
-          limit={[1, limits.snapshotAfter[1]]}
-          onChange={set}
+          value={threshold}
+          limit={[1, SETTING_LIMITS.snapshotAfter[1]]}
+          onChange={setThreshold}
         />
       )}
     </div>
@@ -37,25 +45,25 @@ export function SnapshotAfter() {
 }
 
 /** Selects the initial voters. The other nodes run, and wait to be added. */
-export function FirstMembers() {
-  const words = useWordsOf(whichRaftWords);
+export function InitialMembersPicker() {
+  const words = useCatalogWords(capabilityWords);
   const { raftarium } = useApp();
-  const world = useStill();
-  const ids = useIds();
-  if (!changesMembers(world.capabilities)) return null;
-  const { members = ids } = firstMembersOf(world);
+  const world = useWorldIgnoringTimers();
+  const ids = useNodeIds();
+  if (!allowsMembershipChanges(world.capabilities)) return null;
+  const { members = ids } = initialMembersOf(world);
   return (
     <div className="row first-members" role="group" aria-label={words.members}>
       <b>{words.members}</b>
       {ids.map((id) => {
-        const others = ids.filter((one) => members.includes(one) !== (one === id));
+        const toggledMembers = ids.filter((one) => members.includes(one) !== (one === id));
         return (
           <button
             key={id}
             type="button"
             aria-pressed={members.includes(id)}
-            disabled={others.length === 0}
-            onClick={() => beginCluster(raftarium, { members: others })}
+            disabled={toggledMembers.length === 0}
+            onClick={() => restartClusterWith(raftarium, { members: toggledMembers })}
           >
             {id}
           </button>

@@ -2,53 +2,53 @@ import { createStore } from 'zustand/vanilla';
 import type { Origin } from '../../../core/simulation/world.js';
 import type { Preferences } from '../../store/preferences.js';
 import { createRaftarium } from '../../store/store.js';
-import type { Draw, Frames } from '../../ui/frame-loop.js';
-import { storyOf } from './story.js';
+import type { FrameCallback, FrameLoop } from '../../ui/frame-loop.js';
+import { collectChartData } from './story.js';
 
-export const SIDES = ['without', 'with'] as const;
-export type Side = (typeof SIDES)[number];
+export const COMPARISON_SIDES = ['without', 'with'] as const;
+export type ComparisonSide = (typeof COMPARISON_SIDES)[number];
 
-interface Runs extends Readonly<Record<Side, Origin>> {
+interface PairedOrigins extends Readonly<Record<ComparisonSide, Origin>> {
   /** The time range that is shown, in ms. */
   readonly from: number;
   readonly to: number;
 }
 
 /** In real time, however long the simulated range is. */
-const LASTS = 9000;
+const PLAYBACK_DURATION_MS = 9000;
 
-export type Duet = ReturnType<typeof createDuet>;
+export type PairedRuns = ReturnType<typeof createPairedRuns>;
 
 /** Two runs with one clock. Each has its own store, so the page's views can show it and the user's run stays as it is. */
-export function createDuet(runs: Runs, preferences: Preferences) {
-  const { from, to } = runs;
+export function createPairedRuns(origins: PairedOrigins, preferences: Preferences) {
+  const { from, to } = origins;
   const clock = createStore(() => ({ time: from, playing: false }));
   const { getState: get, setState: set } = clock;
 
-  function halfOf(origin: Origin) {
+  function createSide(origin: Origin) {
     const raftarium = createRaftarium(origin, preferences);
-    const story = storyOf(raftarium.run(), from, to);
-    const follow = () => raftarium.moveBy(get().time - raftarium.playhead().time);
-    follow();
-    clock.subscribe(follow);
-    const frames: Frames = {
-      add(draw: Draw) {
+    const chartData = collectChartData(raftarium.run(), from, to);
+    const syncToClock = () => raftarium.seekBy(get().time - raftarium.playhead().time);
+    syncToClock();
+    clock.subscribe(syncToClock);
+    const frames: FrameLoop = {
+      add(draw: FrameCallback) {
         draw(raftarium.playhead());
         return clock.subscribe(() => draw(raftarium.playhead()));
       },
     };
-    return { raftarium, frames, story };
+    return { raftarium, frames, chartData };
   }
 
-  const halves = { without: halfOf(runs.without), with: halfOf(runs.with) };
-  const stops = SIDES.flatMap((side) => halves[side].story.stops);
+  const sides = { without: createSide(origins.without), with: createSide(origins.with) };
+  const stopTimes = COMPARISON_SIDES.flatMap((side) => sides[side].chartData.stopTimes);
   const seek = (time: number) => set({ time: Math.max(from, Math.min(to, time)), playing: false });
 
   return {
     from,
     to,
     clock,
-    halves,
+    sides,
     seek,
     toStart: () => seek(from),
     toEnd: () => seek(to),
@@ -61,13 +61,13 @@ export function createDuet(runs: Runs, preferences: Preferences) {
 
     /** Goes to the nearest time at which something is marked in either run. */
     step: (direction: 1 | -1): void => {
-      const ahead = stops.filter((at) => Math.sign(at - get().time) === direction);
+      const ahead = stopTimes.filter((at) => Math.sign(at - get().time) === direction);
       seek(direction === 1 ? Math.min(...ahead) : Math.max(...ahead));
     },
 
     tick(realMs: number): void {
       if (!get().playing) return;
-      const time = Math.min(to, get().time + (realMs * (to - from)) / LASTS);
+      const time = Math.min(to, get().time + (realMs * (to - from)) / PLAYBACK_DURATION_MS);
       set({ time, playing: time < to });
     },
   };

@@ -1,80 +1,82 @@
 import { Suspense, useRef, useState } from 'react';
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
-import { CAPABILITIES, type CapabilityName } from '../../../core/raft/capabilities.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { Basics } from '../settings/basics.js';
-import { beginCluster } from '../settings/cluster.js';
-import { Capability } from './capability.js';
-import { kindOf, KINDS } from './choice.js';
-import { FirstMembers, SnapshotAfter } from './options.js';
-import { Difference } from './difference.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
+import { CAPABILITY_NAMES, type CapabilityName } from '../../../core/raft/capabilities.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { BasicRunSettings } from '../settings/basics.js';
+import { restartClusterWith } from '../settings/cluster.js';
+import { CapabilitySwitch } from './capability.js';
+import { raftVariantOf, NAMED_RAFT_VARIANTS } from './choice.js';
+import { InitialMembersPicker, SnapshotThresholdField } from './options.js';
+import { CapabilityComparison } from './difference.js';
 import './setup.css';
 
 /** The setup of a run: its size, its timing, and which Raft its nodes run. */
-export function Setup() {
-  const words = useWordsOf(whichRaftWords);
+export function ClusterSetupForm() {
+  const words = useCatalogWords(capabilityWords);
   const { raftarium } = useApp();
-  const on = useSlice(({ moment }) => moment.world.capabilities);
-  const preset = useSlice(({ moment }) => moment.world.preset);
-  const kind = kindOf({ preset, capabilities: on });
-  const [compared, compare] = useState<CapabilityName | null>(null);
+  const enabled = useAppState(({ moment }) => moment.world.capabilities);
+  const preset = useAppState(({ moment }) => moment.world.preset);
+  const variant = raftVariantOf({ preset, capabilities: enabled });
+  const [compared, setCompared] = useState<CapabilityName | null>(null);
   /** The user's custom capabilities, remembered while a named variant is selected. */
-  const [own, keep] = useState<readonly CapabilityName[] | null>(null);
+  const [customList, setCustomList] = useState<readonly CapabilityName[] | null>(null);
   const list = useRef<HTMLUListElement>(null);
 
-  function choose(name: keyof typeof KINDS): void {
-    if (kind === 'own') keep(on);
-    if (name !== kind) beginCluster(raftarium, KINDS[name]);
+  function selectVariant(name: keyof typeof NAMED_RAFT_VARIANTS): void {
+    if (variant === 'own') setCustomList(enabled);
+    if (name !== variant) restartClusterWith(raftarium, NAMED_RAFT_VARIANTS[name]);
   }
 
-  function chooseOwn(): void {
-    if (own === null || kind === 'own') list.current?.querySelector('input')?.focus();
-    else beginCluster(raftarium, { preset: 'figure-2', capabilities: own });
+  function selectCustom(): void {
+    if (customList === null || variant === 'own') list.current?.querySelector('input')?.focus();
+    else restartClusterWith(raftarium, { preset: 'figure-2', capabilities: customList });
   }
 
   function endComparison(): void {
     list.current?.querySelector<HTMLElement>('.compared .to-difference')?.focus();
-    compare(null);
+    setCompared(null);
   }
 
   return (
-    <section className="setup" aria-label={useMessages().sheets.madeOf}>
-      <Basics />
+    <section className="setup" aria-label={useWords().sheets.madeOf}>
+      <BasicRunSettings />
       <div className="switch raft-kinds" role="group" aria-label={words.title}>
-        {(Object.keys(KINDS) as (keyof typeof KINDS)[]).map((name) => (
+        {(Object.keys(NAMED_RAFT_VARIANTS) as (keyof typeof NAMED_RAFT_VARIANTS)[]).map((name) => (
           <button
             key={name}
             type="button"
-            aria-pressed={name === kind}
-            data-field={name === 'etcd' ? undefined : KINDS[name].preset}
-            onClick={() => choose(name)}
+            aria-pressed={name === variant}
+            data-field={name === 'etcd' ? undefined : NAMED_RAFT_VARIANTS[name].preset}
+            onClick={() => selectVariant(name)}
           >
             {words.kinds[name]} {name === 'figure-2' && <small>{words.default}</small>}
           </button>
         ))}
-        <button type="button" aria-pressed={kind === 'own'} onClick={chooseOwn}>
+        <button type="button" aria-pressed={variant === 'own'} onClick={selectCustom}>
           {words.kinds.own}
         </button>
       </div>
       <p className="kind-note">
-        {words.notes[kind](on.length)} <b aria-hidden="true">{words.showMe} ↓</b>
+        {words.notes[variant](enabled.length)} <b aria-hidden="true">{words.showMe} ↓</b>
       </p>
       <ul className="capabilities" ref={list}>
-        {CAPABILITIES.map((name) => (
-          <Capability
+        {CAPABILITY_NAMES.map((name) => (
+          <CapabilitySwitch
             key={name}
             name={name}
             isCompared={name === compared}
-            onCompare={() => compare(name === compared ? null : name)}
+            onCompare={() => setCompared(name === compared ? null : name)}
           >
-            {name === 'snapshots' && on.includes(name) && <SnapshotAfter />}
-          </Capability>
+            {name === 'snapshots' && enabled.includes(name) && <SnapshotThresholdField />}
+          </CapabilitySwitch>
         ))}
       </ul>
-      <FirstMembers />
+      <InitialMembersPicker />
       <p className="note">{words.restarts}</p>
       <Suspense>
-        {compared !== null && <Difference key={compared} name={compared} onClose={endComparison} />}
+        {compared !== null && (
+          <CapabilityComparison key={compared} name={compared} onClose={endComparison} />
+        )}
       </Suspense>
     </section>
   );

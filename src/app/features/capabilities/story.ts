@@ -1,14 +1,14 @@
-import { trafficOf, type Traffic } from '../../../teaching/explain/traffic.js';
+import { collectTraffic, type WindowTraffic } from '../../../teaching/explain/traffic.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
-import { parseCommand } from '../../../core/kv/command.js';
+import { parseKvCommand } from '../../../core/kv/command.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact } from '../../../core/simulation/facts.js';
-import { groupsOf } from '../../../core/simulation/groups.js';
+import { findPartitionGroups } from '../../../core/simulation/groups.js';
 import type { World } from '../../../core/simulation/world.js';
 
 /** A client's call. Times in ms. */
-export interface Call {
+export interface ChartClientCall {
   readonly command: string;
   readonly from: number;
   readonly to: number;
@@ -19,35 +19,35 @@ export interface Call {
 }
 
 /** A period with the same cut links. Times in ms. */
-interface Cut {
+interface CutPeriod {
   readonly from: number;
   readonly to: number;
   /** The smaller group if the cluster is split in two; otherwise empty. */
-  readonly apart: readonly NodeId[];
+  readonly isolated: readonly NodeId[];
 }
 
 /** Everything that the comparison draws of one run. */
-export interface Story {
-  readonly last: Moment;
-  readonly traffic: Traffic;
-  readonly calls: readonly Call[];
-  readonly cuts: readonly Cut[];
-  readonly entries: number;
+export interface ComparisonChartData {
+  readonly lastMoment: Moment;
+  readonly traffic: WindowTraffic;
+  readonly calls: readonly ChartClientCall[];
+  readonly cuts: readonly CutPeriod[];
+  readonly maxLogLength: number;
   /** Times at which stepping stops, in ms. */
-  readonly stops: readonly number[];
+  readonly stopTimes: readonly number[];
 }
 
 /** Plays a run, and collects what happens between two times in ms. */
-export function storyOf(run: Run, from: number, to: number): Story {
-  const calls = new Map<number, Call>();
-  const networks: World[] = [];
-  let last = run.at(0, 0);
-  let entries = 0;
-  while (run.nextAt(0, last) <= to) {
-    last = run.next(0, last);
-    const { world } = last;
-    if (world.cuts !== networks.at(-1)?.cuts) networks.push(world);
-    entries = Math.max(entries, ...world.servers.map(({ node }) => node.log.length));
+export function collectChartData(run: Run, from: number, to: number): ComparisonChartData {
+  const calls = new Map<number, ChartClientCall>();
+  const cutChanges: World[] = [];
+  let lastMoment = run.at(0, 0);
+  let maxLogLength = 0;
+  while (run.nextAt(0, lastMoment) <= to) {
+    lastMoment = run.next(0, lastMoment);
+    const { world } = lastMoment;
+    if (world.cuts !== cutChanges.at(-1)?.cuts) cutChanges.push(world);
+    maxLogLength = Math.max(maxLogLength, ...world.servers.map(({ node }) => node.log.length));
     for (const fact of world.event.facts) {
       if (fact.kind === 'client-asked') {
         calls.set(fact.call, { command: fact.command, from: world.time, to, answer: null });
@@ -67,39 +67,50 @@ export function storyOf(run: Run, from: number, to: number): Story {
       }
     }
   }
-  const cuts = networks
+  const cuts = cutChanges
     .flatMap((world, i) =>
       world.cuts.length === 0
         ? []
         : {
             from: Math.max(from, world.time),
-            to: networks[i + 1]?.time ?? to,
-            apart: apartIn(world),
+            to: cutChanges[i + 1]?.time ?? to,
+            isolated: isolatedNodes(world),
           },
     )
     .filter((cut) => cut.from < cut.to);
   // One ms earlier, so that events at the very start are included.
-  const traffic = trafficOf(run, run.branch(0), from - 1, to);
-  const all = [...calls.values()];
-  const shown = all
+  const traffic = collectTraffic(run, run.branch(0), from - 1, to);
+  const allCalls = [...calls.values()];
+  const visibleCalls = allCalls
     .filter((call) => call.to >= from)
-    .map((call) => ({ ...call, isStale: all.some((other) => misses(call, other)) }));
-  const ends = [...shown, ...cuts].flatMap((period) => [period.from, period.to]);
-  const stops = [...ends, ...traffic.events.map(({ at }) => at)];
-  return { last, traffic, calls: shown, cuts, entries, stops };
+    .map((call) => ({ ...call, isStale: allCalls.some((other) => missesWrite(call, other)) }));
+  const ends = [...visibleCalls, ...cuts].flatMap((period) => [period.from, period.to]);
+  const stopTimes = [...ends, ...traffic.events.map(({ at }) => at)];
+  return { lastMoment, traffic, calls: visibleCalls, cuts, maxLogLength, stopTimes };
 }
 
-function misses(read: Call, write: Call): boolean {
-  const [got, set] = [parseCommand(read.command), parseCommand(write.command)];
-  if (!got.ok || !set.ok || got.command.do !== 'GET' || set.command.do === 'GET') return false;
+function missesWrite(read: ChartClientCall, write: ChartClientCall): boolean {
+  const [parsedRead, parsedWrite] = [parseKvCommand(read.command), parseKvCommand(write.command)];
+  if (
+    !parsedRead.ok ||
+    !parsedWrite.ok ||
+    parsedRead.command.do !== 'GET' ||
+    parsedWrite.command.do === 'GET'
+  )
+    return false;
   return (
-    got.command.key === set.command.key && write.to <= read.from && indexOf(write) > indexOf(read)
+    parsedRead.command.key === parsedWrite.command.key &&
+    write.to <= read.from &&
+    logIndexOf(write) > logIndexOf(read)
   );
 }
 
-const indexOf = ({ answer }: Call) => (answer !== null && 'index' in answer ? answer.index : NaN);
+const logIndexOf = ({ answer }: ChartClientCall) =>
+  answer !== null && 'index' in answer ? answer.index : NaN;
 
-function apartIn(world: World): readonly NodeId[] {
-  const [smallest = [], ...others] = groupsOf(world).toSorted((a, b) => a.length - b.length);
+function isolatedNodes(world: World): readonly NodeId[] {
+  const [smallest = [], ...others] = findPartitionGroups(world).toSorted(
+    (a, b) => a.length - b.length,
+  );
   return others.length === 1 ? smallest : [];
 }

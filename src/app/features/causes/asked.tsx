@@ -1,31 +1,31 @@
-import { uncommittedSayings } from '../../../i18n/describe/uncommitted.js';
-import { told } from '../../../i18n/texts.js';
+import { uncommittedEntryPhrases } from '../../../i18n/describe/uncommitted.js';
+import { formatHeadline } from '../../../i18n/texts.js';
 import { causesWords } from '../../../i18n/catalogs/causes.js';
-import { uncommittedWords } from '../../../i18n/catalogs/uncommitted.js';
-import { useApp, useSlice, useUntold, useWordsOf } from '../../ui/app-context.js';
-import { Happening } from '../../diagrams/headline/happening.js';
-import { Said } from '../../diagrams/headline/headline-text.js';
-import { uncommittedAt } from './asking.js';
+import { uncommittedEntryWords } from '../../../i18n/catalogs/uncommitted.js';
+import { useApp, useAppState, useUnrecordedFields, useCatalogWords } from '../../ui/app-context.js';
+import { CurrentEventHeadline } from '../../diagrams/headline/happening.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { uncommittedReasonAt } from './asking.js';
 
 /** Says why the selected entry is not committed at this moment. */
-export function Asked() {
-  const texts = useWordsOf(uncommittedWords);
-  const words = useWordsOf(causesWords);
+export function UncommittedEntryHeadline() {
+  const texts = useCatalogWords(uncommittedEntryWords);
+  const words = useCatalogWords(causesWords);
   const { raftarium } = useApp();
-  const entry = useSlice(
-    uncommittedAt,
+  const entry = useAppState(
+    uncommittedReasonAt,
     (before, now) => JSON.stringify(before) === JSON.stringify(now),
   );
-  const isOpen = useSlice((state) => state.tab === 'causes');
-  const isUnknown = useUntold().size > 0;
-  if (entry === null || isUnknown) return <Happening />;
+  const isOpen = useAppState((state) => state.tab === 'causes');
+  const isUnknown = useUnrecordedFields().size > 0;
+  if (entry === null || isUnknown) return <CurrentEventHeadline />;
   return (
-    <Said {...told(texts, uncommittedSayings(entry))} isAloud>
+    <HeadlineText {...formatHeadline(texts, uncommittedEntryPhrases(entry))} isAnnounced>
       {!isOpen && (
-        <button type="button" className="ask" onClick={() => raftarium.cover('causes')}>
+        <button type="button" className="ask" onClick={() => raftarium.openTemporaryTab('causes')}>
           {words.stored}
         </button>
       )}
-    </Said>
+    </HeadlineText>
   );
 }

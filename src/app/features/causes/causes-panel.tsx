@@ -1,40 +1,44 @@
 import { ArrowLeft, ArrowRight, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import type { Lead, Step, Trail } from '../../../teaching/explain/causal-chain.js';
+import type {
+  CausalLink,
+  CausalStep,
+  CausalChain,
+} from '../../../teaching/explain/causal-chain.js';
 import { causesWords } from '../../../i18n/catalogs/causes.js';
 import type { CausesWords } from '../../../i18n/en/causes.js';
-import { tell } from '../../../i18n/facts.js';
+import { formatFact } from '../../../i18n/facts.js';
 import { RPC_NAMES } from '../../../i18n/rpcs.js';
-import { useAloud } from '../../ui/aloud.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
+import { useAnnouncedRef } from '../../ui/aloud.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
-import { explainHere, stepFrom, walk } from './asking.js';
-import { numberOf } from './steps.js';
-import { useExplained } from '../../ui/use-explained.js';
+import { explainCurrentEvent, findAdjacentCause, seekAdjacentCause } from './asking.js';
+import { causeNumberOf } from './steps.js';
+import { useCausalChain } from '../../ui/use-explained.js';
 import './causes.css';
 
 /** The causes of the explained event, step by step. Pressing a step jumps to it. */
 export function CausesPanel() {
-  const words = useWordsOf(causesWords);
-  const trail = useExplained();
-  return trail === null ? (
-    <Asking words={words} />
+  const words = useCatalogWords(causesWords);
+  const chain = useCausalChain();
+  return chain === null ? (
+    <EmptyState words={words} />
   ) : (
-    <Explained key={trail.effect} trail={trail} words={words} />
+    <CauseList key={chain.effect} chain={chain} words={words} />
   );
 }
 
 /** Shown while nothing is explained. */
-function Asking({ words }: { readonly words: CausesWords }) {
+function EmptyState({ words }: { readonly words: CausesWords }) {
   const { raftarium } = useApp();
-  const early = useSlice((state) => state.moment.feed.length === 0);
+  const hasNoEvents = useAppState((state) => state.moment.feed.length === 0);
   return (
     <div className="asking">
       <p className="note">{words.hint}</p>
-      {early ? (
+      {hasNoEvents ? (
         <p className="empty">{words.early}</p>
       ) : (
-        <button type="button" onClick={() => explainHere(raftarium)}>
+        <button type="button" onClick={() => explainCurrentEvent(raftarium)}>
           {words.ask}
         </button>
       )}
@@ -43,39 +47,51 @@ function Asking({ words }: { readonly words: CausesWords }) {
 }
 
 interface Props {
-  readonly trail: Trail;
+  readonly chain: CausalChain;
   readonly words: CausesWords;
 }
 
-function Explained({ trail, words }: Props) {
+function CauseList({ chain, words }: Props) {
   const { raftarium } = useApp();
-  const { facts } = useMessages();
-  const now = useSlice((state) => state.moment.world.events);
-  const { steps } = trail;
-  const text = useAloud<HTMLParagraphElement>();
-  const here = steps.findIndex(({ event }) => event === now);
-  const [first, last] = [steps[0] as Step, steps.at(-1) as Step];
+  const { facts } = useWords();
+  const currentEvent = useAppState((state) => state.moment.world.events);
+  const { steps } = chain;
+  const text = useAnnouncedRef<HTMLParagraphElement>();
+  const currentIndex = steps.findIndex(({ event }) => event === currentEvent);
+  const [first, last] = [steps[0] as CausalStep, steps.at(-1) as CausalStep];
 
   return (
     <div className="causes-panel">
       <p className="why" ref={text}>
-        {tell(facts, trail.fact).title}
+        {formatFact(facts, chain.fact).title}
         <small>
-          {trail.steps.length === 1 && trail.steps[0]?.ends === 'far'
+          {chain.steps.length === 1 && chain.steps[0]?.ends === 'far'
             ? words.ends.far
-            : words.led(steps.length - 1, formatMs(last.at - first.at))}
+            : words.summary(steps.length - 1, formatMs(last.at - first.at))}
         </small>
       </p>
-      <div className="walk" role="group" aria-label={words.walk}>
-        <WalkButton trail={trail} direction={-1} words={words} now={now} />
-        <span className="place">{here >= 0 && words.place(here + 1, steps.length)}</span>
-        <WalkButton trail={trail} direction={1} words={words} now={now} />
+      <div className="walk" role="group" aria-label={words.previous}>
+        <AdjacentCauseButton
+          chain={chain}
+          direction={-1}
+          words={words}
+          currentEvent={currentEvent}
+        />
+        <span className="place">
+          {currentIndex >= 0 && words.place(currentIndex + 1, steps.length)}
+        </span>
+        <AdjacentCauseButton
+          chain={chain}
+          direction={1}
+          words={words}
+          currentEvent={currentEvent}
+        />
         <button
           type="button"
           className="icon"
-          aria-label={words.letGo}
-          title={words.letGo}
-          onClick={() => raftarium.explain(null)}
+          aria-label={words.close}
+          title={words.close}
+          onClick={() => raftarium.highlightCauses(null)}
         >
           <X size={17} />
         </button>
@@ -83,7 +99,12 @@ function Explained({ trail, words }: Props) {
       <ol aria-label={words.list}>
         {steps.toReversed().map((step) => (
           <li key={step.event}>
-            <StepLine step={step} trail={trail} words={words} here={step.event === now} />
+            <CauseItem
+              step={step}
+              chain={chain}
+              words={words}
+              isCurrent={step.event === currentEvent}
+            />
           </li>
         ))}
       </ol>
@@ -91,26 +112,26 @@ function Explained({ trail, words }: Props) {
   );
 }
 
-function WalkButton({
-  trail,
+function AdjacentCauseButton({
+  chain,
   direction,
   words,
-  now,
-}: Props & { readonly direction: 1 | -1; readonly now: number }) {
+  currentEvent,
+}: Props & { readonly direction: 1 | -1; readonly currentEvent: number }) {
   const { raftarium } = useApp();
-  const back = direction === -1;
+  const isBack = direction === -1;
   return (
     <button
       type="button"
-      className={back ? '' : 'icon'}
-      aria-label={back ? undefined : words.next}
-      title={back ? undefined : words.next}
-      disabled={stepFrom(trail, now, direction) === null}
-      onClick={() => walk(raftarium, trail, direction)}
+      className={isBack ? '' : 'icon'}
+      aria-label={isBack ? undefined : words.next}
+      title={isBack ? undefined : words.next}
+      disabled={findAdjacentCause(chain, currentEvent, direction) === null}
+      onClick={() => seekAdjacentCause(raftarium, chain, direction)}
     >
-      {back ? (
+      {isBack ? (
         <>
-          <ArrowLeft size={17} /> {words.walk}
+          <ArrowLeft size={17} /> {words.previous}
         </>
       ) : (
         <ArrowRight size={17} />
@@ -120,38 +141,38 @@ function WalkButton({
 }
 
 /** A step: its number, event and time, and how it led to the next one. */
-function StepLine({
+function CauseItem({
   step,
-  trail,
+  chain,
   words,
-  here,
-}: Props & { readonly step: Step; readonly here: boolean }) {
+  isCurrent,
+}: Props & { readonly step: CausalStep; readonly isCurrent: boolean }) {
   const { raftarium } = useApp();
   const { event, at, leads, ends } = step;
   const button = useRef<HTMLButtonElement>(null);
 
-  const wasHere = useRef(here);
+  const wasCurrent = useRef(isCurrent);
 
   // Don't scroll when the panel opens, because a violation above the list must be seen first.
   useEffect(() => {
-    if (here && !wasHere.current) button.current?.scrollIntoView({ block: 'nearest' });
-    wasHere.current = here;
-  }, [here]);
+    if (isCurrent && !wasCurrent.current) button.current?.scrollIntoView({ block: 'nearest' });
+    wasCurrent.current = isCurrent;
+  }, [isCurrent]);
 
   return (
     <button
       type="button"
       ref={button}
-      className={here ? 'here' : ''}
-      aria-current={here ? 'step' : undefined}
-      onClick={() => raftarium.seek(event)}
+      className={isCurrent ? 'here' : ''}
+      aria-current={isCurrent ? 'step' : undefined}
+      onClick={() => raftarium.seekEvent(event)}
     >
-      <b className="step-number">{numberOf(trail, event)}</b>
+      <b className="step-number">{causeNumberOf(chain, event)}</b>
       <span className="what">
-        <Sentence step={step} words={words} />
+        <CauseSentence step={step} words={words} />
         {leads.map((lead) => (
           <small key={`${lead.to} ${lead.way.by}`}>
-            <b>→ {numberOf(trail, lead.to)}</b> {inWords(lead, words)}
+            <b>→ {causeNumberOf(chain, lead.to)}</b> {describeLink(lead, words)}
           </small>
         ))}
         {ends !== null && <small className="ends">{words.ends[ends]}</small>}
@@ -161,15 +182,21 @@ function StepLine({
   );
 }
 
-function Sentence({ step, words }: { readonly step: Step; readonly words: CausesWords }) {
-  const { facts } = useMessages();
+function CauseSentence({
+  step,
+  words,
+}: {
+  readonly step: CausalStep;
+  readonly words: CausesWords;
+}) {
+  const { facts } = useWords();
   if (step.facts.length === 0) return words.start;
-  return step.facts.map((fact) => tell(facts, fact).title).join(words.between);
+  return step.facts.map((fact) => formatFact(facts, fact).title).join(words.between);
 }
 
 /** The connection between two steps, for example "by RequestVote, 11 ms". */
-function inWords({ way, after }: Lead, words: CausesWords): string {
-  if (way.by === 'state') return words.matters[way.matter];
+function describeLink({ way, after }: CausalLink, words: CausesWords): string {
+  if (way.by === 'state') return words.causeKinds[way.stateKind];
   const ms = Math.round(after);
   if (way.by === 'timer') return words.timer(ms);
   const { exchange } = way.flight;

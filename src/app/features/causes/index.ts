@@ -1,7 +1,12 @@
-export { Asked } from './asked.js';
-export { askWhy, explainEntry, explainEvent, explainHere } from './asking.js';
+export { UncommittedEntryHeadline } from './asked.js';
+export {
+  explainOrStepThroughCauses,
+  explainEntry,
+  explainEvent,
+  explainCurrentEvent,
+} from './asking.js';
 export { CausesPanel } from './causes-panel.js';
-export { LitCells } from './lit-cells.js';
-export { LitLanes, LitSpots } from './lit-lanes.js';
-export { LitStage, StepNumbers } from './lit-stage.js';
-export { LitTimeline } from './lit-timeline.js';
+export { LogCauseHighlights } from './lit-cells.js';
+export { SpaceTimeCauseNumbers, SpaceTimeCauseHighlights } from './lit-lanes.js';
+export { StageCauseHighlights, StageCauseNumbers } from './lit-stage.js';
+export { TimelineCauseHighlights } from './lit-timeline.js';

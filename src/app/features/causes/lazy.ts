@@ -1,12 +1,32 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadCauses = () => import('./index.js');
 
-export const CausesPanel = fetched(async () => (await loadCauses()).CausesPanel);
-export const LitCells = fetched(async () => (await loadCauses()).LitCells, null);
-export const Asked = fetched(async () => (await loadCauses()).Asked);
-export const LitSpots = fetched(async () => (await loadCauses()).LitSpots, null);
-export const LitLanes = fetched(async () => (await loadCauses()).LitLanes, null);
-export const LitTimeline = fetched(async () => (await loadCauses()).LitTimeline, null);
-export const LitStage = fetched(async () => (await loadCauses()).LitStage, null);
-export const StepNumbers = fetched(async () => (await loadCauses()).StepNumbers, null);
+export const CausesPanel = lazyComponent(async () => (await loadCauses()).CausesPanel);
+export const LogCauseHighlights = lazyComponent(
+  async () => (await loadCauses()).LogCauseHighlights,
+  null,
+);
+export const UncommittedEntryHeadline = lazyComponent(
+  async () => (await loadCauses()).UncommittedEntryHeadline,
+);
+export const SpaceTimeCauseHighlights = lazyComponent(
+  async () => (await loadCauses()).SpaceTimeCauseHighlights,
+  null,
+);
+export const SpaceTimeCauseNumbers = lazyComponent(
+  async () => (await loadCauses()).SpaceTimeCauseNumbers,
+  null,
+);
+export const TimelineCauseHighlights = lazyComponent(
+  async () => (await loadCauses()).TimelineCauseHighlights,
+  null,
+);
+export const StageCauseHighlights = lazyComponent(
+  async () => (await loadCauses()).StageCauseHighlights,
+  null,
+);
+export const StageCauseNumbers = lazyComponent(
+  async () => (await loadCauses()).StageCauseNumbers,
+  null,
+);

@@ -1,27 +1,27 @@
-import type { Trail } from '../../../teaching/explain/causal-chain.js';
-import { traitOf } from '../../../core/history/fact-traits.js';
+import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import { factTrait } from '../../../core/history/fact-traits.js';
 import './causes.css';
 
 /** Highlights the visible cells of a node's log that the causes refer to. */
-export function LitCells({
+export function LogCauseHighlights({
   trail: { steps },
   node,
   first,
   last,
   cell,
 }: {
-  readonly trail: Trail;
+  readonly trail: CausalChain;
   readonly node: string;
   readonly first: number;
   readonly last: number;
   /** Width of a column, in px. */
   readonly cell: number;
 }) {
-  const stretches = steps
-    .flatMap(({ facts }) => facts.flatMap((fact) => traitOf(fact, 'entries') ?? []))
+  const ranges = steps
+    .flatMap(({ facts }) => facts.flatMap((fact) => factTrait(fact, 'entries') ?? []))
     .filter((one) => one.node === node && one.to >= first && one.from <= last)
     .map(({ from, to }) => [Math.max(first, from), Math.min(last, to)] as const);
-  const distinct = new Map(stretches.map(([from, to]) => [`${from} ${to}`, { from, to }]));
+  const distinct = new Map(ranges.map(([from, to]) => [`${from} ${to}`, { from, to }]));
   return [...distinct].map(([key, { from, to }]) => (
     <i
       key={key}

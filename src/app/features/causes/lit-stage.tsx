@@ -1,163 +1,191 @@
 import { select } from 'd3';
 import { useLayoutEffect, useRef } from 'react';
-import type { Trail } from '../../../teaching/explain/causal-chain.js';
-import { legOf, type Flight } from '../../../teaching/explain/traffic.js';
-import { useSlice } from '../../ui/app-context.js';
-import { spotOf, type Geometry, type Spot } from '../../diagrams/stage/geometry.js';
-import { drawShape, messageClass, type Form } from '../../diagrams/stage/glyphs.js';
+import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/traffic.js';
+import { useAppState } from '../../ui/app-context.js';
 import {
-  direction,
+  findNodePlacement,
+  type StageGeometry,
+  type NodePlacement,
+} from '../../diagrams/stage/geometry.js';
+import {
+  drawDirectedGlyph,
+  messageClassNames,
+  type GlyphDetailLevel,
+} from '../../diagrams/stage/glyphs.js';
+import {
+  unitVector,
   laneBetween,
-  onRing,
-  pathTo,
-  pointOn,
-  pointsTo,
-  round,
-  type Lane,
+  pointOnCircle,
+  lanePathData,
+  pointOnLane,
+  lanePolylinePoints,
+  roundToTenth,
+  type MessageLane,
 } from '../../diagrams/stage/lanes.js';
-import { STEP_NUMBER, StepNumber } from './step-number.js';
-import { nodesOf, numberOf, placesOf } from './steps.js';
+import { CAUSE_BADGE_WIDTH_PX, CauseNumberBadge } from './step-number.js';
+import { nodesInChain, causeNumberOf, stepNodePairs } from './steps.js';
 import './causes.css';
 
 /** The fraction of its path at which a past message is drawn. There, a request and its reply are side by side. */
-const AT = 0.66;
+const PAST_MESSAGE_PROGRESS = 0.66;
 /** The form of a message for each minimum path length, in em. */
-const ROOM: readonly (readonly [length: number, form: Form])[] = [
+const FORM_BY_PATH_LENGTH: readonly (readonly [length: number, form: GlyphDetailLevel])[] = [
   [9, 'whole'],
   [6, 'small'],
   [0, 'bead'],
 ];
 
 /** The text size for which the number badges are designed. */
-const DRAWN_FOR = 14;
+const BASE_TEXT_SIZE_PX = 14;
 
 interface Props {
-  readonly trail: Trail;
-  readonly geometry: Geometry;
+  readonly trail: CausalChain;
+  readonly geometry: StageGeometry;
 }
 
 /** The causes in the cluster diagram, under the nodes: the highlight, and the messages involved. */
-export function LitStage({ trail, geometry }: Props) {
-  const { reach, em } = geometry;
-  const ways = waysOf(trail, geometry);
+export function StageCauseHighlights({ trail, geometry }: Props) {
+  const { outerRadius, em } = geometry;
+  const paths = messagePaths(trail, geometry);
   return (
     <g className="lit-stage" aria-hidden="true">
-      {nodesOf(trail).map((id) => {
-        const spot = spotOf(geometry, id);
+      {nodesInChain(trail).map((id) => {
+        const spot = findNodePlacement(geometry, id);
         return (
           spot && (
-            <circle key={id} className="lit-node" cx={spot.x} cy={spot.y} r={reach + 0.5 * em} />
+            <circle
+              key={id}
+              className="lit-node"
+              cx={spot.x}
+              cy={spot.y}
+              r={outerRadius + 0.5 * em}
+            />
           )
         );
       })}
-      {ways.map(({ key, lane }) => (
-        <path key={key} className="lit-way" d={pathTo(lane, 1)} />
+      {paths.map(({ key, lane }) => (
+        <path key={key} className="lit-way" d={lanePathData(lane, 1)} />
       ))}
-      {ways.map(({ key, lane, flight }) => (
-        <Past key={key} flight={flight} lane={lane} em={em} />
+      {paths.map(({ key, lane, flight }) => (
+        <PastMessage key={key} flight={flight} lane={lane} em={em} />
       ))}
     </g>
   );
 }
 
 /** The numbers of the steps on the rings of their nodes, on the side that faces the others. */
-export function StepNumbers({ trail, geometry }: Props) {
-  return nodesOf(trail).map((id) => {
-    const spot = spotOf(geometry, id);
-    const events = placesOf(trail)
+export function StageCauseNumbers({ trail, geometry }: Props) {
+  return nodesInChain(trail).map((id) => {
+    const spot = findNodePlacement(geometry, id);
+    const events = stepNodePairs(trail)
       .filter(({ node }) => node === id)
       .map(({ step }) => step.event);
     return (
-      spot && <Numbers key={id} events={events} trail={trail} spot={spot} geometry={geometry} />
+      spot && (
+        <NodeCauseNumbers key={id} events={events} trail={trail} spot={spot} geometry={geometry} />
+      )
     );
   });
 }
 
 /** A path on which causal messages travelled, with the newest of them. */
-interface WayOn {
+interface MessagePath {
   readonly key: string;
-  readonly flight: Flight;
-  readonly lane: Lane;
+  readonly flight: MessageFlight;
+  readonly lane: MessageLane;
 }
 
-function waysOf({ steps }: Trail, geometry: Geometry): readonly WayOn[] {
-  const ways = new Map<string, WayOn>();
+function messagePaths({ steps }: CausalChain, geometry: StageGeometry): readonly MessagePath[] {
+  const paths = new Map<string, MessagePath>();
   for (const { leads } of steps) {
     for (const { way } of leads) {
       if (way.by !== 'message') continue;
       const { flight } = way;
       const key = `${flight.from}>${flight.to}`;
-      const [a, b] = [spotOf(geometry, flight.from), spotOf(geometry, flight.to)];
+      const [a, b] = [
+        findNodePlacement(geometry, flight.from),
+        findNodePlacement(geometry, flight.to),
+      ];
       if (a === undefined || b === undefined) continue;
-      const lane = ways.get(key)?.lane ?? laneBetween(geometry, a, b);
-      ways.set(key, { key, flight, lane });
+      const lane = paths.get(key)?.lane ?? laneBetween(geometry, a, b);
+      paths.set(key, { key, flight, lane });
     }
   }
-  return [...ways.values()];
+  return [...paths.values()];
 }
 
-function lengthOf({ from, to }: Lane): number {
+function lengthOf({ from, to }: MessageLane): number {
   return Math.hypot(to.x - from.x, to.y - from.y);
 }
 
 /** A past message on this path. Messages still in flight are drawn by the diagram itself. */
-function Past({
+function PastMessage({
   flight,
   lane,
   em,
 }: {
-  readonly flight: Flight;
-  readonly lane: Lane;
+  readonly flight: MessageFlight;
+  readonly lane: MessageLane;
   readonly em: number;
 }) {
   const group = useRef<SVGGElement>(null);
   const { exchange } = flight;
-  const leg = legOf(exchange);
-  const isUnderWay = useSlice(({ moment }) =>
-    moment.world.exchanges.some((one) => legOf(one) === leg),
+  const leg = messageKeyOf(exchange);
+  const isInFlight = useAppState(({ moment }) =>
+    moment.world.exchanges.some((one) => messageKeyOf(one) === leg),
   );
   useLayoutEffect(() => {
-    if (group.current === null || isUnderWay) return undefined;
+    if (group.current === null || isInFlight) return undefined;
     const drawn = select<SVGGElement, unknown>(group.current)
       .append('g')
-      .attr('class', messageClass(exchange));
-    drawn.append('polyline').attr('class', 'trail').attr('points', pointsTo(lane, 1));
-    const { x, y, angle } = pointOn(lane, AT);
-    const place = drawn.append('g').attr('transform', `translate(${round(x)},${round(y)})`);
-    const form = ROOM.find(([length]) => lengthOf(lane) >= length * em)?.[1] ?? 'bead';
-    drawShape(place, exchange, form, em).turn(round(angle));
+      .attr('class', messageClassNames(exchange));
+    drawn.append('polyline').attr('class', 'trail').attr('points', lanePolylinePoints(lane, 1));
+    const { x, y, angle } = pointOnLane(lane, PAST_MESSAGE_PROGRESS);
+    const marker = drawn
+      .append('g')
+      .attr('transform', `translate(${roundToTenth(x)},${roundToTenth(y)})`);
+    const form =
+      FORM_BY_PATH_LENGTH.find(([length]) => lengthOf(lane) >= length * em)?.[1] ?? 'bead';
+    drawDirectedGlyph(marker, exchange, form, em).rotateArrow(roundToTenth(angle));
     return () => {
       drawn.remove();
     };
-  }, [exchange, isUnderWay, lane, em]);
+  }, [exchange, isInFlight, lane, em]);
   return <g ref={group} className="past" />;
 }
 
 /** The numbers of a node's steps along its ring. The one at the playhead is filled. */
-function Numbers({
+function NodeCauseNumbers({
   events,
   trail,
   spot,
   geometry: { ring, centre, em },
 }: {
   readonly events: readonly number[];
-  readonly trail: Trail;
-  readonly spot: Spot;
-  readonly geometry: Geometry;
+  readonly trail: CausalChain;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
 }) {
-  const now = useSlice((state) => state.moment.world.events);
-  const inwards = direction(spot, centre);
-  const middle = (Math.atan2(inwards.x, -inwards.y) * 180) / Math.PI;
+  const currentEvent = useAppState((state) => state.moment.world.events);
+  const inwards = unitVector(spot, centre);
+  const middleDegrees = (Math.atan2(inwards.x, -inwards.y) * 180) / Math.PI;
   // Numbers are one width apart, or closer if they would not fit.
-  const scale = em / DRAWN_FOR;
-  const apart = Math.min((1.1 * STEP_NUMBER * scale * 180) / (Math.PI * ring), 360 / events.length);
+  const scale = em / BASE_TEXT_SIZE_PX;
+  const spacingDegrees = Math.min(
+    (1.1 * CAUSE_BADGE_WIDTH_PX * scale * 180) / (Math.PI * ring),
+    360 / events.length,
+  );
   return events.map((event, i) => {
-    const { x, y } = onRing(ring, middle + (i - (events.length - 1) / 2) * apart);
+    const { x, y } = pointOnCircle(
+      ring,
+      middleDegrees + (i - (events.length - 1) / 2) * spacingDegrees,
+    );
     return (
-      <StepNumber
+      <CauseNumberBadge
         key={event}
-        number={numberOf(trail, event)}
-        here={event === now}
+        number={causeNumberOf(trail, event)}
+        isCurrent={event === currentEvent}
         x={spot.x + x}
         y={spot.y + y}
         scale={scale}

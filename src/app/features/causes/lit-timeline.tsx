@@ -1,38 +1,44 @@
-import type { Trail } from '../../../teaching/explain/causal-chain.js';
-import { useSlice } from '../../ui/app-context.js';
-import { middleOf, scaleFor, type Layout } from '../../diagrams/timeline/layout.js';
-import { windowOf } from '../../diagrams/timeline/window.js';
-import { placesOf } from './steps.js';
+import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import { useAppState } from '../../ui/app-context.js';
+import {
+  timelineLaneY,
+  createTimeScale,
+  type TimelineLayout,
+} from '../../diagrams/timeline/layout.js';
+import { effectiveTimeWindow } from '../../diagrams/timeline/window.js';
+import { stepNodePairs } from './steps.js';
 import './causes.css';
 
 /** The causes on the timeline: a highlight from the first cause to the event, and a dot on the lane of each. */
-export function LitTimeline({
+export function TimelineCauseHighlights({
   trail: { steps },
   ids,
   layout,
 }: {
-  readonly trail: Trail;
+  readonly trail: CausalChain;
   readonly ids: readonly string[];
-  readonly layout: Layout;
+  readonly layout: TimelineLayout;
 }) {
-  const { left, width, height, band, pitch } = layout;
-  const chosen = useSlice((state) => state.window);
-  const end = useSlice(({ branch, moment }) => Math.max(branch.tip.world.time, moment.world.time));
-  const now = useSlice((state) => state.moment.world.events);
-  const scale = scaleFor(windowOf(chosen, end), left, width);
+  const { left, width, height, bandHeight, pitch } = layout;
+  const timeWindow = useAppState((state) => state.timeWindow);
+  const end = useAppState(({ branch, moment }) =>
+    Math.max(branch.tip.world.time, moment.world.time),
+  );
+  const currentEvent = useAppState((state) => state.moment.world.events);
+  const scale = createTimeScale(effectiveTimeWindow(timeWindow, end), left, width);
   const x = (time: number) => Math.max(left, Math.min(width, scale(time)));
-  const from = x(steps[0]?.at ?? 0) - ROOM;
-  const to = x(steps.at(-1)?.at ?? 0) + ROOM;
+  const from = x(steps[0]?.at ?? 0) - PADDING_PX;
+  const to = x(steps.at(-1)?.at ?? 0) + PADDING_PX;
   return (
     <>
-      <i className="lit-time" style={{ left: from, width: to - from, top: band }} />
+      <i className="lit-time" style={{ left: from, width: to - from, top: bandHeight }} />
       <svg className="lit-dots" width={width} height={height} aria-hidden="true">
-        {(pitch === 0 ? [] : placesOf({ steps })).map(({ step, node }) => (
+        {(pitch === 0 ? [] : stepNodePairs({ steps })).map(({ step, node }) => (
           <circle
             key={`${step.event} ${node}`}
-            className={step.event === now ? 'here' : ''}
+            className={step.event === currentEvent ? 'here' : ''}
             cx={x(step.at)}
-            cy={middleOf(layout, ids.indexOf(node))}
+            cy={timelineLaneY(layout, ids.indexOf(node))}
             r="3.5"
           />
         ))}
@@ -41,4 +47,4 @@ export function LitTimeline({
   );
 }
 
-const ROOM = 4;
+const PADDING_PX = 4;

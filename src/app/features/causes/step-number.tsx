@@ -1,21 +1,21 @@
 /** The number of a step, centred on a point and filled if the playhead is there. */
-export function StepNumber({
+export function CauseNumberBadge({
   number,
-  here,
+  isCurrent,
   x,
   y,
   scale = 1,
 }: {
   readonly number: number;
-  readonly here: boolean;
+  readonly isCurrent: boolean;
   readonly x: number;
   readonly y: number;
   readonly scale?: number;
 }) {
-  const width = STEP_NUMBER + (number > 9 ? 4 : 0);
+  const width = CAUSE_BADGE_WIDTH_PX + (number > 9 ? 4 : 0);
   return (
     <g
-      className={`lit-number ${here ? 'here' : ''}`}
+      className={`lit-number ${isCurrent ? 'here' : ''}`}
       transform={`translate(${x},${y}) scale(${scale})`}
     >
       <rect x={-width / 2} y="-10" width={width} height="20" rx="10" />
@@ -25,4 +25,4 @@ export function StepNumber({
 }
 
 /** For a one-digit number. */
-export const STEP_NUMBER = 21;
+export const CAUSE_BADGE_WIDTH_PX = 21;

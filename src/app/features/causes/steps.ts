@@ -1,12 +1,12 @@
-import type { Trail } from '../../../teaching/explain/causal-chain.js';
+import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
 import type { NodeId } from '../../../core/raft/node.js';
 
 /** The number of a cause in its chain. The earliest is 1. */
-export function numberOf({ steps }: Trail, event: number): number {
+export function causeNumberOf({ steps }: CausalChain, event: number): number {
   return steps.findIndex((step) => step.event === event) + 1;
 }
 
-export function nodesOf({ steps }: Pick<Trail, 'steps'>): readonly NodeId[] {
+export function nodesInChain({ steps }: Pick<CausalChain, 'steps'>): readonly NodeId[] {
   const nodes = steps.flatMap(({ facts }) =>
     facts.flatMap((fact) => ('node' in fact && fact.node !== null ? fact.node : [])),
   );
@@ -14,6 +14,6 @@ export function nodesOf({ steps }: Pick<Trail, 'steps'>): readonly NodeId[] {
 }
 
 /** One pair for each step and each node that it involves. */
-export function placesOf({ steps }: Pick<Trail, 'steps'>) {
-  return steps.flatMap((step) => nodesOf({ steps: [step] }).map((node) => ({ step, node })));
+export function stepNodePairs({ steps }: Pick<CausalChain, 'steps'>) {
+  return steps.flatMap((step) => nodesInChain({ steps: [step] }).map((node) => ({ step, node })));
 }

@@ -1,8 +1,8 @@
-import { useSlice } from '../../ui/app-context.js';
-import { Form, type FormProps } from './form.js';
-import { FormBeyond } from './beyond.js';
+import { useAppState } from '../../ui/app-context.js';
+import { BasicClientForm, type ClientFormProps } from './form.js';
+import { CapabilityClientForm } from './beyond.js';
 
-export function ClientForm(props: Pick<FormProps, 'to'>) {
-  const isBeyond = useSlice(({ moment }) => moment.world.capabilities.length > 0);
-  return isBeyond ? <FormBeyond {...props} /> : <Form {...props} />;
+export function ClientForm(props: Pick<ClientFormProps, 'to'>) {
+  const hasCapabilities = useAppState(({ moment }) => moment.world.capabilities.length > 0);
+  return hasCapabilities ? <CapabilityClientForm {...props} /> : <BasicClientForm {...props} />;
 }

@@ -1,78 +1,91 @@
 import { useEffect, useId, useState, type ReactNode, type SyntheticEvent } from 'react';
 import {
-  formatCommand,
-  halfWidth,
-  MAX_TYPED_LENGTH,
-  parseCommand,
-  type CommandError,
+  formatKvCommand,
+  toHalfWidth,
+  MAX_TYPED_COMMAND_LENGTH,
+  parseKvCommand,
+  type KvCommandError,
 } from '../../../core/kv/command.js';
-import { tell } from '../../../i18n/facts.js';
+import { formatFact } from '../../../i18n/facts.js';
 import type { ClientRequest } from '../../../core/server/server.js';
-import { LEADER } from '../../../core/simulation/command.js';
-import { leaderOf, serverOf } from '../../../core/simulation/world.js';
-import { useApp, useIds, useMessages, useSlice } from '../../ui/app-context.js';
-import { Complaint } from '../../diagrams/headline/error-banner.js';
+import { CURRENT_LEADER } from '../../../core/simulation/command.js';
+import { findLeader, findServer } from '../../../core/simulation/world.js';
+import { useApp, useNodeIds, useWords, useAppState } from '../../ui/app-context.js';
+import { ErrorBanner } from '../../diagrams/headline/error-banner.js';
 
 /** The reason why a command cannot be sent. */
-type Wrong = CommandError | 'down' | 'no-leader';
+type SendError = KvCommandError | 'down' | 'no-leader';
 
 /** An error replaces the headline for this long. */
-const COMPLAINT = 8000;
+const ERROR_DISPLAY_MS = 8000;
 
-export interface FormProps {
+export interface ClientFormProps {
   readonly to?: string | null;
-  readonly first?: string | undefined;
+  readonly initialCommand?: string | undefined;
   /** Extra controls for the text in the field, and the function that applies them to a command. */
-  readonly options?: (text: string) => ReactNode;
-  readonly requestOf?: (command: string) => ClientRequest;
+  readonly renderOptions?: (text: string) => ReactNode;
+  readonly buildRequest?: (command: string) => ClientRequest;
 }
 
 /** Sends a client request to a given node, or to the leader (null). Without `to`, the user selects the node. */
-export function Form({ to: given, first, options, requestOf }: FormProps) {
-  const words = useMessages();
+export function BasicClientForm({
+  to: fixedTarget,
+  initialCommand,
+  renderOptions,
+  buildRequest,
+}: ClientFormProps) {
+  const words = useWords();
   const { raftarium } = useApp();
-  const ids = useIds();
-  const leader = useSlice((state) => leaderOf(state.moment.world)?.id ?? null);
+  const ids = useNodeIds();
+  const leader = useAppState((state) => findLeader(state.moment.world)?.id ?? null);
   const [text, setText] = useState('');
   /** Sent if nothing is typed. */
-  const [sample, setSample] = useState(first ?? words.client.placeholder);
-  const [chosen, setChosen] = useState(LEADER);
-  const [wrong, setWrong] = useState<Wrong | null>(null);
+  const [suggestion, setSuggestion] = useState(initialCommand ?? words.client.placeholder);
+  const [selectedTarget, setSelectedTarget] = useState(CURRENT_LEADER);
+  const [sendError, setSendError] = useState<SendError | null>(null);
   // The selected node may not exist in a smaller cluster.
-  const wanted = given === undefined ? chosen : (given ?? LEADER);
-  const to = ids.includes(wanted) ? wanted : LEADER;
+  const target = fixedTarget === undefined ? selectedTarget : (fixedTarget ?? CURRENT_LEADER);
+  const to = ids.includes(target) ? target : CURRENT_LEADER;
   const id = useId();
-  const meant = halfWidth(text.trim() === '' ? sample : text);
-  const down = useSlice((state) => serverOf(state.moment.world, to)?.status === 'down');
-  const noLeader = to === LEADER && leader === null;
+  const commandText = toHalfWidth(text.trim() === '' ? suggestion : text);
+  const isTargetDown = useAppState(
+    (state) => findServer(state.moment.world, to)?.status === 'down',
+  );
+  const noLeader = to === CURRENT_LEADER && leader === null;
 
   useEffect(() => {
-    if (wrong === null) return undefined;
-    const over = setTimeout(() => setWrong(null), COMPLAINT);
-    return () => clearTimeout(over);
-  }, [wrong]);
+    if (sendError === null) return undefined;
+    const timer = setTimeout(() => setSendError(null), ERROR_DISPLAY_MS);
+    return () => clearTimeout(timer);
+  }, [sendError]);
 
   // An error disappears once it no longer applies.
-  const stands = wrong === 'down' ? down : wrong !== 'no-leader' || noLeader;
-  const error = wrong !== null && stands ? sentenceOf(wrong) : null;
+  const stillApplies = sendError === 'down' ? isTargetDown : sendError !== 'no-leader' || noLeader;
+  const error = sendError !== null && stillApplies ? formatError(sendError) : null;
 
-  function sentenceOf(what: Wrong): string | undefined {
-    if (what === 'down') return words.client.down(to);
-    if (what !== 'no-leader') return words.client.errors[what];
-    return tell(words.facts, { kind: 'command-refused', reason: what, node: null }).why;
+  function formatError(reason: SendError): string | undefined {
+    if (reason === 'down') return words.client.down(to);
+    if (reason !== 'no-leader') return words.client.errors[reason];
+    return formatFact(words.facts, { kind: 'command-refused', reason: reason, node: null }).why;
   }
 
   function send(event: SyntheticEvent): void {
     event.preventDefault();
-    const parsed = parseCommand(meant);
-    const found = parsed.ok ? (down ? 'down' : noLeader ? 'no-leader' : null) : parsed.error;
-    setWrong(found);
-    if (!parsed.ok || found !== null) return;
+    const parsed = parseKvCommand(commandText);
+    const newError = parsed.ok
+      ? isTargetDown
+        ? 'down'
+        : noLeader
+          ? 'no-leader'
+          : null
+      : parsed.error;
+    setSendError(newError);
+    if (!parsed.ok || newError !== null) return;
     // The canonical form, as in a log. Released versions of the page can only read that form in links.
-    const command = formatCommand(parsed.command);
-    raftarium.dispatch({ do: 'request', to, command, ...requestOf?.(command) });
+    const command = formatKvCommand(parsed.command);
+    raftarium.dispatch({ do: 'request', to, command, ...buildRequest?.(command) });
     setText('');
-    setSample(followUp(command));
+    setSuggestion(nextSuggestion(command));
     // In a lecture, the next key more likely comes from the clicker than from typing.
     const { activeElement } = document;
     if (raftarium.store.getState().presenting && activeElement instanceof HTMLElement)
@@ -81,17 +94,17 @@ export function Form({ to: given, first, options, requestOf }: FormProps) {
 
   return (
     <form className="client-form" onSubmit={send} noValidate>
-      {given === undefined && (
+      {fixedTarget === undefined && (
         <select
           data-field="client"
           aria-label={words.client.label}
           value={to}
           onChange={(event) => {
-            setChosen(event.target.value);
-            setWrong(null);
+            setSelectedTarget(event.target.value);
+            setSendError(null);
           }}
         >
-          <option value={LEADER}>{words.client.toLeader(leader)}</option>
+          <option value={CURRENT_LEADER}>{words.client.toLeader(leader)}</option>
           {ids.map((node) => (
             <option key={node} value={node}>
               {node}
@@ -104,29 +117,29 @@ export function Form({ to: given, first, options, requestOf }: FormProps) {
           aria-label={words.client.command}
           aria-invalid={error !== null}
           aria-describedby={error === null ? undefined : id}
-          placeholder={sample}
+          placeholder={suggestion}
           value={text}
-          maxLength={MAX_TYPED_LENGTH}
+          maxLength={MAX_TYPED_COMMAND_LENGTH}
           spellCheck={false}
           autoComplete="off"
           autoCapitalize="off"
           onChange={(event) => {
             setText(event.target.value);
-            setWrong(null);
+            setSendError(null);
           }}
         />
       </span>
-      {error != null && <Complaint id={id}>{error}</Complaint>}
+      {error != null && <ErrorBanner id={id}>{error}</ErrorBanner>}
       <button type="submit" disabled={noLeader}>
         {words.client.send}
       </button>
-      {options?.(meant)}
+      {renderOptions?.(commandText)}
     </form>
   );
 }
 
 /** Suggests the next command: `SET x = 5` is followed by `SET x = 6`. */
-function followUp(text: string): string {
+function nextSuggestion(text: string): string {
   return text.replace(/^(SET \S+ = )(\d{1,6})$/, (_, head: string, value: string) => {
     return `${head}${Number(value) + 1}`;
   });

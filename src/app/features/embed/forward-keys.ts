@@ -2,7 +2,7 @@
  * Passes a clicker's key and the keyboard focus to the slides around this frame. Cross-origin slides only get the
  * focus, unless they are made with reveal.js, which listens to messages.
  */
-export function handBack({ key, code, keyCode }: KeyboardEvent): void {
+export function forwardKeyToParentPage({ key, code, keyCode }: KeyboardEvent): void {
   const { parent } = window;
   parent.focus();
   try {

@@ -1,2 +1,2 @@
-export { talkWith } from './post-message-api.js';
-export { WholePage } from './whole-page.js';
+export { servePostMessageApi } from './post-message-api.js';
+export { OpenFullPageLink } from './whole-page.js';

@@ -1,5 +1,8 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadEmbed = () => import('./index.js');
 
-export const WholePage = fetched(async () => (await loadEmbed()).WholePage, null);
+export const OpenFullPageLink = lazyComponent(
+  async () => (await loadEmbed()).OpenFullPageLink,
+  null,
+);

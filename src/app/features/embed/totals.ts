@@ -1,7 +1,7 @@
-import type { Moment, Told } from '../../../core/history/moment.js';
+import type { Moment, TimedFact } from '../../../core/history/moment.js';
 
 /** Counts since the run began, so that an embedding page need not count events itself. */
-export interface Totals {
+export interface RunTotals {
   readonly elections: number;
   /** Elections that were won. */
   readonly wins: number;
@@ -11,20 +11,21 @@ export interface Totals {
   readonly commits: number;
 }
 
-const NONE: Totals = { elections: 0, wins: 0, term: 0, commits: 0 };
+const ZERO_TOTALS: RunTotals = { elections: 0, wins: 0, term: 0, commits: 0 };
 
 /**
  * Returns a function that counts up to a moment. It continues its last count if the moment extends the previous one.
  */
-export function counting(): (moment: Moment) => Totals {
-  let length = 0;
-  let last: Told | undefined;
-  let totals = NONE;
+export function createTotalsCounter(): (moment: Moment) => RunTotals {
+  let factsCounted = 0;
+  let lastCounted: TimedFact | undefined;
+  let totals = ZERO_TOTALS;
   return ({ feed, world }) => {
-    const goesOn = length === 0 || (feed.length >= length && feed.at(length) === last);
-    if (!goesOn) [length, totals] = [0, NONE];
-    while (length < feed.length) totals = withFact(totals, feed.at(++length).fact);
-    last = feed.last();
+    const continuesLastCount =
+      factsCounted === 0 || (feed.length >= factsCounted && feed.at(factsCounted) === lastCounted);
+    if (!continuesLastCount) [factsCounted, totals] = [0, ZERO_TOTALS];
+    while (factsCounted < feed.length) totals = withFact(totals, feed.at(++factsCounted).fact);
+    lastCounted = feed.last();
     const nodes = world.servers.map(({ node }) => node);
     return {
       ...totals,
@@ -34,7 +35,7 @@ export function counting(): (moment: Moment) => Totals {
   };
 }
 
-function withFact(totals: Totals, fact: Told['fact']): Totals {
+function withFact(totals: RunTotals, fact: TimedFact['fact']): RunTotals {
   switch (fact.kind) {
     case 'election-started':
       return { ...totals, elections: totals.elections + 1, term: Math.max(totals.term, fact.term) };
@@ -43,7 +44,7 @@ function withFact(totals: Totals, fact: Told['fact']): Totals {
     case 'committed':
       return { ...totals, commits: Math.max(totals.commits, fact.to) };
     case 'cluster-begun':
-      return NONE;
+      return ZERO_TOTALS;
     default:
       return totals;
   }

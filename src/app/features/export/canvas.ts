@@ -1,52 +1,56 @@
-import { fontOf } from './look.js';
-import type { Mark, Paint, Writing } from './mark.js';
+import { toCssFont } from './look.js';
+import type { Drawable, PaintColor, DrawableTextLine } from './mark.js';
 
-type Pen = CanvasRenderingContext2D;
+type CanvasContext = CanvasRenderingContext2D;
 
 /** The canvas must belong to the offscreen page, which has the fonts. */
-export function paint(pen: Pen, marks: readonly Mark[], scale = 1): void {
-  for (const mark of marks) {
-    pen.save();
-    pen.scale(scale, scale);
-    if (mark.clip !== null) {
-      const [left, top, right, bottom] = mark.clip;
-      pen.beginPath();
-      pen.rect(left, top, right - left, bottom - top);
-      pen.clip();
+export function paintOnCanvas(
+  context: CanvasContext,
+  drawables: readonly Drawable[],
+  scale = 1,
+): void {
+  for (const drawable of drawables) {
+    context.save();
+    context.scale(scale, scale);
+    if (drawable.clip !== null) {
+      const [left, top, right, bottom] = drawable.clip;
+      context.beginPath();
+      context.rect(left, top, right - left, bottom - top);
+      context.clip();
     }
-    if (mark.kind === 'writing') write(pen, mark);
+    if (drawable.kind === 'writing') paintTextLine(context, drawable);
     else {
-      pen.transform(...(mark.matrix as Parameters<Pen['transform']>));
-      const path = new Path2D(mark.path);
-      if (mark.fill !== null) {
-        pen.fillStyle = colorOf(mark.fill);
-        pen.fill(path);
+      context.transform(...(drawable.matrix as Parameters<CanvasContext['transform']>));
+      const path = new Path2D(drawable.path);
+      if (drawable.fill !== null) {
+        context.fillStyle = toHexColor(drawable.fill);
+        context.fill(path);
       }
-      if (mark.stroke !== null) {
-        pen.strokeStyle = colorOf(mark.stroke);
-        pen.lineWidth = mark.width;
-        pen.lineJoin = mark.join;
-        pen.setLineDash([...mark.dashes]);
-        pen.stroke(path);
+      if (drawable.stroke !== null) {
+        context.strokeStyle = toHexColor(drawable.stroke);
+        context.lineWidth = drawable.width;
+        context.lineJoin = drawable.join;
+        context.setLineDash([...drawable.dashes]);
+        context.stroke(path);
       }
     }
-    pen.restore();
+    context.restore();
   }
 }
 
 /** Each piece of text is fitted to its width on the page, because a canvas has no tabular figures. */
-function write(pen: Pen, { y, runs }: Writing): void {
+function paintTextLine(context: CanvasContext, { y, runs }: DrawableTextLine): void {
   for (const run of runs) {
-    pen.font = fontOf(run);
-    pen.letterSpacing = '0px';
-    const left = run.end - run.x - pen.measureText(run.text).width;
-    pen.letterSpacing = `${left / run.text.length}px`;
-    pen.fillStyle = colorOf(run.paint);
-    pen.fillText(run.text, run.x, y);
+    context.font = toCssFont(run);
+    context.letterSpacing = '0px';
+    const extraWidth = run.end - run.x - context.measureText(run.text).width;
+    context.letterSpacing = `${extraWidth / run.text.length}px`;
+    context.fillStyle = toHexColor(run.paint);
+    context.fillText(run.text, run.x, y);
   }
 }
 
-function colorOf({ color, opacity }: Paint): string {
+function toHexColor({ color, opacity }: PaintColor): string {
   return `${color}${Math.round(opacity * 255)
     .toString(16)
     .padStart(2, '0')}`;

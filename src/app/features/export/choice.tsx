@@ -1,5 +1,5 @@
 /** A `<select>` with a label. */
-export function Choice<Value extends string>({
+export function SelectField<Value extends string>({
   label,
   value,
   options,
@@ -14,8 +14,8 @@ export function Choice<Value extends string>({
     <label className="picker">
       <span>{label}</span>
       <select value={value} onChange={(event) => onChange(event.target.value as Value)}>
-        {options.map(([one, name]) => (
-          <option key={one} value={one}>
+        {options.map(([optionValue, name]) => (
+          <option key={optionValue} value={optionValue}>
             {name}
           </option>
         ))}

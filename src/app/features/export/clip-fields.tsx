@@ -1,146 +1,158 @@
 import { Clapperboard, Square } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { pictureWords } from '../../../i18n/catalogs/picture.js';
-import { formatSpeed, SPEEDS } from '../../store/speeds.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
+import { exportWords } from '../../../i18n/catalogs/picture.js';
+import { formatSpeed, PLAYBACK_SPEEDS } from '../../store/speeds.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
-import { endOf } from '../../diagrams/timeline/window.js';
-import { Choice } from './choice.js';
-import { film, FORMATS, weigh, type Kind } from './record-clip.js';
-import { around, timesOf } from './stretch.js';
-import type { Wanted } from './offscreen-page.js';
-import { nameOf, save } from './take.js';
+import { branchEndTime } from '../../diagrams/timeline/window.js';
+import { SelectField } from './choice.js';
+import { recordClip, CLIP_FORMATS, estimateClipBytes, type ClipFormat } from './record-clip.js';
+import { clipRangeAround, clipFrameTimes } from './stretch.js';
+import type { PictureOptions } from './offscreen-page.js';
+import { exportFileName, downloadFile } from './take.js';
 
-const KINDS = Object.keys(FORMATS) as readonly Kind[];
+const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
 
-const LONGEST = 60;
+const MAX_CLIP_SECONDS = 60;
 
 /** Exports a clip of the range selected on the timeline or, by default, of the time around the playhead. */
-export function ClipFields({ wanted }: { readonly wanted: Wanted }) {
-  const { clip: words, saved, failed } = useWordsOf(pictureWords);
+export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
+  const { clip: words, saved, failed } = useCatalogWords(exportWords);
   const { raftarium } = useApp();
-  const { speed: speedWord, speedValue } = useMessages().transport;
+  const { speed: speedWord, speedValue } = useWords().playback;
   const [speed, setSpeed] = useState(() => raftarium.store.getState().speed);
-  const [kind, setKind] = useState<Kind>('gif');
-  const { rate, ending } = FORMATS[kind];
-  const [share, setShare] = useState<number | null>(null);
-  const [said, setSaid] = useState('');
-  const making = useRef<AbortController>(null);
-  useEffect(() => () => making.current?.abort(), []);
+  const [format, setFormat] = useState<ClipFormat>('gif');
+  const { rate, ending } = CLIP_FORMATS[format];
+  const [progress, setProgress] = useState<number | null>(null);
+  const [status, setStatus] = useState('');
+  const abortController = useRef<AbortController>(null);
+  useEffect(() => () => abortController.current?.abort(), []);
 
-  const window = useSlice((state) => state.window);
+  const window = useAppState((state) => state.timeWindow);
   // The available part depends on the playhead.
-  useSlice((state) => state.moment);
-  const end = endOf(raftarium);
-  const [first, last] = window ?? around(raftarium.playhead().time, end, speed);
+  useAppState((state) => state.moment);
+  const end = branchEndTime(raftarium);
+  const [first, last] = window ?? clipRangeAround(raftarium.playhead().time, end, speed);
   const from = Math.round(first);
   const to = Math.round(Math.min(end, last));
-  const times = useMemo(() => timesOf({ from, to, speed }, rate), [from, rate, speed, to]);
+  const times = useMemo(() => clipFrameTimes({ from, to, speed }, rate), [from, rate, speed, to]);
   const seconds = times.length / rate;
-  const tooLong = seconds > LONGEST;
-  const size = useSize(tooLong || share !== null ? null : times, wanted, kind);
+  const tooLong = seconds > MAX_CLIP_SECONDS;
+  const size = useEstimatedSize(tooLong || progress !== null ? null : times, options, format);
 
-  async function make(): Promise<void> {
+  async function exportClip(): Promise<void> {
     const controller = new AbortController();
-    making.current = controller;
-    setSaid('');
-    setShare(0);
+    abortController.current = controller;
+    setStatus('');
+    setProgress(0);
     try {
       const { signal } = controller;
-      const file = await film(raftarium, wanted, times, kind, { signal, onProgress: setShare });
-      const name = nameOf(wanted, from, ending);
-      save(file, name);
-      setSaid(saved(name));
+      const file = await recordClip(raftarium, options, times, format, {
+        signal,
+        onProgress: setProgress,
+      });
+      const name = exportFileName(options, from, ending);
+      downloadFile(file, name);
+      setStatus(saved(name));
     } catch {
-      if (!controller.signal.aborted) setSaid(failed);
+      if (!controller.signal.aborted) setStatus(failed);
     } finally {
-      setShare(null);
+      setProgress(null);
     }
   }
 
-  const here = () => Math.round(raftarium.playhead().time);
+  const playheadTime = () => Math.round(raftarium.playhead().time);
   return (
     <section>
-      <p>{words.stretch(formatMs(from), formatMs(to))}</p>
+      <p>{words.range(formatMs(from), formatMs(to))}</p>
       <div className="row">
-        <button type="button" disabled={here() >= to} onClick={() => raftarium.look([here(), to])}>
+        <button
+          type="button"
+          disabled={playheadTime() >= to}
+          onClick={() => raftarium.setTimeWindow([playheadTime(), to])}
+        >
           {words.from}
         </button>
         <button
           type="button"
-          disabled={here() <= from}
-          onClick={() => raftarium.look([from, here()])}
+          disabled={playheadTime() <= from}
+          onClick={() => raftarium.setTimeWindow([from, playheadTime()])}
         >
           {words.to}
         </button>
         {(from > 0 || to < Math.floor(end)) && (
-          <button type="button" onClick={() => raftarium.look([0, end])}>
-            {words.whole}
+          <button type="button" onClick={() => raftarium.setTimeWindow([0, end])}>
+            {words.wholeRun}
           </button>
         )}
       </div>
       <div className="row">
-        <Choice
+        <SelectField
           label={speedWord}
           value={`${speed}`}
-          options={SPEEDS.map((one) => [`${one}`, speedValue(formatSpeed(one))])}
+          options={PLAYBACK_SPEEDS.map((one) => [`${one}`, speedValue(formatSpeed(one))])}
           onChange={(one) => setSpeed(Number(one))}
         />
-        <Choice
+        <SelectField
           label={words.format}
-          value={kind}
-          options={KINDS.filter((one) => one === 'gif' || 'VideoEncoder' in globalThis).map(
+          value={format}
+          options={FORMAT_NAMES.filter((one) => one === 'gif' || 'VideoEncoder' in globalThis).map(
             (one) => [one, words.formats[one]],
           )}
-          onChange={setKind}
+          onChange={setFormat}
         />
-        {share === null ? (
-          <button type="button" disabled={tooLong} onClick={() => void make()}>
+        {progress === null ? (
+          <button type="button" disabled={tooLong} onClick={() => void exportClip()}>
             <Clapperboard size={16} /> {words.make}
           </button>
         ) : (
           <>
-            <button type="button" onClick={() => making.current?.abort()}>
+            <button type="button" onClick={() => abortController.current?.abort()}>
               <Square size={16} /> {words.stop}
             </button>
-            <progress value={share} aria-label={words.make} />
+            <progress value={progress} aria-label={words.make} />
           </>
         )}
       </div>
       <p className="note" role="status">
-        {said || (tooLong ? words.tooLong(LONGEST) : words.length(seconds.toFixed(1), size))}
+        {status ||
+          (tooLong ? words.tooLong(MAX_CLIP_SECONDS) : words.length(seconds.toFixed(1), size))}
       </p>
     </section>
   );
 }
 
 /** The size is estimated once the options have not changed for this long. */
-const CHOSEN_AFTER = 500;
+const ESTIMATE_DELAY_MS = 500;
 
 /** The estimated size of a clip in MB; null until it is known. */
-function useSize(times: readonly number[] | null, wanted: Wanted, kind: Kind): string | null {
+function useEstimatedSize(
+  times: readonly number[] | null,
+  options: PictureOptions,
+  format: ClipFormat,
+): string | null {
   const { raftarium } = useApp();
-  const playing = useSlice((state) => state.playing);
-  const [known, setKnown] = useState<{ readonly of: unknown; readonly size: string }>();
-  const { subject, theme, language } = wanted;
+  const playing = useAppState((state) => state.playing);
+  const [estimate, setEstimate] = useState<{ readonly of: unknown; readonly size: string }>();
+  const { subject, theme, language } = options;
   // The identity changes with each different clip.
   const clip = useMemo(
-    () => times && { times, kind, wanted: { subject, theme, language } },
-    [kind, language, subject, theme, times],
+    () => times && { times, kind: format, options: { subject, theme, language } },
+    [format, language, subject, theme, times],
   );
   useEffect(() => {
     if (clip === null || playing) return undefined;
     const controller = new AbortController();
     const { signal } = controller;
-    const tell = async () => {
-      const bytes = await weigh(raftarium, clip.wanted, clip.times, clip.kind, signal);
-      if (!signal.aborted) setKnown({ of: clip, size: (bytes / 1e6).toFixed(1) });
+    const updateEstimate = async () => {
+      const bytes = await estimateClipBytes(raftarium, clip.options, clip.times, clip.kind, signal);
+      if (!signal.aborted) setEstimate({ of: clip, size: (bytes / 1e6).toFixed(1) });
     };
-    const timer = setTimeout(() => void tell().catch(() => {}), CHOSEN_AFTER);
+    const timer = setTimeout(() => void updateEstimate().catch(() => {}), ESTIMATE_DELAY_MS);
     return () => {
       clearTimeout(timer);
       controller.abort();
     };
   }, [clip, playing, raftarium]);
-  return known?.of === clip ? known.size : null;
+  return estimate?.of === clip ? estimate.size : null;
 }

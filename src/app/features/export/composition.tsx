@@ -1,49 +1,54 @@
-import { tellViolation } from '../../../i18n/facts.js';
-import { useMessages, useSlice } from '../../ui/app-context.js';
+import { formatViolation } from '../../../i18n/facts.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
 import { HatchPattern } from '../../ui/icons.js';
 import { LogPanel } from '../../diagrams/log/log.js';
-import { Said } from '../../diagrams/headline/headline-text.js';
-import { sayingOf, type Saying } from '../../diagrams/headline/paused-headline.js';
-import { SpaceTime } from '../../diagrams/space-time/space-time.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import {
+  headlineForMoment,
+  type HeadlineContent,
+} from '../../diagrams/headline/paused-headline.js';
+import { SpaceTimeDiagram } from '../../diagrams/space-time/space-time.js';
 import { Stage } from '../../diagrams/stage/stage.js';
 import './composition.css';
 
-export const SUBJECTS = ['all', 'stage', 'log', 'space-time'] as const;
+export const PICTURE_VIEWS = ['all', 'stage', 'log', 'space-time'] as const;
 
-export type Subject = (typeof SUBJECTS)[number];
+export type PictureView = (typeof PICTURE_VIEWS)[number];
 
 /** The content of a picture, drawn by the page's own components. */
-export function Composition({
-  subject,
-  says,
+export function PictureContent({
+  view: subject,
+  note,
 }: {
-  readonly subject: Subject;
+  readonly view: PictureView;
   /** A note at the top of the picture; empty for none. */
-  readonly says: string;
+  readonly note: string;
 }) {
-  const shows = (one: Subject) => subject === one || subject === 'all';
+  const shows = (view: PictureView) => subject === view || subject === 'all';
   return (
-    <div className={`composition of-${subject} ${says === '' ? '' : 'noted'}`}>
+    <div className={`composition of-${subject} ${note === '' ? '' : 'noted'}`}>
       <HatchPattern />
-      {says !== '' && <p className="note-on-picture">{says}</p>}
-      {subject === 'all' && <Headline />}
+      {note !== '' && <p className="note-on-picture">{note}</p>}
+      {subject === 'all' && <PictureHeadline />}
       {shows('stage') && <Stage />}
       {shows('log') && <LogPanel />}
-      {shows('space-time') && <SpaceTime />}
+      {shows('space-time') && <SpaceTimeDiagram />}
     </div>
   );
 }
 
-function Headline() {
-  const words = useMessages();
-  const moment = useSlice((state) => state.moment);
+function PictureHeadline() {
+  const words = useWords();
+  const moment = useAppState((state) => state.moment);
   // A violation stays. A clip could otherwise pass it between two pictures.
   const violation = moment.safety.violations.at(-1);
-  const { title, why, section }: Saying =
-    violation === undefined ? sayingOf(moment, words) : tellViolation(words.facts, violation);
+  const { title, why, section }: HeadlineContent =
+    violation === undefined
+      ? headlineForMoment(moment, words)
+      : formatViolation(words.facts, violation);
   return (
     <section className="sentence">
-      <Said title={title} why={why} cite={section && words.sections(section)} />
+      <HeadlineText title={title} why={why} cite={section && words.sections(section)} />
     </section>
   );
 }

@@ -1,12 +1,12 @@
 /** Takes frames in order, and returns a file. */
-export interface Encoder {
+export interface ClipEncoder {
   readonly add: (picture: HTMLCanvasElement) => void | Promise<void>;
   readonly finish: () => Promise<Blob>;
 }
 
 /** Creates an encoder for frames drawn on a canvas. `drawFrameAt` draws the frame at a position from 0 to 1. */
-export type Begin = (
+export type ClipEncoderFactory = (
   canvas: HTMLCanvasElement,
-  rate: number,
-  look: (share: number) => Promise<void>,
-) => Promise<Encoder>;
+  framesPerSecond: number,
+  drawFrameAt: (fraction: number) => Promise<void>,
+) => Promise<ClipEncoder>;

@@ -1,36 +1,42 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
-import type { Begin } from './encoder.js';
+import type { ClipEncoderFactory } from './encoder.js';
 
 /** The palette index for a pixel that is the same as in the previous frame. */
-const SAME = 255;
+const UNCHANGED_INDEX = 255;
 
 /** The palette is computed from the clip's first, middle and last frames. */
-export const beginGif: Begin = async (canvas, rate, look) => {
+export const createGifEncoder: ClipEncoderFactory = async (
+  canvas,
+  framesPerSecond,
+  drawFrameAt,
+) => {
   const { width, height } = canvas;
-  const dots = () => canvas.getContext('2d')!.getImageData(0, 0, width, height).data;
-  const seen = new Uint8ClampedArray(3 * 4 * width * height);
+  const readPixels = () => canvas.getContext('2d')!.getImageData(0, 0, width, height).data;
+  const samples = new Uint8ClampedArray(3 * 4 * width * height);
   for (const i of [0, 1, 2]) {
-    await look(i / 2);
-    seen.set(dots(), i * 4 * width * height);
+    await drawFrameAt(i / 2);
+    samples.set(readPixels(), i * 4 * width * height);
   }
-  const palette = quantize(seen, SAME);
-  while (palette.length <= SAME) palette.push([0, 0, 0]);
+  const palette = quantize(samples, UNCHANGED_INDEX);
+  while (palette.length <= UNCHANGED_INDEX) palette.push([0, 0, 0]);
   const file = GIFEncoder();
-  let before: Uint8Array | null = null;
+  let previousFrame: Uint8Array | null = null;
   return {
     add() {
-      const now = applyPalette(dots(), palette.slice(0, SAME));
-      const last = before;
+      const frame = applyPalette(readPixels(), palette.slice(0, UNCHANGED_INDEX));
+      const previous = previousFrame;
       const changed =
-        last === null ? now : now.map((color, i) => (color === last[i] ? SAME : color));
+        previous === null
+          ? frame
+          : frame.map((color, i) => (color === previous[i] ? UNCHANGED_INDEX : color));
       file.writeFrame(changed, width, height, {
-        ...(last === null && { palette }),
-        delay: 1000 / rate,
-        transparent: last !== null,
-        transparentIndex: SAME,
+        ...(previous === null && { palette }),
+        delay: 1000 / framesPerSecond,
+        transparent: previous !== null,
+        transparentIndex: UNCHANGED_INDEX,
         dispose: 1,
       });
-      before = now;
+      previousFrame = frame;
     },
     async finish() {
       file.finish();

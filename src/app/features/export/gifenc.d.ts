@@ -20,6 +20,6 @@ declare module 'gifenc' {
     bytes(): Uint8Array<ArrayBuffer>;
     bytesView(): Uint8Array<ArrayBuffer>;
   };
-  export function quantize(rgba: Uint8ClampedArray, most: number): Palette;
+  export function quantize(rgba: Uint8ClampedArray, maxColors: number): Palette;
   export function applyPalette(rgba: Uint8ClampedArray, palette: Palette): Uint8Array;
 }

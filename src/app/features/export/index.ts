@@ -1,1 +1,1 @@
-export { PictureFields } from './picture-fields.js';
+export { PictureExportForm } from './picture-fields.js';

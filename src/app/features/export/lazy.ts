@@ -1,5 +1,5 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadExport = () => import('./index.js');
 
-export const PictureFields = fetched(async () => (await loadExport()).PictureFields);
+export const PictureExportForm = lazyComponent(async () => (await loadExport()).PictureExportForm);

@@ -1,24 +1,24 @@
-import type { Clip, Letters, Paint, Writing } from './mark.js';
+import type { ClipRect, StyledTextRun, PaintColor, DrawableTextLine } from './mark.js';
 
 /** Values that an element passes on to its content. */
-export interface Around {
+export interface CaptureContext {
   readonly opacity: number;
-  readonly clip: Clip;
+  readonly clip: ClipRect;
   /** Measures text. It must come from the same document, which has the fonts. */
-  readonly pen: CanvasRenderingContext2D;
+  readonly measurer: CanvasRenderingContext2D;
 }
 
 /** Null if nothing is painted. */
-export function paintOf(value: string, opacity: number): Paint | null {
+export function parsePaint(value: string, opacity: number): PaintColor | null {
   const [r = 0, g = 0, b = 0, alpha = 1] = (value.match(/[\d.]+/g) ?? []).map(Number);
-  const covers = Math.round(alpha * opacity * 100) / 100;
-  if (!value.startsWith('rgb') || covers === 0) return null;
+  const totalOpacity = Math.round(alpha * opacity * 100) / 100;
+  if (!value.startsWith('rgb') || totalOpacity === 0) return null;
   const color = `#${[r, g, b].map((part) => part.toString(16).padStart(2, '0')).join('')}`;
-  return { color, opacity: covers };
+  return { color, opacity: totalOpacity };
 }
 
 /** The visible area within a box that can hide overflow. */
-export function cut(clip: Clip, style: CSSStyleDeclaration, box: DOMRect): Clip {
+export function clipToBox(clip: ClipRect, style: CSSStyleDeclaration, box: DOMRect): ClipRect {
   if (style.overflowX === 'visible' && !style.contain.includes('paint')) return clip;
   const [left, top, right, bottom] = clip ?? [-Infinity, -Infinity, Infinity, Infinity];
   return [
@@ -30,7 +30,10 @@ export function cut(clip: Clip, style: CSSStyleDeclaration, box: DOMRect): Clip 
 }
 
 /** Returns null if all of the box is visible, and undefined if none of it is. */
-export function clipFor(clip: Clip, { left, top, right, bottom }: Omit<DOMRect, 'toJSON'>) {
+export function requiredClip(
+  clip: ClipRect,
+  { left, top, right, bottom }: Omit<DOMRect, 'toJSON'>,
+) {
   if (clip === null) return null;
   if (right <= clip[0] || left >= clip[2] || bottom <= clip[1] || top >= clip[3]) return undefined;
   const isWithin =
@@ -39,7 +42,7 @@ export function clipFor(clip: Clip, { left, top, right, bottom }: Omit<DOMRect, 
 }
 
 /** `scale` converts px of the style to px of the picture. */
-export function lookOf(style: CSSStyleDeclaration, scale: number) {
+export function readFontStyle(style: CSSStyleDeclaration, scale: number) {
   return {
     family: style.fontFamily.replaceAll('"', "'"),
     size: Number.parseFloat(style.fontSize) * scale,
@@ -48,19 +51,19 @@ export function lookOf(style: CSSStyleDeclaration, scale: number) {
   };
 }
 
-type Look = ReturnType<typeof lookOf>;
+type FontStyle = ReturnType<typeof readFontStyle>;
 
-export function fontOf({ family, size, weight }: Look): string {
+export function toCssFont({ family, size, weight }: FontStyle): string {
   return `${weight} ${size}px ${family}`;
 }
 
 /** `y` is the baseline. */
-export function lineOf(
-  runs: readonly Letters[],
+export function createTextLine(
+  runs: readonly StyledTextRun[],
   y: number,
-  anchor: Writing['anchor'],
-  clip: Clip,
-): Writing {
+  anchor: DrawableTextLine['anchor'],
+  clip: ClipRect,
+): DrawableTextLine {
   const [left = 0, right = 0] = [runs[0]?.x, runs.at(-1)?.end];
   const x = { start: left, middle: (left + right) / 2, end: right }[anchor];
   return { kind: 'writing', x, y, anchor, runs, clip };

@@ -1,37 +1,37 @@
 /** A colour that every program supports, and its opacity from 0 to 1. */
-export interface Paint {
+export interface PaintColor {
   readonly color: string;
   readonly opacity: number;
 }
 
 /** The visible area of a drawable, in px of the picture; null if all of it is visible. */
-export type Clip = readonly [left: number, top: number, right: number, bottom: number] | null;
+export type ClipRect = readonly [left: number, top: number, right: number, bottom: number] | null;
 
 /** SVG path data, and its transform as `a b c d e f` of an SVG matrix. */
-export interface Shape {
+export interface DrawablePath {
   readonly kind: 'shape';
   readonly path: string;
   readonly matrix: readonly number[];
-  readonly fill: Paint | null;
-  readonly stroke: Paint | null;
+  readonly fill: PaintColor | null;
+  readonly stroke: PaintColor | null;
   readonly width: number;
   readonly dashes: readonly number[];
   readonly join: CanvasLineJoin;
-  readonly clip: Clip;
+  readonly clip: ClipRect;
 }
 
 /** A line of text. `x` is its start, middle or end, depending on the anchor; `y` is its baseline. */
-export interface Writing {
+export interface DrawableTextLine {
   readonly kind: 'writing';
   readonly x: number;
   readonly y: number;
   readonly anchor: 'start' | 'middle' | 'end';
-  readonly runs: readonly Letters[];
-  readonly clip: Clip;
+  readonly runs: readonly StyledTextRun[];
+  readonly clip: ClipRect;
 }
 
 /** Text with one font and colour, from `x` to `end`. */
-export interface Letters {
+export interface StyledTextRun {
   readonly text: string;
   readonly x: number;
   readonly end: number;
@@ -40,12 +40,12 @@ export interface Letters {
   readonly size: number;
   readonly weight: number;
   readonly spacing: number;
-  readonly paint: Paint;
+  readonly paint: PaintColor;
 }
 
-export type Mark = Shape | Writing;
+export type Drawable = DrawablePath | DrawableTextLine;
 
-export const PLAIN = {
+export const DEFAULT_PATH_STYLE = {
   kind: 'shape',
   matrix: [1, 0, 0, 1, 0, 0],
   fill: null,

@@ -1,52 +1,65 @@
-import { beside, boxOf } from './boxes.js';
-import { outlineOf, shapeOf, written } from './drawings.js';
-import { type Around, cut } from './look.js';
-import type { Mark } from './mark.js';
-import { isHtml, isInline, textOf } from './texts.js';
+import { capturePseudoElements, captureCssBox } from './boxes.js';
+import { svgElementToPath, captureSvgShape, captureSvgText } from './drawings.js';
+import { type CaptureContext, clipToBox } from './look.js';
+import type { Drawable } from './mark.js';
+import { isHtmlNode, isInlineElement, captureHtmlText } from './texts.js';
 
 /**
  * Captures an element and its content as paths and lines of text, from back to front, as the browser laid them out. It
  * supports the CSS that the page uses: no shadows, gradients or images.
  */
-export function marksOf(element: Element, pen: CanvasRenderingContext2D): Mark[] {
-  return seenOf(element, { opacity: 1, clip: null, pen });
+export function captureDrawables(element: Element, measurer: CanvasRenderingContext2D): Drawable[] {
+  return captureElement(element, { opacity: 1, clip: null, measurer });
 }
 
-function seenOf(element: Element, around: Around): Mark[] {
+function captureElement(element: Element, context: CaptureContext): Drawable[] {
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.opacity === '0' || style.clipPath !== 'none') return [];
-  const within = { ...around, opacity: around.opacity * Number(style.opacity) };
-  if (element instanceof view(element).SVGElement) return drawn(element, style, within);
+  const ownContext = { ...context, opacity: context.opacity * Number(style.opacity) };
+  if (element instanceof windowOf(element).SVGElement)
+    return captureSvgElement(element, style, ownContext);
   const box = element.getBoundingClientRect();
-  const inside = { ...within, clip: cut(around.clip, style, box) };
+  const childContext = { ...ownContext, clip: clipToBox(context.clip, style, box) };
   // Of inline elements, only the text is drawn.
-  const apart = Array.from(element.children).filter((child) => !isHtml(child) || !isInline(child));
-  const children = apart.map((child) => ({
+  const blockChildren = Array.from(element.children).filter(
+    (child) => !isHtmlNode(child) || !isInlineElement(child),
+  );
+  const children = blockChildren.map((child) => ({
     child,
-    level: Number.parseInt(getComputedStyle(child).zIndex, 10) || 0,
+    zIndex: Number.parseInt(getComputedStyle(child).zIndex, 10) || 0,
   }));
   return [
-    ...boxOf(style, box, within),
-    ...beside(element, style, box, inside),
-    ...textOf(element, style, inside),
-    ...children.toSorted((a, b) => a.level - b.level).flatMap(({ child }) => seenOf(child, inside)),
+    ...captureCssBox(style, box, ownContext),
+    ...capturePseudoElements(element, style, box, childContext),
+    ...captureHtmlText(element, style, childContext),
+    ...children
+      .toSorted((a, b) => a.zIndex - b.zIndex)
+      .flatMap(({ child }) => captureElement(child, childContext)),
   ];
 }
 
 /** `instanceof` needs the DOM classes of the element's own window. */
-function view(element: Element) {
+function windowOf(element: Element) {
   return element.ownerDocument.defaultView as Window & typeof globalThis;
 }
 
-function drawn(element: SVGElement, style: CSSStyleDeclaration, around: Around): Mark[] {
+function captureSvgElement(
+  element: SVGElement,
+  style: CSSStyleDeclaration,
+  context: CaptureContext,
+): Drawable[] {
   const name = element.localName;
   if (['defs', 'pattern', 'marker', 'title', 'clipPath'].includes(name)) return [];
-  if (name === 'text') return written(element as SVGTextElement, style, around);
-  const path = outlineOf(element);
+  if (name === 'text') return captureSvgText(element as SVGTextElement, style, context);
+  const path = svgElementToPath(element);
   if (path === null) {
     const clip =
-      name === 'svg' ? cut(around.clip, style, element.getBoundingClientRect()) : around.clip;
-    return Array.from(element.children).flatMap((child) => seenOf(child, { ...around, clip }));
+      name === 'svg'
+        ? clipToBox(context.clip, style, element.getBoundingClientRect())
+        : context.clip;
+    return Array.from(element.children).flatMap((child) =>
+      captureElement(child, { ...context, clip }),
+    );
   }
-  return shapeOf(element as SVGGraphicsElement, path, style, around);
+  return captureSvgShape(element as SVGGraphicsElement, path, style, context);
 }

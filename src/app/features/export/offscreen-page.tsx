@@ -4,155 +4,165 @@ import type { Preferences } from '../../store/preferences.js';
 import { createRaftarium, type Raftarium } from '../../store/store.js';
 import { createAnnouncer } from '../../ui/announcer.js';
 import { AppProvider } from '../../ui/app-context.js';
-import type { Draw, Frames } from '../../ui/frame-loop.js';
-import { paint } from './canvas.js';
+import type { FrameCallback, FrameLoop } from '../../ui/frame-loop.js';
+import { paintOnCanvas } from './canvas.js';
 import { loadCapabilities } from '../capabilities/lazy.js';
-import { unfoldCorners } from './drawings.js';
-import type { Mark } from './mark.js';
-import { marksOf } from './marks.js';
-import { Composition, type Subject } from './composition.js';
+import { expandSvgMarkers } from './drawings.js';
+import type { Drawable } from './mark.js';
+import { captureDrawables } from './marks.js';
+import { PictureContent, type PictureView } from './composition.js';
 
-export interface Wanted {
-  readonly subject: Subject;
+export interface PictureOptions {
+  readonly subject: PictureView;
   readonly theme: Preferences['theme'];
   readonly language: Preferences['language'];
   /** A note on the moment that the picture shows. */
-  readonly says?: string;
+  readonly note?: string;
 }
 
-export const SIZE = { width: 1920, height: 1080 };
+export const PICTURE_SIZE_PX = { width: 1920, height: 1080 };
 
 /** A hidden copy of the page's views, with its own size and its own playhead. */
-export interface Studio {
+export interface OffscreenPage {
   /** The drawables at a time in ms, from back to front. */
-  readonly at: (time: number) => Promise<readonly Mark[]>;
+  readonly captureAt: (time: number) => Promise<readonly Drawable[]>;
   /** A canvas with the page's fonts and a given width in px, and a function to paint on it. */
-  readonly canvas: (width: number) => {
-    canvas: HTMLCanvasElement;
-    draw: (marks: readonly Mark[]) => void;
+  readonly createCanvas: (width: number) => {
+    createCanvas: HTMLCanvasElement;
+    draw: (drawables: readonly Drawable[]) => void;
   };
   readonly close: () => void;
 }
 
-export async function openStudio(raftarium: Raftarium, wanted: Wanted): Promise<Studio> {
+export async function openOffscreenPage(
+  raftarium: Raftarium,
+  options: PictureOptions,
+): Promise<OffscreenPage> {
   // A clip can reach a cluster that the page has not drawn yet. Its styles must be there before they are copied.
-  await Promise.all([loadLanguage(wanted.language), loadCapabilities()]);
+  await Promise.all([loadLanguage(options.language), loadCapabilities()]);
   const frame = document.createElement('iframe');
   Object.assign(frame.style, {
     position: 'fixed',
     top: '0',
     left: '0',
-    width: `${SIZE.width}px`,
-    height: `${SIZE.height}px`,
+    width: `${PICTURE_SIZE_PX.width}px`,
+    height: `${PICTURE_SIZE_PX.height}px`,
     border: '0',
     visibility: 'hidden',
   });
   frame.tabIndex = -1;
   frame.ariaHidden = 'true';
   frame.srcdoc = '<!doctype html>';
-  const there = new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }));
+  const loaded = new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }));
   document.body.append(frame);
-  await there;
-  const page = frame.contentDocument as Document;
-  bringStyles(page);
-  const root = page.documentElement;
-  root.dataset['theme'] = wanted.theme;
-  root.lang = wanted.language === 'zh' ? 'zh-CN' : 'en';
+  await loaded;
+  const frameDocument = frame.contentDocument as Document;
+  copyStyles(frameDocument);
+  const root = frameDocument.documentElement;
+  root.dataset['theme'] = options.theme;
+  root.lang = options.language === 'zh' ? 'zh-CN' : 'en';
 
-  const own = copyOf(raftarium, wanted);
-  const drawings = new Set<Draw>();
-  const frames: Frames = {
+  const copy = copyRun(raftarium, options);
+  const drawCallbacks = new Set<FrameCallback>();
+  const frames: FrameLoop = {
     add(draw) {
-      drawings.add(draw);
-      draw(own.playhead());
-      return () => drawings.delete(draw);
+      drawCallbacks.add(draw);
+      draw(copy.playhead());
+      return () => drawCallbacks.delete(draw);
     },
   };
-  const react = createRoot(page.body);
-  react.render(
-    <AppProvider value={{ raftarium: own, frames, announcer: createAnnouncer(), root }}>
-      <Composition subject={wanted.subject} says={wanted.says ?? ''} />
+  const reactRoot = createRoot(frameDocument.body);
+  reactRoot.render(
+    <AppProvider value={{ raftarium: copy, frames, announcer: createAnnouncer(), root }}>
+      <PictureContent view={options.subject} note={options.note ?? ''} />
     </AppProvider>,
   );
-  await settled();
-  await page.fonts.ready;
-  const ruler = page.createElement('canvas').getContext('2d') as CanvasRenderingContext2D;
+  await waitUntilDrawn();
+  await frameDocument.fonts.ready;
+  const measurer = frameDocument
+    .createElement('canvas')
+    .getContext('2d') as CanvasRenderingContext2D;
   return {
-    canvas(width) {
-      const scale = width / SIZE.width;
+    createCanvas(width) {
+      const scale = width / PICTURE_SIZE_PX.width;
       // Only that window has the fonts, and encoders do not accept a canvas from another window.
-      const [there, canvas] = [page, document].map((owner) =>
-        Object.assign(owner.createElement('canvas'), { width, height: SIZE.height * scale }),
+      const [frameCanvas, createCanvas] = [frameDocument, document].map((owner) =>
+        Object.assign(owner.createElement('canvas'), {
+          width,
+          height: PICTURE_SIZE_PX.height * scale,
+        }),
       ) as [HTMLCanvasElement, HTMLCanvasElement];
-      const [pen, copier] = [there, canvas].map((one) =>
+      const [frameContext, outputContext] = [frameCanvas, createCanvas].map((one) =>
         one.getContext('2d', { willReadFrequently: true }),
       ) as [CanvasRenderingContext2D, CanvasRenderingContext2D];
-      const draw = (marks: readonly Mark[]) => {
-        paint(pen, marks, scale);
-        copier.drawImage(there, 0, 0);
+      const draw = (drawables: readonly Drawable[]) => {
+        paintOnCanvas(frameContext, drawables, scale);
+        outputContext.drawImage(frameCanvas, 0, 0);
       };
-      return { canvas, draw };
+      return { createCanvas, draw };
     },
-    async at(time) {
-      goTo(own, time);
-      do await settled();
-      while (page.querySelector('.stage:empty') !== null);
-      for (const draw of drawings) draw(own.playhead());
-      const fold = unfoldCorners(page.body);
-      const marks = marksOf(page.body, ruler);
-      fold();
-      return marks;
+    async captureAt(time) {
+      moveToTime(copy, time);
+      do await waitUntilDrawn();
+      while (frameDocument.querySelector('.stage:empty') !== null);
+      for (const draw of drawCallbacks) draw(copy.playhead());
+      const restoreMarkers = expandSvgMarkers(frameDocument.body);
+      const drawables = captureDrawables(frameDocument.body, measurer);
+      restoreMarkers();
+      return drawables;
     },
     close() {
-      react.unmount();
+      reactRoot.unmount();
       frame.remove();
     },
   };
 }
 
 /** A copy of the run with its own playhead. */
-function copyOf(raftarium: Raftarium, { theme, language }: Wanted): Raftarium {
-  const { preferences, selection, explained, lens, watched } = raftarium.store.getState();
-  const own = createRaftarium(raftarium.run().origin, { ...preferences, theme, language });
-  const { run, branch, playhead, subject } = raftarium.place();
-  if (watched === null) own.open(run, branch, playhead, subject);
-  else own.watch({ ...watched, close() {} });
-  goTo(own, raftarium.playhead().time);
-  own.store.setState({ selection, explained, lens });
-  return own;
+function copyRun(raftarium: Raftarium, { theme, language }: PictureOptions): Raftarium {
+  const { preferences, selection, causalChain, viewpoint, liveSource } = raftarium.store.getState();
+  const copy = createRaftarium(raftarium.run().origin, { ...preferences, theme, language });
+  const { run, branch, playhead, subject } = raftarium.simulatedPosition();
+  if (liveSource === null) copy.openRun(run, branch, playhead, subject);
+  else copy.attachLiveSource({ ...liveSource, close() {} });
+  moveToTime(copy, raftarium.playhead().time);
+  copy.store.setState({ selection, causalChain, viewpoint });
+  return copy;
 }
 
 /** Goes to a time, and extends the run if necessary. */
-function goTo(raftarium: Raftarium, time: number): void {
+function moveToTime(raftarium: Raftarium, time: number): void {
   const ms = time - raftarium.playhead().time;
-  if (ms !== 0) raftarium.moveBy(ms);
+  if (ms !== 0) raftarium.seekBy(ms);
 }
 
 /**
  * Copies the page's current styles. Linked sheets are copied as rules, because Firefox cannot fetch them in a frame
  * without an address.
  */
-function bringStyles(page: Document): void {
+function copyStyles(frameDocument: Document): void {
   const inPage = document.querySelectorAll('style');
-  page.head.append(...Array.from(inPage, (style) => page.importNode(style, true)));
-  const { CSSStyleSheet } = page.defaultView as Window & typeof globalThis;
+  frameDocument.head.append(
+    ...Array.from(inPage, (style) => frameDocument.importNode(style, true)),
+  );
+  const { CSSStyleSheet } = frameDocument.defaultView as Window & typeof globalThis;
   const linked = document.querySelectorAll<HTMLLinkElement>('link[rel="stylesheet"]');
-  page.adoptedStyleSheets = Array.from(linked, ({ sheet }) => {
-    const own = new CSSStyleSheet();
-    own.replaceSync(Array.from(sheet?.cssRules ?? [], ({ cssText }) => cssText).join('\n'));
-    return own;
+  frameDocument.adoptedStyleSheets = Array.from(linked, ({ sheet }) => {
+    const copy = new CSSStyleSheet();
+    copy.replaceSync(Array.from(sheet?.cssRules ?? [], ({ cssText }) => cssText).join('\n'));
+    return copy;
   });
 }
 
 /** Hidden tabs get no animation frames, so waiting for one times out. */
-const UNSEEN = 100;
+const FRAME_TIMEOUT_MS = 100;
 
 /** Waits until a change is fully drawn, which takes two frames. */
-async function settled(): Promise<void> {
+async function waitUntilDrawn(): Promise<void> {
   for (let frames = 0; frames < 2; frames++)
     await new Promise((resolve) => {
       requestAnimationFrame(resolve);
-      setTimeout(resolve, UNSEEN);
+      setTimeout(resolve, FRAME_TIMEOUT_MS);
     });
   await new Promise((resolve) => {
     setTimeout(resolve);

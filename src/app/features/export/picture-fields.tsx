@@ -1,110 +1,111 @@
 import { Copy, Download } from 'lucide-react';
 import { useState } from 'react';
-import { LANGUAGES, type Language } from '../../../i18n/languages.js';
-import { pictureWords } from '../../../i18n/catalogs/picture.js';
+import { LANGUAGE_NAMES, type Language } from '../../../i18n/languages.js';
+import { exportWords } from '../../../i18n/catalogs/picture.js';
 import type { Theme } from '../../store/preferences.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { Choice } from './choice.js';
-import { ClipFields } from './clip-fields.js';
-import { SUBJECTS, type Subject } from './composition.js';
-import type { Wanted } from './offscreen-page.js';
-import { nameOf, save, takePicture } from './take.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { SelectField } from './choice.js';
+import { ClipExportForm } from './clip-fields.js';
+import { PICTURE_VIEWS, type PictureView } from './composition.js';
+import type { PictureOptions } from './offscreen-page.js';
+import { exportFileName, downloadFile, renderPictureFile } from './take.js';
 
 /**
  * Exports a picture of the current moment with the user's note, as a file or to the clipboard. Also contains the clip
  * form.
  */
-export function PictureFields({ says }: { readonly says: string }) {
-  const words = useWordsOf(pictureWords);
+export function PictureExportForm({ note }: { readonly note: string }) {
+  const words = useCatalogWords(exportWords);
   const { raftarium } = useApp();
-  const [wanted, setWanted] = useWanted();
-  const [said, setSaid] = useState('');
-  const [filming, setFilming] = useState(false);
+  const [options, setOptions] = usePictureOptions();
+  const [status, setStatus] = useState('');
+  const [isClipFormOpen, setClipFormOpen] = useState(false);
 
-  async function take(as: 'svg' | 'png'): Promise<void> {
-    const name = nameOf(wanted, raftarium.playhead().time, as);
-    save(await takePicture(raftarium, { ...wanted, says }, as), name);
-    setSaid(words.saved(name));
+  async function savePicture(format: 'svg' | 'png'): Promise<void> {
+    const name = exportFileName(options, raftarium.playhead().time, format);
+    downloadFile(await renderPictureFile(raftarium, { ...options, note }, format), name);
+    setStatus(words.saved(name));
   }
 
   async function copy(): Promise<void> {
     // Some browsers allow clipboard access only during the click, so they get a promise.
-    const picture = takePicture(raftarium, { ...wanted, says }, 'png');
+    const picture = renderPictureFile(raftarium, { ...options, note }, 'png');
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture })]);
-    setSaid(words.copied);
+    setStatus(words.copied);
   }
 
-  const trying = (act: () => Promise<void>) => () => void act().catch(() => setSaid(words.failed));
+  const reportingFailure = (action: () => Promise<void>) => () =>
+    void action().catch(() => setStatus(words.failed));
   return (
     <>
       <section>
         <h3>{words.title}</h3>
         <div className="row">
-          <Choices wanted={wanted} onChange={setWanted} />
+          <PictureOptionFields options={options} onChange={setOptions} />
         </div>
         <div className="row">
-          <button type="button" onClick={trying(() => take('png'))}>
+          <button type="button" onClick={reportingFailure(() => savePicture('png'))}>
             <Download size={16} /> {words.png}
           </button>
-          <button type="button" onClick={trying(() => take('svg'))}>
+          <button type="button" onClick={reportingFailure(() => savePicture('svg'))}>
             <Download size={16} /> {words.svg}
           </button>
           {'ClipboardItem' in window && (
-            <button type="button" onClick={trying(copy)}>
+            <button type="button" onClick={reportingFailure(copy)}>
               <Copy size={16} /> {words.copy}
             </button>
           )}
         </div>
         <p className="note" role="status">
-          {said || words.note}
+          {status || words.note}
         </p>
       </section>
-      <details onToggle={({ currentTarget }) => setFilming(currentTarget.open)}>
+      <details onToggle={({ currentTarget }) => setClipFormOpen(currentTarget.open)}>
         <summary>{words.clip.title}</summary>
-        {filming && <ClipFields wanted={wanted} />}
+        {isClipFormOpen && <ClipExportForm options={options} />}
       </details>
     </>
   );
 }
 
 /** The defaults match the page. */
-function useWanted(): readonly [Wanted, (wanted: Wanted) => void] {
-  const { theme, language } = useSlice((state) => state.preferences);
-  const [chosen, choose] = useState<Partial<Wanted>>({});
-  return [{ subject: 'all', theme, language, ...chosen }, choose];
+function usePictureOptions(): readonly [PictureOptions, (options: PictureOptions) => void] {
+  const { theme, language } = useAppState((state) => state.preferences);
+  const [overrides, setOverrides] = useState<Partial<PictureOptions>>({});
+  return [{ subject: 'all', theme, language, ...overrides }, setOverrides];
 }
 
-function Choices({
-  wanted,
+function PictureOptionFields({
+  options,
   onChange,
 }: {
-  readonly wanted: Wanted;
-  readonly onChange: (wanted: Wanted) => void;
+  readonly options: PictureOptions;
+  readonly onChange: (options: PictureOptions) => void;
 }) {
-  const words = useWordsOf(pictureWords);
-  const { themes, language } = useMessages().top;
+  const words = useCatalogWords(exportWords);
+  const { themes, language } = useWords().top;
   return (
     <>
-      <Choice
+      <SelectField
         label={words.subject}
-        value={wanted.subject}
-        options={SUBJECTS.map((one) => [one, words.subjects[one]])}
-        onChange={(subject: Subject) => onChange({ ...wanted, subject })}
+        value={options.subject}
+        options={PICTURE_VIEWS.map((one) => [one, words.subjects[one]])}
+        onChange={(subject: PictureView) => onChange({ ...options, subject })}
       />
-      <Choice
+      <SelectField
         label={themes.title}
-        value={wanted.theme}
+        value={options.theme}
         options={[
           ['light', themes.light],
           ['dark', themes.dark],
         ]}
-        onChange={(theme: Theme) => onChange({ ...wanted, theme })}
+        onChange={(theme: Theme) => onChange({ ...options, theme })}
       />
-      <Choice
+      <SelectField
         label={language}
-        value={wanted.language}
-        options={Object.entries(LANGUAGES) as [Language, string][]}
-        onChange={(one: Language) => onChange({ ...wanted, language: one })}
+        value={options.language}
+        options={Object.entries(LANGUAGE_NAMES) as [Language, string][]}
+        onChange={(one: Language) => onChange({ ...options, language: one })}
       />
     </>
   );

@@ -1,83 +1,83 @@
 import type { Raftarium } from '../../store/store.js';
-import type { Begin } from './encoder.js';
-import { openStudio, type Wanted } from './offscreen-page.js';
+import type { ClipEncoderFactory } from './encoder.js';
+import { openOffscreenPage, type PictureOptions } from './offscreen-page.js';
 
 /** For each format: frames per second, width in px, file extension, and its encoder, which is loaded on demand. */
-export const FORMATS = {
+export const CLIP_FORMATS = {
   // GIF delays are in hundredths of a second, and some programs slow down anything above 20 frames per second.
   gif: {
     rate: 20,
     width: 960,
     ending: 'gif',
-    load: async () => (await import('./gif.js')).beginGif,
+    load: async () => (await import('./gif.js')).createGifEncoder,
   },
   video: {
     rate: 30,
     width: 1280,
     ending: 'mp4',
-    load: async () => (await import('./video.js')).beginVideo,
+    load: async () => (await import('./video.js')).createVideoEncoder,
   },
 } satisfies Record<
   string,
-  { rate: number; width: number; ending: string; load: () => Promise<Begin> }
+  { rate: number; width: number; ending: string; load: () => Promise<ClipEncoderFactory> }
 >;
 
-export type Kind = keyof typeof FORMATS;
+export type ClipFormat = keyof typeof CLIP_FORMATS;
 
-export interface Making {
+export interface ClipRecordingControl {
   readonly signal: AbortSignal;
   /** Called with the finished fraction, from 0 to 1. */
-  readonly onProgress?: (share: number) => void;
+  readonly onProgress?: (fraction: number) => void;
 }
 
 /** Records the run frame by frame, each at its exact time. If it is aborted, it throws the signal's reason. */
-export async function film(
+export async function recordClip(
   raftarium: Raftarium,
-  wanted: Wanted,
+  options: PictureOptions,
   times: readonly number[],
-  kind: Kind,
-  { signal, onProgress }: Making,
+  format: ClipFormat,
+  { signal, onProgress }: ClipRecordingControl,
 ): Promise<Blob> {
-  const { width, rate, load } = FORMATS[kind];
-  const begin = await load();
-  const studio = await openStudio(raftarium, wanted);
+  const { width, rate, load } = CLIP_FORMATS[format];
+  const createEncoder = await load();
+  const page = await openOffscreenPage(raftarium, options);
   try {
-    const { canvas, draw } = studio.canvas(width);
-    const show = async (time: number) => {
+    const { createCanvas, draw } = page.createCanvas(width);
+    const drawFrame = async (time: number) => {
       signal.throwIfAborted();
-      draw(await studio.at(time));
+      draw(await page.captureAt(time));
     };
-    const encoder = await begin(canvas, rate, (share) =>
-      show(times[Math.round(share * (times.length - 1))] ?? 0),
+    const encoder = await createEncoder(createCanvas, rate, (fraction) =>
+      drawFrame(times[Math.round(fraction * (times.length - 1))] ?? 0),
     );
     for (const [i, time] of times.entries()) {
-      await show(time);
-      await encoder.add(canvas);
+      await drawFrame(time);
+      await encoder.add(createCanvas);
       onProgress?.((i + 1) / times.length);
     }
     return await encoder.finish();
   } finally {
-    studio.close();
+    page.close();
   }
 }
 
-const PLACES = 12;
+const SAMPLE_COUNT = 12;
 
 /** Extrapolates from the encoded size of a few evenly spaced pairs of frames. */
-export async function weigh(
+export async function estimateClipBytes(
   raftarium: Raftarium,
-  wanted: Wanted,
+  options: PictureOptions,
   times: readonly number[],
-  kind: Kind,
+  format: ClipFormat,
   signal: AbortSignal,
 ): Promise<number> {
-  const size = async (part: readonly number[]) =>
-    (await film(raftarium, wanted, part, kind, { signal })).size;
-  const places = Array.from({ length: PLACES }, (_, i) =>
-    Math.floor((i / PLACES) * (times.length - 1)),
+  const bytesOf = async (part: readonly number[]) =>
+    (await recordClip(raftarium, options, part, format, { signal })).size;
+  const sampleIndexes = Array.from({ length: SAMPLE_COUNT }, (_, i) =>
+    Math.floor((i / SAMPLE_COUNT) * (times.length - 1)),
   );
-  const alone = await size(places.map((i) => times[i] ?? 0));
-  const inPairs = await size(places.flatMap((i) => times.slice(i, i + 2)));
-  const first = await size(times.slice(0, 1));
-  return first + ((inPairs - alone) / PLACES) * (times.length - 1);
+  const singlesBytes = await bytesOf(sampleIndexes.map((i) => times[i] ?? 0));
+  const pairsBytes = await bytesOf(sampleIndexes.flatMap((i) => times.slice(i, i + 2)));
+  const firstFrameBytes = await bytesOf(times.slice(0, 1));
+  return firstFrameBytes + ((pairsBytes - singlesBytes) / SAMPLE_COUNT) * (times.length - 1);
 }

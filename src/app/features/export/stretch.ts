@@ -1,21 +1,28 @@
 /** A time range of the run in ms, and its speed in simulated ms per ms of the clip. */
-export interface Stretch {
+export interface ClipRange {
   readonly from: number;
   readonly to: number;
   readonly speed: number;
 }
 
 /** The simulated time of each frame, in ms. */
-export function timesOf({ from, to, speed }: Stretch, rate: number): readonly number[] {
-  const step = (1000 / rate) * speed;
+export function clipFrameTimes(
+  { from, to, speed }: ClipRange,
+  framesPerSecond: number,
+): readonly number[] {
+  const step = (1000 / framesPerSecond) * speed;
   return Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, i) => from + i * step);
 }
 
-const AROUND = 10_000;
+const DEFAULT_CLIP_MS = 10_000;
 
 /** The default range of a clip at a given speed. `end` is the end of the run. All times are in ms. */
-export function around(time: number, end: number, speed: number): readonly [number, number] {
-  const length = AROUND * speed;
+export function clipRangeAround(
+  time: number,
+  end: number,
+  speed: number,
+): readonly [number, number] {
+  const length = DEFAULT_CLIP_MS * speed;
   const from = Math.max(0, Math.min(time - length / 2, end - length));
   return [Math.round(from), Math.round(Math.min(end, from + length))];
 }

@@ -1,24 +1,26 @@
 import type { Raftarium } from '../../store/store.js';
-import { openStudio, SIZE, type Wanted } from './offscreen-page.js';
-import { toSvg } from './svg.js';
+import { openOffscreenPage, PICTURE_SIZE_PX, type PictureOptions } from './offscreen-page.js';
+import { formatSvg } from './svg.js';
 
 /** The run at its playhead as an SVG or PNG file, with the size of a projector. */
-export async function takePicture(
+export async function renderPictureFile(
   raftarium: Raftarium,
-  wanted: Wanted,
-  as: 'svg' | 'png',
+  options: PictureOptions,
+  format: 'svg' | 'png',
 ): Promise<Blob> {
-  const studio = await openStudio(raftarium, wanted);
+  const page = await openOffscreenPage(raftarium, options);
   try {
-    const marks = await studio.at(raftarium.playhead().time);
-    if (as === 'png') {
-      const { canvas, draw } = studio.canvas(SIZE.width);
-      draw(marks);
-      return await toPng(canvas);
+    const drawables = await page.captureAt(raftarium.playhead().time);
+    if (format === 'png') {
+      const { createCanvas, draw } = page.createCanvas(PICTURE_SIZE_PX.width);
+      draw(drawables);
+      return await toPng(createCanvas);
     }
-    return new Blob([toSvg(marks, { ...SIZE, title: document.title })], { type: 'image/svg+xml' });
+    return new Blob([formatSvg(drawables, { ...PICTURE_SIZE_PX, title: document.title })], {
+      type: 'image/svg+xml',
+    });
   } finally {
-    studio.close();
+    page.close();
   }
 }
 
@@ -29,11 +31,15 @@ function toPng(canvas: HTMLCanvasElement): Promise<Blob> {
 }
 
 /** A file name with the view and the start time in ms. */
-export function nameOf({ subject }: Wanted, time: number, ending: string): string {
-  return `raftarium-${subject}-${Math.floor(time)}.${ending}`;
+export function exportFileName(
+  { subject }: PictureOptions,
+  time: number,
+  extension: string,
+): string {
+  return `raftarium-${subject}-${Math.floor(time)}.${extension}`;
 }
 
-export function save(file: Blob, name: string): void {
+export function downloadFile(file: Blob, name: string): void {
   const anchor = document.createElement('a');
   anchor.href = URL.createObjectURL(file);
   anchor.download = name;

@@ -6,10 +6,10 @@ import {
   Output,
   Quality,
 } from 'mediabunny';
-import type { Begin } from './encoder.js';
+import type { ClipEncoderFactory } from './encoder.js';
 
 /** A clip for slides and players: H.264 if the browser can encode it, because everything plays that. */
-export const beginVideo: Begin = async (canvas, rate) => {
+export const createVideoEncoder: ClipEncoderFactory = async (canvas, framesPerSecond) => {
   const { width, height } = canvas;
   // WebKit on Linux only initialises its encoders when asked about playback, and crashes without that.
   document.createElement('video').canPlayType('video/mp4');
@@ -21,11 +21,11 @@ export const beginVideo: Begin = async (canvas, rate) => {
   const target = new BufferTarget();
   const output = new Output({ format: new Mp4OutputFormat(), target });
   const source = new CanvasSource(canvas, { codec, quality: new Quality('high') });
-  output.addVideoTrack(source, { frameRate: rate });
+  output.addVideoTrack(source, { frameRate: framesPerSecond });
   await output.start();
-  let added = 0;
+  let frameCount = 0;
   return {
-    add: () => source.add(added++ / rate, 1 / rate),
+    add: () => source.add(frameCount++ / framesPerSecond, 1 / framesPerSecond),
     async finish() {
       await output.finalize();
       return new Blob([target.buffer ?? new ArrayBuffer()], { type: 'video/mp4' });

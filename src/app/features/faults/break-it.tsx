@@ -1,103 +1,112 @@
 import type { ReactNode } from 'react';
-import type { Command } from '../../../core/simulation/command.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Raftarium } from '../../store/store.js';
-import { takeCutter, takeInHand, takePartition } from './tools.js';
+import { startCutTool, startManualMode, startPartitionTool } from './tools.js';
 import { useFaultWords } from './words.js';
 
-const STRENGTHS = { off: 0, light: 0.1, rough: 0.4, storm: 1 } as const;
-type Strength = keyof typeof STRENGTHS;
+const RANDOM_FAULT_STRENGTHS = { off: 0, light: 0.1, rough: 0.4, storm: 1 } as const;
+type StrengthName = keyof typeof RANDOM_FAULT_STRENGTHS;
 
-function strengthOf(strength: number): Strength {
+function nameOfStrength(strength: number): StrengthName {
   if (strength === 0) return 'off';
   return strength <= 0.2 ? 'light' : strength <= 0.7 ? 'rough' : 'storm';
 }
 
 /** Controls for cutting links, moving timers, random faults, and choosing each event manually. */
-export function BreakItFields() {
+export function FaultControls() {
   return (
     <div className="break-it">
-      <Links />
-      <Timers />
-      <Weather />
-      <Hand />
+      <LinkControls />
+      <TimerControls />
+      <RandomFaultControls />
+      <ManualModeControls />
     </div>
   );
 }
 
-function Links() {
+function LinkControls() {
   const words = useFaultWords().breakIt;
-  const single = useSlice((state) => state.moment.world.servers.length < 2);
-  const whole = useSlice((state) => state.moment.world.cuts.length === 0);
-  const noLinks = single ? words.noLinks : null;
+  const hasOneNode = useAppState((state) => state.moment.world.servers.length < 2);
+  const hasNoCuts = useAppState((state) => state.moment.world.cuts.length === 0);
+  const noLinksReason = hasOneNode ? words.noLinks : null;
   return (
-    <Part title={words.links}>
-      <Button name={words.cut} reason={noLinks} act={takeCutter} />
-      <Button
+    <Section title={words.links}>
+      <FaultButton name={words.cut} disabledReason={noLinksReason} onPress={startCutTool} />
+      <FaultButton
         name={words.partition}
-        reason={noLinks}
-        act={(raftarium) => takePartition(raftarium)}
+        disabledReason={noLinksReason}
+        onPress={(raftarium) => startPartitionTool(raftarium)}
       />
-      <Button
+      <FaultButton
         name={words.healAll}
-        reason={whole ? words.nothingCut : null}
-        act={doing({ do: 'heal-all' })}
+        disabledReason={hasNoCuts ? words.nothingCut : null}
+        onPress={dispatching({ do: 'heal-all' })}
       />
-    </Part>
+    </Section>
   );
 }
 
-function Timers() {
+function TimerControls() {
   const words = useFaultWords().breakIt;
-  const none = useSlice(({ moment: { world } }) =>
+  const hasNoTimers = useAppState(({ moment: { world } }) =>
     world.servers.every(({ status, node }) => status !== 'up' || node.electionTimer === null),
   );
-  const reason = none ? words.noTimers : null;
+  const reason = hasNoTimers ? words.noTimers : null;
   return (
-    <Part title={words.timers}>
-      <Button name={words.meet} note={words.meetNote} reason={reason} act={doing({ do: 'meet' })} />
-      <Button
+    <Section title={words.timers}>
+      <FaultButton
+        name={words.meet}
+        note={words.meetNote}
+        disabledReason={reason}
+        onPress={dispatching({ do: 'meet' })}
+      />
+      <FaultButton
         name={words.spread}
         note={words.spreadNote}
-        reason={reason}
-        act={doing({ do: 'spread' })}
+        disabledReason={reason}
+        onPress={dispatching({ do: 'spread' })}
       />
-    </Part>
+    </Section>
   );
 }
 
-function Weather() {
+function RandomFaultControls() {
   const words = useFaultWords().breakIt;
   const { raftarium } = useApp();
-  const now = useSlice(({ moment }) => strengthOf(moment.world.weather?.strength ?? 0));
+  const currentStrength = useAppState(({ moment }) =>
+    nameOfStrength(moment.world.weather?.strength ?? 0),
+  );
   return (
-    <Part title={words.weather} note={words.weatherNote}>
-      <div className="switch" role="group" aria-label={words.weather}>
-        {(Object.keys(STRENGTHS) as Strength[]).map((name) => (
+    <Section title={words.randomFaults} note={words.randomFaultsNote}>
+      <div className="switch" role="group" aria-label={words.randomFaults}>
+        {(Object.keys(RANDOM_FAULT_STRENGTHS) as StrengthName[]).map((name) => (
           <button
             key={name}
             type="button"
-            aria-pressed={now === name}
-            onClick={() => raftarium.dispatch({ do: 'weather', strength: STRENGTHS[name] })}
+            aria-pressed={currentStrength === name}
+            onClick={() =>
+              raftarium.dispatch({ do: 'weather', strength: RANDOM_FAULT_STRENGTHS[name] })
+            }
           >
             {words.strengths[name]}
           </button>
         ))}
       </div>
-    </Part>
+    </Section>
   );
 }
 
-function Hand() {
+function ManualModeControls() {
   const words = useFaultWords().breakIt;
   return (
-    <Part title={words.hand} note={words.handNote}>
-      <Button name={words.choose} act={takeInHand} />
-    </Part>
+    <Section title={words.hand} note={words.handNote}>
+      <FaultButton name={words.choose} onPress={startManualMode} />
+    </Section>
   );
 }
 
-function Part({
+function Section({
   title,
   note,
   children,
@@ -115,27 +124,28 @@ function Part({
   );
 }
 
-const doing = (command: Command) => (raftarium: Raftarium) => raftarium.dispatch(command);
+const dispatching = (command: SimulationCommand) => (raftarium: Raftarium) =>
+  raftarium.dispatch(command);
 
 /** A disabled button gives the reason in its title. */
-function Button({
+function FaultButton({
   name,
   note,
-  reason = null,
-  act,
+  disabledReason = null,
+  onPress,
 }: {
   readonly name: string;
   readonly note?: string;
-  readonly reason?: string | null;
-  readonly act: (raftarium: Raftarium) => void;
+  readonly disabledReason?: string | null;
+  readonly onPress: (raftarium: Raftarium) => void;
 }) {
   const { raftarium } = useApp();
   return (
     <button
       type="button"
-      disabled={reason !== null}
-      title={reason ?? note}
-      onClick={() => act(raftarium)}
+      disabled={disabledReason !== null}
+      title={disabledReason ?? note}
+      onClick={() => onPress(raftarium)}
     >
       {name}
     </button>

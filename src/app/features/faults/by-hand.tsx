@@ -1,22 +1,22 @@
-import { choicesOf, type TimerChoice } from '../../../core/simulation/choices.js';
+import { listNextEventChoices, type TimerChoice } from '../../../core/simulation/choices.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
-import { wordOf } from '../../diagrams/stage/message-verbs.js';
-import { endsOf, labelOf } from '../../diagrams/stage/message-words.js';
-import { msLeft } from '../../diagrams/stage/timers.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { messageVerbPhrase } from '../../diagrams/stage/message-verbs.js';
+import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-words.js';
+import { remainingTimerMs } from '../../diagrams/stage/timers.js';
 import { useFaultWords } from './words.js';
 
 /** Lists the messages and timers that could come next, so that the user can pick the next event. */
-export function HandPanel() {
+export function ManualModePanel() {
   const words = useFaultWords().hand;
   const { raftarium } = useApp();
-  const world = useSlice((state) => state.moment.world);
-  const { messages, timers } = choicesOf(world);
+  const world = useAppState((state) => state.moment.world);
+  const { messages, timers } = listNextEventChoices(world);
   return (
     <section className="hand-panel" aria-label={words.title}>
       <header>
         <h2>{words.title}</h2>
-        <button type="button" onClick={() => raftarium.hold(null)}>
+        <button type="button" onClick={() => raftarium.setTool(null)}>
           {words.leave}
         </button>
       </header>
@@ -25,14 +25,14 @@ export function HandPanel() {
       {messages.length === 0 && <p className="note">{words.noMessages}</p>}
       <ul>
         {messages.map((exchange) => (
-          <MessageChoice key={exchange.id} exchange={exchange} />
+          <MessageItem key={exchange.id} exchange={exchange} />
         ))}
       </ul>
       <h3>{words.timers}</h3>
       {timers.length === 0 && <p className="note">{words.noTimers}</p>}
       <ul>
         {timers.map((choice) => (
-          <TimerLine
+          <TimerItem
             key={`${choice.node} ${choice.kind}`}
             choice={choice}
             now={raftarium.playhead().time}
@@ -43,30 +43,31 @@ export function HandPanel() {
   );
 }
 
-function MessageChoice({ exchange }: { readonly exchange: Exchange }) {
+function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const words = useFaultWords().hand;
-  const page = useMessages();
+  const pageWords = useWords();
   const { raftarium } = useApp();
-  const [from, to] = endsOf(exchange);
-  const what = `${from} → ${to}, ${wordOf(exchange, page)}`;
+  const [from, to] = senderAndReceiver(exchange);
+  const description = `${from} → ${to}, ${messageVerbPhrase(exchange, pageWords)}`;
   return (
     <li>
       <span>
         <b>
           {from} → {to}
         </b>{' '}
-        {wordOf(exchange, page)} <small>{labelOf(exchange, page).meaning}</small>
+        {messageVerbPhrase(exchange, pageWords)}{' '}
+        <small>{messageLabelOf(exchange, pageWords).meaning}</small>
       </span>
       <button
         type="button"
-        aria-label={words.deliverThis(what)}
+        aria-label={words.deliverThis(description)}
         onClick={() => raftarium.dispatch({ do: 'deliver', exchange: exchange.id })}
       >
         {words.deliver}
       </button>
       <button
         type="button"
-        aria-label={words.dropThis(what)}
+        aria-label={words.dropThis(description)}
         onClick={() => raftarium.dispatch({ do: 'drop', exchange: exchange.id })}
       >
         {words.drop}
@@ -75,14 +76,14 @@ function MessageChoice({ exchange }: { readonly exchange: Exchange }) {
   );
 }
 
-function TimerLine({ choice, now }: { readonly choice: TimerChoice; readonly now: number }) {
+function TimerItem({ choice, now }: { readonly choice: TimerChoice; readonly now: number }) {
   const words = useFaultWords().hand;
   const { raftarium } = useApp();
   const kind = words.kinds[choice.kind];
   return (
     <li>
       <span>
-        <b>{choice.node}</b> {kind} <small>{words.left(msLeft(choice.timer, now))}</small>
+        <b>{choice.node}</b> {kind} <small>{words.left(remainingTimerMs(choice.timer, now))}</small>
       </span>
       <button
         type="button"

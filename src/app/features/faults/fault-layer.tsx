@@ -1,20 +1,20 @@
 import { Fragment, useLayoutEffect } from 'react';
-import { choicesOf } from '../../../core/simulation/choices.js';
-import { groupsOf } from '../../../core/simulation/groups.js';
-import { serverOf, type World } from '../../../core/simulation/world.js';
-import { useSlice } from '../../ui/app-context.js';
-import type { Box, Geometry, Spot } from '../../diagrams/stage/geometry.js';
-import { WallsToBe } from './chosen-groups.js';
-import { labelsOf, LinkLabels } from './link-labels.js';
-import { PressableLinks } from './links.js';
-import { Still } from './frozen-mark.js';
-import { boxesAlong, WallLines } from './wall-line.js';
-import { useWalls } from './use-walls.js';
+import { listNextEventChoices } from '../../../core/simulation/choices.js';
+import { findPartitionGroups } from '../../../core/simulation/groups.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
+import { useAppState } from '../../ui/app-context.js';
+import type { Box, StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
+import { PartitionPreviewWalls } from './chosen-groups.js';
+import { layOutLinkQualityLabels, LinkQualityLabels } from './link-labels.js';
+import { ClickableNetworkLinks } from './links.js';
+import { FrozenNodeMark } from './frozen-mark.js';
+import { boxesCoveringWalls, PartitionWallLines } from './wall-line.js';
+import { usePartitionWalls } from './use-walls.js';
 import { useFaultWords } from './words.js';
 
 interface Props {
   readonly world: World;
-  readonly geometry: Geometry;
+  readonly geometry: StageGeometry;
 }
 
 interface LayerProps extends Props {
@@ -23,38 +23,46 @@ interface LayerProps extends Props {
 }
 
 /** Links, faults and the targets of the current tool, drawn under the nodes. */
-export function FaultLayer({ world, geometry, onTaken }: LayerProps) {
-  const tool = useSlice((state) => state.tool);
-  const groups = groupsOf(world);
-  const walls = useWalls(groups, geometry);
+export function StageFaultLayer({ world, geometry, onTaken }: LayerProps) {
+  const tool = useAppState((state) => state.tool);
+  const groups = findPartitionGroups(world);
+  const walls = usePartitionWalls(groups, geometry);
   const words = useFaultWords();
-  const labels = labelsOf(world, geometry, words);
-  const taken = JSON.stringify(labels.map(({ box }) => box));
+  const labels = layOutLinkQualityLabels(world, geometry, words);
+  const labelBoxesJson = JSON.stringify(labels.map(({ box }) => box));
   useLayoutEffect(
-    () => onTaken([...boxesAlong(walls), ...(JSON.parse(taken) as Box[])]),
-    [walls, taken, onTaken],
+    () => onTaken([...boxesCoveringWalls(walls), ...(JSON.parse(labelBoxesJson) as Box[])]),
+    [walls, labelBoxesJson, onTaken],
   );
-  const isParted = (a: string, b: string) =>
+  const inDifferentGroups = (a: string, b: string) =>
     !groups.some((group) => group.includes(a) && group.includes(b));
   return (
     <>
-      {tool?.name === 'by-hand' && <Offered geometry={geometry} />}
-      <PressableLinks world={world} geometry={geometry} isParted={isParted} />
-      <LinkLabels labels={labels} />
-      <WallLines walls={walls} />
-      {tool?.name === 'partition' && <WallsToBe groups={tool.groups} geometry={geometry} />}
+      {tool?.name === 'by-hand' && <TimerTargets geometry={geometry} />}
+      <ClickableNetworkLinks
+        world={world}
+        geometry={geometry}
+        inDifferentGroups={inDifferentGroups}
+      />
+      <LinkQualityLabels labels={labels} />
+      <PartitionWallLines walls={walls} />
+      {tool?.name === 'partition' && (
+        <PartitionPreviewWalls groups={tool.groups} geometry={geometry} />
+      )}
     </>
   );
 }
 
 /** Marks frozen nodes and changed clock rates. Drawn over the nodes and over the halo of the selected one. */
-export function OddRings({ world, geometry }: Props) {
+export function FrozenAndClockRateMarks({ world, geometry }: Props) {
   return geometry.spots.map((spot) => {
-    const server = serverOf(world, spot.id);
+    const server = findServer(world, spot.id);
     const rate = world.oddities.clocks[spot.id];
     return (
       <Fragment key={spot.id}>
-        {server?.status === 'paused' && <Still server={server} spot={spot} geometry={geometry} />}
+        {server?.status === 'paused' && (
+          <FrozenNodeMark server={server} spot={spot} geometry={geometry} />
+        )}
         {rate !== undefined && <ClockRate rate={rate} spot={spot} geometry={geometry} />}
       </Fragment>
     );
@@ -66,7 +74,7 @@ function ClockRate({
   rate,
   spot,
   geometry: { ring, em },
-}: Pick<Props, 'geometry'> & { readonly rate: number; readonly spot: Spot }) {
+}: Pick<Props, 'geometry'> & { readonly rate: number; readonly spot: NodePlacement }) {
   const words = useFaultWords();
   return (
     <g className="clock-rate" transform={`translate(${spot.x},${spot.y + ring})`}>
@@ -78,9 +86,9 @@ function ClockRate({
 }
 
 /** Marks the nodes whose timer the user can fire in manual mode. */
-function Offered({ geometry }: Pick<Props, 'geometry'>) {
-  const world = useSlice((state) => state.moment.world);
-  const nodes = new Set(choicesOf(world).timers.map(({ node }) => node));
+function TimerTargets({ geometry }: Pick<Props, 'geometry'>) {
+  const world = useAppState((state) => state.moment.world);
+  const nodes = new Set(listNextEventChoices(world).timers.map(({ node }) => node));
   return geometry.spots
     .filter(({ id }) => nodes.has(id))
     .map(({ id, x, y }) => (
@@ -89,7 +97,7 @@ function Offered({ geometry }: Pick<Props, 'geometry'>) {
         className="offered-node"
         cx={x}
         cy={y}
-        r={geometry.reach + 0.5 * geometry.em}
+        r={geometry.outerRadius + 0.5 * geometry.em}
       />
     ));
 }

@@ -1,24 +1,30 @@
 import type { Server } from '../../../core/server/server.js';
-import type { Geometry, Spot } from '../../diagrams/stage/geometry.js';
-import { beadSize, beadsOn } from '../../diagrams/stage/timers.js';
+import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
+import { heartbeatBeadRadius, heartbeatBeadPositions } from '../../diagrams/stage/timers.js';
 
 /** The stopped countdown and the pause sign of a frozen process. */
-export function Still({
+export function FrozenNodeMark({
   server,
   spot,
   geometry: { ring, ringWidth, em },
 }: {
   readonly server: Server;
-  readonly spot: Spot;
-  readonly geometry: Geometry;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
 }) {
   return (
     <g className="still-ring" transform={`translate(${spot.x},${spot.y})`} aria-hidden="true">
       {server.node.leadership === null ? (
         <circle className="track" r={ring} strokeWidth={ringWidth} />
       ) : (
-        beadsOn(ring).map(({ x, y }) => (
-          <circle key={`${x},${y}`} className="bead" cx={x} cy={y} r={beadSize(ringWidth)} />
+        heartbeatBeadPositions(ring).map(({ x, y }) => (
+          <circle
+            key={`${x},${y}`}
+            className="bead"
+            cx={x}
+            cy={y}
+            r={heartbeatBeadRadius(ringWidth)}
+          />
         ))
       )}
       <path

@@ -1,11 +1,22 @@
-import { fetched } from '../../ui/lazy-component.js';
-import { Links } from '../../diagrams/stage/links.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
+import { StaticNetworkLinks } from '../../diagrams/stage/links.js';
 
 export const loadFaults = () => import('./index.js');
 
-export const FaultLayer = fetched(async () => (await loadFaults()).FaultLayer, Links);
-export const OddRings = fetched(async () => (await loadFaults()).OddRings, null);
-export const GroupNumbers = fetched(async () => (await loadFaults()).GroupNumbers, null);
-export const LinkInspector = fetched(async () => (await loadFaults()).LinkInspector);
-export const HandPanel = fetched(async () => (await loadFaults()).HandPanel);
-export const ToolCard = fetched(async () => (await loadFaults()).ToolCard);
+export const StageFaultLayer = lazyComponent(
+  async () => (await loadFaults()).StageFaultLayer,
+  StaticNetworkLinks,
+);
+export const FrozenAndClockRateMarks = lazyComponent(
+  async () => (await loadFaults()).FrozenAndClockRateMarks,
+  null,
+);
+export const PartitionGroupNumbers = lazyComponent(
+  async () => (await loadFaults()).PartitionGroupNumbers,
+  null,
+);
+export const LinkInspector = lazyComponent(async () => (await loadFaults()).LinkInspector);
+export const ManualModePanel = lazyComponent(async () => (await loadFaults()).ManualModePanel);
+export const FaultToolInstructions = lazyComponent(
+  async () => (await loadFaults()).FaultToolInstructions,
+);

@@ -1,40 +1,46 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { linkName, type LinkQuality } from '../../../core/simulation/world.js';
-import { ActButtons } from '../actions/act-buttons.js';
-import { useApp, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
-import { QualityFields } from '../settings/quality-fields.js';
+import { ActionButtons } from '../actions/act-buttons.js';
+import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { LatencyAndLossFields } from '../settings/quality-fields.js';
 import { useFaultWords } from './words.js';
 import '../inspector/inspector.css';
 
-interface Ends {
+interface LinkEnds {
   readonly from: NodeId;
   readonly to: NodeId;
 }
 
 /** Shows whether a link carries messages in each direction, and its own latency and loss. */
-export function LinkInspector({ from, to }: Ends) {
+export function LinkInspector({ from, to }: LinkEnds) {
   const { link: words, gone } = useFaultWords();
-  const watched = useWatched();
-  const there = useIsCut(from, to);
-  const back = useIsCut(to, from);
-  const known = useSlice(({ moment: { world } }) =>
+  const isLive = useIsLive();
+  const isCutForward = useIsCut(from, to);
+  const isCutBackward = useIsCut(to, from);
+  const nodesExist = useAppState(({ moment: { world } }) =>
     [from, to].every((id) => world.servers.some((server) => server.id === id)),
   );
-  if (!known) return <p className="empty">{gone}</p>;
-  const oneWay = there ? words.oneWay(from, to) : words.oneWay(to, from);
+  if (!nodesExist) return <p className="empty">{gone}</p>;
+  const oneWay = isCutForward ? words.oneWay(from, to) : words.oneWay(to, from);
   return (
     <>
       <header className="inspector-head">
         <h2>{words.title(from, to)}</h2>
         <div className="actions">
-          <ActButtons on={{ kind: 'link', from, to }} />
+          <ActionButtons selection={{ kind: 'link', from, to }} />
         </div>
       </header>
-      <p className="why">{there && back ? words.cut : there || back ? oneWay : words.open}</p>
-      {!watched && (
+      <p className="why">
+        {isCutForward && isCutBackward
+          ? words.cut
+          : isCutForward || isCutBackward
+            ? oneWay
+            : words.open}
+      </p>
+      {!isLive && (
         <>
-          <Direction from={from} to={to} />
-          <Direction from={to} to={from} />
+          <DirectionSettings from={from} to={to} />
+          <DirectionSettings from={to} to={from} />
         </>
       )}
     </>
@@ -42,19 +48,20 @@ export function LinkInspector({ from, to }: Ends) {
 }
 
 function useIsCut(from: NodeId, to: NodeId): boolean {
-  return useSlice((state) => state.moment.world.cuts.includes(linkName(from, to)));
+  return useAppState((state) => state.moment.world.cuts.includes(linkName(from, to)));
 }
 
-function Direction({ from, to }: Ends) {
+function DirectionSettings({ from, to }: LinkEnds) {
   const words = useFaultWords().link;
-  const { settings: network } = useMessages();
+  const { settings: network } = useWords();
   const { raftarium } = useApp();
   const isCut = useIsCut(from, to);
-  const settings = useSlice((state) => state.moment.world.settings);
-  const own = useSlice((state) => state.moment.world.oddities.links[linkName(from, to)]);
-  const set = (quality: LinkQuality) => raftarium.dispatch({ do: 'link', from, to, ...quality });
+  const settings = useAppState((state) => state.moment.world.settings);
+  const override = useAppState((state) => state.moment.world.oddities.links[linkName(from, to)]);
+  const setQuality = (quality: LinkQuality) =>
+    raftarium.dispatch({ do: 'link', from, to, ...quality });
   const { latency, loss } = settings;
-  const quality = { latency: own?.latency ?? latency, loss: own?.loss ?? loss };
+  const quality = { latency: override?.latency ?? latency, loss: override?.loss ?? loss };
   return (
     <section className="group" aria-label={`${from} → ${to}`}>
       <h3>
@@ -66,23 +73,23 @@ function Direction({ from, to }: Ends) {
           {isCut ? words.healOne : words.cutOne}
         </button>
       </h3>
-      {own === undefined ? (
+      {override === undefined ? (
         <p className="field">
           <span className="note">
             {words.like(network.range(...latency), Math.round(100 * loss))}
           </span>
-          <button type="button" onClick={() => set({ latency, loss })}>
+          <button type="button" onClick={() => setQuality({ latency, loss })}>
             {words.own}
           </button>
         </p>
       ) : (
         <>
-          <QualityFields
+          <LatencyAndLossFields
             quality={quality}
-            onChange={(changed) => set({ ...quality, ...changed })}
+            onChange={(changed) => setQuality({ ...quality, ...changed })}
           />
-          <button type="button" onClick={() => set({ latency: null, loss: null })}>
-            {words.usual}
+          <button type="button" onClick={() => setQuality({ latency: null, loss: null })}>
+            {words.useDefaults}
           </button>
         </>
       )}

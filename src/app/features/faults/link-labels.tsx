@@ -1,36 +1,43 @@
 import type { FaultWords } from '../../../i18n/en/faults.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
-import { textWidth } from '../../ui/text-width.js';
-import { distance, type Box, type Geometry } from '../../diagrams/stage/geometry.js';
-import { axisBetween, pointOn } from '../../diagrams/stage/lanes.js';
-import { pairsOf } from '../../diagrams/stage/links.js';
-import { qualityOf } from './link-words.js';
+import { textWidthInChars } from '../../ui/text-width.js';
+import { distanceToBox, type Box, type StageGeometry } from '../../diagrams/stage/geometry.js';
+import { linkCurveBetween, pointOnLane } from '../../diagrams/stage/lanes.js';
+import { nodePairs } from '../../diagrams/stage/links.js';
+import { describeLinkQuality } from './link-words.js';
 
 /* The label of a cut link is moved down, below the slashes. */
-const [LETTER, LINE, BELOW] = [0.52, 1.1, 1.6];
+const [CHAR_WIDTH_EM, LINE_HEIGHT_EM, CUT_OFFSET_EM] = [0.52, 1.1, 1.6];
 
 /** Labels for the links that override the network's latency or loss, each with its box. */
-export function labelsOf(world: World, geometry: Geometry, words: FaultWords): readonly Label[] {
+export function layOutLinkQualityLabels(
+  world: World,
+  geometry: StageGeometry,
+  words: FaultWords,
+): readonly Label[] {
   const { em } = geometry;
-  return pairsOf(geometry).flatMap(([a, b]) => {
-    const text = qualityOf(world, a.id, b.id, words);
+  return nodePairs(geometry).flatMap(([a, b]) => {
+    const text = describeLinkQuality(world, a.id, b.id, words);
     if (text === '') return [];
-    const { x, y } = pointOn(axisBetween(geometry, a, b), 0.5);
+    const { x, y } = pointOnLane(linkCurveBetween(geometry, a, b), 0.5);
     const isCut =
       world.cuts.includes(linkName(a.id, b.id)) && world.cuts.includes(linkName(b.id, a.id));
-    const [width, height] = [textWidth(text) * LETTER * em, LINE * em];
-    const top = y - height / 2 + (isCut ? BELOW * em : 0);
-    return [{ text, box: offDiscs({ x: x - width / 2, y: top, width, height }, geometry) }];
+    const [width, height] = [textWidthInChars(text) * CHAR_WIDTH_EM * em, LINE_HEIGHT_EM * em];
+    const top = y - height / 2 + (isCut ? CUT_OFFSET_EM * em : 0);
+    return [{ text, box: avoidNodes({ x: x - width / 2, y: top, width, height }, geometry) }];
   });
 }
 
 /** Vertical offsets to try, in order of preference. */
-const SHIFTS = [0, -1.25, 1.25, -2.5, 2.5];
+const LABEL_SHIFTS_EM = [0, -1.25, 1.25, -2.5, 2.5];
 
 /** Moves a box off the discs, for links that are short or pass behind a node. */
-function offDiscs(box: Box, { spots, disc, em }: Geometry): Box {
-  const places = SHIFTS.map((shift) => ({ ...box, y: box.y + shift * em }));
-  return places.find((place) => spots.every((spot) => distance(place, spot) >= disc)) ?? box;
+function avoidNodes(box: Box, { spots, disc, em }: StageGeometry): Box {
+  const candidates = LABEL_SHIFTS_EM.map((shift) => ({ ...box, y: box.y + shift * em }));
+  return (
+    candidates.find((candidate) => spots.every((spot) => distanceToBox(candidate, spot) >= disc)) ??
+    box
+  );
 }
 
 interface Label {
@@ -39,7 +46,7 @@ interface Label {
 }
 
 /** Drawn over the links and under the messages, which avoid them. */
-export function LinkLabels({ labels }: { readonly labels: readonly Label[] }) {
+export function LinkQualityLabels({ labels }: { readonly labels: readonly Label[] }) {
   return labels.map(({ text, box: { x, y, width, height } }) => (
     <text key={`${x} ${y}`} className="quality" x={x + width / 2} y={y + 0.78 * height}>
       {text}

@@ -2,36 +2,41 @@ import type { FaultWords } from '../../../i18n/en/faults.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 
-export function stateOf(
-  there: boolean,
-  back: boolean,
+export function describeLinkState(
+  isCutForward: boolean,
+  isCutBackward: boolean,
   a: NodeId,
   b: NodeId,
   { link: { states } }: FaultWords,
 ): string {
-  if (there && back) return states.cut;
-  if (there) return states.oneWay(a, b);
-  return back ? states.oneWay(b, a) : states.open;
+  if (isCutForward && isCutBackward) return states.cut;
+  if (isCutForward) return states.oneWay(a, b);
+  return isCutBackward ? states.oneWay(b, a) : states.open;
 }
 
 /** The link's own latency and loss in each direction; empty if it uses the network's. */
-export function qualityOf(world: World, a: NodeId, b: NodeId, words: FaultWords): string {
-  const [there, back] = [ownQuality(world, a, b, words), ownQuality(world, b, a, words)];
-  if (there === back) return there;
-  return [there && `→ ${b}: ${there}`, back && `→ ${a}: ${back}`].filter(Boolean).join(' · ');
+export function describeLinkQuality(world: World, a: NodeId, b: NodeId, words: FaultWords): string {
+  const [forward, backward] = [
+    describeDirection(world, a, b, words),
+    describeDirection(world, b, a, words),
+  ];
+  if (forward === backward) return forward;
+  return [forward && `→ ${b}: ${forward}`, backward && `→ ${a}: ${backward}`]
+    .filter(Boolean)
+    .join(' · ');
 }
 
-function ownQuality(
+function describeDirection(
   { oddities, settings }: World,
   from: NodeId,
   to: NodeId,
   { link }: FaultWords,
 ): string {
-  const own = oddities.links[linkName(from, to)];
-  if (own === undefined) return '';
-  const [min, max] = own.latency ?? settings.latency;
+  const override = oddities.links[linkName(from, to)];
+  if (override === undefined) return '';
+  const [min, max] = override.latency ?? settings.latency;
   return link.quality(
     min === max ? `${min} ms` : `${min}–${max} ms`,
-    Math.round(100 * (own.loss ?? settings.loss)),
+    Math.round(100 * (override.loss ?? settings.loss)),
   );
 }

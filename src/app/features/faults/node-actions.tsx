@@ -1,28 +1,28 @@
 import type { Server } from '../../../core/server/server.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
 import { useFaultWords } from './words.js';
 
-const RATES = [0.25, 0.5, 1, 2, 4];
+const CLOCK_RATES = [0.25, 0.5, 1, 2, 4];
 
 /** Less common actions on a node: send its heartbeat now, change its clock rate, wipe its disk. */
-export function NodeDeeds({
+export function NodeFaultControls({
   server: { id: node, status, node: raft },
 }: {
   readonly server: Server;
 }) {
   const words = useFaultWords().node;
   const { raftarium } = useApp();
-  const leads = raft.leadership !== null;
-  const beats = status === 'up' && (leads || raft.candidacy !== null);
+  const isLeader = raft.leadership !== null;
+  const canResend = status === 'up' && (isLeader || raft.candidacy !== null);
   return (
     <>
-      {beats && (
+      {canResend && (
         <button
           type="button"
-          title={leads ? words.beatNote : words.askAgainNote}
+          title={isLeader ? words.beatNote : words.askAgainNote}
           onClick={() => raftarium.dispatch({ do: 'beat', node })}
         >
-          {leads ? words.beat : words.askAgain}
+          {isLeader ? words.beat : words.askAgain}
         </button>
       )}
       <button
@@ -32,16 +32,18 @@ export function NodeDeeds({
       >
         {words.wipe}
       </button>
-      <Clock node={node} />
+      <ClockRatePicker node={node} />
     </>
   );
 }
 
-function Clock({ node }: { readonly node: string }) {
+function ClockRatePicker({ node }: { readonly node: string }) {
   const words = useFaultWords().node;
   const { raftarium } = useApp();
-  const rate = useSlice((state) => state.moment.world.oddities.clocks[node] ?? 1);
-  const rates = RATES.includes(rate) ? RATES : [...RATES, rate].toSorted((a, b) => a - b);
+  const rate = useAppState((state) => state.moment.world.oddities.clocks[node] ?? 1);
+  const rates = CLOCK_RATES.includes(rate)
+    ? CLOCK_RATES
+    : [...CLOCK_RATES, rate].toSorted((a, b) => a - b);
   return (
     <label className="picker" title={words.clockNote}>
       <span>{words.clock}</span>
@@ -51,9 +53,9 @@ function Clock({ node }: { readonly node: string }) {
           raftarium.dispatch({ do: 'clock', node, rate: Number(event.target.value) })
         }
       >
-        {rates.map((each) => (
-          <option key={each} value={each}>
-            {words.rate(each)}
+        {rates.map((option) => (
+          <option key={option} value={option}>
+            {words.rate(option)}
           </option>
         ))}
       </select>

@@ -1,20 +1,20 @@
 import { useState } from 'react';
-import { LEADER } from '../../../core/simulation/command.js';
-import { useApp, useIds, useSlice } from '../../ui/app-context.js';
+import { CURRENT_LEADER } from '../../../core/simulation/command.js';
+import { useApp, useNodeIds, useAppState } from '../../ui/app-context.js';
 import { useFaultWords } from './words.js';
 
 /** Intervals between requests; null turns the stream off. */
-const RHYTHMS: readonly (number | null)[] = [null, 500, 200, 100, 50];
+const INTERVALS_MS: readonly (number | null)[] = [null, 500, 200, 100, 50];
 
-export function StreamFields() {
+export function RequestStreamFields() {
   const words = useFaultWords().stream;
   const { raftarium } = useApp();
-  const stream = useSlice((state) => state.moment.world.stream);
-  const ids = useIds();
-  const [chosen, setChosen] = useState(LEADER);
+  const stream = useAppState((state) => state.moment.world.stream);
+  const ids = useNodeIds();
+  const [selectedTarget, setSelectedTarget] = useState(CURRENT_LEADER);
   const every = stream?.every ?? null;
-  const to = stream?.to ?? chosen;
-  const offered = RHYTHMS.includes(every) ? RHYTHMS : [...RHYTHMS, every];
+  const to = stream?.to ?? selectedTarget;
+  const intervals = INTERVALS_MS.includes(every) ? INTERVALS_MS : [...INTERVALS_MS, every];
   return (
     <section>
       <h3>{words.title}</h3>
@@ -27,7 +27,7 @@ export function StreamFields() {
               raftarium.dispatch({ do: 'stream', to, every: value === '' ? null : Number(value) })
             }
           >
-            {offered.map((ms) => (
+            {intervals.map((ms) => (
               <option key={ms} value={ms ?? ''}>
                 {ms === null ? words.off : words.every(ms)}
               </option>
@@ -39,13 +39,13 @@ export function StreamFields() {
           <select
             value={to}
             onChange={({ target: { value } }) => {
-              setChosen(value);
+              setSelectedTarget(value);
               if (every !== null) raftarium.dispatch({ do: 'stream', to: value, every });
             }}
           >
-            {[LEADER, ...ids].map((id) => (
+            {[CURRENT_LEADER, ...ids].map((id) => (
               <option key={id} value={id}>
-                {id === LEADER ? words.leader : id}
+                {id === CURRENT_LEADER ? words.leader : id}
               </option>
             ))}
           </select>

@@ -1,28 +1,33 @@
 import { greatest, range } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
-import { ringOf, type Geometry, type Point, type Spot } from '../../diagrams/stage/geometry.js';
-import { direction, pointOn, type Lane } from '../../diagrams/stage/lanes.js';
+import {
+  nodesOnRing,
+  type StageGeometry,
+  type Point,
+  type NodePlacement,
+} from '../../diagrams/stage/geometry.js';
+import { unitVector, pointOnLane, type MessageLane } from '../../diagrams/stage/lanes.js';
 
 /** The corners of a wall. */
-export type Wall = readonly Point[];
+export type PartitionWall = readonly Point[];
 
 /** The minimum distance from all nodes, and how far a wall extends beyond the ring of links. */
-const CLEAR = 0.8;
-const BEYOND = 1.2;
+const NODE_CLEARANCE_EM = 0.8;
+const OVERHANG_EM = 1.2;
 /** Positions to try for the control point: 0 is a straight wall, and 1 is the centre of the ring. */
-const BENDS = range(0, 2, 0.1);
-const PIECES = 16;
+const BEND_FACTORS = range(0, 2, 0.1);
+const CURVE_SEGMENTS = 16;
 
 /**
  * Each wall cuts off a sequence of neighbours in the same group: it runs from the middle of the link before them to the
  * middle of the link after them. The group with the most such sequences, or else the largest one, needs no walls of its
  * own.
  */
-export function wallsOf(
+export function layOutPartitionWalls(
   groups: readonly (readonly NodeId[])[],
-  geometry: Geometry,
-): readonly Wall[] {
-  const spots = ringOf(geometry);
+  geometry: StageGeometry,
+): readonly PartitionWall[] {
+  const spots = nodesOnRing(geometry);
   const n = spots.length;
   const groupAt = spots.map(({ id }) => groups.findIndex((group) => group.includes(id)));
   const starts = groupAt.flatMap((group, i) => (group === groupAt[(i + n - 1) % n] ? [] : [i]));
@@ -30,10 +35,10 @@ export function wallsOf(
   const weight = (group: number) =>
     n * starts.filter((at) => groupAt[at] === group).length +
     groupAt.filter((other) => other === group).length;
-  const [rest] = groups.map((_, i) => i).toSorted((a, b) => weight(b) - weight(a));
-  const spotAt = (i: number) => spots[(i + n) % n] as Spot;
+  const [unwalledGroup] = groups.map((_, i) => i).toSorted((a, b) => weight(b) - weight(a));
+  const spotAt = (i: number) => spots[(i + n) % n] as NodePlacement;
   return starts.flatMap((first, i) => {
-    if (groupAt[first] === rest) return [];
+    if (groupAt[first] === unwalledGroup) return [];
     const next = starts[(i + 1) % starts.length] as number;
     return [
       wallBetween(
@@ -47,14 +52,18 @@ export function wallsOf(
 
 const midway = (a: Point, b: Point) => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
 
-function wallBetween(a: Point, b: Point, { spots, centre, reach, em }: Geometry): Wall {
-  if (a.x === b.x && a.y === b.y) return across(a, spots, reach);
+function wallBetween(
+  a: Point,
+  b: Point,
+  { spots, centre, outerRadius, em }: StageGeometry,
+): PartitionWall {
+  if (a.x === b.x && a.y === b.y) return wallAcrossLink(a, spots, outerRadius);
   const [from, to] = [a, b].map((end) => {
-    const out = direction(centre, end);
-    return { x: end.x + BEYOND * em * out.x, y: end.y + BEYOND * em * out.y };
+    const out = unitVector(centre, end);
+    return { x: end.x + OVERHANG_EM * em * out.x, y: end.y + OVERHANG_EM * em * out.y };
   }) as [Point, Point];
   const middle = midway(from, to);
-  const curves = BENDS.map((bend) => ({
+  const curves = BEND_FACTORS.map((bend) => ({
     from,
     control: {
       x: middle.x + bend * (centre.x - middle.x),
@@ -62,18 +71,26 @@ function wallBetween(a: Point, b: Point, { spots, centre, reach, em }: Geometry)
     },
     to,
   }));
-  const room = (wall: Wall) =>
+  const clearance = (wall: PartitionWall) =>
     Math.min(
       ...wall.flatMap(({ x, y }) => spots.map((spot) => Math.hypot(spot.x - x, spot.y - y))),
-    ) - reach;
+    ) - outerRadius;
   const walls = curves.map(pointsOf);
-  return walls.find((wall) => room(wall) >= CLEAR * em) ?? (greatest(walls, room) as Wall);
+  return (
+    walls.find((wall) => clearance(wall) >= NODE_CLEARANCE_EM * em) ??
+    (greatest(walls, clearance) as PartitionWall)
+  );
 }
 
-const pointsOf = (curve: Lane): Wall => range(PIECES + 1).map((i) => pointOn(curve, i / PIECES));
+const pointsOf = (curve: MessageLane): PartitionWall =>
+  range(CURVE_SEGMENTS + 1).map((i) => pointOnLane(curve, i / CURVE_SEGMENTS));
 
 /** With two nodes, the wall stands across their only link. */
-function across({ x, y }: Point, [a, b]: readonly Spot[], length: number): Wall {
-  const along = direction(a as Spot, b as Spot);
-  return [-length, length].map((far) => ({ x: x - far * along.y, y: y + far * along.x }));
+function wallAcrossLink(
+  { x, y }: Point,
+  [a, b]: readonly NodePlacement[],
+  length: number,
+): PartitionWall {
+  const along = unitVector(a as NodePlacement, b as NodePlacement);
+  return [-length, length].map((offset) => ({ x: x - offset * along.y, y: y + offset * along.x }));
 }

@@ -1,39 +1,44 @@
 import { memo, useState } from 'react';
-import { newestOf, type Wanted } from '../../../teaching/explain/topics.js';
-import type { Told } from '../../../core/history/moment.js';
-import { tell } from '../../../i18n/facts.js';
-import { RULES } from '../../../core/raft/facts.js';
+import { newestFeedLines, type FeedFilter } from '../../../teaching/explain/topics.js';
+import type { TimedFact } from '../../../core/history/moment.js';
+import { formatFact } from '../../../i18n/facts.js';
+import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import { feedWords } from '../../../i18n/catalogs/feed.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { Filters } from './filters.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { EventFeedFilters } from './filters.js';
 import { formatMs } from '../../ui/terms.js';
 import { loadCauses } from '../causes/lazy.js';
 
-const LINES = 60;
+const LINES_PER_PAGE = 60;
 /** Per page of lines. A long run has too many facts to scan while it plays. */
-export const LOOK = 5000;
+export const MAX_FEED_FACTS_SCANNED = 5000;
 
 /** Higher counts are shown as "> 99", because the scan may end before it has found all repetitions. */
-const MOST = 99;
+const MAX_REPEAT_COUNT = 99;
 
 /** Kept while the page is open, even if the feed is hidden. */
-let chosen: Wanted = { node: null, topic: null };
+let lastFilter: FeedFilter = { node: null, topic: null };
 
 /** All events, the newest first, each as a sentence with its time and rule. Clicking one jumps to it. */
-export function Feed() {
-  const words = useWordsOf(feedWords);
-  const feed = useSlice((state) => state.moment.feed);
-  const nodes = useSlice((state) => state.moment.world.servers.length);
-  const [picked, setPicked] = useState(chosen);
+export function EventFeed() {
+  const words = useCatalogWords(feedWords);
+  const feed = useAppState((state) => state.moment.feed);
+  const nodeCount = useAppState((state) => state.moment.world.servers.length);
+  const [pickedFilter, setPickedFilter] = useState(lastFilter);
   const [pages, setPages] = useState(1);
   // The filter may name a node that does not exist in a new, smaller run.
-  const gone = picked.node !== null && Number(picked.node.slice(1)) > nodes;
-  const wanted = gone ? { ...picked, node: null } : picked;
-  const { lines, rest } = newestOf(feed, wanted, pages * LINES, pages * LOOK);
+  const isNodeGone = pickedFilter.node !== null && Number(pickedFilter.node.slice(1)) > nodeCount;
+  const filter = isNodeGone ? { ...pickedFilter, node: null } : pickedFilter;
+  const { lines, rest } = newestFeedLines(
+    feed,
+    filter,
+    pages * LINES_PER_PAGE,
+    pages * MAX_FEED_FACTS_SCANNED,
+  );
 
-  function pick(next: Wanted): void {
-    chosen = next;
-    setPicked(next);
+  function changeFilter(next: FeedFilter): void {
+    lastFilter = next;
+    setPickedFilter(next);
     setPages(1);
   }
 
@@ -42,7 +47,7 @@ export function Feed() {
       <h2>
         {words.title} <span className="note">{words.order}</span>
       </h2>
-      <Filters wanted={wanted} onChange={pick} />
+      <EventFeedFilters filter={filter} onChange={changeFilter} />
       {feed.length === 0 ? (
         <p className="empty">{words.empty}</p>
       ) : (
@@ -57,7 +62,7 @@ export function Feed() {
           {lines.length === 0 && <p className="empty">{words.none(feed.length - rest)}</p>}
           <ol>
             {lines.map(({ position, ...line }) => (
-              <Line key={position} {...line} />
+              <EventFeedLine key={position} {...line} />
             ))}
           </ol>
           {rest > 0 && (
@@ -72,21 +77,21 @@ export function Feed() {
 }
 
 /** A sentence with its time and rule. Clicking it jumps to the event and shows its causes. */
-export const Line = memo(function Line({
-  told,
+export const EventFeedLine = memo(function EventFeedLine({
+  timedFact,
   times,
   tabIndex,
 }: {
-  readonly told: Told;
+  readonly timedFact: TimedFact;
   readonly times: number;
   readonly tabIndex?: number;
 }) {
-  const { at, event, fact } = told;
-  const { facts, cited } = useMessages();
-  const words = useWordsOf(feedWords);
+  const { at, event, fact } = timedFact;
+  const { facts, cited } = useWords();
+  const words = useCatalogWords(feedWords);
   const { raftarium } = useApp();
-  const goThere = () => {
-    raftarium.seek(event);
+  const seekAndExplain = () => {
+    raftarium.seekEvent(event);
     void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, event, fact.kind));
   };
   return (
@@ -96,15 +101,22 @@ export const Line = memo(function Line({
         className={`feed-line ${fact.kind === 'panicked' ? 'panicked' : ''}`}
         title={words.goThere}
         tabIndex={tabIndex}
-        onClick={goThere}
+        onClick={seekAndExplain}
       >
         <time>{formatMs(at)}</time>
         <span>
-          {tell(facts, fact).title}{' '}
+          {formatFact(facts, fact).title}{' '}
           {'rule' in fact && (
-            <span className="cite">{cited(words.rules[fact.rule], RULES[fact.rule])}</span>
+            <span className="cite">
+              {cited(words.rules[fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}
+            </span>
           )}
-          {times > 1 && <span className="note"> {times > MOST ? `> ${MOST}` : times}×</span>}
+          {times > 1 && (
+            <span className="note">
+              {' '}
+              {times > MAX_REPEAT_COUNT ? `> ${MAX_REPEAT_COUNT}` : times}×
+            </span>
+          )}
         </span>
       </button>
     </li>

@@ -1,42 +1,42 @@
-import type { Wanted } from '../../../teaching/explain/topics.js';
-import type { Topic } from '../../../core/history/fact-traits.js';
+import type { FeedFilter } from '../../../teaching/explain/topics.js';
+import type { FactTopic } from '../../../core/history/fact-traits.js';
 import { feedWords } from '../../../i18n/catalogs/feed.js';
-import { useIds, useWordsOf } from '../../ui/app-context.js';
+import { useNodeIds, useCatalogWords } from '../../ui/app-context.js';
 
-const TOPICS: readonly Topic[] = ['elections', 'log', 'clients', 'faults'];
+const TOPICS: readonly FactTopic[] = ['elections', 'log', 'clients', 'faults'];
 
 interface Props {
-  readonly wanted: Wanted;
-  readonly onChange: (wanted: Wanted) => void;
+  readonly filter: FeedFilter;
+  readonly onChange: (filter: FeedFilter) => void;
 }
 
 /** Filters the feed by node and topic. */
-export function Filters({ wanted, onChange }: Props) {
-  const feed = useWordsOf(feedWords);
-  const ids = useIds();
+export function EventFeedFilters({ filter, onChange }: Props) {
+  const words = useCatalogWords(feedWords);
+  const ids = useNodeIds();
   return (
     <div className="feed-filters">
       <select
-        aria-label={feed.node}
-        value={wanted.node ?? ''}
-        onChange={({ target }) => onChange({ ...wanted, node: target.value || null })}
+        aria-label={words.node}
+        value={filter.node ?? ''}
+        onChange={({ target }) => onChange({ ...filter, node: target.value || null })}
       >
-        <option value="">{feed.allNodes}</option>
+        <option value="">{words.allNodes}</option>
         {ids.map((id) => (
           <option key={id}>{id}</option>
         ))}
       </select>
       <select
-        aria-label={feed.topic}
-        value={wanted.topic ?? ''}
+        aria-label={words.topic}
+        value={filter.topic ?? ''}
         onChange={({ target }) =>
-          onChange({ ...wanted, topic: TOPICS.find((topic) => topic === target.value) ?? null })
+          onChange({ ...filter, topic: TOPICS.find((topic) => topic === target.value) ?? null })
         }
       >
-        <option value="">{feed.allTopics}</option>
+        <option value="">{words.allTopics}</option>
         {TOPICS.map((topic) => (
           <option key={topic} value={topic}>
-            {feed.topics[topic]}
+            {words.topics[topic]}
           </option>
         ))}
       </select>

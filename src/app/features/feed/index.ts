@@ -1,3 +1,3 @@
-export { VotesByTerm } from '../../diagrams/log/votes.js';
-export { Feed } from './feed.js';
-export { Lately } from './lately.js';
+export { VoteTable } from '../../diagrams/log/votes.js';
+export { EventFeed } from './feed.js';
+export { RecentEventsList } from './lately.js';

@@ -1,17 +1,17 @@
-import { newestOf } from '../../../teaching/explain/topics.js';
+import { newestFeedLines } from '../../../teaching/explain/topics.js';
 import { feedWords } from '../../../i18n/catalogs/feed.js';
-import { useSlice, useWordsOf } from '../../ui/app-context.js';
-import { Line, LOOK } from './feed.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { EventFeedLine, MAX_FEED_FACTS_SCANNED } from './feed.js';
 
 /** Maximum number of lines for any page size. */
-const LINES = 12;
-const ALL = { node: null, topic: null };
+const MAX_LINES = 12;
+const NO_FILTER = { node: null, topic: null };
 
 /** The latest events, the newest first, as far as whole lines fit. Keyboard users find all of them in the panel. */
-export function Lately() {
-  const words = useWordsOf(feedWords);
-  const feed = useSlice((state) => state.moment.feed);
-  const { lines } = newestOf(feed, ALL, LINES, LOOK);
+export function RecentEventsList() {
+  const words = useCatalogWords(feedWords);
+  const feed = useAppState((state) => state.moment.feed);
+  const { lines } = newestFeedLines(feed, NO_FILTER, MAX_LINES, MAX_FEED_FACTS_SCANNED);
   return (
     <section className="lately" aria-label={words.title}>
       <h2>
@@ -22,7 +22,7 @@ export function Lately() {
       ) : (
         <ol>
           {lines.map(({ position, ...line }) => (
-            <Line key={position} {...line} tabIndex={-1} />
+            <EventFeedLine key={position} {...line} tabIndex={-1} />
           ))}
         </ol>
       )}

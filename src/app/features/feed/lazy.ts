@@ -1,7 +1,10 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadFeed = () => import('./index.js');
 
-export const Feed = fetched(async () => (await loadFeed()).Feed);
-export const Lately = fetched(async () => (await loadFeed()).Lately, null);
-export const VotesByTerm = fetched(async () => (await loadFeed()).VotesByTerm);
+export const EventFeed = lazyComponent(async () => (await loadFeed()).EventFeed);
+export const RecentEventsList = lazyComponent(
+  async () => (await loadFeed()).RecentEventsList,
+  null,
+);
+export const VotesByTerm = lazyComponent(async () => (await loadFeed()).VoteTable);

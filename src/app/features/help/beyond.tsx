@@ -1,36 +1,36 @@
 import type { ReactNode } from 'react';
-import { guideWords } from '../../../i18n/catalogs/guide.js';
+import { helpWords } from '../../../i18n/catalogs/guide.js';
 import { Log } from '../../../core/raft/log.js';
-import { useWordsOf } from '../../ui/app-context.js';
-import { CROWN } from '../../ui/icons.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { CROWN_PATH } from '../../ui/icons.js';
 import { useTextSize } from '../../ui/text-size.js';
 import { SnapshotBlock } from '../../diagrams/log/snapshot.js';
-import { Tallies } from '../members/tallies.js';
-import { MessageShape, NodeFigure } from './figures.js';
-import type { Shape } from './shapes.js';
-import { calls, nonVoter, snapshot } from './specimens.js';
+import { VoterSetTallies } from '../members/tallies.js';
+import { LegendMessageFigure, LegendNodeFigure } from './figures.js';
+import type { CapabilitySymbol } from './shapes.js';
+import { SAMPLE_CAPABILITY_MESSAGES, SAMPLE_NON_VOTER, SAMPLE_SNAPSHOT } from './specimens.js';
 import '../capabilities/stage/stage.css';
 import '../../diagrams/log/beyond.css';
 
-const FIGURES: Readonly<Record<Shape, ReactNode>> = {
-  noOp: <Entry kind="no-op" text="no-op" />,
-  preVote: <MessageShape exchange={calls.preVote} />,
+const FIGURES: Readonly<Record<CapabilitySymbol, ReactNode>> = {
+  noOp: <EntryFigure kind="no-op" text="no-op" />,
+  preVote: <LegendMessageFigure exchange={SAMPLE_CAPABILITY_MESSAGES.preVote} />,
   crown: (
     <svg className="gauge" viewBox="-14 -11 28 22" height="2.57rem" aria-hidden="true">
-      <path d={CROWN} />
-      <path className="half" d={CROWN} />
+      <path d={CROWN_PATH} />
+      <path className="half" d={CROWN_PATH} />
     </svg>
   ),
-  timeoutNow: <MessageShape exchange={calls.timeoutNow} />,
-  snapshot: <Snapshot />,
-  install: <MessageShape exchange={calls.install} />,
-  numbered: <MessageShape exchange={calls.numbered} />,
-  skipped: <Entry kind="skipped" text="x+=1" />,
-  learner: <NodeFigure server={nonVoter} selected={false} kind="learner" />,
-  outsider: <NodeFigure server={nonVoter} selected={false} kind="outsider" />,
-  members: <Entry kind="members-entry" text="+S4" />,
+  timeoutNow: <LegendMessageFigure exchange={SAMPLE_CAPABILITY_MESSAGES.timeoutNow} />,
+  snapshot: <SnapshotFigure />,
+  install: <LegendMessageFigure exchange={SAMPLE_CAPABILITY_MESSAGES.install} />,
+  numbered: <LegendMessageFigure exchange={SAMPLE_CAPABILITY_MESSAGES.numbered} />,
+  skipped: <EntryFigure kind="skipped" text="x+=1" />,
+  learner: <LegendNodeFigure server={SAMPLE_NON_VOTER} selected={false} className="learner" />,
+  outsider: <LegendNodeFigure server={SAMPLE_NON_VOTER} selected={false} className="outsider" />,
+  members: <EntryFigure kind="members-entry" text="+S4" />,
   majorities: (
-    <Tallies
+    <VoterSetTallies
       voters={[
         ['S1', 'S2', 'S3'],
         ['S3', 'S4', 'S5'],
@@ -41,8 +41,8 @@ const FIGURES: Readonly<Record<Shape, ReactNode>> = {
 };
 
 /** The legend's section for the symbols that the cluster's capabilities add. */
-export function Beyond({ shapes }: { readonly shapes: readonly Shape[] }) {
-  const words = useWordsOf(guideWords).legend.beyond;
+export function CapabilityLegend({ shapes }: { readonly shapes: readonly CapabilitySymbol[] }) {
+  const words = useCatalogWords(helpWords).legend.capabilities;
   return (
     <section className="wide">
       <h3>{words.title}</h3>
@@ -58,7 +58,7 @@ export function Beyond({ shapes }: { readonly shapes: readonly Shape[] }) {
   );
 }
 
-function Entry({ kind, text }: { readonly kind: string; readonly text: string }) {
+function EntryFigure({ kind, text }: { readonly kind: string; readonly text: string }) {
   return (
     <span className={`cell committed t3 ${kind}`}>
       <code>{text}</code>
@@ -66,7 +66,7 @@ function Entry({ kind, text }: { readonly kind: string; readonly text: string })
   );
 }
 
-function Snapshot() {
+function SnapshotFigure() {
   const column = 6.2 * useTextSize();
-  return <SnapshotBlock log={Log.of([], snapshot)} x={(index) => index * column} />;
+  return <SnapshotBlock log={Log.of([], SAMPLE_SNAPSHOT)} x={(index) => index * column} />;
 }

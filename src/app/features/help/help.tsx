@@ -1,27 +1,27 @@
 import { GraduationCap } from 'lucide-react';
-import { guideWords } from '../../../i18n/catalogs/guide.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { Dialog } from '../../ui/dialog.js';
-import { takeCourse } from '../lesson/course.js';
-import { Legend } from './legend.js';
+import { helpWords } from '../../../i18n/catalogs/guide.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { ModalDialog } from '../../ui/dialog.js';
+import { loadAndContinueCourse } from '../lesson/course.js';
+import { SymbolLegend } from './legend.js';
 import '../../ui/kbd.css';
 import '../../ui/check.css';
 import './help.css';
 
 /** Explains the page and its keyboard shortcuts. */
-export function Help({ onClose }: { readonly onClose: () => void }) {
+export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const { raftarium } = useApp();
-  const { help } = useMessages();
-  const words = useWordsOf(guideWords);
+  const { help } = useWords();
+  const words = useCatalogWords(helpWords);
   return (
-    <Dialog title={help.title} close={help.close} className="help" onClose={onClose}>
+    <ModalDialog title={help.title} closeLabel={help.close} className="help" onClose={onClose}>
       <p>{words.help.intro}</p>
       <p>{words.help.covers}</p>
       <div className="principles">
         <dl>
-          {words.help.principles.map(([what, is]) => (
-            <div key={what}>
-              <dt>{what}</dt> <dd>{is}</dd>
+          {words.help.principles.map(([term, definition]) => (
+            <div key={term}>
+              <dt>{term}</dt> <dd>{definition}</dd>
             </div>
           ))}
         </dl>
@@ -30,22 +30,22 @@ export function Help({ onClose }: { readonly onClose: () => void }) {
           className="primary"
           onClick={() => {
             onClose();
-            takeCourse(raftarium);
+            loadAndContinueCourse(raftarium);
           }}
         >
           <GraduationCap size={17} aria-hidden="true" /> {words.help.lessons}
         </button>
       </div>
 
-      {window.matchMedia('(pointer: coarse)').matches && <Touch words={words.help} />}
-      <Legend words={words.legend} />
-      <Keys words={words.help} />
+      {window.matchMedia('(pointer: coarse)').matches && <TouchGestures words={words.help} />}
+      <SymbolLegend words={words.legend} />
+      <KeyboardShortcuts words={words.help} />
       <p className="note">{words.help.paper}</p>
-    </Dialog>
+    </ModalDialog>
   );
 }
 
-function Touch({ words }: { readonly words: (typeof guideWords)['en']['help'] }) {
+function TouchGestures({ words }: { readonly words: (typeof helpWords)['en']['help'] }) {
   return (
     <section className="keyboard">
       <h3>{words.touch}</h3>
@@ -60,9 +60,9 @@ function Touch({ words }: { readonly words: (typeof guideWords)['en']['help'] })
   );
 }
 
-function Keys({ words }: { readonly words: (typeof guideWords)['en']['help'] }) {
+function KeyboardShortcuts({ words }: { readonly words: (typeof helpWords)['en']['help'] }) {
   const { raftarium } = useApp();
-  const letterKeys = useSlice((state) => state.preferences.letterKeys);
+  const letterKeys = useAppState((state) => state.preferences.letterKeys);
   return (
     <section className="keyboard">
       <h3>{words.keys}</h3>
@@ -82,7 +82,7 @@ function Keys({ words }: { readonly words: (typeof guideWords)['en']['help'] }) 
         <input
           type="checkbox"
           checked={letterKeys}
-          onChange={(event) => raftarium.prefer({ letterKeys: event.target.checked })}
+          onChange={(event) => raftarium.updatePreferences({ letterKeys: event.target.checked })}
         />
         {words.keysNote}
       </label>

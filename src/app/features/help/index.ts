@@ -1,3 +1,3 @@
-export { Help } from './help.js';
-export { Invitation } from './invitation.js';
-export { Meaning } from './meaning.js';
+export { HelpDialog } from './help.js';
+export { NewcomerInvitation } from './invitation.js';
+export { GlossaryTooltip } from './meaning.js';

@@ -1,61 +1,62 @@
-import type { Room } from '../../diagrams/log/log.js';
+import type { WelcomeRowCount } from '../../diagrams/log/log.js';
 import { X } from 'lucide-react';
 import { Suspense } from 'react';
-import { guideWords } from '../../../i18n/catalogs/guide.js';
-import { courseNames } from '../../../teaching/scenarios/lessons.js';
-import { topics } from '../../../teaching/scenarios/names.js';
-import { useApp, useMessages, useWordsOf } from '../../ui/app-context.js';
-import { takeCourse } from '../lesson/course.js';
-import { hasBegun } from '../lesson/progress.js';
-import { Showcase } from './showcase.js';
+import { helpWords } from '../../../i18n/catalogs/guide.js';
+import { CORE_LESSON_NAMES } from '../../../teaching/scenarios/lessons.js';
+import { SCENARIOS_BY_TOPIC } from '../../../teaching/scenarios/names.js';
+import { useApp, useWords, useCatalogWords } from '../../ui/app-context.js';
+import { loadAndContinueCourse } from '../lesson/course.js';
+import { hasStartedAnyLesson } from '../lesson/progress.js';
+import { FeaturedScenarios } from './showcase.js';
 import './invitation.css';
 
 /** Offers lessons to a newcomer and scenarios to a lecturer. Once it is closed, it never returns. */
-export function Invitation({ room }: { readonly room: Room }) {
+export function NewcomerInvitation({ room }: { readonly room: WelcomeRowCount }) {
   const { raftarium } = useApp();
-  const words = useWordsOf(guideWords).invitation;
+  const words = useCatalogWords(helpWords).invitation;
   return (
     <section className="invitation" aria-label={words.label}>
       <div>
         <p>
-          <b>{words.title}</b> <span>{words.text(courseNames.length)}</span>
+          <b>{words.title}</b> <span>{words.text(CORE_LESSON_NAMES.length)}</span>
         </p>
-        <button type="button" onClick={() => takeCourse(raftarium)}>
-          {hasBegun() ? words.goOn : words.take}
+        <button type="button" onClick={() => loadAndContinueCourse(raftarium)}>
+          {hasStartedAnyLesson() ? words.continueLessons : words.take}
         </button>
         <button
           type="button"
           className="icon"
           aria-label={words.decline}
           title={words.decline}
-          onClick={() => raftarium.prefer({ newcomer: false })}
+          onClick={() => raftarium.updatePreferences({ newcomer: false })}
         >
           <X size="1.2em" aria-hidden="true" />
         </button>
       </div>
-      {room > 1 && <Teaching />}
+      {room > 1 && <LecturerOffer />}
       {room > 2 && (
         <Suspense fallback={<ul className="showcase" />}>
-          <Showcase />
+          <FeaturedScenarios />
         </Suspense>
       )}
     </section>
   );
 }
 
-function Teaching() {
+function LecturerOffer() {
   const { raftarium } = useApp();
-  const { top } = useMessages();
-  const words = useWordsOf(guideWords).teaching;
+  const { top } = useWords();
+  const words = useCatalogWords(helpWords).teaching;
   return (
     <div>
       <p>
-        <b>{words.title}</b> <span>{words.text(Object.values(topics).flat().length)}</span>
+        <b>{words.title}</b>{' '}
+        <span>{words.text(Object.values(SCENARIOS_BY_TOPIC).flat().length)}</span>
       </p>
-      <button type="button" onClick={() => raftarium.unfold('scenarios')}>
+      <button type="button" onClick={() => raftarium.toggleSheet('scenarios')}>
         {words.all}
       </button>
-      <button type="button" onClick={() => raftarium.present(true)}>
+      <button type="button" onClick={() => raftarium.setPresenting(true)}>
         {top.presentWord}
       </button>
     </div>

@@ -1,7 +1,10 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadHelp = () => import('./index.js');
 
-export const Meaning = fetched(async () => (await loadHelp()).Meaning, null);
-export const Invitation = fetched(async () => (await loadHelp()).Invitation, null);
-export const Help = fetched(async () => (await loadHelp()).Help);
+export const GlossaryTooltip = lazyComponent(async () => (await loadHelp()).GlossaryTooltip, null);
+export const NewcomerInvitation = lazyComponent(
+  async () => (await loadHelp()).NewcomerInvitation,
+  null,
+);
+export const HelpDialog = lazyComponent(async () => (await loadHelp()).HelpDialog);

@@ -1,55 +1,61 @@
 import { Suspense } from 'react';
-import { MARKS } from '../../../core/history/fact-traits.js';
-import type { GuideWords } from '../../../i18n/en/guide.js';
+import { TIMELINE_MARK_KINDS } from '../../../core/history/fact-traits.js';
+import type { HelpWords } from '../../../i18n/en/guide.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { useMessages, useStill } from '../../ui/app-context.js';
-import { Slip } from '../../ui/icons.js';
+import { useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
+import { BallotIcon } from '../../ui/icons.js';
 import { useTextSize } from '../../ui/text-size.js';
-import { LogAxis } from '../../diagrams/log/axis.js';
-import { CellKey } from '../../diagrams/log/key.js';
-import { inStyle, layOut } from '../../diagrams/log/layout.js';
-import { range, Row } from '../../diagrams/log/row.js';
-import { labelOf } from '../../diagrams/stage/message-words.js';
-import { LaneSwatch, MarkSwatch } from './canvas.js';
+import { LogIndexAxis } from '../../diagrams/log/axis.js';
+import { CellStateLegend } from '../../diagrams/log/key.js';
+import { logLayoutCssVariables, layOutLog } from '../../diagrams/log/layout.js';
+import { inclusiveRange, LogRow } from '../../diagrams/log/row.js';
+import { messageLabelOf } from '../../diagrams/stage/message-words.js';
+import { TimelineLaneSwatch, TimelineMarkSwatch } from './canvas.js';
 import {
-  Branch,
-  ClientFigure,
-  CutLink,
-  FuseShape,
-  MessageShape,
-  NodeFigure,
-  OneWayCut,
-  WallFigure,
+  LegendBranchFigure,
+  LegendClientFigure,
+  LegendCutLinkFigure,
+  LegendElectionTimerFigure,
+  LegendMessageFigure,
+  LegendNodeFigure,
+  LegendOneWayCutFigure,
+  LegendPartitionFigure,
 } from './figures.js';
-import { shapesIn } from './shapes.js';
-import { clients, logs, messages, roles, timers } from './specimens.js';
-import { Beyond } from './beyond.js';
+import { capabilitySymbolsIn } from './shapes.js';
+import {
+  SAMPLE_CLIENTS,
+  SAMPLE_LOG_SERVERS,
+  SAMPLE_MESSAGES,
+  SAMPLE_SERVERS_BY_ROLE,
+  SAMPLE_TIMER_SERVERS,
+} from './specimens.js';
+import { CapabilityLegend } from './beyond.js';
 import './legend.css';
 
 interface Props {
-  readonly words: GuideWords['legend'];
+  readonly words: HelpWords['legend'];
 }
 
 /** All symbols on one page, drawn by the same components as elsewhere. */
-export function Legend({ words }: Props) {
-  const shapes = shapesIn(useStill());
+export function SymbolLegend({ words }: Props) {
+  const shapes = capabilitySymbolsIn(useWorldIgnoringTimers());
   return (
     <div className="legend">
-      <Suspense>{shapes.length > 0 && <Beyond shapes={shapes} />}</Suspense>
-      <Roles words={words} />
-      <Timers words={words} />
-      <Messages words={words} />
-      <Ballots words={words} />
-      <Clients words={words} />
-      <Log words={words} />
-      <Terms words={words} />
-      <Time words={words} />
+      <Suspense>{shapes.length > 0 && <CapabilityLegend shapes={shapes} />}</Suspense>
+      <RolesSection words={words} />
+      <TimersSection words={words} />
+      <MessagesSection words={words} />
+      <BallotsSection words={words} />
+      <ClientsSection words={words} />
+      <LogSection words={words} />
+      <TermsSection words={words} />
+      <TimelineSection words={words} />
     </div>
   );
 }
 
-function Roles({ words }: Props) {
-  const { roles: names } = useMessages();
+function RolesSection({ words }: Props) {
+  const { roles: names } = useWords();
   const shown = ['follower', 'candidate', 'leader', 'down', 'unreachable'] as const;
   return (
     <section>
@@ -57,18 +63,20 @@ function Roles({ words }: Props) {
       <ul className="legend-row legend-roles">
         {shown.map((role) => (
           <li key={role}>
-            <NodeFigure server={roles[role]} selected={false} />
+            <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE[role]} selected={false} />
             {/* A node that is not running has its name in the figure. */}
-            <b className={roles[role].status === 'up' ? undefined : 'in-words'}>{names[role]} </b>
+            <b className={SAMPLE_SERVERS_BY_ROLE[role].status === 'up' ? undefined : 'in-words'}>
+              {names[role]}{' '}
+            </b>
             {words.roles[role]}
           </li>
         ))}
         <li>
-          <NodeFigure server={roles.frozen} selected={false} />
+          <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE.frozen} selected={false} />
           {words.roles.frozen}
         </li>
         <li>
-          <NodeFigure server={roles.follower} selected />
+          <LegendNodeFigure server={SAMPLE_SERVERS_BY_ROLE.follower} selected />
           {words.roles.selected}
         </li>
       </ul>
@@ -76,7 +84,7 @@ function Roles({ words }: Props) {
   );
 }
 
-function Timers({ words }: Props) {
+function TimersSection({ words }: Props) {
   return (
     <section>
       <h3>{words.timers.title}</h3>
@@ -84,8 +92,13 @@ function Timers({ words }: Props) {
         {(['election', 'heartbeat'] as const).map((timer) => (
           <li key={timer}>
             <span className="rings">
-              {timers[timer].map((server, i) => (
-                <NodeFigure key={[i, timer].join(' ')} server={server} selected={false} ringOnly />
+              {SAMPLE_TIMER_SERVERS[timer].map((server, i) => (
+                <LegendNodeFigure
+                  key={[i, timer].join(' ')}
+                  server={server}
+                  selected={false}
+                  ringOnly
+                />
               ))}
             </span>
             {words.timers[timer]}
@@ -96,9 +109,12 @@ function Timers({ words }: Props) {
   );
 }
 
-function Messages({ words }: Props) {
-  const page = useMessages();
-  const shown = Object.entries(messages) as readonly (readonly [keyof typeof messages, Exchange])[];
+function MessagesSection({ words }: Props) {
+  const pageWords = useWords();
+  const shown = Object.entries(SAMPLE_MESSAGES) as readonly (readonly [
+    keyof typeof SAMPLE_MESSAGES,
+    Exchange,
+  ])[];
   return (
     <section className="wide">
       <h3>
@@ -107,21 +123,21 @@ function Messages({ words }: Props) {
       <ul className="legend-messages">
         {shown.map(([kind, exchange]) => (
           <li key={kind}>
-            <MessageShape exchange={exchange} />
-            <code>{labelOf(exchange, page).http}</code>
+            <LegendMessageFigure exchange={exchange} />
+            <code>{messageLabelOf(exchange, pageWords).http}</code>
             {words.messages[kind]}
           </li>
         ))}
         <li>
-          <CutLink />
+          <LegendCutLinkFigure />
           {words.messages.cut}
         </li>
         <li>
-          <OneWayCut />
+          <LegendOneWayCutFigure />
           {words.messages.oneWay}
         </li>
         <li>
-          <WallFigure />
+          <LegendPartitionFigure />
           {words.messages.wall}
         </li>
       </ul>
@@ -129,7 +145,7 @@ function Messages({ words }: Props) {
   );
 }
 
-function Ballots({ words }: Props) {
+function BallotsSection({ words }: Props) {
   return (
     <section>
       <h3>{words.ballots.title}</h3>
@@ -143,7 +159,7 @@ function Ballots({ words }: Props) {
               height="2rem"
               aria-hidden="true"
             >
-              <Slip name="S2" state={state} />
+              <BallotIcon name="S2" state={state} />
             </svg>
             {words.ballots[state]}
           </li>
@@ -154,14 +170,14 @@ function Ballots({ words }: Props) {
   );
 }
 
-function Clients({ words }: Props) {
+function ClientsSection({ words }: Props) {
   return (
     <section>
       <h3>{words.clients.title}</h3>
       <ul className="legend-row">
         {(['waits', 'done', 'refused', 'gone'] as const).map((state) => (
           <li key={state}>
-            <ClientFigure client={clients[state]} />
+            <LegendClientFigure client={SAMPLE_CLIENTS[state]} />
             {words.clients[state]}
           </li>
         ))}
@@ -171,13 +187,13 @@ function Clients({ words }: Props) {
   );
 }
 
-function Terms({ words }: Props) {
-  const { term } = useMessages();
+function TermsSection({ words }: Props) {
+  const { term } = useWords();
   return (
     <section>
       <h3>{words.terms.title}</h3>
       <ul className="legend-row">
-        {range(1, 6).map((n) => (
+        {inclusiveRange(1, 6).map((n) => (
           <li key={n} className={`t${n} legend-term`}>
             {term(n)}
           </li>
@@ -189,16 +205,16 @@ function Terms({ words }: Props) {
 }
 
 /** Width at which the longest log is fully visible, in em. */
-const WIDTH = 38;
-const ENTRIES = Math.max(...logs.map(({ node }) => node.log.length));
+const LOG_WIDTH_EM = 38;
+const MAX_LOG_LENGTH = Math.max(...SAMPLE_LOG_SERVERS.map(({ node }) => node.log.length));
 
-function Log({ words }: Props) {
-  const [leader = null] = logs;
+function LogSection({ words }: Props) {
+  const [leader = null] = SAMPLE_LOG_SERVERS;
   const textSize = useTextSize();
-  const layout = layOut({ width: WIDTH * textSize, height: Infinity }, textSize, {
-    nodes: logs.length,
-    entries: ENTRIES,
-    wanted: ENTRIES,
+  const layout = layOutLog({ width: LOG_WIDTH_EM * textSize, height: Infinity }, textSize, {
+    nodes: SAMPLE_LOG_SERVERS.length,
+    entries: MAX_LOG_LENGTH,
+    minVisible: MAX_LOG_LENGTH,
   });
   const { name, column } = layout;
   return (
@@ -206,13 +222,16 @@ function Log({ words }: Props) {
       <h3>{words.log.title}</h3>
       <div className="legend-log" tabIndex={0} role="group" aria-label={words.log.title}>
         <div className="log-key">
-          <CellKey />
+          <CellStateLegend />
         </div>
-        <div className="log-sheet" style={{ width: WIDTH * textSize, ...inStyle(layout) }}>
-          <LogAxis first={1} last={layout.columns} name={name} cell={column} />
+        <div
+          className="log-sheet"
+          style={{ width: LOG_WIDTH_EM * textSize, ...logLayoutCssVariables(layout) }}
+        >
+          <LogIndexAxis first={1} last={layout.columns} nameWidth={name} columnWidth={column} />
           <ul inert>
-            {logs.map((server) => (
-              <Row
+            {SAMPLE_LOG_SERVERS.map((server) => (
+              <LogRow
                 key={server.id}
                 server={server}
                 leader={server === leader ? null : leader}
@@ -229,8 +248,8 @@ function Log({ words }: Props) {
   );
 }
 
-function Time({ words }: Props) {
-  const { roles: names } = useMessages();
+function TimelineSection({ words }: Props) {
+  const { roles: names } = useWords();
   return (
     <section>
       <h3>{words.time.title}</h3>
@@ -238,25 +257,25 @@ function Time({ words }: Props) {
       <ul className="legend-row">
         {(['follower', 'candidate', 'leader', 'down'] as const).map((role) => (
           <li key={role}>
-            <LaneSwatch role={role} />
+            <TimelineLaneSwatch role={role} />
             {names[role]}
           </li>
         ))}
       </ul>
       <ul className="legend-marks">
-        {MARKS.map((kind) => (
+        {TIMELINE_MARK_KINDS.map((kind) => (
           <li key={kind}>
-            <MarkSwatch kind={kind} />
+            <TimelineMarkSwatch kind={kind} />
             {words.time.marks[kind]}
           </li>
         ))}
         <li>
-          <Branch />
+          <LegendBranchFigure />
           {words.time.branch}
         </li>
       </ul>
       <p className="fuse-line">
-        <FuseShape />
+        <LegendElectionTimerFigure />
         {words.time.fuse}
       </p>
     </section>

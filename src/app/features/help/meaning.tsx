@@ -1,91 +1,93 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { fieldWords, sourceOf } from '../../../i18n/catalogs/fields.js';
-import type { FieldId } from '../../../i18n/sources.js';
-import { useWordsOf } from '../../ui/app-context.js';
-import { placeBeside } from './place.js';
+import { glossaryWords, formatGlossarySource } from '../../../i18n/catalogs/fields.js';
+import type { GlossaryId } from '../../../i18n/sources.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { positionTooltip } from './place.js';
 import './meaning.css';
 
 /** With this delay, a passing pointer opens no tooltip, and a pointer that leaves a term can reach its tooltip. */
-const PASSING = 120;
+const HOVER_DELAY_MS = 120;
 
 /** Explains a term while the pointer is on the term or the tooltip, while the term has the focus, or after a tap. */
-export function Meaning({ first }: { readonly first: Element }) {
-  const shown = useAsked(first);
-  const words = useWordsOf(fieldWords);
+export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Element }) {
+  const anchor = useTooltipAnchor(initialTarget);
+  const words = useCatalogWords(glossaryWords);
   const box = useRef<HTMLDivElement>(null);
   const id = useId();
 
   useLayoutEffect(() => {
     const element = box.current;
-    if (shown === null || element === null) return undefined;
+    if (anchor === null || element === null) return undefined;
     const { clientWidth: width, clientHeight: height } = document.documentElement;
     const size = { width: element.offsetWidth, height: element.offsetHeight };
     // Terms in the panel are stacked, so the tooltip must not cover the next one.
-    const side = shown.closest('[role="tabpanel"]') === null ? 'below' : 'beside';
-    const { x, y } = placeBeside(shown.getBoundingClientRect(), size, { width, height }, side);
+    const side = anchor.closest('[role="tabpanel"]') === null ? 'below' : 'beside';
+    const { x, y } = positionTooltip(anchor.getBoundingClientRect(), size, { width, height }, side);
     element.style.translate = `${Math.round(x)}px ${Math.round(y)}px`;
-    const control = shown.matches('button, select') ? shown : shown.querySelector('button, select');
+    const control = anchor.matches('button, select')
+      ? anchor
+      : anchor.querySelector('button, select');
     control?.setAttribute('aria-describedby', id);
     return () => control?.removeAttribute('aria-describedby');
   });
 
-  if (shown === null) return null;
-  const field = shown.getAttribute('data-field') as FieldId;
+  if (anchor === null) return null;
+  const field = anchor.getAttribute('data-field') as GlossaryId;
   return createPortal(
     <div className="meaning" id={id} role="tooltip" ref={box}>
-      {words.meanings[field]} <span className="cite">{sourceOf(field, words)}</span>
+      {words.meanings[field]} <span className="cite">{formatGlossarySource(field, words)}</span>
     </div>,
     // The tooltip goes into the same landmark as its term. While a dialog is open, nothing outside it is visible.
-    shown.closest('dialog, header, main, .transport') ?? document.body,
+    anchor.closest('dialog, header, main, .transport') ?? document.body,
   );
 }
 
 /** The term whose tooltip is shown now. */
-function useAsked(first: Element): Element | null {
-  const [shown, setShown] = useState<Element | null>(null);
+function useTooltipAnchor(initialTarget: Element): Element | null {
+  const [anchor, setAnchor] = useState<Element | null>(null);
   useEffect(() => {
-    let waiting: ReturnType<typeof setTimeout> | undefined;
-    let told: Element | null = null;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let current: Element | null = null;
     let top = 0;
 
-    function soon(element: Element | null): void {
-      clearTimeout(waiting);
-      waiting = setTimeout(() => now(element), PASSING);
+    function showSoon(element: Element | null): void {
+      clearTimeout(timer);
+      timer = setTimeout(() => showNow(element), HOVER_DELAY_MS);
     }
-    function now(element: Element | null): void {
-      clearTimeout(waiting);
-      told = element;
+    function showNow(element: Element | null): void {
+      clearTimeout(timer);
+      current = element;
       top = element?.getBoundingClientRect().top ?? 0;
-      setShown(element);
+      setAnchor(element);
     }
     // Only a moving pointer counts, not one that rests while the page changes below it.
     function onPointerMove({ target, pointerType }: PointerEvent): void {
       if (pointerType === 'touch') return;
-      if (askedBy(target) === null && (target as Element).closest('.meaning') !== null) {
-        clearTimeout(waiting);
-      } else soon(askedBy(target) ?? focusedField());
+      if (termElementAt(target) === null && (target as Element).closest('.meaning') !== null) {
+        clearTimeout(timer);
+      } else showSoon(termElementAt(target) ?? focusedTermElement());
     }
     function onFocus({ target }: FocusEvent): void {
-      if ((target as Element).matches(':focus-visible')) now(askedBy(target));
+      if ((target as Element).matches(':focus-visible')) showNow(termElementAt(target));
     }
     function onClick({ target }: MouseEvent): void {
       // Elements that open a list or fields must not be covered.
-      const element = askedBy(target);
-      now(element?.matches('.explained') === true ? element : null);
+      const element = termElementAt(target);
+      showNow(element?.matches('.explained') === true ? element : null);
     }
     function onKeyDown({ key }: KeyboardEvent): void {
-      if (key === 'Escape') now(null);
+      if (key === 'Escape') showNow(null);
     }
-    const hide = () => now(null);
+    const hide = () => showNow(null);
     /** A tooltip closes when its term scrolls away, and opens for a term that stops under the pointer. */
     function onScroll(): void {
-      if (told?.getBoundingClientRect().top === top) return;
-      now(null);
-      soon([...document.querySelectorAll('[data-field]:hover')].at(-1) ?? null);
+      if (current?.getBoundingClientRect().top === top) return;
+      showNow(null);
+      showSoon([...document.querySelectorAll('[data-field]:hover')].at(-1) ?? null);
     }
 
-    now(askedBy(first));
+    showNow(termElementAt(initialTarget));
     document.addEventListener('pointermove', onPointerMove);
     document.addEventListener('focusin', onFocus);
     document.addEventListener('focusout', hide);
@@ -94,7 +96,7 @@ function useAsked(first: Element): Element | null {
     document.addEventListener('scroll', onScroll, { capture: true });
     window.addEventListener('resize', hide);
     return () => {
-      clearTimeout(waiting);
+      clearTimeout(timer);
       document.removeEventListener('pointermove', onPointerMove);
       document.removeEventListener('focusin', onFocus);
       document.removeEventListener('focusout', hide);
@@ -103,17 +105,17 @@ function useAsked(first: Element): Element | null {
       document.removeEventListener('scroll', onScroll, { capture: true });
       window.removeEventListener('resize', hide);
     };
-  }, [first]);
-  return shown;
+  }, [initialTarget]);
+  return anchor;
 }
 
 /** A term with an open popover gets no tooltip, since one would cover the other. */
-function askedBy(target: EventTarget | null): Element | null {
+function termElementAt(target: EventTarget | null): Element | null {
   const field = target instanceof Element ? target.closest('[data-field]') : null;
   return field?.nextElementSibling?.matches(':popover-open') === true ? null : field;
 }
 
-function focusedField(): Element | null {
+function focusedTermElement(): Element | null {
   const focused = document.activeElement;
-  return focused?.matches(':focus-visible') === true ? askedBy(focused) : null;
+  return focused?.matches(':focus-visible') === true ? termElementAt(focused) : null;
 }

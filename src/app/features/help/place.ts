@@ -2,43 +2,48 @@ import type { Box } from '../../diagrams/stage/geometry.js';
 import type { Size } from '../../ui/use-size.js';
 
 /** Minimum distance from the element and from the window's edge. */
-const GAP = 10;
+const GAP_PX = 10;
 
 /**
  * Centres a tooltip on the first side of a box that has enough room, or else puts it in the box's lower right corner.
  * It always stays within the window. The order is right, left, below, above; with 'below', the last two come first.
  */
-export function placeBeside(
+export function positionTooltip(
   box: Box,
-  card: Size,
+  tooltip: Size,
   window: Size,
-  first: 'beside' | 'below' = 'beside',
+  preferredSide: 'beside' | 'below' = 'beside',
 ): { x: number; y: number } {
   const middle = {
-    x: box.x + (box.width - card.width) / 2,
-    y: box.y + (box.height - card.height) / 2,
+    x: box.x + (box.width - tooltip.width) / 2,
+    y: box.y + (box.height - tooltip.height) / 2,
   };
   const beside = [
-    { x: box.x + box.width + GAP, y: middle.y },
-    { x: box.x - GAP - card.width, y: middle.y },
+    { x: box.x + box.width + GAP_PX, y: middle.y },
+    { x: box.x - GAP_PX - tooltip.width, y: middle.y },
   ];
   const stacked = [
-    { x: middle.x, y: box.y + box.height + GAP },
-    { x: middle.x, y: box.y - GAP - card.height },
+    { x: middle.x, y: box.y + box.height + GAP_PX },
+    { x: middle.x, y: box.y - GAP_PX - tooltip.height },
   ];
-  const inside = (x: number, y: number) => ({
-    x: within(x, window.width - card.width),
-    y: within(y, window.height - card.height),
+  const clampToWindow = (x: number, y: number) => ({
+    x: clamp(x, window.width - tooltip.width),
+    y: clamp(y, window.height - tooltip.height),
   });
-  for (const { x, y } of first === 'beside' ? [...beside, ...stacked] : [...stacked, ...beside]) {
-    const place = inside(x, y);
-    if (!overlap({ ...place, ...card }, box)) return place;
+  for (const { x, y } of preferredSide === 'beside'
+    ? [...beside, ...stacked]
+    : [...stacked, ...beside]) {
+    const position = clampToWindow(x, y);
+    if (!overlap({ ...position, ...tooltip }, box)) return position;
   }
-  return inside(box.x + box.width - card.width - GAP, box.y + box.height - card.height - GAP);
+  return clampToWindow(
+    box.x + box.width - tooltip.width - GAP_PX,
+    box.y + box.height - tooltip.height - GAP_PX,
+  );
 }
 
-function within(at: number, most: number): number {
-  return Math.max(GAP, Math.min(at, most - GAP));
+function clamp(value: number, max: number): number {
+  return Math.max(GAP_PX, Math.min(value, max - GAP_PX));
 }
 
 function overlap(a: Box, b: Box): boolean {

@@ -2,9 +2,9 @@ import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import type { World } from '../../../core/simulation/world.js';
 
-const MEMBERS = ['outsider', 'members'] as const;
+const MEMBERSHIP_SYMBOLS = ['outsider', 'members'] as const;
 
-const SHAPES = {
+const SYMBOLS_BY_CAPABILITY = {
   'no-op': ['noOp'],
   'fast-backup': [],
   'pre-vote': ['preVote'],
@@ -14,23 +14,23 @@ const SHAPES = {
   'lease-reads': ['crown'],
   snapshots: ['snapshot', 'install'],
   sessions: ['numbered', 'skipped'],
-  learners: ['learner', ...MEMBERS],
-  'joint-consensus': [...MEMBERS, 'majorities'],
-  'single-server': MEMBERS,
+  learners: ['learner', ...MEMBERSHIP_SYMBOLS],
+  'joint-consensus': [...MEMBERSHIP_SYMBOLS, 'majorities'],
+  'single-server': MEMBERSHIP_SYMBOLS,
 } as const satisfies Record<CapabilityName, readonly string[]>;
 
-export type Shape = (typeof SHAPES)[CapabilityName][number];
+export type CapabilitySymbol = (typeof SYMBOLS_BY_CAPABILITY)[CapabilityName][number];
 
 /**
  * The capability symbols that a cluster can show. A recorded run may not list its capabilities, so its nodes are
  * checked too.
  */
-export function shapesIn({ capabilities, servers }: World): readonly Shape[] {
+export function capabilitySymbolsIn({ capabilities, servers }: World): readonly CapabilitySymbol[] {
   return [
-    ...new Set<Shape>([
-      ...capabilities.flatMap((name) => SHAPES[name]),
-      ...(servers.some(({ node }) => node.log.start > 0) ? SHAPES.snapshots : []),
-      ...(servers.every(({ node }) => hasFixedMembers(node)) ? [] : MEMBERS),
+    ...new Set<CapabilitySymbol>([
+      ...capabilities.flatMap((name) => SYMBOLS_BY_CAPABILITY[name]),
+      ...(servers.some(({ node }) => node.log.start > 0) ? SYMBOLS_BY_CAPABILITY.snapshots : []),
+      ...(servers.every(({ node }) => hasFixedMembers(node)) ? [] : MEMBERSHIP_SYMBOLS),
     ]),
   ];
 }

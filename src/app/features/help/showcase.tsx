@@ -1,32 +1,32 @@
 import { useEffect, useState } from 'react';
-import type { Reign } from '../../../core/history/timeline.js';
-import { guideWords } from '../../../i18n/catalogs/guide.js';
+import type { TermPeriod } from '../../../core/history/timeline.js';
+import { helpWords } from '../../../i18n/catalogs/guide.js';
 import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
-import { expectedOf, scenarioCalled } from '../../../teaching/scenarios/library.js';
-import { play } from '../../../teaching/scenarios/play.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
-import { whenIdle } from '../../ui/idle.js';
-import { termClass } from '../../ui/terms.js';
+import { expectationsOfSubject, loadScenario } from '../../../teaching/scenarios/library.js';
+import { playScenario } from '../../../teaching/scenarios/play.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { runWhenIdle } from '../../ui/idle.js';
+import { termColorClass } from '../../ui/terms.js';
 import { openScenario } from '../scenarios/open.js';
 
-const NAMES = ['leader-crash', 'split-vote', 'figure-8'] as const;
-type Name = (typeof NAMES)[number];
+const FEATURED_NAMES = ['leader-crash', 'split-vote', 'figure-8'] as const;
+type FeaturedName = (typeof FEATURED_NAMES)[number];
 
 /** Three scenarios for a ten-minute lecture, with a bar that shows the leaders of each. */
-export function Showcase() {
+export function FeaturedScenarios() {
   const { raftarium } = useApp();
-  const { stories } = useWordsOf(scenarioWords);
-  const { points } = useWordsOf(guideWords).teaching;
+  const { descriptions } = useCatalogWords(scenarioWords);
+  const { points } = useCatalogWords(helpWords).teaching;
   return (
     <ul className="showcase">
-      {NAMES.map((name) => (
+      {FEATURED_NAMES.map((name) => (
         <li key={name}>
           <button
             type="button"
             onClick={() => openScenario(raftarium, name, raftarium.store.getState().playing)}
           >
-            <b>{stories[name].title}</b>
-            <Leaders name={name} />
+            <b>{descriptions[name].title}</b>
+            <LeaderBar name={name} />
             <span>{points[name]}</span>
           </button>
         </li>
@@ -36,26 +36,26 @@ export function Showcase() {
 }
 
 /** A period of a run, with its term and leader, if there is one. */
-interface Stretch extends Pick<Reign, 'term' | 'leader'> {
+interface LeaderPeriod extends Pick<TermPeriod, 'term' | 'leader'> {
   /** In ms. */
-  readonly lasts: number;
+  readonly duration: number;
 }
 
 /** With more leaders than this, the labels use their short form. */
-const FEW = 2;
+const MAX_LONG_LABELS = 2;
 
-function Leaders({ name }: { readonly name: Name }) {
-  const words = useWordsOf(guideWords).teaching;
-  const [stretches, setStretches] = useState(known.get(name) ?? []);
-  useEffect(() => whenIdle(() => setStretches(stretchesOf(name))), [name]);
-  const isShort = stretches.filter(({ leader }) => leader !== null).length > FEW;
+function LeaderBar({ name }: { readonly name: FeaturedName }) {
+  const words = useCatalogWords(helpWords).teaching;
+  const [periods, setPeriods] = useState(cache.get(name) ?? []);
+  useEffect(() => runWhenIdle(() => setPeriods(leaderPeriods(name))), [name]);
+  const isShort = periods.filter(({ leader }) => leader !== null).length > MAX_LONG_LABELS;
   return (
     <span className="leaders">
-      {stretches.map(({ term, leader, lasts }) => (
+      {periods.map(({ term, leader, duration }) => (
         <i
           key={`${term} ${leader}`}
-          className={leader === null ? 'nobody' : termClass(term)}
-          style={{ flexGrow: lasts }}
+          className={leader === null ? 'nobody' : termColorClass(term)}
+          style={{ flexGrow: duration }}
         >
           {leader !== null && (isShort ? `${leader} t${term}` : words.leads(leader, term))}
         </i>
@@ -64,22 +64,22 @@ function Leaders({ name }: { readonly name: Name }) {
   );
 }
 
-const known = new Map<Name, readonly Stretch[]>();
+const cache = new Map<FeaturedName, readonly LeaderPeriod[]>();
 
 /** The leaders from the first election to the end of the run, which is played once for this. */
-function stretchesOf(name: Name): readonly Stretch[] {
-  const before = known.get(name);
-  if (before !== undefined) return before;
-  const scenario = scenarioCalled(name);
+function leaderPeriods(name: FeaturedName): readonly LeaderPeriod[] {
+  const cached = cache.get(name);
+  if (cached !== undefined) return cached;
+  const scenario = loadScenario(name);
   const subject = { name, title: null, watch: null, expect: null };
-  const { last, time } = play(scenario, expectedOf(subject));
-  const { reigns } = last.timeline;
-  const all = reigns.slice(1, reigns.length).filter(({ term }) => term > 0);
-  const stretches = all.map(({ from, term, leader }, i) => ({
+  const { last, time } = playScenario(scenario, expectationsOfSubject(subject));
+  const { termPeriods } = last.timeline;
+  const all = termPeriods.slice(1, termPeriods.length).filter(({ term }) => term > 0);
+  const periods = all.map(({ from, term, leader }, i) => ({
     term,
     leader,
-    lasts: (all[i + 1]?.from ?? time) - from,
+    duration: (all[i + 1]?.from ?? time) - from,
   }));
-  known.set(name, stretches);
-  return stretches;
+  cache.set(name, periods);
+  return periods;
 }

@@ -1,8 +1,13 @@
-import type { Client } from '../../../core/history/clients.js';
-import { emptyNode, type Entry, type NodeId, type RaftNode } from '../../../core/raft/node.js';
+import type { ClientCall } from '../../../core/history/clients.js';
+import {
+  createEmptyNode,
+  type Entry,
+  type NodeId,
+  type RaftNode,
+} from '../../../core/raft/node.js';
 import { Log } from '../../../core/raft/log.js';
-import { outOfReach } from '../../../external/observed/processes.js';
-import { newServer, type Server } from '../../../core/server/server.js';
+import { asUnreachableServer } from '../../../external/observed/processes.js';
+import { createServer, type Server } from '../../../core/server/server.js';
 import type {
   AppendExchange,
   ClientExchange,
@@ -22,71 +27,71 @@ const entries: readonly Entry[] = [
   { term: 3, command: 'SET x = 5' },
 ];
 
-function server(id: NodeId, changes: Partial<RaftNode>): Server {
-  const node = { ...emptyNode(id, []), currentTerm: TERM, ...changes };
-  return { ...newServer(id, []), status: 'up', node };
+function sampleServer(id: NodeId, changes: Partial<RaftNode>): Server {
+  const node = { ...createEmptyNode(id, []), currentTerm: TERM, ...changes };
+  return { ...createServer(id, []), status: 'up', node };
 }
 
 /** A timer with this much time left at time 0, in ms. */
-function left(ms: number, duration: number) {
+function timerWith(ms: number, duration: number) {
   return { deadline: ms, duration };
 }
 
-function elects(ms: number): Server {
-  return server('S2', { electionTimer: left(ms, 240) });
+function followerWithTimer(ms: number): Server {
+  return sampleServer('S2', { electionTimer: timerWith(ms, 240) });
 }
 
-function leads(ms: number): Server {
-  const heartbeatTimer = left(ms, 100);
-  return server('S2', {
+function leaderWithTimer(ms: number): Server {
+  const heartbeatTimer = timerWith(ms, 100);
+  return sampleServer('S2', {
     leadership: { nextIndex: {}, matchIndex: {}, heartbeatTimer, sent: {}, beyond: null },
   });
 }
 
 /** S2 in each role, with its timer at time 0. */
-export const roles = {
-  follower: elects(175),
-  candidate: server('S2', {
-    electionTimer: left(204, 240),
-    candidacy: { term: 1, granted: ['S2'], refused: [], retryTimer: left(100, 100) },
+export const SAMPLE_SERVERS_BY_ROLE = {
+  follower: followerWithTimer(175),
+  candidate: sampleServer('S2', {
+    electionTimer: timerWith(204, 240),
+    candidacy: { term: 1, granted: ['S2'], refused: [], retryTimer: timerWith(100, 100) },
   }),
-  leader: leads(60),
-  frozen: { ...elects(175), status: 'paused' },
-  unreachable: outOfReach(elects(175)),
-  down: { ...newServer('S2', []), node: { ...emptyNode('S2', []), currentTerm: TERM } },
+  leader: leaderWithTimer(60),
+  frozen: { ...followerWithTimer(175), status: 'paused' },
+  unreachable: asUnreachableServer(followerWithTimer(175)),
+  down: { ...createServer('S2', []), node: { ...createEmptyNode('S2', []), currentTerm: TERM } },
 } as const;
 
 /** Both timers with much, some and little time left. */
-export const timers = {
-  election: [elects(204), elects(84), elects(19)],
-  heartbeat: [leads(90), leads(50), leads(10)],
+export const SAMPLE_TIMER_SERVERS = {
+  election: [followerWithTimer(204), followerWithTimer(84), followerWithTimer(19)],
+  heartbeat: [leaderWithTimer(90), leaderWithTimer(50), leaderWithTimer(10)],
 } as const;
 
 /**
  * A leader, a follower without the newest entry, and a node that is down. The committed entries were committed in
  * term 2.
  */
-export const logs: readonly Server[] = [
-  server('S1', {
+export const SAMPLE_LOG_SERVERS: readonly Server[] = [
+  sampleServer('S1', {
     log: Log.of(entries),
     commitIndex: 4,
     lastApplied: 3,
     leadership: {
       nextIndex: { S2: 5, S3: 3 },
       matchIndex: { S2: 4, S3: 2 },
-      heartbeatTimer: left(60, 100),
+      heartbeatTimer: timerWith(60, 100),
       sent: {},
       beyond: null,
     },
   }),
-  server('S2', { log: Log.of(entries.slice(0, 4)), commitIndex: 2, lastApplied: 2 }),
+  sampleServer('S2', { log: Log.of(entries.slice(0, 4)), commitIndex: 2, lastApplied: 2 }),
   {
-    ...newServer('S3', []),
-    node: { ...emptyNode('S3', []), currentTerm: 2, log: Log.of(entries.slice(0, 2)) },
+    ...createServer('S3', []),
+    node: { ...createEmptyNode('S3', []), currentTerm: 2, log: Log.of(entries.slice(0, 2)) },
   },
 ];
 
-const asks: Client = {
+const waitingClient: ClientCall = {
   number: 0,
   call: 0,
   node: 'S2',
@@ -96,14 +101,14 @@ const asks: Client = {
   end: null,
 };
 
-export const clients = {
-  waits: asks,
-  done: { ...asks, end: { at: 0, answer: 'done' } },
-  refused: { ...asks, end: { at: 0, answer: { error: 'no-leader' } } },
-  gone: { ...asks, end: { at: 0, answer: { failure: 'timed-out' } } },
+export const SAMPLE_CLIENTS = {
+  waits: waitingClient,
+  done: { ...waitingClient, end: { at: 0, answer: 'done' } },
+  refused: { ...waitingClient, end: { at: 0, answer: { error: 'no-leader' } } },
+  gone: { ...waitingClient, end: { at: 0, answer: { failure: 'timed-out' } } },
 } as const;
 
-const wire = {
+const baseExchange = {
   id: 0,
   from: 'S1',
   to: 'S2',
@@ -116,14 +121,14 @@ const wire = {
   held: false,
   onBehalfOf: null,
 } as const;
-const back = { sentAt: 20, arrivesAt: 40 } as const;
+const replyTimes = { sentAt: 20, arrivesAt: 40 } as const;
 
-function answered<Body>(body: Body) {
-  return { phase: 'reply', reply: { ...back, status: 200, body, failure: null } } as const;
+function repliedWith<Body>(body: Body) {
+  return { phase: 'reply', reply: { ...replyTimes, status: 200, body, failure: null } } as const;
 }
 
 const vote: VoteExchange = {
-  ...wire,
+  ...baseExchange,
   path: '/request_vote',
   request: { term: TERM, candidateId: 'S1', lastLogIndex: 4, lastLogTerm: 2 },
 };
@@ -137,54 +142,60 @@ function append(...carried: readonly Entry[]): AppendExchange {
     entries: carried,
     leaderCommit: 4,
   };
-  return { ...wire, path: '/append_entries', request };
+  return { ...baseExchange, path: '/append_entries', request };
 }
 
 const command: ClientExchange = {
-  ...wire,
+  ...baseExchange,
   path: '/request',
   request: { command: 'SET x = 5' },
 };
 
-const newest = entries.slice(-1);
+const newestEntry = entries.slice(-1);
 
 /** Each kind of message, with its possible results. */
-export const messages = {
+export const SAMPLE_MESSAGES = {
   vote,
-  granted: { ...vote, ...answered({ term: TERM, voteGranted: true }) },
-  denied: { ...vote, ...answered({ term: TERM, voteGranted: false }) },
+  granted: { ...vote, ...repliedWith({ term: TERM, voteGranted: true }) },
+  denied: { ...vote, ...repliedWith({ term: TERM, voteGranted: false }) },
   lost: { ...vote, lost: 'chance' },
   failed: {
     ...vote,
     phase: 'reply',
-    reply: { ...back, status: null, body: null, failure: 'connection-refused' },
+    reply: { ...replyTimes, status: null, body: null, failure: 'connection-refused' },
   },
   heartbeat: append(),
-  heard: { ...append(), ...answered({ term: TERM, success: true, matchIndex: 4 }) },
-  entry: append(...newest),
+  heard: { ...append(), ...repliedWith({ term: TERM, success: true, matchIndex: 4 }) },
+  entry: append(...newestEntry),
   entries: append(...entries.slice(-2)),
-  stored: { ...append(...newest), ...answered({ term: TERM, success: true, matchIndex: 5 }) },
-  mismatch: { ...append(...newest), ...answered({ term: TERM, success: false, matchIndex: 0 }) },
+  stored: {
+    ...append(...newestEntry),
+    ...repliedWith({ term: TERM, success: true, matchIndex: 5 }),
+  },
+  mismatch: {
+    ...append(...newestEntry),
+    ...repliedWith({ term: TERM, success: false, matchIndex: 0 }),
+  },
   forwarded: command,
 } as const;
 
-export const snapshot = {
+export const SAMPLE_SNAPSHOT = {
   lastIncludedIndex: 2,
   lastIncludedTerm: 1,
   lastConfig: null,
   data: { machine: { x: '1', y: '2' }, sessions: {} },
 };
 
-export const calls = {
+export const SAMPLE_CAPABILITY_MESSAGES = {
   preVote: { ...vote, path: '/pre_vote' },
-  timeoutNow: { ...wire, path: '/timeout_now', request: { term: TERM, leaderId: 'S1' } },
+  timeoutNow: { ...baseExchange, path: '/timeout_now', request: { term: TERM, leaderId: 'S1' } },
   install: {
-    ...wire,
+    ...baseExchange,
     path: '/install_snapshot',
-    request: { term: TERM, leaderId: 'S1', ...snapshot },
+    request: { term: TERM, leaderId: 'S1', ...SAMPLE_SNAPSHOT },
   },
   numbered: { ...command, request: { ...command.request, client: 'A', sequence: 2 } },
 } as const;
 
 /** A learner or an outsider, which has no timer. */
-export const nonVoter = server('S4', {});
+export const SAMPLE_NON_VOTER = sampleServer('S4', {});

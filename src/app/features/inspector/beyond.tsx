@@ -1,111 +1,126 @@
 import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
 import { formatConfiguration } from '../../../core/raft/configuration.js';
 import type { Server } from '../../../core/server/server.js';
-import { stateOf, type Sessions } from '../../../core/server/state.js';
+import { stateInSnapshot, type SessionsByClient } from '../../../core/server/state.js';
 import { rulesOf } from '../../../core/simulation/world.js';
-import { useStill, useWordsOf } from '../../ui/app-context.js';
-import { Written } from '../../ui/frame-text.js';
-import { readNote, snapshotNote, workOf, type Work } from './beyond-texts.js';
-import { Field, Group, Values } from './group.js';
-import { MembersOf } from './members.js';
+import { useWorldIgnoringTimers, useCatalogWords } from '../../ui/app-context.js';
+import { PlayheadText } from '../../ui/frame-text.js';
+import {
+  describePendingRead,
+  describeSnapshotStorage,
+  describeCapabilityStatus,
+  type CapabilityStatusTexts,
+} from './beyond-texts.js';
+import { InspectorField, InspectorSection, KeyValueList } from './group.js';
+import { NodeConfigurationSection } from './members.js';
 
 interface Props {
   readonly server: Server;
 }
 
 /** A node's configuration, and the current state of its pre-vote, transfer, lease, reads and no-op. */
-export function WorkBeyond({ server }: Props) {
-  const words = useWordsOf(inspectorWords);
-  const world = useStill();
+export function CapabilityStatusSections({ server }: Props) {
+  const words = useCatalogWords(inspectorWords);
+  const world = useWorldIgnoringTimers();
   const { node } = server;
   const reads = node.leadership?.beyond?.reads;
-  const work = workOf(words, world, node, world.time);
-  const ticking = (part: keyof Work) => (time: number) =>
-    workOf(words, world, node, time)[part] ?? '';
+  const status = describeCapabilityStatus(words, world, node, world.time);
+  const textAtTime = (part: keyof CapabilityStatusTexts) => (time: number) =>
+    describeCapabilityStatus(words, world, node, time)[part] ?? '';
 
   return (
     <>
-      {work.preVote !== null && (
-        <Group title={words.preVote.title}>
-          <p>{work.preVote}</p>
-        </Group>
+      {status.preVote !== null && (
+        <InspectorSection title={words.preVote.title}>
+          <p>{status.preVote}</p>
+        </InspectorSection>
       )}
-      <MembersOf server={server} world={world} />
-      {work.transfer !== null && (
-        <Group title={words.transfer.title}>
+      <NodeConfigurationSection server={server} world={world} />
+      {status.transfer !== null && (
+        <InspectorSection title={words.transfer.title}>
           <p>
-            <Written text={ticking('transfer')} />
+            <PlayheadText text={textAtTime('transfer')} />
           </p>
-        </Group>
+        </InspectorSection>
       )}
-      {work.heard !== null && (
-        <Group title={words.contact.title}>
+      {status.heard !== null && (
+        <InspectorSection title={words.contact.title}>
           <p>
-            <Written text={ticking('heard')} />
+            <PlayheadText text={textAtTime('heard')} />
           </p>
-          {work.lease !== null && (
+          {status.lease !== null && (
             <p>
-              <Written text={ticking('lease')} />
+              <PlayheadText text={textAtTime('lease')} />
             </p>
           )}
-        </Group>
+        </InspectorSection>
       )}
       {reads && rulesOf(world).readsByIndex() && (
-        <Group title={words.reads.title} note={reads.length === 0 ? words.reads.none : undefined}>
+        <InspectorSection
+          title={words.reads.title}
+          note={reads.length === 0 ? words.reads.none : undefined}
+        >
           {reads.map((read) => (
             <p key={read.call} className="field">
               <code>{read.command}</code>
-              <span>{readNote(words, read)}</span>
+              <span>{describePendingRead(words, read)}</span>
             </p>
           ))}
-        </Group>
+        </InspectorSection>
       )}
-      {work.noOp !== null && (
-        <Group title={words.noOp.title}>
-          <p>{work.noOp}</p>
-        </Group>
+      {status.noOp !== null && (
+        <InspectorSection title={words.noOp.title}>
+          <p>{status.noOp}</p>
+        </InspectorSection>
       )}
     </>
   );
 }
 
-export function StateBeyond({ server: { node, sessions } }: Props) {
-  const words = useWordsOf(inspectorWords);
-  const world = useStill();
+export function SessionAndSnapshotSections({ server: { node, sessions } }: Props) {
+  const words = useCatalogWords(inspectorWords);
+  const world = useWorldIgnoringTimers();
   const rules = rulesOf(world);
   const { snapshot } = node.log;
-  const saved = stateOf(snapshot);
+  const snapshotState = stateInSnapshot(snapshot);
   return (
     <>
       {rules.hasSessions() && (
-        <Group
+        <InspectorSection
           title={words.sessions.title}
           note={words.sessions[Object.keys(sessions).length === 0 ? 'none' : 'note']}
         >
           <SessionLines sessions={sessions} />
-        </Group>
+        </InspectorSection>
       )}
       {(snapshot !== null || rules.compacts()) && (
-        <Group title={words.snapshot.title} note={snapshotNote(words, world, node)}>
+        <InspectorSection
+          title={words.snapshot.title}
+          note={describeSnapshotStorage(words, world, node)}
+        >
           {snapshot && (
             <>
-              <Field field="lastIncludedIndex">{snapshot.lastIncludedIndex}</Field>
-              <Field field="lastIncludedTerm">{snapshot.lastIncludedTerm}</Field>
+              <InspectorField field="lastIncludedIndex">
+                {snapshot.lastIncludedIndex}
+              </InspectorField>
+              <InspectorField field="lastIncludedTerm">{snapshot.lastIncludedTerm}</InspectorField>
               {snapshot.lastConfig && (
-                <Field field="lastConfig">{formatConfiguration(snapshot.lastConfig)}</Field>
+                <InspectorField field="lastConfig">
+                  {formatConfiguration(snapshot.lastConfig)}
+                </InspectorField>
               )}
-              <Values machine={saved.machine} />
-              <SessionLines sessions={saved.sessions} />
+              <KeyValueList machine={snapshotState.machine} />
+              <SessionLines sessions={snapshotState.sessions} />
             </>
           )}
-        </Group>
+        </InspectorSection>
       )}
     </>
   );
 }
 
-function SessionLines({ sessions }: { readonly sessions: Sessions }) {
-  const words = useWordsOf(inspectorWords);
+function SessionLines({ sessions }: { readonly sessions: SessionsByClient }) {
+  const words = useCatalogWords(inspectorWords);
   return Object.entries(sessions).map(([client, { sequence, result, index }]) => (
     <p key={client} className="field session">
       <code>

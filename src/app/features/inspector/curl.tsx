@@ -1,15 +1,15 @@
 import { useState } from 'react';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { curlOf } from './curl-of.js';
-import { useWhyWords } from './use-fate.js';
+import { formatCurlCommand } from './curl-of.js';
+import { useMessageInspectorWords } from './use-fate.js';
 
 /** Copies the command and confirms it. */
-export function CopyAsCurl({ exchange }: { readonly exchange: Exchange }) {
-  const words = useWhyWords();
+export function CopyAsCurlButton({ exchange }: { readonly exchange: Exchange }) {
+  const words = useMessageInspectorWords();
   const [outcome, setOutcome] = useState('');
   async function copy(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(curlOf(exchange));
+      await navigator.clipboard.writeText(formatCurlCommand(exchange));
       setOutcome(words.copied);
     } catch {
       setOutcome(words.notCopied);

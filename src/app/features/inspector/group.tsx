@@ -1,9 +1,9 @@
-import type { FieldId } from '../../../i18n/sources.js';
-import type { Machine } from '../../../core/kv/machine.js';
-import { useUntold } from '../../ui/app-context.js';
-import { Explained } from '../../ui/glossary-term.js';
+import type { GlossaryId } from '../../../i18n/sources.js';
+import type { KvState } from '../../../core/kv/machine.js';
+import { useUnrecordedFields } from '../../ui/app-context.js';
+import { GlossaryTerm } from '../../ui/glossary-term.js';
 
-export function Group({
+export function InspectorSection({
   title,
   note,
   children,
@@ -23,30 +23,30 @@ export function Group({
 }
 
 /** A field of the paper. Lists have brackets, as in the paper. */
-export function Field({
+export function InspectorField({
   field,
   list = false,
   children,
 }: {
-  readonly field: FieldId;
+  readonly field: GlossaryId;
   readonly list?: boolean;
   readonly children: React.ReactNode;
 }) {
-  const isUntold = useUntold().has(field);
+  const isUnknown = useUnrecordedFields().has(field);
   return (
     <p className="field">
       <code>
-        <Explained field={field}>
+        <GlossaryTerm field={field}>
           {field}
           {list && '[]'}
-        </Explained>
+        </GlossaryTerm>
       </code>
-      <span>{isUntold ? '?' : children}</span>
+      <span>{isUnknown ? '?' : children}</span>
     </p>
   );
 }
 
-export function Values({ machine }: { readonly machine: Machine }) {
+export function KeyValueList({ machine }: { readonly machine: KvState }) {
   return (
     <dl className="machine">
       {Object.entries(machine).map(([key, value]) => (

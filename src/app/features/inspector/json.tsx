@@ -1,7 +1,7 @@
-import { SOURCES, type FieldId } from '../../../i18n/sources.js';
+import { GLOSSARY_SOURCES, type GlossaryId } from '../../../i18n/sources.js';
 import type { Entry } from '../../../core/raft/node.js';
-import { Explained } from '../../ui/glossary-term.js';
-import { termClass } from '../../ui/terms.js';
+import { GlossaryTerm } from '../../ui/glossary-term.js';
+import { termColorClass } from '../../ui/terms.js';
 
 interface Props {
   readonly value: object;
@@ -10,14 +10,14 @@ interface Props {
 }
 
 /** The body of a message as JSON. Log entries have the colour of their term. */
-export function Json({ value, compared }: Props) {
+export function MessageBodyJson({ value, compared }: Props) {
   const fields = Object.entries(value) as readonly (readonly [string, unknown])[];
   return (
     <pre className="json" tabIndex={0}>
       {'{ '}
       {fields.map(([name, field], i) => (
         <span key={name} className={compared.includes(name) ? 'json-field compared' : 'json-field'}>
-          <Name name={name} />:{' '}
+          <FieldName name={name} />:{' '}
           {isEntries(field) ? <Entries entries={field} /> : <b>{JSON.stringify(field)}</b>}
           {i < fields.length - 1 ? ', ' : ''}
         </span>
@@ -28,10 +28,10 @@ export function Json({ value, compared }: Props) {
 }
 
 /** Field names have an explanation. `matchIndex` in a reply differs from the leader's field of the same name. */
-function Name({ name }: { readonly name: string }) {
+function FieldName({ name }: { readonly name: string }) {
   const field = name === 'matchIndex' ? 'vouched' : name;
-  if (!(field in SOURCES)) return JSON.stringify(name);
-  return <Explained field={field as FieldId}>{JSON.stringify(name)}</Explained>;
+  if (!(field in GLOSSARY_SOURCES)) return JSON.stringify(name);
+  return <GlossaryTerm field={field as GlossaryId}>{JSON.stringify(name)}</GlossaryTerm>;
 }
 
 function isEntries(value: unknown): value is readonly Entry[] {
@@ -45,7 +45,7 @@ function Entries({ entries }: { readonly entries: readonly Entry[] }) {
       {entries.map((entry, i) => (
         // Entries have no identity besides their position.
         // oxlint-disable-next-line react/no-array-index-key
-        <span key={i} className={`entry ${termClass(entry.term)}`}>
+        <span key={i} className={`entry ${termColorClass(entry.term)}`}>
           {JSON.stringify(entry)}
           {i < entries.length - 1 ? ', ' : ''}
         </span>

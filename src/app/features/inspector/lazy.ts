@@ -1,6 +1,6 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadInspector = () => import('./index.js');
 
-export const NodeInspector = fetched(async () => (await loadInspector()).NodeInspector);
-export const MessageInspector = fetched(async () => (await loadInspector()).MessageInspector);
+export const NodeInspector = lazyComponent(async () => (await loadInspector()).NodeInspector);
+export const MessageInspector = lazyComponent(async () => (await loadInspector()).MessageInspector);

@@ -1,59 +1,66 @@
-import { awaitedIndex } from '../../../teaching/explain/members/counting.js';
+import { indexAwaitingCommit } from '../../../teaching/explain/members/counting.js';
 import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
 import { isVoter, membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf, hasFixedMembers } from '../../../core/raft/node.js';
-import { holdersOf, tallyIn } from '../../../core/raft/quorum.js';
+import { nodesWithEntry, tallyVoterSet } from '../../../core/raft/quorum.js';
 import type { Server } from '../../../core/server/server.js';
-import { leaderOf, type World } from '../../../core/simulation/world.js';
-import { useUntold, useWordsOf } from '../../ui/app-context.js';
+import { findLeader, type World } from '../../../core/simulation/world.js';
+import { useUnrecordedFields, useCatalogWords } from '../../ui/app-context.js';
 import { useMemberWords } from '../members/hooks.js';
-import { setName, Tallies } from '../members/tallies.js';
-import { Group } from './group.js';
+import { voterSetName, VoterSetTallies } from '../members/tallies.js';
+import { InspectorSection } from './group.js';
 
 /** The configuration that a node uses, with the votes or replicas that it has in each voter set. */
-export function MembersOf({
+export function NodeConfigurationSection({
   server: { id, node },
   world,
 }: {
   readonly server: Server;
   readonly world: World;
 }) {
-  const words = useWordsOf(inspectorWords).members;
+  const words = useCatalogWords(inspectorWords).members;
   const { sets, plan } = useMemberWords();
   const hasCopies =
-    !useUntold().has('matchIndex') && node.leadership !== null && node.log.length > 0;
+    !useUnrecordedFields().has('matchIndex') && node.leadership !== null && node.log.length > 0;
   if (hasFixedMembers(node)) return null;
   const configuration = configurationOf(node);
   const { voters, learners } = configuration;
   if (membersOf(configuration).length === 0) {
     return (
-      <Group title={words.title}>
+      <InspectorSection title={words.title}>
         <p>{words.outsider}</p>
-      </Group>
+      </InspectorSection>
     );
   }
-  const from = node.log.configured?.index;
-  const leader = leaderOf(world);
-  const behind = (leader?.node.log.length ?? 0) - node.log.length;
-  const ids = hasCopies ? holdersOf(node, awaitedIndex(node)) : node.candidacy?.granted;
+  const entryIndex = node.log.configured?.index;
+  const leader = findLeader(world);
+  const entriesBehind = (leader?.node.log.length ?? 0) - node.log.length;
+  const ids = hasCopies ? nodesWithEntry(node, indexAwaitingCommit(node)) : node.candidacy?.granted;
   return (
-    <Group
+    <InspectorSection
       title={words.title}
-      note={from === undefined ? undefined : words.from(from, from <= node.commitIndex)}
+      note={
+        entryIndex === undefined
+          ? undefined
+          : words.from(entryIndex, entryIndex <= node.commitIndex)
+      }
     >
       {ids === undefined ? (
         voters.map((set, i) => (
-          <p key={setName(voters, i)} className="field">
-            {sets[setName(voters, i)]}
+          <p key={voterSetName(voters, i)} className="field">
+            {sets[voterSetName(voters, i)]}
             <span>
-              {set.join(' ')} <span className="note">{words.needs(tallyIn(set, []).needed)}</span>
+              {set.join(' ')}{' '}
+              <span className="note">{words.needs(tallyVoterSet(set, []).needed)}</span>
             </span>
           </p>
         ))
       ) : (
         <>
-          <p className="note">{hasCopies ? words.copies(awaitedIndex(node)) : words.votes}</p>
-          <Tallies voters={voters} ids={ids} />
+          <p className="note">
+            {hasCopies ? words.copies(indexAwaitingCommit(node)) : words.votes}
+          </p>
+          <VoterSetTallies voters={voters} ids={ids} />
         </>
       )}
       {learners.length > 0 && (
@@ -63,7 +70,9 @@ export function MembersOf({
         </p>
       )}
       {!isVoter(configuration, id) && <p>{words.notVoter}</p>}
-      {learners.includes(id) && leader && behind > 0 && <p>{words.behind(behind, leader.id)}</p>}
-    </Group>
+      {learners.includes(id) && leader && entriesBehind > 0 && (
+        <p>{words.behind(entriesBehind, leader.id)}</p>
+      )}
+    </InspectorSection>
   );
 }

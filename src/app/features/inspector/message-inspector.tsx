@@ -1,25 +1,29 @@
-import type { Fate } from '../../../teaching/explain/exchange-status.js';
-import { differencesOf } from '../../../teaching/explain/reply-outcome.js';
-import { checksOf, decisionOf, type Check } from '../../../teaching/explain/rpc-decision.js';
-import type { WhyWords } from '../../../i18n/en/why.js';
-import { tell } from '../../../i18n/facts.js';
+import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.js';
+import { diffRequests } from '../../../teaching/explain/reply-outcome.js';
+import {
+  listRpcRuleChecks,
+  findRpcDecision,
+  type RpcRuleCheck,
+} from '../../../teaching/explain/rpc-decision.js';
+import type { MessageDetailsWords } from '../../../i18n/en/why.js';
+import { formatFact } from '../../../i18n/facts.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { ActButtons } from '../actions/act-buttons.js';
-import { subjectOf } from '../actions/acts.js';
-import { useMessages } from '../../ui/app-context.js';
-import { wordOf } from '../../diagrams/stage/message-verbs.js';
-import { endsOf, labelOf } from '../../diagrams/stage/message-words.js';
-import { CopyAsCurl } from './curl.js';
-import { Json } from './json.js';
-import { useFate, useWhyWords } from './use-fate.js';
-import { Checklist, Sequel } from './verdict.js';
+import { ActionButtons } from '../actions/act-buttons.js';
+import { actionableSelection } from '../actions/acts.js';
+import { useWords } from '../../ui/app-context.js';
+import { messageVerbPhrase } from '../../diagrams/stage/message-verbs.js';
+import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-words.js';
+import { CopyAsCurlButton } from './curl.js';
+import { MessageBodyJson } from './json.js';
+import { useExchangeProgress, useMessageInspectorWords } from './use-fate.js';
+import { ReceiverRuleChecklist, SenderReaction } from './verdict.js';
 import './inspector.css';
 
 /** One HTTP exchange: its result and the reason, the request, the reply, and what happens next. */
 export function MessageInspector({ exchange }: { readonly exchange: Exchange }) {
-  const fate = useFate(exchange);
-  const over = fate.status !== 'open';
-  const open = subjectOf({ kind: 'message', exchange: fate.exchange, over });
+  const progress = useExchangeProgress(exchange);
+  const hasEnded = progress.status !== 'open';
+  const selection = actionableSelection({ kind: 'message', exchange: progress.exchange, hasEnded });
   const { from, to } = exchange;
   return (
     <>
@@ -27,33 +31,37 @@ export function MessageInspector({ exchange }: { readonly exchange: Exchange }) 
         <h2>
           {from} → {to}
         </h2>
-        {open !== null && (
+        {selection !== null && (
           <div className="actions">
-            <ActButtons on={open} />
+            <ActionButtons selection={selection} />
           </div>
         )}
       </header>
-      <Why fate={fate} />
-      <RequestOf fate={fate} />
-      {fate.status !== 'not-sent' && (
+      <Decision progress={progress} />
+      <RequestSection progress={progress} />
+      {progress.status !== 'not-sent' && (
         <section className="group">
-          <ReplyOf fate={fate} />
+          <ReplySection progress={progress} />
         </section>
       )}
-      <Checklist fate={fate} />
-      <Sequel fate={fate} />
-      <CopyAsCurl key={exchange.id} exchange={exchange} />
+      <ReceiverRuleChecklist progress={progress} />
+      <SenderReaction progress={progress} />
+      <CopyAsCurlButton key={exchange.id} exchange={exchange} />
     </>
   );
 }
 
 /** The receiver's decision and its reason. Until there is one, the purpose of the message. */
-function Why({ fate: { exchange, status, received } }: { readonly fate: Fate }) {
-  const words = useMessages();
-  const more = useWhyWords();
-  const decision = received === null ? null : decisionOf(received.facts);
+function Decision({
+  progress: { exchange, status, received },
+}: {
+  readonly progress: ExchangeStatus;
+}) {
+  const words = useWords();
+  const whyWords = useMessageInspectorWords();
+  const decision = received === null ? null : findRpcDecision(received.facts);
   if (decision !== null) {
-    const { title, why } = tell(words.facts, decision);
+    const { title, why } = formatFact(words.facts, decision);
     return (
       <p className="why">
         {title} <small>{why}</small>
@@ -62,32 +70,33 @@ function Why({ fate: { exchange, status, received } }: { readonly fate: Fate }) 
   }
   return (
     <p className="why">
-      {endsOf(exchange)[0]} {wordOf(exchange, words)}{' '}
+      {senderAndReceiver(exchange)[0]} {messageVerbPhrase(exchange, words)}{' '}
       <small>
         {status === 'not-sent'
-          ? more.notSent
-          : `${labelOf(exchange, words).meaning}. ${status === 'over' ? '' : more.underWay(exchange.to)}`}
+          ? whyWords.notSent
+          : `${messageLabelOf(exchange, words).meaning}. ${status === 'over' ? '' : whyWords.underWay(exchange.to)}`}
       </small>
     </p>
   );
 }
 
-function RequestOf({ fate }: { readonly fate: Fate }) {
-  const words = useWhyWords();
-  const { exchange, received, before } = fate;
-  const changes = differencesOf(exchange, before).map(
+function RequestSection({ progress }: { readonly progress: ExchangeStatus }) {
+  const words = useMessageInspectorWords();
+  const { exchange, received, before } = progress;
+  const changes = diffRequests(exchange, before).map(
     ({ field, before, now }) => `${field} ${before} → ${now}`,
   );
-  const decided = received === null ? undefined : checksOf(exchange, received.facts).at(-1);
+  const decidingCheck =
+    received === null ? undefined : listRpcRuleChecks(exchange, received.facts).at(-1);
   return (
     <section className="group">
       <h3>
         <code>POST {exchange.path}</code>{' '}
-        <span className="note">{requestTimes(exchange, words)}</span>
+        <span className="note">{formatRequestTimes(exchange, words)}</span>
       </h3>
-      <Json
+      <MessageBodyJson
         value={exchange.request}
-        compared={decided === undefined ? [] : COMPARED[decided.asks]}
+        compared={decidingCheck === undefined ? [] : FIELDS_BY_CHECK[decidingCheck.asks]}
       />
       {changes.length > 0 && <p className="note">{words.differs(changes)}</p>}
     </section>
@@ -95,7 +104,7 @@ function RequestOf({ fate }: { readonly fate: Fate }) {
 }
 
 /** The fields of a request that each check compares. */
-const COMPARED: Readonly<Record<Check['asks'], readonly string[]>> = {
+const FIELDS_BY_CHECK: Readonly<Record<RpcRuleCheck['asks'], readonly string[]>> = {
   term: ['term'],
   vote: ['candidateId'],
   log: ['lastLogIndex', 'lastLogTerm'],
@@ -108,15 +117,15 @@ const COMPARED: Readonly<Record<Check['asks'], readonly string[]>> = {
   leads: ['command'],
 };
 
-function requestTimes(exchange: Exchange, words: WhyWords): string {
+function formatRequestTimes(exchange: Exchange, words: MessageDetailsWords): string {
   const { phase, lost, reply, sentAt, arrivesAt } = exchange;
-  const gone = reply === null && (phase === 'silent' || (phase === 'request' && lost));
-  if (gone) return words.sentLost(sentAt);
+  const isLost = reply === null && (phase === 'silent' || (phase === 'request' && lost));
+  if (isLost) return words.sentLost(sentAt);
   return words.sent(sentAt, arrivesAt, phase !== 'request');
 }
 
-function ReplyOf({ fate: { exchange, status } }: { readonly fate: Fate }) {
-  const words = useWhyWords();
+function ReplySection({ progress: { exchange, status } }: { readonly progress: ExchangeStatus }) {
+  const words = useMessageInspectorWords();
   const { reply, phase, lost } = exchange;
   const over = status === 'over';
   if (reply === null) {
@@ -142,7 +151,7 @@ function ReplyOf({ fate: { exchange, status } }: { readonly fate: Fate }) {
         </code>{' '}
         <span className="note">{times}</span>
       </h3>
-      <Json value={reply.body} compared={[]} />
+      <MessageBodyJson value={reply.body} compared={[]} />
     </>
   );
 }

@@ -1,151 +1,165 @@
 import { Suspense, useEffect, useRef } from 'react';
-import type { FieldId } from '../../../i18n/sources.js';
+import type { GlossaryId } from '../../../i18n/sources.js';
 import { shortCommand } from '../../../i18n/short.js';
 import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
-import { isRunning, isUnknown, standingOf, type Server } from '../../../core/server/server.js';
-import { serverOf } from '../../../core/simulation/world.js';
-import { ActButtons } from '../actions/act-buttons.js';
-import { useApp, useMessages, useSlice, useWatched, useWordsOf } from '../../ui/app-context.js';
-import { sameButTimers } from '../../store/equal-ignoring-timers.js';
-import { Explained } from '../../ui/glossary-term.js';
-import { READABLE, textIn, whenChanged } from '../../ui/frame-loop.js';
+import {
+  isServerRunning,
+  wasNeverReached,
+  roleOrStatusOf,
+  type Server,
+} from '../../../core/server/server.js';
+import { findServer } from '../../../core/simulation/world.js';
+import { ActionButtons } from '../actions/act-buttons.js';
+import { useApp, useWords, useAppState, useIsLive, useCatalogWords } from '../../ui/app-context.js';
+import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
+import { GlossaryTerm } from '../../ui/glossary-term.js';
+import { TEXT_UPDATE_INTERVAL_MS, insertTextNode, skipUnchanged } from '../../ui/frame-loop.js';
 import { RoleIcon } from '../../ui/icons.js';
-import { SheetButton } from '../../ui/sheet-button.js';
-import { BEADS, beadsLeft, shareLeft, shownTimer, timeLeft } from '../../diagrams/stage/timers.js';
-import { termClass } from '../../ui/terms.js';
-import { StateBeyond, WorkBeyond } from './beyond.js';
-import { Field, Group, Values } from './group.js';
-import { loadNodeKnowledge, KnownOthers } from '../node-knowledge/lazy.js';
+import { SheetToggleButton } from '../../ui/sheet-button.js';
+import {
+  HEARTBEAT_BEAD_COUNT,
+  countFilledBeads,
+  remainingTimerFraction,
+  displayedTimerOf,
+  formatTimeLeft,
+} from '../../diagrams/stage/timers.js';
+import { termColorClass } from '../../ui/terms.js';
+import { SessionAndSnapshotSections, CapabilityStatusSections } from './beyond.js';
+import { InspectorField, InspectorSection, KeyValueList } from './group.js';
+import { loadNodeKnowledge, PeerKnowledgeList } from '../node-knowledge/lazy.js';
 import './inspector.css';
 
 /** A node's state in the order of Figure 2, its two timers, and the content of its state machine. */
 export function NodeInspector({ id }: { readonly id: NodeId }) {
-  const words = useMessages();
-  const said = useWordsOf(inspectorWords);
-  const { server } = useSlice(
-    (state) => ({ server: serverOf(state.moment.world, id) }),
-    sameButTimers,
+  const words = useWords();
+  const nodeWords = useCatalogWords(inspectorWords);
+  const { server } = useAppState(
+    (state) => ({ server: findServer(state.moment.world, id) }),
+    arePropsEqualIgnoringTimers,
   );
-  const memoryOnly = useSlice((state) => state.moment.world.preset === 'memory-only');
-  const isReal = useWatched();
-  if (server === undefined) return <p className="empty">{said.empty}</p>;
-  if (isUnknown(server)) {
+  const memoryOnly = useAppState((state) => state.moment.world.preset === 'memory-only');
+  const isLive = useIsLive();
+  if (server === undefined) return <p className="empty">{nodeWords.empty}</p>;
+  if (wasNeverReached(server)) {
     return (
       <>
-        <Head server={server} />
+        <NodeHeader server={server} />
         <p className="empty">{words.stage.neverSeen}</p>
       </>
     );
   }
   const { node } = server;
-  const gone = !isRunning(server);
-  const last = node.log.last();
+  const isStopped = !isServerRunning(server);
+  const lastEntry = node.log.last();
   return (
     <>
-      <Head server={server} />
-      <Look node={id} />
+      <NodeHeader server={server} />
+      <NodeViewToggle node={id} />
       {server.panic !== null && (
         <p className="panic own">
-          {said.panic} <code>{server.panic}</code>
+          {nodeWords.panic} <code>{server.panic}</code>
         </p>
       )}
-      <WorkBeyond server={server} />
-      <Group
-        title={said.persistent}
+      <CapabilityStatusSections server={server} />
+      <InspectorSection
+        title={nodeWords.persistent}
         note={
           memoryOnly
-            ? said.persistentMemory
-            : (isReal ? node.log.length : node.log.start) > 0
-              ? said.onDisk(node.log.length)
-              : said.persistentNote
+            ? nodeWords.persistentMemory
+            : (isLive ? node.log.length : node.log.start) > 0
+              ? nodeWords.onDisk(node.log.length)
+              : nodeWords.persistentNote
         }
       >
-        <Field field="currentTerm">{node.currentTerm}</Field>
-        <Field field="votedFor">{node.votedFor ?? said.none}</Field>
-        <Field field="log" list>
-          {said.entries(node.log.length - node.log.start)}
-          {last !== undefined && (
+        <InspectorField field="currentTerm">{node.currentTerm}</InspectorField>
+        <InspectorField field="votedFor">{node.votedFor ?? nodeWords.none}</InspectorField>
+        <InspectorField field="log" list>
+          {nodeWords.entries(node.log.length - node.log.start)}
+          {lastEntry !== undefined && (
             <span
-              className={`chip ${termClass(last.term)} ${gone ? 'kept' : node.commitIndex >= node.log.length ? 'committed' : 'stored'}`}
+              className={`chip ${termColorClass(lastEntry.term)} ${isStopped ? 'kept' : node.commitIndex >= node.log.length ? 'committed' : 'stored'}`}
             >
-              {shortCommand(last.command)} t{last.term}
+              {shortCommand(lastEntry.command)} t{lastEntry.term}
             </span>
           )}
-        </Field>
-      </Group>
-      <Group title={said.volatile} note={said.volatileNote}>
-        <Field field="commitIndex">{gone ? '—' : node.commitIndex}</Field>
-        <Field field="lastApplied">{gone ? '—' : node.lastApplied}</Field>
-      </Group>
-      <Group
-        title={said.leaders}
-        note={node.leadership === null ? said.notLeader : said.leadersNote}
+        </InspectorField>
+      </InspectorSection>
+      <InspectorSection title={nodeWords.volatile} note={nodeWords.volatileNote}>
+        <InspectorField field="commitIndex">{isStopped ? '—' : node.commitIndex}</InspectorField>
+        <InspectorField field="lastApplied">{isStopped ? '—' : node.lastApplied}</InspectorField>
+      </InspectorSection>
+      <InspectorSection
+        title={nodeWords.leaders}
+        note={node.leadership === null ? nodeWords.notLeader : nodeWords.leadersNote}
       >
-        <Progress field="nextIndex" indexes={node.leadership?.nextIndex} />
-        <Progress field="matchIndex" indexes={node.leadership?.matchIndex} />
-      </Group>
-      <Timers server={server} />
-      <Group title={<Explained field="machine">{said.machine}</Explained>} note={said.machineNote}>
+        <FollowerIndexes field="nextIndex" indexes={node.leadership?.nextIndex} />
+        <FollowerIndexes field="matchIndex" indexes={node.leadership?.matchIndex} />
+      </InspectorSection>
+      <TimersSection server={server} />
+      <InspectorSection
+        title={<GlossaryTerm field="machine">{nodeWords.machine}</GlossaryTerm>}
+        note={nodeWords.machineNote}
+      >
         {Object.keys(server.machine).length === 0 ? (
-          <p className="note">{said.machineEmpty}</p>
+          <p className="note">{nodeWords.machineEmpty}</p>
         ) : (
-          <Values machine={server.machine} />
+          <KeyValueList machine={server.machine} />
         )}
-      </Group>
-      <StateBeyond server={server} />
+      </InspectorSection>
+      <SessionAndSnapshotSections server={server} />
     </>
   );
 }
 
-function Head({ server }: { readonly server: Server }) {
-  const words = useMessages();
-  const role = standingOf(server);
+function NodeHeader({ server }: { readonly server: Server }) {
+  const words = useWords();
+  const role = roleOrStatusOf(server);
   return (
     <header className="inspector-head">
       <h2>
         {server.id} <RoleIcon role={role} /> <span className="role-name">{words.roles[role]}</span>
       </h2>
       <div className="actions">
-        <ActButtons on={{ kind: 'node', id: server.id }} />
-        <SheetButton sheet="act">{words.acts.more}</SheetButton>
+        <ActionButtons selection={{ kind: 'node', id: server.id }} />
+        <SheetToggleButton sheet="act">{words.actions.more}</SheetToggleButton>
       </div>
     </header>
   );
 }
 
 /** Toggles the view of the cluster as this node knows it, and lists that knowledge. */
-function Look({ node }: { readonly node: NodeId }) {
-  const said = useWordsOf(inspectorWords);
+function NodeViewToggle({ node }: { readonly node: NodeId }) {
+  const nodeWords = useCatalogWords(inspectorWords);
   const { raftarium } = useApp();
-  const isOn = useSlice((state) => state.lens?.node === node);
-  const look = async () => (await loadNodeKnowledge()).lookThrough(raftarium, node);
+  const isOn = useAppState((state) => state.viewpoint?.node === node);
+  const toggle = async () => (await loadNodeKnowledge()).toggleNodeView(raftarium, node);
   return (
     <>
       <button
         type="button"
         className="look"
         aria-pressed={isOn}
-        title={said.asKnownNote}
-        onClick={() => void look()}
+        title={nodeWords.asKnownNote}
+        onClick={() => void toggle()}
       >
-        {said.asKnown(node)}
+        {nodeWords.asKnown(node)}
       </button>
-      <Suspense>{isOn && <KnownOthers />}</Suspense>
+      <Suspense>{isOn && <PeerKnowledgeList />}</Suspense>
     </>
   );
 }
 
-function Progress({
+function FollowerIndexes({
   field,
   indexes,
 }: {
-  readonly field: FieldId;
+  readonly field: GlossaryId;
   readonly indexes: Readonly<Record<NodeId, number>> | undefined;
 }) {
   return (
-    <Field field={field} list>
+    <InspectorField field={field} list>
       {indexes === undefined
         ? '—'
         : Object.entries(indexes).map(([peer, index]) => (
@@ -153,85 +167,92 @@ function Progress({
               <small>{peer}</small> {index}
             </span>
           ))}
-    </Field>
+    </InspectorField>
   );
 }
 
 /** Both timers; a stopped one shows the reason. The frame loop updates the remaining time. */
-function Timers({ server }: { readonly server: Server }) {
-  const words = useMessages();
-  const said = useWordsOf(inspectorWords);
+function TimersSection({ server }: { readonly server: Server }) {
+  const words = useWords();
+  const nodeWords = useCatalogWords(inspectorWords);
   const { frames } = useApp();
   const bar = useRef<HTMLElement>(null);
   const beads = useRef<HTMLSpanElement>(null);
-  const left = useRef<HTMLElement>(null);
-  const whole = useRef<HTMLSpanElement>(null);
+  const remainingRef = useRef<HTMLElement>(null);
+  const durationRef = useRef<HTMLSpanElement>(null);
   const { id, node, status } = server;
-  const gone = status !== 'up';
-  const leads = node.leadership !== null;
-  const { election, heartbeat, of, offLeader, offNotLeader } = said;
+  const isStopped = status !== 'up';
+  const isLeader = node.leadership !== null;
+  const { election, heartbeat, of, offLeader, offNotLeader } = nodeWords;
   // A different timer needs new elements, without old content.
-  const running = gone ? null : leads ? 'heartbeat' : node.electionTimer && 'election';
+  const runningTimer = isStopped ? null : isLeader ? 'heartbeat' : node.electionTimer && 'election';
   useEffect(() => {
-    if (running === null || left.current === null || whole.current === null) return undefined;
-    const [leftText, wholeText] = [textIn(left.current), textIn(whole.current)];
-    const writeShare = whenChanged((percent: number) => {
+    if (runningTimer === null || remainingRef.current === null || durationRef.current === null)
+      return undefined;
+    const [remainingText, durationText] = [
+      insertTextNode(remainingRef.current),
+      insertTextNode(durationRef.current),
+    ];
+    const writeBar = skipUnchanged((percent: number) => {
       if (bar.current !== null) bar.current.style.backgroundSize = `${percent}% 100%`;
     });
-    const writeBeads = whenChanged((left: number) => {
+    const writeBeads = skipUnchanged((count: number) => {
       [...(beads.current?.children ?? [])].forEach((bead, i) => {
-        bead.classList.toggle('left', i < left);
+        bead.classList.toggle('left', i < count);
       });
     });
-    const writeLeft = whenChanged((ms: string) => {
-      leftText.data = ms;
+    const writeRemaining = skipUnchanged((ms: string) => {
+      remainingText.data = ms;
     });
-    const writeWhole = whenChanged((ms: number) => {
-      wholeText.data = of(ms);
+    const writeDuration = skipUnchanged((ms: number) => {
+      durationText.data = of(ms);
     });
     return frames.add(({ moment, time }) => {
-      const now = serverOf(moment.world, id)?.node;
-      const timer = now === undefined ? null : shownTimer(now);
+      const currentNode = findServer(moment.world, id)?.node;
+      const timer = currentNode === undefined ? null : displayedTimerOf(currentNode);
       if (timer === null) return;
-      const share = shareLeft(timer, time);
-      writeShare(Math.round(100 * share));
-      writeBeads(beadsLeft(share));
-      writeLeft(timeLeft(timer, time));
-      writeWhole(timer.duration);
-    }, READABLE);
-  }, [frames, id, of, running]);
-  const off = status === 'down' ? said.offDown : status === 'paused' ? words.stage.frozen : '—';
+      const fraction = remainingTimerFraction(timer, time);
+      writeBar(Math.round(100 * fraction));
+      writeBeads(countFilledBeads(fraction));
+      writeRemaining(formatTimeLeft(timer, time));
+      writeDuration(timer.duration);
+    }, TEXT_UPDATE_INTERVAL_MS);
+  }, [frames, id, of, runningTimer]);
+  const stoppedText =
+    status === 'down' ? nodeWords.offDown : status === 'paused' ? words.stage.frozen : '—';
   const remaining = (
     <span className="left-of">
-      <b ref={left} /> <span ref={whole} />
+      <b ref={remainingRef} /> <span ref={durationRef} />
     </span>
   );
   return (
-    <Group title={said.timers}>
+    <InspectorSection title={nodeWords.timers}>
       <p className="timer-line">
-        <Explained field="electionTimeout">{election}</Explained>
-        <span className="timer-bar">{running === 'election' && <i ref={bar} />}</span>
+        <GlossaryTerm field="electionTimeout">{election}</GlossaryTerm>
+        <span className="timer-bar">{runningTimer === 'election' && <i ref={bar} />}</span>
         <span className="value">
-          {gone
-            ? off
-            : leads
+          {isStopped
+            ? stoppedText
+            : isLeader
               ? offLeader
-              : running === null
+              : runningTimer === null
                 ? canLead(node)
                   ? '—'
-                  : said.offNotVoter
+                  : nodeWords.offNotVoter
                 : remaining}
         </span>
       </p>
       <p className="timer-line">
-        <Explained field="heartbeat">{heartbeat}</Explained>
-        <span key={`${leads}`} className="timer-beads" ref={leads ? beads : null}>
-          {Array.from({ length: BEADS }, (_, i) => (
+        <GlossaryTerm field="heartbeat">{heartbeat}</GlossaryTerm>
+        <span key={`${isLeader}`} className="timer-beads" ref={isLeader ? beads : null}>
+          {Array.from({ length: HEARTBEAT_BEAD_COUNT }, (_, i) => (
             <i key={i} />
           ))}
         </span>
-        <span className="value">{gone ? off : leads ? remaining : offNotLeader}</span>
+        <span className="value">
+          {isStopped ? stoppedText : isLeader ? remaining : offNotLeader}
+        </span>
       </p>
-    </Group>
+    </InspectorSection>
   );
 }

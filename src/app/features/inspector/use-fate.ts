@@ -1,19 +1,22 @@
-import { rememberedFate, type Fate } from '../../../teaching/explain/exchange-status.js';
-import { whyWords } from '../../../i18n/catalogs/why.js';
-import type { WhyWords } from '../../../i18n/en/why.js';
+import {
+  createExchangeStatusCache,
+  type ExchangeStatus,
+} from '../../../teaching/explain/exchange-status.js';
+import { messageDetailsWords } from '../../../i18n/catalogs/why.js';
+import type { MessageDetailsWords } from '../../../i18n/en/why.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 
-const fateOf = rememberedFate();
+const cachedProgressOf = createExchangeStatusCache();
 
 /** The state of an exchange at the playhead. */
-export function useFate(exchange: Exchange): Fate {
+export function useExchangeProgress(exchange: Exchange): ExchangeStatus {
   const { raftarium } = useApp();
-  const moment = useSlice((state) => state.moment);
-  const branch = useSlice((state) => state.branch.id);
-  return fateOf(raftarium.chronicle(), branch, exchange, moment);
+  const moment = useAppState((state) => state.moment);
+  const branch = useAppState((state) => state.branch.id);
+  return cachedProgressOf(raftarium.runSource(), branch, exchange, moment);
 }
 
-export function useWhyWords(): WhyWords {
-  return useWordsOf(whyWords);
+export function useMessageInspectorWords(): MessageDetailsWords {
+  return useCatalogWords(messageDetailsWords);
 }

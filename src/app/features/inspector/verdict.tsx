@@ -1,18 +1,22 @@
 import { Check as Tick, X } from 'lucide-react';
-import type { Fate } from '../../../teaching/explain/exchange-status.js';
-import { consequencesOf, expectedOf } from '../../../teaching/explain/reply-outcome.js';
-import { checksOf, type Check } from '../../../teaching/explain/rpc-decision.js';
-import { tell } from '../../../i18n/facts.js';
+import type { ExchangeStatus } from '../../../teaching/explain/exchange-status.js';
+import { reactionsToReply, expectedReplyOutcome } from '../../../teaching/explain/reply-outcome.js';
+import { listRpcRuleChecks, type RpcRuleCheck } from '../../../teaching/explain/rpc-decision.js';
+import { formatFact } from '../../../i18n/facts.js';
 import { RPC_NAMES } from '../../../i18n/rpcs.js';
-import { RULES } from '../../../core/raft/facts.js';
-import { useMessages } from '../../ui/app-context.js';
-import { useWhyWords } from './use-fate.js';
+import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
+import { useWords } from '../../ui/app-context.js';
+import { useMessageInspectorWords } from './use-fate.js';
 
 /** The receiver's rules, up to the one that decided. */
-export function Checklist({ fate: { exchange, received } }: { readonly fate: Fate }) {
-  const words = useWhyWords();
-  const { sections } = useMessages();
-  const checks = received === null ? [] : checksOf(exchange, received.facts);
+export function ReceiverRuleChecklist({
+  progress: { exchange, received },
+}: {
+  readonly progress: ExchangeStatus;
+}) {
+  const words = useMessageInspectorWords();
+  const { sections } = useWords();
+  const checks = received === null ? [] : listRpcRuleChecks(exchange, received.facts);
   const last = checks.at(-1);
   if (last === undefined) return null;
   return (
@@ -21,7 +25,7 @@ export function Checklist({ fate: { exchange, received } }: { readonly fate: Fat
         {exchange.path === '/request'
           ? words.clientRequest
           : words.receiver(RPC_NAMES[exchange.path])}
-        <span className="note">{sections(RULES[last.rule])}</span>
+        <span className="note">{sections(PAPER_SECTION_BY_RULE[last.rule])}</span>
       </h3>
       <ol className="checks">
         {checks.map((check) => (
@@ -31,7 +35,7 @@ export function Checklist({ fate: { exchange, received } }: { readonly fate: Fat
             ) : (
               <X size={16} role="img" aria-label={words.fails} />
             )}
-            <b>{numberOf(check)}</b>
+            <b>{ruleNumberOf(check)}</b>
             <span>{words.check(check)}</span>
           </li>
         ))}
@@ -41,34 +45,36 @@ export function Checklist({ fate: { exchange, received } }: { readonly fate: Fat
 }
 
 /** The number of the rule in its box of Figure 2, if it has one. */
-function numberOf({ rule }: Check): string {
+function ruleNumberOf({ rule }: RpcRuleCheck): string {
   return /-(\d)$/.exec(rule)?.[1] ?? '';
 }
 
 /** The sender's reaction to the reply, or its expected reaction if the reply is still in flight. */
-export function Sequel({ fate }: { readonly fate: Fate }) {
-  const words = useWhyWords();
-  const { facts } = useMessages();
-  const { exchange, status, received, heard } = fate;
+export function SenderReaction({ progress }: { readonly progress: ExchangeStatus }) {
+  const words = useMessageInspectorWords();
+  const { facts } = useWords();
+  const { exchange, status, received, heard } = progress;
   const { from, to, reply } = exchange;
   if (received === null) return null;
   if (heard !== null) {
-    const told = consequencesOf(heard.facts).map((fact) => tell(facts, fact).title);
+    const sentences = reactionsToReply(heard.facts).map((fact) => formatFact(facts, fact).title);
     return (
-      <Line label={words.after}>
-        {told.length === 0 ? words.nothing(from) : words.sentences(told)}
-      </Line>
+      <LabelledLine label={words.after}>
+        {sentences.length === 0 ? words.nothing(from) : words.sentences(sentences)}
+      </LabelledLine>
     );
   }
   if (status === 'over' && reply !== null && !exchange.lost) {
-    return <Line label={words.after}>{words.unanswered}</Line>;
+    return <LabelledLine label={words.after}>{words.unanswered}</LabelledLine>;
   }
   return (
-    <Line label={words.next}>{words.expected(expectedOf(exchange, received.facts), from, to)}</Line>
+    <LabelledLine label={words.next}>
+      {words.expected(expectedReplyOutcome(exchange, received.facts), from, to)}
+    </LabelledLine>
   );
 }
 
-function Line({ label, children }: { readonly label: string; readonly children: string }) {
+function LabelledLine({ label, children }: { readonly label: string; readonly children: string }) {
   return (
     <p className="sequel">
       <b>{label}</b> {children}

@@ -1,21 +1,21 @@
 import { useEffect } from 'react';
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { useAloud } from '../../ui/aloud.js';
-import { unexplainedIn, useApp, useSlice } from '../../ui/app-context.js';
-import { useCaption } from '../../diagrams/headline/use-caption.js';
-import { progressIn } from './progress.js';
-import { comeBack, takeStep } from './lesson-runner.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import { useAnnouncedRef } from '../../ui/aloud.js';
+import { partsHiddenByLesson, useApp, useAppState } from '../../ui/app-context.js';
+import { useHeadlineContent } from '../../diagrams/headline/use-caption.js';
+import { loadLessonProgress } from './progress.js';
+import { returnToLessonRun, openLessonStep } from './lesson-runner.js';
 import { useLessonWords } from './words.js';
 
 /** Shown after the learner left the lesson's run to try something. */
-export function Away() {
+export function LessonDetourPrompt() {
   const words = useLessonWords();
   const { raftarium } = useApp();
-  const text = useAloud<HTMLParagraphElement>();
-  const presenting = useSlice((state) => state.presenting);
+  const text = useAnnouncedRef<HTMLParagraphElement>();
+  const presenting = useAppState((state) => state.presenting);
   // Headlines mention terms, which a learner may not know yet.
-  const isTold = useSlice((state) => {
-    const hidden = unexplainedIn(state);
+  const showsCaption = useAppState((state) => {
+    const hidden = partsHiddenByLesson(state);
     return hidden.includes('details') && (presenting || !hidden.includes('terms'));
   });
   useEffect(() => {
@@ -27,17 +27,17 @@ export function Away() {
       <p className="away" ref={text}>
         {words.away}
       </p>
-      <button type="button" className="primary" onClick={() => comeBack(raftarium)}>
+      <button type="button" className="primary" onClick={() => returnToLessonRun(raftarium)}>
         {words.comeBack} {presenting && <kbd aria-hidden="true">Esc</kbd>}
       </button>
-      {isTold && <Caption />}
+      {showsCaption && <RunHeadline />}
     </>
   );
 }
 
 /** The run's headline, for lessons that hide the page's own. */
-function Caption() {
-  const { title, why } = useCaption();
+function RunHeadline() {
+  const { title, why } = useHeadlineContent();
   return (
     <>
       <p className="seen">{title}</p>
@@ -47,14 +47,14 @@ function Caption() {
 }
 
 /** Shown after the learner opened something else during a lesson. */
-export function Left({ subject }: { readonly subject: Subject }) {
+export function ResumeLessonButton({ subject }: { readonly subject: RunSubject }) {
   const words = useLessonWords();
   const { raftarium } = useApp();
   return (
     <button
       type="button"
       className="primary"
-      onClick={() => takeStep(raftarium, subject, progressIn(subject).step)}
+      onClick={() => openLessonStep(raftarium, subject, loadLessonProgress(subject).step)}
     >
       {words.comeBack}
     </button>

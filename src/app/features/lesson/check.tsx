@@ -1,68 +1,77 @@
 import { Check, Download, X } from 'lucide-react';
 import { use, useEffect, useState } from 'react';
-import { firstText } from '../../../teaching/scenarios/steps.js';
-import { toLink } from '../../../formats/link.js';
-import { scoreOf, solutionOf } from '../../../formats/lesson-result.js';
-import { documentOf } from '../../store/run-document.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/steps.js';
+import { encodeRunLink } from '../../../formats/link.js';
+import { scoreLessonResult, replaySolution } from '../../../formats/lesson-result.js';
+import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { submittedIn, type Submitted } from '../../../formats/parse-results.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
+import { findResultLines, type SubmittedResultLine } from '../../../formats/parse-results.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
 import {
-  groupedBy,
-  latestIn,
-  otherTasksIn,
-  subjectOf,
-  toldIn,
-  twinOf,
-  type Checked,
-  type Latest,
-  type Original,
-  type Told,
+  groupByKey,
+  latestSubmissions,
+  findTaskMismatches,
+  findLessonOfResult,
+  describeAnswers,
+  findStudentWithSameRun,
+  type CheckedSubmission,
+  type LatestSubmission,
+  type OriginalChallenge,
+  type DescribedAnswer,
 } from './checking.js';
-import { csvOf, type Cell } from './csv.js';
-import { courseOf, testsOf } from './syllabus.js';
-import { useLessonWords, useWording } from './words.js';
+import { formatCsv, type CsvCell } from './csv.js';
+import { loadCourseLessons, loadCourseTests } from './syllabus.js';
+import { useLessonWords, useLocalizer } from './words.js';
 
 /** The result lines found in the teacher's pasted text. */
-interface Found {
-  readonly checked: readonly Checked[];
-  readonly damaged: readonly Submitted[];
-  readonly original: Original | null;
+interface ParsedResults {
+  readonly submissions: readonly CheckedSubmission[];
+  readonly damaged: readonly SubmittedResultLine[];
+  readonly original: OriginalChallenge | null;
 }
 
 /** Reads the open challenge as if it had been submitted, so that it can be compared with those that were. */
-async function originalIn(raftarium: Raftarium): Promise<Original | null> {
+async function readOpenChallenge(raftarium: Raftarium): Promise<OriginalChallenge | null> {
   const { challenge, title, version } = raftarium.store.getState().subject ?? {};
   if (challenge === undefined) return null;
-  const about = firstText(title ?? '');
-  const { task } = (await solutionOf({ about, run: await toLink(documentOf(raftarium)) })) ?? {};
+  const about = textInFirstLanguage(title ?? '');
+  const { task } =
+    (await replaySolution({ about, run: await encodeRunLink(toRunDocument(raftarium)) })) ?? {};
   return task == null ? null : { about, task, ...(version !== undefined && { version }) };
 }
 
-async function checkedIn(text: string, raftarium: Raftarium): Promise<Found> {
-  const lines = submittedIn(text);
+async function parseResults(text: string, raftarium: Raftarium): Promise<ParsedResults> {
+  const lines = findResultLines(text);
   const readable = lines.flatMap((line) =>
     line.result === null ? [] : [{ ...line, result: line.result }],
   );
-  const checked = await Promise.all(
-    readable.map(async (line) => ({ ...line, solution: await solutionOf(line.result) })),
+  const submissions = await Promise.all(
+    readable.map(async (line) => ({ ...line, solution: await replaySolution(line.result) })),
   );
   const damaged = lines.filter(({ result }) => result === null);
-  return { checked, damaged, original: checked.length === 0 ? null : await originalIn(raftarium) };
+  return {
+    submissions,
+    damaged,
+    original: submissions.length === 0 ? null : await readOpenChallenge(raftarium),
+  };
 }
 
 /** For teachers: the most frequent wrong answers of a class, and all results as a table. No data leaves the page. */
-export function CheckResults() {
+export function StudentResultsChecker() {
   const words = useLessonWords().check;
   const { raftarium } = useApp();
   const [text, setText] = useState('');
-  const [found, setFound] = useState<Found>({ checked: [], damaged: [], original: null });
-  const { checked, damaged } = found;
+  const [parsed, setParsed] = useState<ParsedResults>({
+    submissions: [],
+    damaged: [],
+    original: null,
+  });
+  const { submissions, damaged } = parsed;
   useEffect(() => {
-    let isNew = true;
-    void checkedIn(text, raftarium).then((now) => isNew && setFound(now));
+    let isCurrent = true;
+    void parseResults(text, raftarium).then((latest) => isCurrent && setParsed(latest));
     return () => {
-      isNew = false;
+      isCurrent = false;
     };
   }, [text, raftarium]);
 
@@ -81,57 +90,61 @@ export function CheckResults() {
           <p key={line}>{words.damaged(at, who, line.slice(0, 12))}</p>
         ))}
       </div>
-      {text.trim() !== '' && checked.length + damaged.length === 0 && <p>{words.none}</p>}
-      {checked.length > 0 && <Results found={found} />}
+      {text.trim() !== '' && submissions.length + damaged.length === 0 && <p>{words.none}</p>}
+      {submissions.length > 0 && <ResultsTable parsed={parsed} />}
     </details>
   );
 }
 
 /** A student's latest result, ready to be shown. */
-interface Row extends Latest {
+interface ResultRow extends LatestSubmission {
   readonly title: string;
-  readonly told: readonly Told[];
+  readonly answers: readonly DescribedAnswer[];
   readonly note: string | null;
 }
 
-function useRows({ checked, original }: Found): readonly Row[] {
+function useResultRows({ submissions, original }: ParsedResults): readonly ResultRow[] {
   const words = useLessonWords().check;
-  const say = useWording();
+  const localize = useLocalizer();
   // Results in the first format contain no texts, so a custom lesson that is open on the page supplies them.
-  const open = useSlice(({ subject }) => subject);
-  const all = [...use(courseOf()), ...use(testsOf()), ...(open === null ? [] : [open])];
-  const others = otherTasksIn(checked, original);
-  return latestIn(checked).map((latest) => {
+  const openSubject = useAppState(({ subject }) => subject);
+  const subjects = [
+    ...use(loadCourseLessons()),
+    ...use(loadCourseTests()),
+    ...(openSubject === null ? [] : [openSubject]),
+  ];
+  const mismatches = findTaskMismatches(submissions, original);
+  return latestSubmissions(submissions).map((latest) => {
     const { result, solution, line, attempts, earliest } = latest;
     const { about, run, version, restarts } = result;
-    const subject = subjectOf(result, all);
-    const title = say(subject?.title ?? result.title ?? about);
-    const twin = twinOf(latest, checked);
-    const other = others.get(line);
-    const first = scoreOf(earliest);
+    const subject = findLessonOfResult(result, subjects);
+    const title = localize(subject?.title ?? result.title ?? about);
+    const copiedFrom = findStudentWithSameRun(latest, submissions);
+    const mismatch = mismatches.get(line);
+    const firstScore = scoreLessonResult(earliest);
     const notes = [
       restarts !== undefined && words.restarted(restarts),
-      run === null && attempts > 1 && words.earliest(first.right, first.questions),
+      run === null && attempts > 1 && words.earliest(firstScore.right, firstScore.questions),
       run !== null && solution?.steps == null && words.notDone,
-      twin !== null && words.copied(twin),
-      other !== undefined && words[other],
+      copiedFrom !== null && words.copied(copiedFrom),
+      mismatch !== undefined && words[mismatch],
     ].filter((note) => note !== false);
     return {
       ...latest,
       title: version === undefined ? title : words.version(title, version),
-      told: toldIn(result, subject, say, words),
+      answers: describeAnswers(result, subject, localize, words),
       note: notes.length === 0 ? null : notes.join(', '),
     };
   });
 }
 
-function Results({ found }: { readonly found: Found }) {
+function ResultsTable({ parsed }: { readonly parsed: ParsedResults }) {
   const words = useLessonWords().check;
-  const rows = useRows(found);
+  const rows = useResultRows(parsed);
   // Most classes have no code word.
-  const hasWord = rows.some(({ result }) => result.word !== '');
+  const hasCodeWord = rows.some(({ result }) => result.word !== '');
   function save(): void {
-    const csv = csvOf(tableOf(rows, words.saved));
+    const csv = formatCsv(toSpreadsheetRows(rows, words.saved));
     const anchor = document.createElement('a');
     anchor.href = URL.createObjectURL(new Blob([csv], { type: 'text/csv' }));
     anchor.download = 'raftarium.csv';
@@ -140,14 +153,14 @@ function Results({ found }: { readonly found: Found }) {
   }
   return (
     <>
-      <Mistaken rows={rows} />
+      <FrequentWrongAnswers rows={rows} />
       <div className="wide">
         <table>
           <thead>
             <tr>
               {words.columns.map(
                 (column, i) =>
-                  (hasWord || i !== 1) && (
+                  (hasCodeWord || i !== 1) && (
                     <th key={column} scope="col">
                       {column}
                     </th>
@@ -157,7 +170,7 @@ function Results({ found }: { readonly found: Found }) {
           </thead>
           <tbody>
             {rows.map((row) => (
-              <Student key={row.line} row={row} hasWord={hasWord} />
+              <StudentRow key={row.line} row={row} hasCodeWord={hasCodeWord} />
             ))}
           </tbody>
         </table>
@@ -170,14 +183,20 @@ function Results({ found }: { readonly found: Found }) {
 }
 
 /** A student's result, with the answers below it. */
-function Student({ row, hasWord }: { readonly row: Row; readonly hasWord: boolean }) {
+function StudentRow({
+  row,
+  hasCodeWord,
+}: {
+  readonly row: ResultRow;
+  readonly hasCodeWord: boolean;
+}) {
   const words = useLessonWords();
-  const language = useSlice((state) => state.preferences.language);
-  const { result, solution, title, told, note, attempts } = row;
+  const language = useAppState((state) => state.preferences.language);
+  const { result, solution, title, answers, note, attempts } = row;
   const { who, word, at, run, minutes } = result;
-  const { right, questions } = scoreOf(result);
+  const { right, questions } = scoreLessonResult(result);
   const steps = solution?.steps ?? null;
-  const done = [
+  const scoreParts = [
     run === null ? `${right}/${questions}` : steps === null ? null : words.check.steps(steps),
     note,
   ];
@@ -188,18 +207,18 @@ function Student({ row, hasWord }: { readonly row: Row; readonly hasWord: boolea
     <>
       <tr>
         <td>{who}</td>
-        {hasWord && <td>{word}</td>}
+        {hasCodeWord && <td>{word}</td>}
         <td>{title}</td>
         <td>
           {date} {attempts > 1 && <small>{words.check.attempts(attempts)}</small>}
         </td>
-        <td>{done.filter((one) => one !== null).join(', ')}</td>
+        <td>{scoreParts.filter((one) => one !== null).join(', ')}</td>
         <td>{run === null && minutes}</td>
       </tr>
-      {told.length > 0 && (
+      {answers.length > 0 && (
         <tr>
           <td colSpan={words.check.columns.length}>
-            <Answers who={who} told={told} />
+            <AnswerList who={who} answers={answers} />
           </td>
         </tr>
       )}
@@ -208,15 +227,21 @@ function Student({ row, hasWord }: { readonly row: Row; readonly hasWord: boolea
 }
 
 /** Each question with the chosen answer. */
-function Answers({ who, told }: { readonly who: string; readonly told: readonly Told[] }) {
+function AnswerList({
+  who,
+  answers,
+}: {
+  readonly who: string;
+  readonly answers: readonly DescribedAnswer[];
+}) {
   const words = useLessonWords();
   return (
     <details>
       <summary>{words.check.answers(who)}</summary>
       <ol>
-        {told.map(({ key, ask, said, isRight }) => (
+        {answers.map(({ key, question, answer, isRight }) => (
           <li key={key}>
-            {ask} <b>{said ?? words.unknown}</b>{' '}
+            {question} <b>{answer ?? words.unknown}</b>{' '}
             {isRight === null ? null : isRight ? (
               <Check size={14} role="img" aria-label={words.isRight} />
             ) : (
@@ -230,38 +255,46 @@ function Answers({ who, told }: { readonly who: string; readonly told: readonly 
 }
 
 /** The table for a spreadsheet: a row for each student and lesson, and a column for each question. */
-function tableOf(rows: readonly Row[], columns: readonly string[]): readonly (readonly Cell[])[] {
+function toSpreadsheetRows(
+  rows: readonly ResultRow[],
+  columns: readonly string[],
+): readonly (readonly CsvCell[])[] {
   const questions = new Map(
-    rows.flatMap(({ title, told }) => told.map(({ key, ask }) => [key, `${title}: ${ask}`])),
+    rows.flatMap(({ title, answers }) =>
+      answers.map(({ key, question }) => [key, `${title}: ${question}`]),
+    ),
   );
-  const lines = rows.map(({ result, solution, title, told, note, attempts }): readonly Cell[] => {
-    const { who, word, minutes, run, at, restarts = 0 } = result;
-    const { right, questions: count } = scoreOf(result);
-    const counted = run === null ? [right, count, null] : [null, null, solution?.steps ?? null];
-    const date = at === undefined ? null : new Date(at * 1000);
-    const answers = new Map(told.map(({ key, said }) => [key, said]));
-    const chosen = [...questions.keys()].map((key) => answers.get(key) ?? null);
-    const tries = [attempts, run === null ? restarts : null];
-    return [who, word, title, ...counted, minutes, note, date, ...tries, ...chosen];
-  });
+  const lines = rows.map(
+    ({ result, solution, title, answers, note, attempts }): readonly CsvCell[] => {
+      const { who, word, minutes, run, at, restarts = 0 } = result;
+      const { right, questions: count } = scoreLessonResult(result);
+      const scoreCells =
+        run === null ? [right, count, null] : [null, null, solution?.steps ?? null];
+      const date = at === undefined ? null : new Date(at * 1000);
+      const answerByKey = new Map(answers.map(({ key, answer }) => [key, answer]));
+      const chosen = [...questions.keys()].map((key) => answerByKey.get(key) ?? null);
+      const tries = [attempts, run === null ? restarts : null];
+      return [who, word, title, ...scoreCells, minutes, note, date, ...tries, ...chosen];
+    },
+  );
   return [[...columns, ...questions.values()], ...lines];
 }
 
 /** The wrong first answers, the most frequent first. */
-function Mistaken({ rows }: { readonly rows: readonly Row[] }) {
+function FrequentWrongAnswers({ rows }: { readonly rows: readonly ResultRow[] }) {
   const words = useLessonWords().check;
-  const wrong = rows.flatMap(({ told }) =>
-    told.flatMap(({ ask, said, isRight }) =>
-      isRight !== false || said === null ? [] : [`${ask} ${said}`],
+  const wrong = rows.flatMap(({ answers }) =>
+    answers.flatMap(({ question, answer, isRight }) =>
+      isRight !== false || answer === null ? [] : [`${question} ${answer}`],
     ),
   );
-  const frequent = [...groupedBy(wrong, (text) => text)]
+  const frequent = [...groupByKey(wrong, (text) => text)]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .slice(0, 10);
   if (frequent.length === 0) return null;
   return (
     <>
-      <h3>{words.mistaken}</h3>
+      <h3>{words.wrongAnswers}</h3>
       <ul>
         {frequent.map(([text, { length }]) => (
           <li key={text}>

@@ -1,111 +1,129 @@
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import type { FigureRow, Wording } from '../../../teaching/scenarios/steps.js';
-import { questionsIn } from '../../../teaching/scenarios/questions.js';
-import type { Result, Solution } from '../../../formats/lesson-result.js';
-import type { Submitted } from '../../../formats/parse-results.js';
-import { lastingName } from './legacy-progress.js';
-import { nameOf } from './progress.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import type { LogFigureRow, LocalizedText } from '../../../teaching/scenarios/steps.js';
+import { listLessonQuestions } from '../../../teaching/scenarios/questions.js';
+import type { LessonResult, ReplayedSolution } from '../../../formats/lesson-result.js';
+import type { SubmittedResultLine } from '../../../formats/parse-results.js';
+import { stableLessonName } from './legacy-progress.js';
+import { lessonIdOf } from './progress.js';
 
 /** The lesson or test of a result; undefined for challenges and for lessons made by users. */
-export function subjectOf({ about, run }: Result, all: readonly Subject[]): Subject | undefined {
-  return run === null ? all.find((one) => nameOf(one) === lastingName(about)) : undefined;
+export function findLessonOfResult(
+  { about, run }: LessonResult,
+  subjects: readonly RunSubject[],
+): RunSubject | undefined {
+  return run === null
+    ? subjects.find((one) => lessonIdOf(one) === stableLessonName(about))
+    : undefined;
 }
 
 /** A result line that could be parsed, and its replayed solution if it is for a challenge. */
-export interface Checked extends Submitted {
-  readonly result: Result;
-  readonly solution: Solution | null;
+export interface CheckedSubmission extends SubmittedResultLine {
+  readonly result: LessonResult;
+  readonly solution: ReplayedSolution | null;
 }
 
 /** The latest attempt of a student at a lesson or challenge, and the number of all attempts. */
-export interface Latest extends Checked {
+export interface LatestSubmission extends CheckedSubmission {
   readonly attempts: number;
-  readonly earliest: Result;
+  readonly earliest: LessonResult;
 }
 
 /** Lines without a date count as the oldest. Ties keep their order. */
-export function latestIn(checked: readonly Checked[]): readonly Latest[] {
-  const all = groupedBy(checked, ({ result: { who, word, about, version = '' } }) =>
-    JSON.stringify([who, word, lastingName(about), version].map(plain)),
+export function latestSubmissions(
+  submissions: readonly CheckedSubmission[],
+): readonly LatestSubmission[] {
+  const byStudent = groupByKey(submissions, ({ result: { who, word, about, version = '' } }) =>
+    JSON.stringify([who, word, stableLessonName(about), version].map(normalizeName)),
   );
-  return [...all.values()].map((attempts) => {
+  return [...byStudent.values()].map((attempts) => {
     const inOrder = attempts.toSorted((a, b) => (a.result.at ?? 0) - (b.result.at ?? 0));
     return {
-      ...(inOrder.at(-1) as Checked),
+      ...(inOrder.at(-1) as CheckedSubmission),
       attempts: inOrder.length,
-      earliest: (inOrder[0] as Checked).result,
+      earliest: (inOrder[0] as CheckedSubmission).result,
     };
   });
 }
 
 /** Removes differences in case, spacing and Unicode form. */
-const plain = (name: string) => name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
+const normalizeName = (name: string) =>
+  name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
 
 /** The name of another student who submitted the same run for a challenge, or null. */
-export function twinOf({ result, solution }: Checked, all: readonly Checked[]): string | null {
+export function findStudentWithSameRun(
+  { result, solution }: CheckedSubmission,
+  submissions: readonly CheckedSubmission[],
+): string | null {
   const { about, who, run } = result;
   if (run === null) return null;
   const moves = solution?.moves;
-  const twin = all.find(
+  const duplicate = submissions.find(
     (other) =>
       other.result.about === about &&
       (other.result.run === run || (moves !== undefined && other.solution?.moves === moves)) &&
-      plain(other.result.who) !== plain(who),
+      normalizeName(other.result.who) !== normalizeName(who),
   );
-  return twin?.result.who ?? null;
+  return duplicate?.result.who ?? null;
 }
 
 /** A question and a student's answer, as text. */
-export interface Told {
+export interface DescribedAnswer {
   /** The same for all students who had this question. */
   readonly key: string;
-  readonly ask: string;
+  readonly question: string;
   /** Null if the student did not choose an answer. */
-  readonly said: string | null;
+  readonly answer: string | null;
   /** Null for an answer in the student's own words. */
   readonly isRight: boolean | null;
 }
 
 /** Numbered placeholders, used if neither the result line nor the page has the text. */
-interface Numbered {
+interface FallbackWords {
   readonly question: (number: number) => string;
   readonly answer: (number: number) => string;
 }
 
 /** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
-export function toldIn(
-  { about, first, right, version = '', told, wrote = [] }: Result,
-  subject: Subject | undefined,
-  say: (wording: Wording) => string,
-  words: Numbered,
-): readonly Told[] {
-  const questions = subject?.lesson === undefined ? [] : questionsIn(subject.lesson);
+export function describeAnswers(
+  { about, first, right, version = '', told, wrote = [] }: LessonResult,
+  subject: RunSubject | undefined,
+  localize: (wording: LocalizedText) => string,
+  words: FallbackWords,
+): readonly DescribedAnswer[] {
+  const questions = subject?.lesson === undefined ? [] : listLessonQuestions(subject.lesson);
   const choices = right.flatMap((correct, id) => {
-    const said = first[id] ?? null;
-    if (correct === null && said === null) return [];
-    const known = questions.find((one) => one.id === id);
-    const [ask = known && `${inText(known.figure)}${say(known.ask)}`, answer] = told?.[id] ?? [];
-    const chosen = known?.answers.find((one) => one.id === said);
+    const given = first[id] ?? null;
+    if (correct === null && given === null) return [];
+    const lessonQuestion = questions.find((one) => one.id === id);
+    const [
+      ask = lessonQuestion &&
+        `${formatFigure(lessonQuestion.figure)}${localize(lessonQuestion.ask)}`,
+      answerText,
+    ] = told?.[id] ?? [];
+    const lessonAnswer = lessonQuestion?.answers.find((one) => one.id === given);
     return [
       {
         key: JSON.stringify([about, version, id]),
-        ask: ask ?? words.question(id + 1),
-        said: said === null ? null : answer || (chosen ? say(chosen.say) : words.answer(said + 1)),
-        isRight: said !== null && said === correct,
+        question: ask ?? words.question(id + 1),
+        answer:
+          given === null
+            ? null
+            : answerText || (lessonAnswer ? localize(lessonAnswer.say) : words.answer(given + 1)),
+        isRight: given !== null && given === correct,
       },
     ];
   });
-  const written = wrote.map(([ask, said], i) => ({
+  const freeText = wrote.map(([question, given], i) => ({
     key: JSON.stringify([about, version, 'wrote', i]),
-    ask,
-    said: said || null,
+    question,
+    answer: given || null,
     isRight: null,
   }));
-  return [...choices, ...written];
+  return [...choices, ...freeText];
 }
 
 /** The logs drawn for a question, which distinguish it from similar ones: `[S1 1 1 2 4] [S2 1 – 2] `. */
-const inText = (figure: readonly FigureRow[]) =>
+const formatFigure = (figure: readonly LogFigureRow[]) =>
   figure
     .map(
       ({ name, log }) =>
@@ -114,7 +132,7 @@ const inText = (figure: readonly FigureRow[]) =>
     .join('');
 
 /** The challenge from a file that the teacher has open. */
-export interface Original extends Pick<Result, 'about' | 'version'> {
+export interface OriginalChallenge extends Pick<LessonResult, 'about' | 'version'> {
   readonly task: string;
 }
 
@@ -122,35 +140,37 @@ export interface Original extends Pick<Result, 'about' | 'version'> {
  * Marks a run whose starting point or goals differ from the teacher's challenge or, if that is not open, from the other
  * students' runs.
  */
-export type OtherTask = 'notYours' | 'otherTask';
+export type TaskMismatch = 'notYours' | 'otherTask';
 
-const challengeOf = ({ about, version }: Pick<Result, 'about' | 'version'>) =>
+const challengeKey = ({ about, version }: Pick<LessonResult, 'about' | 'version'>) =>
   JSON.stringify([about, version]);
 
 /**
  * The mismatches by result line. Without the original, the expected task is the one that the most runs have; a tie
  * marks all of them.
  */
-export function otherTasksIn(
-  checked: readonly Checked[],
-  original: Original | null,
-): ReadonlyMap<string, OtherTask> {
-  const all = checked.filter(({ solution }) => solution?.task != null);
+export function findTaskMismatches(
+  submissions: readonly CheckedSubmission[],
+  original: OriginalChallenge | null,
+): ReadonlyMap<string, TaskMismatch> {
+  const withTask = submissions.filter(({ solution }) => solution?.task != null);
   return new Map(
-    [...groupedBy(all, ({ result }) => challengeOf(result))].flatMap(([key, lines]) => {
-      const tasks = groupedBy(lines, ({ solution }) => solution?.task ?? '');
-      const [most, next] = [...tasks].toSorted(([, a], [, b]) => b.length - a.length);
-      const isKnown = original !== null && challengeOf(original) === key;
-      const counts = isKnown ? original.task : most?.[1].length !== next?.[1].length && most?.[0];
+    [...groupByKey(withTask, ({ result }) => challengeKey(result))].flatMap(([key, lines]) => {
+      const tasks = groupByKey(lines, ({ solution }) => solution?.task ?? '');
+      const [mostCommon, runnerUp] = [...tasks].toSorted(([, a], [, b]) => b.length - a.length);
+      const hasOriginal = original !== null && challengeKey(original) === key;
+      const expectedTask = hasOriginal
+        ? original.task
+        : mostCommon?.[1].length !== runnerUp?.[1].length && mostCommon?.[0];
       return lines
-        .filter(({ solution }) => solution?.task !== counts)
-        .map(({ line }) => [line, isKnown ? 'notYours' : 'otherTask'] as const);
+        .filter(({ solution }) => solution?.task !== expectedTask)
+        .map(({ line }) => [line, hasOriginal ? 'notYours' : 'otherTask'] as const);
     }),
   );
 }
 
 /** The items with the same key, in the order in which the keys first appear. */
-export function groupedBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
+export function groupByKey<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) {
     const key = keyOf(item);

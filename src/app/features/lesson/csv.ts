@@ -1,11 +1,11 @@
 /** A cell with text, a number or a time. Null is an empty cell. */
-export type Cell = string | number | Date | null;
+export type CsvCell = string | number | Date | null;
 
 /** Spreadsheets treat text with such a beginning as a formula, even after spaces and with full-width characters. */
-const FORMULA = /^\s*[=+\-@＝＋－＠]/;
+const LOOKS_LIKE_FORMULA = /^\s*[=+\-@＝＋－＠]/;
 
 /** Spreadsheets also convert `3/4` and `5 May` to dates, `007` to 7, `1e5` to 100000 and `TRUE` to a truth value. */
-const VALUE =
+const LOOKS_LIKE_VALUE =
   /^(?=.*\d)(?:[^\p{L}]|[年月日时])*[\p{L}\p{M}]*(?:[^\p{L}]|[年月日时])*$|^\s*(?:true|false)\s*$/iu;
 
 /**
@@ -13,20 +13,20 @@ const VALUE =
  * a cell even if it has quotes, but not if it starts with an apostrophe. Since the apostrophe can be visible, only
  * text that needs it gets one.
  */
-export function csvOf(rows: readonly (readonly Cell[])[]): string {
+export function formatCsv(rows: readonly (readonly CsvCell[])[]): string {
   // The byte order mark makes them read the file as UTF-8.
-  return `\uFEFF${rows.map((row) => row.map(written).join(',')).join('\r\n')}\r\n`;
+  return `\uFEFF${rows.map((row) => row.map(formatCell).join(',')).join('\r\n')}\r\n`;
 }
 
-function written(cell: Cell): string {
-  if (cell instanceof Date) return inSpreadsheet(cell);
+function formatCell(cell: CsvCell): string {
+  if (cell instanceof Date) return formatLocalTime(cell);
   if (typeof cell !== 'string') return cell === null ? '' : `${cell}`;
-  const text = FORMULA.test(cell) || VALUE.test(cell) ? `'${cell}` : cell;
+  const text = LOOKS_LIKE_FORMULA.test(cell) || LOOKS_LIKE_VALUE.test(cell) ? `'${cell}` : cell;
   return `"${text.replaceAll('"', '""')}"`;
 }
 
 /** Local time in the only order that spreadsheets of all countries read in the same way. */
-function inSpreadsheet(time: Date): string {
+function formatLocalTime(time: Date): string {
   const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000);
   return local.toISOString().slice(0, 16).replace('T', ' ');
 }

@@ -1,17 +1,17 @@
-import type { FigureRow } from '../../../teaching/scenarios/steps.js';
-import { useSlice } from '../../ui/app-context.js';
-import { termClass } from '../../ui/terms.js';
-import { stepHere } from './lesson-runner.js';
+import type { LogFigureRow } from '../../../teaching/scenarios/steps.js';
+import { useAppState } from '../../ui/app-context.js';
+import { termColorClass } from '../../ui/terms.js';
+import { activeLessonStep } from './lesson-runner.js';
 
 /** Logs for a question, with the term of each entry. They are not part of the run. */
-export function Figure({ rows }: { readonly rows: readonly FigureRow[] }) {
+export function QuestionLogsFigure({ rows }: { readonly rows: readonly LogFigureRow[] }) {
   // Until the run moves on, there is nothing to watch in the diagram.
-  const isStill = useSlice((state) => {
-    const here = stepHere(state);
-    return here !== null && here.events === here.stretch.begins;
+  const isAtStepStart = useAppState((state) => {
+    const current = activeLessonStep(state);
+    return current !== null && current.events === current.range.begins;
   });
   return (
-    <table className={isStill ? 'figure still' : 'figure'}>
+    <table className={isAtStepStart ? 'figure still' : 'figure'}>
       <tbody>
         {rows.map(({ name, log }) => (
           <tr key={name}>
@@ -20,7 +20,7 @@ export function Figure({ rows }: { readonly rows: readonly FigureRow[] }) {
               // The position in a log is its index.
               // oxlint-disable-next-line react/no-array-index-key
               <td key={i}>
-                {term === null ? '–' : <span className={termClass(term)}>t{term}</span>}
+                {term === null ? '–' : <span className={termColorClass(term)}>t{term}</span>}
               </td>
             ))}
           </tr>

@@ -1,38 +1,53 @@
 import { Suspense, use } from 'react';
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
-import { once } from './once.js';
-import { takeUp } from './open.js';
-import { stepsIn } from './places.js';
-import { nameOf } from './progress.js';
-import { beside, courseOf } from './syllabus.js';
-import { act, canGoBack, takeStep, type Here } from './lesson-runner.js';
-import { useLessonWords, useWording } from './words.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { ignoreDoubleClick } from './once.js';
+import { continueOrRestartLesson } from './open.js';
+import { countLessonSteps } from './places.js';
+import { lessonIdOf } from './progress.js';
+import { adjacentLesson, loadCourseLessons } from './syllabus.js';
+import {
+  performLessonAction,
+  canGoToPreviousStep,
+  openLessonStep,
+  type ActiveLessonStep,
+} from './lesson-runner.js';
+import { useLessonWords, useLocalizer } from './words.js';
 
 /** The back button, and the button for the requested action or the next step. */
-export function Footer({ here, subject }: { readonly here: Here; readonly subject: Subject }) {
+export function LessonFooter({
+  current,
+  subject,
+}: {
+  readonly current: ActiveLessonStep;
+  readonly subject: RunSubject;
+}) {
   const words = useLessonWords();
   const { raftarium } = useApp();
-  const say = useWording();
-  const { step, taking, lesson, phase } = here;
-  const isLast = taking.step === stepsIn(lesson) - 1;
+  const localize = useLocalizer();
+  const { step, taking, lesson, phase } = current;
+  const isLast = taking.step === countLessonSteps(lesson) - 1;
   return (
     <footer>
-      {taking.step > 0 && canGoBack(here) && (
-        <button type="button" onClick={() => takeStep(raftarium, subject, taking.step - 1)}>
+      {taking.step > 0 && canGoToPreviousStep(current) && (
+        <button type="button" onClick={() => openLessonStep(raftarium, subject, taking.step - 1)}>
           {words.back}
         </button>
       )}
       {phase === 'acts' && step.do !== undefined && (
-        <button type="button" className="primary" onClick={once(() => act(raftarium))}>
-          {say(step.do)}
+        <button
+          type="button"
+          className="primary"
+          onClick={ignoreDoubleClick(() => performLessonAction(raftarium))}
+        >
+          {localize(step.do)}
         </button>
       )}
       {phase === 'over' && !isLast && (
         <button
           type="button"
           className={step.bet === true ? 'onward' : 'primary'}
-          onClick={once(() => takeStep(raftarium, subject, taking.step + 1))}
+          onClick={ignoreDoubleClick(() => openLessonStep(raftarium, subject, taking.step + 1))}
         >
           {words.next}
         </button>
@@ -40,7 +55,7 @@ export function Footer({ here, subject }: { readonly here: Here; readonly subjec
       {phase === 'over' && isLast && (
         // The fallback keeps the footer, so that the step can scroll far enough to show it.
         <Suspense fallback={<span className="onward" />}>
-          <NextLesson subject={subject} />
+          <NextLessonButton subject={subject} />
         </Suspense>
       )}
       {phase === 'runs' && <p className="note">{words.runs}</p>}
@@ -52,24 +67,27 @@ export function Footer({ here, subject }: { readonly here: Here; readonly subjec
  * Opens the next lesson or, after the last, the list with the tests. A custom lesson ends with its result, so there the
  * button is not the primary one.
  */
-function NextLesson({ subject }: { readonly subject: Subject }) {
+function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
   const { raftarium } = useApp();
   const words = useLessonWords();
-  const say = useWording();
-  const lecture = useSlice((state) => (state.presenting ? state.lecture : null));
-  const course = use(courseOf());
+  const localize = useLocalizer();
+  const lecture = useAppState((state) => (state.presenting ? state.lecture : null));
+  const course = use(loadCourseLessons());
   if (lecture !== null)
     return (
-      <button type="button" className="primary" onClick={() => lecture.turn(1)}>
+      <button type="button" className="primary" onClick={() => lecture.stepToItem(1)}>
         {words.next}
       </button>
     );
-  const next = beside(course, subject, 1);
-  const isOwn = !course.some((one) => nameOf(one) === nameOf(subject));
-  const goOn = () => (next === undefined ? raftarium.unfold('lessons') : takeUp(raftarium, next));
+  const next = adjacentLesson(course, subject, 1);
+  const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(subject));
+  const openNext = () =>
+    next === undefined
+      ? raftarium.toggleSheet('lessons')
+      : continueOrRestartLesson(raftarium, next);
   return (
-    <button type="button" className={isOwn ? 'onward' : 'primary'} onClick={goOn}>
-      {next === undefined ? words.toList : words.toNext(say(next.title ?? ''))}
+    <button type="button" className={isCustomLesson ? 'onward' : 'primary'} onClick={openNext}>
+      {next === undefined ? words.toList : words.toNext(localize(next.title ?? ''))}
     </button>
   );
 }

@@ -1,42 +1,52 @@
 import { useEffect, useState } from 'react';
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { lessons, tests } from '../../../teaching/scenarios/lessons.js';
-import { questionsIn } from '../../../teaching/scenarios/questions.js';
-import type { Wording } from '../../../teaching/scenarios/steps.js';
-import { toLink } from '../../../formats/link.js';
-import { documentOf } from '../../store/run-document.js';
-import { sumOf, toLine, type Result, type ToldAnswer } from '../../../formats/lesson-result.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
-import { CopyField } from '../../ui/copy-field.js';
-import { answeredIn, isSaved, nameOf, progressIn } from './progress.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import { LESSON_LOADERS, COURSE_TEST_LOADERS } from '../../../teaching/scenarios/lessons.js';
+import { listLessonQuestions } from '../../../teaching/scenarios/questions.js';
+import type { LocalizedText } from '../../../teaching/scenarios/steps.js';
+import { encodeRunLink } from '../../../formats/link.js';
+import { toRunDocument } from '../../store/run-document.js';
+import {
+  resultChecksum,
+  formatResultLine,
+  type LessonResult,
+  type QuestionAndAnswer,
+} from '../../../formats/lesson-result.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import {
+  questionsWithSavedAnswers,
+  isProgressSaved,
+  lessonIdOf,
+  loadLessonProgress,
+} from './progress.js';
 import { useLessonWords } from './words.js';
 
 /** Limits for the text of a question or an answer in a result line. */
-const LONGEST = 100;
-const LONGEST_WRITTEN = 500;
+const MAX_TEXT_LENGTH = 100;
+const MAX_FREE_TEXT_LENGTH = 500;
 
 /**
  * The submitted part of a lesson or test: the first answer to each question, and the correct one. Texts are only
  * included for custom lessons, which the teacher's page may not have.
  */
-export function resultOf(
-  subject: Subject,
-  say: (wording: Wording) => string,
-): Omit<Result, 'who' | 'word' | 'run' | 'at'> {
-  const { began, wrote = {}, restarts } = progressIn(subject);
+export function buildLessonResult(
+  subject: RunSubject,
+  localize: (wording: LocalizedText) => string,
+): Omit<LessonResult, 'who' | 'word' | 'run' | 'at'> {
+  const { began, wrote = {}, restarts } = loadLessonProgress(subject);
   const first: (number | null)[] = [];
   const right: (number | null)[] = [];
-  const told: (ToldAnswer | null)[] = [];
-  const short = (wording: Wording) => say(wording).slice(0, LONGEST);
-  for (const { id, said = null, ask, answers } of answeredIn(subject)) {
+  const told: (QuestionAndAnswer | null)[] = [];
+  const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
+  for (const { id, said = null, ask, answers } of questionsWithSavedAnswers(subject)) {
     first[id] = said;
     // If several answers are marked as correct, each of them counts.
     const correct = answers.filter((one) => one.right).map((one) => one.id);
     right[id] = correct.find((one) => one === said) ?? correct[0] ?? null;
-    told[id] = [short(ask), short(answers.find((one) => one.id === said)?.say ?? '')];
+    told[id] = [truncated(ask), truncated(answers.find((one) => one.id === said)?.say ?? '')];
   }
-  const about = nameOf(subject);
-  const isKnown = Object.hasOwn({ ...lessons, ...tests }, about);
+  const about = lessonIdOf(subject);
+  const isBuiltIn = Object.hasOwn({ ...LESSON_LOADERS, ...COURSE_TEST_LOADERS }, about);
   return {
     about,
     // Questions that no longer exist leave a gap.
@@ -44,34 +54,44 @@ export function resultOf(
     right: Array.from(right, (one) => one ?? null),
     minutes: Math.ceil((Date.now() - began) / 60_000),
     ...(restarts !== undefined && { restarts }),
-    ...(!isKnown && {
+    ...(!isBuiltIn && {
       version: versionOf(subject),
       told: Array.from(told, (one) => one ?? null),
-      title: short(subject.title ?? about),
+      title: truncated(subject.title ?? about),
       wrote: (subject.lesson?.parts ?? [])
         .flatMap(({ steps }) => steps)
         .flatMap(({ points, ask = '' }, step) =>
           points === undefined
             ? []
-            : [[short(ask), wrote[step]?.slice(0, LONGEST_WRITTEN) ?? ''] as const],
+            : [[truncated(ask), wrote[step]?.slice(0, MAX_FREE_TEXT_LENGTH) ?? ''] as const],
         ),
     }),
   };
 }
 
 /** The author's name for the version or, without one, a code that changes with the questions. */
-const versionOf = ({ version, lesson }: Subject): string =>
-  version ?? sumOf(JSON.stringify(lesson === undefined ? [] : questionsIn(lesson))).slice(0, 4);
+const versionOf = ({ version, lesson }: RunSubject): string =>
+  version ??
+  resultChecksum(JSON.stringify(lesson === undefined ? [] : listLessonQuestions(lesson))).slice(
+    0,
+    4,
+  );
 
 /** Turns a result, the student's name and the teacher's code into a line for the teacher. */
-export function HandIn({ result }: { readonly result: Omit<Result, 'who' | 'word'> }) {
-  const words = useLessonWords().handIn;
-  const [who, setWho] = useState('');
-  const [word, setWord] = useState('');
+export function SubmitResultForm({
+  result,
+}: {
+  readonly result: Omit<LessonResult, 'who' | 'word'>;
+}) {
+  const words = useLessonWords().submit;
+  const [studentName, setStudentName] = useState('');
+  const [codeWord, setCodeWord] = useState('');
   const [copied, setCopied] = useState('');
   const [at] = useState(() => Math.floor(Date.now() / 1000));
   const line =
-    who.trim() === '' ? '' : toLine({ ...result, at, who: who.trim(), word: word.trim() });
+    studentName.trim() === ''
+      ? ''
+      : formatResultLine({ ...result, at, who: studentName.trim(), word: codeWord.trim() });
   return (
     <>
       {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
@@ -82,24 +102,24 @@ export function HandIn({ result }: { readonly result: Omit<Result, 'who' | 'word
           {words.who}{' '}
           <input
             autoComplete="name"
-            value={who}
+            value={studentName}
             maxLength={60}
-            onChange={(e) => setWho(e.target.value)}
+            onChange={(e) => setStudentName(e.target.value)}
           />
         </label>
         <label>
           {words.word}{' '}
-          <input value={word} maxLength={60} onChange={(e) => setWord(e.target.value)} />
+          <input value={codeWord} maxLength={60} onChange={(e) => setCodeWord(e.target.value)} />
         </label>
         {line !== '' && (
-          <CopyField
+          <CopyableTextField
             label={words.line}
             value={line}
-            fresh={() => Promise.resolve(line)}
+            getLatest={() => Promise.resolve(line)}
             onCopied={setCopied}
           >
             {words.copy}
-          </CopyField>
+          </CopyableTextField>
         )}
         <p className="note" role="status">
           {line === '' ? words.first : line === copied ? words.copied : words.note}
@@ -110,24 +130,30 @@ export function HandIn({ result }: { readonly result: Omit<Result, 'who' | 'word
 }
 
 /** Warns that a reload would erase the answers. A lecturer has none to lose. */
-export function Unsaved() {
+export function UnsavedProgressWarning() {
   const { unsaved } = useLessonWords();
-  const presenting = useSlice((state) => state.presenting);
-  return isSaved() || presenting ? null : <p className="note">{unsaved}</p>;
+  const presenting = useAppState((state) => state.presenting);
+  return isProgressSaved() || presenting ? null : <p className="note">{unsaved}</p>;
 }
 
 /** A solved challenge is submitted as a run. The teacher's page replays it and checks the goal. */
-export function HandInRun({ about, steps }: { readonly about: string; readonly steps: number }) {
+export function SubmitChallengeForm({
+  about,
+  steps,
+}: {
+  readonly about: string;
+  readonly steps: number;
+}) {
   const { raftarium } = useApp();
-  const { handIn: words, tooEasy } = useLessonWords();
-  const version = useSlice(({ subject }) => subject?.version);
+  const { submit: words, tooEasy } = useLessonWords();
+  const version = useAppState(({ subject }) => subject?.version);
   const [run, setRun] = useState<string | null>();
   useEffect(() => {
     // Once when the goal is reached, even if the run plays on, and again wherever it pauses.
-    const make = () => void toLink(documentOf(raftarium)).then(setRun);
-    make();
+    const updateRun = () => void encodeRunLink(toRunDocument(raftarium)).then(setRun);
+    updateRun();
     return raftarium.store.subscribe(({ playing, moment }, before) => {
-      if (!playing && (before.playing || moment !== before.moment)) make();
+      if (!playing && (before.playing || moment !== before.moment)) updateRun();
     });
   }, [raftarium]);
   if (run === undefined) return null;
@@ -136,7 +162,7 @@ export function HandInRun({ about, steps }: { readonly about: string; readonly s
   return (
     <>
       {steps === 0 && <p className="note">{tooEasy}</p>}
-      <HandIn result={version === undefined ? result : { ...result, version }} />
+      <SubmitResultForm result={version === undefined ? result : { ...result, version }} />
     </>
   );
 }

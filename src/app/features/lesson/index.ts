@@ -1,7 +1,12 @@
 export { LessonCard } from './card.js';
-export { HandInRun } from './hand-in.js';
-export { LessonsSheet } from './list.js';
-export { takeAside } from './lesson-runner.js';
-export { MakeSheet } from './maker.js';
-export { faultsOfOwn, resume, takeCourse, takeNamed } from './open.js';
-export { UnlessFaulty } from './unless-faulty.js';
+export { SubmitChallengeForm } from './hand-in.js';
+export { LessonListSheet } from './list.js';
+export { resumeLessonOnDetour } from './lesson-runner.js';
+export { LessonEditorSheet } from './maker.js';
+export {
+  findCustomLessonProblems,
+  resumeLesson,
+  continueCourse,
+  openLessonByName,
+} from './open.js';
+export { WarnIfLessonHasProblems } from './unless-faulty.js';

@@ -1,9 +1,13 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadLesson = () => import('./index.js');
 
-export const LessonCard = fetched(async () => (await loadLesson()).LessonCard);
-export const HandInRun = fetched(async () => (await loadLesson()).HandInRun);
-export const MakeSheet = fetched(async () => (await loadLesson()).MakeSheet);
-export const UnlessFaulty = fetched(async () => (await loadLesson()).UnlessFaulty);
-export const LessonsSheet = fetched(async () => (await loadLesson()).LessonsSheet);
+export const LessonCard = lazyComponent(async () => (await loadLesson()).LessonCard);
+export const SubmitChallengeForm = lazyComponent(
+  async () => (await loadLesson()).SubmitChallengeForm,
+);
+export const LessonEditorSheet = lazyComponent(async () => (await loadLesson()).LessonEditorSheet);
+export const WarnIfLessonHasProblems = lazyComponent(
+  async () => (await loadLesson()).WarnIfLessonHasProblems,
+);
+export const LessonListSheet = lazyComponent(async () => (await loadLesson()).LessonListSheet);

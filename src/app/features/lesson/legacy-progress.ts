@@ -2,13 +2,13 @@
  * The structure of a lesson at the time when progress was saved by position: its number of steps, and the steps with
  * a question.
  */
-export interface Former {
+export interface LegacyLessonLayout {
   readonly steps: number;
   readonly asked: readonly number[];
 }
 
 /** Lessons whose progress and results used to refer to their English titles. */
-const formerly: Readonly<Record<string, Former & { readonly name: string }>> = {
+const LEGACY_LESSONS: Readonly<Record<string, LegacyLessonLayout & { readonly name: string }>> = {
   'One server, two servers': { name: 'one-two', steps: 13, asked: [2, 5, 8, 11] },
   'More than half': { name: 'majority', steps: 10, asked: [2, 4, 6, 7, 8] },
   'Choosing a leader': { name: 'leader', steps: 12, asked: [0, 1, 2, 4, 5, 6, 7, 8, 9, 10] },
@@ -27,11 +27,13 @@ const formerly: Readonly<Record<string, Former & { readonly name: string }>> = {
 };
 
 /** Maps a lesson's old title to its stable name. Other names stay the same. */
-export const lastingName = (name: string): string =>
-  Object.hasOwn(formerly, name) ? (formerly[name]?.name ?? name) : name;
+export const stableLessonName = (name: string): string =>
+  Object.hasOwn(LEGACY_LESSONS, name) ? (LEGACY_LESSONS[name]?.name ?? name) : name;
 
 /** The old title and structure of a lesson; undefined for newer lessons. */
-export function formerOf(name: string): (Former & { readonly title: string }) | undefined {
-  const [title, former] = Object.entries(formerly).find(([, one]) => one.name === name) ?? [];
-  return title === undefined || former === undefined ? undefined : { ...former, title };
+export function findLegacyLesson(
+  name: string,
+): (LegacyLessonLayout & { readonly title: string }) | undefined {
+  const [title, layout] = Object.entries(LEGACY_LESSONS).find(([, one]) => one.name === name) ?? [];
+  return title === undefined || layout === undefined ? undefined : { ...layout, title };
 }

@@ -1,65 +1,73 @@
 import { use } from 'react';
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { useApp, useMessages } from '../../ui/app-context.js';
-import { CheckResults } from './check.js';
-import { takeUp } from './open.js';
-import { stepsIn } from './places.js';
-import { progressIn, nameOf } from './progress.js';
-import { courseOf, dueOf, isOptional, isTaken, nextOf, testsOf } from './syllabus.js';
-import { useLessonWords, useWording } from './words.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { StudentResultsChecker } from './check.js';
+import { continueOrRestartLesson } from './open.js';
+import { countLessonSteps } from './places.js';
+import { loadLessonProgress, lessonIdOf } from './progress.js';
+import {
+  loadCourseLessons,
+  findDueTest,
+  isOptionalLesson,
+  isLessonFinished,
+  firstUnfinishedLesson,
+  loadCourseTests,
+} from './syllabus.js';
+import { useLessonWords, useLocalizer } from './words.js';
 
 /** The lessons of the course with the learner's progress, and the tests. The next lesson has the start button. */
-export function LessonsSheet() {
+export function LessonListSheet() {
   const { raftarium } = useApp();
   const words = useLessonWords();
-  const { sheets } = useMessages();
-  const due = dueOf(use(courseOf()), use(testsOf()));
+  const { sheets } = useWords();
+  const dueTest = findDueTest(use(loadCourseLessons()), use(loadCourseTests()));
   return (
     <div className="lesson-list">
-      <Lessons optional={false} />
-      <Tests due={due} />
+      <LessonButtons optional={false} />
+      <TestButtons dueTest={dueTest} />
       <section>
         <h3>{words.optional}</h3>
-        <Lessons optional />
+        <LessonButtons optional />
       </section>
       <p>
-        <button type="button" onClick={() => raftarium.unfold('make')}>
+        <button type="button" onClick={() => raftarium.toggleSheet('make')}>
           {words.make.open}
         </button>{' '}
-        <button type="button" onClick={() => raftarium.unfold('class')}>
+        <button type="button" onClick={() => raftarium.toggleSheet('class')}>
           {sheets.class}
         </button>
       </p>
-      <CheckResults />
+      <StudentResultsChecker />
     </div>
   );
 }
 
-function Lessons({ optional }: { readonly optional: boolean }) {
+function LessonButtons({ optional }: { readonly optional: boolean }) {
   const { raftarium } = useApp();
   const words = useLessonWords();
-  const say = useWording();
-  const all = use(courseOf());
-  const next = nextOf(all);
+  const localize = useLocalizer();
+  const lessons = use(loadCourseLessons());
+  const next = firstUnfinishedLesson(lessons);
   return (
     <ul>
-      {all.map(
+      {lessons.map(
         (subject, i) =>
-          isOptional(subject) === optional && (
-            <li key={nameOf(subject)}>
+          isOptionalLesson(subject) === optional && (
+            <li key={lessonIdOf(subject)}>
               <button
                 type="button"
                 className={subject === next ? 'next' : undefined}
-                onClick={() => takeUp(raftarium, subject)}
+                onClick={() => continueOrRestartLesson(raftarium, subject)}
               >
                 {subject === next && (
-                  <em>{progressIn(subject).step > 0 ? words.goOn : words.start}</em>
+                  <em>{loadLessonProgress(subject).step > 0 ? words.goOn : words.start}</em>
                 )}
                 <b>
-                  {i + 1}. {say(subject.title ?? '')}
+                  {i + 1}. {localize(subject.title ?? '')}
                 </b>{' '}
                 <span>
-                  {subject.watch !== null && say(subject.watch)} <Progress subject={subject} />
+                  {subject.watch !== null && localize(subject.watch)}{' '}
+                  <ProgressNote subject={subject} />
                 </span>
               </button>
             </li>
@@ -69,22 +77,22 @@ function Lessons({ optional }: { readonly optional: boolean }) {
   );
 }
 
-function Tests({ due }: { readonly due: Subject | undefined }) {
+function TestButtons({ dueTest }: { readonly dueTest: RunSubject | undefined }) {
   const { raftarium } = useApp();
   const words = useLessonWords();
-  const say = useWording();
+  const localize = useLocalizer();
   return (
     <section>
       <h3>{words.tests}</h3>
       <p className="row">
-        {use(testsOf()).map((subject) => (
+        {use(loadCourseTests()).map((subject) => (
           <button
-            key={nameOf(subject)}
+            key={lessonIdOf(subject)}
             type="button"
-            className={subject === due ? 'primary' : undefined}
-            onClick={() => takeUp(raftarium, subject)}
+            className={subject === dueTest ? 'primary' : undefined}
+            onClick={() => continueOrRestartLesson(raftarium, subject)}
           >
-            {say(subject.title ?? '')} <Progress subject={subject} />
+            {localize(subject.title ?? '')} <ProgressNote subject={subject} />
           </button>
         ))}
       </p>
@@ -92,9 +100,17 @@ function Tests({ due }: { readonly due: Subject | undefined }) {
   );
 }
 
-function Progress({ subject }: { readonly subject: Subject }) {
+function ProgressNote({ subject }: { readonly subject: RunSubject }) {
   const words = useLessonWords();
-  const last = progressIn(subject).step;
-  if (subject.lesson === undefined || last === 0) return null;
-  return <i>({isTaken(subject) ? words.done : words.left(last + 1, stepsIn(subject.lesson))})</i>;
+  const lastStep = loadLessonProgress(subject).step;
+  if (subject.lesson === undefined || lastStep === 0) return null;
+  return (
+    <i>
+      (
+      {isLessonFinished(subject)
+        ? words.done
+        : words.left(lastStep + 1, countLessonSteps(subject.lesson))}
+      )
+    </i>
+  );
 }

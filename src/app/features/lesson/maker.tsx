@@ -1,72 +1,74 @@
 import { BookmarkPlus, Plus, Trash2 } from 'lucide-react';
-import { nameDeed } from '../../../i18n/deeds.js';
+import { commandLabel } from '../../../i18n/deeds.js';
 import { lessonWords } from '../../../i18n/catalogs/lesson.js';
-import { problemWords } from '../../../i18n/catalogs/problems.js';
-import { wordingIn } from '../../../i18n/wording.js';
-import { LETTERS } from '../../../teaching/scenarios/document.js';
-import { faultsOf } from '../../../teaching/scenarios/validate-lesson.js';
-import type { Answer, Step, Wording } from '../../../teaching/scenarios/steps.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
+import { fileProblemWords } from '../../../i18n/catalogs/problems.js';
+import { localizeText } from '../../../i18n/wording.js';
+import { BOOKMARK_LETTERS } from '../../../teaching/scenarios/document.js';
+import { validateLessonStep } from '../../../teaching/scenarios/validate-lesson.js';
+import type { LessonAnswer, LessonStep, LocalizedText } from '../../../teaching/scenarios/steps.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
 import {
-  addStep,
-  draftOf,
-  firstSteps,
-  hereIn,
-  putSteps,
-  reword,
-  stepsOf,
-  tell,
-  withMark,
+  addStepAtPlayhead,
+  editableDescription,
+  stepsFromUserActions,
+  playheadTimeMs,
+  setLessonSteps,
+  withTranslation,
+  currentPartSteps,
+  updateRunDescription,
+  withBookmark,
 } from './making.js';
-import { placeOf } from './places.js';
-import { takeStep } from './lesson-runner.js';
+import { locateLessonStep } from './places.js';
+import { openLessonStep } from './lesson-runner.js';
 
 /**
  * Turns a run into a scenario, with a title and bookmarks, or into a lesson, with steps. The result is shared like
  * any run.
  */
-export function MakeSheet() {
+export function LessonEditorSheet() {
   const { raftarium } = useApp();
-  const words = useWordsOf(lessonWords).make;
-  const subject = useSlice((state) => state.subject);
-  const draft = draftOf(subject);
-  const steps = stepsOf(draft);
+  const words = useCatalogWords(lessonWords).make;
+  const subject = useAppState((state) => state.subject);
+  const draft = editableDescription(subject);
+  const steps = currentPartSteps(draft);
   const marks = Object.entries(draft.marks ?? {});
-  const now = () => raftarium.playhead().moment.world.time;
+  const currentTime = () => raftarium.playhead().moment.world.time;
   return (
     <div className="maker">
       <p className="note">{words.intro}</p>
-      <Text
+      <LocalizedTextField
         label={words.title}
         value={draft.title}
-        onText={(title) => tell(raftarium, { title: title ?? null })}
+        onChange={(title) => updateRunDescription(raftarium, { title: title ?? null })}
       />
-      <Text
+      <LocalizedTextField
         label={words.watch}
         value={draft.watch}
-        onText={(watch) => tell(raftarium, { watch: watch ?? null })}
+        onChange={(watch) => updateRunDescription(raftarium, { watch: watch ?? null })}
       />
       <p className="row">
         <button
           type="button"
-          disabled={marks.length === LETTERS.length}
-          onClick={() => tell(raftarium, { marks: withMark(draft.marks, now()) })}
+          disabled={marks.length === BOOKMARK_LETTERS.length}
+          onClick={() =>
+            updateRunDescription(raftarium, { marks: withBookmark(draft.marks, currentTime()) })
+          }
         >
           <BookmarkPlus size={16} aria-hidden="true" /> {words.mark}
         </button>
-        {marks.map(([letter, time]) => (
+        {marks.map(([bookmark, time]) => (
           <button
-            key={letter}
+            key={bookmark}
             type="button"
             title={words.unmark}
             onClick={() =>
-              tell(raftarium, {
-                marks: Object.fromEntries(marks.filter(([one]) => one !== letter)),
+              updateRunDescription(raftarium, {
+                marks: Object.fromEntries(marks.filter(([one]) => one !== bookmark)),
               })
             }
           >
-            ({letter}) {formatMs(time)} ms <Trash2 size={14} aria-label={words.unmark} />
+            ({bookmark}) {formatMs(time)} ms <Trash2 size={14} aria-label={words.unmark} />
           </button>
         ))}
       </p>
@@ -84,9 +86,11 @@ export function MakeSheet() {
           <button
             type="button"
             onClick={() =>
-              putSteps(
+              setLessonSteps(
                 raftarium,
-                firstSteps(raftarium, (command) => nameDeed(words.deeds, command)),
+                stepsFromUserActions(raftarium, (command) =>
+                  commandLabel(words.commandLabels, command),
+                ),
               )
             }
           >
@@ -94,15 +98,19 @@ export function MakeSheet() {
           </button>
         ) : (
           <>
-            <button type="button" onClick={() => addStep(raftarium, draft)}>
+            <button type="button" onClick={() => addStepAtPlayhead(raftarium, draft)}>
               <Plus size={16} aria-hidden="true" /> {words.add}
             </button>
-            <button type="button" className="primary" onClick={() => takeStep(raftarium, draft, 0)}>
+            <button
+              type="button"
+              className="primary"
+              onClick={() => openLessonStep(raftarium, draft, 0)}
+            >
               {words.take}
             </button>
           </>
         )}
-        <button type="button" onClick={() => raftarium.unfold('share')}>
+        <button type="button" onClick={() => raftarium.toggleSheet('share')}>
           {words.share}
         </button>
       </p>
@@ -111,41 +119,52 @@ export function MakeSheet() {
 }
 
 /** The time at which a step ends, in ms; null if it waits for something else. */
-const endOf = ({ until }: Step) => (until !== undefined && 'at' in until ? until.at : null);
+const stepEndTime = ({ until }: LessonStep) =>
+  until !== undefined && 'at' in until ? until.at : null;
 
-const NO_ANSWER: Answer = { say: '', right: false, reply: '' };
+const EMPTY_ANSWER: LessonAnswer = { say: '', right: false, reply: '' };
 
 /** The fields of a step: its text, its question, the action that it waits for, and any problems with it. */
-function StepFields({ at }: { readonly at: number }) {
+function StepFields({ at: index }: { readonly at: number }) {
   const { raftarium } = useApp();
-  const words = useWordsOf(lessonWords).make;
-  const problems = useWordsOf(problemWords);
-  const lesson = useSlice((state) => state.subject?.lesson);
+  const words = useCatalogWords(lessonWords).make;
+  const problems = useCatalogWords(fileProblemWords);
+  const lesson = useAppState((state) => state.subject?.lesson);
   const steps = lesson?.parts[lesson.part]?.steps ?? [];
-  const step = steps[at];
-  const before = lesson?.parts
+  const step = steps[index];
+  const stepsBefore = lesson?.parts
     .slice(0, lesson.part)
     .reduce((sum, one) => sum + one.steps.length, 0);
-  const place = lesson && placeOf(lesson, (before ?? 0) + at);
-  if (step === undefined || place == null) return null;
-  const change = (changes: { readonly [Key in keyof Step]: Step[Key] | undefined }) => {
+  const located = lesson && locateLessonStep(lesson, (stepsBefore ?? 0) + index);
+  if (step === undefined || located == null) return null;
+  const updateStep = (changes: {
+    readonly [Key in keyof LessonStep]: LessonStep[Key] | undefined;
+  }) => {
     const changed = Object.entries({ ...step, ...changes }).filter(([, one]) => one !== undefined);
-    putSteps(raftarium, steps.with(at, Object.fromEntries(changed)));
+    setLessonSteps(raftarium, steps.with(index, Object.fromEntries(changed)));
   };
   const { answers = [] } = step;
-  const put = (i: number, changes: Partial<Answer>) => {
-    const answer = { ...(answers[i] ?? NO_ANSWER), ...changes };
+  const updateAnswer = (i: number, changes: Partial<LessonAnswer>) => {
+    const answer = { ...(answers[i] ?? EMPTY_ANSWER), ...changes };
     const isEmpty = answer.say === '' && answer.reply === '';
-    const all = isEmpty ? answers.toSpliced(i, 1) : answers.toSpliced(i, 1, answer);
-    change({ answers: all.length === 0 ? undefined : all });
+    const nextAnswers = isEmpty ? answers.toSpliced(i, 1) : answers.toSpliced(i, 1, answer);
+    updateStep({ answers: nextAnswers.length === 0 ? undefined : nextAnswers });
   };
-  const faults = faultsOf(step, place.stretch, lesson?.test);
+  const stepProblems = validateLessonStep(step, located.range, lesson?.test);
   return (
     <fieldset>
-      <legend>{words.step(at + 1, formatMs(endOf(step) ?? place.stretch.at))}</legend>
-      <Text label={words.say} value={step.say} onText={(say) => change({ say })} />
-      <Text label={words.ask} value={step.ask} onText={(ask) => change({ ask })} />
-      {[...answers, NO_ANSWER].slice(0, 4).map((answer, i) => (
+      <legend>{words.step(index + 1, formatMs(stepEndTime(step) ?? located.range.at))}</legend>
+      <LocalizedTextField
+        label={words.say}
+        value={step.say}
+        onChange={(say) => updateStep({ say })}
+      />
+      <LocalizedTextField
+        label={words.ask}
+        value={step.ask}
+        onChange={(ask) => updateStep({ ask })}
+      />
+      {[...answers, EMPTY_ANSWER].slice(0, 4).map((answer, i) => (
         // Answers have no identity besides their position.
         // oxlint-disable-next-line react/no-array-index-key
         <div className="answer" key={i}>
@@ -153,42 +172,50 @@ function StepFields({ at }: { readonly at: number }) {
             type="radio"
             aria-label={words.right}
             title={words.right}
-            disabled={answer === NO_ANSWER}
+            disabled={answer === EMPTY_ANSWER}
             checked={answer.right}
             onChange={() =>
-              change({ answers: answers.map((one, j) => ({ ...one, right: i === j })) })
+              updateStep({ answers: answers.map((one, j) => ({ ...one, right: i === j })) })
             }
           />
-          <Text
+          <LocalizedTextField
             label={words.answer(i + 1)}
             value={answer.say}
-            onText={(say = '') => put(i, { say })}
+            onChange={(say = '') => updateAnswer(i, { say })}
           />
-          <Text
+          <LocalizedTextField
             label={words.reply}
             value={answer.reply}
-            onText={(reply = '') => put(i, { reply })}
+            onChange={(reply = '') => updateAnswer(i, { reply })}
           />
         </div>
       ))}
-      <Text label={words.do} value={step.do} onText={(deed) => change({ do: deed })} />
+      <LocalizedTextField
+        label={words.do}
+        value={step.do}
+        onChange={(action) => updateStep({ do: action })}
+      />
       <p className="row">
         <button
           type="button"
           title={words.untilNote}
-          onClick={() => change({ until: { at: hereIn(raftarium) } })}
+          onClick={() => updateStep({ until: { at: playheadTimeMs(raftarium) } })}
         >
           {words.until}
         </button>
-        <button type="button" onClick={() => putSteps(raftarium, steps.toSpliced(at, 1))}>
+        <button type="button" onClick={() => setLessonSteps(raftarium, steps.toSpliced(index, 1))}>
           <Trash2 size={16} aria-hidden="true" /> {words.remove}
         </button>
       </p>
-      <Text label={words.seen} value={step.seen} onText={(seen) => change({ seen })} />
-      {faults.length > 0 && (
+      <LocalizedTextField
+        label={words.seen}
+        value={step.seen}
+        onChange={(seen) => updateStep({ seen })}
+      />
+      {stepProblems.length > 0 && (
         <ul className="faults">
-          {faults.map((fault) => (
-            <li key={fault}>{problems.faults[fault]}</li>
+          {stepProblems.map((problem) => (
+            <li key={problem}>{problems.faults[problem]}</li>
           ))}
         </ul>
       )}
@@ -197,23 +224,25 @@ function StepFields({ at }: { readonly at: number }) {
 }
 
 /** Edits the text in the page's current language. */
-function Text({
+function LocalizedTextField({
   label,
   value,
-  onText,
+  onChange,
 }: {
   readonly label: string;
-  readonly value: Wording | null | undefined;
-  readonly onText: (wording: Wording | undefined) => void;
+  readonly value: LocalizedText | null | undefined;
+  readonly onChange: (wording: LocalizedText | undefined) => void;
 }) {
-  const language = useSlice((state) => state.preferences.language);
+  const language = useAppState((state) => state.preferences.language);
   return (
     <label>
       <span>{label}</span>
       <input
-        value={value == null ? '' : wordingIn(value, language)}
+        value={value == null ? '' : localizeText(value, language)}
         maxLength={300}
-        onChange={({ target }) => onText(reword(value ?? undefined, language, target.value))}
+        onChange={({ target }) =>
+          onChange(withTranslation(value ?? undefined, language, target.value))
+        }
       />
     </label>
   );

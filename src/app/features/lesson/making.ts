@@ -1,43 +1,43 @@
-import { usual } from '../../../core/history/run-schema.js';
-import type { Stretch } from '../../../teaching/scenarios/step-ranges.js';
-import type { Command } from '../../../core/simulation/command.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
+import type { LessonStepRange } from '../../../teaching/scenarios/step-ranges.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
 import {
-  LETTERS,
+  BOOKMARK_LETTERS,
   type Lesson,
-  type Marks,
-  type Part,
-  type Subject,
+  type BookmarkTimes,
+  type LessonPart,
+  type RunSubject,
 } from '../../../teaching/scenarios/document.js';
-import type { Step, Wording } from '../../../teaching/scenarios/steps.js';
-import { documentOf } from '../../store/run-document.js';
+import type { LessonStep, LocalizedText } from '../../../teaching/scenarios/steps.js';
+import { toRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
-import { stretchesIn } from './places.js';
+import { cachedStepRanges } from './places.js';
 
-const NOTHING: Subject = { name: null, title: null, watch: null, expect: null };
+const EMPTY_DESCRIPTION: RunSubject = { name: null, title: null, watch: null, expect: null };
 
 /** The run's description for editing. Of a library scenario, only the bookmarks are kept. */
-export function draftOf(subject: Subject | null): Subject {
+export function editableDescription(subject: RunSubject | null): RunSubject {
   return subject?.name === null
     ? subject
-    : { ...NOTHING, ...(subject?.marks && { marks: subject.marks }) };
+    : { ...EMPTY_DESCRIPTION, ...(subject?.marks && { marks: subject.marks }) };
 }
 
 /** In a lesson, this also updates the current part to the current branch. */
-export function tell(raftarium: Raftarium, changes: Partial<Subject>): void {
-  const subject = { ...draftOf(raftarium.store.getState().subject), ...changes };
+export function updateRunDescription(raftarium: Raftarium, changes: Partial<RunSubject>): void {
+  const subject = { ...editableDescription(raftarium.store.getState().subject), ...changes };
   const { lesson, marks } = subject;
   if (lesson === undefined) {
-    raftarium.tellSubject(subject);
+    raftarium.setSubject(subject);
     return;
   }
-  const { run, view } = documentOf(raftarium);
-  const now = { run, view: { ...usual.view, branch: view.branch }, marks };
-  raftarium.tellSubject({ ...subject, lesson: withPart(lesson, now) });
+  const { run, view } = toRunDocument(raftarium);
+  const partChanges = { run, view: { ...RUN_FILE_DEFAULTS.view, branch: view.branch }, marks };
+  raftarium.setSubject({ ...subject, lesson: withPart(lesson, partChanges) });
 }
 
 /** A changed lesson no longer belongs to the course. */
-function withPart(lesson: Lesson, changes: Partial<Part>): Lesson {
+function withPart(lesson: Lesson, changes: Partial<LessonPart>): Lesson {
   const { parts, part } = lesson;
   return {
     ...lesson,
@@ -46,92 +46,95 @@ function withPart(lesson: Lesson, changes: Partial<Part>): Lesson {
   };
 }
 
-export const stepsOf = ({ lesson }: Subject): readonly Step[] =>
+export const currentPartSteps = ({ lesson }: RunSubject): readonly LessonStep[] =>
   lesson?.parts[lesson.part]?.steps ?? [];
 
 /** A lesson made from a run begins this long before the first action. */
-const LEAD = 20;
+const LEAD_IN_MS = 20;
 
 /** Replaces the steps of the run. Without steps, it is no longer a lesson. */
-export function putSteps(raftarium: Raftarium, steps: readonly Step[]): void {
-  const subject = draftOf(raftarium.store.getState().subject);
+export function setLessonSteps(raftarium: Raftarium, steps: readonly LessonStep[]): void {
+  const subject = editableDescription(raftarium.store.getState().subject);
   if (steps.length === 0 && (subject.lesson?.parts.length ?? 1) === 1) {
     const { lesson: _, ...rest } = subject;
-    raftarium.tellSubject(rest);
+    raftarium.setSubject(rest);
     return;
   }
-  const { run, view } = documentOf(raftarium);
+  const { run, view } = toRunDocument(raftarium);
   // Anything long before the first action has already happened when the lesson begins.
-  const from = Math.max(0, (raftarium.branch().actions[0]?.timed.at ?? 0) - LEAD);
-  const first: Part = { run, view, from, steps, expect: [], marks: subject.marks };
-  const lesson = subject.lesson ?? { name: null, parts: [first], part: 0, test: false };
-  tell(raftarium, { lesson: withPart(lesson, { steps }) });
+  const from = Math.max(0, (raftarium.branch().actions[0]?.timed.at ?? 0) - LEAD_IN_MS);
+  const firstPart: LessonPart = { run, view, from, steps, expect: [], marks: subject.marks };
+  const lesson = subject.lesson ?? { name: null, parts: [firstPart], part: 0, test: false };
+  updateRunDescription(raftarium, { lesson: withPart(lesson, { steps }) });
 }
 
 /**
  * A step for each action in the run, which lasts until just before the next one. There is at least one step, up to
  * the end of the run.
  */
-export function firstSteps(
+export function stepsFromUserActions(
   raftarium: Raftarium,
-  name: (command: Command) => string,
-): readonly Step[] {
+  describe: (command: SimulationCommand) => string,
+): readonly LessonStep[] {
   const { actions, tip } = raftarium.branch();
   const end = tip.world.time;
   if (actions.length === 0) return [{ until: { at: end } }];
   return actions.map(({ timed }, i) => ({
-    do: name(timed.command),
+    do: describe(timed.command),
     until: { at: Math.max(timed.at, (actions[i + 1]?.timed.at ?? end + 1) - 1) },
   }));
 }
 
 /** Rounded down, as the page shows it. */
-export const hereIn = (raftarium: Raftarium): number => Math.floor(raftarium.playhead().time);
+export const playheadTimeMs = (raftarium: Raftarium): number =>
+  Math.floor(raftarium.playhead().time);
 
 /** Adds a step that ends at the current moment. The lesson begins earlier if it has to. */
-export function addStep(raftarium: Raftarium, { lesson }: Subject): void {
+export function addStepAtPlayhead(raftarium: Raftarium, { lesson }: RunSubject): void {
   const part = lesson?.parts[lesson.part];
   if (lesson === undefined || part === undefined) return;
-  const time = hereIn(raftarium);
+  const time = playheadTimeMs(raftarium);
   const { events } = raftarium.playhead().moment.world;
-  const from = time > part.from ? part.from : Math.max(0, time - LEAD);
-  const steps = withStepAt(part.steps, stretchesIn({ ...part, from }), { time, events });
-  tell(raftarium, { lesson: withPart(lesson, { from, steps }) });
+  const from = time > part.from ? part.from : Math.max(0, time - LEAD_IN_MS);
+  const steps = withStepEndingAt(part.steps, cachedStepRanges({ ...part, from }), { time, events });
+  updateRunDescription(raftarium, { lesson: withPart(lesson, { from, steps }) });
 }
 
 /**
  * Adds a step that ends at a time in ms. A time inside an existing step splits that step, and its action stays in the
  * part where it happens.
  */
-export function withStepAt(
-  steps: readonly Step[],
-  stretches: readonly Stretch[],
+export function withStepEndingAt(
+  steps: readonly LessonStep[],
+  ranges: readonly LessonStepRange[],
   { time, events }: Pick<World, 'time' | 'events'>,
-): readonly Step[] {
+): readonly LessonStep[] {
   const until = { at: time };
-  const i = stretches.findIndex(({ ends }) => ends > events);
+  const i = ranges.findIndex(({ ends }) => ends > events);
   const step = steps[i];
-  const stretch = stretches[i];
-  if (step === undefined || stretch === undefined) return [...steps, { until }];
-  const isActed = stretch.acts !== null && stretch.acts <= events;
-  if (!isActed) return steps.toSpliced(i, 0, { until });
-  const rest = { until: step.until ?? { at: stretch.at } };
+  const range = ranges[i];
+  if (step === undefined || range === undefined) return [...steps, { until }];
+  const isAfterAction = range.acts !== null && range.acts <= events;
+  if (!isAfterAction) return steps.toSpliced(i, 0, { until });
+  const rest = { until: step.until ?? { at: range.at } };
   return steps.toSpliced(i, 1, { ...step, until }, rest);
 }
 
 /** Adds a bookmark at a time in ms, with the first free letter. */
-export function withMark(marks: Marks = {}, at: number): Marks {
-  const letter = LETTERS.find((one) => !(one in marks));
+export function withBookmark(marks: BookmarkTimes = {}, at: number): BookmarkTimes {
+  const letter = BOOKMARK_LETTERS.find((one) => !(one in marks));
   return letter === undefined ? marks : { ...marks, [letter]: at };
 }
 
 /** Changes a text in one language; undefined if no text is left. */
-export function reword(
-  wording: Wording | undefined,
+export function withTranslation(
+  wording: LocalizedText | undefined,
   language: string,
   text: string,
-): Wording | undefined {
+): LocalizedText | undefined {
   if (wording === undefined || typeof wording === 'string') return text === '' ? undefined : text;
-  const all = Object.entries({ ...wording, [language]: text }).filter(([, one]) => one !== '');
-  return all.length === 0 ? undefined : Object.fromEntries(all);
+  const translations = Object.entries({ ...wording, [language]: text }).filter(
+    ([, one]) => one !== '',
+  );
+  return translations.length === 0 ? undefined : Object.fromEntries(translations);
 }

@@ -1,50 +1,58 @@
-import { legible, nearestOf } from '../../../core/history/did-you-mean.js';
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { faultsIn, type StepFault } from '../../../teaching/scenarios/validate-lesson.js';
-import { lessons, questions, tests } from '../../../teaching/scenarios/lessons.js';
-import { opening } from '../../store/default-run.js';
+import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import {
+  validateLesson,
+  type LessonStepProblem,
+} from '../../../teaching/scenarios/validate-lesson.js';
+import {
+  LESSON_LOADERS,
+  QUESTION_SET_LOADERS,
+  COURSE_TEST_LOADERS,
+} from '../../../teaching/scenarios/lessons.js';
+import { DEFAULT_RUN_ORIGIN } from '../../store/default-run.js';
 import type { Raftarium } from '../../store/store.js';
-import { stepsIn, stretchesIn } from './places.js';
-import { progressIn } from './progress.js';
-import { courseOf, fetchedBy, nextOf } from './syllabus.js';
-import { takeStep } from './lesson-runner.js';
+import { countLessonSteps, cachedStepRanges } from './places.js';
+import { loadLessonProgress } from './progress.js';
+import { loadCourseLessons, loadLessonFile, firstUnfinishedLesson } from './syllabus.js';
+import { openLessonStep } from './lesson-runner.js';
 
 /** Opens the first unfinished lesson, or the first one if all are finished. */
-export async function takeCourse(raftarium: Raftarium): Promise<void> {
-  const all = await courseOf();
-  const next = nextOf(all) ?? all[0];
-  if (next !== undefined) takeUp(raftarium, next);
+export async function continueCourse(raftarium: Raftarium): Promise<void> {
+  const course = await loadCourseLessons();
+  const next = firstUnfinishedLesson(course) ?? course[0];
+  if (next !== undefined) continueOrRestartLesson(raftarium, next);
 }
 
 /** Continues a lesson where the learner stopped. A finished one starts over. */
-export function takeUp(raftarium: Raftarium, subject: Subject): void {
-  const { step } = progressIn(subject);
-  const isOver = subject.lesson !== undefined && step >= stepsIn(subject.lesson) - 1;
-  takeStep(raftarium, subject, isOver ? 0 : step);
+export function continueOrRestartLesson(raftarium: Raftarium, subject: RunSubject): void {
+  const { step } = loadLessonProgress(subject);
+  const isFinished = subject.lesson !== undefined && step >= countLessonSteps(subject.lesson) - 1;
+  openLessonStep(raftarium, subject, isFinished ? 0 : step);
 }
 
 /** All problems with a lesson that was opened from a file. */
-export const faultsOfOwn = ({ lesson }: Subject): readonly StepFault[] =>
-  lesson === undefined ? [] : faultsIn(lesson, stretchesIn);
+export const findCustomLessonProblems = ({ lesson }: RunSubject): readonly LessonStepProblem[] =>
+  lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
 
 /** Returns to the step at which the learner left a lesson, even if it was the last one. */
-export function resume(raftarium: Raftarium, subject: Subject): void {
-  takeStep(raftarium, subject, progressIn(subject).step);
+export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
+  openLessonStep(raftarium, subject, loadLessonProgress(subject).step);
 }
 
 /** Leaves a lesson for the user's own run. */
-export function leave(raftarium: Raftarium): void {
-  if (raftarium.store.getState().before === null) raftarium.begin(opening);
-  else raftarium.comeBack();
-  raftarium.turnTo('log');
+export function leaveLesson(raftarium: Raftarium): void {
+  if (raftarium.store.getState().previousRun === null) raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
+  else raftarium.returnToPreviousRun();
+  raftarium.selectTab('log');
 }
 
 /** For an unknown name, shows an error and returns false. */
-export async function takeNamed(raftarium: Raftarium, name: string): Promise<boolean> {
-  const all = { ...lessons, ...tests, ...questions };
-  const known = Object.entries(all).find(([one]) => one === name);
-  const nearest = nearestOf(name, Object.keys(all));
-  if (known === undefined) raftarium.complain([{ kind: 'unknown', path: legible(name), nearest }]);
-  else takeUp(raftarium, await fetchedBy(known[1]));
-  return known !== undefined;
+export async function openLessonByName(raftarium: Raftarium, name: string): Promise<boolean> {
+  const loaders = { ...LESSON_LOADERS, ...COURSE_TEST_LOADERS, ...QUESTION_SET_LOADERS };
+  const entry = Object.entries(loaders).find(([one]) => one === name);
+  const nearest = findSimilarName(name, Object.keys(loaders));
+  if (entry === undefined)
+    raftarium.showProblems([{ kind: 'unknown', path: formatUntrustedName(name), nearest }]);
+  else continueOrRestartLesson(raftarium, await loadLessonFile(entry[1]));
+  return entry !== undefined;
 }

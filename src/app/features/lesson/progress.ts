@@ -1,12 +1,15 @@
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { firstText } from '../../../teaching/scenarios/steps.js';
-import { questionsIn, type Question } from '../../../teaching/scenarios/questions.js';
-import { formerOf, lastingName, type Former } from './legacy-progress.js';
-import { stepsIn } from './places.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/steps.js';
+import {
+  listLessonQuestions,
+  type MultipleChoiceQuestion,
+} from '../../../teaching/scenarios/questions.js';
+import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
+import { countLessonSteps } from './places.js';
 
-const KEY = 'raftarium.lessons';
+const STORAGE_KEY = 'raftarium.lessons';
 
-interface Progress {
+interface StoredProgress {
   /** The step at which the learner stopped, from 0. */
   readonly step: number;
   /** The time at which the learner started the lesson, in ms since 1970. */
@@ -26,127 +29,143 @@ interface Progress {
 type Answers = Readonly<Record<number, number | null>>;
 
 /** The old format of saved progress, with answers by position under the number of their step. */
-interface Saved extends Pick<Progress, 'step' | 'began'> {
+interface LegacyProgress extends Pick<StoredProgress, 'step' | 'began'> {
   readonly first: Answers;
 }
 
-type Stored = Readonly<Record<string, Progress | Saved>>;
+type ProgressByLesson = Readonly<Record<string, StoredProgress | LegacyProgress>>;
 
 /** The only copy if the browser forbids storage. It lasts as long as the tab. */
-let known: Stored | null = null;
+let cache: ProgressByLesson | null = null;
 
-let isLastSaved = true;
+let didLastSaveSucceed = true;
 
 /** False if the browser refused to save the latest progress, as in a sandboxed frame. */
-export const isSaved = (): boolean => isLastSaved;
+export const isProgressSaved = (): boolean => didLastSaveSucceed;
 
-function all(): Stored {
-  if (known !== null) return known;
+function loadAllProgress(): ProgressByLesson {
+  if (cache !== null) return cache;
   try {
-    const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
+    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}');
     const entries = typeof stored === 'object' && stored !== null ? Object.entries(stored) : [];
-    known = Object.fromEntries(entries.filter(([, one]) => isStored(one)));
+    cache = Object.fromEntries(entries.filter(([, one]) => isValidProgress(one)));
   } catch {
-    known = {};
+    cache = {};
   }
-  return known;
+  return cache;
 }
 
-function isStored(value: unknown): value is Progress | Saved {
-  const { step, began, answers, first } = (value ?? {}) as Partial<Progress & Saved>;
-  const said = answers ?? first;
+function isValidProgress(value: unknown): value is StoredProgress | LegacyProgress {
+  const { step, began, answers, first } = (value ?? {}) as Partial<StoredProgress & LegacyProgress>;
+  const anyAnswers = answers ?? first;
   return (
-    Number.isInteger(step) && Number.isFinite(began) && typeof said === 'object' && said !== null
+    Number.isInteger(step) &&
+    Number.isFinite(began) &&
+    typeof anyAnswers === 'object' &&
+    anyAnswers !== null
   );
 }
 
 /** The stable name of a lesson or, if it has none, its title in its first language. */
-export function nameOf({ title, lesson }: Subject): string {
-  return lesson?.name ?? lastingName(firstText(title ?? ''));
+export function lessonIdOf({ title, lesson }: RunSubject): string {
+  return lesson?.name ?? stableLessonName(textInFirstLanguage(title ?? ''));
 }
 
-export function hasBegun(): boolean {
-  return Object.keys(all()).length > 0;
+export function hasStartedAnyLesson(): boolean {
+  return Object.keys(loadAllProgress()).length > 0;
 }
 
-export function progressIn(subject: Subject): Progress {
-  const name = nameOf(subject);
-  const former = formerOf(name);
-  const stored = all()[name] ?? (former && all()[former.title]);
+export function loadLessonProgress(subject: RunSubject): StoredProgress {
+  const name = lessonIdOf(subject);
+  const legacy = findLegacyLesson(name);
+  const stored = loadAllProgress()[name] ?? (legacy && loadAllProgress()[legacy.title]);
   if (stored === undefined) return { step: 0, began: Date.now(), done: false, answers: {} };
-  return 'answers' in stored ? stored : renewed(stored, former ?? builtNow(subject));
+  return 'answers' in stored ? stored : migrateProgress(stored, legacy ?? currentLayout(subject));
 }
 
-const builtNow = ({ lesson }: Subject): Former => ({
-  steps: lesson === undefined ? 0 : stepsIn(lesson),
-  asked: lesson === undefined ? [] : questionsIn(lesson).map(({ step }) => step),
+const currentLayout = ({ lesson }: RunSubject): LegacyLessonLayout => ({
+  steps: lesson === undefined ? 0 : countLessonSteps(lesson),
+  asked: lesson === undefined ? [] : listLessonQuestions(lesson).map(({ step }) => step),
 });
 
 /** Questions and answers get their old positions as ids. */
-function renewed({ step, began, first }: Saved, { steps, asked }: Former): Progress {
+function migrateProgress(
+  { step, began, first }: LegacyProgress,
+  { steps, asked }: LegacyLessonLayout,
+): StoredProgress {
   const answers = asked.flatMap((at, id) => (at in first ? [[id, first[at] ?? null]] : []));
   const done = steps > 0 && (step >= steps - 1 || steps - 1 in first);
   return { step, began, done, answers: Object.fromEntries(answers) as Answers };
 }
 
-export function rememberStep(subject: Subject, step: number): void {
-  const progress = progressIn(subject);
+export function saveCurrentStep(subject: RunSubject, step: number): void {
+  const progress = loadLessonProgress(subject);
   const { lesson } = subject;
-  const done = progress.done || (lesson !== undefined && step >= stepsIn(lesson) - 1);
-  remember(subject, { ...progress, step, done, reached: Math.max(reachedIn(subject), step) });
+  const done = progress.done || (lesson !== undefined && step >= countLessonSteps(lesson) - 1);
+  saveProgress(subject, {
+    ...progress,
+    step,
+    done,
+    reached: Math.max(furthestStepReached(subject), step),
+  });
 }
 
 /** Going back does not change it. */
-export function reachedIn(subject: Subject): number {
-  const { step, reached = 0 } = progressIn(subject);
+export function furthestStepReached(subject: RunSubject): number {
+  const { step, reached = 0 } = loadLessonProgress(subject);
   return Math.max(step, reached);
 }
 
 /** Called while the learner types. */
-export function rememberText(subject: Subject, step: number, text: string): void {
-  const progress = progressIn(subject);
-  remember(subject, { ...progress, wrote: { ...progress.wrote, [step]: text } });
+export function saveFreeTextAnswer(subject: RunSubject, step: number, text: string): void {
+  const progress = loadLessonProgress(subject);
+  saveProgress(subject, { ...progress, wrote: { ...progress.wrote, [step]: text } });
 }
 
 /** Saves an answer. In a lesson, the first one counts; in a test, the last one before the end. */
-export function rememberAnswer(subject: Subject, step: number, said: number | null): void {
+export function saveLessonAnswer(
+  subject: RunSubject,
+  step: number,
+  answerIndex: number | null,
+): void {
   const { lesson } = subject;
-  const questions = lesson === undefined ? [] : questionsIn(lesson);
+  const questions = lesson === undefined ? [] : listLessonQuestions(lesson);
   const question = questions.find((one) => one.step === step);
   if (question === undefined) return;
-  const progress = progressIn(subject);
-  const isOpen = lesson?.test === true && !((questions.at(-1)?.id ?? -1) in progress.answers);
-  if (question.id in progress.answers && !isOpen) return;
-  const answer = said === null ? null : (question.answers[said]?.id ?? null);
-  remember(subject, { ...progress, answers: { ...progress.answers, [question.id]: answer } });
+  const progress = loadLessonProgress(subject);
+  const canStillChange =
+    lesson?.test === true && !((questions.at(-1)?.id ?? -1) in progress.answers);
+  if (question.id in progress.answers && !canStillChange) return;
+  const answer = answerIndex === null ? null : (question.answers[answerIndex]?.id ?? null);
+  saveProgress(subject, { ...progress, answers: { ...progress.answers, [question.id]: answer } });
 }
 
 /** A question with the id of its counted answer: null if the answer was revealed, undefined if there is none yet. */
-export interface Answered extends Question {
+export interface AnsweredQuestion extends MultipleChoiceQuestion {
   readonly said: number | null | undefined;
 }
 
-export function answeredIn(subject: Subject): readonly Answered[] {
-  const { answers } = progressIn(subject);
-  const questions = subject.lesson === undefined ? [] : questionsIn(subject.lesson);
+export function questionsWithSavedAnswers(subject: RunSubject): readonly AnsweredQuestion[] {
+  const { answers } = loadLessonProgress(subject);
+  const questions = subject.lesson === undefined ? [] : listLessonQuestions(subject.lesson);
   return questions.map((question) => ({ ...question, said: answers[question.id] }));
 }
 
 /** Restarts are counted, because the learner now knows the correct answers. */
-export function forget(subject: Subject): void {
-  const { answers, wrote = {}, restarts: before = 0 } = progressIn(subject);
+export function resetLessonProgress(subject: RunSubject): void {
+  const { answers, wrote = {}, restarts: before = 0 } = loadLessonProgress(subject);
   const restarts = before + Number(Object.keys({ ...answers, ...wrote }).length > 0);
   const cleared = { step: 0, began: Date.now(), done: false, answers: {} };
-  remember(subject, restarts > 0 ? { ...cleared, restarts } : cleared);
+  saveProgress(subject, restarts > 0 ? { ...cleared, restarts } : cleared);
 }
 
-function remember(subject: Subject, progress: Progress): void {
-  known = { ...all(), [nameOf(subject)]: progress };
+function saveProgress(subject: RunSubject, progress: StoredProgress): void {
+  cache = { ...loadAllProgress(), [lessonIdOf(subject)]: progress };
   try {
-    localStorage.setItem(KEY, JSON.stringify(known));
-    isLastSaved = true;
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(cache));
+    didLastSaveSucceed = true;
   } catch {
     // The copy in memory remains.
-    isLastSaved = false;
+    didLastSaveSucceed = false;
   }
 }

@@ -1,77 +1,85 @@
 import { Check, X } from 'lucide-react';
 import { useId } from 'react';
-import type { Answer, Wording } from '../../../teaching/scenarios/steps.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
-import { once } from './once.js';
-import { answeredIn, progressIn, rememberText } from './progress.js';
-import { answer, type Here } from './lesson-runner.js';
-import { useLessonWords, useWording } from './words.js';
+import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/steps.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { ignoreDoubleClick } from './once.js';
+import { questionsWithSavedAnswers, loadLessonProgress, saveFreeTextAnswer } from './progress.js';
+import { answerLessonQuestion, type ActiveLessonStep } from './lesson-runner.js';
+import { useLessonWords, useLocalizer } from './words.js';
 import { lessonProgressOf } from '../../store/state.js';
 
 /** A question. Once it is answered, the feedback follows and, when the run shows it, the correct answer. */
-export function Question({ here: { step, taking, phase, lesson } }: { readonly here: Here }) {
-  const say = useWording();
-  const question = useId();
-  const said = taking.said[taking.step];
-  if (lesson.test && said !== undefined) return null;
+export function LessonQuestion({
+  current: { step, taking, phase, lesson },
+}: {
+  readonly current: ActiveLessonStep;
+}) {
+  const localize = useLocalizer();
+  const questionId = useId();
+  const given = taking.said[taking.step];
+  if (lesson.test && given !== undefined) return null;
   return (
     <>
       {step.ask !== undefined && (
-        <p className="ask" id={question}>
-          {say(step.ask)}
+        <p className="ask" id={questionId}>
+          {localize(step.ask)}
         </p>
       )}
       {step.answers !== undefined &&
-        (said === undefined ? (
-          <Answers
-            all={step.answers}
-            labelled={question}
+        (given === undefined ? (
+          <AnswerButtons
+            answers={step.answers}
+            labelledBy={questionId}
             testStep={lesson.test ? taking.step : null}
           />
         ) : (
-          <Told all={step.answers} said={said} isSeen={phase === 'over'} />
+          <AnswerFeedback answers={step.answers} given={given} isRevealed={phase === 'over'} />
         ))}
-      {step.points !== undefined && <Points all={step.points} isAsked={said === undefined} />}
+      {step.points !== undefined && (
+        <FreeTextAnswer points={step.points} isUnanswered={given === undefined} />
+      )}
     </>
   );
 }
 
 /** The possible answers, each with its number as a shortcut. In a test, the previous choice is marked. */
-function Answers({
-  all,
-  labelled,
+function AnswerButtons({
+  answers,
+  labelledBy,
   testStep,
 }: {
-  readonly all: readonly Answer[];
-  readonly labelled: string;
+  readonly answers: readonly LessonAnswer[];
+  readonly labelledBy: string;
   /** The number of the question in a test; null in a lesson. */
   readonly testStep: number | null;
 }) {
   const words = useLessonWords();
-  const say = useWording();
+  const localize = useLocalizer();
   const { raftarium } = useApp();
-  const before = useSlice(({ subject }) =>
+  const savedAnswer = useAppState(({ subject }) =>
     subject === null || testStep === null
       ? undefined
-      : answeredIn(subject).find(({ step }) => step === testStep)?.said,
+      : questionsWithSavedAnswers(subject).find(({ step }) => step === testStep)?.said,
   );
-  const toSay = (said: number | null) => ({
+  const buttonProps = (index: number | null) => ({
     'aria-pressed':
-      testStep === null ? undefined : (said === null ? null : (all[said]?.id ?? said)) === before,
-    onClick: once(() => answer(raftarium, said)),
+      testStep === null
+        ? undefined
+        : (index === null ? null : (answers[index]?.id ?? index)) === savedAnswer,
+    onClick: ignoreDoubleClick(() => answerLessonQuestion(raftarium, index)),
   });
   return (
-    <ol className="answers" aria-labelledby={labelled}>
-      {all.map((one, i) => (
-        <li key={say(one.say)}>
-          <button type="button" {...toSay(i)}>
-            <i aria-hidden="true">{i + 1}</i> <span>{say(one.say)}</span>
+    <ol className="answers" aria-labelledby={labelledBy}>
+      {answers.map((option, i) => (
+        <li key={localize(option.say)}>
+          <button type="button" {...buttonProps(i)}>
+            <i aria-hidden="true">{i + 1}</i> <span>{localize(option.say)}</span>
           </button>
         </li>
       ))}
       {testStep !== null && (
         <li>
-          <button type="button" {...toSay(null)}>
+          <button type="button" {...buttonProps(null)}>
             <i aria-hidden="true">?</i> <span>{words.unknown}</span>
           </button>
         </li>
@@ -84,54 +92,54 @@ function Answers({
  * The chosen answer with its feedback, and the correct answer as soon as the run has shown it. If nobody chose, as
  * in front of a class, all answers stay until then.
  */
-function Told({
-  all,
-  said,
-  isSeen,
+function AnswerFeedback({
+  answers,
+  given,
+  isRevealed,
 }: {
-  readonly all: readonly Answer[];
-  readonly said: number | null;
-  readonly isSeen: boolean;
+  readonly answers: readonly LessonAnswer[];
+  readonly given: number | null;
+  readonly isRevealed: boolean;
 }) {
   const words = useLessonWords();
-  const say = useWording();
-  const presenting = useSlice((state) => state.presenting);
-  if (said === null && !isSeen) {
+  const localize = useLocalizer();
+  const presenting = useAppState((state) => state.presenting);
+  if (given === null && !isRevealed) {
     return (
       <>
         {!presenting && <small className="in-words">{words.skipped}</small>}
         <ul className="told">
-          {all.map((one, i) => (
-            <li key={say(one.say)}>
-              <i>{i + 1}</i> {say(one.say)}
+          {answers.map((option, i) => (
+            <li key={localize(option.say)}>
+              <i>{i + 1}</i> {localize(option.say)}
             </li>
           ))}
         </ul>
       </>
     );
   }
-  const yours = all.filter((_, i) => i === said);
-  const shown = new Set([...yours, ...all.filter(({ right }) => right && isSeen)]);
+  const chosen = answers.filter((_, i) => i === given);
+  const shown = new Set([...chosen, ...answers.filter(({ right }) => right && isRevealed)]);
   return (
     <ul className="told">
-      {[...shown].map((one) => {
-        const [Icon, label] = one.right
-          ? [Check, yours.includes(one) ? words.isRight : words.theRight]
+      {[...shown].map((option) => {
+        const [Icon, label] = option.right
+          ? [Check, chosen.includes(option) ? words.isRight : words.theRight]
           : [X, words.yours];
         return (
-          <li key={say(one.say)} className={one.right ? 'right' : 'wrong'}>
+          <li key={localize(option.say)} className={option.right ? 'right' : 'wrong'}>
             <Icon size={17} strokeWidth={3} role="img" aria-label={label} />
             <div>
               <b>
                 {/* On a phone, the wrong answer above it may have scrolled away. */}
-                {said !== null && !yours.includes(one) && (
+                {given !== null && !chosen.includes(option) && (
                   <span className="correction" aria-hidden="true">
                     {words.correction}
                   </span>
                 )}
-                {say(one.say)}
+                {localize(option.say)}
               </b>
-              <p>{say(one.reply)}</p>
+              <p>{localize(option.reply)}</p>
             </div>
           </li>
         );
@@ -141,12 +149,18 @@ function Told({
 }
 
 /** A free-text answer. Afterwards, the learner compares it with the expected points. */
-function Points({ all, isAsked }: { readonly all: readonly Wording[]; readonly isAsked: boolean }) {
+function FreeTextAnswer({
+  points,
+  isUnanswered,
+}: {
+  readonly points: readonly LocalizedText[];
+  readonly isUnanswered: boolean;
+}) {
   const words = useLessonWords();
-  const say = useWording();
+  const localize = useLocalizer();
   const { raftarium } = useApp();
-  const subject = useSlice((state) => state.subject);
-  const step = useSlice(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
+  const subject = useAppState((state) => state.subject);
+  const step = useAppState(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
   return (
     <>
       <small className="in-words">{words.field}</small>
@@ -154,23 +168,23 @@ function Points({ all, isAsked }: { readonly all: readonly Wording[]; readonly i
         rows={3}
         aria-label={words.inWords}
         placeholder={words.inWords}
-        defaultValue={subject === null ? '' : progressIn(subject).wrote?.[step]}
+        defaultValue={subject === null ? '' : loadLessonProgress(subject).wrote?.[step]}
         onChange={({ target }) => {
-          if (subject !== null) rememberText(subject, step, target.value);
+          if (subject !== null) saveFreeTextAnswer(subject, step, target.value);
         }}
       />
-      {isAsked ? (
-        <button type="button" onClick={() => answer(raftarium, 0)}>
+      {isUnanswered ? (
+        <button type="button" onClick={() => answerLessonQuestion(raftarium, 0)}>
           {words.compare}
         </button>
       ) : (
         <>
-          <p className="ask">{words.said}</p>
+          <p className="ask">{words.didYouMention}</p>
           <ul className="points">
-            {all.map((point) => (
-              <li key={say(point)}>
+            {points.map((point) => (
+              <li key={localize(point)}>
                 <label>
-                  <input type="checkbox" /> <span>{say(point)}</span>
+                  <input type="checkbox" /> <span>{localize(point)}</span>
                 </label>
               </li>
             ))}

@@ -1,51 +1,64 @@
-import { readScenario, type Subject } from '../../../teaching/scenarios/document.js';
-import { courseNames, lessons, tests } from '../../../teaching/scenarios/lessons.js';
-import { nameOf, progressIn } from './progress.js';
+import { parseScenario, type RunSubject } from '../../../teaching/scenarios/document.js';
+import {
+  CORE_LESSON_NAMES,
+  LESSON_LOADERS,
+  COURSE_TEST_LOADERS,
+} from '../../../teaching/scenarios/lessons.js';
+import { lessonIdOf, loadLessonProgress } from './progress.js';
 
-export async function fetchedBy(
+export async function loadLessonFile(
   load: () => Promise<{ readonly default: unknown }>,
-): Promise<Subject> {
-  const read = readScenario((await load()).default);
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return read.value.subject as Subject;
+): Promise<RunSubject> {
+  const parsed = parseScenario((await load()).default);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  return parsed.value.subject as RunSubject;
 }
 
-let course: Promise<readonly Subject[]> | null = null;
+let coursePromise: Promise<readonly RunSubject[]> | null = null;
 
 /** All lessons in order, fetched once. */
 // Suspended components need the same promise each time.
 // oxlint-disable-next-line typescript/promise-function-async
-export function courseOf(): Promise<readonly Subject[]> {
-  return (course ??= Promise.all(Object.values(lessons).map(fetchedBy)));
+export function loadCourseLessons(): Promise<readonly RunSubject[]> {
+  return (coursePromise ??= Promise.all(Object.values(LESSON_LOADERS).map(loadLessonFile)));
 }
 
-let forms: Promise<readonly Subject[]> | null = null;
+let testsPromise: Promise<readonly RunSubject[]> | null = null;
 
 /** Both tests, fetched once. */
 // oxlint-disable-next-line typescript/promise-function-async
-export function testsOf(): Promise<readonly Subject[]> {
-  return (forms ??= Promise.all(Object.values(tests).map(fetchedBy)));
+export function loadCourseTests(): Promise<readonly RunSubject[]> {
+  return (testsPromise ??= Promise.all(Object.values(COURSE_TEST_LOADERS).map(loadLessonFile)));
 }
 
 /** True if the learner has finished a lesson, even if it was started over since. */
-export const isTaken = (subject: Subject): boolean => progressIn(subject).done;
+export const isLessonFinished = (subject: RunSubject): boolean => loadLessonProgress(subject).done;
 
 /** True for a lesson outside the core course, which the tests do not ask about. */
-export const isOptional = (subject: Subject): boolean =>
-  !courseNames.some((name) => name === nameOf(subject));
+export const isOptionalLesson = (subject: RunSubject): boolean =>
+  !CORE_LESSON_NAMES.some((name) => name === lessonIdOf(subject));
 
 /** The first unfinished lesson of the course; undefined if all are finished. */
-export const nextOf = (all: readonly Subject[]): Subject | undefined =>
-  all.find((subject) => !isOptional(subject) && !isTaken(subject));
+export const firstUnfinishedLesson = (course: readonly RunSubject[]): RunSubject | undefined =>
+  course.find((subject) => !isOptionalLesson(subject) && !isLessonFinished(subject));
 
 /** The test to take after all lessons are finished. */
-export function dueOf(all: readonly Subject[], forms: readonly Subject[]): Subject | undefined {
-  return nextOf(all) === undefined ? forms.find((form) => !isTaken(form)) : undefined;
+export function findDueTest(
+  course: readonly RunSubject[],
+  courseTests: readonly RunSubject[],
+): RunSubject | undefined {
+  return firstUnfinishedLesson(course) === undefined
+    ? courseTests.find((test) => !isLessonFinished(test))
+    : undefined;
 }
 
 /** The next or previous lesson, in the course or among the optional ones; undefined if there is none. */
-export function beside(all: readonly Subject[], subject: Subject, by: 1 | -1): Subject | undefined {
-  const alike = all.filter((one) => isOptional(one) === isOptional(subject));
-  const at = alike.findIndex((one) => nameOf(one) === nameOf(subject));
-  return at < 0 ? undefined : alike[at + by];
+export function adjacentLesson(
+  course: readonly RunSubject[],
+  subject: RunSubject,
+  direction: 1 | -1,
+): RunSubject | undefined {
+  const sameGroup = course.filter((one) => isOptionalLesson(one) === isOptionalLesson(subject));
+  const index = sameGroup.findIndex((one) => lessonIdOf(one) === lessonIdOf(subject));
+  return index < 0 ? undefined : sameGroup[index + direction];
 }

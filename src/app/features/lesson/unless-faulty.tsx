@@ -1,30 +1,30 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import { faultSentence, problemWords } from '../../../i18n/catalogs/problems.js';
-import { faultsIn } from '../../../teaching/scenarios/validate-lesson.js';
-import { documentOf } from '../../store/run-document.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { stretchesIn } from './places.js';
+import { formatLessonProblem, fileProblemWords } from '../../../i18n/catalogs/problems.js';
+import { validateLesson } from '../../../teaching/scenarios/validate-lesson.js';
+import { toRunDocument } from '../../store/run-document.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { cachedStepRanges } from './places.js';
 import { useLessonWords } from './words.js';
 
 /** Lists the current lesson's problems in place of the sharing controls. The author can still choose to share it. */
-export function UnlessFaulty({ children }: { readonly children: ReactNode }) {
+export function WarnIfLessonHasProblems({ children }: { readonly children: ReactNode }) {
   const { raftarium } = useApp();
   const { make } = useLessonWords();
-  const words = useWordsOf(problemWords);
-  const subject = useSlice((state) => state.subject);
+  const words = useCatalogWords(fileProblemWords);
+  const subject = useAppState((state) => state.subject);
   const [accepted, setAccepted] = useState<typeof subject>(null);
-  const faults = useMemo(() => {
+  const problems = useMemo(() => {
     // If the learner has left the lesson, only the run is shared.
-    const { lesson } = (subject && documentOf(raftarium).subject) ?? {};
-    return lesson === undefined ? [] : faultsIn(lesson, stretchesIn);
+    const { lesson } = (subject && toRunDocument(raftarium).subject) ?? {};
+    return lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
   }, [raftarium, subject]);
-  if (faults.length === 0 || accepted === subject) return children;
+  if (problems.length === 0 || accepted === subject) return children;
   return (
     <section className="faulty" role="status">
       <p>{make.faulty}</p>
       <ul>
-        {faults.map((fault) => (
-          <li key={JSON.stringify(fault)}>{faultSentence(fault, words)}</li>
+        {problems.map((problem) => (
+          <li key={JSON.stringify(problem)}>{formatLessonProblem(problem, words)}</li>
         ))}
       </ul>
       <button type="button" onClick={() => setAccepted(subject)}>

@@ -1,16 +1,16 @@
 import { useCallback } from 'react';
 import { lessonWords } from '../../../i18n/catalogs/lesson.js';
 import type { LessonWords } from '../../../i18n/en/lesson.js';
-import { wordingIn } from '../../../i18n/wording.js';
-import type { Wording } from '../../../teaching/scenarios/steps.js';
-import { useSlice, useWordsOf } from '../../ui/app-context.js';
+import { localizeText } from '../../../i18n/wording.js';
+import type { LocalizedText } from '../../../teaching/scenarios/steps.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 
 export function useLessonWords(): LessonWords {
-  return useWordsOf(lessonWords);
+  return useCatalogWords(lessonWords);
 }
 
 /** Returns a function that selects the current language of a text from a file. */
-export function useWording(): (wording: Wording) => string {
-  const language = useSlice((state) => state.preferences.language);
-  return useCallback((wording) => wordingIn(wording, language), [language]);
+export function useLocalizer(): (wording: LocalizedText) => string {
+  const language = useAppState((state) => state.preferences.language);
+  return useCallback((wording) => localizeText(wording, language), [language]);
 }

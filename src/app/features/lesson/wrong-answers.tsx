@@ -1,47 +1,47 @@
 import { Check, X } from 'lucide-react';
 import { use } from 'react';
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { lessonNames } from '../../../teaching/scenarios/lessons.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import { LESSON_NAMES } from '../../../teaching/scenarios/lessons.js';
 import reasons from '../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../ui/app-context.js';
-import { Figure } from './figure.js';
-import { takeUp } from './open.js';
-import { answeredIn } from './progress.js';
-import { courseOf } from './syllabus.js';
-import { useLessonWords, useWording } from './words.js';
+import { QuestionLogsFigure } from './figure.js';
+import { continueOrRestartLesson } from './open.js';
+import { questionsWithSavedAnswers } from './progress.js';
+import { loadCourseLessons } from './syllabus.js';
+import { useLessonWords, useLocalizer } from './words.js';
 
 /**
  * Shown after a test: each question with a wrong answer, the correct answer and its reason, and the lesson that
  * explains it.
  */
-export function Mistaken({ subject }: { readonly subject: Subject }) {
+export function WrongAnswersReview({ subject }: { readonly subject: RunSubject }) {
   const words = useLessonWords();
-  const say = useWording();
-  const wrong = answeredIn(subject).filter(
+  const localize = useLocalizer();
+  const wrong = questionsWithSavedAnswers(subject).filter(
     ({ said, answers }) => answers.find(({ right }) => right)?.id !== said,
   );
   return (
     <ol className="mistaken">
       {wrong.map(({ id, ask, figure, said, answers }) => {
-        const yours = answers.find((one) => one.id === said);
+        const given = answers.find((one) => one.id === said);
         const right = answers.find((one) => one.right);
         return (
           <li key={id}>
-            {figure.length > 0 && <Figure rows={figure} />}
-            <p>{say(ask)}</p>
+            {figure.length > 0 && <QuestionLogsFigure rows={figure} />}
+            <p>{localize(ask)}</p>
             <ul className="told">
               <li className="wrong">
                 <X size={17} strokeWidth={3} role="img" aria-label={words.yours} />
-                <span>{yours === undefined ? words.unknown : say(yours.say)}</span>
+                <span>{given === undefined ? words.unknown : localize(given.say)}</span>
               </li>
               {right !== undefined && (
                 <li className="right">
                   <Check size={17} strokeWidth={3} role="img" aria-label={words.isRight} />
-                  <b>{say(right.say)}</b>
+                  <b>{localize(right.say)}</b>
                 </li>
               )}
             </ul>
-            {isOwn(subject) && <Reason question={id} />}
+            {isBuiltInTest(subject) && <Reason question={id} />}
           </li>
         );
       })}
@@ -50,22 +50,22 @@ export function Mistaken({ subject }: { readonly subject: Subject }) {
 }
 
 /** Both tests of the page ask about the same topics in the same order. Tests made by users have no reasons. */
-const isOwn = ({ lesson }: Subject) => lesson?.name?.startsWith('test-') === true;
+const isBuiltInTest = ({ lesson }: RunSubject) => lesson?.name?.startsWith('test-') === true;
 
 function Reason({ question }: { readonly question: number }) {
   const { raftarium } = useApp();
   const words = useLessonWords();
-  const say = useWording();
-  const course = use(courseOf());
+  const localize = useLocalizer();
+  const course = use(loadCourseLessons());
   const reason = reasons.find((one) => one.question === question);
-  const number = lessonNames.findIndex((name) => name === reason?.lesson);
+  const number = LESSON_NAMES.findIndex((name) => name === reason?.lesson);
   const lesson = course[number];
   if (reason === undefined || lesson === undefined) return null;
   return (
     <>
-      <p>{say(reason.why)}</p>
-      <button type="button" onClick={() => takeUp(raftarium, lesson)}>
-        {words.helps(number + 1, say(lesson.title ?? ''))}
+      <p>{localize(reason.why)}</p>
+      <button type="button" onClick={() => continueOrRestartLesson(raftarium, lesson)}>
+        {words.helps(number + 1, localize(lesson.title ?? ''))}
       </button>
     </>
   );

@@ -1,24 +1,33 @@
-import { questionIn } from '../../../teaching/explain/members/quorum-quiz.js';
-import { removedAt } from '../../../teaching/explain/members/change.js';
+import { findQuorumQuiz } from '../../../teaching/explain/members/quorum-quiz.js';
+import { findRemovedServers } from '../../../teaching/explain/members/change.js';
 import { rulesOf } from '../../../core/simulation/world.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
-import { betAhead, takeBet, takeWish, useChoice } from './choice.js';
-import { useData, useMemberWords } from './hooks.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import {
+  skipToNextQuorumQuiz,
+  startQuorumQuiz,
+  openMembershipChangeForm,
+  useMemberSelection,
+} from './choice.js';
+import { useDeepEqualSlice, useMemberWords } from './hooks.js';
 
 /** Buttons that start a membership change or the quorum quiz about one. */
-export function MemberActs({ on }: { readonly on: string | null }) {
-  const words = useMemberWords().acts;
+export function MembershipActionButtons({
+  selectedNode,
+}: {
+  readonly selectedNode: string | null;
+}) {
+  const words = useMemberWords().actions;
   const { raftarium } = useApp();
-  const rules = useSlice(({ moment }) => rulesOf(moment.world));
-  const isTaught = useSlice(({ tool }) => tool?.name === 'lesson');
-  const question = useData(({ moment }) => questionIn(moment.world));
-  const choice = useChoice();
+  const rules = useAppState(({ moment }) => rulesOf(moment.world));
+  const isInLesson = useAppState(({ tool }) => tool?.name === 'lesson');
+  const question = useDeepEqualSlice(({ moment }) => findQuorumQuiz(moment.world));
+  const choice = useMemberSelection();
   // The quiz can interrupt the user's own change.
-  const isBusy = isTaught || (choice !== null && !(choice.kind === 'wish' && question));
-  const isInSheet = useSlice(({ sheet }) => sheet === 'act');
+  const isBusy = isInLesson || (choice !== null && !(choice.kind === 'wish' && question));
+  const isInSheet = useAppState(({ sheet }) => sheet === 'act');
   if (
     isBusy ||
-    (on !== null && isInSheet) ||
+    (selectedNode !== null && isInSheet) ||
     (rules.changesVoters() === null && !rules.hasLearners())
   )
     return null;
@@ -26,34 +35,38 @@ export function MemberActs({ on }: { readonly on: string | null }) {
     <>
       <button
         type="button"
-        onClick={() => (question === null ? takeWish(raftarium) : takeBet(raftarium, question))}
+        onClick={() =>
+          question === null
+            ? openMembershipChangeForm(raftarium)
+            : startQuorumQuiz(raftarium, question)
+        }
       >
         {question === null ? words.change : words.bet}
       </button>
-      {on === null && <ShutDown />}
+      {selectedNode === null && <ShutDownRemovedButtons />}
     </>
   );
 }
 
 /** Starts the quorum quiz in a scenario. `rewind` puts the scenario back to before its change. */
-export function ToBet({ rewind }: { readonly rewind: () => void }) {
+export function StartQuorumQuizButton({ rewind }: { readonly rewind: () => void }) {
   const { raftarium } = useApp();
-  function bet(): void {
+  function startQuiz(): void {
     rewind();
-    betAhead(raftarium);
+    skipToNextQuorumQuiz(raftarium);
   }
   return (
-    <button type="button" className="primary" onClick={bet}>
-      {useMemberWords().acts.bet}
+    <button type="button" className="primary" onClick={startQuiz}>
+      {useMemberWords().actions.bet}
     </button>
   );
 }
 
 /** A button for each removed server that still runs. */
-export function ShutDown() {
-  const words = useMemberWords().acts;
+export function ShutDownRemovedButtons() {
+  const words = useMemberWords().actions;
   const { raftarium } = useApp();
-  return useData(({ moment }) => removedAt(moment)).map((node) => (
+  return useDeepEqualSlice(({ moment }) => findRemovedServers(moment)).map((node) => (
     <button key={node} type="button" onClick={() => raftarium.dispatch({ do: 'kill', node })}>
       {words.shutDown(node)}
     </button>

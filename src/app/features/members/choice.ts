@@ -1,58 +1,65 @@
 import { createStore, useStore, type StoreApi } from 'zustand';
 import {
-  everyoneIn,
-  outcomeOf,
-  questionIn,
-  startOf,
-  trialOf,
-  type Question,
+  allVotersOfChange,
+  quizOutcome,
+  findQuorumQuiz,
+  quizStartEvent,
+  quizTrialCommands,
+  type QuorumQuiz,
 } from '../../../teaching/explain/members/quorum-quiz.js';
-import { membersIn, without, type Ids } from '../../../teaching/explain/members/change.js';
-import { toggled } from '../../../teaching/explain/members/plan.js';
-import { newVoters, type Members } from '../../../core/raft/configuration.js';
+import {
+  displayedConfiguration,
+  withoutNodes,
+  type NodeIds,
+} from '../../../teaching/explain/members/change.js';
+import { withNodeToggled } from '../../../teaching/explain/members/plan.js';
+import { newestVoterSet, type TargetMembers } from '../../../core/raft/configuration.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp } from '../../ui/app-context.js';
 
-export interface Wish {
+export interface DesiredMembers {
   readonly kind: 'wish';
-  readonly wanted: Members;
+  readonly wanted: TargetMembers;
   /** True once the change has started. The stage then shows the run again. */
   readonly isRunning: boolean;
 }
 
 /** The servers that the user thinks are enough to commit an entry. */
-export interface Guess {
+export interface QuorumGuess {
   readonly kind: 'guess';
-  readonly question: Question;
-  readonly chosen: Ids;
+  readonly question: QuorumQuiz;
+  readonly chosen: NodeIds;
   readonly isChecked: boolean;
-  readonly tried: readonly Ids[];
+  readonly tried: readonly NodeIds[];
   /** The branch and event from which the guess can be simulated; null for a live or recorded run. */
   readonly start: { readonly branch: number; readonly events: number } | null;
   readonly isRunning: boolean;
 }
 
-export type Choice = Wish | Guess | null;
+export type MemberSelection = DesiredMembers | QuorumGuess | null;
 
 /**
  * The stage and the panel share the selection. It is not part of the tool, because a lesson keeps its own tool during a
  * quiz.
  */
-const stores = new WeakMap<Raftarium, StoreApi<Choice>>();
+const stores = new WeakMap<Raftarium, StoreApi<MemberSelection>>();
 
-function storeOf(raftarium: Raftarium): StoreApi<Choice> {
-  const store = stores.get(raftarium) ?? createStore<Choice>(() => null);
+function storeOf(raftarium: Raftarium): StoreApi<MemberSelection> {
+  const store = stores.get(raftarium) ?? createStore<MemberSelection>(() => null);
   stores.set(raftarium, store);
   return store;
 }
 
-export const useChoice = (): Choice => useStore(storeOf(useApp().raftarium));
+export const useMemberSelection = (): MemberSelection => useStore(storeOf(useApp().raftarium));
 
-export const choose = (raftarium: Raftarium, choice: Choice): void =>
-  storeOf(raftarium).setState(choice, true);
+export const setMemberSelection = (raftarium: Raftarium, selection: MemberSelection): void =>
+  storeOf(raftarium).setState(selection, true);
 
-export function guessAbout(question: Question, start: Guess['start'] = null): Guess {
+export function createQuorumGuess(
+  question: QuorumQuiz,
+  start: QuorumGuess['start'] = null,
+): QuorumGuess {
   return {
     kind: 'guess',
     question,
@@ -64,7 +71,7 @@ export function guessAbout(question: Question, start: Guess['start'] = null): Gu
   };
 }
 
-export const checked = (guess: Guess, chosen = guess.chosen): Guess => ({
+export const withGuessChecked = (guess: QuorumGuess, chosen = guess.chosen): QuorumGuess => ({
   ...guess,
   chosen,
   isChecked: true,
@@ -72,133 +79,147 @@ export const checked = (guess: Guess, chosen = guess.chosen): Guess => ({
 });
 
 /** Adds a server to the selection, or removes it. In a cluster whose voters are fixed, it can only be a learner. */
-export function press(raftarium: Raftarium, id: string, asLearner = false): void {
-  const choice = storeOf(raftarium).getState();
-  if (choice?.kind === 'guess') {
-    const { leader, change } = choice.question;
-    if (id === leader || choice.isRunning || !everyoneIn(change).includes(id)) return;
-    choose(raftarium, { ...choice, chosen: toggled(choice.chosen, id), isChecked: false });
-  } else if (choice !== null) {
+export function toggleSelectedMember(raftarium: Raftarium, id: string, asLearner = false): void {
+  const selection = storeOf(raftarium).getState();
+  if (selection?.kind === 'guess') {
+    const { leader, change } = selection.question;
+    if (id === leader || selection.isRunning || !allVotersOfChange(change).includes(id)) return;
+    setMemberSelection(raftarium, {
+      ...selection,
+      chosen: withNodeToggled(selection.chosen, id),
+      isChecked: false,
+    });
+  } else if (selection !== null) {
     const { world } = raftarium.playhead().moment;
     const isLearner = asLearner || rulesOf(world).changesVoters() === null;
-    const voters = isLearner ? choice.wanted.voters : toggled(choice.wanted.voters, id);
+    const voters = isLearner
+      ? selection.wanted.voters
+      : withNodeToggled(selection.wanted.voters, id);
     // A learner whose promotion is undone remains a learner.
-    const isToggled = isLearner || membersIn(world).learners.includes(id);
-    const learners = without(
-      isToggled ? toggled(choice.wanted.learners, id) : choice.wanted.learners,
+    const isToggled = isLearner || displayedConfiguration(world).learners.includes(id);
+    const learners = withoutNodes(
+      isToggled ? withNodeToggled(selection.wanted.learners, id) : selection.wanted.learners,
       voters,
     );
-    choose(raftarium, { kind: 'wish', wanted: { voters, learners }, isRunning: false });
+    setMemberSelection(raftarium, { kind: 'wish', wanted: { voters, learners }, isRunning: false });
   }
 }
 
 /** Opens the membership panel until another tool or cluster replaces it, or safety is violated. */
-function take(raftarium: Raftarium, first: Choice): void {
+function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void {
   const { store } = raftarium;
   const { getState: current } = storeOf(raftarium);
   const {
     tab,
-    watched,
+    liveSource,
     moment: {
       world: { capabilities },
     },
   } = store.getState();
-  if (watched === null) raftarium.pause();
-  raftarium.show('cluster');
+  if (liveSource === null) raftarium.pause();
+  raftarium.showView('cluster');
   raftarium.select(null);
-  raftarium.lookThrough(null);
-  raftarium.hold({
+  raftarium.setViewpoint(null);
+  raftarium.setTool({
     name: 'members',
-    choice(digit) {
+    actionForDigit(digit) {
       const id = store.getState().moment.world.servers[digit - 1]?.id;
-      return id === undefined || current()?.isRunning ? null : () => press(raftarium, id);
+      return id === undefined || current()?.isRunning
+        ? null
+        : () => toggleSelectedMember(raftarium, id);
     },
     // A clicker first checks the guess, and then simulates it.
-    goOn() {
-      const choice = current();
-      if (choice?.kind !== 'guess' || choice.isRunning) return false;
-      if (choice.isChecked) tryOut(raftarium, choice);
-      else choose(raftarium, checked(choice));
+    onAdvance() {
+      const selection = current();
+      if (selection?.kind !== 'guess' || selection.isRunning) return false;
+      if (selection.isChecked) simulateQuorumGuess(raftarium, selection);
+      else setMemberSelection(raftarium, withGuessChecked(selection));
       return true;
     },
   });
-  choose(raftarium, first);
-  raftarium.turnTo('tool');
-  const held = store.getState().tool;
-  const stop = store.subscribe(({ tool, moment: { world, safety } }, before) => {
+  setMemberSelection(raftarium, initial);
+  raftarium.selectTab('tool');
+  const ownTool = store.getState().tool;
+  const unsubscribe = store.subscribe(({ tool, moment: { world, safety } }, before) => {
     const isSameCluster =
-      watched !== null ||
+      liveSource !== null ||
       (world.capabilities.join() === capabilities.join() &&
         world.servers.length === before.moment.world.servers.length);
-    const holds = safety.violations.length <= before.moment.safety.violations.length;
-    if (tool === held && isSameCluster && holds) return;
-    stop();
-    choose(raftarium, null);
-    if (tool === held) raftarium.hold(null);
-    if (store.getState().tool === null && store.getState().tab === 'tool') raftarium.turnTo(tab);
+    const noNewViolation = safety.violations.length <= before.moment.safety.violations.length;
+    if (tool === ownTool && isSameCluster && noNewViolation) return;
+    unsubscribe();
+    setMemberSelection(raftarium, null);
+    if (tool === ownTool) raftarium.setTool(null);
+    if (store.getState().tool === null && store.getState().tab === 'tool') raftarium.selectTab(tab);
   });
 }
 
-export function takeWish(raftarium: Raftarium): void {
-  const members = membersIn(raftarium.playhead().moment.world);
-  take(raftarium, {
+export function openMembershipChangeForm(raftarium: Raftarium): void {
+  const members = displayedConfiguration(raftarium.playhead().moment.world);
+  startMembersTool(raftarium, {
     kind: 'wish',
-    wanted: { voters: newVoters(members), learners: members.learners },
+    wanted: { voters: newestVoterSet(members), learners: members.learners },
     isRunning: false,
   });
 }
 
-export function takeBet(raftarium: Raftarium, question: Question): void {
-  const { watched, branch, moment } = raftarium.store.getState();
-  const isOurs = watched === null && !raftarium.run().isSeen;
-  take(
+export function startQuorumQuiz(raftarium: Raftarium, question: QuorumQuiz): void {
+  const { liveSource, branch, moment } = raftarium.store.getState();
+  const isSimulated = liveSource === null && !raftarium.run().isRecorded;
+  startMembersTool(
     raftarium,
-    guessAbout(question, isOurs ? { branch: branch.id, events: startOf(question, moment) } : null),
+    createQuorumGuess(
+      question,
+      isSimulated ? { branch: branch.id, events: quizStartEvent(question, moment) } : null,
+    ),
   );
 }
 
 /** Enough for an election and for a learner to catch up. */
-const MOST_EVENTS = 400;
+const MAX_SKIPPED_EVENTS = 400;
 
 /** Steps a simulated run until the condition holds, or gives up after `MAX_SKIPPED_EVENTS`. */
-export function skipUntil(raftarium: Raftarium, holds: (world: World) => boolean): void {
-  for (let i = 0; i < MOST_EVENTS && !holds(raftarium.playhead().moment.world); i++)
-    raftarium.step();
+export function stepRunUntil(raftarium: Raftarium, condition: (world: World) => boolean): void {
+  for (let i = 0; i < MAX_SKIPPED_EVENTS && !condition(raftarium.playhead().moment.world); i++)
+    raftarium.stepEvent();
 }
 
 /** Skips to the next entry that needs two majorities, and starts the quiz about it. */
-export function betAhead(raftarium: Raftarium): void {
-  skipUntil(raftarium, (world) => questionIn(world) !== null);
-  const question = questionIn(raftarium.playhead().moment.world);
+export function skipToNextQuorumQuiz(raftarium: Raftarium): void {
+  stepRunUntil(raftarium, (world) => findQuorumQuiz(world) !== null);
+  const question = findQuorumQuiz(raftarium.playhead().moment.world);
   if (question === null) return;
-  raftarium.hold(null);
-  takeBet(raftarium, question);
+  raftarium.setTool(null);
+  startQuorumQuiz(raftarium, question);
 }
 
 /** Goes back to the moment when the entry was appended; false if that is not possible. */
-function rewind(raftarium: Raftarium, { start }: Guess): boolean {
+function rewind(raftarium: Raftarium, { start }: QuorumGuess): boolean {
   const { branches } = raftarium.store.getState();
   if (start === null || !branches.some(({ id }) => id === start.branch)) return false;
   raftarium.goToBranch(start.branch);
-  raftarium.seek(start.events);
+  raftarium.seekEvent(start.events);
   return true;
 }
 
-export function betAgain(raftarium: Raftarium, guess: Guess): void {
+export function restartQuorumQuiz(raftarium: Raftarium, guess: QuorumGuess): void {
   rewind(raftarium, guess);
-  choose(raftarium, { ...guessAbout(guess.question, guess.start), tried: guess.tried });
+  setMemberSelection(raftarium, {
+    ...createQuorumGuess(guess.question, guess.start),
+    tried: guess.tried,
+  });
 }
 
 /** Replays the run with only the chosen servers reachable. A live or recorded run just continues. */
-export function tryOut(raftarium: Raftarium, guess: Guess): void {
+export function simulateQuorumGuess(raftarium: Raftarium, guess: QuorumGuess): void {
   const { question, chosen } = guess;
   if (!rewind(raftarium, guess)) {
-    raftarium.hold(null);
+    raftarium.setTool(null);
     raftarium.play();
     return;
   }
-  for (const command of trialOf(chosen, raftarium.playhead().moment.world))
+  for (const command of quizTrialCommands(chosen, raftarium.playhead().moment.world))
     raftarium.dispatch(command);
-  choose(raftarium, { ...guess, isRunning: true });
-  if (outcomeOf(question, chosen, raftarium.playhead().moment.world) === 'open') raftarium.play();
+  setMemberSelection(raftarium, { ...guess, isRunning: true });
+  if (quizOutcome(question, chosen, raftarium.playhead().moment.world) === 'open') raftarium.play();
 }

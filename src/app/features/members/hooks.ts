@@ -1,18 +1,18 @@
-import { changeAt, type Change } from '../../../teaching/explain/members/change.js';
+import { findVoterChange, type VoterChange } from '../../../teaching/explain/members/change.js';
 import type { MemberWords } from '../../../i18n/en/members.js';
 import { memberWords } from '../../../i18n/catalogs/members.js';
-import type { State } from '../../store/state.js';
-import { useSlice, useWordsOf } from '../../ui/app-context.js';
+import type { AppState } from '../../store/state.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 
-export const useMemberWords = (): MemberWords => useWordsOf(memberWords);
+export const useMemberWords = (): MemberWords => useCatalogWords(memberWords);
 
 /** Selects plain data, which keeps its identity while its content stays the same. */
-export function useData<Data>(selector: (state: State) => Data): Data {
-  return useSlice(selector, (a, b) => JSON.stringify(a) === JSON.stringify(b));
+export function useDeepEqualSlice<Data>(selector: (state: AppState) => Data): Data {
+  return useAppState(selector, (a, b) => JSON.stringify(a) === JSON.stringify(b));
 }
 
 /** A finished change stays in view this long. Live nodes run in real time, so they need longer. */
-const [LINGERS, LINGERS_LIVE] = [80, 4000];
+const [LINGER_MS, LIVE_LINGER_MS] = [80, 4000];
 
-export const changeIn = ({ moment, watched }: State): Change | null =>
-  changeAt(moment, watched === null ? LINGERS : LINGERS_LIVE);
+export const visibleMembershipChange = ({ moment, liveSource }: AppState): VoterChange | null =>
+  findVoterChange(moment, liveSource === null ? LINGER_MS : LIVE_LINGER_MS);

@@ -1,5 +1,5 @@
-export { MemberActs, ToBet } from './acts.js';
-export { MembersHeadline, MembersPanel } from './panel.js';
-export { Bet } from './quorum-quiz.js';
-export { ChangeSteps } from './steps.js';
-export { Tallies } from './tallies.js';
+export { MembershipActionButtons, StartQuorumQuizButton } from './acts.js';
+export { MembershipHeadline, MembershipPanel } from './panel.js';
+export { InlineQuorumQuiz } from './quorum-quiz.js';
+export { MembershipChangeSteps } from './steps.js';
+export { VoterSetTallies } from './tallies.js';

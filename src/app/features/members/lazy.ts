@@ -1,11 +1,25 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadMembers = () => import('./index.js');
 
-export const Tallies = fetched(async () => (await loadMembers()).Tallies, null);
-export const MembersPanel = fetched(async () => (await loadMembers()).MembersPanel);
-export const MembersHeadline = fetched(async () => (await loadMembers()).MembersHeadline);
-export const MemberActs = fetched(async () => (await loadMembers()).MemberActs, null);
-export const ToBet = fetched(async () => (await loadMembers()).ToBet, null);
-export const Bet = fetched(async () => (await loadMembers()).Bet);
-export const ChangeSteps = fetched(async () => (await loadMembers()).ChangeSteps, null);
+export const VoterSetTallies = lazyComponent(
+  async () => (await loadMembers()).VoterSetTallies,
+  null,
+);
+export const MembershipPanel = lazyComponent(async () => (await loadMembers()).MembershipPanel);
+export const MembershipHeadline = lazyComponent(
+  async () => (await loadMembers()).MembershipHeadline,
+);
+export const MembershipActionButtons = lazyComponent(
+  async () => (await loadMembers()).MembershipActionButtons,
+  null,
+);
+export const StartQuorumQuizButton = lazyComponent(
+  async () => (await loadMembers()).StartQuorumQuizButton,
+  null,
+);
+export const InlineQuorumQuiz = lazyComponent(async () => (await loadMembers()).InlineQuorumQuiz);
+export const MembershipChangeSteps = lazyComponent(
+  async () => (await loadMembers()).MembershipChangeSteps,
+  null,
+);

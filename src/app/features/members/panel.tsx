@@ -1,36 +1,43 @@
-import { membersIn, without } from '../../../teaching/explain/members/change.js';
-import { newVoters } from '../../../core/raft/configuration.js';
-import { useIds, useStill } from '../../ui/app-context.js';
-import { Happening } from '../../diagrams/headline/happening.js';
-import { Said } from '../../diagrams/headline/headline-text.js';
-import { BetPanel } from './quorum-quiz.js';
-import { useChoice } from './choice.js';
+import { displayedConfiguration, withoutNodes } from '../../../teaching/explain/members/change.js';
+import { newestVoterSet } from '../../../core/raft/configuration.js';
+import { useNodeIds, useWorldIgnoringTimers } from '../../ui/app-context.js';
+import { CurrentEventHeadline } from '../../diagrams/headline/happening.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { QuorumQuizPanel } from './quorum-quiz.js';
+import { useMemberSelection } from './choice.js';
 import { useMemberWords } from './hooks.js';
-import { PlanPanel } from './plan.js';
+import { MembershipChangeForm } from './plan.js';
 
-export function MembersPanel() {
-  const choice = useChoice();
-  if (choice === null) return null;
-  return choice.kind === 'wish' ? <PlanPanel wish={choice} /> : <BetPanel guess={choice} />;
+export function MembershipPanel() {
+  const selection = useMemberSelection();
+  if (selection === null) return null;
+  return selection.kind === 'wish' ? (
+    <MembershipChangeForm desired={selection} />
+  ) : (
+    <QuorumQuizPanel guess={selection} />
+  );
 }
 
 /** Explains what a press on a server does, until the run continues. */
-export function MembersHeadline() {
+export function MembershipHeadline() {
   const { plan, bet } = useMemberWords();
-  const choice = useChoice();
-  const ids = useIds();
-  const old = newVoters(membersIn(useStill()));
-  if (choice === null || choice.isRunning) return <Happening />;
-  if (choice.kind === 'guess') {
-    const { index, change } = choice.question;
-    return <Said title={bet.ask(index)} why={bet.about(...change)} isAloud />;
+  const selection = useMemberSelection();
+  const ids = useNodeIds();
+  const currentVoters = newestVoterSet(displayedConfiguration(useWorldIgnoringTimers()));
+  if (selection === null || selection.isRunning) return <CurrentEventHeadline />;
+  if (selection.kind === 'guess') {
+    const { index, change } = selection.question;
+    return <HeadlineText title={bet.ask(index)} why={bet.about(...change)} isAnnounced />;
   }
-  const { voters } = choice.wanted;
+  const { voters } = selection.wanted;
   return (
-    <Said
-      title={plan.headline(without(old, voters), without(voters, old))}
-      why={without(ids, old).length > 0 ? plan.hint : plan.allVote}
-      isAloud
+    <HeadlineText
+      title={plan.headline(
+        withoutNodes(currentVoters, voters),
+        withoutNodes(voters, currentVoters),
+      )}
+      why={withoutNodes(ids, currentVoters).length > 0 ? plan.hint : plan.allVote}
+      isAnnounced
     />
   );
 }

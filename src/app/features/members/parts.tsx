@@ -1,13 +1,13 @@
 import { Check, CircleDashed, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
-import type { Ids } from '../../../teaching/explain/members/change.js';
-import { useAloud } from '../../ui/aloud.js';
+import type { NodeIds } from '../../../teaching/explain/members/change.js';
+import { useAnnouncedRef } from '../../ui/aloud.js';
 import { useApp } from '../../ui/app-context.js';
-import { press } from './choice.js';
+import { toggleSelectedMember } from './choice.js';
 import './cards.css';
 
 /** Takes the focus when it appears, because the button that opened it is gone. */
-export function Card({
+export function MembershipCard({
   label,
   children,
 }: {
@@ -25,16 +25,16 @@ export function Card({
   );
 }
 
-interface PickProps {
+interface ServerPickerProps {
   readonly label: string;
-  readonly ids: Ids;
-  readonly chosen: Ids;
+  readonly ids: NodeIds;
+  readonly chosen: NodeIds;
   readonly fixed?: string;
   readonly asLearner?: boolean;
 }
 
 /** A button for each server, which does the same as pressing it on stage. */
-export function Picks({ label, ids, chosen, fixed, asLearner }: PickProps) {
+export function ServerPicker({ label, ids, chosen, fixed, asLearner }: ServerPickerProps) {
   const { raftarium } = useApp();
   return (
     <div className="member-picks" role="group" aria-label={label}>
@@ -47,7 +47,7 @@ export function Picks({ label, ids, chosen, fixed, asLearner }: PickProps) {
           type="button"
           aria-pressed={chosen.includes(id)}
           aria-disabled={id === fixed}
-          onClick={() => press(raftarium, id, asLearner)}
+          onClick={() => toggleSelectedMember(raftarium, id, asLearner)}
         >
           {id}
         </button>
@@ -56,16 +56,24 @@ export function Picks({ label, ids, chosen, fixed, asLearner }: PickProps) {
   );
 }
 
-const SIGNS = { yes: Check, no: X, open: CircleDashed };
+const ICONS = { yes: Check, no: X, open: CircleDashed };
 
-export type Ruling = readonly [sign: keyof typeof SIGNS, title: string, why?: string | undefined];
+export type QuorumOutcomeText = readonly [
+  sign: keyof typeof ICONS,
+  title: string,
+  why?: string | undefined,
+];
 
 /** The result in a sentence, which is also announced. */
-export function Result({ ruling: [sign, title, why] }: { readonly ruling: Ruling }) {
-  const Sign = SIGNS[sign];
+export function QuorumOutcomeMessage({
+  outcome: [icon, title, why],
+}: {
+  readonly outcome: QuorumOutcomeText;
+}) {
+  const Icon = ICONS[icon];
   return (
-    <div className={`member-result is-${sign}`} ref={useAloud<HTMLDivElement>()}>
-      <Sign size="1.3em" strokeWidth={3.5} aria-hidden="true" />
+    <div className={`member-result is-${icon}`} ref={useAnnouncedRef<HTMLDivElement>()}>
+      <Icon size="1.3em" strokeWidth={3.5} aria-hidden="true" />
       <p>
         <b>{title}</b>
       </p>
@@ -75,11 +83,12 @@ export function Result({ ruling: [sign, title, why] }: { readonly ruling: Ruling
 }
 
 /** Pauses a simulated run when `isBusy` turns false, so that the result can be read. */
-export function usePauseAfter(isBusy: boolean): void {
+export function usePauseWhenDone(isBusy: boolean): void {
   const { raftarium } = useApp();
-  const was = useRef(isBusy);
+  const wasBusy = useRef(isBusy);
   useEffect(() => {
-    if (was.current && !isBusy && raftarium.store.getState().watched === null) raftarium.pause();
-    was.current = isBusy;
+    if (wasBusy.current && !isBusy && raftarium.store.getState().liveSource === null)
+      raftarium.pause();
+    wasBusy.current = isBusy;
   }, [isBusy, raftarium]);
 }

@@ -1,144 +1,167 @@
 import { useState } from 'react';
 import {
-  areSameSets,
-  changeAt,
-  isSameSet,
-  membersIn,
-  removedAt,
-  without,
+  areSameVoterSets,
+  findVoterChange,
+  isSameNodeSet,
+  displayedConfiguration,
+  findRemovedServers,
+  withoutNodes,
 } from '../../../teaching/explain/members/change.js';
-import { answering, planOf, type Phase, type Way } from '../../../teaching/explain/members/plan.js';
-import { tell } from '../../../i18n/facts.js';
-import { newVoters } from '../../../core/raft/configuration.js';
-import { isChanging, objectionToChange } from '../../../core/raft/members.js';
-import { leaderOf, rulesOf } from '../../../core/simulation/world.js';
+import {
+  findResponsiveServers,
+  planMembershipChange,
+  type MembershipPlanPhase,
+  type MembershipChangeMethod,
+} from '../../../teaching/explain/members/plan.js';
+import { formatFact } from '../../../i18n/facts.js';
+import { newestVoterSet } from '../../../core/raft/configuration.js';
+import { isChangingMembers, whyCannotChangeMembers } from '../../../core/raft/members.js';
+import { findLeader, rulesOf } from '../../../core/simulation/world.js';
 import {
   useApp,
-  useIds,
-  useMessages,
-  useSlice,
-  useStill,
-  useWatched,
+  useNodeIds,
+  useWords,
+  useAppState,
+  useWorldIgnoringTimers,
+  useIsLive,
 } from '../../ui/app-context.js';
-import { ShutDown } from './acts.js';
-import { betAhead, choose, type Wish } from './choice.js';
+import { ShutDownRemovedButtons } from './acts.js';
+import { skipToNextQuorumQuiz, setMemberSelection, type DesiredMembers } from './choice.js';
 import { useMemberWords } from './hooks.js';
-import { Card, Picks, Result, usePauseAfter, type Ruling } from './parts.js';
-import { Spare } from './spare.js';
-import { Tallies } from './tallies.js';
+import {
+  MembershipCard,
+  ServerPicker,
+  QuorumOutcomeMessage,
+  usePauseWhenDone,
+  type QuorumOutcomeText,
+} from './parts.js';
+import { AddSpareServerButton } from './spare.js';
+import { VoterSetTallies } from './tallies.js';
 import '../../ui/check.css';
 
-const WAYS: readonly Way[] = ['joint', 'single'];
+const METHODS: readonly MembershipChangeMethod[] = ['joint', 'single'];
 
 /** Shows every majority that a membership change needs, and whether each can be reached now. */
-export function PlanPanel({ wish }: { readonly wish: Wish }) {
+export function MembershipChangeForm({ desired }: { readonly desired: DesiredMembers }) {
   const { plan: words } = useMemberWords();
-  const { facts } = useMessages();
+  const { facts } = useWords();
   const { raftarium } = useApp();
-  const world = useStill();
-  const ids = useIds();
-  const isWatched = useWatched();
-  const { wanted, isRunning } = wish;
-  const found = leaderOf(world);
-  const leader = found?.status === 'up' ? found.node : null;
+  const world = useWorldIgnoringTimers();
+  const ids = useNodeIds();
+  const isLive = useIsLive();
+  const { wanted, isRunning } = desired;
+  const leaderServer = findLeader(world);
+  const leader = leaderServer?.status === 'up' ? leaderServer.node : null;
   const rules = rulesOf(world, leader?.id);
-  const own = rules.changesVoters();
-  const [way, setWay] = useState(own ?? 'joint');
+  const clusterMethod = rules.changesVoters();
+  const [method, setMethod] = useState(clusterMethod ?? 'joint');
   const [catchUp, setCatchUp] = useState(true);
-  const isOpen = useSlice(({ moment }) =>
-    leader ? isChanging(leader) : changeAt(moment, 0) !== null,
+  const isChangePending = useAppState(({ moment }) =>
+    leader ? isChangingMembers(leader) : findVoterChange(moment, 0) !== null,
   );
-  const hasRemoved = useSlice(({ moment }) => removedAt(moment).length > 0);
-  const isBusy = isRunning && isOpen;
-  usePauseAfter(isBusy);
+  const hasRemoved = useAppState(({ moment }) => findRemovedServers(moment).length > 0);
+  const isBusy = isRunning && isChangePending;
+  usePauseWhenDone(isBusy);
 
-  const members = membersIn(world);
+  const members = displayedConfiguration(world);
   const isReached =
-    areSameSets(members.voters, [wanted.voters]) && isSameSet(members.learners, wanted.learners);
-  const plan = leader && !isBusy && !isReached ? planOf(world, leader, wanted, way, catchUp) : null;
-  const objection = objectionTo();
-  const canStart = plan !== null && objection === null;
+    areSameVoterSets(members.voters, [wanted.voters]) &&
+    isSameNodeSet(members.learners, wanted.learners);
+  const plan =
+    leader && !isBusy && !isReached
+      ? planMembershipChange(world, leader, wanted, method, catchUp)
+      : null;
+  const blocker = whyCannotStart();
+  const canStart = plan !== null && blocker === null;
 
-  function objectionTo(): string | null {
+  function whyCannotStart(): string | null {
     if (leader === null) return words.noLeader;
-    if (way !== (own ?? way)) return words.otherWay;
+    if (method !== (clusterMethod ?? method)) return words.otherWay;
     const reason =
-      plan && objectionToChange(leader, wanted.voters.length === 0 ? wanted : plan.next, rules);
+      plan &&
+      whyCannotChangeMembers(leader, wanted.voters.length === 0 ? wanted : plan.next, rules);
     return (
       reason &&
-      (tell(facts, { kind: 'configuration-refused', rule: 'members', node: leader.id, reason })
-        .why ??
+      (formatFact(facts, {
+        kind: 'configuration-refused',
+        rule: 'members',
+        node: leader.id,
+        reason,
+      }).why ??
         '')
     );
   }
 
-  function rulingOf(): Ruling | null {
+  function describeOutcome(): QuorumOutcomeText | null {
     if (isBusy) return ['open', words.underWay];
     if (isReached) return isRunning ? ['yes', words.done, hasRemoved ? words.removed : ''] : null;
-    if (!canStart) return ['open', words.cannot, objection ?? ''];
+    if (!canStart) return ['open', words.cannot, blocker ?? ''];
     const { stuck, vital } = plan;
     if (stuck !== null)
       return ['no', words.stuck(stuck.at + 1), words.silent(leader?.id ?? '', stuck.silent)];
     return vital.length > 0 ? ['yes', words.just, words.vital(vital)] : ['yes', words.can];
   }
 
-  function start(bets: boolean): void {
+  function start(withQuiz: boolean): void {
     if (plan === null) return;
     raftarium.dispatch({ do: 'reconfigure', ...plan.next, ...(!catchUp && { catchUp }) });
-    choose(raftarium, { ...wish, isRunning: true });
-    if (bets) betAhead(raftarium);
+    setMemberSelection(raftarium, { ...desired, isRunning: true });
+    if (withQuiz) skipToNextQuorumQuiz(raftarium);
     else raftarium.play();
   }
 
-  const ruling = rulingOf();
-  const others = without(ids, wanted.voters);
+  const outcome = describeOutcome();
+  const nonVoters = withoutNodes(ids, wanted.voters);
   const isStuck = canStart && plan.stuck !== null;
-  const isDirect = own === 'joint' && !rules.needsJoint(ids.length);
-  const canBet =
-    canStart && !isStuck && !isWatched && plan.phases.some(({ kind }) => kind === 'joint');
-  const isWhole = plan === null || isSameSet(plan.next.voters, wanted.voters);
+  const isDirect = clusterMethod === 'joint' && !rules.needsJoint(ids.length);
+  const canQuiz =
+    canStart && !isStuck && !isLive && plan.phases.some(({ kind }) => kind === 'joint');
+  const isSingleChange = plan === null || isSameNodeSet(plan.next.voters, wanted.voters);
   return (
-    <Card label={words.title}>
+    <MembershipCard label={words.title}>
       <div className="member-rows">
-        {own !== null && <Picks label={words.voters} ids={ids} chosen={wanted.voters} />}
-        {rules.hasLearners() && others.length > 0 && (!isRunning || own === null) && (
-          <Picks label={words.learners} ids={others} chosen={wanted.learners} asLearner />
+        {clusterMethod !== null && (
+          <ServerPicker label={words.voters} ids={ids} chosen={wanted.voters} />
         )}
-        {!isRunning && <Spare wish={wish} />}
+        {rules.hasLearners() && nonVoters.length > 0 && (!isRunning || clusterMethod === null) && (
+          <ServerPicker label={words.learners} ids={nonVoters} chosen={wanted.learners} asLearner />
+        )}
+        {!isRunning && <AddSpareServerButton desired={desired} />}
       </div>
       {plan !== null && leader !== null && (
         <>
           <h2>{words.title}</h2>
-          {own !== null && (
+          {clusterMethod !== null && (
             <div className="switch" role="group" aria-label={words.way}>
-              {WAYS.map((one) => (
+              {METHODS.map((option) => (
                 <button
-                  key={one}
+                  key={option}
                   type="button"
-                  aria-pressed={one === way}
-                  onClick={() => setWay(one)}
+                  aria-pressed={option === method}
+                  onClick={() => setMethod(option)}
                 >
-                  {words.ways[one === 'joint' && isDirect ? 'direct' : one]}
+                  {words.ways[option === 'joint' && isDirect ? 'direct' : option]}
                 </button>
               ))}
             </div>
           )}
-          {way === 'single' && <p className="note">{words.order}</p>}
-          <Phases phases={plan.phases} heard={answering(world, leader.id)} />
-          {rules.hasLearners() && without(wanted.voters, newVoters(members)).length > 0 && (
-            <label className="check">
-              <input
-                type="checkbox"
-                checked={catchUp}
-                onChange={({ target }) => setCatchUp(target.checked)}
-              />
-              {words.catchUp}
-            </label>
-          )}
+          {method === 'single' && <p className="note">{words.order}</p>}
+          <PhaseList phases={plan.phases} reachable={findResponsiveServers(world, leader.id)} />
+          {rules.hasLearners() &&
+            withoutNodes(wanted.voters, newestVoterSet(members)).length > 0 && (
+              <label className="check">
+                <input
+                  type="checkbox"
+                  checked={catchUp}
+                  onChange={({ target }) => setCatchUp(target.checked)}
+                />
+                {words.catchUp}
+              </label>
+            )}
         </>
       )}
       <footer>
-        {ruling && <Result ruling={ruling} />}
+        {outcome && <QuorumOutcomeMessage outcome={outcome} />}
         {!isBusy && !(isRunning && isReached) && (
           <button
             type="button"
@@ -146,30 +169,36 @@ export function PlanPanel({ wish }: { readonly wish: Wish }) {
             disabled={!canStart}
             onClick={() => start(false)}
           >
-            {isStuck ? words.anyway : isRunning ? words.next : isWhole ? words.start : words.first}
+            {isStuck
+              ? words.anyway
+              : isRunning
+                ? words.next
+                : isSingleChange
+                  ? words.start
+                  : words.first}
           </button>
         )}
-        {canBet && (
+        {canQuiz && (
           <button type="button" onClick={() => start(true)}>
             {words.bet}
           </button>
         )}
-        {isRunning && <ShutDown />}
-        <button type="button" onClick={() => raftarium.hold(null)}>
+        {isRunning && <ShutDownRemovedButtons />}
+        <button type="button" onClick={() => raftarium.setTool(null)}>
           {isRunning ? words.close : words.cancel}
         </button>
       </footer>
       <p className="note">{words.products}</p>
-    </Card>
+    </MembershipCard>
   );
 }
 
-function Phases({
+function PhaseList({
   phases,
-  heard,
+  reachable,
 }: {
-  readonly phases: readonly Phase[];
-  readonly heard: readonly string[];
+  readonly phases: readonly MembershipPlanPhase[];
+  readonly reachable: readonly string[];
 }) {
   const words = useMemberWords().plan;
   return (
@@ -182,7 +211,7 @@ function Phases({
             <p>
               <b>{title}</b> <span className="note">{note}</span>
             </p>
-            <Tallies voters={voters} ids={heard} silent={voters.flat()} />
+            <VoterSetTallies voters={voters} ids={reachable} silent={voters.flat()} />
           </li>
         );
       })}

@@ -1,40 +1,56 @@
 import { useEffect } from 'react';
 import {
-  everyoneIn,
-  examplesFor,
-  outcomeOf,
-  questionIn,
+  allVotersOfChange,
+  quizExampleGroups,
+  quizOutcome,
+  findQuorumQuiz,
 } from '../../../teaching/explain/members/quorum-quiz.js';
-import { isSameSet, without } from '../../../teaching/explain/members/change.js';
+import { isSameNodeSet, withoutNodes } from '../../../teaching/explain/members/change.js';
 import type { MemberWords } from '../../../i18n/en/members.js';
-import { hasQuorum, tallyIn } from '../../../core/raft/quorum.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
-import { betAgain, checked, choose, guessAbout, tryOut, useChoice, type Guess } from './choice.js';
-import { useData, useMemberWords } from './hooks.js';
-import { Card, Picks, Result, usePauseAfter, type Ruling } from './parts.js';
-import { Sketch } from './sketch.js';
+import { hasQuorum, tallyVoterSet } from '../../../core/raft/quorum.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import {
+  restartQuorumQuiz,
+  withGuessChecked,
+  setMemberSelection,
+  createQuorumGuess,
+  simulateQuorumGuess,
+  useMemberSelection,
+  type QuorumGuess,
+} from './choice.js';
+import { useDeepEqualSlice, useMemberWords } from './hooks.js';
+import {
+  MembershipCard,
+  ServerPicker,
+  QuorumOutcomeMessage,
+  usePauseWhenDone,
+  type QuorumOutcomeText,
+} from './parts.js';
+import { MembershipChangeThumbnail } from './sketch.js';
 
 /** Says whether a guess is a quorum and, if not, which majority is missing. */
-function rulingOn(
-  { question: { change, leader }, chosen }: Guess,
+function judgeGuess(
+  { question: { change, leader }, chosen }: QuorumGuess,
   { bet: words }: MemberWords,
-): Ruling {
-  const short = change.filter((set) => !hasQuorum([set], chosen));
-  const [set] = short;
+): QuorumOutcomeText {
+  const setsWithoutQuorum = change.filter((set) => !hasQuorum([set], chosen));
+  const [set] = setsWithoutQuorum;
   if (set === undefined) {
-    const spare = chosen.filter((id) => id !== leader && hasQuorum(change, without(chosen, [id])));
-    return ['yes', words.right, spare.length > 0 ? words.spare(spare) : ''];
+    const redundant = chosen.filter(
+      (id) => id !== leader && hasQuorum(change, withoutNodes(chosen, [id])),
+    );
+    return ['yes', words.right, redundant.length > 0 ? words.spare(redundant) : ''];
   }
-  if (short.length > 1) return ['no', words.wrong.both];
-  const { count, needed } = tallyIn(set, chosen);
+  if (setsWithoutQuorum.length > 1) return ['no', words.wrong.both];
+  const { count, needed } = tallyVoterSet(set, chosen);
   return [
     'no',
     words.wrong[set === change[0] ? 'old' : 'new'],
-    words.lacks(needed - count, without(set, chosen)),
+    words.lacks(needed - count, withoutNodes(set, chosen)),
   ];
 }
 
-function Guessing({ guess }: { readonly guess: Guess }) {
+function GuessPicker({ guess }: { readonly guess: QuorumGuess }) {
   const words = useMemberWords();
   const {
     question: { change, leader },
@@ -43,8 +59,17 @@ function Guessing({ guess }: { readonly guess: Guess }) {
   } = guess;
   return (
     <>
-      <Picks label={words.bet.servers} ids={everyoneIn(change)} chosen={chosen} fixed={leader} />
-      {isChecked ? <Result ruling={rulingOn(guess, words)} /> : <p>{words.bet.leads(leader)}</p>}
+      <ServerPicker
+        label={words.bet.servers}
+        ids={allVotersOfChange(change)}
+        chosen={chosen}
+        fixed={leader}
+      />
+      {isChecked ? (
+        <QuorumOutcomeMessage outcome={judgeGuess(guess, words)} />
+      ) : (
+        <p>{words.bet.leads(leader)}</p>
+      )}
     </>
   );
 }
@@ -52,18 +77,20 @@ function Guessing({ guess }: { readonly guess: Guess }) {
 /**
  * The quiz inside a lesson step, about the uncommitted entry at the playhead. It changes neither the tool nor the run.
  */
-export function Bet({ onDone }: { readonly onDone?: (isRight: boolean) => void }) {
+export function InlineQuorumQuiz({ onDone }: { readonly onDone?: (isRight: boolean) => void }) {
   const words = useMemberWords().bet;
   const { raftarium } = useApp();
-  const question = useData(({ moment, playing }) => (playing ? null : questionIn(moment.world)));
-  const guess = useChoice();
+  const question = useDeepEqualSlice(({ moment, playing }) =>
+    playing ? null : findQuorumQuiz(moment.world),
+  );
+  const guess = useMemberSelection();
   useEffect(() => {
-    choose(raftarium, question && guessAbout(question));
-    return () => choose(raftarium, null);
+    setMemberSelection(raftarium, question && createQuorumGuess(question));
+    return () => setMemberSelection(raftarium, null);
   }, [question, raftarium]);
   if (guess?.kind !== 'guess') return null;
   const check = () => {
-    choose(raftarium, checked(guess));
+    setMemberSelection(raftarium, withGuessChecked(guess));
     onDone?.(hasQuorum(guess.question.change, guess.chosen));
   };
   return (
@@ -71,7 +98,7 @@ export function Bet({ onDone }: { readonly onDone?: (isRight: boolean) => void }
       <p>
         <b>{words.ask(guess.question.index)}</b>
       </p>
-      <Guessing guess={guess} />
+      <GuessPicker guess={guess} />
       {!guess.isChecked && (
         <p>
           <button type="button" className="primary" onClick={check}>
@@ -83,7 +110,7 @@ export function Bet({ onDone }: { readonly onDone?: (isRight: boolean) => void }
   );
 }
 
-const SIGNS = {
+const ICON_BY_OUTCOME = {
   committed: 'yes',
   stuck: 'no',
   helped: 'open',
@@ -92,51 +119,51 @@ const SIGNS = {
 } as const;
 
 /** The quiz, its answer, and then the result of simulating the guess. */
-export function BetPanel({ guess }: { readonly guess: Guess }) {
-  const { bet: words, plan, acts } = useMemberWords();
+export function QuorumQuizPanel({ guess }: { readonly guess: QuorumGuess }) {
+  const { bet: words, plan, actions } = useMemberWords();
   const { raftarium } = useApp();
   const { question, chosen, isChecked, isRunning, tried, start } = guess;
-  const outcome = useSlice(({ moment }) => outcomeOf(question, chosen, moment.world));
-  usePauseAfter(isRunning && outcome === 'open');
-  const [name, act] = isRunning
-    ? [words.again, () => betAgain(raftarium, guess)]
+  const outcome = useAppState(({ moment }) => quizOutcome(question, chosen, moment.world));
+  usePauseWhenDone(isRunning && outcome === 'open');
+  const [buttonLabel, onClick] = isRunning
+    ? [words.again, () => restartQuorumQuiz(raftarium, guess)]
     : isChecked
-      ? [start === null ? words.goOn : words.show, () => tryOut(raftarium, guess)]
-      : [words.check, () => choose(raftarium, checked(guess))];
+      ? [start === null ? words.goOn : words.show, () => simulateQuorumGuess(raftarium, guess)]
+      : [words.check, () => setMemberSelection(raftarium, withGuessChecked(guess))];
   return (
-    <Card label={acts.bet}>
+    <MembershipCard label={actions.bet}>
       {isRunning ? (
-        <Result
-          ruling={[
-            SIGNS[outcome],
+        <QuorumOutcomeMessage
+          outcome={[
+            ICON_BY_OUTCOME[outcome],
             words.outcomes[outcome](question.leader, question.index),
             words.tried(chosen),
           ]}
         />
       ) : (
-        <Guessing guess={guess} />
+        <GuessPicker guess={guess} />
       )}
       <footer>
-        <button type="button" className="primary" onClick={act}>
-          {name}
+        <button type="button" className="primary" onClick={onClick}>
+          {buttonLabel}
         </button>
-        <button type="button" onClick={() => raftarium.hold(null)}>
+        <button type="button" onClick={() => raftarium.setTool(null)}>
           {plan.close}
         </button>
       </footer>
-      {tried.length > 0 && !isRunning && <Examples guess={guess} />}
-    </Card>
+      {tried.length > 0 && !isRunning && <ExampleGuesses guess={guess} />}
+    </MembershipCard>
   );
 }
 
 /** Thumbnails of groups that look like a majority. Those that the user has tried show their answer. */
-function Examples({ guess }: { readonly guess: Guess }) {
+function ExampleGuesses({ guess }: { readonly guess: QuorumGuess }) {
   const words = useMemberWords().bet;
   const { raftarium } = useApp();
   const { question, chosen, tried } = guess;
   const { change } = question;
-  const examples = examplesFor(question);
-  const { needed, size } = tallyIn(everyoneIn(change), []);
+  const examples = quizExampleGroups(question);
+  const { needed, size } = tallyVoterSet(allVotersOfChange(change), []);
   if (examples.length < 2) return null;
   return (
     <>
@@ -144,24 +171,27 @@ function Examples({ guess }: { readonly guess: Guess }) {
       <p className="note">{words.apart}</p>
       <div className="bet-examples">
         {examples.map((ids) => {
-          const isTried = tried.some((one) => isSameSet(one, ids));
+          const isTried = tried.some((one) => isSameNodeSet(one, ids));
           const state = isTried ? (hasQuorum(change, ids) ? 'enough' : 'few') : 'open';
           return (
             <button
               key={ids.join()}
               type="button"
               className={`is-${state}`}
-              aria-current={isSameSet(ids, chosen)}
-              onClick={() => choose(raftarium, checked(guess, ids.toSorted()))}
+              aria-current={isSameNodeSet(ids, chosen)}
+              onClick={() => setMemberSelection(raftarium, withGuessChecked(guess, ids.toSorted()))}
             >
-              <Sketch change={change} ids={ids} />
+              <MembershipChangeThumbnail change={change} ids={ids} />
               <span className="in-words">{ids.join(' ')}</span> {words.examples[state]}
             </button>
           );
         })}
       </div>
       <p>
-        <button type="button" onClick={() => choose(raftarium, { ...guess, tried: examples })}>
+        <button
+          type="button"
+          onClick={() => setMemberSelection(raftarium, { ...guess, tried: examples })}
+        >
           {words.all}
         </button>
       </p>

@@ -1,22 +1,22 @@
-import type { Change, Ids } from '../../../teaching/explain/members/change.js';
-import { zonesOf } from './columns.js';
+import type { VoterChange, NodeIds } from '../../../teaching/explain/members/change.js';
+import { leavingStayingJoining } from './columns.js';
 
 /** Each column has two dots. */
-const PITCH = 34;
+const COLUMN_WIDTH = 34;
 
 /** A small picture of a change: a dot for each server, filled for `ids`, and one or both outlines. */
-export function Sketch({
+export function MembershipChangeThumbnail({
   change,
   ids,
   step = 'joint',
 }: {
-  readonly change: Change;
-  readonly ids: Ids;
+  readonly change: VoterChange;
+  readonly ids: NodeIds;
   readonly step?: 'old' | 'joint' | 'new';
 }) {
-  const zones = zonesOf(change);
+  const zones = leavingStayingJoining(change);
   const [left = 0, middle = 0, right = 0] = zones.map(
-    ({ length }) => PITCH * Math.ceil(length / 2),
+    ({ length }) => COLUMN_WIDTH * Math.ceil(length / 2),
   );
   const starts = [0, left, left + middle];
   return (
@@ -30,7 +30,7 @@ export function Sketch({
           <circle
             key={id}
             className={ids.includes(id) ? 'counts' : ''}
-            cx={(starts[z] ?? 0) + PITCH * (Math.floor(i / 2) + 0.5)}
+            cx={(starts[z] ?? 0) + COLUMN_WIDTH * (Math.floor(i / 2) + 0.5)}
             cy={i % 2 === 1 ? 43 : i === zone.length - 1 ? 31 : 19}
             r="8"
           />

@@ -1,6 +1,6 @@
-export { KnownNodes } from './known-nodes.js';
-export { KnownOthers } from './known-others.js';
-export { KnownRow } from './known-row.js';
-export { lookThrough } from './look.js';
-export { SightHeadline } from './sight-headline.js';
-export { SightInWords } from './sight-in-words.js';
+export { NodeViewNodes } from './known-nodes.js';
+export { PeerKnowledgeList } from './known-others.js';
+export { NodeViewLogRow } from './known-row.js';
+export { toggleNodeView } from './look.js';
+export { NodeViewHeadline } from './sight-headline.js';
+export { NodeViewScreenReaderLists } from './sight-in-words.js';

@@ -1,36 +1,42 @@
 import { useCallback } from 'react';
-import type { Known } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { Knowledge } from '../../../teaching/explain/knowledge.js';
-import type { Sight } from '../../../teaching/explain/node-view.js';
-import { useMessages, useSlice } from '../../ui/app-context.js';
-import { Ballots } from '../../diagrams/stage/ballots.js';
-import { spotOf, type Geometry, type Spot } from '../../diagrams/stage/geometry.js';
-import { NodeDisc } from '../../diagrams/stage/node.js';
-import { linesOf } from '../../diagrams/stage/node-label.js';
-import { DrawnText } from '../../ui/frame-text.js';
-import { ageOf, shortAgeOf, useSightWords } from './words.js';
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
+import type { NodeKnowledge } from '../../../teaching/explain/knowledge.js';
+import type { NodeView } from '../../../teaching/explain/node-view.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { CandidateBallots } from '../../diagrams/stage/ballots.js';
+import {
+  findNodePlacement,
+  type StageGeometry,
+  type NodePlacement,
+} from '../../diagrams/stage/geometry.js';
+import { SelectableNode } from '../../diagrams/stage/node.js';
+import { layOutNodeLabel } from '../../diagrams/stage/node-label.js';
+import { PlayheadSvgText } from '../../ui/frame-text.js';
+import { describeLastContact, describeLastContactBriefly, useNodeViewWords } from './words.js';
 import './sight.css';
 
 /** The cluster as one node knows it: its own state, and the last known state of the others with its age. */
-export function KnownNodes({
-  sight: { knowledge, world },
+export function NodeViewNodes({
+  view: { knowledge, world },
   geometry,
   onPress,
 }: {
-  readonly sight: Sight;
-  readonly geometry: Geometry;
+  readonly view: NodeView;
+  readonly geometry: StageGeometry;
   readonly onPress: (id: string) => void;
 }) {
-  const words = useMessages();
-  const selected = useSlice(({ selection }) => (selection?.kind === 'node' ? selection.id : null));
+  const words = useWords();
+  const selected = useAppState(({ selection }) =>
+    selection?.kind === 'node' ? selection.id : null,
+  );
   return world.servers.map((server) => {
     const { id } = server;
-    const spot = spotOf(geometry, id);
-    const known = knowledge.others.find((other) => other.id === id);
+    const spot = findNodePlacement(geometry, id);
+    const peer = knowledge.others.find((other) => other.id === id);
     if (spot === undefined) return null;
     return (
       <g key={id}>
-        <NodeDisc
+        <SelectableNode
           server={server}
           spot={spot}
           geometry={geometry}
@@ -38,19 +44,19 @@ export function KnownNodes({
           words={words}
           onSelect={() => onPress(id)}
           note={
-            known && (
-              <LastWord known={known} knowledge={knowledge} spot={spot} geometry={geometry} />
+            peer && (
+              <LastContactAge peer={peer} knowledge={knowledge} spot={spot} geometry={geometry} />
             )
           }
         />
-        {known === undefined && (
-          <Ballots
+        {peer === undefined && (
+          <CandidateBallots
             server={server}
 
             spot={spot}
             geometry={geometry}
 
-            counted
+            countedOnly
           />
         )}
       </g>
@@ -59,28 +65,36 @@ export function KnownNodes({
 }
 
 /** The age of the last known state, in place of the timer. */
-function LastWord({
-  known,
+function LastContactAge({
+  peer,
   knowledge,
   spot,
   geometry,
 }: {
-  readonly known: Known;
-  readonly knowledge: Knowledge;
-  readonly spot: Spot;
-  readonly geometry: Geometry;
+  readonly peer: PeerKnowledge;
+  readonly knowledge: NodeKnowledge;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
 }) {
-  const words = useSightWords();
-  const line = linesOf(spot, geometry)?.timer;
+  const words = useNodeViewWords();
+  const line = layOutNodeLabel(spot, geometry)?.timer;
   const isLong = geometry.level?.names === true;
   const text = useCallback(
     (time: number) =>
-      isLong ? ageOf(known, knowledge, time, words) : shortAgeOf(known, time, words),
-    [knowledge, known, isLong, words],
+      isLong
+        ? describeLastContact(peer, knowledge, time, words)
+        : describeLastContactBriefly(peer, time, words),
+    [knowledge, peer, isLong, words],
   );
   return (
     line && (
-      <DrawnText className="note" text={text} x={line.x} y={line.y} textAnchor={line.anchor} />
+      <PlayheadSvgText
+        className="note"
+        text={text}
+        x={line.x}
+        y={line.y}
+        textAnchor={line.anchor}
+      />
     )
   );
 }

@@ -1,51 +1,52 @@
 import { useCallback } from 'react';
-import type { Known } from '../../../teaching/explain/knowledge-from-messages.js';
-import { placeOf, type Sight } from '../../../teaching/explain/node-view.js';
-import { useMessages } from '../../ui/app-context.js';
-import { Written } from '../../ui/frame-text.js';
-import { useSight } from '../../ui/use-node-view.js';
-import { ageOf, inWords, useSightWords } from './words.js';
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
+import { membershipInNodeView, type NodeView } from '../../../teaching/explain/node-view.js';
+import { useWords } from '../../ui/app-context.js';
+import { PlayheadText } from '../../ui/frame-text.js';
+import { useNodeView } from '../../ui/use-node-view.js';
+import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './words.js';
 import './sight.css';
 
 /** The viewing node's knowledge of each other node. */
-export function KnownOthers() {
-  const words = useSightWords();
-  const sight = useSight();
-  if (sight === null) return null;
-  const { knowledge } = sight;
+export function PeerKnowledgeList() {
+  const words = useNodeViewWords();
+  const view = useNodeView();
+  if (view === null) return null;
+  const { knowledge } = view;
   return (
     <section className="group known-others">
       <h3>{words.others}</h3>
       <ul>
-        {knowledge.others.map((known) => (
-          <Other key={known.id} known={known} sight={sight} />
+        {knowledge.others.map((peer) => (
+          <PeerItem key={peer.id} peer={peer} view={view} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Other({ known, sight }: { readonly known: Known; readonly sight: Sight }) {
-  const { knowledge } = sight;
-  const place = placeOf(sight, known.id);
-  const messages = useMessages();
-  const words = useSightWords();
+function PeerItem({ peer, view }: { readonly peer: PeerKnowledge; readonly view: NodeView }) {
+  const { knowledge } = view;
+  const membership = membershipInNodeView(view, peer.id);
+  const pageWords = useWords();
+  const words = useNodeViewWords();
   const text = useCallback(
-    (time: number) => ageOf(known, knowledge, time, words),
-    [knowledge, known, words],
+    (time: number) => describeLastContact(peer, knowledge, time, words),
+    [knowledge, peer, words],
   );
   return (
     <li>
-      <b>{known.id}</b>
+      <b>{peer.id}</b>
       <span>
         {words.list(
-          [place === null ? '' : words.places[place], inWords(known, words, messages)].filter(
-            (part) => part !== '',
-          ),
+          [
+            membership === null ? '' : words.places[membership],
+            describeKnownPeerState(peer, words, pageWords),
+          ].filter((part) => part !== ''),
         )}
       </span>
       <small>
-        <Written text={text} />
+        <PlayheadText text={text} />
       </small>
     </li>
   );

@@ -1,22 +1,22 @@
-import type { Known } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { Sight } from '../../../teaching/explain/node-view.js';
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
+import type { NodeView } from '../../../teaching/explain/node-view.js';
 import { shortCommand } from '../../../i18n/short.js';
 import type { Entry } from '../../../core/raft/node.js';
-import { standingOf, type Server } from '../../../core/server/server.js';
-import { serverOf } from '../../../core/simulation/world.js';
-import { useMessages } from '../../ui/app-context.js';
+import { roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { findServer } from '../../../core/simulation/world.js';
+import { useWords } from '../../ui/app-context.js';
 import { RoleIcon } from '../../ui/icons.js';
-import { Cell } from '../../diagrams/log/cell.js';
-import { CommitRule, Marks, range } from '../../diagrams/log/row.js';
-import { termClass } from '../../ui/terms.js';
+import { LogCell } from '../../diagrams/log/cell.js';
+import { CommitIndexLine, MatchAndNextIndexMarks, inclusiveRange } from '../../diagrams/log/row.js';
+import { termColorClass } from '../../ui/terms.js';
 import { SnapshotBlock } from '../../diagrams/log/snapshot.js';
-import { inWords, useSightWords } from './words.js';
+import { describeKnownPeerState, useNodeViewWords } from './words.js';
 import '../../diagrams/log/beyond.css';
 import './sight.css';
 
 interface Props {
-  readonly known: Known;
-  readonly sight: Sight;
+  readonly known: PeerKnowledge;
+  readonly view: NodeView;
   /** The real state of the node. */
   readonly server: Server;
   /** The viewing node if it is the leader, which knows how far this follower's log matches. */
@@ -27,22 +27,22 @@ interface Props {
 }
 
 /** Another node's log as far as it is known. Unknown entries are pale. */
-export function KnownRow({ known, sight, server, leader, first, last, cell }: Props) {
-  const messages = useMessages();
-  const words = useSightWords();
+export function NodeViewLogRow({ known, view, server, leader, first, last, cell }: Props) {
+  const pageWords = useWords();
+  const words = useNodeViewWords();
   const { id } = server;
-  const seen = serverOf(sight.world, id) ?? server;
+  const knownServer = findServer(view.world, id) ?? server;
   return (
     <li
-      className={`log-row ${standingOf(seen)}`}
-      aria-label={words.row(id, inWords(known, words, messages) || words.never)}
+      className={`log-row ${roleOrStatusOf(knownServer)}`}
+      aria-label={words.row(id, describeKnownPeerState(known, words, pageWords) || words.never)}
     >
       <div className="log-name">
-        <RoleIcon role={standingOf(seen)} />
+        <RoleIcon role={roleOrStatusOf(knownServer)} />
         <b>{id}</b>
       </div>
       <div className="log-cells">
-        {range(first, last).map((index) => (
+        {inclusiveRange(first, last).map((index) => (
           <span key={index} style={{ left: (index - 1) * cell, width: cell }}>
             <KnownCell known={known} server={server} index={index} />
           </span>
@@ -50,12 +50,12 @@ export function KnownRow({ known, sight, server, leader, first, last, cell }: Pr
         {known.log.start >= first && (
           <SnapshotBlock log={known.log} x={(index) => index * cell} from={first - 1} />
         )}
-        <CommitRule
+        <CommitIndexLine
           commitIndex={Math.min(known.commitIndex ?? 0, known.log.length)}
           lastApplied={0}
           cell={cell}
         />
-        {leader !== null && <Marks leader={leader} follower={id} cell={cell} />}
+        {leader !== null && <MatchAndNextIndexMarks leader={leader} follower={id} cell={cell} />}
       </div>
       <div className="log-ends">{known.commitIndex ?? words.unknown}</div>
     </li>
@@ -68,11 +68,11 @@ function KnownCell({
   server,
   index,
 }: Pick<Props, 'known' | 'server'> & { readonly index: number }) {
-  const words = useSightWords();
+  const words = useNodeViewWords();
   const { id, node } = server;
   if (log.has(index)) {
     return (
-      <Cell
+      <LogCell
         node={id}
         entry={log.at(index)}
         index={index}
@@ -102,13 +102,13 @@ function KnownCell({
   return index > node.log.length ? (
     <i className="missing-dot" />
   ) : (
-    <Pale entry={node.log.at(index)} />
+    <UnknownEntry entry={node.log.at(index)} />
   );
 }
 
-function Pale({ entry }: { readonly entry: Entry }) {
+function UnknownEntry({ entry }: { readonly entry: Entry }) {
   return (
-    <span className={`cell stored pale ${termClass(entry.term)}`} aria-hidden="true">
+    <span className={`cell stored pale ${termColorClass(entry.term)}`} aria-hidden="true">
       <code>{shortCommand(entry.command)}</code>
       <small>t{entry.term}</small>
     </span>

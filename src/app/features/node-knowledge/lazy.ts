@@ -1,9 +1,22 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadNodeKnowledge = () => import('./index.js');
 
-export const KnownOthers = fetched(async () => (await loadNodeKnowledge()).KnownOthers);
-export const KnownRow = fetched(async () => (await loadNodeKnowledge()).KnownRow, null);
-export const SightHeadline = fetched(async () => (await loadNodeKnowledge()).SightHeadline);
-export const KnownNodes = fetched(async () => (await loadNodeKnowledge()).KnownNodes, null);
-export const SightInWords = fetched(async () => (await loadNodeKnowledge()).SightInWords, null);
+export const PeerKnowledgeList = lazyComponent(
+  async () => (await loadNodeKnowledge()).PeerKnowledgeList,
+);
+export const NodeViewLogRow = lazyComponent(
+  async () => (await loadNodeKnowledge()).NodeViewLogRow,
+  null,
+);
+export const NodeViewHeadline = lazyComponent(
+  async () => (await loadNodeKnowledge()).NodeViewHeadline,
+);
+export const NodeViewNodes = lazyComponent(
+  async () => (await loadNodeKnowledge()).NodeViewNodes,
+  null,
+);
+export const NodeViewScreenReaderLists = lazyComponent(
+  async () => (await loadNodeKnowledge()).NodeViewScreenReaderLists,
+  null,
+);

@@ -1,11 +1,11 @@
-import { rememberedSight } from '../../../teaching/explain/node-view.js';
+import { createNodeViewCache } from '../../../teaching/explain/node-view.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Raftarium } from '../../store/store.js';
 
-const see = rememberedSight();
+const computeView = createNodeViewCache();
 
 /** Shows the cluster as one node knows it, or ends that view. */
-export function lookThrough(raftarium: Raftarium, node: NodeId): void {
-  const isOn = raftarium.store.getState().lens?.node === node;
-  raftarium.lookThrough(isOn ? null : { node, see });
+export function toggleNodeView(raftarium: Raftarium, node: NodeId): void {
+  const isOn = raftarium.store.getState().viewpoint?.node === node;
+  raftarium.setViewpoint(isOn ? null : { node, computeView });
 }

@@ -1,27 +1,27 @@
-import { serverOf } from '../../../core/simulation/world.js';
+import { findServer } from '../../../core/simulation/world.js';
 import { useApp } from '../../ui/app-context.js';
-import { Said } from '../../diagrams/headline/headline-text.js';
-import { useSight } from '../../ui/use-node-view.js';
-import { useSightWords } from './words.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { useNodeView } from '../../ui/use-node-view.js';
+import { useNodeViewWords } from './words.js';
 import './sight.css';
 
 /** Names the viewing node, and explains the view. */
-export function SightHeadline() {
-  const words = useSightWords();
+export function NodeViewHeadline() {
+  const words = useNodeViewWords();
   const { raftarium } = useApp();
-  const sight = useSight();
-  if (sight === null) return null;
-  const { node } = sight.knowledge;
-  const isDown = serverOf(sight.world, node)?.status === 'down';
+  const view = useNodeView();
+  if (view === null) return null;
+  const { node } = view.knowledge;
+  const isDown = findServer(view.world, node)?.status === 'down';
   return (
-    <Said
+    <HeadlineText
       title={isDown ? words.down(node) : words.title(node)}
       why={isDown ? words.downWhy : words.why}
-      isAloud
+      isAnnounced
     >
-      <button type="button" className="ask" onClick={() => raftarium.lookThrough(null)}>
+      <button type="button" className="ask" onClick={() => raftarium.setViewpoint(null)}>
         {words.showAll}
       </button>
-    </Said>
+    </HeadlineText>
   );
 }

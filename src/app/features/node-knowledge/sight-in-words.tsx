@@ -1,36 +1,40 @@
-import type { Sight } from '../../../teaching/explain/node-view.js';
-import { useMessages, useSlice } from '../../ui/app-context.js';
-import { inWords as messageInWords } from '../../diagrams/stage/message-verbs.js';
-import { ageOf, inWords, useSightWords } from './words.js';
+import type { NodeView } from '../../../teaching/explain/node-view.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { describeMessageInFlight as messageInWords } from '../../diagrams/stage/message-verbs.js';
+import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './words.js';
 
 /** A node's knowledge as text lists for screen readers. */
-export function SightInWords({ sight: { knowledge, world } }: { readonly sight: Sight }) {
-  const messages = useMessages();
-  const words = useSightWords();
-  const time = useSlice((state) => state.moment.world.time);
+export function NodeViewScreenReaderLists({
+  view: { knowledge, world },
+}: {
+  readonly view: NodeView;
+}) {
+  const pageWords = useWords();
+  const words = useNodeViewWords();
+  const time = useAppState((state) => state.moment.world.time);
   return (
     <div className="in-words">
       <h2>{words.others}</h2>
       <ul>
-        {knowledge.others.map((known) => (
-          <li key={known.id}>
+        {knowledge.others.map((peer) => (
+          <li key={peer.id}>
             {words.list(
               [
-                known.id,
-                inWords(known, words, messages),
-                ageOf(known, knowledge, time, words),
+                peer.id,
+                describeKnownPeerState(peer, words, pageWords),
+                describeLastContact(peer, knowledge, time, words),
               ].filter(Boolean),
             )}
           </li>
         ))}
       </ul>
-      <h2>{messages.stage.messages}</h2>
+      <h2>{pageWords.stage.messages}</h2>
       {world.exchanges.length === 0 ? (
-        <p>{messages.stage.noMessages}</p>
+        <p>{pageWords.stage.noMessages}</p>
       ) : (
         <ul>
           {world.exchanges.map((exchange) => (
-            <li key={exchange.id}>{messageInWords(exchange, time, messages)}</li>
+            <li key={exchange.id}>{messageInWords(exchange, time, pageWords)}</li>
           ))}
         </ul>
       )}

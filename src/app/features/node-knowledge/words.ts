@@ -1,29 +1,33 @@
-import type { Known } from '../../../teaching/explain/knowledge-from-messages.js';
-import type { Knowledge } from '../../../teaching/explain/knowledge.js';
-import type { SightWords } from '../../../i18n/en/sight.js';
-import type { Messages } from '../../../i18n/en/messages.js';
-import { sightWords } from '../../../i18n/catalogs/sight.js';
-import { useWordsOf } from '../../ui/app-context.js';
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
+import type { NodeKnowledge } from '../../../teaching/explain/knowledge.js';
+import type { NodeKnowledgeWords } from '../../../i18n/en/sight.js';
+import type { Words } from '../../../i18n/en/messages.js';
+import { nodeKnowledgeWords } from '../../../i18n/catalogs/sight.js';
+import { useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
 
-export function useSightWords(): SightWords {
-  return useWordsOf(sightWords);
+export function useNodeViewWords(): NodeKnowledgeWords {
+  return useCatalogWords(nodeKnowledgeWords);
 }
 
 /** The age of the last message from another node in ms, or that there was none. */
-export function ageOf(
-  { heard, silent }: Known,
-  { since, whole }: Knowledge,
+export function describeLastContact(
+  { heard, silent }: PeerKnowledge,
+  { since, isComplete }: NodeKnowledge,
   time: number,
-  words: SightWords,
+  words: NodeKnowledgeWords,
 ): string {
   const ago = (at: number) => formatMs(Math.max(0, time - at));
   if (silent !== null) return words.silent[silent.failure](ago(silent.at));
   if (heard !== null) return time - heard.at < 1 ? words.now : words.heard(ago(heard.at));
-  return whole ? words.never : words.neverLately(ago(since));
+  return isComplete ? words.never : words.neverLately(ago(since));
 }
 
-export function shortAgeOf({ heard }: Known, time: number, words: SightWords): string {
+export function describeLastContactBriefly(
+  { heard }: PeerKnowledge,
+  time: number,
+  words: NodeKnowledgeWords,
+): string {
   if (heard === null) return words.unheard;
   return time - heard.at < 1 ? words.nowShort : words.ago(formatMs(time - heard.at));
 }
@@ -32,8 +36,12 @@ export function shortAgeOf({ heard }: Known, time: number, words: SightWords): s
  * The known state of another node without its age, for example "leader, term 3, voted for S1"; empty if nothing is
  * known.
  */
-export function inWords(known: Known, words: SightWords, { roles }: Messages): string {
-  const { heard, term, role, votedFor, log, reaches, commitIndex } = known;
+export function describeKnownPeerState(
+  peer: PeerKnowledge,
+  words: NodeKnowledgeWords,
+  { roles }: Words,
+): string {
+  const { heard, term, role, votedFor, log, reaches, commitIndex } = peer;
   if (heard === null) return '';
   const parts = [
     term !== null && (role === null ? words.inTerm(term) : words.asWhat(roles[role], term)),

@@ -1,24 +1,25 @@
 import { useEffect, useRef } from 'react';
-import { formatSpeed, quietSpeed } from '../../store/speeds.js';
-import { useApp, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
-import { READABLE, textIn, whenChanged } from '../../ui/frame-loop.js';
+import { formatSpeed, quietPeriodSpeed } from '../../store/speeds.js';
+import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { TEXT_UPDATE_INTERVAL_MS, insertTextNode, skipUnchanged } from '../../ui/frame-loop.js';
 import { formatMs } from '../../ui/terms.js';
-import { SheetButton } from '../../ui/sheet-button.js';
+import { SheetToggleButton } from '../../ui/sheet-button.js';
 
 /** The exact time and the speed. Clicking them opens the playback options. */
-export function Clock() {
-  const words = useMessages().transport;
-  const speed = useSlice((state) => state.speed);
-  const isFaster = useSlice(
-    ({ preferences, speed: now }) => preferences.skipQuiet && quietSpeed(now) > now,
+export function PlaybackClock() {
+  const words = useWords().playback;
+  const speed = useAppState((state) => state.speed);
+  const skipsQuietPeriods = useAppState(
+    ({ preferences, speed: current }) =>
+      preferences.skipQuiet && quietPeriodSpeed(current) > current,
   );
-  const inWords = isFaster ? words.speedOrMore : words.speedValue;
+  const describeSpeed = skipsQuietPeriods ? words.speedOrMore : words.speedValue;
   return (
     <div className="clock">
-      <Time />
-      <SheetButton sheet="time">
-        <span className="in-words">{words.speed}</span> {inWords(formatSpeed(speed))}
-      </SheetButton>
+      <CurrentTime />
+      <SheetToggleButton sheet="time">
+        <span className="in-words">{words.speed}</span> {describeSpeed(formatSpeed(speed))}
+      </SheetToggleButton>
     </div>
   );
 }
@@ -27,26 +28,26 @@ export function Clock() {
  * The frame loop updates the text, because it changes with the playhead. The layout only changes with the number of
  * digits.
  */
-function Time() {
-  const words = useMessages().transport;
+function CurrentTime() {
+  const words = useWords().playback;
   const { frames } = useApp();
   const time = useRef<HTMLElement>(null);
   const number = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     if (number.current === null) return undefined;
-    const text = textIn(number.current);
-    const makeRoom = whenChanged((room: string) => {
+    const text = insertTextNode(number.current);
+    const reserveWidth = skipUnchanged((placeholder: string) => {
       // Not an attribute, because WebKit does not always notice a change of `attr()`.
-      time.current?.style.setProperty('--room', `'${room}'`);
+      time.current?.style.setProperty('--room', `'${placeholder}'`);
     });
-    const write = whenChanged((ms: number) => {
+    const write = skipUnchanged((ms: number) => {
       text.data = formatMs(ms);
-      makeRoom(text.data.replace(/\d/g, '0'));
+      reserveWidth(text.data.replace(/\d/g, '0'));
     });
-    return frames.add((playhead) => write(Math.floor(playhead.time)), READABLE);
+    return frames.add((playhead) => write(Math.floor(playhead.time)), TEXT_UPDATE_INTERVAL_MS);
   }, [frames]);
   return (
-    <p role="timer" aria-label={useWatched() ? words.timeSeen : words.time}>
+    <p role="timer" aria-label={useIsLive() ? words.recordedTime : words.time}>
       <b ref={time}>
         <span ref={number} />
       </b>{' '}

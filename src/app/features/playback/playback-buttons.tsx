@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
-import { useMessages } from '../../ui/app-context.js';
+import { useWords } from '../../ui/app-context.js';
 import type { Player } from './player.js';
-import { Round } from './round.js';
+import { RoundIconButton } from './round.js';
 
 interface Props extends Pick<Player, 'toggle' | 'step'> {
   readonly playing: boolean;
@@ -9,18 +9,18 @@ interface Props extends Pick<Player, 'toggle' | 'step'> {
 }
 
 export function PlaybackButtons({ playing, isAtStart = false, toggle, step }: Props) {
-  const words = useMessages().transport;
+  const words = useWords().playback;
   return (
     <div className="buttons">
-      <Round label={words.back} disabled={isAtStart} onClick={() => step(-1)}>
+      <RoundIconButton label={words.back} disabled={isAtStart} onClick={() => step(-1)}>
         <ChevronLeft />
-      </Round>
-      <Round label={playing ? words.pause : words.play} onClick={toggle}>
+      </RoundIconButton>
+      <RoundIconButton label={playing ? words.pause : words.play} onClick={toggle}>
         {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
-      </Round>
-      <Round label={words.step} onClick={() => step(1)}>
+      </RoundIconButton>
+      <RoundIconButton label={words.step} onClick={() => step(1)}>
         <ChevronRight />
-      </Round>
+      </RoundIconButton>
     </div>
   );
 }

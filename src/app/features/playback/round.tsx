@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 
 /** A round button with an icon. Its name is available on hover and to screen readers. */
-export function Round({
+export function RoundIconButton({
   label,
   title = label,
   disabled = false,

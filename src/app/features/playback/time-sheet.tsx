@@ -1,38 +1,40 @@
 import { Suspense, useState, type ReactNode } from 'react';
-import { goToWords } from '../../../i18n/catalogs/go-to.js';
-import { formatSpeed, SPEEDS } from '../../store/speeds.js';
-import { BranchesFields } from '../branches/branches.js';
-import { Compare } from '../branches/compare.js';
-import { useApp, useMessages, useSlice, useWatched, useWordsOf } from '../../ui/app-context.js';
-import { toggleHand } from '../faults/tools.js';
+import { playbackWords } from '../../../i18n/catalogs/go-to.js';
+import { formatSpeed, PLAYBACK_SPEEDS } from '../../store/speeds.js';
+import { BranchList } from '../branches/branches.js';
+import { BranchComparisonDialog } from '../branches/compare.js';
+import { useApp, useWords, useAppState, useIsLive, useCatalogWords } from '../../ui/app-context.js';
+import { toggleManualMode } from '../faults/tools.js';
 import { useFaultWords } from '../faults/words.js';
-import { GoTo } from './go-to.js';
+import { JumpToEventButtons } from './go-to.js';
 import '../../ui/check.css';
 import './time-sheet.css';
 
 /** Speed, jumps, branches and stepping options. */
-export function TimeSheet() {
-  const words = useWordsOf(goToWords);
-  const watched = useWatched();
-  const hasBranches = useSlice((state) => state.branches.length > 1 || state.deleted !== null);
+export function PlaybackOptionsSheet() {
+  const words = useCatalogWords(playbackWords);
+  const isLive = useIsLive();
+  const hasBranches = useAppState(
+    (state) => state.branches.length > 1 || state.lastDeletedBranch !== null,
+  );
 
   return (
     <>
       <SpeedSlider />
-      {hasBranches && <Branches />}
-      <GoTo />
-      <Check choice="skipQuiet">{words.skipQuiet}</Check>
-      <Check choice="everyEvent">{words.everyEvent}</Check>
-      <div className="row">{!watched && <HandButton />}</div>
+      {hasBranches && <BranchesSection />}
+      <JumpToEventButtons />
+      <PreferenceCheckbox preference="skipQuiet">{words.skipQuiet}</PreferenceCheckbox>
+      <PreferenceCheckbox preference="everyEvent">{words.everyEvent}</PreferenceCheckbox>
+      <div className="row">{!isLive && <ManualModeButton />}</div>
     </>
   );
 }
 
 /** The slider's positions are the indexes of `SPEEDS`, from 1/1000 to 20. */
 function SpeedSlider() {
-  const words = useMessages().transport;
+  const words = useWords().playback;
   const { raftarium } = useApp();
-  const speed = useSlice((state) => state.speed);
+  const speed = useAppState((state) => state.speed);
   const value = words.speedValue(formatSpeed(speed));
   return (
     <label className="speed">
@@ -40,31 +42,33 @@ function SpeedSlider() {
       <input
         type="range"
         min={0}
-        max={SPEEDS.length - 1}
-        value={SPEEDS.findIndex((known) => known === speed)}
+        max={PLAYBACK_SPEEDS.length - 1}
+        value={PLAYBACK_SPEEDS.findIndex((option) => option === speed)}
         aria-valuetext={value}
-        onChange={(event) => raftarium.setSpeed(SPEEDS[event.target.valueAsNumber] ?? speed)}
+        onChange={(event) =>
+          raftarium.setSpeed(PLAYBACK_SPEEDS[event.target.valueAsNumber] ?? speed)
+        }
       />
       <b aria-hidden="true">{value}</b>
     </label>
   );
 }
 
-function Check({
-  choice,
+function PreferenceCheckbox({
+  preference,
   children,
 }: {
-  readonly choice: 'skipQuiet' | 'everyEvent';
+  readonly preference: 'skipQuiet' | 'everyEvent';
   readonly children: ReactNode;
 }) {
   const { raftarium } = useApp();
-  const checked = useSlice((state) => state.preferences[choice]);
+  const checked = useAppState((state) => state.preferences[preference]);
   return (
     <label className="check">
       <input
         type="checkbox"
         checked={checked}
-        onChange={(event) => raftarium.prefer({ [choice]: event.target.checked })}
+        onChange={(event) => raftarium.updatePreferences({ [preference]: event.target.checked })}
       />
       {children}
     </label>
@@ -72,16 +76,16 @@ function Check({
 }
 
 /** In manual mode, the user chooses the next event. */
-function HandButton() {
+function ManualModeButton() {
   const words = useFaultWords().breakIt;
   const { raftarium } = useApp();
-  const held = useSlice((state) => state.tool?.name === 'by-hand');
+  const isOn = useAppState((state) => state.tool?.name === 'by-hand');
   return (
     <button
       type="button"
       title={words.handNote}
-      aria-pressed={held}
-      onClick={() => toggleHand(raftarium)}
+      aria-pressed={isOn}
+      onClick={() => toggleManualMode(raftarium)}
     >
       {words.hand}
     </button>
@@ -89,15 +93,17 @@ function HandButton() {
 }
 
 /** Shown once the run has several branches. */
-function Branches() {
-  const words = useMessages();
+function BranchesSection() {
+  const words = useWords();
   const [compared, setCompared] = useState<number | null>(null);
   return (
     <section>
       <h3>{words.branches.title}</h3>
-      <BranchesFields onCompare={setCompared} />
+      <BranchList onCompare={setCompared} />
       <Suspense>
-        {compared !== null && <Compare with={compared} onClose={() => setCompared(null)} />}
+        {compared !== null && (
+          <BranchComparisonDialog otherBranchId={compared} onClose={() => setCompared(null)} />
+        )}
       </Suspense>
     </section>
   );

@@ -1,3 +1,3 @@
-export { PredictPanel } from './panel.js';
-export { togglePredicting } from './predicting.js';
-export { Question } from './question.js';
+export { PredictionPanel } from './panel.js';
+export { togglePredictionMode } from './predicting.js';
+export { PredictionHeadline } from './question.js';

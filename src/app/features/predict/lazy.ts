@@ -1,6 +1,8 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadPredict = () => import('./index.js');
 
-export const PredictPanel = fetched(async () => (await loadPredict()).PredictPanel);
-export const Question = fetched(async () => (await loadPredict()).Question);
+export const PredictionPanel = lazyComponent(async () => (await loadPredict()).PredictionPanel);
+export const PredictionHeadline = lazyComponent(
+  async () => (await loadPredict()).PredictionHeadline,
+);

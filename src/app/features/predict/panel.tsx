@@ -1,37 +1,41 @@
 import { Check, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { OUTCOMES, type Outcome, type Question } from '../../../teaching/explain/question.js';
-import { refutationOf } from '../../../teaching/explain/refutation.js';
-import { tell } from '../../../i18n/facts.js';
+import {
+  OUTCOMES_BY_DECISION,
+  type DecisionOutcome,
+  type PredictionQuestion,
+} from '../../../teaching/explain/question.js';
+import { refutePrediction } from '../../../teaching/explain/refutation.js';
+import { formatFact } from '../../../i18n/facts.js';
 import type { PredictWords } from '../../../i18n/en/predict.js';
-import { RULES } from '../../../core/raft/facts.js';
-import { predictionOf, type Turn } from '../../store/state.js';
-import { useAloud } from '../../ui/aloud.js';
-import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
-import { say, turnHere } from './predicting.js';
+import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
+import { predictionOf, type PendingQuestion } from '../../store/state.js';
+import { useAnnouncedRef } from '../../ui/aloud.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { submitPrediction, predictionAtPlayhead } from './predicting.js';
 import { usePredictWords } from './words.js';
 import './predict.css';
 
 /** The question before the next decision, the last result, and the score. */
-export function PredictPanel() {
+export function PredictionPanel() {
   const words = usePredictWords();
   const { raftarium } = useApp();
-  const turn = useSlice(turnHere);
+  const pending = useAppState(predictionAtPlayhead);
   const section = useRef<HTMLElement>(null);
-  const text = useAloud<HTMLDivElement>();
-  const question = turn?.said === null ? turn.question : null;
+  const text = useAnnouncedRef<HTMLDivElement>();
+  const question = pending?.answer === null ? pending.question : null;
   useEffect(() => {
     if (question === null) return;
     const { exchange, node: id } = question;
     raftarium.select(
-      exchange === null ? { kind: 'node', id } : { kind: 'message', exchange, over: false },
+      exchange === null ? { kind: 'node', id } : { kind: 'message', exchange, hasEnded: false },
     );
     // The run paused for this question, so the focus comes here unless it is elsewhere.
     if (document.activeElement?.matches('body, main, .panel') === true) section.current?.focus();
   }, [question, raftarium]);
   return (
     <section
-      className={`predict-panel ${turn === null ? 'idle' : ''}`}
+      className={`predict-panel ${pending === null ? 'idle' : ''}`}
       aria-label={words.title}
       ref={section}
       tabIndex={-1}
@@ -41,30 +45,30 @@ export function PredictPanel() {
           <>
             {/* The headline shows it. */}
             <p className="in-words">{words.ask(question)}</p>
-            <Options question={question} />
+            <OutcomeButtons question={question} />
           </>
         )}
-        {turn === null ? (
+        {pending === null ? (
           <p className="note">{words.waits}</p>
         ) : (
-          turn.said !== null && <p className="asks">{words.ask(turn.question)}</p>
+          pending.answer !== null && <p className="asks">{words.ask(pending.question)}</p>
         )}
-        {turn !== null && turn.said !== null && <Told turn={turn} />}
+        {pending !== null && pending.answer !== null && <PredictionResult pending={pending} />}
       </div>
-      <Ways turn={turn} />
+      <PredictionFooter pending={pending} />
     </section>
   );
 }
 
 /** The possible outcomes, each with its number as a shortcut. */
-function Options({ question: { decision } }: { readonly question: Question }) {
+function OutcomeButtons({ question: { decision } }: { readonly question: PredictionQuestion }) {
   const { raftarium } = useApp();
   const words = useOutcomeWords(decision);
   return (
     <ol>
-      {OUTCOMES[decision].map((outcome, i) => (
+      {OUTCOMES_BY_DECISION[decision].map((outcome, i) => (
         <li key={outcome}>
-          <button type="button" onClick={() => say(raftarium, outcome)}>
+          <button type="button" onClick={() => submitPrediction(raftarium, outcome)}>
             <i aria-hidden="true">{i + 1}</i> <span>{words[outcome]}</span>
           </button>
         </li>
@@ -73,33 +77,33 @@ function Options({ question: { decision } }: { readonly question: Question }) {
   );
 }
 
-function Ways({ turn }: { readonly turn: Turn | null }) {
+function PredictionFooter({ pending }: { readonly pending: PendingQuestion | null }) {
   const words = usePredictWords();
   const { raftarium } = useApp();
-  const score = useSlice((state) => predictionOf(state.tool));
-  const playing = useSlice((state) => state.playing);
+  const score = useAppState((state) => predictionOf(state.tool));
+  const playing = useAppState((state) => state.playing);
   return (
     <footer>
-      {turn?.said === null && (
-        <button type="button" onClick={() => say(raftarium, 'shown')}>
+      {pending?.answer === null && (
+        <button type="button" onClick={() => submitPrediction(raftarium, 'shown')}>
           {words.show}
         </button>
       )}
-      {turn?.said !== null && !playing && (
+      {pending?.answer !== null && !playing && (
         <button
           type="button"
           className="primary"
           // oxlint-disable-next-line jsx-a11y/no-autofocus
-          autoFocus={turn !== null}
+          autoFocus={pending !== null}
           onClick={() => raftarium.play()}
         >
           {words.goOn}
         </button>
       )}
-      {score !== undefined && score.answers > 0 && (
-        <span className="score">{words.score(score.right, score.answers)}</span>
+      {score !== undefined && score.answerCount > 0 && (
+        <span className="score">{words.score(score.correctCount, score.answerCount)}</span>
       )}
-      <button type="button" onClick={() => raftarium.hold(null)}>
+      <button type="button" onClick={() => raftarium.setTool(null)}>
         {words.stop}
       </button>
     </footer>
@@ -107,40 +111,43 @@ function Ways({ turn }: { readonly turn: Turn | null }) {
 }
 
 function useOutcomeWords(
-  decision: Question['decision'],
-): Readonly<Partial<Record<Outcome, string>>> {
+  decision: PredictionQuestion['decision'],
+): Readonly<Partial<Record<DecisionOutcome, string>>> {
   return usePredictWords().outcomes[decision];
 }
 
 /** The actual outcome, the user's prediction, and the reason. */
-function Told({ turn }: { readonly turn: Turn }) {
-  const { question, said, at } = turn;
+function PredictionResult({ pending }: { readonly pending: PendingQuestion }) {
+  const { question, answer, moment } = pending;
   const words = usePredictWords();
   const outcomes = useOutcomeWords(question.decision);
-  const { facts, sections, mistakes } = useMessages();
+  const { facts, sections, bugNames } = useWords();
   const { node, outcome, byPaper, fact } = question;
-  const mistake = at.world.oddities.mistakes[node];
-  const { title, why } = tell(facts, fact);
-  const isMistaken = byPaper !== outcome && mistake !== undefined;
-  const because = isMistaken ? undefined : words.because[outcome];
+  const bug = moment.world.oddities.mistakes[node];
+  const { title, why } = formatFact(facts, fact);
+  const isBuggy = byPaper !== outcome && bug !== undefined;
+  const because = isBuggy ? undefined : words.because[outcome];
   return (
     <>
       <ul>
-        <Yours turn={turn} />
+        <WrongPrediction pending={pending} />
         <li>
           <Check size={16} strokeWidth={3} role="img" aria-label={words.happens} />
           {outcomes[outcome]}
         </li>
       </ul>
       <p>
-        <b>{verdict(question, said, words)}</b> {because ?? title}
+        <b>{verdictText(question, answer, words)}</b> {because ?? title}
       </p>
-      {isMistaken && (
-        <p>{words.byPaper(byPaper === null ? undefined : outcomes[byPaper], mistakes[mistake])}</p>
+      {isBuggy && (
+        <p>{words.correctRaft(byPaper === null ? undefined : outcomes[byPaper], bugNames[bug])}</p>
       )}
-      {because === undefined && !isMistaken && why !== undefined && (
+      {because === undefined && !isBuggy && why !== undefined && (
         <p className="note">
-          {why} {'rule' in fact && <span className="cite">{sections(RULES[fact.rule])}</span>}
+          {why}{' '}
+          {'rule' in fact && (
+            <span className="cite">{sections(PAPER_SECTION_BY_RULE[fact.rule])}</span>
+          )}
         </p>
       )}
     </>
@@ -148,32 +155,41 @@ function Told({ turn }: { readonly turn: Turn }) {
 }
 
 /** The wrong prediction, with the reason against it or a note that correct Raft would have done it. */
-function Yours({ turn: { question, said, at } }: { readonly turn: Turn }) {
+function WrongPrediction({
+  pending: { question, answer, moment },
+}: {
+  readonly pending: PendingQuestion;
+}) {
   const words = usePredictWords();
   const outcomes = useOutcomeWords(question.decision);
   const { outcome, byPaper } = question;
-  if (said === null || said === 'shown' || said === outcome) return null;
-  if (said === byPaper) {
+  if (answer === null || answer === 'shown' || answer === outcome) return null;
+  if (answer === byPaper) {
     return (
       <li>
         <Check size={16} strokeWidth={1.5} role="img" aria-label={words.yours} />
-        {outcomes[said]}
+        {outcomes[answer]}
       </li>
     );
   }
-  const against = byPaper === outcome ? refutationOf(question, at.world, said) : null;
+  const refutation = byPaper === outcome ? refutePrediction(question, moment.world, answer) : null;
   return (
     <li>
       <X size={16} strokeWidth={3} role="img" aria-label={words.yours} />
       <span>
-        <s>{outcomes[said]}</s> {against !== null && <em>{words.against(question, against)}</em>}
+        <s>{outcomes[answer]}</s>{' '}
+        {refutation !== null && <em>{words.whyWrong(question, refutation)}</em>}
       </span>
     </li>
   );
 }
 
-function verdict({ outcome, byPaper }: Question, said: Turn['said'], words: PredictWords): string {
-  if (said === outcome) return words.right;
-  if (said === byPaper) return words.rightByPaper;
-  return said === 'shown' ? words.shown : words.wrong;
+function verdictText(
+  { outcome, byPaper }: PredictionQuestion,
+  prediction: PendingQuestion['answer'],
+  words: PredictWords,
+): string {
+  if (prediction === outcome) return words.right;
+  if (prediction === byPaper) return words.trueOfCorrectRaft;
+  return prediction === 'shown' ? words.shown : words.wrong;
 }

@@ -1,76 +1,90 @@
 import {
-  OUTCOMES,
-  questionOf,
-  type Outcome,
-  type Question,
+  OUTCOMES_BY_DECISION,
+  predictionQuestionFor,
+  type DecisionOutcome,
+  type PredictionQuestion,
 } from '../../../teaching/explain/question.js';
 import {
   predictionOf,
-  type Predicting,
-  type State,
+  type PredictionState,
+  type AppState,
   type Tool,
-  type Turn,
+  type PendingQuestion,
 } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** Turns prediction on or off. While it is on, the run pauses before each decision and asks for its outcome. */
-export function togglePredicting(raftarium: Raftarium): void {
-  const { tool, watched } = raftarium.store.getState();
-  if (watched !== null) return;
+export function togglePredictionMode(raftarium: Raftarium): void {
+  const { tool, liveSource } = raftarium.store.getState();
+  if (liveSource !== null) return;
   if (tool?.name === 'predict') {
-    raftarium.hold(null);
+    raftarium.setTool(null);
   } else {
-    raftarium.hold(predict(raftarium, NOTHING_YET));
+    raftarium.setTool(createPredictionTool(raftarium, INITIAL_STATE));
     // The panel can still show something else, such as a challenge.
-    raftarium.turnTo('tool');
+    raftarium.selectTab('tool');
     raftarium.play();
   }
 }
 
-const NOTHING_YET: Predicting = { turn: null, answers: 0, right: 0, known: [], run: null };
+const INITIAL_STATE: PredictionState = {
+  pending: null,
+  answerCount: 0,
+  correctCount: 0,
+  masteredQuestions: [],
+  run: null,
+};
 
 /**
  * The question at the playhead: right before its message arrives or, once it is answered, right after. Null
  * elsewhere, so a question that was left is asked again.
  */
-export function turnHere({ tool, moment }: State): Turn | null {
-  const turn = predictionOf(tool)?.turn;
-  if (turn == null) return null;
+export function predictionAtPlayhead({ tool, moment }: AppState): PendingQuestion | null {
+  const pending = predictionOf(tool)?.pending;
+  if (pending == null) return null;
   const { event, events } = moment.world;
-  const { exchange, fact } = turn.question;
-  const isTold =
+  const { exchange, fact } = pending.question;
+  const hasJustHappened =
     event.kind === 'message'
       ? event.exchange === exchange
-      : events === turn.at.world.events + 1 && event.facts.some(({ kind }) => kind === fact.kind);
-  return (turn.said === null ? turn.at === moment : isTold) ? turn : null;
+      : events === pending.moment.world.events + 1 &&
+        event.facts.some(({ kind }) => kind === fact.kind);
+  return (pending.answer === null ? pending.moment === moment : hasJustHappened) ? pending : null;
 }
 
 /** Records a prediction and lets the event happen. */
-export function say(raftarium: Raftarium, said: Outcome | 'shown'): void {
+export function submitPrediction(
+  raftarium: Raftarium,
+  prediction: DecisionOutcome | 'shown',
+): void {
   const predicting = predictionOf(raftarium.store.getState().tool);
-  if (predicting == null || predicting.turn === null) return;
-  const { turn, answers, right } = predicting;
-  const isRight = said === turn.question.outcome || said === turn.question.byPaper;
-  const known = knownIn(predicting, raftarium);
-  raftarium.hold(
-    predict(raftarium, {
-      turn: { ...turn, said },
-      answers: answers + (said === 'shown' ? 0 : 1),
-      right: right + (isRight ? 1 : 0),
-      known: isRight ? [...known, sameQuestion(turn.question)] : known,
+  if (predicting == null || predicting.pending === null) return;
+  const { pending, answerCount, correctCount } = predicting;
+  const isRight =
+    prediction === pending.question.outcome || prediction === pending.question.byPaper;
+  const known = masteredKeys(predicting, raftarium);
+  raftarium.setTool(
+    createPredictionTool(raftarium, {
+      pending: { ...pending, answer: prediction },
+      answerCount: answerCount + (prediction === 'shown' ? 0 : 1),
+      correctCount: correctCount + (isRight ? 1 : 0),
+      masteredQuestions: isRight ? [...known, questionKey(pending.question)] : known,
       run: raftarium.run(),
     }),
   );
-  raftarium.step();
+  raftarium.stepEvent();
 }
 
 /** The keys of the questions that were answered correctly in this run, and need not be repeated. */
-function knownIn({ known, run }: Predicting, raftarium: Raftarium): readonly string[] {
-  return run === raftarium.run() ? known : [];
+function masteredKeys(
+  { masteredQuestions, run }: PredictionState,
+  raftarium: Raftarium,
+): readonly string[] {
+  return run === raftarium.run() ? masteredQuestions : [];
 }
 
 /** Questions with this key have the same answer, such as a request to several nodes, or their replies. */
-function sameQuestion(question: Question): string {
+function questionKey(question: PredictionQuestion): string {
   if ('given' in question) return `${question.decision} ${question.outcome}`;
   const { decision, outcome, exchange } = question;
   const { request, from } = exchange;
@@ -78,30 +92,37 @@ function sameQuestion(question: Question): string {
   return [decision, outcome, request.term, from, index].join(' ');
 }
 
-function predict(raftarium: Raftarium, predicting: Predicting): Tool {
-  const withTurn = (turn: Turn) => raftarium.hold(predict(raftarium, { ...predicting, turn }));
+function createPredictionTool(raftarium: Raftarium, prediction: PredictionState): Tool {
+  const setPending = (pending: PendingQuestion) =>
+    raftarium.setTool(createPredictionTool(raftarium, { ...prediction, pending }));
   return {
     name: 'predict',
-    predicting,
-    choice(digit) {
-      const turn = turnHere(raftarium.store.getState());
-      const outcome = turn?.said === null ? OUTCOMES[turn.question.decision][digit - 1] : undefined;
-      return outcome === undefined ? null : () => say(raftarium, outcome);
+    prediction,
+    actionForDigit(digit) {
+      const pending = predictionAtPlayhead(raftarium.store.getState());
+      const outcome =
+        pending?.answer === null
+          ? OUTCOMES_BY_DECISION[pending.question.decision][digit - 1]
+          : undefined;
+      return outcome === undefined ? null : () => submitPrediction(raftarium, outcome);
     },
-    stopAt(at) {
-      const { turn } = predicting;
-      if (turn?.at === at) {
+    stopAt(moment) {
+      const { pending } = prediction;
+      if (pending?.moment === moment) {
         // Continuing without an answer shows it.
-        if (turn.said === null) withTurn({ ...turn, said: 'shown' });
+        if (pending.answer === null) setPending({ ...pending, answer: 'shown' });
         return 'after';
       }
-      const after = raftarium.run().peek(raftarium.branch().id, at);
-      const question = questionOf(at.world, after.world);
-      if (question === null || knownIn(predicting, raftarium).includes(sameQuestion(question))) {
+      const after = raftarium.run().peek(raftarium.branch().id, moment);
+      const question = predictionQuestionFor(moment.world, after.world);
+      if (
+        question === null ||
+        masteredKeys(prediction, raftarium).includes(questionKey(question))
+      ) {
         return null;
       }
-      withTurn({ question, at, said: null });
-      raftarium.turnTo('tool');
+      setPending({ question, moment, answer: null });
+      raftarium.selectTab('tool');
       return 'before';
     },
   };

@@ -1,36 +1,36 @@
-import { presentingWords } from '../../../i18n/catalogs/presenting.js';
+import { presenterWords } from '../../../i18n/catalogs/presenting.js';
 import type { Raftarium } from '../../store/store.js';
 import './black.css';
 
 /** Covers the page with black until the next key or press. Meanwhile, the run pauses. */
-export function goBlack(raftarium: Raftarium): void {
-  const { playing, preferences, desk } = raftarium.store.getState();
-  const windows = desk === null ? [window] : [window, desk];
+export function blackOutScreen(raftarium: Raftarium): void {
+  const { playing, preferences, presenterWindow } = raftarium.store.getState();
+  const windows = presenterWindow === null ? [window] : [window, presenterWindow];
   raftarium.pause();
-  const black = document.createElement('dialog');
-  black.className = 'black';
-  black.ariaLabel = presentingWords[preferences.language].black;
-  document.body.append(black);
-  black.showModal();
+  const overlay = document.createElement('dialog');
+  overlay.className = 'black';
+  overlay.ariaLabel = presenterWords[preferences.language].black;
+  document.body.append(overlay);
+  overlay.showModal();
   const note = Object.assign(document.createElement('p'), {
     className: 'desk-note',
     role: 'alert',
-    textContent: black.ariaLabel,
+    textContent: overlay.ariaLabel,
   });
-  desk?.document.body.append(note);
+  presenterWindow?.document.body.append(note);
 
-  function end(event: Event): void {
+  function restore(event: Event): void {
     // Auto-repeat of the key that started the blackout must not end it.
     if ('repeat' in event && event.repeat === true) return;
     event.preventDefault();
     event.stopPropagation();
-    for (const one of windows) one.removeEventListener('keydown', end, { capture: true });
+    for (const target of windows) target.removeEventListener('keydown', restore, { capture: true });
     // Closing it returns the focus.
-    black.close();
-    black.remove();
+    overlay.close();
+    overlay.remove();
     note.remove();
     if (playing) raftarium.play();
   }
-  for (const one of windows) one.addEventListener('keydown', end, { capture: true });
-  for (const one of [black, note]) one.addEventListener('click', end);
+  for (const target of windows) target.addEventListener('keydown', restore, { capture: true });
+  for (const target of [overlay, note]) target.addEventListener('click', restore);
 }

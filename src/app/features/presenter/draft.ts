@@ -1,18 +1,18 @@
-const KEY = 'raftarium.class';
+const STORAGE_KEY = 'raftarium.class';
 
 /** The playlist that the lecturer last edited, as the names of its items. */
-export function draft(): readonly string[] {
+export function loadDraftPlaylist(): readonly string[] {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
-    return Array.isArray(kept) ? kept.filter((name) => typeof name === 'string') : [];
+    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
+    return Array.isArray(stored) ? stored.filter((name) => typeof name === 'string') : [];
   } catch {
     return [];
   }
 }
 
-export function keepDraft(names: readonly string[]): void {
+export function saveDraftPlaylist(names: readonly string[]): void {
   try {
-    localStorage.setItem(KEY, JSON.stringify(names));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(names));
   } catch {
     // If the browser forbids storage, the link still holds the playlist.
   }

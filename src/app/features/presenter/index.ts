@@ -1,7 +1,7 @@
-export { goBlack } from './black.js';
-export { ClassOrder } from './class-order.js';
-export { ClassPlan } from './plan.js';
-export { Sign } from './sign.js';
-export { openClass, resumeClass } from './teaching.js';
-export { WayHome } from './way-home.js';
-export { WayOut } from './way-out.js';
+export { blackOutScreen } from './black.js';
+export { LecturePlaylistView } from './class-order.js';
+export { LecturePlaylistEditor } from './plan.js';
+export { LectureSlideHeadline } from './sign.js';
+export { openLectureFromHash, resumeLectureFromHash } from './teaching.js';
+export { EndDetourButton } from './way-home.js';
+export { ExitPresenterButton } from './way-out.js';

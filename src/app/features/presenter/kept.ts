@@ -1,8 +1,8 @@
-const KEY = 'raftarium.presenting';
+const STORAGE_KEY = 'raftarium.presenting';
 
-export function wasPresenting(): boolean {
+export function wasPresentingBeforeReload(): boolean {
   try {
-    return sessionStorage.getItem(KEY) !== null;
+    return sessionStorage.getItem(STORAGE_KEY) !== null;
   } catch {
     // The browser forbids storage.
     return false;
@@ -10,15 +10,15 @@ export function wasPresenting(): boolean {
 }
 
 /** Saves presenter mode for the next page in this tab. Turning it off also removes `present` from the URL. */
-export function keepPresenting(presenting: boolean): void {
+export function savePresenterMode(presenting: boolean): void {
   try {
-    if (presenting) sessionStorage.setItem(KEY, 'yes');
-    else sessionStorage.removeItem(KEY);
+    if (presenting) sessionStorage.setItem(STORAGE_KEY, 'yes');
+    else sessionStorage.removeItem(STORAGE_KEY);
   } catch {
     // Without storage, the mode lasts as long as the page.
   }
-  const address = new URL(window.location.href);
-  if (presenting || !address.searchParams.has('present')) return;
-  address.searchParams.delete('present');
-  window.history.replaceState(null, '', address);
+  const url = new URL(window.location.href);
+  if (presenting || !url.searchParams.has('present')) return;
+  url.searchParams.delete('present');
+  window.history.replaceState(null, '', url);
 }

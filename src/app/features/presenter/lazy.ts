@@ -1,9 +1,21 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadPresenter = () => import('./index.js');
 
-export const ClassPlan = fetched(async () => (await loadPresenter()).ClassPlan);
-export const ClassOrder = fetched(async () => (await loadPresenter()).ClassOrder);
-export const WayOut = fetched(async () => (await loadPresenter()).WayOut, null);
-export const Sign = fetched(async () => (await loadPresenter()).Sign);
-export const WayHome = fetched(async () => (await loadPresenter()).WayHome, null);
+export const LecturePlaylistEditor = lazyComponent(
+  async () => (await loadPresenter()).LecturePlaylistEditor,
+);
+export const LecturePlaylistView = lazyComponent(
+  async () => (await loadPresenter()).LecturePlaylistView,
+);
+export const ExitPresenterButton = lazyComponent(
+  async () => (await loadPresenter()).ExitPresenterButton,
+  null,
+);
+export const LectureSlideHeadline = lazyComponent(
+  async () => (await loadPresenter()).LectureSlideHeadline,
+);
+export const EndDetourButton = lazyComponent(
+  async () => (await loadPresenter()).EndDetourButton,
+  null,
+);

@@ -1,24 +1,24 @@
 import { Suspense, type ReactNode } from 'react';
-import { presentingWords } from '../../../i18n/catalogs/presenting.js';
-import { isAside } from '../../store/detour.js';
-import { useSlice, useWordsOf } from '../../ui/app-context.js';
-import { placeOf } from '../lesson/places.js';
-import { useWording } from '../lesson/words.js';
-import { SubjectCard } from '../scenarios/card.js';
-import { ClassOrder, NextItem } from './class-order.js';
+import { presenterWords } from '../../../i18n/catalogs/presenting.js';
+import { isOnDetour } from '../../store/detour.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { locateLessonStep } from '../lesson/places.js';
+import { useLocalizer } from '../lesson/words.js';
+import { RunDescriptionCard } from '../scenarios/card.js';
+import { LecturePlaylistView, NextPlaylistItemTitle } from './class-order.js';
 import { lessonProgressOf } from '../../store/state.js';
 
 /** Notes on the current scenario or lesson step, and on what follows in the lecture. */
-export function Notes() {
-  const { desk } = useWordsOf(presentingWords);
-  const isLesson = useSlice((state) => state.subject?.lesson !== undefined);
-  const isOwn = useSlice((state) => state.subject === null);
-  const isAway = useSlice(isAside);
+export function PresenterNotes() {
+  const { presenterWindow } = useCatalogWords(presenterWords);
+  const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
+  const isUsersRun = useAppState((state) => state.subject === null);
+  const isAway = useAppState(isOnDetour);
   return (
-    <section className="notes" aria-label={desk.notes}>
-      {isLesson ? !isAway && <StepNotes /> : !isOwn && <SubjectCard />}
+    <section className="notes" aria-label={presenterWindow.notes}>
+      {isLesson ? !isAway && <StepNotes /> : !isUsersRun && <RunDescriptionCard />}
       <Suspense>
-        <ClassOrder />
+        <LecturePlaylistView />
       </Suspense>
     </section>
   );
@@ -26,31 +26,33 @@ export function Notes() {
 
 /** The answer to the current question, what the class will see, and the next step. */
 function StepNotes() {
-  const { desk } = useWordsOf(presentingWords);
-  const say = useWording();
-  const lesson = useSlice((state) => state.subject?.lesson);
-  const at = useSlice((state) => lessonProgressOf(state.tool)?.step ?? 0);
-  const isClass = useSlice((state) => state.lecture !== null);
+  const { presenterWindow } = useCatalogWords(presenterWords);
+  const localize = useLocalizer();
+  const lesson = useAppState((state) => state.subject?.lesson);
+  const stepIndex = useAppState((state) => lessonProgressOf(state.tool)?.step ?? 0);
+  const isInLecture = useAppState((state) => state.lecture !== null);
   if (lesson === undefined) return null;
-  const step = placeOf(lesson, at)?.step;
-  const next = placeOf(lesson, at + 1)?.step;
-  const coming = next?.say ?? next?.ask;
-  const right = step?.answers?.find((answer) => answer.right);
+  const step = locateLessonStep(lesson, stepIndex)?.step;
+  const next = locateLessonStep(lesson, stepIndex + 1)?.step;
+  const nextText = next?.say ?? next?.ask;
+  const correct = step?.answers?.find((answer) => answer.right);
   return (
     <dl>
-      {step?.say !== undefined && <Note name={desk.now}>{say(step.say)}</Note>}
-      {step?.ask !== undefined && <Note name={desk.question}>{say(step.ask)}</Note>}
-      {right !== undefined && (
-        <Note name={desk.answer}>
-          <b>{say(right.say)}</b> {say(right.reply)}
+      {step?.say !== undefined && <Note name={presenterWindow.now}>{localize(step.say)}</Note>}
+      {step?.ask !== undefined && <Note name={presenterWindow.question}>{localize(step.ask)}</Note>}
+      {correct !== undefined && (
+        <Note name={presenterWindow.answer}>
+          <b>{localize(correct.say)}</b> {localize(correct.reply)}
         </Note>
       )}
-      {step?.seen !== undefined && <Note name={desk.seen}>{say(step.seen)}</Note>}
-      {coming !== undefined && <Note name={desk.next}>{say(coming)}</Note>}
-      {next === undefined && isClass && (
-        <Note name={desk.next}>
+      {step?.seen !== undefined && (
+        <Note name={presenterWindow.whatItShows}>{localize(step.seen)}</Note>
+      )}
+      {nextText !== undefined && <Note name={presenterWindow.next}>{localize(nextText)}</Note>}
+      {next === undefined && isInLecture && (
+        <Note name={presenterWindow.next}>
           <Suspense>
-            <NextItem />
+            <NextPlaylistItemTitle />
           </Suspense>
         </Note>
       )}

@@ -1,42 +1,46 @@
-import { lessonNames, type LessonName } from '../../../teaching/scenarios/lessons.js';
+import { LESSON_NAMES, type LessonName } from '../../../teaching/scenarios/lessons.js';
 import {
-  isChallenge,
-  scenarioNames,
+  isBuiltInChallenge,
+  SCENARIO_NAMES,
   type ScenarioName,
 } from '../../../teaching/scenarios/names.js';
-import { CLASS } from '../share/address.js';
+import { PLAYLIST_HASH_PREFIX } from '../share/address.js';
 
-export type Item = { readonly lesson: LessonName } | { readonly scenario: ScenarioName };
+export type PlaylistItem = { readonly lesson: LessonName } | { readonly scenario: ScenarioName };
 
 /** The items of a lecture, the index of the current one, and any unknown names in its link. */
-export interface Order {
-  readonly items: readonly Item[];
+export interface LecturePlaylist {
+  readonly items: readonly PlaylistItem[];
   readonly at: number;
   readonly unknown: readonly string[];
 }
 
-export function hashOf({ items, at }: Pick<Order, 'items' | 'at'>): string {
-  return `${CLASS}${items.map(nameOf).join(',')}${at === 0 ? '' : `&at=${at + 1}`}`;
+export function formatPlaylistHash({ items, at }: Pick<LecturePlaylist, 'items' | 'at'>): string {
+  return `${PLAYLIST_HASH_PREFIX}${items.map(playlistItemName).join(',')}${at === 0 ? '' : `&at=${at + 1}`}`;
 }
 
 /** The name of an item, as in its own URL. */
-export const nameOf = (item: Item): string =>
+export const playlistItemName = (item: PlaylistItem): string =>
   'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;
 
-export const ITEMS: readonly Item[] = [
-  ...lessonNames.map((lesson) => ({ lesson })),
-  ...scenarioNames.filter((name) => !isChallenge(name)).map((scenario) => ({ scenario })),
+export const ALL_PLAYLIST_ITEMS: readonly PlaylistItem[] = [
+  ...LESSON_NAMES.map((lesson) => ({ lesson })),
+  ...SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)).map((scenario) => ({ scenario })),
 ];
 
-export function orderIn(hash: string): Order {
-  const [names = '', ...options] = decodeURIComponent(hash.slice(CLASS.length)).split('&');
-  const asked = names.split(',').filter((name) => name !== '');
-  const found = asked.map((name) => ITEMS.find((item) => nameOf(item) === name));
+export function parsePlaylistHash(hash: string): LecturePlaylist {
+  const [names = '', ...options] = decodeURIComponent(
+    hash.slice(PLAYLIST_HASH_PREFIX.length),
+  ).split('&');
+  const requested = names.split(',').filter((name) => name !== '');
+  const found = requested.map((name) =>
+    ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name),
+  );
   const items = found.filter((item) => item !== undefined);
-  const place = Number(new URLSearchParams(options.join('&')).get('at') ?? 1);
+  const position = Number(new URLSearchParams(options.join('&')).get('at') ?? 1);
   return {
     items,
-    at: Number.isInteger(place) ? Math.max(0, Math.min(place, items.length) - 1) : 0,
-    unknown: asked.filter((_, i) => found[i] === undefined),
+    at: Number.isInteger(position) ? Math.max(0, Math.min(position, items.length) - 1) : 0,
+    unknown: requested.filter((_, i) => found[i] === undefined),
   };
 }

@@ -1,46 +1,53 @@
 import { ArrowDown, ArrowUp, Presentation, X } from 'lucide-react';
 import { Suspense, useId, useState } from 'react';
-import { presentingWords } from '../../../i18n/catalogs/presenting.js';
-import { lessonNames } from '../../../teaching/scenarios/lessons.js';
-import { topics, type Topic } from '../../../teaching/scenarios/names.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
+import { presenterWords } from '../../../i18n/catalogs/presenting.js';
+import { LESSON_NAMES } from '../../../teaching/scenarios/lessons.js';
+import { SCENARIOS_BY_TOPIC, type ScenarioTopic } from '../../../teaching/scenarios/names.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { useScenarioWords } from '../scenarios/words.js';
-import { pageAddress } from '../share/address.js';
-import { CopyField } from '../../ui/copy-field.js';
-import { hashOf, ITEMS, nameOf, type Item } from './order.js';
-import { draft, keepDraft } from './draft.js';
-import { openClass } from './teaching.js';
-import { useTitles } from './titles.js';
+import { pageBaseUrl } from '../share/address.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import {
+  formatPlaylistHash,
+  ALL_PLAYLIST_ITEMS,
+  playlistItemName,
+  type PlaylistItem,
+} from './order.js';
+import { loadDraftPlaylist, saveDraftPlaylist } from './draft.js';
+import { openLectureFromHash } from './teaching.js';
+import { usePlaylistTitleLookup } from './titles.js';
 import './plan.css';
 
 /** Puts lessons and scenarios into an order, for a link that opens them one after the other. */
-export function ClassPlan() {
+export function LecturePlaylistEditor() {
   return (
     <Suspense>
-      <Plan />
+      <Editor />
     </Suspense>
   );
 }
 
-function Plan() {
-  const { plan } = useWordsOf(presentingWords);
+function Editor() {
+  const { plan } = useCatalogWords(presenterWords);
   const { raftarium } = useApp();
-  const taught = useSlice((state) => state.lecture?.items);
-  const [names, setNames] = useState<readonly string[]>(() => taught ?? draft());
+  const currentItems = useAppState((state) => state.lecture?.items);
+  const [names, setNames] = useState<readonly string[]>(() => currentItems ?? loadDraftPlaylist());
   const [copied, setCopied] = useState(false);
-  const titleFor = useTitles();
-  const items = names.flatMap((name) => ITEMS.find((item) => nameOf(item) === name) ?? []);
-  const hash = hashOf({ items, at: 0 });
-  const link = `${pageAddress()}${hash}`;
+  const titleFor = usePlaylistTitleLookup();
+  const items = names.flatMap(
+    (name) => ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name) ?? [],
+  );
+  const hash = formatPlaylistHash({ items, at: 0 });
+  const link = `${pageBaseUrl()}${hash}`;
 
-  function change(next: readonly string[]): void {
+  function updateNames(next: readonly string[]): void {
     setNames(next);
-    keepDraft(next);
+    saveDraftPlaylist(next);
     setCopied(false);
   }
-  const moved = (from: number, to: number) => {
+  const moveItem = (from: number, to: number) => {
     const rest = names.toSpliced(from, 1);
-    change(rest.toSpliced(to, 0, names[from] as string));
+    updateNames(rest.toSpliced(to, 0, names[from] as string));
   };
 
   return (
@@ -52,7 +59,7 @@ function Plan() {
           return (
             // An item can occur twice, and only its position tells them apart.
             // oxlint-disable-next-line react/no-array-index-key
-            <li key={`${i} ${nameOf(item)}`}>
+            <li key={`${i} ${playlistItemName(item)}`}>
               <span>{title}</span>
               <button
                 type="button"
@@ -60,7 +67,7 @@ function Plan() {
                 disabled={i === 0}
                 aria-label={plan.earlier(title)}
                 title={plan.earlier(title)}
-                onClick={() => moved(i, i - 1)}
+                onClick={() => moveItem(i, i - 1)}
               >
                 <ArrowUp size={18} />
               </button>
@@ -70,7 +77,7 @@ function Plan() {
                 disabled={i === items.length - 1}
                 aria-label={plan.later(title)}
                 title={plan.later(title)}
-                onClick={() => moved(i, i + 1)}
+                onClick={() => moveItem(i, i + 1)}
               >
                 <ArrowDown size={18} />
               </button>
@@ -79,7 +86,7 @@ function Plan() {
                 className="icon"
                 aria-label={plan.remove(title)}
                 title={plan.remove(title)}
-                onClick={() => change(names.toSpliced(i, 1))}
+                onClick={() => updateNames(names.toSpliced(i, 1))}
               >
                 <X size={18} />
               </button>
@@ -87,18 +94,22 @@ function Plan() {
           );
         })}
       </ol>
-      <Adding titleFor={titleFor} onAdd={(name) => change([...names, name])} />
+      <AddItemField titleFor={titleFor} onAdd={(name) => updateNames([...names, name])} />
       {items.length > 0 && (
         <footer>
-          <CopyField
+          <CopyableTextField
             label={plan.link}
             value={link}
-            fresh={() => Promise.resolve(link)}
+            getLatest={() => Promise.resolve(link)}
             onCopied={() => setCopied(true)}
           >
             {copied ? plan.copied : plan.copy}
-          </CopyField>
-          <button type="button" className="primary" onClick={() => void openClass(raftarium, hash)}>
+          </CopyableTextField>
+          <button
+            type="button"
+            className="primary"
+            onClick={() => void openLectureFromHash(raftarium, hash)}
+          >
             <Presentation size={17} aria-hidden="true" /> {plan.start}
           </button>
         </footer>
@@ -107,34 +118,34 @@ function Plan() {
   );
 }
 
-function Adding({
+function AddItemField({
   titleFor,
   onAdd,
 }: {
-  readonly titleFor: (item: Item) => string;
+  readonly titleFor: (item: PlaylistItem) => string;
   readonly onAdd: (name: string) => void;
 }) {
-  const { plan } = useWordsOf(presentingWords);
+  const { plan } = useCatalogWords(presenterWords);
   const words = useScenarioWords();
-  const [chosen, setChosen] = useState(nameOf(ITEMS[0] as Item));
+  const [selected, setSelected] = useState(playlistItemName(ALL_PLAYLIST_ITEMS[0] as PlaylistItem));
   const id = useId();
-  const option = (item: Item) => (
-    <option key={nameOf(item)} value={nameOf(item)}>
+  const option = (item: PlaylistItem) => (
+    <option key={playlistItemName(item)} value={playlistItemName(item)}>
       {titleFor(item)}
     </option>
   );
   return (
     <p className="row">
       <label htmlFor={id}>{plan.what}</label>
-      <select id={id} value={chosen} onChange={(event) => setChosen(event.target.value)}>
-        <optgroup label={plan.lessons}>{lessonNames.map((lesson) => option({ lesson }))}</optgroup>
-        {(Object.keys(topics) as Topic[]).map((topic) => (
+      <select id={id} value={selected} onChange={(event) => setSelected(event.target.value)}>
+        <optgroup label={plan.lessons}>{LESSON_NAMES.map((lesson) => option({ lesson }))}</optgroup>
+        {(Object.keys(SCENARIOS_BY_TOPIC) as ScenarioTopic[]).map((topic) => (
           <optgroup key={topic} label={words.topics[topic]}>
-            {topics[topic].map((scenario) => option({ scenario }))}
+            {SCENARIOS_BY_TOPIC[topic].map((scenario) => option({ scenario }))}
           </optgroup>
         ))}
       </select>
-      <button type="button" onClick={() => onAdd(chosen)}>
+      <button type="button" onClick={() => onAdd(selected)}>
         {plan.add}
       </button>
     </p>

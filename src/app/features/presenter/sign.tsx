@@ -1,30 +1,32 @@
-import type { Story } from '../../../i18n/stories.js';
-import { presentingWords } from '../../../i18n/catalogs/presenting.js';
-import { isChallenge } from '../../../teaching/scenarios/names.js';
-import { useSlice, useWordsOf } from '../../ui/app-context.js';
-import { useScenarioWords, useSubjectTitle } from '../scenarios/words.js';
-import { Said } from '../../diagrams/headline/headline-text.js';
-import { useCaption } from '../../diagrams/headline/use-caption.js';
+import type { ScenarioDescription } from '../../../i18n/stories.js';
+import { presenterWords } from '../../../i18n/catalogs/presenting.js';
+import { isBuiltInChallenge } from '../../../teaching/scenarios/names.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useScenarioWords, useRunTitle } from '../scenarios/words.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { useHeadlineContent } from '../../diagrams/headline/use-caption.js';
 import './sign.css';
 
 /**
  * In a lecture, shows a scenario's title before its first step, its summary after its last, and a note at the end of
  * the lecture.
  */
-export function Sign() {
-  const { end } = useWordsOf(presentingWords);
-  const { stories } = useScenarioWords();
-  const sign = useSlice((state) => state.lecture?.signAt(state));
-  const subject = useSlice((state) => state.subject);
-  const title = useSubjectTitle(subject);
-  const now = useCaption().title;
+export function LectureSlideHeadline() {
+  const { end } = useCatalogWords(presenterWords);
+  const { descriptions } = useScenarioWords();
+  const slide = useAppState((state) => state.lecture?.slideAt(state));
+  const subject = useAppState((state) => state.subject);
+  const title = useRunTitle(subject);
+  const currentHeadline = useHeadlineContent().title;
   const name = subject?.name ?? null;
-  const story: Story | null = name === null || isChallenge(name) ? null : stories[name];
-  if (sign === 'end') return <Said title={end} isAloud />;
-  if (sign !== 'point' || story === null) return <Said title={title} why={now} isAloud />;
+  const story: ScenarioDescription | null =
+    name === null || isBuiltInChallenge(name) ? null : descriptions[name];
+  if (slide === 'end') return <HeadlineText title={end} isAnnounced />;
+  if (slide !== 'point' || story === null)
+    return <HeadlineText title={title} why={currentHeadline} isAnnounced />;
   return (
-    <Said title={title} isAloud>
+    <HeadlineText title={title} isAnnounced>
       <span className="point">{story.watch}</span>
-    </Said>
+    </HeadlineText>
   );
 }

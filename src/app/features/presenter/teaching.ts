@@ -1,143 +1,155 @@
-import { legible, nearestOf } from '../../../core/history/did-you-mean.js';
-import { dueAt } from '../../../teaching/scenarios/expectation.js';
-import { lessons } from '../../../teaching/scenarios/lessons.js';
-import { expectedOf, scenarioCalled } from '../../../teaching/scenarios/library.js';
-import { isAside } from '../../store/detour.js';
-import type { State } from '../../store/state.js';
-import { matters } from '../../store/stepping.js';
+import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
+import { expectationDeadline } from '../../../teaching/scenarios/expectation.js';
+import { LESSON_LOADERS } from '../../../teaching/scenarios/lessons.js';
+import { expectationsOfSubject, loadScenario } from '../../../teaching/scenarios/library.js';
+import { isOnDetour } from '../../store/detour.js';
+import type { AppState } from '../../store/state.js';
+import { isStepStop } from '../../store/stepping.js';
 import type { Raftarium } from '../../store/store.js';
-import { stepsIn } from '../lesson/places.js';
-import { fetchedBy } from '../lesson/syllabus.js';
-import { takeStep } from '../lesson/lesson-runner.js';
+import { countLessonSteps } from '../lesson/places.js';
+import { loadLessonFile } from '../lesson/syllabus.js';
+import { openLessonStep } from '../lesson/lesson-runner.js';
 import { openScenario } from '../scenarios/open.js';
-import { hashOf, ITEMS, nameOf, orderIn, type Item } from './order.js';
+import {
+  formatPlaylistHash,
+  ALL_PLAYLIST_ITEMS,
+  playlistItemName,
+  parsePlaylistHash,
+  type PlaylistItem,
+} from './order.js';
 
 /** Opens the first item of a lecture's link, or the one where the lecturer was. Returns false if it has no items. */
-export async function openClass(raftarium: Raftarium, hash: string): Promise<boolean> {
-  const { items, at, unknown } = orderIn(hash);
+export async function openLectureFromHash(raftarium: Raftarium, hash: string): Promise<boolean> {
+  const { items, at, unknown } = parsePlaylistHash(hash);
   if (items.length > 0) {
-    raftarium.present(true);
+    raftarium.setPresenting(true);
     await openItem(raftarium, items, at, 1);
   }
-  const names = ITEMS.map(nameOf);
-  raftarium.complain(
+  const names = ALL_PLAYLIST_ITEMS.map(playlistItemName);
+  raftarium.showProblems(
     unknown.map((name) => ({
       kind: 'unknown',
-      path: legible(name),
-      nearest: nearestOf(name, names),
+      path: formatUntrustedName(name),
+      nearest: findSimilarName(name, names),
     })),
   );
   return items.length > 0;
 }
 
 /** Continues a lecture whose current item is already open, as after a reload. */
-export function resumeClass(raftarium: Raftarium, hash: string): void {
-  const { items, at } = orderIn(hash);
-  if (items.length > 0) lead(raftarium, items, at);
+export function resumeLectureFromHash(raftarium: Raftarium, hash: string): void {
+  const { items, at } = parsePlaylistHash(hash);
+  if (items.length > 0) setLecturePosition(raftarium, items, at);
 }
 
 /** A summary ('point') or closing slide, which stays until the run or the lesson moves. */
-interface Raised {
+interface PinnedSlide {
   readonly sign: 'point' | 'end';
-  readonly state: State;
+  readonly state: AppState;
 }
 
-function lead(raftarium: Raftarium, items: readonly Item[], at: number, raised?: Raised): void {
-  const raisedAt = ({ moment, tool }: State) =>
-    moment === raised?.state.moment && tool === raised.state.tool ? raised.sign : null;
-  raftarium.teach({
-    items: items.map(nameOf),
+function setLecturePosition(
+  raftarium: Raftarium,
+  items: readonly PlaylistItem[],
+  at: number,
+  pinned?: PinnedSlide,
+): void {
+  const pinnedSlideAt = ({ moment, tool }: AppState) =>
+    moment === pinned?.state.moment && tool === pinned.state.tool ? pinned.sign : null;
+  raftarium.startLecture({
+    items: items.map(playlistItemName),
     at,
-    open: (to) => void openItem(raftarium, items, to, 1),
-    turn(direction) {
+    openItem: (to) => void openItem(raftarium, items, to, 1),
+    stepToItem(direction) {
       const state = raftarium.store.getState();
-      const sign = raisedAt(state);
+      const slide = pinnedSlideAt(state);
       const to = at + direction;
-      if (direction === -1 && sign === 'end') conclude(raftarium, items, at);
-      else if (!isAtEnd(raftarium, direction)) return false;
-      else if (direction === 1 && sign === null && state.subject?.name != null)
-        conclude(raftarium, items, at);
-      else if (to === items.length) lead(raftarium, items, at, { sign: 'end', state });
+      if (direction === -1 && slide === 'end') showSummary(raftarium, items, at);
+      else if (!isAtScenarioBoundary(raftarium, direction)) return false;
+      else if (direction === 1 && slide === null && state.subject?.name != null)
+        showSummary(raftarium, items, at);
+      else if (to === items.length)
+        setLecturePosition(raftarium, items, at, { sign: 'end', state });
       else void openItem(raftarium, items, to, direction);
       return true;
     },
-    signAt(state) {
-      if (!state.presenting || state.playing || isAside(state)) return null;
+    slideAt(state) {
+      if (!state.presenting || state.playing || isOnDetour(state)) return null;
       const isStart =
-        state.subject?.name != null && state.moment.world.events === startOf(raftarium);
-      return raisedAt(state) ?? (isStart ? 'title' : null);
+        state.subject?.name != null && state.moment.world.events === scenarioStartEvent(raftarium);
+      return pinnedSlideAt(state) ?? (isStart ? 'title' : null);
     },
   });
 }
 
 /** Goes to the end of a scenario and shows its summary. A lesson has its own conclusion. */
-function conclude(raftarium: Raftarium, items: readonly Item[], at: number): void {
+function showSummary(raftarium: Raftarium, items: readonly PlaylistItem[], at: number): void {
   if (raftarium.store.getState().subject?.name == null) {
-    lead(raftarium, items, at);
+    setLecturePosition(raftarium, items, at);
     return;
   }
-  raftarium.moveBy(Math.max(0, endOf(raftarium) - raftarium.playhead().time));
-  lead(raftarium, items, at, { sign: 'point', state: raftarium.store.getState() });
+  raftarium.seekBy(Math.max(0, scenarioEndTime(raftarium) - raftarium.playhead().time));
+  setLecturePosition(raftarium, items, at, { sign: 'point', state: raftarium.store.getState() });
 }
 
 /** Opens an item at its start or, on the way back, at its last step. */
 async function openItem(
   raftarium: Raftarium,
-  items: readonly Item[],
+  items: readonly PlaylistItem[],
   at: number,
   direction: 1 | -1,
 ): Promise<void> {
   const item = items[at];
   if (item === undefined) return;
   if ('lesson' in item) {
-    const subject = await fetchedBy(lessons[item.lesson]);
-    const last = subject.lesson === undefined ? 0 : stepsIn(subject.lesson) - 1;
-    takeStep(raftarium, subject, direction === 1 ? 0 : last);
+    const subject = await loadLessonFile(LESSON_LOADERS[item.lesson]);
+    const last = subject.lesson === undefined ? 0 : countLessonSteps(subject.lesson) - 1;
+    openLessonStep(raftarium, subject, direction === 1 ? 0 : last);
   } else {
     openScenario(raftarium, item.scenario, false);
-    raftarium.turnTo('log');
+    raftarium.selectTab('log');
   }
-  (direction === 1 ? lead : conclude)(raftarium, items, at);
+  (direction === 1 ? setLecturePosition : showSummary)(raftarium, items, at);
   // A hash alone would lose the options before it, because the page has a base address.
   const { pathname, search } = window.location;
-  window.history.replaceState(null, '', `${pathname}${search}${hashOf({ items, at })}`);
+  window.history.replaceState(null, '', `${pathname}${search}${formatPlaylistHash({ items, at })}`);
 }
 
 /**
  * True if a step would leave the current scenario: back from its first event, or forward beyond the last event that
  * matters. A lesson decides this itself.
  */
-export function isAtEnd(raftarium: Raftarium, direction: 1 | -1): boolean {
+export function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
   const { subject } = raftarium.store.getState();
   if (subject === null || subject.lesson !== undefined) return true;
-  const [run, { id }, end] = [raftarium.run(), raftarium.branch(), endOf(raftarium)];
+  const [run, { id }, end] = [raftarium.run(), raftarium.branch(), scenarioEndTime(raftarium)];
   let { moment } = raftarium.playhead();
-  if (direction === -1) return moment.world.events <= startOf(raftarium);
+  if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
   while (run.nextAt(id, moment) <= end) {
     moment = run.peek(id, moment);
-    if (moment.world.event.facts.some(matters)) return false;
+    if (moment.world.event.facts.some(isStepStop)) return false;
   }
   return true;
 }
 
 /** The time by which the current scenario has shown everything, in ms. */
-function endOf(raftarium: Raftarium): number {
+function scenarioEndTime(raftarium: Raftarium): number {
   const { subject } = raftarium.store.getState();
-  const shown = (subject === null ? [] : expectedOf(subject))
+  const dueTimes = (subject === null ? [] : expectationsOfSubject(subject))
     .filter((one) => !('never' in one))
-    .map(dueAt)
+    .map(expectationDeadline)
     .filter(Number.isFinite);
   const { agenda = [] } = raftarium.run().origin;
   return Math.max(
     0,
-    ...shown,
+    ...dueTimes,
     ...agenda.map(({ at }) => at),
     ...Object.values(subject?.marks ?? {}),
   );
 }
 
 /** The number of events after which the current scenario opens. */
-function startOf(raftarium: Raftarium): number {
+function scenarioStartEvent(raftarium: Raftarium): number {
   const name = raftarium.store.getState().subject?.name;
-  return name == null ? 0 : raftarium.run().atTime(0, scenarioCalled(name).from ?? 0).world.events;
+  return name == null ? 0 : raftarium.run().atTime(0, loadScenario(name).from ?? 0).world.events;
 }

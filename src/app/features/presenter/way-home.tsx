@@ -1,7 +1,7 @@
 import { Undo2 } from 'lucide-react';
-import { presentingWords } from '../../../i18n/catalogs/presenting.js';
-import { tabOf } from '../../store/state.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
+import { presenterWords } from '../../../i18n/catalogs/presenting.js';
+import { visiblePanelTab } from '../../store/state.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
 import '../../ui/kbd.css';
 import './way-home.css';
@@ -10,23 +10,23 @@ import './way-home.css';
  * Returns from a detour to where the user acted. Hidden while a lesson shows its own button, unless this one `isAlone`
  * in its window.
  */
-export function WayHome({ isAlone = false }: { readonly isAlone?: boolean }) {
-  const { wayHome } = useWordsOf(presentingWords);
+export function EndDetourButton({ isAlone = false }: { readonly isAlone?: boolean }) {
+  const { detour } = useCatalogWords(presenterWords);
   const { raftarium } = useApp();
-  const left = useSlice((state) => state.left);
-  const isLesson = useSlice(({ subject }) => subject?.lesson !== undefined);
-  const tab = useSlice(tabOf);
-  if (left === null || (isLesson && tab === 'subject' && !isAlone)) return null;
+  const detourStart = useAppState((state) => state.detourStart);
+  const isLesson = useAppState(({ subject }) => subject?.lesson !== undefined);
+  const tab = useAppState(visiblePanelTab);
+  if (detourStart === null || (isLesson && tab === 'subject' && !isAlone)) return null;
   return (
     <button
       type="button"
       className="way-home"
-      title={wayHome.note(formatMs(Math.floor(left.playhead.time)))}
+      title={detour.note(formatMs(Math.floor(detourStart.playhead.time)))}
       onClick={() => raftarium.endDetour()}
     >
       <Undo2 size="1.1em" aria-hidden="true" />
       <span>
-        <small>{wayHome.aside}</small> {isLesson ? wayHome.toLesson : wayHome.toRun}
+        <small>{detour.aside}</small> {isLesson ? detour.toLesson : detour.toRun}
       </span>{' '}
       <kbd aria-hidden="true">Esc</kbd>
     </button>

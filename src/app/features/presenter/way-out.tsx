@@ -1,18 +1,18 @@
 import { Minimize2 } from 'lucide-react';
-import { presentingWords } from '../../../i18n/catalogs/presenting.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
+import { presenterWords } from '../../../i18n/catalogs/presenting.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
 
 /** Presenter mode hides the top bar, so it needs its own exit. */
-export function WayOut() {
-  const { wayOut } = useWordsOf(presentingWords);
+export function ExitPresenterButton() {
+  const { stopPresenting } = useCatalogWords(presenterWords);
   const { raftarium } = useApp();
   return (
     <button
       type="button"
       className="way-out"
-      aria-label={wayOut}
-      title={wayOut}
-      onClick={() => raftarium.present(false)}
+      aria-label={stopPresenting}
+      title={stopPresenting}
+      onClick={() => raftarium.setPresenting(false)}
     >
       <Minimize2 size="1.2em" aria-hidden="true" />
     </button>

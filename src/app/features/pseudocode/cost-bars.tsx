@@ -1,13 +1,17 @@
-import { costRows, survivalWords, usefulness } from '../../../i18n/catalogs/survival.js';
-import type { Costs } from '../../../teaching/model-check/cost.js';
-import { useWordsOf } from '../../ui/app-context.js';
+import {
+  COST_FORMATTERS,
+  counterexampleSearchWords,
+  formatPerformanceVerdict,
+} from '../../../i18n/catalogs/survival.js';
+import type { EditCostComparison } from '../../../teaching/model-check/cost.js';
+import { useCatalogWords } from '../../ui/app-context.js';
 
 /** Performance under normal load: a solid bar for correct Raft, a dashed one for the edited version. */
-export function CostBars({ costs }: { readonly costs: Costs }) {
-  const words = useWordsOf(survivalWords);
+export function EditCostBars({ costs }: { readonly costs: EditCostComparison }) {
+  const words = useCatalogWords(counterexampleSearchWords);
   return (
     <div className="cost">
-      <p>{usefulness(costs, words)}</p>
+      <p>{formatPerformanceVerdict(costs, words)}</p>
       <table>
         <thead>
           <tr>
@@ -17,15 +21,15 @@ export function CostBars({ costs }: { readonly costs: Costs }) {
           </tr>
         </thead>
         <tbody>
-          {costRows.map(([key, shown]) => {
-            const most = Math.max(1, costs.figure2[key], costs.edited[key]);
+          {COST_FORMATTERS.map(([key, format]) => {
+            const max = Math.max(1, costs.figure2[key], costs.edited[key]);
             return (
               <tr key={key}>
                 <th scope="row">{words.costs[key]}</th>
                 {(['figure2', 'edited'] as const).map((kind) => (
                   <td key={kind}>
-                    <span>{shown(costs[kind][key])}</span>
-                    <i style={{ width: `${(2.5 * costs[kind][key]) / most}rem` }} />
+                    <span>{format(costs[kind][key])}</span>
+                    <i style={{ width: `${(2.5 * costs[kind][key]) / max}rem` }} />
                   </td>
                 ))}
               </tr>

@@ -1,38 +1,42 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
-import { lines, type Edits, type LineName } from '../../../core/edits/lines.js';
-import { readLine } from '../../../core/edits/read-line.js';
-import type { Type } from '../../../core/edits/types.js';
-import { meantBy } from '../../../core/history/did-you-mean.js';
-import { slipWords } from '../../../i18n/catalogs/slips.js';
-import { survivalWords } from '../../../i18n/catalogs/survival.js';
-import { decidingLines } from '../../../teaching/model-check/decides.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { surveyorOf } from './search-controller.js';
-import { useStep } from './use-survey.js';
+import {
+  EDITABLE_LINES,
+  type LineEdits,
+  type EditableLineName,
+} from '../../../core/edits/lines.js';
+import { validateEditedLine } from '../../../core/edits/read-line.js';
+import type { ExpressionType } from '../../../core/edits/types.js';
+import { suggestNameForError } from '../../../core/history/did-you-mean.js';
+import { expressionErrorWords } from '../../../i18n/catalogs/slips.js';
+import { counterexampleSearchWords } from '../../../i18n/catalogs/survival.js';
+import { findDecisiveEdits } from '../../../teaching/model-check/decides.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { searchControllerFor } from './search-controller.js';
+import { useCurrentCounterexampleStep } from './use-survey.js';
 import './edited-line.css';
 
 interface Props {
-  readonly name: LineName;
+  readonly name: EditableLineName;
   /** True while the user works on the line, and needs the names that it can use. */
   readonly isOpen: boolean;
   readonly onOpen: () => void;
 }
 
 /** A line of Figure 2 as a text field. The typed text applies to the run on Enter or blur, if it parses. */
-export function EditedLine({ name, isOpen, onOpen }: Props) {
-  const words = useWordsOf(survivalWords);
-  const slips = useWordsOf(slipWords);
+export function PseudocodeLineEditor({ name, isOpen, onOpen }: Props) {
+  const words = useCatalogWords(counterexampleSearchWords);
+  const describeError = useCatalogWords(expressionErrorWords);
   const { raftarium } = useApp();
-  const edits = useSlice((state) => state.moment.world.edits);
-  const { text: plain, scope, type } = lines[name];
-  const now = edits[name] ?? plain;
+  const edits = useAppState((state) => state.moment.world.edits);
+  const { text: original, scope, type } = EDITABLE_LINES[name];
+  const applied = edits[name] ?? original;
   const [typed, setTyped] = useState<string | null>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
-  const shown = typed ?? now;
-  const read = readLine(name, shown);
-  const isEdited = shown !== plain;
-  const decides = useDecides(name);
+  const shown = typed ?? applied;
+  const parsed = validateEditedLine(name, shown);
+  const isEdited = shown !== original;
+  const isDecisive = useIsDecisive(name);
 
   // The edit button moves the focus to the first field, so that typed letters don't trigger shortcuts.
   useEffect(() => {
@@ -43,15 +47,15 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
   }, [isOpen]);
 
   const change = (text: string) => {
-    surveyorOf(raftarium).forget();
+    searchControllerFor(raftarium).reset();
     setTyped(text.replaceAll('\n', ' '));
   };
   const apply = (text: string) => {
-    const line = readLine(name, text);
+    const line = validateEditedLine(name, text);
     if (!line.ok) return;
     setTyped(null);
-    if (line.text === now) return;
-    surveyorOf(raftarium).forget();
+    if (line.text === applied) return;
+    searchControllerFor(raftarium).reset();
     raftarium.dispatch({ do: 'edit', edits: withLine(edits, name, line.text) });
   };
   const insert = (word: string) => {
@@ -62,11 +66,11 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
     change(input.value);
   };
   return (
-    <div className={decides ? 'edited decides' : 'edited'} translate="no">
+    <div className={isDecisive ? 'edited decides' : 'edited'} translate="no">
       <label htmlFor={id}>
-        <code lang="en">{lines[name].label}</code>
+        <code lang="en">{EDITABLE_LINES[name].label}</code>
       </label>
-      {decides && <span className="in-words">{words.decides}</span>}
+      {isDecisive && <span className="in-words">{words.decides}</span>}
       <span className="edited-field">
         <span className="grows" data-text={shown}>
           <textarea
@@ -79,7 +83,7 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
             autoCapitalize="off"
             autoComplete="off"
             autoCorrect="off"
-            aria-invalid={!read.ok}
+            aria-invalid={!parsed.ok}
             aria-describedby={`${id}-slip`}
             onFocus={onOpen}
             onChange={({ target }) => change(target.value)}
@@ -95,22 +99,22 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
         {isEdited && (
           <button
             type="button"
-            onMouseDown={hold}
-            onClick={() => (field.current?.focus(), apply(plain))}
+            onMouseDown={keepFocus}
+            onClick={() => (field.current?.focus(), apply(original))}
           >
             {words.undo}
           </button>
         )}
       </span>
       <p id={`${id}-slip`} className="slip" role="status">
-        {!read.ok && (
+        {!parsed.ok && (
           <>
             <code>
-              {shown.slice(0, read.slip.from)}
-              <u>{shown.slice(read.slip.from, read.slip.to) || ' '}</u>
-              {shown.slice(read.slip.to)}
+              {shown.slice(0, parsed.error.from)}
+              <u>{shown.slice(parsed.error.from, parsed.error.to) || ' '}</u>
+              {shown.slice(parsed.error.to)}
             </code>{' '}
-            {slips(read.slip.reason, meantBy(read.slip))}
+            {describeError(parsed.error.reason, suggestNameForError(parsed.error))}
           </>
         )}
       </p>
@@ -118,7 +122,7 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
         <p className="note">
           {words.was}{' '}
           <s>
-            <code lang="en">{plain}</code>
+            <code lang="en">{original}</code>
           </s>
         </p>
       )}
@@ -126,9 +130,9 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
         {words.canUse}{' '}
         {[
           ...scope.map(([word]) => word),
-          ...constantsFor([type, ...scope.map(([, one]) => one)]),
+          ...literalsFor([type, ...scope.map(([, one]) => one)]),
         ].map((word) => (
-          <button key={word} type="button" onMouseDown={hold} onClick={() => insert(word)}>
+          <button key={word} type="button" onMouseDown={keepFocus} onClick={() => insert(word)}>
             <code>{word}</code>
           </button>
         ))}
@@ -137,29 +141,31 @@ export function EditedLine({ name, isOpen, onOpen }: Props) {
   );
 }
 
-const constantsFor = (types: readonly Type[]) => [
+const literalsFor = (types: readonly ExpressionType[]) => [
   ...(types.includes('node') ? ['null'] : []),
   ...(types.includes('truth') ? ['true', 'false'] : []),
 ];
 
 /** True if the edit changed the outcome: of this step of the counterexample, or else of the last event. */
-function useDecides(name: LineName): boolean {
+function useIsDecisive(name: EditableLineName): boolean {
   const { raftarium } = useApp();
-  const world = useSlice((state) => state.moment.world);
-  const branch = useSlice((state) => state.branch.id);
-  const step = useStep();
+  const world = useAppState((state) => state.moment.world);
+  const branch = useAppState((state) => state.branch.id);
+  const step = useCurrentCounterexampleStep();
   return useMemo(() => {
     if (step !== undefined) return step.lines.includes(name);
     if (!Object.hasOwn(world.edits, name) || world.events === 0) return false;
-    return decidingLines(raftarium.run().at(branch, world.events - 1).world, world).includes(name);
+    return findDecisiveEdits(raftarium.run().at(branch, world.events - 1).world, world).includes(
+      name,
+    );
   }, [branch, name, raftarium, step, world]);
 }
 
 /** Keeps the focus in the field while a button inserts a name. */
-const hold = (event: { readonly preventDefault: () => void }) => event.preventDefault();
+const keepFocus = (event: { readonly preventDefault: () => void }) => event.preventDefault();
 
 /** Adds an edited line, or removes it if its text matches Figure 2 again. */
-function withLine(edits: Edits, name: LineName, text: string): Edits {
+function withLine(edits: LineEdits, name: EditableLineName, text: string): LineEdits {
   const { [name]: _, ...others } = edits;
-  return text === lines[name].text ? others : { ...others, [name]: text };
+  return text === EDITABLE_LINES[name].text ? others : { ...others, [name]: text };
 }

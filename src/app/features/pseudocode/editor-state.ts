@@ -1,41 +1,45 @@
 import { useState } from 'react';
-import type { LineName } from '../../../core/edits/lines.js';
-import type { Procedure } from '../../../teaching/explain/pseudocode.js';
-import { useIsSeen, useSlice, useWatched } from '../../ui/app-context.js';
+import type { EditableLineName } from '../../../core/edits/lines.js';
+import type { PseudocodeProcedure } from '../../../teaching/explain/pseudocode.js';
+import { useIsRecorded, useAppState, useIsLive } from '../../ui/app-context.js';
 
 /** The lines being edited. A key is the id of a procedure and the text of one of its lines. */
-export interface Bench {
+export interface PseudocodeEditorState {
   /** The editable lines for each key. */
-  readonly names: ReadonlyMap<string, readonly LineName[]>;
-  readonly isEdited: (name: LineName) => boolean;
+  readonly editableLines: ReadonlyMap<string, readonly EditableLineName[]>;
+  readonly isEdited: (name: EditableLineName) => boolean;
   /** The key whose fields are all shown. */
-  readonly open: string | null;
+  readonly openKey: string | null;
   /** The key under which the search panel appears; null if nothing is being edited. */
-  readonly current: string | null;
-  readonly turnTo: (place: string, isOpen: boolean) => void;
+  readonly searchPanelKey: string | null;
+  readonly select: (key: string, isOpen: boolean) => void;
 }
 
-export function useBench(procedures: readonly Procedure[]): Bench {
-  const edits = useSlice((state) => state.moment.world.edits);
+export function usePseudocodeEditorState(
+  procedures: readonly PseudocodeProcedure[],
+): PseudocodeEditorState {
+  const edits = useAppState((state) => state.moment.world.edits);
   // The code of real nodes cannot be edited.
-  const isReal = [useWatched(), useIsSeen()].includes(true);
-  const [last, setLast] = useState({ place: '', isOpen: false });
-  const names = new Map(
-    (isReal ? [] : procedures).flatMap(({ id, lines }) =>
-      lines.map(({ text, editable = [] }): [string, readonly LineName[]] => [
+  const isExternal = [useIsLive(), useIsRecorded()].includes(true);
+  const [selected, setSelected] = useState({ key: '', isOpen: false });
+  const editableLines = new Map(
+    (isExternal ? [] : procedures).flatMap(({ id, lines }) =>
+      lines.map(({ text, editable = [] }): [string, readonly EditableLineName[]] => [
         `${id} ${text}`,
         editable,
       ]),
     ),
   );
-  const isEdited = (name: LineName) => Object.hasOwn(edits, name);
-  const open = last.isOpen && names.has(last.place) ? last.place : null;
-  const edited = [last.place, ...names.keys()].find((place) => names.get(place)?.some(isEdited));
+  const isEdited = (name: EditableLineName) => Object.hasOwn(edits, name);
+  const openKey = selected.isOpen && editableLines.has(selected.key) ? selected.key : null;
+  const firstEditedKey = [selected.key, ...editableLines.keys()].find((key) =>
+    editableLines.get(key)?.some(isEdited),
+  );
   return {
-    names,
+    editableLines,
     isEdited,
-    open,
-    current: open ?? edited ?? null,
-    turnTo: (place, isOpen) => setLast({ place, isOpen }),
+    openKey,
+    searchPanelKey: openKey ?? firstEditedKey ?? null,
+    select: (key, isOpen) => setSelected({ key, isOpen }),
   };
 }

@@ -1,1 +1,1 @@
-export { CodePanel } from './code-panel.js';
+export { PseudocodePanel } from './code-panel.js';

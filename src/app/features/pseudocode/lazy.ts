@@ -1,5 +1,5 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadPseudocode = () => import('./index.js');
 
-export const CodePanel = fetched(async () => (await loadPseudocode()).CodePanel);
+export const PseudocodePanel = lazyComponent(async () => (await loadPseudocode()).PseudocodePanel);

@@ -1,34 +1,40 @@
 import { Pencil } from 'lucide-react';
 import { Suspense } from 'react';
-import type { Mark, Procedure } from '../../../teaching/explain/pseudocode.js';
-import type { CodeWords } from '../../../i18n/en/code.js';
-import type { Bench } from './editor-state.js';
-import { EditedLine } from './edited-line.js';
-import { SurvivalPanel } from './search-panel.js';
+import type { LineMark, PseudocodeProcedure } from '../../../teaching/explain/pseudocode.js';
+import type { PseudocodeWords } from '../../../i18n/en/code.js';
+import type { PseudocodeEditorState } from './editor-state.js';
+import { PseudocodeLineEditor } from './edited-line.js';
+import { CounterexampleSearchPanel } from './search-panel.js';
 
 /** A procedure with a mark for each line; null for lines that did not run. */
-export interface Marked {
-  readonly procedure: Procedure;
-  readonly marks: readonly (Mark | null)[];
+export interface MarkedProcedure {
+  readonly procedure: PseudocodeProcedure;
+  readonly marks: readonly (LineMark | null)[];
   readonly ran: boolean;
 }
 
 interface Props {
-  readonly marked: Marked;
-  readonly words: CodeWords['procedures'][Procedure['id']];
+  readonly marked: MarkedProcedure;
+  readonly words: PseudocodeWords['procedures'][PseudocodeProcedure['id']];
   /** Announced with each marked line, and with lines that the node did not follow. */
   readonly ran: string;
   readonly otherwise: string;
-  readonly edit: CodeWords['edit'];
-  readonly bench: Bench;
+  readonly edit: PseudocodeWords['edit'];
+  readonly editor: PseudocodeEditorState;
 }
 
 /** A procedure: its name, the reason for it, and its lines. */
-export function Listing({ marked: { procedure, marks, ran }, words, edit, bench, ...said }: Props) {
-  const title = `code-${procedure.id}`;
+export function ProcedureListing({
+  marked: { procedure, marks, ran },
+  words,
+  edit,
+  editor,
+  ...markLabels
+}: Props) {
+  const titleId = `code-${procedure.id}`;
   return (
-    <section className={ran ? 'ran' : undefined} aria-labelledby={title}>
-      <h3 id={title}>{words.name}</h3>
+    <section className={ran ? 'ran' : undefined} aria-labelledby={titleId}>
+      <h3 id={titleId}>{words.name}</h3>
       <p className="note">{words.why}</p>
       <ol className="listing" translate="no">
         <li>
@@ -36,8 +42,8 @@ export function Listing({ marked: { procedure, marks, ran }, words, edit, bench,
         </li>
         {procedure.lines.map(({ text, depth }, i) => (
           <li key={`${procedure.id} ${text} ${marks.length - i}`} className={`depth-${depth}`}>
-            <MarkedLine text={text} mark={marks[i] ?? null} {...said} />
-            <Editing bench={bench} place={`${procedure.id} ${text}`} label={edit(text)} />
+            <MarkedLine text={text} mark={marks[i] ?? null} {...markLabels} />
+            <LineEditing editor={editor} lineKey={`${procedure.id} ${text}`} label={edit(text)} />
           </li>
         ))}
       </ol>
@@ -46,18 +52,18 @@ export function Listing({ marked: { procedure, marks, ran }, words, edit, bench,
 }
 
 /** A line's edit button, its fields, and the search for a counterexample. */
-function Editing({
-  bench,
-  place,
+function LineEditing({
+  editor,
+  lineKey,
   label,
 }: {
-  readonly bench: Bench;
-  readonly place: string;
+  readonly editor: PseudocodeEditorState;
+  readonly lineKey: string;
   readonly label: string;
 }) {
-  const names = bench.names.get(place) ?? [];
+  const names = editor.editableLines.get(lineKey) ?? [];
   if (names.length === 0) return null;
-  const isOpen = bench.open === place;
+  const isOpen = editor.openKey === lineKey;
   return (
     <>
       <button
@@ -65,23 +71,25 @@ function Editing({
         className="pencil"
         aria-label={label}
         aria-expanded={isOpen}
-        onClick={() => bench.turnTo(place, !isOpen)}
+        onClick={() => editor.select(lineKey, !isOpen)}
       >
         <Pencil size={14} />
       </button>
       <Suspense fallback={null}>
         {names
-          .filter((name) => isOpen || bench.isEdited(name))
+          .filter((name) => isOpen || editor.isEdited(name))
           .map((name) => (
-            <EditedLine
+            <PseudocodeLineEditor
               key={name}
               name={name}
               isOpen={isOpen}
-              onOpen={() => bench.turnTo(place, true)}
+              onOpen={() => editor.select(lineKey, true)}
             />
           ))}
-        {bench.current === place && (
-          <SurvivalPanel onAsk={() => bench.turnTo(place, !names.some(bench.isEdited))} />
+        {editor.searchPanelKey === lineKey && (
+          <CounterexampleSearchPanel
+            onSearch={() => editor.select(lineKey, !names.some(editor.isEdited))}
+          />
         )}
       </Suspense>
     </>
@@ -95,7 +103,7 @@ function MarkedLine({
   otherwise,
 }: {
   readonly text: string;
-  readonly mark: Mark | null;
+  readonly mark: LineMark | null;
 } & Pick<Props, 'ran' | 'otherwise'>) {
   if (mark === null) return <code lang="en">{text}</code>;
   return (

@@ -1,29 +1,36 @@
-import { costsOf, type Costs } from '../../../teaching/model-check/cost.js';
+import { measureEditCost, type EditCostComparison } from '../../../teaching/model-check/cost.js';
 import {
-  survivalOf,
-  type Question,
-  type Survival,
+  searchForCounterexample,
+  type ModelCheckQuery,
+  type ModelCheckResult,
 } from '../../../teaching/model-check/find-counterexample.js';
 
 /** The parts of the result that have changed. Worker messages are copied, so a counterexample is only sent once. */
-export type News = Partial<Survival & { readonly costs: Costs }>;
+export type SearchProgressUpdate = Partial<
+  ModelCheckResult & { readonly costs: EditCostComparison }
+>;
 
 /**
  * Searches, and measures the cost of the edits as soon as there is a first result, so that a stopped search has costs
  * too. Yields an update if something changed, otherwise undefined.
  */
-export function* surveyOf(question: Question): Generator<News | undefined, News> {
-  const search = survivalOf(question);
-  let told: Survival | null = null;
-  let costs: Costs | null = null;
+export function* runSearchJob(
+  question: ModelCheckQuery,
+): Generator<SearchProgressUpdate | undefined, SearchProgressUpdate> {
+  const search = searchForCounterexample(question);
+  let lastReported: ModelCheckResult | null = null;
+  let costs: EditCostComparison | null = null;
   for (;;) {
     const { done, value } = search.next();
     const { broken, searched } = value;
-    if (broken !== told?.broken) yield value;
-    else yield searched === told.searched ? undefined : { searched };
-    told = value;
-    if (costs === null && (done === true || broken !== null || searched.steps >= SHORT)) {
-      costs = yield* costsOf(question);
+    if (broken !== lastReported?.broken) yield value;
+    else yield searched === lastReported.searched ? undefined : { searched };
+    lastReported = value;
+    if (
+      costs === null &&
+      (done === true || broken !== null || searched.steps >= STEPS_BEFORE_COSTS)
+    ) {
+      costs = yield* measureEditCost(question);
       yield { costs };
     }
     if (done === true) return {};
@@ -31,4 +38,4 @@ export function* surveyOf(question: Question): Generator<News | undefined, News>
 }
 
 /** Searching all runs with this many steps is faster than measuring the costs. */
-const SHORT = 2;
+const STEPS_BEFORE_COSTS = 2;

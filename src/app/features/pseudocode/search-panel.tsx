@@ -1,42 +1,52 @@
 import { CircleDashed, X } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState, type MouseEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { usual } from '../../../core/history/run-schema.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
 import { Run } from '../../../core/history/run.js';
-import { resultSentences, stepSentences, survivalWords } from '../../../i18n/catalogs/survival.js';
-import type { Played } from '../../../teaching/model-check/confirm-in-simulation.js';
-import { MOST_STEPS, USUAL_NODES } from '../../../teaching/model-check/find-counterexample.js';
-import { firstMembersOf } from '../../../core/simulation/first-members.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { CopyField } from '../../ui/copy-field.js';
-import { linkTo } from '../share/restore.js';
-import { CostBars } from './cost-bars.js';
-import { surveyorOf, type Survey } from './search-controller.js';
-import { useStep, useSurvey } from './use-survey.js';
+import {
+  formatSearchStepResults,
+  formatSearchStep,
+  counterexampleSearchWords,
+} from '../../../i18n/catalogs/survival.js';
+import type { Counterexample } from '../../../teaching/model-check/confirm-in-simulation.js';
+import {
+  MAX_EXHAUSTIVE_STEPS,
+  DEFAULT_CLUSTER_SIZES,
+} from '../../../teaching/model-check/find-counterexample.js';
+import { initialMembersOf } from '../../../core/simulation/first-members.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import { createRunLink } from '../share/restore.js';
+import { EditCostBars } from './cost-bars.js';
+import { searchControllerFor, type CounterexampleSearchState } from './search-controller.js';
+import { useCurrentCounterexampleStep, useCounterexampleSearch } from './use-survey.js';
 import { loadLesson } from '../lesson/lazy.js';
 import './survival.css';
 
 /** Searches for a run in which the edited lines violate safety, and shows the result. */
-export function SurvivalPanel({ onAsk }: { readonly onAsk: () => void }) {
-  const words = useWordsOf(survivalWords);
+export function CounterexampleSearchPanel({ onSearch }: { readonly onSearch: () => void }) {
+  const words = useCatalogWords(counterexampleSearchWords);
   const { raftarium } = useApp();
-  const surveyor = surveyorOf(raftarium);
-  const survey = useSurvey();
-  const isSearching = survey?.state === 'searching';
+  const controller = searchControllerFor(raftarium);
+  const search = useCounterexampleSearch();
+  const isSearching = search?.state === 'searching';
   const section = useRef<HTMLElement>(null);
-  useEffect(() => makeRoom(section.current, false), []);
+  useEffect(() => scrollEditToTop(section.current, false), []);
 
-  function ask({ currentTarget }: MouseEvent): void {
+  function startSearch({ currentTarget }: MouseEvent): void {
     // With an invalid field, the search would use a different line from the one that the user sees.
-    const unread = currentTarget.closest('.code')?.querySelector('textarea[aria-invalid="true"]');
-    if (unread instanceof HTMLElement) return unread.focus();
+    const invalidField = currentTarget
+      .closest('.code')
+      ?.querySelector('textarea[aria-invalid="true"]');
+    if (invalidField instanceof HTMLElement) return invalidField.focus();
     const { edits, capabilities } = raftarium.playhead().moment.world;
-    surveyor.ask({ edits, capabilities, nodes: USUAL_NODES });
-    flushSync(onAsk);
-    makeRoom(section.current, true);
+    controller.start({ edits, capabilities, nodes: DEFAULT_CLUSTER_SIZES });
+    flushSync(onSearch);
+    scrollEditToTop(section.current, true);
   }
 
-  const takeQuestions = async () => (await loadLesson()).takeNamed(raftarium, 'edit-figure-2');
+  const openQuestions = async () =>
+    (await loadLesson()).openLessonByName(raftarium, 'edit-figure-2');
 
   return (
     <section className="survival" aria-label={words.title} translate="yes" ref={section}>
@@ -44,24 +54,24 @@ export function SurvivalPanel({ onAsk }: { readonly onAsk: () => void }) {
         <h4>{words.title}</h4>
         <button
           type="button"
-          className={survey === null ? 'primary' : undefined}
-          onClick={isSearching ? () => surveyor.stop() : ask}
+          className={search === null ? 'primary' : undefined}
+          onClick={isSearching ? () => controller.stop() : startSearch}
         >
-          {isSearching ? words.stop : survey === null ? words.find : words.again}
+          {isSearching ? words.stop : search === null ? words.find : words.again}
         </button>
       </header>
       <div role="status">
-        {survey === null ? <p className="note">{words.what}</p> : <Answer survey={survey} />}
+        {search === null ? <p className="note">{words.what}</p> : <SearchResult search={search} />}
       </div>
-      {survey?.broken != null && <Steps broken={survey.broken} />}
-      {isSearching && <Progress survey={survey} />}
-      {survey?.costs != null && <CostBars costs={survey.costs} />}
+      {search?.broken != null && <CounterexampleSteps counterexample={search.broken} />}
+      {isSearching && <SearchProgress search={search} />}
+      {search?.costs != null && <EditCostBars costs={search.costs} />}
       <details>
         <summary>{words.whatIsStep}</summary>
         <p className="note">{words.step}</p>
       </details>
       <QuestionLink />
-      <button type="button" onClick={() => void takeQuestions()}>
+      <button type="button" onClick={() => void openQuestions()}>
         {words.questions}
       </button>
     </section>
@@ -72,23 +82,28 @@ export function SurvivalPanel({ onAsk }: { readonly onAsk: () => void }) {
  * Scrolls the panel, never the page, so that the edited line is at its top. In a low panel, the result goes there
  * instead.
  */
-function makeRoom(section: HTMLElement | null, isAsked: boolean): void {
+function scrollEditToTop(section: HTMLElement | null, hasResult: boolean): void {
   const panel = section?.closest('.panel');
   if (section === null || panel == null) return;
-  const first = isAsked && panel.clientHeight < LOW ? section : (section.closest('li') ?? section);
+  const first =
+    hasResult && panel.clientHeight < LOW_PANEL_PX ? section : (section.closest('li') ?? section);
   panel.scrollTop += first.getBoundingClientRect().top - panel.getBoundingClientRect().top;
 }
 
 /** The height of an edited line with a counterexample of two steps. */
-const LOW = 320;
+const LOW_PANEL_PX = 320;
 
-function Answer({ survey: { broken, searched, state } }: { readonly survey: Survey }) {
-  const words = useWordsOf(survivalWords);
+function SearchResult({
+  search: { broken, searched, state },
+}: {
+  readonly search: CounterexampleSearchState;
+}) {
+  const words = useCatalogWords(counterexampleSearchWords);
   if (broken !== null) {
     return (
       <p className="survival-answer">
         <X className="no" aria-hidden="true" />
-        {words.broken(broken.harm, broken.steps.length)}
+        {words.broken(broken.violation, broken.steps.length)}
       </p>
     );
   }
@@ -99,53 +114,59 @@ function Answer({ survey: { broken, searched, state } }: { readonly survey: Surv
       <CircleDashed aria-hidden="true" />
       {state === 'stopped'
         ? words.stopped
-        : words.held(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'))}
+        : words.noneFound(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'))}
     </p>
   );
 }
 
-const LENGTHS = Array.from({ length: MOST_STEPS }, (_, i) => i + 1);
+const RUN_LENGTHS = Array.from({ length: MAX_EXHAUSTIVE_STEPS }, (_, i) => i + 1);
 
-function Progress({ survey: { broken, searched } }: { readonly survey: Survey }) {
-  const words = useWordsOf(survivalWords);
+function SearchProgress({
+  search: { broken, searched },
+}: {
+  readonly search: CounterexampleSearchState;
+}) {
+  const words = useCatalogWords(counterexampleSearchWords);
   const { steps, nodes, randomRuns } = searched;
   if (broken !== null) return <p className="note">{words.shorter}</p>;
   return (
     <>
       <ol className="lengths" aria-hidden="true">
-        {LENGTHS.map((length) => (
+        {RUN_LENGTHS.map((length) => (
           <li key={length} className={length <= steps ? 'done' : undefined}>
             {length}
           </li>
         ))}
       </ol>
       {steps > 0 && (
-        <p className="note">{words.so(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'))}</p>
+        <p className="note">
+          {words.progress(steps, nodes[0] ?? 0, randomRuns.toLocaleString('en'))}
+        </p>
       )}
     </>
   );
 }
 
 /** Steps in which an edited line changes the outcome are marked. */
-function Steps({ broken }: { readonly broken: Played }) {
-  const words = useWordsOf(survivalWords);
+function CounterexampleSteps({ counterexample }: { readonly counterexample: Counterexample }) {
+  const words = useCatalogWords(counterexampleSearchWords);
   const { raftarium } = useApp();
-  const current = useStep();
+  const current = useCurrentCounterexampleStep();
   return (
     <ol className="steps">
-      {broken.steps.map((step, i) => {
-        const [title, ...details] = stepSentences(step, words);
+      {counterexample.steps.map((step, i) => {
+        const [title, ...details] = formatSearchStep(step, words);
         const isWrong = step.lines.length > 0;
         return (
           <li key={step.from} className={isWrong ? 'wrong' : undefined}>
             <button
               type="button"
               aria-current={step === current ? 'step' : undefined}
-              onClick={() => surveyorOf(raftarium).goTo(i)}
+              onClick={() => searchControllerFor(raftarium).showStep(i)}
             >
               <b>{title}</b>
               {['', ...details].join(words.space)}
-              <small>{resultSentences(step, words).join(words.space)}</small>
+              <small>{formatSearchStepResults(step, words).join(words.space)}</small>
             </button>
           </li>
         );
@@ -156,13 +177,13 @@ function Steps({ broken }: { readonly broken: Played }) {
 
 /** A link for students: it opens with the edited lines and no search result. */
 function QuestionLink() {
-  const words = useWordsOf(survivalWords);
+  const words = useCatalogWords(counterexampleSearchWords);
   const { raftarium } = useApp();
-  const edits = useSlice((state) => state.moment.world.edits);
+  const edits = useAppState((state) => state.moment.world.edits);
   const [isOpen, setOpen] = useState(false);
   const [link, setLink] = useState('');
   const [copied, setCopied] = useState('');
-  const make = useCallback(() => {
+  const updateLink = useCallback(() => {
     const { world } = raftarium.playhead().moment;
     const { servers, capabilities } = world;
     const run = new Run({
@@ -170,23 +191,28 @@ function QuestionLink() {
       nodes: servers.length,
       capabilities,
       edits,
-      ...firstMembersOf(world),
-    }).data();
-    return linkTo({ run, view: usual.view }).then((made) => {
-      setLink(made ?? '');
-      return made;
+      ...initialMembersOf(world),
+    }).toData();
+    return createRunLink({ run, view: RUN_FILE_DEFAULTS.view }).then((newLink) => {
+      setLink(newLink ?? '');
+      return newLink;
     });
   }, [edits, raftarium]);
   useEffect(() => {
-    if (isOpen) void make();
-  }, [isOpen, make]);
+    if (isOpen) void updateLink();
+  }, [isOpen, updateLink]);
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{words.ask}</summary>
       <p className="note">{words.askNote}</p>
-      <CopyField label={words.link} value={link} fresh={make} onCopied={setCopied}>
+      <CopyableTextField
+        label={words.link}
+        value={link}
+        getLatest={updateLink}
+        onCopied={setCopied}
+      >
         {words.copy}
-      </CopyField>
+      </CopyableTextField>
       <p role="status">{copied !== '' && copied === link && words.copied}</p>
     </details>
   );

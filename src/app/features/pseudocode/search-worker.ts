@@ -1,9 +1,9 @@
-import type { Question } from '../../../teaching/model-check/find-counterexample.js';
-import { surveyOf } from './search-job.js';
+import type { ModelCheckQuery } from '../../../teaching/model-check/find-counterexample.js';
+import { runSearchJob } from './search-job.js';
 
 /** The worker that searches for a run that breaks an edited Raft. */
-addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  const work = surveyOf(data);
+addEventListener('message', ({ data }: MessageEvent<ModelCheckQuery>) => {
+  const work = runSearchJob(data);
   for (;;) {
     const { done, value } = work.next();
     if (value !== undefined) postMessage([value, done === true]);

@@ -1,14 +1,14 @@
-const KEY = 'raftarium.challenges';
+const STORAGE_KEY = 'raftarium.challenges';
 
 /** The fewest steps in which the user has solved each challenge, saved in this browser. */
-export function bestSteps(): Readonly<Record<string, number>> {
+export function loadBestChallengeScores(): Readonly<Record<string, number>> {
   try {
-    const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
+    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}');
     if (typeof stored !== 'object' || stored === null) return {};
-    const known = Object.entries(stored).filter(
+    const valid = Object.entries(stored).filter(
       ([, steps]) => Number.isInteger(steps) && steps >= 0,
     );
-    return Object.fromEntries(known);
+    return Object.fromEntries(valid);
   } catch {
     // The browser forbids storage.
     return {};
@@ -16,11 +16,11 @@ export function bestSteps(): Readonly<Record<string, number>> {
 }
 
 /** Saves the number of steps for a challenge if it is a new best result. */
-export function rememberSteps(name: string, steps: number): void {
-  const best = bestSteps();
+export function saveChallengeScore(name: string, steps: number): void {
+  const best = loadBestChallengeScores();
   if (steps >= (best[name] ?? Infinity)) return;
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...best, [name]: steps }));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify({ ...best, [name]: steps }));
   } catch {
     // The result is still shown now.
   }

@@ -1,37 +1,37 @@
-import { letterAt } from '../../store/view-actions.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
-import { openRelated } from './open-related.js';
-import { Happening } from '../../diagrams/headline/happening.js';
-import { Said } from '../../diagrams/headline/headline-text.js';
-import { Why } from '../../diagrams/headline/why.js';
+import { currentBookmark } from '../../store/view-actions.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { openRelatedScenario } from './open-related.js';
+import { CurrentEventHeadline } from '../../diagrams/headline/happening.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { WhyButton } from '../../diagrams/headline/why.js';
 import { useScenarioWords } from './words.js';
 
 /** The text for a bookmark at which a scenario pauses. */
-export function Caption() {
+export function BookmarkCaption() {
   const { captions } = useScenarioWords();
-  const name = useSlice((state) => state.subject?.name ?? null);
-  const letter = useSlice(letterAt);
-  const said = name === null || letter === null ? undefined : captions[name]?.[letter];
-  if (said === undefined) return <Happening />;
+  const name = useAppState((state) => state.subject?.name ?? null);
+  const bookmark = useAppState(currentBookmark);
+  const caption = name === null || bookmark === null ? undefined : captions[name]?.[bookmark];
+  if (caption === undefined) return <CurrentEventHeadline />;
   return (
-    <Said title={`(${letter}) ${said.title}`} why={said.why} isAloud>
-      {name === 'figure-8' && letter === 'd' ? <Instead /> : <Why />}
-    </Said>
+    <HeadlineText title={`(${bookmark}) ${caption.title}`} why={caption.why} isAnnounced>
+      {name === 'figure-8' && bookmark === 'd' ? <AlternativeEndingButton /> : <WhyButton />}
+    </HeadlineText>
   );
 }
 
 /** In the paper, (e) replaces (d). Here, it is a separate run. */
-function Instead() {
+function AlternativeEndingButton() {
   const { raftarium } = useApp();
   const { instead } = useScenarioWords();
-  function goThere(): void {
-    openRelated(raftarium, 'figure-8-saved', false);
+  function openAlternative(): void {
+    openRelatedScenario(raftarium, 'figure-8-saved', false);
     const { c = 0 } = raftarium.store.getState().subject?.marks ?? {};
-    raftarium.moveTowards(c);
+    raftarium.advanceTowards(c);
     raftarium.play();
   }
   return (
-    <button type="button" className="ask" onClick={goThere}>
+    <button type="button" className="ask" onClick={openAlternative}>
       {instead}
     </button>
   );

@@ -1,36 +1,36 @@
 import { Suspense, useMemo } from 'react';
-import type { Story } from '../../../i18n/stories.js';
-import { otherHalfOf } from '../../../teaching/scenarios/differences.js';
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { expectedOf } from '../../../teaching/scenarios/library.js';
-import { isChallenge } from '../../../teaching/scenarios/names.js';
-import { useApp, useChoosing, useSlice } from '../../ui/app-context.js';
+import type { ScenarioDescription } from '../../../i18n/stories.js';
+import { pairedScenarioOf } from '../../../teaching/scenarios/differences.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import { expectationsOfSubject } from '../../../teaching/scenarios/library.js';
+import { isBuiltInChallenge } from '../../../teaching/scenarios/names.js';
+import { useApp, useActiveToolTab, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
-import { ToBet } from '../members/lazy.js';
-import { openRelated } from './open-related.js';
-import { KnownChallenge, OwnChallenge } from './challenge-card.js';
-import { Expectations } from './expectations.js';
+import { StartQuorumQuizButton } from '../members/lazy.js';
+import { openRelatedScenario } from './open-related.js';
+import { BuiltInChallengeCard, CustomChallengeCard } from './challenge-card.js';
+import { ExpectationChecklist } from './expectations.js';
 import { openScenario } from './open.js';
-import { useScenarioWords, useSubjectTitle, useWording } from './words.js';
+import { useScenarioWords, useRunTitle, useLocalizedText } from './words.js';
 
 /** The description of the run: what to watch for, or the goal. */
-export function SubjectCard() {
+export function RunDescriptionCard() {
   const words = useScenarioWords();
-  const subject = useSlice((state) => state.subject);
-  const title = useSubjectTitle(subject);
-  const predicting = useChoosing() === 'predict';
+  const subject = useAppState((state) => state.subject);
+  const title = useRunTitle(subject);
+  const predicting = useActiveToolTab() === 'predict';
   if (subject === null) return null;
   const { name } = subject;
   return (
     <section className="subject" aria-label={title}>
       <h2>{title}</h2>
-      {isChallenge(name) ? (
-        <KnownChallenge name={name} />
+      {isBuiltInChallenge(name) ? (
+        <BuiltInChallengeCard name={name} />
       ) : subject.challenge !== undefined ? (
-        <OwnChallenge subject={subject} challenge={subject.challenge} />
+        <CustomChallengeCard subject={subject} challenge={subject.challenge} />
       ) : predicting ? (
         // While the user predicts, the scenario's text would reveal the answers.
-        <p className="note">{words.card.untold}</p>
+        <p className="note">{words.card.notesHidden}</p>
       ) : (
         <ScenarioCard subject={subject} />
       )}
@@ -38,59 +38,62 @@ export function SubjectCard() {
   );
 }
 
-function ScenarioCard({ subject }: { readonly subject: Subject }) {
+function ScenarioCard({ subject }: { readonly subject: RunSubject }) {
   const { raftarium } = useApp();
-  const { stories } = useScenarioWords();
+  const { descriptions } = useScenarioWords();
   const { name, watch } = subject;
-  const story: Story | null = name === null || isChallenge(name) ? null : stories[name];
-  const expected = useMemo(() => expectedOf(subject), [subject]);
-  const said = useWording(watch) ?? story?.watch;
+  const story: ScenarioDescription | null =
+    name === null || isBuiltInChallenge(name) ? null : descriptions[name];
+  const expected = useMemo(() => expectationsOfSubject(subject), [subject]);
+  const whatToWatch = useLocalizedText(watch) ?? story?.watch;
   return (
     <>
       {name === 'two-majorities' && (
         <div className="subject-actions">
           <Suspense>
-            <ToBet rewind={() => openScenario(raftarium, name, false)} />
+            <StartQuorumQuizButton rewind={() => openScenario(raftarium, name, false)} />
           </Suspense>
         </div>
       )}
-      {said !== undefined && <p>{said}</p>}
+      {whatToWatch !== undefined && <p>{whatToWatch}</p>}
       {story?.products !== undefined && <p className="note">{story.products}</p>}
-      <OtherHalf name={name} />
-      <ScriptEnded name={name} />
-      {expected.length > 0 && <Expectations all={expected} />}
+      <CounterpartButton name={name} />
+      <ScriptInterruptedNote name={name} />
+      {expected.length > 0 && <ExpectationChecklist expectations={expected} />}
     </>
   );
 }
 
 /** Switches between the runs without and with a capability. */
-function OtherHalf({ name }: Pick<Subject, 'name'>) {
+function CounterpartButton({ name }: Pick<RunSubject, 'name'>) {
   const { raftarium } = useApp();
-  const { card, stories } = useScenarioWords();
-  const other = otherHalfOf(name);
+  const { card, descriptions } = useScenarioWords();
+  const other = pairedScenarioOf(name);
   if (other === null) return null;
   return (
     <div className="subject-actions">
       <button
         type="button"
-        onClick={() => openRelated(raftarium, other, !raftarium.store.getState().presenting)}
+        onClick={() =>
+          openRelatedScenario(raftarium, other, !raftarium.store.getState().presenting)
+        }
       >
-        {card.compare(stories[other].title)}
+        {card.compare(descriptions[other].title)}
       </button>
     </div>
   );
 }
 
 /** Shown if the user acted before the script ended, since the description may no longer apply. */
-function ScriptEnded({ name }: Pick<Subject, 'name'>) {
+function ScriptInterruptedNote({ name }: Pick<RunSubject, 'name'>) {
   const { raftarium } = useApp();
   const { card } = useScenarioWords();
-  const acted = useSlice(({ branch }) => branch.actions[0]?.timed.at ?? Infinity);
+  const firstActionTime = useAppState(({ branch }) => branch.actions[0]?.timed.at ?? Infinity);
   const { agenda = [] } = raftarium.run().origin;
-  if (!agenda.some(({ at }) => at > acted)) return null;
+  if (!agenda.some(({ at }) => at > firstActionTime)) return null;
   return (
     <>
-      <p className="note">{card.ended(formatMs(acted))}</p>
+      <p className="note">{card.ended(formatMs(firstActionTime))}</p>
       {name !== null && (
         <div className="subject-actions">
           <button

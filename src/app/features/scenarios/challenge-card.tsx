@@ -1,25 +1,32 @@
 import { Check } from 'lucide-react';
 import { Suspense, useEffect, useMemo, type ComponentType, type ReactNode } from 'react';
-import { usual } from '../../../core/history/run-schema.js';
-import { wordingIn } from '../../../i18n/wording.js';
-import type { Challenge, Subject } from '../../../teaching/scenarios/document.js';
-import type { Expectation, Standings } from '../../../teaching/scenarios/expectation.js';
-import { firstText } from '../../../teaching/scenarios/steps.js';
-import { scenarioCalled } from '../../../teaching/scenarios/library.js';
-import { challenges, type ChallengeName } from '../../../teaching/scenarios/names.js';
-import { useAloud } from '../../ui/aloud.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
-import { openDocument } from '../../store/run-document.js';
-import { HandInRun } from '../lesson/lazy.js';
-import { MemberActs } from '../members/lazy.js';
-import { bestSteps, rememberSteps } from './best.js';
-import { Expectations, useStandings } from './expectations.js';
-import { JointReplay, ReplayButton, useRepeated } from './joint-replay.js';
+import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
+import { localizeText } from '../../../i18n/wording.js';
+import type { CustomChallenge, RunSubject } from '../../../teaching/scenarios/document.js';
+import type { Expectation, ExpectationStatuses } from '../../../teaching/scenarios/expectation.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/steps.js';
+import { loadScenario } from '../../../teaching/scenarios/library.js';
+import {
+  FEWEST_STEPS_BY_CHALLENGE,
+  type ChallengeName,
+} from '../../../teaching/scenarios/names.js';
+import { useAnnouncedRef } from '../../ui/aloud.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { openRunDocument } from '../../store/run-document.js';
+import { SubmitChallengeForm } from '../lesson/lazy.js';
+import { MembershipActionButtons } from '../members/lazy.js';
+import { loadBestChallengeScores, saveChallengeScore } from './best.js';
+import { ExpectationChecklist, useExpectationStatuses } from './expectations.js';
+import {
+  JointConsensusReplayResult,
+  JointConsensusReplayButton,
+  useReplayedBranchId,
+} from './joint-replay.js';
 import { openScenario } from './open.js';
 import { useScenarioWords } from './words.js';
 
 /** A challenge in the current language. */
-interface Task {
+interface ChallengeDetails {
   /** A stable name for results. */
   readonly name: string;
   readonly goal: string;
@@ -31,15 +38,21 @@ interface Task {
   /** Buttons for the actions that it needs. */
   readonly tools?: ReactNode;
   /** Offered once it is solved, with the number of that event. */
-  readonly Sequel?: ComponentType<{ readonly solvedAt: number }>;
+  readonly FollowUp?: ComponentType<{ readonly solvedAt: number }>;
 }
 
-export function KnownChallenge({ name }: { readonly name: ChallengeName }) {
+export function BuiltInChallengeCard({ name }: { readonly name: ChallengeName }) {
   const { raftarium } = useApp();
-  const { tasks } = useScenarioWords();
-  const goals = useMemo(() => scenarioCalled(name).subject?.expect ?? [], [name]);
+  const { challengeDescriptions } = useScenarioWords();
+  const goals = useMemo(() => loadScenario(name).subject?.expect ?? [], [name]);
   const begin = () => openScenario(raftarium, name, false);
-  const task = { ...tasks[name], name, fewest: challenges[name], goals, begin };
+  const task = {
+    ...challengeDescriptions[name],
+    name,
+    fewest: FEWEST_STEPS_BY_CHALLENGE[name],
+    goals,
+    begin,
+  };
   return name === 'change-the-members' ? (
     <MembersPuzzle task={task} />
   ) : (
@@ -47,34 +60,43 @@ export function KnownChallenge({ name }: { readonly name: ChallengeName }) {
   );
 }
 
-function MembersPuzzle({ task }: { readonly task: Task }) {
-  const repeated = useRepeated();
-  if (repeated !== null) return <JointReplay repeated={repeated} />;
+function MembersPuzzle({ task }: { readonly task: ChallengeDetails }) {
+  const originalBranch = useReplayedBranchId();
+  if (originalBranch !== null)
+    return <JointConsensusReplayResult originalBranch={originalBranch} />;
   return (
-    <ChallengeCard task={{ ...task, Sequel: ReplayButton, tools: <MemberActs on={null} /> }} />
+    <ChallengeCard
+      task={{
+        ...task,
+        FollowUp: JointConsensusReplayButton,
+        tools: <MembershipActionButtons selectedNode={null} />,
+      }}
+    />
   );
 }
 
 /** A challenge from a user's file or link. */
-export function OwnChallenge({
+export function CustomChallengeCard({
   subject,
   challenge: { goal, hint, fewest, from },
 }: {
-  readonly subject: Subject;
-  readonly challenge: Challenge;
+  readonly subject: RunSubject;
+  readonly challenge: CustomChallenge;
 }) {
   const { raftarium } = useApp();
-  const language = useSlice((state) => state.preferences.language);
+  const language = useAppState((state) => state.preferences.language);
   const begin = () => {
     const { origin } = raftarium.run();
-    const run = { origin, branches: [{ ...usual.branch, actions: [] }] };
-    raftarium.complain(openDocument(raftarium, { run, view: usual.view, from, subject }));
-    raftarium.turnTo('subject');
+    const run = { origin, branches: [{ ...RUN_FILE_DEFAULTS.branch, actions: [] }] };
+    raftarium.showProblems(
+      openRunDocument(raftarium, { run, view: RUN_FILE_DEFAULTS.view, from, subject }),
+    );
+    raftarium.selectTab('subject');
   };
   const task = {
-    name: firstText(subject.title ?? ''),
-    goal: wordingIn(goal, language),
-    hint: hint && wordingIn(hint, language),
+    name: textInFirstLanguage(subject.title ?? ''),
+    goal: localizeText(goal, language),
+    hint: hint && localizeText(hint, language),
     fewest,
     goals: subject.expect ?? [],
     begin,
@@ -83,46 +105,51 @@ export function OwnChallenge({
     <>
       <ChallengeCard task={task} />
       {/* Its author may have several goals, and their text need not name them all. */}
-      {task.goals.length > 1 && <Expectations all={task.goals} />}
+      {task.goals.length > 1 && <ExpectationChecklist expectations={task.goals} />}
     </>
   );
 }
 
 /** The goal of a challenge, a hint, and the number of steps so far. */
-function ChallengeCard({ task }: { readonly task: Task }) {
+function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   const { raftarium } = useApp();
   const { card } = useScenarioWords();
-  const { name, goal, hint, fewest, goals, begin, Sequel } = task;
-  const doneAt = lastEvent(useStandings(goals));
-  const standing = useAloud<HTMLParagraphElement>(doneAt !== null);
-  const steps = useSlice(({ branch, moment }) => {
-    const until = doneAt ?? moment.world.events;
+  const { name, goal, hint, fewest, goals, begin, FollowUp } = task;
+  const solvedAt = solvedAtEvent(useExpectationStatuses(goals));
+  const statusRef = useAnnouncedRef<HTMLParagraphElement>(solvedAt !== null);
+  const steps = useAppState(({ branch, moment }) => {
+    const until = solvedAt ?? moment.world.events;
     return branch.actions.filter(({ after }) => after < until).length;
   });
   useEffect(() => {
-    if (doneAt !== null) rememberSteps(name, steps);
-  }, [name, doneAt, steps]);
-  const best = Math.min(bestSteps()[name] ?? Infinity, doneAt === null ? Infinity : steps);
-  const compared =
+    if (solvedAt !== null) saveChallengeScore(name, steps);
+  }, [name, solvedAt, steps]);
+  const best = Math.min(
+    loadBestChallengeScores()[name] ?? Infinity,
+    solvedAt === null ? Infinity : steps,
+  );
+  const comparison =
     fewest === null ? '' : ` ${steps <= fewest ? card.fewest : card.known(card.steps(fewest))}`;
   return (
     <>
       <p>{goal}</p>
-      {doneAt === null && task.tools !== undefined && (
+      {solvedAt === null && task.tools !== undefined && (
         <div className="subject-actions">
           <Suspense>{task.tools}</Suspense>
         </div>
       )}
-      <p className={doneAt === null ? 'note' : 'done'} ref={standing}>
-        {doneAt !== null && <Check size={17} strokeWidth={3} aria-hidden="true" />}
-        {doneAt === null
+      <p className={solvedAt === null ? 'note' : 'done'} ref={statusRef}>
+        {solvedAt !== null && <Check size={17} strokeWidth={3} aria-hidden="true" />}
+        {solvedAt === null
           ? card.soFar(card.steps(steps))
-          : `${card.done(card.steps(steps))}${compared}`}
-        {best < Infinity && (doneAt === null || best < steps) && ` ${card.best(card.steps(best))}`}
+          : `${card.done(card.steps(steps))}${comparison}`}
+        {best < Infinity &&
+          (solvedAt === null || best < steps) &&
+          ` ${card.best(card.steps(best))}`}
       </p>
-      {doneAt !== null && Sequel !== undefined && <Sequel solvedAt={doneAt} />}
-      {doneAt !== null && <HandInRun about={name} steps={steps} />}
-      {doneAt === null && hint !== null && (
+      {solvedAt !== null && FollowUp !== undefined && <FollowUp solvedAt={solvedAt} />}
+      {solvedAt !== null && <SubmitChallengeForm about={name} steps={steps} />}
+      {solvedAt === null && hint !== null && (
         <details key={name}>
           <summary>{card.hint}</summary>
           <p>{hint}</p>
@@ -132,7 +159,7 @@ function ChallengeCard({ task }: { readonly task: Task }) {
         <button type="button" onClick={begin}>
           {card.again}
         </button>
-        <button type="button" onClick={() => raftarium.openAbove('challenges')}>
+        <button type="button" onClick={() => raftarium.setDialog('challenges')}>
           {card.others}
         </button>
       </div>
@@ -141,7 +168,7 @@ function ChallengeCard({ task }: { readonly task: Task }) {
 }
 
 /** The event at which the last goal was reached, or null. */
-function lastEvent(standings: Standings): number | null {
-  if (!standings.every(({ is }) => is === 'met')) return null;
-  return Math.max(...standings.map(({ event }) => event ?? 0));
+function solvedAtEvent(statuses: ExpectationStatuses): number | null {
+  if (!statuses.every(({ is }) => is === 'met')) return null;
+  return Math.max(...statuses.map(({ event }) => event ?? 0));
 }

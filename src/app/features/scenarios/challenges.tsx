@@ -1,31 +1,34 @@
 import { Check } from 'lucide-react';
-import { scenarioCalled } from '../../../teaching/scenarios/library.js';
-import { challenges, type ChallengeName } from '../../../teaching/scenarios/names.js';
-import { useApp, useMessages } from '../../ui/app-context.js';
-import { Dialog } from '../../ui/dialog.js';
-import { bestSteps } from './best.js';
+import { loadScenario } from '../../../teaching/scenarios/library.js';
+import {
+  FEWEST_STEPS_BY_CHALLENGE,
+  type ChallengeName,
+} from '../../../teaching/scenarios/names.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { ModalDialog } from '../../ui/dialog.js';
+import { loadBestChallengeScores } from './best.js';
 import { openScenario } from './open.js';
 import { useScenarioWords } from './words.js';
 
 /** The list of challenges with the user's best results. */
-export function Challenges({ onClose }: { readonly onClose: () => void }) {
+export function ChallengesDialog({ onClose }: { readonly onClose: () => void }) {
   const { raftarium } = useApp();
-  const { help } = useMessages();
+  const { help } = useWords();
   const words = useScenarioWords();
-  const best = bestSteps();
+  const best = loadBestChallengeScores();
   return (
-    <Dialog
+    <ModalDialog
       title={words.challenges.title}
-      close={help.close}
+      closeLabel={help.close}
       className="challenges"
       onClose={onClose}
     >
       <p>{words.challenges.intro}</p>
       <ul>
-        {(Object.keys(challenges) as ChallengeName[]).map((name) => {
-          const { title, goal } = words.tasks[name];
-          const known = words.card.steps(challenges[name]);
-          const done = best[name];
+        {(Object.keys(FEWEST_STEPS_BY_CHALLENGE) as ChallengeName[]).map((name) => {
+          const { title, goal } = words.challengeDescriptions[name];
+          const fewestText = words.card.steps(FEWEST_STEPS_BY_CHALLENGE[name]);
+          const bestScore = best[name];
           return (
             <li key={name}>
               <button
@@ -37,24 +40,26 @@ export function Challenges({ onClose }: { readonly onClose: () => void }) {
                 }}
               >
                 <b>{title}</b>
-                {hasMistake(name) && <em>{words.challenges.mistake}</em>}
+                {hasBug(name) && <em>{words.challenges.withBug}</em>}
                 <span>{goal}</span>
                 <small>
-                  {done !== undefined && <Check size={14} strokeWidth={3} aria-hidden="true" />}
-                  {done === undefined
-                    ? words.challenges.open(known)
-                    : words.challenges.best(words.card.steps(done), known)}
+                  {bestScore !== undefined && (
+                    <Check size={14} strokeWidth={3} aria-hidden="true" />
+                  )}
+                  {bestScore === undefined
+                    ? words.challenges.open(fewestText)
+                    : words.challenges.best(words.card.steps(bestScore), fewestText)}
                 </small>
               </button>
             </li>
           );
         })}
       </ul>
-    </Dialog>
+    </ModalDialog>
   );
 }
 
-function hasMistake(name: ChallengeName): boolean {
-  const { agenda = [] } = scenarioCalled(name).run.origin;
+function hasBug(name: ChallengeName): boolean {
+  const { agenda = [] } = loadScenario(name).run.origin;
   return agenda.some(({ command }) => command.do === 'mistake');
 }

@@ -1,29 +1,29 @@
 import { Fragment, Suspense } from 'react';
-import { repeatedBy } from '../../../core/history/rerun.js';
-import { shortfallsIn } from '../../../teaching/scenarios/missing-quorums.js';
-import { useApp, useSlice } from '../../ui/app-context.js';
+import { findOriginalOfRerun } from '../../../core/history/rerun.js';
+import { findMissingQuorums } from '../../../teaching/scenarios/missing-quorums.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
 import { loadBugLab } from '../bug-lab/lazy.js';
 import { useScenarioWords } from './words.js';
-import { Tallies } from '../members/lazy.js';
+import { VoterSetTallies } from '../members/lazy.js';
 
 /** The id of the branch that the current one replays with joint consensus; null if it replays none. */
-export function useRepeated(): number | null {
+export function useReplayedBranchId(): number | null {
   const { raftarium } = useApp();
-  return repeatedBy(
+  return findOriginalOfRerun(
     raftarium.run(),
-    useSlice(({ branch }) => branch.id),
+    useAppState(({ branch }) => branch.id),
   );
 }
 
 /** Replays the actions that solved the membership challenge, this time with joint consensus. */
-export function ReplayButton({ solvedAt }: { readonly solvedAt: number }) {
+export function JointConsensusReplayButton({ solvedAt }: { readonly solvedAt: number }) {
   const { raftarium } = useApp();
   const { joint } = useScenarioWords();
   async function replay(): Promise<void> {
-    raftarium.seek(solvedAt);
-    const { mend } = await loadBugLab();
-    await mend(raftarium, raftarium.playhead().moment, joint.title);
-    raftarium.turnTo('subject');
+    raftarium.seekEvent(solvedAt);
+    const { openRerunWithoutBug } = await loadBugLab();
+    await openRerunWithoutBug(raftarium, raftarium.playhead().moment, joint.title);
+    raftarium.selectTab('subject');
   }
   return (
     <div className="subject-actions">
@@ -40,26 +40,30 @@ const focus = (element: HTMLElement | null) => element?.focus();
  * Names the missing majority that stops the replayed actions. It takes the focus, because it replaces the replay
  * button.
  */
-export function JointReplay({ repeated }: { readonly repeated: number }) {
+export function JointConsensusReplayResult({
+  originalBranch,
+}: {
+  readonly originalBranch: number;
+}) {
   const { raftarium } = useApp();
   const { joint } = useScenarioWords();
-  const shortfalls = shortfallsIn(useSlice(({ moment }) => moment.world));
+  const missingQuorums = findMissingQuorums(useAppState(({ moment }) => moment.world));
   return (
     <div className="joint-replay" tabIndex={-1} ref={focus}>
       <h3>{joint.title}</h3>
-      {shortfalls.map((one) => (
-        <Fragment key={`${one.node} ${one.set}`}>
+      {missingQuorums.map((missing) => (
+        <Fragment key={`${missing.node} ${missing.set}`}>
           <p>
-            <b>{joint.missing[one.set]}</b> {joint[one.of](one)}
+            <b>{joint.missing[missing.set]}</b> {joint[missing.of](missing)}
           </p>
           <Suspense>
-            <Tallies voters={[one.voters]} ids={one.supporters} />
+            <VoterSetTallies voters={[missing.voters]} ids={missing.supporters} />
           </Suspense>
         </Fragment>
       ))}
-      {shortfalls.length === 0 && <p>{joint.none}</p>}
+      {missingQuorums.length === 0 && <p>{joint.none}</p>}
       <div className="subject-actions">
-        <button type="button" onClick={() => raftarium.goToBranch(repeated)}>
+        <button type="button" onClick={() => raftarium.goToBranch(originalBranch)}>
           {joint.back}
         </button>
       </div>

@@ -1,60 +1,63 @@
 import { Flag, Lightbulb, Presentation } from 'lucide-react';
-import { topics, type Topic } from '../../../teaching/scenarios/names.js';
-import { recordingNames } from '../../../teaching/scenarios/recordings.js';
-import { useApp, useChoosing, useMessages, useSlice } from '../../ui/app-context.js';
-import { togglePredicting } from '../predict/predicting.js';
+import { SCENARIOS_BY_TOPIC, type ScenarioTopic } from '../../../teaching/scenarios/names.js';
+import { RECORDING_NAMES } from '../../../teaching/scenarios/recordings.js';
+import { useApp, useActiveToolTab, useWords, useAppState } from '../../ui/app-context.js';
+import { togglePredictionMode } from '../predict/predicting.js';
 import { usePredictWords } from '../predict/words.js';
 import { openScenario } from './open.js';
-import { openRecording } from './recordings.js';
+import { openBundledRecording } from './recordings.js';
 import { useScenarioWords } from './words.js';
 
 /** The scenarios by topic with a short description, and a link to the challenges. */
 export function ScenarioList() {
   const { raftarium } = useApp();
   const words = useScenarioWords();
-  const { sheets } = useMessages();
-  const predict = usePredictWords();
-  const chosen = useSlice((state) => state.subject?.name);
-  const hasActed = useSlice(({ subject, branch }) => subject === null && branch.actions.length > 0);
-  const predicting = useChoosing() === 'predict';
+  const { sheets } = useWords();
+  const predictWords = usePredictWords();
+  const openName = useAppState((state) => state.subject?.name);
+  const hasActed = useAppState(
+    ({ subject, branch }) => subject === null && branch.actions.length > 0,
+  );
+  const predicting = useActiveToolTab() === 'predict';
   return (
     <div className="scenario-list">
       <div className="ways">
-        <button type="button" onClick={() => raftarium.openAbove('challenges')}>
+        <button type="button" onClick={() => raftarium.setDialog('challenges')}>
           <Flag size={16} aria-hidden="true" /> {words.challenges.title}
         </button>
         <button
           type="button"
-          title={predict.about}
+          title={predictWords.about}
           aria-pressed={predicting}
           onClick={() => {
-            raftarium.unfold(null);
-            togglePredicting(raftarium);
+            raftarium.toggleSheet(null);
+            togglePredictionMode(raftarium);
           }}
         >
-          <Lightbulb size={16} aria-hidden="true" /> {predict.start}
+          <Lightbulb size={16} aria-hidden="true" /> {predictWords.start}
         </button>
-        <button type="button" onClick={() => raftarium.unfold('class')}>
+        <button type="button" onClick={() => raftarium.toggleSheet('class')}>
           <Presentation size={16} aria-hidden="true" /> {sheets.class}
         </button>
       </div>
       {hasActed && <p className="note">{words.kept}</p>}
-      {(Object.keys(topics) as Topic[]).map((topic) => (
+      {(Object.keys(SCENARIOS_BY_TOPIC) as ScenarioTopic[]).map((topic) => (
         <section key={topic} aria-label={words.topics[topic]}>
           <h3>{words.topics[topic]}</h3>
           <ul>
-            {topics[topic].map((name) => (
+            {SCENARIOS_BY_TOPIC[topic].map((name) => (
               <li key={name}>
                 <button
                   type="button"
-                  aria-current={name === chosen}
+                  aria-current={name === openName}
                   onClick={() => {
-                    raftarium.unfold(null);
+                    raftarium.toggleSheet(null);
                     // A run that only paused for a prediction counts as playing.
                     openScenario(raftarium, name, predicting || raftarium.store.getState().playing);
                   }}
                 >
-                  <b>{words.stories[name].title}</b> <span>{words.stories[name].about}</span>
+                  <b>{words.descriptions[name].title}</b>{' '}
+                  <span>{words.descriptions[name].about}</span>
                 </button>
               </li>
             ))}
@@ -64,15 +67,15 @@ export function ScenarioList() {
       <section aria-label={words.recorded.title}>
         <h3>{words.recorded.title}</h3>
         <ul>
-          {recordingNames.map((name) => {
-            const { title, about } = words.recorded.stories[name];
+          {RECORDING_NAMES.map((name) => {
+            const { title, about } = words.recorded.descriptions[name];
             return (
               <li key={name}>
                 <button
                   type="button"
                   onClick={() => {
-                    raftarium.unfold(null);
-                    void openRecording(raftarium, name, true);
+                    raftarium.toggleSheet(null);
+                    void openBundledRecording(raftarium, name, true);
                   }}
                 >
                   <b>{title}</b> <span>{about}</span>

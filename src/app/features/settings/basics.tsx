@@ -1,26 +1,30 @@
 import { RotateCcw } from 'lucide-react';
-import { useApp, useMessages, useSlice } from '../../ui/app-context.js';
-import { WayBack } from '../../ui/previous-run-button.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { PreviousRunButton } from '../../ui/previous-run-button.js';
 import { NetworkFields, TimeoutFields } from './fields.js';
-import { newRun } from './runs.js';
-import { NodesPicker } from './settings.js';
+import { startRunWithNewSeed } from './runs.js';
+import { NodeCountPicker } from './settings.js';
 
 /** The settings of every run: number of nodes, seed, timeouts and network. */
-export function Basics() {
-  const words = useMessages();
+export function BasicRunSettings() {
+  const words = useWords();
   const { raftarium } = useApp();
-  const { electionTimeout, latency, loss } = useSlice((state) => state.moment.world.settings);
-  const seed = useSlice((state) => state.moment.world.seed);
-  const hasBefore = useSlice((state) => state.before !== null);
+  const { electionTimeout, latency, loss } = useAppState((state) => state.moment.world.settings);
+  const seed = useAppState((state) => state.moment.world.seed);
+  const hasPreviousRun = useAppState((state) => state.previousRun !== null);
   const { noLoss, range, someLoss, network, timeout } = words.settings;
   return (
     <div className="basics">
       <div className="row">
-        <NodesPicker />
-        <button type="button" title={words.top.newRunNote} onClick={() => newRun(raftarium)}>
+        <NodeCountPicker />
+        <button
+          type="button"
+          title={words.top.newRunNote}
+          onClick={() => startRunWithNewSeed(raftarium)}
+        >
           <RotateCcw size="1.2em" aria-hidden="true" /> {words.top.newRun}
         </button>
-        {hasBefore && <WayBack />}
+        {hasPreviousRun && <PreviousRunButton />}
         <span className="note">{words.top.seed(seed)}</span>
       </div>
       <details>

@@ -1,17 +1,17 @@
 import { useEffect, useId, useRef } from 'react';
 import type { SettingsWords } from '../../../i18n/en/settings.js';
 import { settingsWords } from '../../../i18n/catalogs/settings.js';
-import { useWordsOf } from '../../ui/app-context.js';
+import { useCatalogWords } from '../../ui/app-context.js';
 import './number-field.css';
 
 export function useSettingsWords(): SettingsWords {
-  return useWordsOf(settingsWords);
+  return useCatalogWords(settingsWords);
 }
 
-type Limit = readonly [number, number];
+type NumberRange = readonly [number, number];
 
 /** Two fields for a range in ms. */
-export function RangeFields({
+export function MinMaxFields({
   from,
   to,
   value: [min, max],
@@ -20,9 +20,9 @@ export function RangeFields({
 }: {
   readonly from: string;
   readonly to: string;
-  readonly value: Limit;
-  readonly limit: Limit;
-  readonly onChange: (range: Limit) => void;
+  readonly value: NumberRange;
+  readonly limit: NumberRange;
+  readonly onChange: (range: NumberRange) => void;
 }) {
   const { ms } = useSettingsWords();
   // Each end moves the other one if necessary, so the range stays valid.
@@ -50,7 +50,7 @@ interface NumberFieldProps {
   readonly label: string;
   readonly unit: string;
   readonly value: number;
-  readonly limit: Limit;
+  readonly limit: NumberRange;
   readonly onChange: (value: number) => void;
 }
 
@@ -66,9 +66,9 @@ export function NumberField({ label, unit, value, limit: [min, max], onChange }:
     const field = input.current;
     if (field === null) return;
     const typed = Number.isNaN(field.valueAsNumber) ? value : Math.round(field.valueAsNumber);
-    const fits = Math.min(max, Math.max(min, typed));
-    field.value = `${fits}`;
-    if (fits !== value) onChange(fits);
+    const clamped = Math.min(max, Math.max(min, typed));
+    field.value = `${clamped}`;
+    if (clamped !== value) onChange(clamped);
   }
   return (
     <p className="number-field">

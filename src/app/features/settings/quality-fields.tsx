@@ -1,10 +1,10 @@
-import { limits, type Settings } from '../../../core/simulation/settings.js';
-import { NumberField, RangeFields, useSettingsWords } from './number-field.js';
+import { SETTING_LIMITS, type SimulationSettings } from '../../../core/simulation/settings.js';
+import { NumberField, MinMaxFields, useSettingsWords } from './number-field.js';
 
-type Quality = Pick<Settings, 'latency' | 'loss'>;
+type Quality = Pick<SimulationSettings, 'latency' | 'loss'>;
 
 /** The latency and loss of the whole network, or of one link. */
-export function QualityFields({
+export function LatencyAndLossFields({
   quality: { latency, loss },
   onChange,
 }: {
@@ -12,21 +12,21 @@ export function QualityFields({
   readonly onChange: (changed: Partial<Quality>) => void;
 }) {
   const words = useSettingsWords();
-  const [least, most] = limits.loss;
+  const [minLoss, maxLoss] = SETTING_LIMITS.loss;
   return (
     <>
-      <RangeFields
+      <MinMaxFields
         from={words.latencyMin}
         to={words.latencyMax}
         value={latency}
-        limit={limits.latency}
+        limit={SETTING_LIMITS.latency}
         onChange={(changed) => onChange({ latency: changed })}
       />
       <NumberField
         label={words.loss}
         unit={words.percent}
         value={Math.round(loss * 100)}
-        limit={[least * 100, most * 100]}
+        limit={[minLoss * 100, maxLoss * 100]}
         onChange={(percent) => onChange({ loss: percent / 100 })}
       />
     </>

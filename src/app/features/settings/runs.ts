@@ -1,8 +1,8 @@
-import { firstMembersOf } from '../../../core/simulation/first-members.js';
+import { initialMembersOf } from '../../../core/simulation/first-members.js';
 import type { Raftarium } from '../../store/store.js';
 
 /** The cluster and its settings stay the same, unless they came from a scenario. */
-export function newRun(raftarium: Raftarium): void {
+export function startRunWithNewSeed(raftarium: Raftarium): void {
   const { moment, subject } = raftarium.store.getState();
   const { servers, preset, settings, capabilities } = moment.world;
   const cluster = {
@@ -10,6 +10,7 @@ export function newRun(raftarium: Raftarium): void {
     preset,
     ...(capabilities.length > 0 && { capabilities }),
   };
-  const same = subject === null ? { ...cluster, ...firstMembersOf(moment.world), settings } : {};
-  raftarium.begin({ ...same, seed: Math.floor(Math.random() * 1_000_000) });
+  const keptSetup =
+    subject === null ? { ...cluster, ...initialMembersOf(moment.world), settings } : {};
+  raftarium.startNewRun({ ...keptSetup, seed: Math.floor(Math.random() * 1_000_000) });
 }

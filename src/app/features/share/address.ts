@@ -1,21 +1,21 @@
 import type { ScenarioName } from '../../../teaching/scenarios/names.js';
 import type { RecordingName } from '../../../teaching/scenarios/recordings.js';
-import { isFramed } from '../../ui/is-embedded.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
 
-export const HASH = '#run=';
-const SCENARIO = '#scenario=';
-const LESSON = '#lesson=';
+export const RUN_HASH_PREFIX = '#run=';
+const SCENARIO_HASH_PREFIX = '#scenario=';
+const LESSON_HASH_PREFIX = '#lesson=';
 /** The query parameter for the URL of a lesson's file. */
-export const FILE = 'lesson';
+export const LESSON_URL_PARAM = 'lesson';
 /** Followed by the URLs of recorded runs, separated by commas. */
-export const TRACE = '#trace=';
+export const TRACE_HASH_PREFIX = '#trace=';
 /** Starts the hash of a lecture's link: `#class=lesson/leader,scenario/figure-8&at=2`. */
-export const CLASS = '#class=';
+export const PLAYLIST_HASH_PREFIX = '#class=';
 /** A key of `sessionStorage`. */
-export const KEY = 'raftarium.run';
+export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
 
 /** The page's URL without a scenario, a lesson, a query or a hash. */
-export function pageAddress(): string {
+export function pageBaseUrl(): string {
   const { origin, pathname, protocol } = new URL(document.baseURI);
   return `${protocol === 'file:' ? 'file://' : origin}${pathname}`;
 }
@@ -26,41 +26,47 @@ function isSite(): boolean {
 }
 
 /** A scenario's folder on a site, or a hash for a single file. */
-export function scenarioAddress(name: ScenarioName | RecordingName): string {
-  return isSite() ? `${pageAddress()}scenario/${name}/` : `${pageAddress()}${SCENARIO}${name}`;
+export function scenarioUrl(name: ScenarioName | RecordingName): string {
+  return isSite()
+    ? `${pageBaseUrl()}scenario/${name}/`
+    : `${pageBaseUrl()}${SCENARIO_HASH_PREFIX}${name}`;
 }
 
 /** The name as the user wrote it, which may be unknown; null if there is none. */
-export function scenarioAsked(address: Address = window.location): string | null {
-  return nameIn(address, 'scenario/', SCENARIO);
+export function scenarioNameInUrl(url: UrlParts = window.location): string | null {
+  return nameInUrl(url, 'scenario/', SCENARIO_HASH_PREFIX);
 }
 
-export function lessonAsked(address: Address = window.location): string | null {
-  return nameIn(address, 'lesson/', LESSON);
+export function lessonNameInUrl(url: UrlParts = window.location): string | null {
+  return nameInUrl(url, 'lesson/', LESSON_HASH_PREFIX);
 }
 
 /** The URL after `?lesson=`, of a lesson or challenge on another server; null if there is none. */
-export function fileAsked({ search }: Pick<URL, 'search'> = window.location): string | null {
-  return new URLSearchParams(search).get(FILE);
+export function remoteLessonUrl({ search }: Pick<URL, 'search'> = window.location): string | null {
+  return new URLSearchParams(search).get(LESSON_URL_PARAM);
 }
 
-type Address = Pick<URL, 'hash' | 'href'>;
+type UrlParts = Pick<URL, 'hash' | 'href'>;
 
 /** A name from a folder of the site, or from the hash. */
-function nameIn({ hash, href }: Address, place: string, word: string): string | null {
-  if (hash.startsWith(word)) return hash.slice(word.length);
-  const folder = `${pageAddress()}${place}`;
+function nameInUrl(
+  { hash, href }: UrlParts,
+  folderName: string,
+  hashPrefix: string,
+): string | null {
+  if (hash.startsWith(hashPrefix)) return hash.slice(hashPrefix.length);
+  const folder = `${pageBaseUrl()}${folderName}`;
   if (!isSite() || !href.startsWith(folder)) return null;
   return /^[^/?#]+/.exec(href.slice(folder.length))?.[0] ?? null;
 }
 
 /** True if the URL names a run or real nodes, or if the tab's storage has a run. */
-export function hasRun(): boolean {
+export function hasRunToOpen(): boolean {
   try {
-    const asked =
+    const isInUrl =
       /^#(run|attach|trace|class)=/.test(window.location.hash) ||
-      [scenarioAsked(), lessonAsked(), fileAsked()].some((name) => name !== null);
-    return asked || (!isFramed() && sessionStorage.getItem(KEY) !== null);
+      [scenarioNameInUrl(), lessonNameInUrl(), remoteLessonUrl()].some((name) => name !== null);
+    return isInUrl || (!isEmbedded() && sessionStorage.getItem(LAST_RUN_STORAGE_KEY) !== null);
   } catch {
     // The browser forbids storage.
     return false;

@@ -1,15 +1,15 @@
-import type { Subject } from '../../../teaching/scenarios/document.js';
-import { opening } from '../../store/default-run.js';
-import { tabOf, type Place, type State } from '../../store/state.js';
+import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import { DEFAULT_RUN_ORIGIN } from '../../store/default-run.js';
+import { visiblePanelTab, type RunPosition, type AppState } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
 
-import { isApart } from '../../ui/has-side-panel.js';
-import { lessonAsked, scenarioAsked } from './address.js';
-import { openAddress } from './open-address.js';
+import { hasSidePanel } from '../../ui/has-side-panel.js';
+import { lessonNameInUrl, scenarioNameInUrl } from './address.js';
+import { openRunFromUrl } from './open-address.js';
 import { loadLesson } from '../lesson/lazy.js';
 
 /** The state stored with an entry in the browser's history. */
-interface Visit {
+interface HistoryEntry {
   /** Increases with each entry, so the direction is known. */
   readonly at: number;
   /** The number of the run, in the order in which they were opened. */
@@ -18,97 +18,99 @@ interface Visit {
   readonly isOver: boolean;
 }
 
-export const isVisit = (state: unknown): state is Visit =>
+export const isOwnHistoryEntry = (state: unknown): state is HistoryEntry =>
   typeof state === 'object' && state !== null && 'isOver' in state;
 
 /** Makes the browser's Back close what is open, then return to the run before this one. Forward leads to it again. */
-export function keepVisits(raftarium: Raftarium): void {
+export function syncWithBrowserHistory(raftarium: Raftarium): void {
   const { store } = raftarium;
   const { history } = window;
-  const places = new Map<number, Place>();
+  const positionByRun = new Map<number, RunPosition>();
   let run = raftarium.run();
   let isReturning = false;
-  let here: Visit = isVisit(history.state) ? history.state : { at: 0, run: 0, isOver: false };
-  history.replaceState(here, '');
+  let current: HistoryEntry = isOwnHistoryEntry(history.state)
+    ? history.state
+    : { at: 0, run: 0, isOver: false };
+  history.replaceState(current, '');
 
-  function add(changed: Partial<Visit>): void {
-    here = { ...here, ...changed, at: here.at + 1 };
+  function pushEntry(changed: Partial<HistoryEntry>): void {
+    current = { ...current, ...changed, at: current.at + 1 };
     // If the user typed a new URL, the browser has already added an entry.
-    if (isVisit(history.state)) history.pushState(here, '');
-    else history.replaceState(here, '');
+    if (isOwnHistoryEntry(history.state)) history.pushState(current, '');
+    else history.replaceState(current, '');
   }
 
   store.subscribe((state, before) => {
     if (raftarium.run() !== run) {
       run = raftarium.run();
-      const left = raftarium.exited();
-      if (isReturning || left === null || isSameLesson(state.subject, left.subject)) return;
-      places.set(here.run, left);
-      add({ run: here.run + 1, isOver: false });
-    } else if (!here.isOver && isOther(state, before) && topOf(state) !== null) {
-      add({ isOver: true });
+      const exited = raftarium.lastExitPosition();
+      if (isReturning || exited === null || isSameLesson(state.subject, exited.subject)) return;
+      positionByRun.set(current.run, exited);
+      pushEntry({ run: current.run + 1, isOver: false });
+    } else if (!current.isOver && layersDiffer(state, before) && topmostLayer(state) !== null) {
+      pushEntry({ isOver: true });
     }
   });
 
-  async function returnTo(number: number): Promise<void> {
-    const place = places.get(number);
+  async function returnTo(runNumber: number): Promise<void> {
+    const position = positionByRun.get(runNumber);
     isReturning = true;
-    if (place !== undefined) {
-      raftarium.returnTo(place);
-    } else if (scenarioAsked() !== null || lessonAsked() !== null) {
-      await openAddress(raftarium);
-    } else if (store.getState().before !== null) raftarium.comeBack();
-    else raftarium.begin(opening);
+    if (position !== undefined) {
+      raftarium.restorePosition(position);
+    } else if (scenarioNameInUrl() !== null || lessonNameInUrl() !== null) {
+      await openRunFromUrl(raftarium);
+    } else if (store.getState().previousRun !== null) raftarium.returnToPreviousRun();
+    else raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
     isReturning = false;
     const { subject } = store.getState();
-    if (subject?.lesson !== undefined) (await loadLesson()).resume(raftarium, subject);
-    else if (tabOf(store.getState()) === 'subject') raftarium.turnTo('log');
+    if (subject?.lesson !== undefined) (await loadLesson()).resumeLesson(raftarium, subject);
+    else if (visiblePanelTab(store.getState()) === 'subject') raftarium.selectTab('log');
   }
 
   window.addEventListener('popstate', ({ state }) => {
-    if (!isVisit(state)) return;
-    const before = here;
-    here = state;
-    if (here.run !== before.run) {
-      places.set(before.run, raftarium.place());
-      void returnTo(here.run);
+    if (!isOwnHistoryEntry(state)) return;
+    const before = current;
+    current = state;
+    if (current.run !== before.run) {
+      positionByRun.set(before.run, raftarium.simulatedPosition());
+      void returnTo(current.run);
       return;
     }
-    if (here.at > before.at) return;
-    const top = topOf(store.getState());
+    if (current.at > before.at) return;
+    const layer = topmostLayer(store.getState());
     // It was closed already, so this press is meant for the entry before.
-    if (top === null) history.back();
+    if (layer === null) history.back();
     else {
-      close(raftarium, top);
-      if (topOf(store.getState()) !== null) add({ isOver: true });
+      closeLayer(raftarium, layer);
+      if (topmostLayer(store.getState()) !== null) pushEntry({ isOver: true });
     }
   });
 }
 
 /** True if two runs are parts of the same lesson. */
-const isSameLesson = (a: Subject | null, b: Subject | null) =>
+const isSameLesson = (a: RunSubject | null, b: RunSubject | null) =>
   a?.lesson !== undefined && a.lesson.parts === b?.lesson?.parts;
 
-type Top = 'above' | 'sheet' | 'tab' | 'view';
+type Layer = 'dialog' | 'sheet' | 'tab' | 'view';
 
-const isOther = (state: State, before: State) =>
-  (['above', 'sheet', 'tab', 'view'] as const).some((one) => state[one] !== before[one]);
+const layersDiffer = (state: AppState, before: AppState) =>
+  (['dialog', 'sheet', 'tab', 'view'] as const).some((one) => state[one] !== before[one]);
 
 /** The topmost layer that covers the run or the log. A lesson and a side panel cover nothing. */
-function topOf(state: State): Top | null {
-  const { above, sheet, view, subject } = state;
-  if (above !== null) return 'above';
+function topmostLayer(state: AppState): Layer | null {
+  const { dialog, sheet, view, subject } = state;
+  if (dialog !== null) return 'dialog';
   if (sheet !== null) return 'sheet';
-  const tab = tabOf(state);
+  const tab = visiblePanelTab(state);
   const isLesson = tab === 'subject' && subject?.lesson !== undefined;
-  if (tab !== 'log' && !isLesson && !isApart()) return 'tab';
+  if (tab !== 'log' && !isLesson && !hasSidePanel()) return 'tab';
   return view === 'cluster' ? null : 'view';
 }
 
-function close(raftarium: Raftarium, top: Top): void {
+function closeLayer(raftarium: Raftarium, layer: Layer): void {
   const { subject } = raftarium.store.getState();
-  if (top === 'above') raftarium.openAbove(null);
-  else if (top === 'sheet') raftarium.unfold(null);
-  else if (top === 'view') raftarium.show('cluster');
-  else raftarium.turnTo(subject?.lesson === undefined ? 'log' : 'subject');
+  if (layer === 'dialog') raftarium.setDialog(null);
+  else if (layer === 'sheet') raftarium.toggleSheet(null);
+  else if (layer === 'view') raftarium.showView('cluster');
+  else raftarium.selectTab(subject?.lesson === undefined ? 'log' : 'subject');
 }

@@ -1,3 +1,3 @@
-export { openLast } from './open-address.js';
-export { Remark } from './remark.js';
-export { keepRun } from './restore.js';
+export { openInitialRun } from './open-address.js';
+export { SenderNoteHeadline } from './remark.js';
+export { syncRunWithBrowser } from './restore.js';

@@ -1,12 +1,12 @@
 import type { BranchData, Run } from '../../../core/history/run.js';
-import type { RecordedRun, Report } from '../../../external/trace-replay/recorded-run.js';
-import { deflate } from '../../../formats/deflate.js';
-import { breathe } from '../../store/time-slicing.js';
+import type { RecordedRun, TraceReport } from '../../../external/trace-replay/recorded-run.js';
+import { deflateToBase64Url } from '../../../formats/deflate.js';
+import { yieldToBrowser } from '../../store/time-slicing.js';
 import type { Raftarium } from '../../store/store.js';
-import type { TraceFile } from '../../../external/traces/reading.js';
+import type { TraceInputFile } from '../../../external/traces/reading.js';
 
 /** The trace files that a tab had open, and the position in their run. */
-export interface LeftFiles {
+export interface StoredTraceFiles {
   readonly names: readonly string[];
   /** The content of each file; null if it was too large to keep. */
   readonly packed: readonly string[] | null;
@@ -19,36 +19,39 @@ export interface LeftFiles {
 }
 
 /** Fits into a tab's storage in any browser. */
-const MOST_KEPT = 2_500_000;
+const MAX_STORED_CHARS = 2_500_000;
 
-const packed = new WeakMap<Report, readonly string[] | null>();
+const packedByReport = new WeakMap<TraceReport, readonly string[] | null>();
 
-export const isRecorded = (run: Run): run is RecordedRun => run.isSeen;
+export const isRecordedRun = (run: Run): run is RecordedRun => run.isRecorded;
 
 /** Compresses the current run's files in advance, so that they can be saved when the page is left. */
-export async function keepFiles(raftarium: Raftarium, files: readonly TraceFile[]): Promise<void> {
+export async function retainTraceFiles(
+  raftarium: Raftarium,
+  files: readonly TraceInputFile[],
+): Promise<void> {
   const run = raftarium.run();
   // The run is still visible while an earlier one is being opened.
-  if (!isRecorded(run) || packed.has(run.report)) return;
-  packed.set(run.report, null);
+  if (!isRecordedRun(run) || packedByReport.has(run.report)) return;
+  packedByReport.set(run.report, null);
   // Drawing the page comes first.
-  await breathe();
-  const most = MOST_KEPT / files.length;
-  const texts = await Promise.all(files.map(({ text }) => deflate(text, most)));
-  if (texts.every((text) => text !== null)) packed.set(run.report, texts);
+  await yieldToBrowser();
+  const maxPerFile = MAX_STORED_CHARS / files.length;
+  const texts = await Promise.all(files.map(({ text }) => deflateToBase64Url(text, maxPerFile)));
+  if (texts.every((text) => text !== null)) packedByReport.set(run.report, texts);
 }
 
 /** The files of the current run; null if it did not come from files. */
-export function leftFiles(raftarium: Raftarium): LeftFiles | null {
-  const { run, branch: here, playhead } = raftarium.place();
-  if (!isRecorded(run)) return null;
+export function traceFilesToStore(raftarium: Raftarium): StoredTraceFiles | null {
+  const { run, branch: branchId, playhead } = raftarium.simulatedPosition();
+  if (!isRecordedRun(run)) return null;
   const { report, recording } = run;
   return {
     names: report.files,
-    packed: packed.get(report) ?? null,
+    packed: packedByReport.get(report) ?? null,
     cluster: report.trace.recordings.indexOf(recording),
-    branches: run.data().branches,
-    branch: run.branches.findIndex(({ id }) => id === here),
+    branches: run.toData().branches,
+    branch: run.branches.findIndex(({ id }) => id === branchId),
     events: playhead.moment.world.events,
   };
 }

@@ -1,5 +1,5 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadShare = () => import('./index.js');
 
-export const Remark = fetched(async () => (await loadShare()).Remark);
+export const SenderNoteHeadline = lazyComponent(async () => (await loadShare()).SenderNoteHeadline);

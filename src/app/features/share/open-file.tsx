@@ -1,18 +1,18 @@
 import { FolderOpen } from 'lucide-react';
 import type { ChangeEvent, ReactNode } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
-import { openFiles } from './open-files.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { openUserFiles } from './open-files.js';
 import './share.css';
 
 /** Opens files of any known kind: saved runs, and runs recorded by another Raft. */
-export function OpenFile({ children }: { readonly children: ReactNode }) {
-  const words = useWordsOf(shareWords);
+export function OpenFileButton({ children }: { readonly children: ReactNode }) {
+  const words = useCatalogWords(shareWords);
   const { raftarium } = useApp();
   function open({ target }: ChangeEvent<HTMLInputElement>): void {
-    void openFiles(raftarium, [...(target.files ?? [])]);
+    void openUserFiles(raftarium, [...(target.files ?? [])]);
     target.value = '';
-    raftarium.unfold(null);
+    raftarium.toggleSheet(null);
   }
   return (
     <label className="file-button" title={words.openNote}>

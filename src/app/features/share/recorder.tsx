@@ -1,11 +1,11 @@
 import { Download } from 'lucide-react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { useWordsOf } from '../../ui/app-context.js';
+import { useCatalogWords } from '../../ui/app-context.js';
 import './share.css';
 
 /** Downloads: a recorder for Raft implementations in Go, and a guide for other languages. */
-export function Recorder() {
-  const words = useWordsOf(shareWords);
+export function TraceRecorderDownloads() {
+  const words = useCatalogWords(shareWords);
   return (
     <>
       <a

@@ -1,39 +1,41 @@
-import { KEY } from './address.js';
-import type { LeftFiles } from './kept-files.js';
-import type { KeptDetour } from './stored-detour.js';
+import { LAST_RUN_STORAGE_KEY } from './address.js';
+import type { StoredTraceFiles } from './kept-files.js';
+import type { StoredDetour } from './stored-detour.js';
 
 /** The run that a tab keeps across a reload. */
 export interface SavedTab {
   readonly playing: boolean;
   /** The text of a run file, or the files of a recorded run. */
-  readonly run: string | LeftFiles;
+  readonly run: string | StoredTraceFiles;
   /** The page's address at that time; empty if another tab handed the run over. */
   readonly url: string;
   /** The file of the run to which the user could return. */
   readonly previousRun: string | null;
-  readonly detour: KeptDetour | null;
+  readonly detour: StoredDetour | null;
 }
 
 /** The form in storage, where a tab of an earlier release may have left it. */
 type StoredTab = readonly [
   playing: boolean,
-  run: string | LeftFiles,
+  run: string | StoredTraceFiles,
   url: string,
   previousRun?: string | null,
-  detour?: KeptDetour | null,
+  detour?: StoredDetour | null,
 ];
 
 /** Throws if the browser has no room for the run, or forbids storage. */
 export function writeSavedTab({ playing, run, url, previousRun, detour }: SavedTab): void {
   const stored: StoredTab = [playing, run, url, previousRun, detour];
-  sessionStorage.setItem(KEY, JSON.stringify(stored));
+  sessionStorage.setItem(LAST_RUN_STORAGE_KEY, JSON.stringify(stored));
 }
 
 /** Removes the saved run from storage, so that one that breaks the page is not opened twice. */
 export function takeSavedTab(): SavedTab | null {
   try {
-    const stored = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as StoredTab | null;
-    sessionStorage.removeItem(KEY);
+    const stored = JSON.parse(
+      sessionStorage.getItem(LAST_RUN_STORAGE_KEY) ?? 'null',
+    ) as StoredTab | null;
+    sessionStorage.removeItem(LAST_RUN_STORAGE_KEY);
     if (stored === null) return null;
     const [playing, run, url, previousRun = null, detour = null] = stored;
     return { playing, run, url, previousRun, detour };

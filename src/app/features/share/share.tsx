@@ -2,40 +2,40 @@ import { Download, Radio, Send } from 'lucide-react';
 import { Suspense, useEffect, useState } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
 import type { ScenarioDocument } from '../../../teaching/scenarios/document.js';
-import { most } from '../../../teaching/scenarios/fields.js';
-import { remarkAt } from '../../store/view-actions.js';
+import { SCENARIO_LIMITS } from '../../../teaching/scenarios/fields.js';
+import { visibleSenderNote } from '../../store/view-actions.js';
 import type { Raftarium } from '../../store/store.js';
-import { outgrown, toFile } from '../../../formats/run-file.js';
-import { documentOf } from '../../store/run-document.js';
+import { findReopenProblems, formatRunFile } from '../../../formats/run-file.js';
+import { toRunDocument } from '../../store/run-document.js';
 import {
   useApp,
-  useIsSeen,
-  useMessages,
-  useSlice,
-  useWatched,
-  useWordsOf,
+  useIsRecorded,
+  useWords,
+  useAppState,
+  useIsLive,
+  useCatalogWords,
 } from '../../ui/app-context.js';
-import { SaveRecording } from '../attached/lazy.js';
-import { liveWords } from '../../../i18n/catalogs/live.js';
-import { newest } from '../../ui/latest-only.js';
-import { isFramed } from '../../ui/is-embedded.js';
-import { UnlessFaulty } from '../lesson/lazy.js';
-import { PictureFields } from '../export/lazy.js';
-import { CopyField } from '../../ui/copy-field.js';
-import { frameCode } from './frame-code.js';
-import { OpenFile } from './open-file.js';
-import { linkTo } from './restore.js';
+import { SaveRecordingButton } from '../attached/lazy.js';
+import { attachedWords } from '../../../i18n/catalogs/live.js';
+import { keepLatestResult } from '../../ui/latest-only.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
+import { WarnIfLessonHasProblems } from '../lesson/lazy.js';
+import { PictureExportForm } from '../export/lazy.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import { formatIframeCode } from './frame-code.js';
+import { OpenFileButton } from './open-file.js';
+import { createRunLink } from './restore.js';
 import { lessonProgressOf } from '../../store/state.js';
 import './share.css';
 
 /** Options for sharing the run. A recorded run can only be shared as its files. */
-export function ShareFields() {
-  const words = useWordsOf(shareWords);
-  if (!useIsSeen()) return <RunFields />;
+export function ShareForm() {
+  const words = useCatalogWords(shareWords);
+  if (!useIsRecorded()) return <ShareRunForm />;
   return (
     <div className="share">
       <p className="note">{words.ofFile}</p>
-      <OpenFile>{words.open}</OpenFile>
+      <OpenFileButton>{words.open}</OpenFileButton>
     </div>
   );
 }
@@ -44,52 +44,54 @@ export function ShareFields() {
  * The run as a link, a frame or a file, and a button to open files. For real nodes, the link contains their
  * addresses.
  */
-function RunFields() {
-  const words = useWordsOf(shareWords);
-  const { title } = useMessages();
-  const live = useWordsOf(liveWords);
-  const watched = useWatched();
+function ShareRunForm() {
+  const words = useCatalogWords(shareWords);
+  const { title } = useWords();
+  const attachWords = useCatalogWords(attachedWords);
+  const isLive = useIsLive();
   const { raftarium } = useApp();
-  const preferences = useSlice((state) => state.preferences);
-  const presenting = useSlice((state) => state.presenting);
+  const preferences = useAppState((state) => state.preferences);
+  const presenting = useAppState((state) => state.presenting);
   // Undefined until the link is ready; null if the run is too long for one.
-  const [made, setMade] = useState<string | null>();
-  const [making] = useState(() => newest<string | null>(setMade));
+  const [runLink, setRunLink] = useState<string | null>();
+  const [trackLatest] = useState(() => keepLatestResult<string | null>(setRunLink));
   const [copied, setCopied] = useState<string | null>(null);
   // While the page is attached to real nodes, its URL names them.
-  const link = watched ? window.location.href : made;
-  const [says, setSays] = useState(() => remarkAt(raftarium.store.getState()) ?? '');
+  const link = isLive ? window.location.href : runLink;
+  const [note, setNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
   // A lesson opens at its reader's own step. If the learner has left the lesson's run, only that run is shared.
-  const isLesson = useSlice(
+  const isLesson = useAppState(
     ({ subject, tool, branch }) =>
       subject?.lesson !== undefined && (lessonProgressOf(tool)?.path ?? branch.id) === branch.id,
   );
-  const notes = isLesson ? words.lesson : words;
-  const codeFor = (address: string) => frameCode(address, title, preferences, presenting);
+  const noteWords = isLesson ? words.lesson : words;
+  const iframeCodeFor = (url: string) => formatIframeCode(url, title, preferences, presenting);
 
   // While the run plays, the link is only updated when it is copied.
   useEffect(() => {
-    const make = () => void making(linkTo(saying(raftarium, says)));
-    make();
+    const updateLink = () => void trackLatest(createRunLink(documentWithNote(raftarium, note)));
+    updateLink();
     return raftarium.store.subscribe(({ playing, moment }, before) => {
-      if (!playing && (before.playing || moment !== before.moment)) make();
+      if (!playing && (before.playing || moment !== before.moment)) updateLink();
     });
-  }, [making, raftarium, says]);
+  }, [trackLatest, raftarium, note]);
 
-  async function freshLink(): Promise<string | null> {
-    return watched ? window.location.href : making(linkTo(saying(raftarium, says)));
+  async function latestLink(): Promise<string | null> {
+    return isLive
+      ? window.location.href
+      : trackLatest(createRunLink(documentWithNote(raftarium, note)));
   }
 
-  async function freshCode(): Promise<string | null> {
-    const now = await freshLink();
-    return now === null ? null : codeFor(now);
+  async function latestIframeCode(): Promise<string | null> {
+    const latest = await latestLink();
+    return latest === null ? null : iframeCodeFor(latest);
   }
 
   function save(): void {
-    const text = toFile(saying(raftarium, says));
-    const problems = outgrown(text);
+    const text = formatRunFile(documentWithNote(raftarium, note));
+    const problems = findReopenProblems(text);
     if (problems.length > 0) {
-      raftarium.complain(problems);
+      raftarium.showProblems(problems);
       return;
     }
     const file = new Blob([text], { type: 'application/json' });
@@ -101,45 +103,45 @@ function RunFields() {
   }
 
   async function send(): Promise<void> {
-    const url = await freshLink();
+    const url = await latestLink();
     // Cancelling is not an error.
-    if (url !== null) await navigator.share({ title, text: says, url }).catch(() => {});
+    if (url !== null) await navigator.share({ title, text: note, url }).catch(() => {});
   }
 
   return (
     <div className="share">
-      <UnlessFaulty>
+      <WarnIfLessonHasProblems>
         <section>
           {link === null && <p className="note">{words.noLink}</p>}
-          {typeof link === 'string' && isFramed() && <p>{words.newTab}</p>}
+          {typeof link === 'string' && isEmbedded() && <p>{words.newTab}</p>}
           {typeof link === 'string' && (
-            <CopyField
-              label={watched ? live.share.link : words.link}
+            <CopyableTextField
+              label={isLive ? attachWords.share.link : words.link}
               value={link}
-              fresh={freshLink}
+              getLatest={latestLink}
               onCopied={setCopied}
             >
               {words.copy}
-            </CopyField>
+            </CopyableTextField>
           )}
           <p className="note" role="status">
-            {watched
-              ? live.share.note
+            {isLive
+              ? attachWords.share.note
               : copied !== null && copied === link
-                ? notes.copied
-                : notes.note}
+                ? noteWords.copied
+                : noteWords.note}
           </p>
-          {!watched && typeof link === 'string' && (
+          {!isLive && typeof link === 'string' && (
             <label>
-              <span>{words.say}</span>
+              <span>{words.yourNote}</span>
               <input
-                value={says}
-                maxLength={most.says}
+                value={note}
+                maxLength={SCENARIO_LIMITS.says}
                 placeholder={words.sayExample}
                 onChange={(event) => {
                   // The run pauses, so the note stays with its moment.
                   raftarium.pause();
-                  setSays(event.target.value);
+                  setNote(event.target.value);
                 }}
               />
             </label>
@@ -150,40 +152,40 @@ function RunFields() {
             </button>
           )}
         </section>
-        {!watched && typeof link === 'string' && (
+        {!isLive && typeof link === 'string' && (
           <section>
-            <CopyField
+            <CopyableTextField
               label={words.frame}
-              value={codeFor(link)}
-              fresh={freshCode}
+              value={iframeCodeFor(link)}
+              getLatest={latestIframeCode}
               onCopied={setCopied}
             >
               {words.copyFrame}
-            </CopyField>
+            </CopyableTextField>
             <p className="note" role="status">
-              {copied === codeFor(link) ? words.copiedFrame : notes.frameNote}
+              {copied === iframeCodeFor(link) ? words.copiedFrame : noteWords.frameNote}
             </p>
           </section>
         )}
-      </UnlessFaulty>
-      {watched && (
+      </WarnIfLessonHasProblems>
+      {isLive && (
         <Suspense>
-          <SaveRecording />
+          <SaveRecordingButton />
         </Suspense>
       )}
-      <PictureFields says={watched ? '' : says.trim()} />
+      <PictureExportForm note={isLive ? '' : note.trim()} />
       <section className="row">
-        {!watched && (
+        {!isLive && (
           <>
             <button type="button" onClick={save}>
               <Download size={16} /> {words.save}
             </button>
-            <OpenFile>{words.open}</OpenFile>
+            <OpenFileButton>{words.open}</OpenFileButton>
           </>
         )}
-        {!isFramed() && (
-          <button type="button" onClick={() => raftarium.offer('')}>
-            <Radio size={16} /> {live.dialog.more}
+        {!isEmbedded() && (
+          <button type="button" onClick={() => raftarium.setAttachOffer('')}>
+            <Radio size={16} /> {attachWords.dialog.more}
           </button>
         )}
       </section>
@@ -192,8 +194,8 @@ function RunFields() {
 }
 
 /** The current run with the user's note on this moment. */
-function saying(raftarium: Raftarium, text: string): ScenarioDocument {
-  const { says: _, ...document } = documentOf(raftarium);
+function documentWithNote(raftarium: Raftarium, text: string): ScenarioDocument {
+  const { says: _, ...document } = toRunDocument(raftarium);
   const says = text.trim();
   return says === '' ? document : { ...document, says };
 }

@@ -1,8 +1,8 @@
 import type { Raftarium } from '../../store/store.js';
-import { openFiles } from './open-files.js';
+import { openUserFiles } from './open-files.js';
 
 /** Opens files that are dropped on the page, and text that is pasted outside a text field. */
-export function takeFiles(raftarium: Raftarium): void {
+export function listenForDropAndPaste(raftarium: Raftarium): void {
   window.addEventListener('dragover', (event) => {
     if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
   });
@@ -10,18 +10,19 @@ export function takeFiles(raftarium: Raftarium): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    void openFiles(raftarium, files);
+    void openUserFiles(raftarium, files);
   });
   window.addEventListener('paste', ({ target, clipboardData }) => {
-    if (clipboardData === null || isWritten(target)) return;
+    if (clipboardData === null || isTextInput(target)) return;
     const files = [...clipboardData.files];
     const text = clipboardData.getData('text/plain');
-    if (files.length > 0) void openFiles(raftarium, files);
-    else if (text.trim() !== '') void openFiles(raftarium, [new File([text], PASTED)]);
+    if (files.length > 0) void openUserFiles(raftarium, files);
+    else if (text.trim() !== '')
+      void openUserFiles(raftarium, [new File([text], PASTED_FILE_NAME)]);
   });
 }
 
-const PASTED = '📋';
+const PASTED_FILE_NAME = '📋';
 
-const isWritten = (target: EventTarget | null): boolean =>
+const isTextInput = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && target.closest('input, textarea, select') !== null;

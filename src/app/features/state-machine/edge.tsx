@@ -1,34 +1,34 @@
 import { ChevronLeft, ChevronRight, ChevronsLeftRight } from 'lucide-react';
-import { foldWords } from '../../../i18n/catalogs/fold.js';
-import { useApp, useWordsOf } from '../../ui/app-context.js';
-import { edgeAt, type Scale } from './scale.js';
-import { alongRow, asSlider, type Slide } from './slider.js';
+import { stateMachineWords } from '../../../i18n/catalogs/fold.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { nearestIndexBoundary, type LogIndexScale } from './scale.js';
+import { pointerXInRow, ariaSliderProps, type SliderState } from './slider.js';
 
 interface Props {
   readonly node: string;
   /** Ranges from the end of the current snapshot to lastApplied. */
-  readonly edge: Slide;
+  readonly edge: SliderState;
 }
 
 /** The handle at the end of a snapshot. Moving it only previews a snapshot up to that index. */
-export function Edge({
+export function SnapshotDragHandle({
   node,
   edge,
   scale,
   effects,
-}: Props & { readonly scale: Scale; readonly effects: readonly string[] }) {
-  const words = useWordsOf(foldWords);
+}: Props & { readonly scale: LogIndexScale; readonly effects: readonly string[] }) {
+  const words = useCatalogWords(stateMachineWords);
   const { value, min, max, onChange } = edge;
   return (
     <>
       <div
         className="snapshot-edge"
         style={{ left: scale.x(value) }}
-        {...asSlider(edge, words.edge(node), [words.upTo(value), ...effects].join('; '))}
+        {...ariaSliderProps(edge, words.edge(node), [words.upTo(value), ...effects].join('; '))}
         onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
         onPointerMove={(event) => {
           if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
-          onChange(Math.max(min, Math.min(max, edgeAt(scale, alongRow(event)))));
+          onChange(Math.max(min, Math.min(max, nearestIndexBoundary(scale, pointerXInRow(event)))));
         }}
       >
         <ChevronsLeftRight strokeWidth={3} />
@@ -41,11 +41,11 @@ export function Edge({
 }
 
 /** Takes the previewed snapshot. The arrow buttons move the handle without dragging. */
-export function EdgeButtons({ node, edge: { value, min, max, onChange } }: Props) {
+export function TakeSnapshotButtons({ node, edge: { value, min, max, onChange } }: Props) {
   const { raftarium } = useApp();
-  const words = useWordsOf(foldWords);
+  const words = useCatalogWords(stateMachineWords);
   const index = value > min ? value : max;
-  function take(): void {
+  function takeSnapshot(): void {
     onChange(min);
     if (index > min) raftarium.dispatch({ do: 'compact', node, index });
   }
@@ -74,7 +74,7 @@ export function EdgeButtons({ node, edge: { value, min, max, onChange } }: Props
         type="button"
         className={value > min ? 'primary' : undefined}
         aria-disabled={index <= min}
-        onClick={take}
+        onClick={takeSnapshot}
       >
         {index > min ? words.take(index) : words.nothing}
       </button>

@@ -1,39 +1,40 @@
 import type { PointerEvent } from 'react';
-import { foldWords } from '../../../i18n/catalogs/fold.js';
-import { isRunning, type Server } from '../../../core/server/server.js';
-import { useWordsOf } from '../../ui/app-context.js';
-import { DiskLine } from '../../diagrams/log/notes.js';
-import { fateInWords, litAt, type Fate } from './fate.js';
-import { indexAt, type Scale } from './scale.js';
-import { alongRow, asSlider } from './slider.js';
-import { Strip } from './strip.js';
+import { stateMachineWords } from '../../../i18n/catalogs/fold.js';
+import { isServerRunning, type Server } from '../../../core/server/server.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { PersistedEntriesLine } from '../../diagrams/log/notes.js';
+import { describeEntryEffect, highlightedKeyAt, type EntryEffect } from './fate.js';
+import { logIndexAtX, type LogIndexScale } from './scale.js';
+import { pointerXInRow, ariaSliderProps } from './slider.js';
+import { LogStrip } from './strip.js';
 
 interface Props {
   readonly server: Server;
-  readonly scale: Scale;
+  readonly scale: LogIndexScale;
   /** The effect of the entry that the user points at, in any row. */
-  readonly fate: Fate | null;
+  readonly effect: EntryEffect | null;
   readonly onPoint: (index: number) => void;
   /** Called when the snapshot is pressed. */
   readonly onOpen: () => void;
 }
 
 /** The whole log is one slider, so a thumb or the arrow keys can reach each entry, however narrow. */
-export function Entries({ server, scale, fate, onPoint, onOpen }: Props) {
-  const words = useWordsOf(foldWords);
+export function SelectableLogEntries({ server, scale, effect, onPoint, onOpen }: Props) {
+  const words = useCatalogWords(stateMachineWords);
   const { log, commitIndex, lastApplied } = server.node;
   const { x } = scale;
   if (log.length === 0) return null;
-  const own = fate?.node === server.id ? fate : null;
-  const slide = {
-    value: own?.index ?? log.length,
+  const ownEffect = effect?.node === server.id ? effect : null;
+  const slider = {
+    value: ownEffect?.index ?? log.length,
     min: Math.max(1, log.start),
     max: log.length,
     onChange: onPoint,
   };
-  const text = own === null ? words.upTo(slide.value) : fateInWords(own, words).join(' ');
-  function point(event: PointerEvent): void {
-    const index = Math.min(log.length, indexAt(scale, alongRow(event)));
+  const text =
+    ownEffect === null ? words.upTo(slider.value) : describeEntryEffect(ownEffect, words).join(' ');
+  function onPointer(event: PointerEvent): void {
+    const index = Math.min(log.length, logIndexAtX(scale, pointerXInRow(event)));
     if (log.has(index)) onPoint(index);
     else if (event.type === 'pointerdown') onOpen();
   }
@@ -42,21 +43,28 @@ export function Entries({ server, scale, fate, onPoint, onOpen }: Props) {
       <div
         className="log-cells"
         style={{ width: x(log.length) }}
-        {...asSlider(slide, words.entries(server.id), text)}
-        onPointerDown={point}
-        onPointerMove={point}
-        onFocus={({ target }) => target.matches(':focus-visible') && onPoint(slide.value)}
+        {...ariaSliderProps(slider, words.entries(server.id), text)}
+        onPointerDown={onPointer}
+        onPointerMove={onPointer}
+        onFocus={({ target }) => target.matches(':focus-visible') && onPoint(slider.value)}
       >
-        <Strip server={server} scale={scale} lit={litAt(fate, log.start)} />
-        {own !== null && log.has(own.index) && (
+        <LogStrip
+          server={server}
+          scale={scale}
+          highlightedKey={highlightedKeyAt(effect, log.start)}
+        />
+        {ownEffect !== null && log.has(ownEffect.index) && (
           <i
             className="pointer"
-            style={{ left: x(own.index - 1), width: x(own.index) - x(own.index - 1) }}
+            style={{
+              left: x(ownEffect.index - 1),
+              width: x(ownEffect.index) - x(ownEffect.index - 1),
+            }}
           />
         )}
       </div>
-      <DiskLine server={server} x={x} />
-      {isRunning(server) && commitIndex > 0 && (
+      <PersistedEntriesLine server={server} x={x} />
+      {isServerRunning(server) && commitIndex > 0 && (
         <>
           <i className="commit-rule" style={{ width: x(commitIndex) }} />
           <i className="applied-mark" style={{ left: x(lastApplied) }} />

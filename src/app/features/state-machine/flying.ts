@@ -1,27 +1,27 @@
 import type { AnimationEvent } from 'react';
-import { zoomOf } from '../../ui/zoom.js';
-import { keyOf } from './fate.js';
+import { cssZoomOf } from '../../ui/zoom.js';
+import { keyWrittenBy } from './fate.js';
 
 /** When a cell of the shown log moves into the snapshot, a copy of it flies to its key in the table. */
-export function flyToTable({
+export function animateEntryIntoTable({
   target: cell,
   currentTarget: view,
 }: AnimationEvent<HTMLElement>): void {
   if (!(cell instanceof HTMLElement && cell.matches('.tabled .leaving'))) return;
-  const key = keyOf(cell.dataset['command'] ?? '');
+  const key = keyWrittenBy(cell.dataset['command'] ?? '');
   const value = key === null ? null : view.querySelector(`[data-key="${CSS.escape(key)}"] td`);
   const copy = cell.firstElementChild?.cloneNode(true);
   if (value === null || !(copy instanceof HTMLElement)) return;
   const origin = view.getBoundingClientRect();
-  const px = (length: number) => `${length / zoomOf(view)}px`;
-  const frameAt = (element: Element) => {
+  const px = (length: number) => `${length / cssZoomOf(view)}px`;
+  const keyframeAt = (element: Element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
     return { left: px(x - origin.x), top: px(y - origin.y), width: px(width), height: px(height) };
   };
-  const frames = [
-    frameAt(cell),
-    { ...frameAt(value), opacity: 1, offset: 0.85 },
-    { ...frameAt(value), opacity: 0 },
+  const keyframes = [
+    keyframeAt(cell),
+    { ...keyframeAt(value), opacity: 1, offset: 0.85 },
+    { ...keyframeAt(value), opacity: 0 },
   ];
   copy.ariaHidden = 'true';
   view.append(copy);
@@ -29,6 +29,6 @@ export function flyToTable({
   // In the order of the log, so that the last write to a key lands last.
   const delay = [...view.querySelectorAll('.tabled .leaving')].indexOf(cell) * 60;
   copy
-    .animate(frames, { duration: 800, delay, easing: 'ease-in-out', fill: 'both' })
+    .animate(keyframes, { duration: 800, delay, easing: 'ease-in-out', fill: 'both' })
     .addEventListener('finish', () => copy.remove());
 }

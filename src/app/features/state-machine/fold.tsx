@@ -1,60 +1,76 @@
 import { ArrowLeft } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { foldWords } from '../../../i18n/catalogs/fold.js';
-import { lastUnfollowed } from '../../../external/trace-replay/unfollowed.js';
+import { stateMachineWords } from '../../../i18n/catalogs/fold.js';
+import { lastOpaqueEntryIndex } from '../../../external/trace-replay/unfollowed.js';
 import type { Server } from '../../../core/server/server.js';
-import { leaderOf, rulesOf, serverOf } from '../../../core/simulation/world.js';
-import { looksTheSame } from '../../store/equal-ignoring-timers.js';
-import { useApp, useIsSeen, useSlice, useWatched, useWordsOf } from '../../ui/app-context.js';
-import { isOpaque } from '../../diagrams/log/applied.js';
-import { EdgeButtons } from './edge.js';
-import { fateInWords, fateOf } from './fate.js';
-import { flyToTable } from './flying.js';
-import { Key, Logs } from './logs.js';
-import { withSnapshot } from './preview.js';
-import type { Slide } from './slider.js';
-import { Besides, Table } from './table.js';
+import { findLeader, rulesOf, findServer } from '../../../core/simulation/world.js';
+import { areWorldsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
+import {
+  useApp,
+  useIsRecorded,
+  useAppState,
+  useIsLive,
+  useCatalogWords,
+} from '../../ui/app-context.js';
+import { isSnapshotContentUnknown } from '../../diagrams/log/applied.js';
+import { TakeSnapshotButtons } from './edge.js';
+import { describeEntryEffect, entryEffectOf } from './fate.js';
+import { animateEntryIntoTable } from './flying.js';
+import { SnapshotLogLegend, FullLengthLogs } from './logs.js';
+import { worldAfterSnapshot } from './preview.js';
+import type { SliderState } from './slider.js';
+import { SnapshotMetadata, KeyValueTable } from './table.js';
 import './fold.css';
 
-interface Place {
+interface EntryPosition {
   readonly node: string;
   readonly index: number;
 }
 
 /** All logs beside the key-value table of the selected node, or of the leader. */
-export function Fold() {
+export function StateMachineView() {
   const { raftarium } = useApp();
-  const words = useWordsOf(foldWords);
-  const moment = useSlice(
+  const words = useCatalogWords(stateMachineWords);
+  const moment = useAppState(
     (state) => state.moment,
-    (a, b) => looksTheSame(a.world, b.world),
+    (a, b) => areWorldsEqualIgnoringTimers(a.world, b.world),
   );
   const { world } = moment;
-  const selected = useSlice(({ selection }) => (selection?.kind === 'node' ? selection.id : ''));
-  const chosen = serverOf(world, selected) ?? leaderOf(world) ?? (world.servers[0] as Server);
-  const edge = useEdge(chosen);
-  const upTo = edge?.value ?? 0;
-  const preview = useMemo(() => withSnapshot(world, chosen, upTo), [chosen, upTo, world]);
-  const server = serverOf(preview, chosen.id) ?? chosen;
+  const selected = useAppState(({ selection }) => (selection?.kind === 'node' ? selection.id : ''));
+  const shownServer =
+    findServer(world, selected) ?? findLeader(world) ?? (world.servers[0] as Server);
+  const snapshotSlider = useSnapshotSlider(shownServer);
+  const upTo = snapshotSlider?.value ?? 0;
+  const preview = useMemo(
+    () => worldAfterSnapshot(world, shownServer, upTo),
+    [shownServer, upTo, world],
+  );
+  const server = findServer(preview, shownServer.id) ?? shownServer;
   const { snapshot } = server.node.log;
-  const { log, lastApplied } = chosen.node;
-  const unfollowed = useMemo(() => lastUnfollowed(log, lastApplied), [log, lastApplied]);
+  const { log, lastApplied } = shownServer.node;
+  const lastUninterpreted = useMemo(
+    () => lastOpaqueEntryIndex(log, lastApplied),
+    [log, lastApplied],
+  );
 
-  const [pointed, point] = useState<Place>({ node: '', index: 0 });
-  const isUnknown = world.servers.some(({ node }) => isOpaque(node.log.snapshot));
-  const fate = useMemo(() => {
-    const owner = serverOf(moment.world, pointed.node);
-    const isThere = owner !== undefined && pointed.index <= owner.node.log.length;
-    return isThere && !isUnknown ? fateOf(moment, owner, pointed.index) : null;
+  const [pointed, setPointed] = useState<EntryPosition>({ node: '', index: 0 });
+  const isUnknown = world.servers.some(({ node }) => isSnapshotContentUnknown(node.log.snapshot));
+  const effect = useMemo(() => {
+    const owner = findServer(moment.world, pointed.node);
+    const exists = owner !== undefined && pointed.index <= owner.node.log.length;
+    return exists && !isUnknown ? entryEffectOf(moment, owner, pointed.index) : null;
   }, [isUnknown, moment, pointed.index, pointed.node]);
-  const [what, since] =
-    fate === null ? ['', isUnknown ? words.unknown : words.point] : fateInWords(fate, words);
+  const [effectText, durationText] =
+    effect === null
+      ? ['', isUnknown ? words.unknown : words.point]
+      : describeEntryEffect(effect, words);
 
   // The next scenario or lesson begins with its cluster in view. A page that has only just opened keeps its view.
   useEffect(
     () =>
       raftarium.store.subscribe(({ subject }, before) => {
-        if (subject !== before.subject && before.moment.world.events > 0) raftarium.show('cluster');
+        if (subject !== before.subject && before.moment.world.events > 0)
+          raftarium.showView('cluster');
       }),
     [raftarium],
   );
@@ -73,32 +89,36 @@ export function Fold() {
   }, [pointed.index]);
 
   return (
-    <section className="folding" aria-label={words.name} onAnimationStart={flyToTable}>
+    <section className="folding" aria-label={words.name} onAnimationStart={animateEntryIntoTable}>
       <div>
-        <Logs
-          {...{ world, preview, edge, fate }}
-          chosen={chosen.id}
-          onPoint={(node, index) => point({ node, index })}
+        <FullLengthLogs
+          {...{ world, preview, snapshotSlider, effect }}
+          shownNode={shownServer.id}
+          onPoint={(node, index) => setPointed({ node, index })}
         />
-        <Key skips={world.capabilities.includes('sessions')} />
-        {edge !== null && <EdgeButtons node={chosen.id} edge={edge} />}
+        <SnapshotLogLegend showsDuplicates={world.capabilities.includes('sessions')} />
+        {snapshotSlider !== null && (
+          <TakeSnapshotButtons node={shownServer.id} edge={snapshotSlider} />
+        )}
         <div className="fold-values">
           <header>
-            <h2>{words.title(chosen.id)}</h2>
-            <button type="button" onClick={() => raftarium.show('cluster')}>
+            <h2>{words.title(shownServer.id)}</h2>
+            <button type="button" onClick={() => raftarium.showView('cluster')}>
               <ArrowLeft size="1.1em" aria-hidden="true" /> {words.close}
             </button>
           </header>
           <p className="idea">{words.idea}</p>
           {!isUnknown && (
-            <div ref={values} role="group" aria-label={words.title(chosen.id)} tabIndex={0}>
-              {unfollowed > 0 && <p className="note">{words.unfollowed(unfollowed)}</p>}
-              <Table server={server} isPlanned={preview !== world} fate={fate} />
-              {snapshot !== null && <Besides snapshot={snapshot} />}
+            <div ref={values} role="group" aria-label={words.title(shownServer.id)} tabIndex={0}>
+              {lastUninterpreted > 0 && (
+                <p className="note">{words.unfollowed(lastUninterpreted)}</p>
+              )}
+              <KeyValueTable server={server} isPlanned={preview !== world} effect={effect} />
+              {snapshot !== null && <SnapshotMetadata snapshot={snapshot} />}
             </div>
           )}
           <p className="entry-fate">
-            <b>{what}</b> {since}
+            <b>{effectText}</b> {durationText}
           </p>
         </div>
       </div>
@@ -110,21 +130,21 @@ export function Fold() {
  * The slider for a node's snapshot index; null if the user cannot make it take one. A preview ends when the run moves
  * on.
  */
-function useEdge({ id, node, status }: Server): Slide | null {
+function useSnapshotSlider({ id, node, status }: Server): SliderState | null {
   const { raftarium } = useApp();
-  const compacts = useSlice(({ moment }) => rulesOf(moment.world).compacts());
-  const isObserved = [useWatched(), useIsSeen()].includes(true);
-  const [planned, plan] = useState<(Place & { readonly at: object }) | null>(null);
-  const holds = useSlice(({ moment }) => planned?.at === moment && planned.node === id);
-  if (!compacts || isObserved || status !== 'up') return null;
+  const compacts = useAppState(({ moment }) => rulesOf(moment.world).compacts());
+  const isExternal = [useIsLive(), useIsRecorded()].includes(true);
+  const [planned, setPlanned] = useState<(EntryPosition & { readonly at: object }) | null>(null);
+  const isPlanCurrent = useAppState(({ moment }) => planned?.at === moment && planned.node === id);
+  if (!compacts || isExternal || status !== 'up') return null;
   const min = node.log.start;
   return {
     min,
     max: Math.max(min, Math.min(node.lastApplied, node.log.length)),
-    value: holds && planned !== null ? Math.max(min, planned.index) : min,
+    value: isPlanCurrent && planned !== null ? Math.max(min, planned.index) : min,
     onChange(index) {
       raftarium.pause();
-      plan({ node: id, index, at: raftarium.store.getState().moment });
+      setPlanned({ node: id, index, at: raftarium.store.getState().moment });
     },
   };
 }

@@ -1,2 +1,2 @@
-export { Fold } from './fold.js';
-export { ToFold } from './to-fold.js';
+export { StateMachineView } from './fold.js';
+export { StateMachineViewButton } from './to-fold.js';

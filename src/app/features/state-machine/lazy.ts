@@ -1,6 +1,11 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadStateMachine = () => import('./index.js');
 
-export const Fold = fetched(async () => (await loadStateMachine()).Fold);
-export const ToFold = fetched(async () => (await loadStateMachine()).ToFold, null);
+export const StateMachineView = lazyComponent(
+  async () => (await loadStateMachine()).StateMachineView,
+);
+export const StateMachineViewButton = lazyComponent(
+  async () => (await loadStateMachine()).StateMachineViewButton,
+  null,
+);

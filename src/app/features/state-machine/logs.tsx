@@ -1,102 +1,123 @@
 import { HardDrive } from 'lucide-react';
-import { foldWords } from '../../../i18n/catalogs/fold.js';
-import { isRunning, type Server } from '../../../core/server/server.js';
-import { leaderOf, type World } from '../../../core/simulation/world.js';
-import { useApp, useIsSeen, useMessages, useWordsOf } from '../../ui/app-context.js';
+import { stateMachineWords } from '../../../i18n/catalogs/fold.js';
+import { isServerRunning, type Server } from '../../../core/server/server.js';
+import { findLeader, type World } from '../../../core/simulation/world.js';
+import { useApp, useIsRecorded, useWords, useCatalogWords } from '../../ui/app-context.js';
 import { useTextSize } from '../../ui/text-size.js';
-import { useSize } from '../../ui/use-size.js';
-import { range } from '../../diagrams/log/row.js';
-import { Edge } from './edge.js';
-import { Entries } from './entries.js';
-import type { Fate } from './fate.js';
-import { Name } from './name.js';
-import { lackedBy } from './preview.js';
-import { scaleOf, type Scale } from './scale.js';
-import type { Slide } from './slider.js';
+import { useElementSize } from '../../ui/use-size.js';
+import { inclusiveRange } from '../../diagrams/log/row.js';
+import { SnapshotDragHandle } from './edge.js';
+import { SelectableLogEntries } from './entries.js';
+import type { EntryEffect } from './fate.js';
+import { LogRowNodeButton } from './name.js';
+import { indexNeedingSnapshot } from './preview.js';
+import { createLogIndexScale, type LogIndexScale } from './scale.js';
+import type { SliderState } from './slider.js';
 
 interface Props {
   /** The actual world, and the world with the previewed snapshot. */
   readonly world: World;
   readonly preview: World;
-  readonly chosen: string;
+  readonly shownNode: string;
   /** Null if that node cannot be made to take a snapshot. */
-  readonly edge: Slide | null;
-  readonly fate: Fate | null;
+  readonly snapshotSlider: SliderState | null;
+  readonly effect: EntryEffect | null;
   readonly onPoint: (node: string, index: number) => void;
 }
 
 /* The index axis, the limits for a row, and the room beside a follower's log that its note needs. */
-const AXIS = 2.5;
-const ROW = { least: 2.7, twoLines: 3.7, roomy: 5.4, most: 8.5 };
-const NOTE = { least: 8.5, whole: 15 };
-const WIDE = 40;
+const AXIS_HEIGHT_EM = 2.5;
+const ROW_HEIGHT_EM = { min: 2.7, twoLines: 3.7, roomy: 5.4, max: 8.5 };
+const NOTE_WIDTH_EM = { min: 8.5, withReason: 15 };
+const WIDE_LAYOUT_EM = 40;
 
 /** All logs at full length, on one axis of indexes. */
-export function Logs({ world, preview, chosen, edge, fate, onPoint }: Props) {
+export function FullLengthLogs({
+  world,
+  preview,
+  shownNode,
+  snapshotSlider,
+  effect,
+  onPoint,
+}: Props) {
   const { raftarium } = useApp();
-  const { log: names, tabs } = useMessages();
-  const words = useWordsOf(foldWords);
-  const isSeen = useIsSeen();
+  const { log: names, tabs } = useWords();
+  const words = useCatalogWords(stateMachineWords);
+  const isRecorded = useIsRecorded();
   const em = useTextSize();
-  const [box, size] = useSize<HTMLDivElement>();
-  const [track, { width }] = useSize<HTMLDivElement>();
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const [track, { width }] = useElementSize<HTMLDivElement>();
   // The scale ignores the preview, so that nothing moves under the pointer.
   const logs = world.servers.map(({ node }) => node.log);
   const longest = Math.max(1, ...logs.map(({ length }) => length));
   // A log that lags behind a snapshot must not take the room of the others.
-  const current = logs.filter(({ length }) => logs.every(({ start }) => start <= length));
-  const scale = scaleOf(longest, Math.min(...current.map(({ start }) => start)), width, em);
-  const row = Math.max(ROW.least, Math.min(ROW.most, (size.height / em - AXIS) / logs.length));
-  const isRoomy = row >= ROW.roomy && size.width >= WIDE * em;
+  const upToDateLogs = logs.filter(({ length }) => logs.every(({ start }) => start <= length));
+  const scale = createLogIndexScale(
+    longest,
+    Math.min(...upToDateLogs.map(({ start }) => start)),
+    width,
+    em,
+  );
+  const rowHeight = Math.max(
+    ROW_HEIGHT_EM.min,
+    Math.min(ROW_HEIGHT_EM.max, (size.height / em - AXIS_HEIGHT_EM) / logs.length),
+  );
+  const isRoomy = rowHeight >= ROW_HEIGHT_EM.roomy && size.width >= WIDE_LAYOUT_EM * em;
 
-  function needOf(server: Server): readonly string[] {
-    const index = lackedBy(server, preview);
+  function snapshotNeedTexts(server: Server): readonly string[] {
+    const index = indexNeedingSnapshot(server, preview);
     // A recording does not show which entries its leader keeps behind a snapshot.
-    if (index === null || isSeen) return [];
-    const isPlanned = lackedBy(server, world) === null;
+    if (index === null || isRecorded) return [];
+    const isPlanned = indexNeedingSnapshot(server, world) === null;
     return [
       words.needs(server.id, isPlanned),
-      words.gone(leaderOf(world)?.id ?? '', lackedBy(server, world) ?? index, isPlanned),
+      words.gone(
+        findLeader(world)?.id ?? '',
+        indexNeedingSnapshot(server, world) ?? index,
+        isPlanned,
+      ),
     ];
   }
 
   return (
     <div
-      className={`fold-logs ${isRoomy ? 'roomy' : ''} ${row < ROW.twoLines ? 'one-line' : ''}`}
+      className={`fold-logs ${isRoomy ? 'roomy' : ''} ${rowHeight < ROW_HEIGHT_EM.twoLines ? 'one-line' : ''}`}
       ref={box}
-      style={{ '--row': `${row}rem`, '--digits': `${longest}`.length }}
+      style={{ '--row': `${rowHeight}rem`, '--digits': `${longest}`.length }}
     >
       <div className="fold-axis">
         <h2>{tabs.log}</h2>
         <div ref={track} aria-hidden="true">
-          <Indexes scale={scale} />
+          <IndexAxis scale={scale} />
         </div>
-        <small>{size.width >= WIDE * em && names.commit}</small>
+        <small>{size.width >= WIDE_LAYOUT_EM * em && names.commit}</small>
       </div>
       <ul>
         {preview.servers.map((server) => {
           const { id, node } = server;
-          const [need, why] = needOf(server);
+          const [need, why] = snapshotNeedTexts(server);
           const end = scale.x(node.log.length);
-          const isBeside = width - end >= NOTE.least * em;
+          const isBeside = width - end >= NOTE_WIDTH_EM.min * em;
           return (
             <li
               key={id}
-              className={id === chosen ? `tabled ${preview === world ? '' : 'planned'}` : undefined}
+              className={
+                id === shownNode ? `tabled ${preview === world ? '' : 'planned'}` : undefined
+              }
             >
-              <Name server={server} isChosen={id === chosen} hasDisc={isRoomy} />
+              <LogRowNodeButton server={server} isChosen={id === shownNode} hasDisc={isRoomy} />
               <div>
-                <Entries
-                  {...{ server, scale, fate }}
+                <SelectableLogEntries
+                  {...{ server, scale, effect }}
                   onPoint={(index) => onPoint(id, index)}
                   onOpen={() => raftarium.select({ kind: 'node', id })}
                 />
-                {id === chosen && edge !== null && edge.max > 0 && (
-                  <Edge
+                {id === shownNode && snapshotSlider !== null && snapshotSlider.max > 0 && (
+                  <SnapshotDragHandle
                     node={id}
-                    edge={edge}
+                    edge={snapshotSlider}
                     scale={scale}
-                    effects={preview.servers.flatMap(needOf)}
+                    effects={preview.servers.flatMap(snapshotNeedTexts)}
                   />
                 )}
                 {need !== undefined && (
@@ -104,11 +125,12 @@ export function Logs({ world, preview, chosen, edge, fate, onPoint }: Props) {
                     className={`needs-snapshot ${isBeside ? 'in-gap' : ''}`}
                     style={isBeside ? { left: end } : {}}
                   >
-                    <b>{need}</b> {width - end >= NOTE.whole * em && <span>{why}</span>}
+                    <b>{need}</b>{' '}
+                    {width - end >= NOTE_WIDTH_EM.withReason * em && <span>{why}</span>}
                   </p>
                 )}
               </div>
-              <b>{isRunning(server) ? node.commitIndex : '—'}</b>
+              <b>{isServerRunning(server) ? node.commitIndex : '—'}</b>
             </li>
           );
         })}
@@ -117,8 +139,8 @@ export function Logs({ world, preview, chosen, edge, fate, onPoint }: Props) {
   );
 }
 
-function Indexes({ scale: { squeezed, columns, x } }: { readonly scale: Scale }) {
-  return range(Math.max(1, squeezed), columns).map((index) => {
+function IndexAxis({ scale: { squeezed, columns, x } }: { readonly scale: LogIndexScale }) {
+  return inclusiveRange(Math.max(1, squeezed), columns).map((index) => {
     const from = index === squeezed ? 1 : index;
     return (
       <span
@@ -132,9 +154,9 @@ function Indexes({ scale: { squeezed, columns, x } }: { readonly scale: Scale })
   });
 }
 
-export function Key({ skips }: { readonly skips: boolean }) {
-  const { log } = useMessages();
-  const words = useWordsOf(foldWords);
+export function SnapshotLogLegend({ showsDuplicates }: { readonly showsDuplicates: boolean }) {
+  const { log } = useWords();
+  const words = useCatalogWords(stateMachineWords);
   return (
     <div className="log-key" aria-hidden="true">
       <ul>
@@ -147,7 +169,7 @@ export function Key({ skips }: { readonly skips: boolean }) {
         <li>
           <i className="swatch stored" /> {log.stored}
         </li>
-        {skips && (
+        {showsDuplicates && (
           <li>
             <i className="swatch crossed" /> {words.duplicate}
           </li>

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useRef } from 'react';
-import { standingOf, type Server } from '../../../core/server/server.js';
-import { useApp, useMessages } from '../../ui/app-context.js';
+import { roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { useApp, useWords } from '../../ui/app-context.js';
 import { RoleIcon } from '../../ui/icons.js';
-import { nodeLabel } from '../../ui/terms.js';
+import { nodeAriaLabel } from '../../ui/terms.js';
 import { useTextSize } from '../../ui/text-size.js';
-import { countdownLayer } from '../../diagrams/stage/countdowns.js';
-import { around } from '../../diagrams/stage/lay-out.js';
-import { nodeClass, NodeShape } from '../../diagrams/stage/node.js';
+import { createCountdownLayer } from '../../diagrams/stage/countdowns.js';
+import { nodeRadiiFor } from '../../diagrams/stage/lay-out.js';
+import { nodeClassNames, NodeShape } from '../../diagrams/stage/node.js';
 
 interface Props {
   readonly server: Server;
@@ -15,43 +15,43 @@ interface Props {
 }
 
 /** The start of a row. Pressing it shows this node's values in the table. */
-export function Name({ server, isChosen, hasDisc }: Props) {
+export function LogRowNodeButton({ server, isChosen, hasDisc }: Props) {
   const { raftarium } = useApp();
   return (
     <button
       type="button"
       className="fold-name"
-      aria-label={nodeLabel(server, useMessages())}
+      aria-label={nodeAriaLabel(server, useWords())}
       aria-current={isChosen}
       onClick={() => raftarium.select({ kind: 'node', id: server.id })}
     >
       {hasDisc ? (
-        <Disc server={server} />
+        <NodeWithTimer server={server} />
       ) : (
         <>
-          <RoleIcon role={standingOf(server)} /> {server.id}
+          <RoleIcon role={roleOrStatusOf(server)} /> {server.id}
         </>
       )}
     </button>
   );
 }
 
-const DISC = 1.6;
+const DISC_RADIUS_EM = 1.6;
 
 /** The node with its timer, as in the cluster. */
-function Disc({ server }: Pick<Props, 'server'>) {
+function NodeWithTimer({ server }: Pick<Props, 'server'>) {
   const { frames } = useApp();
-  const words = useMessages();
+  const words = useWords();
   const em = useTextSize();
   const ring = useRef<SVGGElement>(null);
-  const spot = useMemo(() => ({ id: server.id, x: 0, y: 0, seat: null }), [server.id]);
+  const spot = useMemo(() => ({ id: server.id, x: 0, y: 0, labelBox: null }), [server.id]);
   const geometry = useMemo(
     () => ({
       width: 0,
       height: 0,
       em,
       level: null,
-      ...around(DISC * em),
+      ...nodeRadiiFor(DISC_RADIUS_EM * em),
       spots: [spot],
       centre: spot,
     }),
@@ -60,7 +60,7 @@ function Disc({ server }: Pick<Props, 'server'>) {
   useEffect(() => {
     const root = ring.current;
     if (root === null) return undefined;
-    const stop = frames.add(countdownLayer(root, geometry, words, () => true).rings);
+    const stop = frames.add(createCountdownLayer(root, geometry, words, () => true).rings);
     return () => {
       stop();
       root.replaceChildren();
@@ -68,7 +68,7 @@ function Disc({ server }: Pick<Props, 'server'>) {
   }, [frames, geometry, words]);
   return (
     <svg width="1" height="1" aria-hidden="true">
-      <g className={nodeClass(server, false)}>
+      <g className={nodeClassNames(server, false)}>
         <NodeShape server={server} spot={spot} geometry={geometry} words={words} />
       </g>
       <g ref={ring} />

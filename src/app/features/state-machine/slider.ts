@@ -1,7 +1,7 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
-import { zoomOf } from '../../ui/zoom.js';
+import { cssZoomOf } from '../../ui/zoom.js';
 
-export interface Slide {
+export interface SliderState {
   readonly value: number;
   readonly min: number;
   readonly max: number;
@@ -9,7 +9,11 @@ export interface Slide {
 }
 
 /** Properties that make an element a slider over indexes, for the keyboard and for screen readers. */
-export function asSlider({ value, min, max, onChange }: Slide, label: string, text: string) {
+export function ariaSliderProps(
+  { value, min, max, onChange }: SliderState,
+  label: string,
+  text: string,
+) {
   const targets: Readonly<Record<string, number>> = {
     ArrowLeft: value - 1,
     ArrowDown: value - 1,
@@ -36,7 +40,7 @@ export function asSlider({ value, min, max, onChange }: Slide, label: string, te
 }
 
 /** The distance of a pointer from the start of the row that contains an element, in px. */
-export function alongRow({ currentTarget, clientX }: PointerEvent): number {
+export function pointerXInRow({ currentTarget, clientX }: PointerEvent): number {
   const row = currentTarget.parentElement ?? currentTarget;
-  return (clientX - row.getBoundingClientRect().left) / zoomOf(row);
+  return (clientX - row.getBoundingClientRect().left) / cssZoomOf(row);
 }

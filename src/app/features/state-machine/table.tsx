@@ -1,33 +1,35 @@
-import { foldWords } from '../../../i18n/catalogs/fold.js';
-import { valueOf } from '../../../core/kv/machine.js';
+import { stateMachineWords } from '../../../i18n/catalogs/fold.js';
+import { getKvValue } from '../../../core/kv/machine.js';
 import type { Snapshot } from '../../../core/raft/log.js';
 import type { Server } from '../../../core/server/server.js';
-import { stateOf } from '../../../core/server/state.js';
-import { useMessages, useWordsOf } from '../../ui/app-context.js';
-import { litAt, type Fate } from './fate.js';
+import { stateInSnapshot } from '../../../core/server/state.js';
+import { useWords, useCatalogWords } from '../../ui/app-context.js';
+import { highlightedKeyAt, type EntryEffect } from './fate.js';
 
 interface Props {
   readonly server: Server;
   readonly isPlanned: boolean;
-  readonly fate: Fate | null;
+  readonly effect: EntryEffect | null;
 }
 
 /** Maximum number of keys, and of clients. A key that is pointed at is always shown. */
-const MOST = 40;
+const MAX_ROWS = 40;
 
 /** The values in a node's snapshot, beside those that it has now. */
-export function Table({ server: { id, node, machine, status }, isPlanned, fate }: Props) {
-  const words = useWordsOf(foldWords);
-  const { roles } = useMessages();
+export function KeyValueTable({ server: { id, node, machine, status }, isPlanned, effect }: Props) {
+  const words = useCatalogWords(stateMachineWords);
+  const { roles } = useWords();
   const { snapshot, start } = node.log;
-  const saved = stateOf(snapshot).machine;
+  const snapshotValues = stateInSnapshot(snapshot).machine;
   const isDown = status === 'down';
   const columns = [
-    { values: saved, lit: litAt(fate, start) },
-    isDown ? { values: {}, lit: null } : { values: machine, lit: litAt(fate, node.lastApplied) },
+    { values: snapshotValues, lit: highlightedKeyAt(effect, start) },
+    isDown
+      ? { values: {}, lit: null }
+      : { values: machine, lit: highlightedKeyAt(effect, node.lastApplied) },
   ];
-  const all = Object.keys({ ...saved, ...machine }).toSorted();
-  const keys = all.filter((key, i) => i < MOST || columns.some(({ lit }) => lit === key));
+  const allKeys = Object.keys({ ...snapshotValues, ...machine }).toSorted();
+  const keys = allKeys.filter((key, i) => i < MAX_ROWS || columns.some(({ lit }) => lit === key));
   return (
     <>
       <table>
@@ -48,31 +50,33 @@ export function Table({ server: { id, node, machine, status }, isPlanned, fate }
               <th scope="row">{key}</th>
               {columns.map(({ values, lit }, i) => (
                 <td key={i} className={key === lit ? 'pointed' : undefined}>
-                  {valueOf(values, key) ?? '–'}
+                  {getKvValue(values, key) ?? '–'}
                 </td>
               ))}
             </tr>
           ))}
         </tbody>
       </table>
-      {all.length === 0 && <p className="empty">{words.noValues}</p>}
-      {all.length > keys.length && <p className="note">{words.more(all.length - keys.length)}</p>}
+      {allKeys.length === 0 && <p className="empty">{words.noValues}</p>}
+      {allKeys.length > keys.length && (
+        <p className="note">{words.more(allKeys.length - keys.length)}</p>
+      )}
     </>
   );
 }
 
 /** Everything in a snapshot besides the values (Figure 13, D§6.3). */
-export function Besides({ snapshot }: { readonly snapshot: Snapshot }) {
-  const words = useWordsOf(foldWords);
+export function SnapshotMetadata({ snapshot }: { readonly snapshot: Snapshot }) {
+  const words = useCatalogWords(stateMachineWords);
   const { lastIncludedIndex, lastIncludedTerm, lastConfig } = snapshot;
-  const { machine, sessions } = stateOf(snapshot);
+  const { machine, sessions } = stateInSnapshot(snapshot);
   const fields = [
     ...Object.entries({ lastIncludedIndex, lastIncludedTerm }),
     ...(lastConfig === null
       ? []
       : [[words.members, lastConfig.voters.map((set) => set.join(' ')).join(' + ')]]),
     ...Object.entries(sessions)
-      .slice(0, MOST)
+      .slice(0, MAX_ROWS)
       .map(([client, { sequence }]) => [words.session(client), sequence]),
   ];
   return (

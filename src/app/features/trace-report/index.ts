@@ -1,3 +1,3 @@
-export { Righted } from './righted.js';
-export { RecordedVerdict } from './verdict.js';
-export { WrongStep } from './wrong-step.js';
+export { AvoidedWrongStepNote } from './righted.js';
+export { TraceReportPanel } from './verdict.js';
+export { WrongStepHeadline } from './wrong-step.js';

@@ -1,10 +1,15 @@
-import { fetched } from '../../ui/lazy-component.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadTraceReport = () => import('./index.js');
 
-export const RecordedVerdict = fetched(async () => (await loadTraceReport()).RecordedVerdict);
-export const WrongStep = fetched(
-  async () => (await loadTraceReport()).WrongStep,
+export const TraceReportPanel = lazyComponent(
+  async () => (await loadTraceReport()).TraceReportPanel,
+);
+export const WrongStepHeadline = lazyComponent(
+  async () => (await loadTraceReport()).WrongStepHeadline,
   ({ otherwise }) => otherwise,
 );
-export const Righted = fetched(async () => (await loadTraceReport()).Righted, null);
+export const AvoidedWrongStepNote = lazyComponent(
+  async () => (await loadTraceReport()).AvoidedWrongStepNote,
+  null,
+);

@@ -1,26 +1,26 @@
 import { Play } from 'lucide-react';
-import { diffs } from '../../../teaching/bug-lab/diffs.js';
+import { BUG_DIFFS } from '../../../teaching/bug-lab/diffs.js';
 import { judgeWords } from '../../../i18n/catalogs/judge.js';
-import type { MistakeName } from '../../../core/edits/bugs.js';
-import { useApp, useMessages, useWordsOf } from '../../ui/app-context.js';
-import { Diff } from '../bug-lab/diff.js';
-import { showMistake } from '../bug-lab/show-mistake.js';
-import { useLabWords } from '../bug-lab/words.js';
+import type { BugName } from '../../../core/edits/bugs.js';
+import { useApp, useWords, useCatalogWords } from '../../ui/app-context.js';
+import { PseudocodeDiff } from '../bug-lab/diff.js';
+import { openBugRepro } from '../bug-lab/show-mistake.js';
+import { useBugLabWords } from '../bug-lab/words.js';
 
 /** The bugs from the lab that would have the same effect, each with its diff and its shortest run. */
-export function Likeness({ mistakes }: { readonly mistakes: readonly MistakeName[] }) {
-  const words = useLabWords();
-  const judge = useWordsOf(judgeWords);
-  const names = useMessages().mistakes;
+export function MatchingKnownBugs({ bugs }: { readonly bugs: readonly BugName[] }) {
+  const words = useBugLabWords();
+  const judge = useCatalogWords(judgeWords);
+  const bugNames = useWords().bugNames;
   const { raftarium } = useApp();
   return (
     <details open>
-      <summary>{judge.mistakes(mistakes.map((name) => names[name]))}</summary>
-      {mistakes.map((name) => (
+      <summary>{judge.matchingBugs(bugs.map((name) => bugNames[name]))}</summary>
+      {bugs.map((name) => (
         <div key={name}>
-          <p>{words.what[name]}</p>
-          <Diff lines={diffs[name]} />
-          <button type="button" onClick={() => showMistake(raftarium, name)}>
+          <p>{words.descriptions[name]}</p>
+          <PseudocodeDiff lines={BUG_DIFFS[name]} />
+          <button type="button" onClick={() => openBugRepro(raftarium, name)}>
             <Play size={15} fill="currentColor" aria-hidden="true" /> {words.showIt}
           </button>
         </div>

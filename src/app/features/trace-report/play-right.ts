@@ -1,45 +1,53 @@
-import { befallen } from '../../../external/trace-replay/extract-faults.js';
+import { extractFaultCommands } from '../../../external/trace-replay/extract-faults.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
-import type { Command } from '../../../core/simulation/command.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
-import type { Step } from '../../../external/traces/trace.js';
+import type { TraceStep } from '../../../external/traces/trace.js';
 
-const RIGHT: Command = { do: 'mistake', mistake: null, node: null };
+const CLEAR_BUGS: SimulationCommand = { do: 'mistake', mistake: null, node: null };
 
-const AHEAD = 1000;
+const BRANCH_LENGTH_MS = 1000;
 
 /**
  * Shows what correct Raft would have done instead of a step. On a new branch, the page's own nodes continue from the
  * moment before, with the same messages in flight.
  */
-export function playRight(raftarium: Raftarium, run: RecordedRun, step: Step, name: string): void {
-  const fork = forkAt(run, step);
-  const known = run.branches.find((branch) => branch.parent === 0 && branch.fork === fork);
-  const { id } = known ?? begin(run, fork + 1);
+export function openCorrectedBranch(
+  raftarium: Raftarium,
+  run: RecordedRun,
+  step: TraceStep,
+  name: string,
+): void {
+  const fork = forkEventBefore(run, step);
+  const existing = run.branches.find((branch) => branch.parent === 0 && branch.fork === fork);
+  const { id } = existing ?? createCorrectedBranch(run, fork + 1);
   raftarium.renameBranch(id, name);
   raftarium.goToBranch(id);
   // The branch starts with a command, followed by the event that replaces the step.
-  raftarium.seek(fork + 2);
-  raftarium.turnTo('causes');
+  raftarium.seekEvent(fork + 2);
+  raftarium.selectTab('causes');
 }
 
 /** The event after which the branch with the correct step begins. */
-export function forkAt(run: RecordedRun, step: Step): number {
-  return Math.max(1, run.eventOf(step) ?? 1) - 1;
+export function forkEventBefore(run: RecordedRun, step: TraceStep): number {
+  return Math.max(1, run.eventNumberOf(step) ?? 1) - 1;
 }
 
 /** Starts a branch on which an event arrives as recorded, but correct Raft handles it. */
-function begin(run: RecordedRun, event: number): { readonly id: number } {
+function createCorrectedBranch(run: RecordedRun, event: number): { readonly id: number } {
   const before = run.at(0, event - 1);
   const { world } = run.at(0, event);
-  const { id, tip: begun } = run.act(0, before, { at: before.world.time, command: RIGHT });
-  const command = causeOf(world);
-  if (command !== null) run.act(id, begun, { at: world.time, command });
-  const end = world.time + AHEAD;
-  for (const timed of befallen(run, event, end)) {
+  const { id, tip: start } = run.addAction(0, before, {
+    at: before.world.time,
+    command: CLEAR_BUGS,
+  });
+  const command = commandCausing(world);
+  if (command !== null) run.addAction(id, start, { at: world.time, command });
+  const end = world.time + BRANCH_LENGTH_MS;
+  for (const timed of extractFaultCommands(run, event, end)) {
     playTo(run, id, timed.at);
-    run.act(id, run.branch(id).tip, timed);
+    run.addAction(id, run.branch(id).tip, timed);
   }
   playTo(run, id, end);
   return { id };
@@ -52,7 +60,7 @@ function playTo(run: RecordedRun, branch: number, time: number): void {
 }
 
 /** The command that causes the same event on a server; null for messages, which arrive anyway. */
-function causeOf({ event: { facts } }: World): Command | null {
+function commandCausing({ event: { facts } }: World): SimulationCommand | null {
   for (const fact of facts) {
     if (fact.kind === 'election-started') return { do: 'time-out', node: fact.node };
     if (fact.kind === 'restarted') return { do: 'restart', node: fact.node };

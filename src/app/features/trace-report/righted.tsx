@@ -1,31 +1,33 @@
-import { citedSentence } from '../../../i18n/catalogs/judge.js';
-import { proofWords } from '../../../i18n/catalogs/proof.js';
-import { gravestOf } from '../../../external/judge/judge.js';
+import { formatFindingWithRule } from '../../../i18n/catalogs/judge.js';
+import { violationProofWords } from '../../../i18n/catalogs/proof.js';
+import { mostSevereFinding } from '../../../external/judge/judge.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
-import { useSlice, useWordsOf } from '../../ui/app-context.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/terms.js';
-import { forkAt } from './play-right.js';
-import { usePlaces, useRecorded } from './use-recorded.js';
+import { forkEventBefore } from './play-right.js';
+import { useTraceLocationFormatter, useRecordedRun } from './use-recorded.js';
 
 /** Shown on a branch with the correct step: the wrong step that it replaces. */
-export function Righted() {
-  const run = useRecorded();
-  return run && <Avoided run={run} />;
+export function AvoidedWrongStepNote() {
+  const run = useRecordedRun();
+  return run && <AvoidedStep run={run} />;
 }
 
-function Avoided({ run }: { readonly run: RecordedRun }) {
-  const words = useWordsOf(proofWords).mended;
-  const language = useSlice((state) => state.preferences.language);
-  const fork = useSlice(({ branch }) => branch.fork);
-  const placed = usePlaces(run);
+function AvoidedStep({ run }: { readonly run: RecordedRun }) {
+  const words = useCatalogWords(violationProofWords).rerun;
+  const language = useAppState((state) => state.preferences.language);
+  const fork = useAppState(({ branch }) => branch.fork);
+  const formatLocation = useTraceLocationFormatter(run);
   const { findings } = run.report.verdict;
-  const finding = gravestOf(findings.filter(({ step }) => forkAt(run, step) === fork));
+  const finding = mostSevereFinding(
+    findings.filter(({ step }) => forkEventBefore(run, step) === fork),
+  );
   if (finding === null) return null;
   const { time } = run.at(0, fork + 1).world;
   return (
     <p>
       {words.not(formatMs(time))}{' '}
-      <q>{citedSentence(finding, language, ({ place }) => placed(place))}</q>
+      <q>{formatFindingWithRule(finding, language, ({ place }) => formatLocation(place))}</q>
     </p>
   );
 }

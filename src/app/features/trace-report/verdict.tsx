@@ -1,65 +1,69 @@
 import { Suspense, type ReactNode } from 'react';
-import type { Where } from '../../../i18n/en/judge.js';
-import { citedSentence, judgeWords } from '../../../i18n/catalogs/judge.js';
-import { recordedWords } from '../../../i18n/catalogs/recorded.js';
-import { wordingIn } from '../../../i18n/wording.js';
-import { WEIGHTS, type Finding, type Weight } from '../../../external/judge/finding.js';
-import { kindsIn } from '../../../external/judge/judge.js';
+import type { FormatTracePlace } from '../../../i18n/en/judge.js';
+import { formatFindingWithRule, judgeWords } from '../../../i18n/catalogs/judge.js';
+import { traceReportWords } from '../../../i18n/catalogs/recorded.js';
+import { localizeText } from '../../../i18n/wording.js';
+import {
+  FINDING_SEVERITIES,
+  type JudgeFinding,
+  type FindingSeverity,
+} from '../../../external/judge/finding.js';
+import { groupFindingsByKind } from '../../../external/judge/judge.js';
 import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
-import type { Place, Step } from '../../../external/traces/trace.js';
-import { goToCluster, goToStep } from '../../store/traces.js';
-import { useApp, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { playRight } from './play-right.js';
-import { usePlaces, useRecorded } from './use-recorded.js';
-import { Likeness } from './likeness.js';
+import type { TraceFileLocation, TraceStep } from '../../../external/traces/trace.js';
+import { goToTraceCluster, goToTraceStep } from '../../store/traces.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { openCorrectedBranch } from './play-right.js';
+import { useTraceLocationFormatter, useRecordedRun } from './use-recorded.js';
+import { MatchingKnownBugs } from './likeness.js';
 import './recorded.css';
 
 /**
  * The judge's report: the first wrong step, its consequences, all other wrong steps, and everything that could not be
  * checked.
  */
-export function RecordedVerdict() {
-  const run = useRecorded();
-  return run === null ? null : <Verdict run={run} />;
+export function TraceReportPanel() {
+  const run = useRecordedRun();
+  return run === null ? null : <TraceReport run={run} />;
 }
 
-interface Of {
+interface RunProps {
   readonly run: RecordedRun;
 }
 
-function Verdict({ run }: Of) {
-  const words = useWordsOf(judgeWords);
-  const { gravest, report } = run;
+function TraceReport({ run }: RunProps) {
+  const words = useCatalogWords(judgeWords);
+  const { worstFinding, report } = run;
   const { verdict, trace } = report;
-  const placed = usePlaces(run);
+  const formatLocation = useTraceLocationFormatter(run);
   const [unread] = trace.unread;
-  const isUnjudged = verdict.gaps.some(({ of }) => of === 'everything');
+  const isUnjudged = verdict.gaps.some(({ aspect }) => aspect === 'everything');
   return (
     <section className="judged">
       <Introduction />
-      <Clusters run={run} />
-      {gravest !== null && <First run={run} finding={gravest} />}
-      {gravest === null && (
-        <p>{isUnjudged ? words.unjudged(trace.lines) : words.nothing(trace.lines)}</p>
+      <ClusterPicker run={run} />
+      {worstFinding !== null && <FirstFinding run={run} finding={worstFinding} />}
+      {worstFinding === null && (
+        <p>{isUnjudged ? words.tooLittleDetail(trace.lines) : words.nothing(trace.lines)}</p>
       )}
-      <Harms run={run} />
-      {WEIGHTS.map((weight) => (
-        <Others key={weight} run={run} weight={weight} />
+      <ViolationList run={run} />
+      {FINDING_SEVERITIES.map((severity) => (
+        <OtherFindings key={severity} run={run} severity={severity} />
       ))}
       {unread !== undefined && (
-        <p className="note">{words.unread(trace.unread.length, placed(unread))}</p>
+        <p className="note">{words.unread(trace.unread.length, formatLocation(unread))}</p>
       )}
-      <Gaps run={run} />
-      <Names run={run} />
+      <UncheckedList run={run} />
+      <RenamedServers run={run} />
     </section>
   );
 }
 
 /** The description of a recording that comes with the page. */
 function Introduction() {
-  const { title } = useWordsOf(recordedWords).verdict;
-  const watch = useSlice(({ subject, preferences }) =>
-    subject?.watch == null ? null : wordingIn(subject.watch, preferences.language),
+  const { title } = useCatalogWords(traceReportWords).verdict;
+  const watch = useAppState(({ subject, preferences }) =>
+    subject?.watch == null ? null : localizeText(subject.watch, preferences.language),
   );
   if (watch === null) return null;
   return (
@@ -71,8 +75,8 @@ function Introduction() {
 }
 
 /** A test program can create several clusters in turn. This selects one of them. */
-function Clusters({ run }: Of) {
-  const words = useWordsOf(recordedWords).verdict;
+function ClusterPicker({ run }: RunProps) {
+  const words = useCatalogWords(traceReportWords).verdict;
   const { raftarium } = useApp();
   const { recordings } = run.report.trace;
   if (recordings.length < 2) return null;
@@ -81,7 +85,7 @@ function Clusters({ run }: Of) {
       {words.cluster}{' '}
       <select
         value={recordings.indexOf(run.recording)}
-        onChange={({ target }) => void goToCluster(raftarium, run, Number(target.value))}
+        onChange={({ target }) => void goToTraceCluster(raftarium, run, Number(target.value))}
       >
         {recordings.map(({ steps }, i) => (
           <option key={steps[0]?.place.line} value={i}>
@@ -94,42 +98,42 @@ function Clusters({ run }: Of) {
 }
 
 /** The first of the most serious findings, and the bug from the lab that resembles it. */
-function First({ run, finding }: Of & { readonly finding: Finding }) {
-  const words = useWordsOf(recordedWords).verdict;
+function FirstFinding({ run, finding }: RunProps & { readonly finding: JudgeFinding }) {
+  const words = useCatalogWords(traceReportWords).verdict;
   const { raftarium } = useApp();
-  const { mistakes } = run.report.verdict;
+  const { matchingBugs } = run.report.verdict;
   return (
     <>
       <h3>{words.first[finding.weight]}</h3>
-      <Found run={run} finding={finding} />
+      <FindingLink run={run} finding={finding} />
       <button
         type="button"
         className="primary"
-        onClick={() => playRight(raftarium, run, finding.step, words.right)}
+        onClick={() => openCorrectedBranch(raftarium, run, finding.step, words.right)}
       >
         {words.right}
       </button>
-      <Suspense>{mistakes.length > 0 && <Likeness mistakes={mistakes} />}</Suspense>
+      <Suspense>{matchingBugs.length > 0 && <MatchingKnownBugs bugs={matchingBugs} />}</Suspense>
     </>
   );
 }
 
 /** The safety properties that were violated as a result. */
-function Harms({ run }: Of) {
-  const words = useWordsOf(judgeWords);
-  const placed = usePlaces(run);
-  const where: Where = ({ place }) => placed(place);
-  const { harms } = run.report.verdict;
-  if (harms.length === 0) return null;
+function ViolationList({ run }: RunProps) {
+  const words = useCatalogWords(judgeWords);
+  const formatLocation = useTraceLocationFormatter(run);
+  const where: FormatTracePlace = ({ place }) => formatLocation(place);
+  const { violations } = run.report.verdict;
+  if (violations.length === 0) return null;
   return (
     <>
-      <h3>{words.whatCameOfIt}</h3>
+      <h3>{words.consequences}</h3>
       <ul>
-        {harms.map((harm) => (
-          <li key={`${harm.promise} ${harm.step.place.line}`}>
-            <Go run={run} step={harm.step}>
-              {words.harm(harm, where)}
-            </Go>
+        {violations.map((violation) => (
+          <li key={`${violation.property} ${violation.step.place.line}`}>
+            <StepLink run={run} step={violation.step}>
+              {words.violation(violation, where)}
+            </StepLink>
           </li>
         ))}
       </ul>
@@ -137,31 +141,33 @@ function Harms({ run }: Of) {
   );
 }
 
-const NAMED = 12;
+const MAX_REPEATS_LISTED = 12;
 
 /** The other findings of one severity, collapsed, since the first one usually causes them. */
-function Others({ run, weight }: Of & { readonly weight: Weight }) {
-  const words = useWordsOf(judgeWords);
-  const { again } = useWordsOf(recordedWords).verdict;
-  const { gravest, report } = run;
+function OtherFindings({ run, severity }: RunProps & { readonly severity: FindingSeverity }) {
+  const words = useCatalogWords(judgeWords);
+  const { again } = useCatalogWords(traceReportWords).verdict;
+  const { worstFinding, report } = run;
   const { verdict } = report;
-  const kinds = kindsIn(verdict.findings, weight);
-  const steps = verdict.findings.filter((one) => one.weight === weight && one !== gravest).length;
-  if (steps === 0) return null;
+  const kinds = groupFindingsByKind(verdict.findings, severity);
+  const count = verdict.findings.filter(
+    (one) => one.weight === severity && one !== worstFinding,
+  ).length;
+  if (count === 0) return null;
   return (
     <details>
       <summary>
-        {words.heading[weight]} {steps}
+        {words.heading[severity]} {count}
       </summary>
       <ul>
         {kinds.map(([first, ...more]) => (
-          <li key={first.what.kind}>
-            {first !== gravest && <Found run={run} finding={first} />}
+          <li key={first.divergence.kind}>
+            {first !== worstFinding && <FindingLink run={run} finding={first} />}
             {more.length > 0 && <p className="note">{again}</p>}
-            {more.slice(0, NAMED).map((one) => (
-              <Found key={placeKey(one.step.place)} run={run} finding={one} short />
+            {more.slice(0, MAX_REPEATS_LISTED).map((one) => (
+              <FindingLink key={locationKey(one.step.place)} run={run} finding={one} short />
             ))}
-            {more.length > NAMED && <span> +{more.length - NAMED}</span>}
+            {more.length > MAX_REPEATS_LISTED && <span> +{more.length - MAX_REPEATS_LISTED}</span>}
           </li>
         ))}
       </ul>
@@ -169,52 +175,58 @@ function Others({ run, weight }: Of & { readonly weight: Weight }) {
   );
 }
 
-const placeKey = ({ file, line }: Place) => `${file} ${line}`;
+const locationKey = ({ file, line }: TraceFileLocation) => `${file} ${line}`;
 
 /** A wrong step as a sentence, or only its location. */
-function Found({
+function FindingLink({
   run,
   finding,
   short = false,
-}: Of & { readonly finding: Finding; readonly short?: boolean }) {
-  const language = useSlice((state) => state.preferences.language);
-  const placed = usePlaces(run);
-  const where: Where = ({ place }) => placed(place);
+}: RunProps & { readonly finding: JudgeFinding; readonly short?: boolean }) {
+  const language = useAppState((state) => state.preferences.language);
+  const formatLocation = useTraceLocationFormatter(run);
+  const where: FormatTracePlace = ({ place }) => formatLocation(place);
   return (
-    <Go run={run} step={finding.step}>
-      {!short && citedSentence(finding, language, where)}
-    </Go>
+    <StepLink run={run} step={finding.step}>
+      {!short && formatFindingWithRule(finding, language, where)}
+    </StepLink>
   );
 }
 
 /** Jumps to a step. */
-function Go({ run, step, children }: Of & { readonly step: Step; readonly children: ReactNode }) {
+function StepLink({
+  run,
+  step,
+  children,
+}: RunProps & { readonly step: TraceStep; readonly children: ReactNode }) {
   const { raftarium } = useApp();
-  const event = run.eventOf(step);
-  const isHere = useSlice(({ branch, moment }) => branch.id === 0 && moment.world.events === event);
+  const event = run.eventNumberOf(step);
+  const isCurrent = useAppState(
+    ({ branch, moment }) => branch.id === 0 && moment.world.events === event,
+  );
   return (
     <button
       type="button"
       className="go"
-      aria-current={isHere ? 'step' : undefined}
-      onClick={() => void goToStep(raftarium, run, step)}
+      aria-current={isCurrent ? 'step' : undefined}
+      onClick={() => void goToTraceStep(raftarium, run, step)}
     >
-      {children} <small>{usePlaces(run)(step.place)}</small>
+      {children} <small>{useTraceLocationFormatter(run)(step.place)}</small>
     </button>
   );
 }
 
-function Gaps({ run }: Of) {
-  const words = useWordsOf(judgeWords);
-  const { gaps } = useWordsOf(recordedWords).verdict;
+function UncheckedList({ run }: RunProps) {
+  const words = useCatalogWords(judgeWords);
+  const { gaps } = useCatalogWords(traceReportWords).verdict;
   const missing = run.report.verdict.gaps;
   if (missing.length === 0) return null;
   return (
     <details>
       <summary>{gaps}</summary>
       <ul>
-        {missing.map(({ of, record }) => (
-          <li key={of}>{words.gap(of, record, run.report.trace.sources)}</li>
+        {missing.map(({ aspect, record }) => (
+          <li key={aspect}>{words.gap(aspect, record, run.report.trace.sources)}</li>
         ))}
       </ul>
     </details>
@@ -222,8 +234,8 @@ function Gaps({ run }: Of) {
 }
 
 /** Lists the servers whose names on the page differ from those in the file. */
-function Names({ run }: Of) {
-  const { called } = useWordsOf(recordedWords).verdict;
+function RenamedServers({ run }: RunProps) {
+  const { called } = useCatalogWords(traceReportWords).verdict;
   const names = [...run.report.names].map(([name, short]) => called(short, name));
   return names.length > 0 && <p className="note">{names.join(' ')}</p>;
 }

@@ -1,26 +1,30 @@
 import type { ReactNode } from 'react';
-import { findingRule, findingSentence } from '../../../i18n/catalogs/judge.js';
-import { useSlice } from '../../ui/app-context.js';
-import { Said, sentencesOf } from '../../diagrams/headline/headline-text.js';
-import { Why } from '../../diagrams/headline/why.js';
-import { usePlaces, useRecorded } from './use-recorded.js';
+import { formatFindingRule, formatFinding } from '../../../i18n/catalogs/judge.js';
+import { useAppState } from '../../ui/app-context.js';
+import { HeadlineText, splitSentences } from '../../diagrams/headline/headline-text.js';
+import { WhyButton } from '../../diagrams/headline/why.js';
+import { useTraceLocationFormatter, useRecordedRun } from './use-recorded.js';
 
 /** Shown at a wrong step: the node, its action, the deciding values and the rule. */
-export function WrongStep({ otherwise }: { readonly otherwise: ReactNode }) {
-  const run = useRecorded();
-  const event = useSlice(({ branch, moment, playing }) =>
+export function WrongStepHeadline({ otherwise }: { readonly otherwise: ReactNode }) {
+  const run = useRecordedRun();
+  const event = useAppState(({ branch, moment, playing }) =>
     branch.id === 0 && !playing ? moment.world.events : null,
   );
-  const language = useSlice(({ preferences }) => preferences.language);
-  const placed = usePlaces(run);
+  const language = useAppState(({ preferences }) => preferences.language);
+  const formatLocation = useTraceLocationFormatter(run);
   const finding = run === null || event === null ? null : run.findingAt(event);
   if (finding === null) return otherwise;
-  const [title = '', ...why] = sentencesOf(
-    findingSentence(finding, language, ({ place }) => placed(place)),
+  const [title = '', ...why] = splitSentences(
+    formatFinding(finding, language, ({ place }) => formatLocation(place)),
   );
   return (
-    <Said title={title.trimEnd()} why={why.join('')} cite={findingRule(finding, language)}>
-      <Why />
-    </Said>
+    <HeadlineText
+      title={title.trimEnd()}
+      why={why.join('')}
+      cite={formatFindingRule(finding, language)}
+    >
+      <WhyButton />
+    </HeadlineText>
   );
 }

@@ -1,27 +1,33 @@
 import { Suspense, useId, type ReactNode } from 'react';
-import { isTask } from '../../../teaching/scenarios/names.js';
-import { tabOf, type State, type Tab } from '../../store/state.js';
-import { useApp, useChoosing, useIsSeen, useMessages, useSlice } from '../../ui/app-context.js';
-import { Tabs } from './tabs.js';
-import { Content } from './content.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/names.js';
+import { visiblePanelTab, type AppState, type PanelTab } from '../../store/state.js';
+import {
+  useApp,
+  useActiveToolTab,
+  useIsRecorded,
+  useWords,
+  useAppState,
+} from '../../ui/app-context.js';
+import { TabList } from './tabs.js';
+import { PanelTabContent } from './content.js';
 
 /** Details of the run, in tabs. Without a separate column, the panel replaces the log, which becomes its first tab. */
-export function Panel({ children: log }: { readonly children: ReactNode }) {
+export function DetailsPanel({ children: log }: { readonly children: ReactNode }) {
   const { raftarium } = useApp();
   const id = useId();
-  const words = useMessages().tabs;
-  const tab = useSlice(tabOf);
-  const names = useTabs();
+  const words = useWords().tabs;
+  const tab = useAppState(visiblePanelTab);
+  const names = useAvailableTabs();
 
   return (
     <>
-      <Tabs
+      <TabList
         label={words.title}
         id={id}
         controls={tab === 'log' ? undefined : `${id}-panel`}
-        names={names}
-        chosen={tab}
-        onChoose={(name) => raftarium.turnTo(name)}
+        tabs={names}
+        selected={tab}
+        onSelect={(name) => raftarium.selectTab(name)}
       />
       {log}
       {tab !== 'log' && (
@@ -35,7 +41,7 @@ export function Panel({ children: log }: { readonly children: ReactNode }) {
           aria-labelledby={`${id}-${tab}`}
         >
           <Suspense>
-            <Content tab={tab} />
+            <PanelTabContent tab={tab} />
           </Suspense>
         </section>
       )}
@@ -44,17 +50,17 @@ export function Panel({ children: log }: { readonly children: ReactNode }) {
 }
 
 /** The available tabs, in order. */
-function useTabs(): readonly (readonly [Tab, string])[] {
-  const words = useMessages().tabs;
-  const kind = useSlice(({ selection }) => selection?.kind ?? 'node');
-  const isSeen = useIsSeen();
-  const about = useSlice(subjectKind);
-  const subject = isSeen ? 'verdict' : about;
-  const choosing = useChoosing();
+function useAvailableTabs(): readonly (readonly [PanelTab, string])[] {
+  const words = useWords().tabs;
+  const kind = useAppState(({ selection }) => selection?.kind ?? 'node');
+  const isRecorded = useIsRecorded();
+  const kindOfSubject = useAppState(subjectKind);
+  const subject = isRecorded ? 'verdict' : kindOfSubject;
+  const toolTab = useActiveToolTab();
   return [
     ['log', words.log],
     ...(subject === null ? [] : [['subject', words[subject]] as const]),
-    ...(choosing === null ? [] : [['tool', words[choosing]] as const]),
+    ...(toolTab === null ? [] : [['tool', words[toolTab]] as const]),
     ['state', words[kind]],
     ['causes', words.causes],
     ['votes', words.votes],
@@ -63,8 +69,11 @@ function useTabs(): readonly (readonly [Tab, string])[] {
   ];
 }
 
-function subjectKind({ subject, watched }: State): 'lesson' | 'scenario' | 'challenge' | null {
-  if (subject === null || watched !== null) return null;
+function subjectKind({
+  subject,
+  liveSource,
+}: AppState): 'lesson' | 'scenario' | 'challenge' | null {
+  if (subject === null || liveSource !== null) return null;
   if (subject.lesson !== undefined) return 'lesson';
-  return isTask(subject) ? 'challenge' : 'scenario';
+  return hasChallengeGoal(subject) ? 'challenge' : 'scenario';
 }

@@ -7,36 +7,36 @@ interface Props<Name extends string> {
   /** The id of the open panel, if any. */
   readonly controls: string | undefined;
   /** The tabs in order: internal name and label. */
-  readonly names: readonly (readonly [Name, string])[];
-  readonly chosen: Name;
-  readonly onChoose: (name: Name) => void;
+  readonly tabs: readonly (readonly [Name, string])[];
+  readonly selected: Name;
+  readonly onSelect: (name: Name) => void;
 }
 
 /** Tabs above their panel. One tab is in the tab order, and the arrow keys lead to the other visible ones. */
-export function Tabs<Name extends string>({
+export function TabList<Name extends string>({
   label,
   id,
   controls,
-  names,
-  chosen,
-  onChoose,
+  tabs,
+  selected,
+  onSelect,
 }: Props<Name>) {
   return (
     <div className="tabs" role="tablist" aria-label={label}>
-      {names.map(([name, shown]) => (
+      {tabs.map(([name, text]) => (
         <button
           key={name}
           type="button"
           role="tab"
           id={`${id}-${name}`}
           className={`tab-${name}`}
-          tabIndex={name === chosen ? 0 : -1}
-          aria-selected={name === chosen}
-          aria-controls={name === chosen ? controls : undefined}
-          onClick={() => onChoose(name)}
+          tabIndex={name === selected ? 0 : -1}
+          aria-selected={name === selected}
+          aria-controls={name === selected ? controls : undefined}
+          onClick={() => onSelect(name)}
           onKeyDown={onKeyDown}
         >
-          {shown}
+          {text}
         </button>
       ))}
     </div>
@@ -50,7 +50,7 @@ function onKeyDown(event: KeyboardEvent<HTMLButtonElement>): void {
   const tabs = [...(currentTarget.parentElement?.children ?? [])].filter(
     (tab): tab is HTMLElement => tab instanceof HTMLElement && tab.checkVisibility(),
   );
-  const to = neighbour(tabs.indexOf(currentTarget), tabs.length, event.key);
+  const to = tabIndexForKey(tabs.indexOf(currentTarget), tabs.length, event.key);
   if (to === null) return;
   event.preventDefault();
   tabs[to]?.focus();
@@ -58,7 +58,7 @@ function onKeyDown(event: KeyboardEvent<HTMLButtonElement>): void {
 }
 
 /** The tab that a key leads to, or null for any other key. */
-function neighbour(from: number, count: number, key: string): number | null {
+function tabIndexForKey(from: number, count: number, key: string): number | null {
   switch (key) {
     case 'ArrowRight':
       return (from + 1) % count;

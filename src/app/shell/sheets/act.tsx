@@ -1,57 +1,57 @@
-import { ActButtons } from '../../features/actions/act-buttons.js';
+import { ActionButtons } from '../../features/actions/act-buttons.js';
 import { ClientForm } from '../../features/client/client-form.js';
-import { useApp, useIds, useMessages, useSlice, useWatched } from '../../ui/app-context.js';
-import { BreakItFields } from '../../features/faults/break-it.js';
-import { NodeDeeds } from '../../features/faults/node-actions.js';
-import { StreamFields } from '../../features/faults/stream.js';
-import { serverOf } from '../../../core/simulation/world.js';
+import { useApp, useNodeIds, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { FaultControls } from '../../features/faults/break-it.js';
+import { NodeFaultControls } from '../../features/faults/node-actions.js';
+import { RequestStreamFields } from '../../features/faults/stream.js';
+import { findServer } from '../../../core/simulation/world.js';
 
 /** All actions: a command, suggestions, and actions on nodes, links and timers. */
-export function ActSheet() {
-  const watched = useWatched();
+export function ActionsSheet() {
+  const isLive = useIsLive();
   return (
     <div className="act-sheet">
       <div>
         <div className="row">
           <ClientForm />
-          <ActButtons on={null} />
+          <ActionButtons selection={null} />
         </div>
         <NodeFields />
-        {!watched && <StreamFields />}
+        {!isLive && <RequestStreamFields />}
       </div>
-      {!watched && <BreakItFields />}
+      {!isLive && <FaultControls />}
     </div>
   );
 }
 
 /** One node at a time, starting with the selected or the first one. */
 function NodeFields() {
-  const words = useMessages().tabs;
+  const words = useWords().tabs;
   const { raftarium } = useApp();
-  const ids = useIds();
-  const selection = useSlice((state) => state.selection);
+  const ids = useNodeIds();
+  const selection = useAppState((state) => state.selection);
   const id = (selection?.kind === 'node' ? selection.id : ids[0]) ?? '';
-  const server = useSlice(({ moment }) => serverOf(moment.world, id));
-  const watched = useWatched();
+  const server = useAppState(({ moment }) => findServer(moment.world, id));
+  const isLive = useIsLive();
   if (server === undefined) return null;
   return (
     <section>
       <h3>{words.node}</h3>
       <div className="row">
         <div className="switch" role="group" aria-label={words.node}>
-          {ids.map((each) => (
+          {ids.map((nodeId) => (
             <button
-              key={each}
+              key={nodeId}
               type="button"
-              aria-pressed={each === id}
-              onClick={() => raftarium.select({ kind: 'node', id: each })}
+              aria-pressed={nodeId === id}
+              onClick={() => raftarium.select({ kind: 'node', id: nodeId })}
             >
-              {each}
+              {nodeId}
             </button>
           ))}
         </div>
-        <ActButtons on={{ kind: 'node', id }} />
-        {!watched && <NodeDeeds server={server} />}
+        <ActionButtons selection={{ kind: 'node', id }} />
+        {!isLive && <NodeFaultControls server={server} />}
       </div>
     </section>
   );

@@ -13,82 +13,84 @@ import {
   Waypoints,
 } from 'lucide-react';
 import { Suspense, type ReactNode } from 'react';
-import { LANGUAGES, loadLanguage, type Language } from '../../../i18n/languages.js';
-import { foldWords } from '../../../i18n/catalogs/fold.js';
-import { whichRaftWords } from '../../../i18n/catalogs/which-raft.js';
+import { LANGUAGE_NAMES, loadLanguage, type Language } from '../../../i18n/languages.js';
+import { stateMachineWords } from '../../../i18n/catalogs/fold.js';
+import { capabilityWords } from '../../../i18n/catalogs/which-raft.js';
 import type { Theme } from '../../store/preferences.js';
-import type { View } from '../../store/state.js';
-import { useApp, useMessages, useSlice, useWatched, useWordsOf } from '../../ui/app-context.js';
-import { isFramed } from '../../ui/is-embedded.js';
-import { openDesk } from '../../features/presenter/desk-window.js';
-import { ClassOrder } from '../../features/presenter/lazy.js';
+import type { MainViewName } from '../../store/state.js';
+import { useApp, useWords, useAppState, useIsLive, useCatalogWords } from '../../ui/app-context.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
+import { openPresenterWindow } from '../../features/presenter/desk-window.js';
+import { LecturePlaylistView } from '../../features/presenter/lazy.js';
 
 /** Settings for the look and language of the page, and links to everything that is not part of the run. */
 export function MenuSheet() {
-  const words = useMessages();
+  const words = useWords();
   const { raftarium } = useApp();
-  const watched = useWatched();
-  const presenting = useSlice((state) => state.presenting);
+  const isLive = useIsLive();
+  const presenting = useAppState((state) => state.presenting);
   // The presenter window already lists the lecture's items.
-  const isClass = useSlice(({ lecture, desk }) => lecture !== null && desk === null);
-  const fold = useWordsOf(foldWords);
-  const { inMenu } = useWordsOf(whichRaftWords);
-  const folds = useSlice(
+  const showsLectureItems = useAppState(
+    ({ lecture, presenterWindow }) => lecture !== null && presenterWindow === null,
+  );
+  const fold = useCatalogWords(stateMachineWords);
+  const { inMenu } = useCatalogWords(capabilityWords);
+  const offersStateMachineView = useAppState(
     ({ view, moment }) => view === 'fold' || moment.world.capabilities.includes('snapshots'),
   );
   return (
     <>
-      <Suspense>{isClass && <ClassOrder />}</Suspense>
+      <Suspense>{showsLectureItems && <LecturePlaylistView />}</Suspense>
       <ul className="menu">
-        {!watched && !isFramed() && (
+        {!isLive && !isEmbedded() && (
           <li>
-            <button type="button" onClick={() => raftarium.unfold('scenarios')}>
+            <button type="button" onClick={() => raftarium.toggleSheet('scenarios')}>
               <Clapperboard size="1.3em" aria-hidden="true" /> {words.sheets.scenarios}
             </button>
           </li>
         )}
-        {!watched && (
+        {!isLive && (
           <li>
-            <button type="button" onClick={() => raftarium.unfold('lessons')}>
+            <button type="button" onClick={() => raftarium.toggleSheet('lessons')}>
               <GraduationCap size="1.3em" aria-hidden="true" /> {words.sheets.lessons}
             </button>
           </li>
         )}
         <li>
-          <button type="button" onClick={() => raftarium.unfold('act')}>
+          <button type="button" onClick={() => raftarium.toggleSheet('act')}>
             <Hammer size="1.3em" aria-hidden="true" /> {words.sheets.act}
           </button>
         </li>
-        {!watched && (
+        {!isLive && (
           <li>
-            <button type="button" className="to-run" onClick={() => raftarium.unfold('run')}>
+            <button type="button" className="to-run" onClick={() => raftarium.toggleSheet('run')}>
               <Waypoints size="1.3em" aria-hidden="true" /> {words.sheets.run}
             </button>
           </li>
         )}
-        {!watched && (
+        {!isLive && (
           <li>
-            <button type="button" onClick={() => raftarium.unfold('run')}>
+            <button type="button" onClick={() => raftarium.toggleSheet('run')}>
               <Puzzle size="1.3em" aria-hidden="true" /> {inMenu}
             </button>
           </li>
         )}
-        <ViewEntry view="space-time">
+        <ViewMenuItem view="space-time">
           <ChartGantt size="1.3em" aria-hidden="true" /> {words.view.names['space-time']}
-        </ViewEntry>
-        {folds && (
-          <ViewEntry view="fold">
+        </ViewMenuItem>
+        {offersStateMachineView && (
+          <ViewMenuItem view="fold">
             <Table size="1.3em" aria-hidden="true" /> {fold.name}
-          </ViewEntry>
+          </ViewMenuItem>
         )}
         <li>
-          <button type="button" onClick={() => raftarium.unfold('share')}>
+          <button type="button" onClick={() => raftarium.toggleSheet('share')}>
             <Share2 size="1.3em" aria-hidden="true" /> {words.share.title}
           </button>
         </li>
-        {!watched && (
+        {!isLive && (
           <li>
-            <button type="button" onClick={() => raftarium.openAbove('lab')}>
+            <button type="button" onClick={() => raftarium.setDialog('lab')}>
               <FlaskConical size="1.3em" aria-hidden="true" /> {words.top.lab}
             </button>
           </li>
@@ -97,43 +99,49 @@ export function MenuSheet() {
           <button
             type="button"
             aria-pressed={presenting}
-            onClick={() => raftarium.present(!presenting)}
+            onClick={() => raftarium.setPresenting(!presenting)}
           >
             <Presentation size="1.3em" aria-hidden="true" /> {words.top.present}
           </button>
         </li>
-        {!isFramed() && (
+        {!isEmbedded() && (
           <li>
-            <button type="button" onClick={() => openDesk(raftarium)}>
-              <Monitor size="1.3em" aria-hidden="true" /> {words.top.desk}
+            <button type="button" onClick={() => openPresenterWindow(raftarium)}>
+              <Monitor size="1.3em" aria-hidden="true" /> {words.top.presenterWindow}
             </button>
           </li>
         )}
         <li>
-          <button type="button" onClick={() => raftarium.openAbove('help')}>
+          <button type="button" onClick={() => raftarium.setDialog('help')}>
             <CircleHelp size="1.3em" aria-hidden="true" /> {words.top.help}
           </button>
         </li>
       </ul>
       <LanguageSwitch />
       <ThemeSwitch />
-      <TextSize />
+      <TextSizeSwitch />
     </>
   );
 }
 
 /** Shows a view in place of the cluster, or the cluster again. */
-function ViewEntry({ view, children }: { readonly view: View; readonly children: ReactNode }) {
+function ViewMenuItem({
+  view,
+  children,
+}: {
+  readonly view: MainViewName;
+  readonly children: ReactNode;
+}) {
   const { raftarium } = useApp();
-  const isShown = useSlice((state) => state.view === view);
+  const isShown = useAppState((state) => state.view === view);
   return (
     <li>
       <button
         type="button"
         aria-pressed={isShown}
         onClick={() => {
-          raftarium.unfold(null);
-          raftarium.show(isShown ? 'cluster' : view);
+          raftarium.toggleSheet(null);
+          raftarium.showView(isShown ? 'cluster' : view);
         }}
       >
         {children}
@@ -143,24 +151,24 @@ function ViewEntry({ view, children }: { readonly view: View; readonly children:
 }
 
 function LanguageSwitch() {
-  const words = useMessages();
+  const words = useWords();
   const { raftarium } = useApp();
-  const chosen = useSlice((state) => state.preferences.language);
+  const current = useAppState((state) => state.preferences.language);
   async function choose(language: Language): Promise<void> {
     await loadLanguage(language);
-    raftarium.prefer({ language });
+    raftarium.updatePreferences({ language });
   }
   return (
     <div className="switch" role="group" aria-label={words.top.language}>
-      {(Object.keys(LANGUAGES) as Language[]).map((language) => (
+      {(Object.keys(LANGUAGE_NAMES) as Language[]).map((language) => (
         <button
           key={language}
           type="button"
           lang={language}
-          aria-pressed={chosen === language}
+          aria-pressed={current === language}
           onClick={() => void choose(language)}
         >
-          {LANGUAGES[language]}
+          {LANGUAGE_NAMES[language]}
         </button>
       ))}
     </div>
@@ -168,17 +176,17 @@ function LanguageSwitch() {
 }
 
 function ThemeSwitch() {
-  const words = useMessages().top.themes;
+  const words = useWords().top.themes;
   const { raftarium } = useApp();
-  const chosen = useSlice((state) => state.preferences.theme);
+  const current = useAppState((state) => state.preferences.theme);
   return (
     <div className="switch" role="group" aria-label={words.title}>
       {(['light', 'dark'] as const satisfies readonly Theme[]).map((theme) => (
         <button
           key={theme}
           type="button"
-          aria-pressed={chosen === theme}
-          onClick={() => raftarium.prefer({ theme })}
+          aria-pressed={current === theme}
+          onClick={() => raftarium.updatePreferences({ theme })}
         >
           {words[theme]}
         </button>
@@ -187,29 +195,34 @@ function ThemeSwitch() {
   );
 }
 
-const FACTORS = [1, 1.15, 1.3, 1.5, 1.75] as const;
+const TEXT_SCALES = [1, 1.15, 1.3, 1.5, 1.75] as const;
 
 /** The reader's own text size. */
-function TextSize() {
-  const words = useMessages().top.text;
+function TextSizeSwitch() {
+  const words = useWords().top.text;
   const { raftarium } = useApp();
-  const chosen = useSlice((state) => state.preferences.text);
-  const at = FACTORS.findIndex((factor) => factor >= chosen);
-  const to = (next: number) => () => {
-    const text = FACTORS[next];
-    if (text !== undefined) raftarium.prefer({ text });
+  const current = useAppState((state) => state.preferences.text);
+  const index = TEXT_SCALES.findIndex((factor) => factor >= current);
+  const selectScale = (next: number) => () => {
+    const text = TEXT_SCALES[next];
+    if (text !== undefined) raftarium.updatePreferences({ text });
   };
   return (
     <div className="switch" role="group" aria-label={words.title}>
-      <button type="button" aria-label={words.smaller} disabled={at <= 0} onClick={to(at - 1)}>
+      <button
+        type="button"
+        aria-label={words.smaller}
+        disabled={index <= 0}
+        onClick={selectScale(index - 1)}
+      >
         A−
       </button>
-      <output>{Math.round(100 * chosen)} %</output>
+      <output>{Math.round(100 * current)} %</output>
       <button
         type="button"
         aria-label={words.larger}
-        disabled={at === FACTORS.length - 1}
-        onClick={to(at + 1)}
+        disabled={index === TEXT_SCALES.length - 1}
+        onClick={selectScale(index + 1)}
       >
         A+
       </button>

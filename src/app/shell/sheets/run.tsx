@@ -1,21 +1,21 @@
 import { Suspense } from 'react';
 import { shareWords } from '../../../i18n/catalogs/share.js';
-import { useWordsOf } from '../../ui/app-context.js';
-import { isFramed } from '../../ui/is-embedded.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
 import { ScenarioList } from '../../features/scenarios/lazy.js';
-import { OpenFile } from '../../features/share/open-file.js';
-import { Recorder } from '../../features/share/recorder.js';
-import { Setup } from '../../features/capabilities/setup.js';
+import { OpenFileButton } from '../../features/share/open-file.js';
+import { TraceRecorderDownloads } from '../../features/share/recorder.js';
+import { ClusterSetupForm } from '../../features/capabilities/setup.js';
 
 /** The setup of the run. In a frame, which has no bar, it also contains the other scenarios. */
-export function RunSheet() {
+export function RunSetupSheet() {
   return (
     <div className="run-sheet">
       <div>
-        <Setup />
-        <OwnRun />
+        <ClusterSetupForm />
+        <OpenTraceRow />
       </div>
-      {isFramed() && (
+      {isEmbedded() && (
         <Suspense>
           <ScenarioList />
         </Suspense>
@@ -25,12 +25,12 @@ export function RunSheet() {
 }
 
 /** Opens a run recorded by another Raft. */
-function OwnRun() {
-  const { openOwn } = useWordsOf(shareWords);
+function OpenTraceRow() {
+  const { openOwn } = useCatalogWords(shareWords);
   return (
     <div className="row own-run">
-      <OpenFile>{openOwn}</OpenFile>
-      <Recorder />
+      <OpenFileButton>{openOwn}</OpenFileButton>
+      <TraceRecorderDownloads />
     </div>
   );
 }

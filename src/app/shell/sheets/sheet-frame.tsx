@@ -1,51 +1,51 @@
 import { ChevronDown, X } from 'lucide-react';
 import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react';
-import { goToWords } from '../../../i18n/catalogs/go-to.js';
-import { lessonProgressOf, type Sheet } from '../../store/state.js';
+import { playbackWords } from '../../../i18n/catalogs/go-to.js';
+import { lessonProgressOf, type SheetName } from '../../store/state.js';
 import type { Raftarium } from '../../store/store.js';
-import { useApp, useMessages, useSlice, useWordsOf } from '../../ui/app-context.js';
-import { isInUse } from '../../ui/is-embedded.js';
-import { LessonsSheet, MakeSheet } from '../../features/lesson/lazy.js';
-import { ClassPlan } from '../../features/presenter/lazy.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { mayTakeFocus } from '../../ui/is-embedded.js';
+import { LessonListSheet, LessonEditorSheet } from '../../features/lesson/lazy.js';
+import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ScenarioList } from '../../features/scenarios/lazy.js';
-import { ShareFields } from '../../features/share/share.js';
-import { ActSheet } from './act.js';
+import { ShareForm } from '../../features/share/share.js';
+import { ActionsSheet } from './act.js';
 import { MenuSheet } from './menu.js';
-import { RunSheet } from './run.js';
-import { TimeSheet } from '../../features/playback/time-sheet.js';
-import { typeAhead } from './type-ahead.js';
+import { RunSetupSheet } from './run.js';
+import { PlaybackOptionsSheet } from '../../features/playback/time-sheet.js';
+import { handleTypeAhead } from './type-ahead.js';
 import './sheets.css';
 
-const CONTENT: Readonly<Record<Sheet, () => ReactNode>> = {
+const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   scenarios: ScenarioList,
-  lessons: LessonsSheet,
-  make: MakeSheet,
-  run: RunSheet,
-  share: ShareFields,
-  act: ActSheet,
-  time: TimeSheet,
+  lessons: LessonListSheet,
+  make: LessonEditorSheet,
+  run: RunSetupSheet,
+  share: ShareForm,
+  act: ActionsSheet,
+  time: PlaybackOptionsSheet,
   menu: MenuSheet,
-  class: ClassPlan,
+  class: LecturePlaylistEditor,
 };
 
-const LISTS: readonly Sheet[] = ['scenarios', 'lessons'];
+const LIST_SHEETS: readonly SheetName[] = ['scenarios', 'lessons'];
 
 /** A sheet with its title and a close button. */
-export function Unfolded({ sheet }: { readonly sheet: Sheet }) {
-  const words = useMessages().sheets;
+export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {
+  const words = useWords().sheets;
   const { raftarium } = useApp();
   const section = useRef<HTMLElement>(null);
-  useEffect(() => keepPlace(section.current, raftarium), [raftarium]);
+  useEffect(() => moveFocusIntoSheet(section.current, raftarium), [raftarium]);
   // No type-ahead in presenter mode, where a clicker sends "b" to blank the screen.
-  const isList = useSlice(({ presenting }) => !presenting && LISTS.includes(sheet));
+  const isList = useAppState(({ presenting }) => !presenting && LIST_SHEETS.includes(sheet));
   useEffect(() => {
     const list = isList ? section.current : null;
-    list?.addEventListener('keydown', typeAhead);
-    return () => list?.removeEventListener('keydown', typeAhead);
+    list?.addEventListener('keydown', handleTypeAhead);
+    return () => list?.removeEventListener('keydown', handleTypeAhead);
   }, [isList]);
-  const { below } = useWordsOf(goToWords);
-  const [end, hasMore] = useIsOutOfView();
-  const Content = CONTENT[sheet];
+  const { below } = useCatalogWords(playbackWords);
+  const [endMarker, hasMore] = useIsOutOfView();
+  const Content = CONTENT_BY_SHEET[sheet];
   return (
     <section className="sheet" aria-label={words[sheet]} ref={section} tabIndex={-1}>
       <header>
@@ -67,7 +67,7 @@ export function Unfolded({ sheet }: { readonly sheet: Sheet }) {
           className="icon"
           aria-label={words.close}
           title={words.close}
-          onClick={() => raftarium.unfold(null)}
+          onClick={() => raftarium.toggleSheet(null)}
         >
           <X size="1.3em" />
         </button>
@@ -75,7 +75,7 @@ export function Unfolded({ sheet }: { readonly sheet: Sheet }) {
       <Suspense>
         <Content />
       </Suspense>
-      <div ref={end} />
+      <div ref={endMarker} />
     </section>
   );
 }
@@ -90,7 +90,7 @@ function useIsOutOfView() {
     const { current } = element;
     if (current === null) return undefined;
     const observer = new IntersectionObserver(
-      (changes) => setOut(changes.at(-1)?.isIntersecting === false),
+      (entries) => setOut(entries.at(-1)?.isIntersecting === false),
       { root: current.parentElement },
     );
     observer.observe(current);
@@ -100,21 +100,21 @@ function useIsOutOfView() {
 }
 
 /** Moves the focus to a newly opened part of the page, and back once it closes, or on to the lesson or scenario that it opened. */
-function keepPlace(part: HTMLElement | null, { store }: Raftarium): () => void {
+function moveFocusIntoSheet(sheet: HTMLElement | null, { store }: Raftarium): () => void {
   const { subject } = store.getState();
-  const before = document.activeElement;
-  const byKey = before?.matches(':focus-visible') === true;
-  if (isInUse()) part?.focus({ preventScroll: true });
+  const previousFocus = document.activeElement;
+  const wasKeyboardFocus = previousFocus?.matches(':focus-visible') === true;
+  if (mayTakeFocus()) sheet?.focus({ preventScroll: true });
   return () => {
-    if (!byKey) return;
-    const { subject: now, tool } = store.getState();
+    if (!wasKeyboardFocus) return;
+    const { subject: newSubject, tool } = store.getState();
     // A lesson that is still being fetched takes the focus when it appears.
     const next =
       lessonProgressOf(tool) === undefined
         ? document.querySelector('.transport .round:nth-child(2)')
         : (document.querySelector('.lesson-card .primary') ??
           document.querySelector('.lesson-card'));
-    const to = now === null || now === subject ? before : next;
-    if (to instanceof HTMLElement) to.focus();
+    const target = newSubject === null || newSubject === subject ? previousFocus : next;
+    if (target instanceof HTMLElement) target.focus();
   };
 }

@@ -1,7 +1,7 @@
-import type { Introduction } from '../../../external/live/parse-events.js';
+import type { LiveNodeInfo } from '../../../external/live/parse-events.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import { limits } from '../../../core/simulation/settings.js';
-import { spaceOf } from './permission.js';
+import { SETTING_LIMITS } from '../../../core/simulation/settings.js';
+import { addressSpaceOf } from './permission.js';
 
 /** The reason why the page could not attach to real nodes, as data for any language. */
 export type AttachProblem =
@@ -20,36 +20,37 @@ export type AttachProblem =
   | { readonly kind: 'stranger'; readonly address: string };
 
 /** A real node and its address. */
-export interface RealNode {
+export interface LiveNode {
   readonly id: NodeId;
   readonly origin: string;
   /** The node's reply to `GET /state`; null until it has replied. */
-  readonly met: Introduction | null;
+  readonly info: LiveNodeInfo | null;
 }
 
 /** The origins of nodes, such as `http://127.0.0.1:7001`. */
-export type Addresses = { readonly origins: readonly string[] } | AttachProblem;
+export type ParsedAddresses = { readonly origins: readonly string[] } | AttachProblem;
 
 /** Reads the addresses after `#attach=`, or typed by the user, with commas or spaces between them. */
-export function readAddresses(text: string): Addresses {
+export function parseNodeAddresses(text: string): ParsedAddresses {
   const parts = text.split(/[\s,]+/).filter((part) => part !== '');
   const origins = new Set<string>();
   for (const part of parts) {
-    const origin = originOf(part);
+    const origin = parseOrigin(part);
     if (origin === null) return { kind: 'bad-address', text: part.slice(0, 60) };
     origins.add(origin);
   }
-  const most = limits.nodes[1];
+  const most = SETTING_LIMITS.nodes[1];
   if (origins.size === 0) return { kind: 'no-address' };
   if (origins.size > most) return { kind: 'too-many', most };
   return { origins: [...origins] };
 }
 
 /** True if any address is outside this computer. Connecting there would reveal the visitor to someone else. */
-export function leadsAway(text: string): boolean {
-  const addresses = readAddresses(text);
+export function hasRemoteAddress(text: string): boolean {
+  const addresses = parseNodeAddresses(text);
   return (
-    'origins' in addresses && !addresses.origins.every((origin) => spaceOf(origin) === 'loopback')
+    'origins' in addresses &&
+    !addresses.origins.every((origin) => addressSpaceOf(origin) === 'loopback')
   );
 }
 
@@ -57,7 +58,7 @@ export function leadsAway(text: string): boolean {
  * Accepts `127.0.0.1:7001` as well as `http://127.0.0.1:7001/`. Anything with a path, or without a port, is not an
  * address.
  */
-function originOf(text: string): string | null {
+function parseOrigin(text: string): string | null {
   const address = /^https?:\/\//.test(text) ? text : `http://${text}`;
   if (address !== text && !/:\d+$/.test(text)) return null;
   if (!URL.canParse(address)) return null;
@@ -66,55 +67,59 @@ function originOf(text: string): string | null {
 }
 
 /** Null if the address did not reply, undefined if it is not a node. */
-type Answer = Introduction | null | undefined;
+type NodeInfoReply = LiveNodeInfo | null | undefined;
 
 /** The nodes of a cluster by name: those that replied, and the others that they know. */
-export function nodesAt(
+export function resolveClusterNodes(
   origins: readonly string[],
-  answers: readonly Answer[],
-): { readonly nodes: readonly RealNode[]; readonly first: Introduction } | AttachProblem {
-  const strange = answers.indexOf(undefined);
-  if (strange !== -1) return { kind: 'no-node', address: origins[strange] ?? '' };
-  const first = answers.find((answer) => answer != null);
+  replies: readonly NodeInfoReply[],
+): { readonly nodes: readonly LiveNode[]; readonly first: LiveNodeInfo } | AttachProblem {
+  const nonNodeIndex = replies.indexOf(undefined);
+  if (nonNodeIndex !== -1) return { kind: 'no-node', address: origins[nonNodeIndex] ?? '' };
+  const first = replies.find((reply) => reply != null);
   if (first === undefined) return { kind: 'nobody-answers' };
-  const nodes = new Map<string, RealNode>();
-  for (const answer of answers) {
-    for (const [id, origin] of Object.entries(answer?.peers ?? {})) {
-      nodes.set(id, { id, origin, met: null });
+  const nodes = new Map<string, LiveNode>();
+  for (const reply of replies) {
+    for (const [id, origin] of Object.entries(reply?.peers ?? {})) {
+      nodes.set(id, { id, origin, info: null });
     }
   }
   // With membership changes, the other nodes may not list this one yet, or not anymore.
-  const isOpen = answers.every((answer) => answer == null || answer.configuration !== undefined);
-  const met = new Map<string, string>();
-  for (const [i, answer] of answers.entries()) {
+  const hasDynamicMembers = replies.every(
+    (reply) => reply == null || reply.configuration !== undefined,
+  );
+  const originById = new Map<string, string>();
+  for (const [i, reply] of replies.entries()) {
     const origin = origins[i] ?? '';
-    if (answer == null) continue;
-    const { id } = answer;
-    const other = met.get(id);
+    if (reply == null) continue;
+    const { id } = reply;
+    const other = originById.get(id);
     if (other !== undefined) return { kind: 'same-node', id, addresses: [other, origin] };
-    if (!isOpen && !knows(first, id)) return { kind: 'stranger', address: origin };
-    met.set(id, origin);
-    nodes.set(id, { id, origin, met: answer });
+    if (!hasDynamicMembers && !knowsNode(first, id)) return { kind: 'stranger', address: origin };
+    originById.set(id, origin);
+    nodes.set(id, { id, origin, info: reply });
   }
-  const most = limits.nodes[1];
+  const most = SETTING_LIMITS.nodes[1];
   if (nodes.size > most) return { kind: 'too-many', most };
-  const known = new Set([...nodes.values()].map(({ origin }) => origin));
-  const unknown = origins.find((origin) => !known.has(origin));
-  if (!isOpen && unknown !== undefined) return { kind: 'stranger', address: unknown };
+  const knownOrigins = new Set([...nodes.values()].map(({ origin }) => origin));
+  const unknown = origins.find((origin) => !knownOrigins.has(origin));
+  if (!hasDynamicMembers && unknown !== undefined) return { kind: 'stranger', address: unknown };
   const sorted = [...nodes.values()].toSorted((a, b) =>
     a.id.localeCompare(b.id, 'en', { numeric: true }),
   );
   return { nodes: sorted, first };
 }
 
-function knows({ id, peers }: Introduction, other: string): boolean {
+function knowsNode({ id, peers }: LiveNodeInfo, other: string): boolean {
   return id === other || Object.hasOwn(peers, other);
 }
 
 /** Two nodes with different capabilities; null if all that have replied agree. */
-export function mixedAmong(nodes: readonly RealNode[]): readonly [NodeId, NodeId] | null {
-  const [first, ...rest] = nodes.flatMap(({ id, met }) =>
-    met === null ? [] : [{ id, list: met.capabilities?.join() ?? '' }],
+export function findCapabilityMismatch(
+  nodes: readonly LiveNode[],
+): readonly [NodeId, NodeId] | null {
+  const [first, ...rest] = nodes.flatMap(({ id, info }) =>
+    info === null ? [] : [{ id, list: info.capabilities?.join() ?? '' }],
   );
   const other = rest.find(({ list }) => list !== first?.list);
   return first === undefined || other === undefined ? null : [first.id, other.id];

@@ -1,61 +1,66 @@
-import { defaultSettings } from '../../../core/simulation/settings.js';
+import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import type { Raftarium } from '../store.js';
-import { nodesAt, readAddresses, type AttachProblem } from './addresses.js';
-import { Attachment } from './attachment.js';
-import { introduce } from './calls.js';
-import { ATTACH } from './hash.js';
-import { permissionFor } from './permission.js';
+import { resolveClusterNodes, parseNodeAddresses, type AttachProblem } from './addresses.js';
+import { ClusterAttachment } from './attachment.js';
+import { fetchNodeInfo } from './calls.js';
+import { ATTACH_HASH_PREFIX } from './hash.js';
+import { queryLocalNetworkPermission } from './permission.js';
 
 /** Maximum time to wait for the first data before showing the nodes, in ms. */
-const FIRST_SIGHT = 10_000;
+const FIRST_DATA_TIMEOUT_MS = 10_000;
 
 /**
  * Attaches the page to the real nodes at these addresses, and to their peers. If that fails, it returns the reason, and
  * the page stays as it is.
  */
-export async function attach(
+export async function attachToCluster(
   raftarium: Raftarium,
   text: string,
-  onAsked: () => void = () => undefined,
+  onPermissionPrompt: () => void = () => undefined,
 ): Promise<AttachProblem | null> {
-  const addresses = readAddresses(text);
+  const addresses = parseNodeAddresses(text);
   if ('kind' in addresses) return addresses;
   const { origins } = addresses;
-  const permissions = await Promise.all(origins.map((origin) => permissionFor(origin)));
-  if (permissions.some((permission) => permission?.state === 'prompt')) onAsked();
-  const ask = () =>
-    Promise.all(origins.map((origin, i) => introduce(origin, permissions[i] ?? null)));
-  const early = await ask();
+  const permissions = await Promise.all(
+    origins.map((origin) => queryLocalNetworkPermission(origin)),
+  );
+  if (permissions.some((permission) => permission?.state === 'prompt')) onPermissionPrompt();
+  const fetchAllInfo = () =>
+    Promise.all(origins.map((origin, i) => fetchNodeInfo(origin, permissions[i] ?? null)));
+  const firstReplies = await fetchAllInfo();
   const isDenied = permissions.some((permission) => permission?.state === 'denied');
   // A page that is still busy opening can miss every reply.
-  const answers = !isDenied && early.every((answer) => answer === null) ? await ask() : early;
-  const found = nodesAt(origins, answers);
-  if ('kind' in found) {
-    return found.kind === 'nobody-answers' && isDenied ? { kind: 'not-allowed' } : found;
+  const replies =
+    !isDenied && firstReplies.every((reply) => reply === null)
+      ? await fetchAllInfo()
+      : firstReplies;
+  const cluster = resolveClusterNodes(origins, replies);
+  if ('kind' in cluster) {
+    return cluster.kind === 'nobody-answers' && isDenied ? { kind: 'not-allowed' } : cluster;
   }
-  const { nodes, first } = found;
+  const { nodes, first } = cluster;
   const { heartbeatInterval, electionTimeout, snapshotAfter } = first;
-  const { latency = defaultSettings.latency } = first.etcd ?? {};
-  const attachment = new Attachment(raftarium, nodes, {
-    ...defaultSettings,
+  const { latency = DEFAULT_SETTINGS.latency } = first.etcd ?? {};
+  const attachment = new ClusterAttachment(raftarium, nodes, {
+    ...DEFAULT_SETTINGS,
     heartbeatInterval,
     electionTimeout,
     latency,
     ...(snapshotAfter !== undefined && { snapshotAfter }),
   });
-  const known = nodes.map(({ origin }) => origin);
-  const silent = origins.filter((origin) => !known.includes(origin));
-  for (const origin of silent) void attachment.expect(origin);
-  await attachment.firstSight(FIRST_SIGHT);
-  raftarium.watch(attachment);
+  const knownOrigins = nodes.map(({ origin }) => origin);
+  const silentOrigins = origins.filter((origin) => !knownOrigins.includes(origin));
+  for (const origin of silentOrigins) void attachment.pollAddress(origin);
+  await attachment.waitForFirstData(FIRST_DATA_TIMEOUT_MS);
+  raftarium.attachLiveSource(attachment);
   const { pathname, search } = window.location;
-  const here = [...known, ...silent].join(',');
-  window.history.replaceState(null, '', `${pathname}${search}${ATTACH}${here}`);
+  const originList = [...knownOrigins, ...silentOrigins].join(',');
+  window.history.replaceState(null, '', `${pathname}${search}${ATTACH_HASH_PREFIX}${originList}`);
   return null;
 }
 
-export function detach(raftarium: Raftarium): void {
+export function detachFromCluster(raftarium: Raftarium): void {
   const { pathname, search } = window.location;
   window.history.replaceState(null, '', `${pathname}${search}`);
-  raftarium.unwatch();
+  raftarium.detachLiveSource();
 }

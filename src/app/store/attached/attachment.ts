@@ -1,25 +1,25 @@
 import { createStore } from 'zustand/vanilla';
-import { DELAY } from '../../../external/live/delay.js';
+import { MIN_DISPLAY_DELAY_MS } from '../../../external/live/delay.js';
 import { LiveRun } from '../../../external/live/live-run.js';
-import { clientAnswer } from '../../../external/live/rpc-matcher.js';
+import { toClientReply } from '../../../external/live/rpc-matcher.js';
 import { membersOf } from '../../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../../core/raft/node.js';
-import { readAnswer, type Introduction } from '../../../external/live/parse-events.js';
-import type { Observation } from '../../../core/server/event-stream.js';
-import { LEADER, type Command } from '../../../core/simulation/command.js';
-import type { Settings } from '../../../core/simulation/settings.js';
-import { leaderOf } from '../../../core/simulation/world.js';
-import type { Asked } from '../state.js';
+import { parseReplyBody, type LiveNodeInfo } from '../../../external/live/parse-events.js';
+import type { StreamEvent } from '../../../core/server/event-stream.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../../../core/simulation/command.js';
+import type { SimulationSettings } from '../../../core/simulation/settings.js';
+import { findLeader } from '../../../core/simulation/world.js';
+import type { ClientRequestStatus } from '../state.js';
 import type { Raftarium } from '../store.js';
-import type { Watched } from '../live-source.js';
-import type { RealNode } from './addresses.js';
-import { introduce, post } from './calls.js';
-import { Connection } from './connection.js';
-import { faultsOf, type Fault } from './faults.js';
-import { Recording } from './recording.js';
+import type { LiveSource } from '../live-source.js';
+import type { LiveNode } from './addresses.js';
+import { fetchNodeInfo, postToLiveNode } from './calls.js';
+import { NodeConnection } from './connection.js';
+import { faultRequestsFor, type LiveFaultName } from './faults.js';
+import { LiveEventRecorder } from './recording.js';
 
 /** The reason why an action on real nodes is not possible, or failed. */
-export type Notice =
+export type AttachmentNotice =
   | { readonly kind: 'in-the-past' | 'only-simulated' | 'no-leader' | 'capability-off' | 'no-tab' }
   | {
       readonly kind: 'no-restart' | 'no-faults' | 'no-answer' | 'refused' | 'unfinished';
@@ -28,113 +28,111 @@ export type Notice =
       readonly reason?: string;
     };
 
-interface View {
-  readonly nodes: readonly RealNode[];
+interface AttachmentState {
+  readonly nodes: readonly LiveNode[];
   /** A message for the user, until it is closed. */
-  readonly notice: Notice | null;
+  readonly notice: AttachmentNotice | null;
 }
 
 /** Interval between updates of the run in ms, even while it is paused. */
-const GROW_EVERY = 100;
+const UPDATE_INTERVAL_MS = 100;
 
 /** Shortest interval between two searches for new members, in ms. */
-const LOOK_EVERY = 500;
+const DISCOVERY_INTERVAL_MS = 500;
 
 /** Limit for the nodes on the page, including those that have joined since it attached. */
-const MOST_NODES = 12;
+const MAX_NODES = 12;
 
 /** Actions are possible within this many ms of the present. */
-const PRESENT = 1000;
+const MAX_ACTION_LAG_MS = 1000;
 
 /** Real nodes on the page. Their reports become a run, and the user's actions are sent to them. */
-export class Attachment implements Watched {
-  readonly chronicle: LiveRun;
-  readonly recording = new Recording();
-  readonly settings: Settings;
-  readonly view;
+export class ClusterAttachment implements LiveSource {
+  readonly run: LiveRun;
+  readonly recording = new LiveEventRecorder();
+  readonly settings: SimulationSettings;
+  readonly store;
   readonly #raftarium: Raftarium;
-  readonly #connections: Connection[];
+  readonly #connections: NodeConnection[];
   readonly #timer: ReturnType<typeof setInterval>;
-  #grownTo;
+  #publishedTip;
   #closed = false;
   /** A `performance.now()` time. */
-  #lookedAt = -Infinity;
+  #lastDiscoveryAt = -Infinity;
 
-  constructor(raftarium: Raftarium, nodes: readonly RealNode[], settings: Settings) {
+  constructor(raftarium: Raftarium, nodes: readonly LiveNode[], settings: SimulationSettings) {
     this.#raftarium = raftarium;
     this.settings = settings;
-    this.view = createStore<View>()(() => ({ nodes, notice: null }));
+    this.store = createStore<AttachmentState>()(() => ({ nodes, notice: null }));
     const ids = nodes.map(({ id }) => id);
     const preset = nodes.some(isEtcd) ? 'figure-2' : 'memory-only';
-    this.chronicle = new LiveRun(ids, settings, undefined, preset);
-    this.#grownTo = this.chronicle.tip;
+    this.run = new LiveRun(ids, settings, undefined, preset);
+    this.#publishedTip = this.run.tip;
     this.#connections = nodes.map((node) => this.#connect(node));
-    this.#timer = setInterval(() => this.#grow(), GROW_EVERY);
+    this.#timer = setInterval(() => this.#extendRun(), UPDATE_INTERVAL_MS);
   }
 
-  #connect({ id, origin, met }: RealNode): Connection {
-    const run = this.chronicle;
+  #connect({ id, origin, info }: LiveNode): NodeConnection {
+    const run = this.run;
     const listener = {
-      onMet: (introduction: Introduction) => {
-        run.reach(id, introduction, performance.now());
-        const { nodes } = this.view.getState();
-        const changed = nodes.map((node) =>
-          node.id === id ? { ...node, met: introduction } : node,
-        );
-        this.view.setState({ nodes: changed });
+      onConnected: (info: LiveNodeInfo) => {
+        run.recordConnection(id, info, performance.now());
+        const { nodes } = this.store.getState();
+        const changed = nodes.map((node) => (node.id === id ? { ...node, info: info } : node));
+        this.store.setState({ nodes: changed });
       },
-      onStep: (step: Observation) => {
+      onStep: (step: StreamEvent) => {
         this.recording.add(step);
-        const partners = partnersIn(step, this.view.getState().nodes.some(isEtcd));
-        if (partners.some((one) => !this.#find(one))) void this.#lookAround(origin);
-        run.hear({ kind: 'step', step }, performance.now());
+        const partners = peersInStep(step, this.store.getState().nodes.some(isEtcd));
+        if (partners.some((id) => !this.#findNode(id))) void this.#discoverMembers(origin);
+        run.enqueue({ kind: 'step', step }, performance.now());
       },
-      onGone: () => {
+      onDisconnected: () => {
         const now = performance.now();
-        run.hear({ kind: 'gone', node: id, at: now }, now);
+        run.enqueue({ kind: 'gone', node: id, at: now }, now);
       },
     };
-    return new Connection(id, origin, listener, met);
+    return new NodeConnection(id, origin, listener, info);
   }
 
   /** Adds the members that a node knows and the page does not. */
-  async #lookAround(at: string): Promise<void> {
-    if (performance.now() < this.#lookedAt + LOOK_EVERY) return;
-    this.#lookedAt = performance.now();
-    for (const [id, origin] of Object.entries((await introduce(at))?.peers ?? {})) {
-      this.#add({ id, origin, met: null });
+  async #discoverMembers(at: string): Promise<void> {
+    if (performance.now() < this.#lastDiscoveryAt + DISCOVERY_INTERVAL_MS) return;
+    this.#lastDiscoveryAt = performance.now();
+    for (const [id, origin] of Object.entries((await fetchNodeInfo(at))?.peers ?? {})) {
+      this.#addNode({ id, origin, info: null });
     }
   }
 
   /** Keeps trying an address that no member knows: a node there may be waiting to be added. */
-  async expect(origin: string): Promise<void> {
-    const met = await introduce(origin);
-    if (met) this.#add({ id: met.id, origin, met });
-    else if (!this.#closed) setTimeout(() => void this.expect(origin), LOOK_EVERY);
+  async pollAddress(origin: string): Promise<void> {
+    const info = await fetchNodeInfo(origin);
+    if (info) this.#addNode({ id: info.id, origin, info });
+    else if (!this.#closed) setTimeout(() => void this.pollAddress(origin), DISCOVERY_INTERVAL_MS);
   }
 
-  #add(node: RealNode): void {
-    const { nodes } = this.view.getState();
-    if (this.#closed || this.#find(node.id) || nodes.length >= MOST_NODES) return;
-    this.view.setState({ nodes: [...nodes, node] });
-    this.chronicle.add(node.id);
+  #addNode(node: LiveNode): void {
+    const { nodes } = this.store.getState();
+    if (this.#closed || this.#findNode(node.id) || nodes.length >= MAX_NODES) return;
+    this.store.setState({ nodes: [...nodes, node] });
+    this.run.addNode(node.id);
     this.#connections.push(this.#connect(node));
   }
 
   /** Resolves when there is something to show, or after this many ms. */
-  async firstSight(most: number): Promise<void> {
-    const until = performance.now() + most;
-    while (this.edge() === 0 && performance.now() < until) {
+  async waitForFirstData(timeoutMs: number): Promise<void> {
+    const deadline = performance.now() + timeoutMs;
+    while (this.latestTime() === 0 && performance.now() < deadline) {
       // oxlint-disable-next-line no-await-in-loop
       await new Promise((resolve) => {
-        setTimeout(resolve, GROW_EVERY / 2);
+        setTimeout(resolve, UPDATE_INTERVAL_MS / 2);
       });
     }
   }
 
-  edge(): number {
-    this.chronicle.grow(performance.now());
-    return this.chronicle.edge;
+  latestTime(): number {
+    this.run.processEvents(performance.now());
+    return this.run.liveEdge;
   }
 
   close(): void {
@@ -143,138 +141,156 @@ export class Attachment implements Watched {
     for (const connection of this.#connections) connection.close();
   }
 
-  act(command: Command): void {
-    const { follows } = this.#raftarium.store.getState();
-    if (!follows && this.edge() - this.#raftarium.playhead().time > PRESENT) {
-      this.tell({ kind: 'in-the-past' });
+  dispatch(command: SimulationCommand): void {
+    const { followsLive } = this.#raftarium.store.getState();
+    if (!followsLive && this.latestTime() - this.#raftarium.playhead().time > MAX_ACTION_LAG_MS) {
+      this.showNotice({ kind: 'in-the-past' });
       return;
     }
-    this.tell(null);
-    if (command.do === 'request') void this.#ask(command);
-    else if (command.do === 'transfer') void this.#order(LEADER, '/transfer', { to: command.to });
+    this.showNotice(null);
+    if (command.do === 'request') void this.#sendClientRequest(command);
+    else if (command.do === 'transfer')
+      void this.#postAdminRequest(CURRENT_LEADER, '/transfer', { to: command.to });
     else if (command.do === 'compact')
-      void this.#order(command.node, '/compact', { index: command.index });
+      void this.#postAdminRequest(command.node, '/compact', { index: command.index });
     else if (command.do === 'reconfigure') this.#reconfigure(command);
-    else if (command.do === 'restart' && !this.view.getState().nodes.some(isEtcd))
-      this.tell({ kind: 'no-restart', node: command.node });
+    else if (command.do === 'restart' && !this.store.getState().nodes.some(isEtcd))
+      this.showNotice({ kind: 'no-restart', node: command.node });
     else {
-      const faults = faultsOf(command, this.view.getState().nodes);
-      if (faults === null) this.refuse();
-      else for (const { node, fault, peer } of faults) void this.#use(node, fault, peer);
+      const faults = faultRequestsFor(command, this.store.getState().nodes);
+      if (faults === null) this.showUnsupportedNotice();
+      else for (const { node, fault, peer } of faults) void this.#injectFault(node, fault, peer);
     }
-    this.chronicle.note({ at: this.chronicle.edge, command });
+    this.run.recordAction({ at: this.run.liveEdge, command });
   }
 
   /** False for a command that these nodes never take: etcd decides for itself when to take a snapshot. */
-  offers(command: Command): boolean {
-    return command.do !== 'compact' || !this.view.getState().nodes.some(isEtcd);
+  supportsCommand(command: SimulationCommand): boolean {
+    return command.do !== 'compact' || !this.store.getState().nodes.some(isEtcd);
   }
 
-  refuse(): void {
-    this.tell({ kind: 'only-simulated' });
+  showUnsupportedNotice(): void {
+    this.showNotice({ kind: 'only-simulated' });
   }
 
   /** Null closes the notice. */
-  tell(notice: Notice | null): void {
-    this.view.setState({ notice });
+  showNotice(notice: AttachmentNotice | null): void {
+    this.store.setState({ notice });
   }
 
-  #grow(): void {
-    this.chronicle.grow(performance.now());
-    const { tip } = this.chronicle;
-    if (tip === this.#grownTo || this.#raftarium.store.getState().watched !== this) return;
-    this.#grownTo = tip;
-    this.#raftarium.grown();
+  #extendRun(): void {
+    this.run.processEvents(performance.now());
+    const { tip } = this.run;
+    if (tip === this.#publishedTip || this.#raftarium.store.getState().liveSource !== this) return;
+    this.#publishedTip = tip;
+    this.#raftarium.publishNewEvents();
   }
 
   /** The node with this name, or the leader. Shows a notice if there is none. */
-  #receiver(to: NodeId): RealNode | undefined {
+  #resolveTarget(to: NodeId): LiveNode | undefined {
     const { world } = this.#raftarium.playhead().moment;
-    const there = this.#find(to === LEADER ? leaderOf(world)?.id : to);
-    if (there === undefined) this.tell({ kind: 'no-leader' });
-    return there;
+    const target = this.#findNode(to === CURRENT_LEADER ? findLeader(world)?.id : to);
+    if (target === undefined) this.showNotice({ kind: 'no-leader' });
+    return target;
   }
 
-  async #order(to: NodeId, path: string, body: object): Promise<void> {
-    const there = this.#receiver(to);
-    if (there === undefined) return;
-    const answer = await post(`${there.origin}${path}`, body);
-    if (!this.#closed && answer?.status !== 200) this.tell(noticeOf(answer, there.id));
+  async #postAdminRequest(to: NodeId, path: string, body: object): Promise<void> {
+    const target = this.#resolveTarget(to);
+    if (target === undefined) return;
+    const response = await postToLiveNode(`${target.origin}${path}`, body);
+    if (!this.#closed && response?.status !== 200)
+      this.showNotice(noticeForFailure(response, target.id));
   }
 
   /** The leader knows its members' addresses, so only those of the other nodes are sent. */
   #reconfigure({
-    to = LEADER,
+    to = CURRENT_LEADER,
     voters,
     learners,
     catchUp,
-  }: Extract<Command, { do: 'reconfigure' }>): void {
-    const leader = leaderOf(this.chronicle.tip.world);
+  }: Extract<SimulationCommand, { do: 'reconfigure' }>): void {
+    const leader = findLeader(this.run.tip.world);
     const members = leader === null ? [] : membersOf(configurationOf(leader.node));
-    const others = this.view.getState().nodes.filter(({ id }) => !members.includes(id));
+    const others = this.store.getState().nodes.filter(({ id }) => !members.includes(id));
     const addresses = Object.fromEntries(others.map(({ id, origin }) => [id, origin]));
-    void this.#order(to, '/members', { voters, learners, catchUp, addresses });
+    void this.#postAdminRequest(to, '/members', { voters, learners, catchUp, addresses });
   }
 
-  async #ask(command: Extract<Command, { do: 'request' }>): Promise<void> {
+  async #sendClientRequest(command: Extract<SimulationCommand, { do: 'request' }>): Promise<void> {
     const { do: _do, to, ...request } = command;
-    const there = this.#receiver(to);
-    if (there === undefined) return;
-    const asked: Asked = { call: NO_CALL, command: request.command, node: there.id, answer: null };
-    this.#raftarium.askedOf(asked);
-    const answer = await post(`${there.origin}/request`, request);
-    if (answer?.status === 400 && !this.#closed) {
-      this.#raftarium.store.setState({ asked: null });
-      this.tell(noticeOf(answer, there.id));
+    const target = this.#resolveTarget(to);
+    if (target === undefined) return;
+    const pending: ClientRequestStatus = {
+      call: NO_EXCHANGE_ID,
+      command: request.command,
+      node: target.id,
+      answer: null,
+    };
+    this.#raftarium.setClientRequest(pending);
+    const response = await postToLiveNode(`${target.origin}/request`, request);
+    if (response?.status === 400 && !this.#closed) {
+      this.#raftarium.store.setState({ clientRequest: null });
+      this.showNotice(noticeForFailure(response, target.id));
       return;
     }
-    const heard =
-      answer === null
+    const outcome =
+      response === null
         ? ({ failure: 'connection-reset' } as const)
-        : clientAnswer(readAnswer(answer.body));
+        : toClientReply(parseReplyBody(response.body));
     // The live view lags by this delay, so the reply must not appear earlier.
     await new Promise((resolve) => {
-      setTimeout(resolve, DELAY);
+      setTimeout(resolve, MIN_DISPLAY_DELAY_MS);
     });
-    const { asked: now } = this.#raftarium.store.getState();
-    if (!this.#closed && now === asked) this.#raftarium.askedOf({ ...asked, answer: heard });
+    const { clientRequest: now } = this.#raftarium.store.getState();
+    if (!this.#closed && now === pending)
+      this.#raftarium.setClientRequest({ ...pending, answer: outcome });
   }
 
-  async #use(node: NodeId, fault: Fault, peer: NodeId | null): Promise<void> {
-    const there = this.#find(node);
-    if (there?.met?.allowsFaults !== true) {
-      this.tell({ kind: there?.met == null ? 'no-answer' : 'no-faults', node });
+  async #injectFault(node: NodeId, fault: LiveFaultName, peer: NodeId | null): Promise<void> {
+    const target = this.#findNode(node);
+    if (target?.info?.allowsFaults !== true) {
+      this.showNotice({ kind: target?.info == null ? 'no-answer' : 'no-faults', node });
       return;
     }
-    const answer = await post(`${there.origin}/fault/${fault}`, peer === null ? {} : { peer });
-    if (!this.#closed && answer?.status !== 200) this.tell({ kind: 'no-answer', node });
+    const response = await postToLiveNode(
+      `${target.origin}/fault/${fault}`,
+      peer === null ? {} : { peer },
+    );
+    if (!this.#closed && response?.status !== 200) this.showNotice({ kind: 'no-answer', node });
   }
 
-  #find(id: NodeId | undefined): RealNode | undefined {
-    return this.view.getState().nodes.find((node) => node.id === id);
+  #findNode(id: NodeId | undefined): LiveNode | undefined {
+    return this.store.getState().nodes.find((node) => node.id === id);
   }
 }
 
 /** The page's own request has no exchange number in the run. */
-const NO_CALL = -1;
+const NO_EXCHANGE_ID = -1;
 
 /** An etcd member's address outlives its process, so the page can also restart it. */
-const isEtcd = ({ met }: RealNode) => met?.etcd !== undefined;
+const isEtcd = ({ info }: LiveNode) => info?.etcd !== undefined;
 
-function noticeOf(answer: Awaited<ReturnType<typeof post>>, node: NodeId): Notice {
-  if (answer === null) return { kind: 'no-answer', node };
-  if (answer.status === 404) return { kind: 'only-simulated' };
-  const { error = '' } = { ...readAnswer(answer.body) } as { readonly error?: string };
+function noticeForFailure(
+  response: Awaited<ReturnType<typeof postToLiveNode>>,
+  node: NodeId,
+): AttachmentNotice {
+  if (response === null) return { kind: 'no-answer', node };
+  if (response.status === 404) return { kind: 'only-simulated' };
+  const { error = '' } = { ...parseReplyBody(response.body) } as { readonly error?: string };
   if (error.includes('--capabilities')) return { kind: 'capability-off' };
-  const isOpen = ['timed-out', 'given-up', 'outcome-unknown'].includes(error);
-  return isOpen
+  const isOutcomeUnknown = ['timed-out', 'given-up', 'outcome-unknown'].includes(error);
+  return isOutcomeUnknown
     ? { kind: 'unfinished', node }
     : { kind: 'refused', node, reason: error.slice(0, 200) };
 }
 
 /** The nodes that a step calls or is called by. etcd also reports its present members with each step. */
-function partnersIn({ input, sends, state }: Observation, ofEtcd: boolean): readonly NodeId[] {
-  const members = ofEtcd && state.firstConfiguration ? membersOf(state.firstConfiguration) : [];
+function peersInStep(
+  { input, sends, state }: StreamEvent,
+  isEtcdCluster: boolean,
+): readonly NodeId[] {
+  const members =
+    isEtcdCluster && state.firstConfiguration ? membersOf(state.firstConfiguration) : [];
   return [
     ...members,
     ...sends.map(({ to }) => to),

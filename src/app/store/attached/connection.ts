@@ -1,27 +1,27 @@
-import { readObservation, type Introduction } from '../../../external/live/parse-events.js';
+import { parseStepEvent, type LiveNodeInfo } from '../../../external/live/parse-events.js';
 import type { NodeId } from '../../../core/raft/node.js';
-import type { Observation } from '../../../core/server/event-stream.js';
-import { introduce } from './calls.js';
+import type { StreamEvent } from '../../../core/server/event-stream.js';
+import { fetchNodeInfo } from './calls.js';
 
 /** Delay before trying again to reach a process, in ms. */
-const AGAIN = 500;
+const RETRY_DELAY_MS = 500;
 
 /** After this many ms without data, the page checks whether the process still exists. */
-const SILENCE = 1500;
+const MAX_SILENCE_MS = 1500;
 
-export interface Listener {
+export interface NodeConnectionListener {
   /** The process replied and described itself. */
-  readonly onMet: (introduction: Introduction) => void;
-  readonly onStep: (step: Observation) => void;
+  readonly onConnected: (info: LiveNodeInfo) => void;
+  readonly onStep: (step: StreamEvent) => void;
   /** The process cannot be reached, or no longer. */
-  readonly onGone: () => void;
+  readonly onDisconnected: () => void;
 }
 
 /** Follows every step of one process, and keeps trying if it cannot be reached. */
-export class Connection {
+export class NodeConnection {
   readonly #origin: string;
   readonly #id: NodeId;
-  readonly #listener: Listener;
+  readonly #listener: NodeConnectionListener;
   #events: EventSource | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The boot ID and sequence number of the last step received. */
@@ -31,12 +31,17 @@ export class Connection {
   #closed = false;
 
   /** Pass `info` if the node has just sent it, to save a request. */
-  constructor(id: NodeId, origin: string, listener: Listener, met: Introduction | null) {
+  constructor(
+    id: NodeId,
+    origin: string,
+    listener: NodeConnectionListener,
+    info: LiveNodeInfo | null,
+  ) {
     this.#id = id;
     this.#origin = origin;
     this.#listener = listener;
-    if (met === null) void this.#try();
-    else this.#open(met);
+    if (info === null) void this.#connect();
+    else this.#open(info);
   }
 
   close(): void {
@@ -45,16 +50,16 @@ export class Connection {
     this.#events?.close();
   }
 
-  async #try(): Promise<void> {
-    const introduction = await introduce(this.#origin);
+  async #connect(): Promise<void> {
+    const info = await fetchNodeInfo(this.#origin);
     if (this.#closed) return;
-    if (introduction?.id === this.#id) this.#open(introduction);
-    else this.#lose();
+    if (info?.id === this.#id) this.#open(info);
+    else this.#disconnectAndRetry();
   }
 
-  #open(introduction: Introduction): void {
-    this.#listener.onMet(introduction);
-    const { boot } = introduction;
+  #open(info: LiveNodeInfo): void {
+    this.#listener.onConnected(info);
+    const { boot } = info;
     if (boot !== this.#boot) this.#seq = 0;
     this.#boot = boot;
     this.#listen();
@@ -63,31 +68,31 @@ export class Connection {
   /** Requests all steps after the last known one. If that is unknown, it starts with the whole state. */
   #listen(): void {
     const after = this.#seq === null ? {} : { after: `${this.#seq}` };
-    const from = new URLSearchParams({ boot: this.#boot, ...after });
-    const events = new EventSource(`${this.#origin}/events?${from.toString()}`);
+    const query = new URLSearchParams({ boot: this.#boot, ...after });
+    const events = new EventSource(`${this.#origin}/events?${query.toString()}`);
     this.#events = events;
-    events.addEventListener('message', ({ data }) => this.#hear(String(data)));
-    events.addEventListener('error', () => this.#lose());
-    this.#watch();
+    events.addEventListener('message', ({ data }) => this.#receive(String(data)));
+    events.addEventListener('error', () => this.#disconnectAndRetry());
+    this.#restartSilenceTimer();
   }
 
-  #hear(data: string): void {
-    const step = readObservation(data);
+  #receive(data: string): void {
+    const step = parseStepEvent(data);
     if (step === null) {
-      this.#startOver();
+      this.#resync();
       return;
     }
     if (step.node !== this.#id) return;
     this.#boot = step.boot;
     this.#seq = step.seq;
-    this.#watch();
+    this.#restartSilenceTimer();
     this.#listener.onStep(step);
   }
 
   /** After an invalid step, later changes cannot be applied, so the whole state is requested again. */
-  #startOver(): void {
+  #resync(): void {
     if (this.#seq === null) {
-      this.#lose();
+      this.#disconnectAndRetry();
       return;
     }
     this.#seq = null;
@@ -95,24 +100,24 @@ export class Connection {
     this.#listen();
   }
 
-  #lose(): void {
+  #disconnectAndRetry(): void {
     this.#events?.close();
     this.#events = null;
-    this.#listener.onGone();
+    this.#listener.onDisconnected();
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#try(), AGAIN);
+    this.#timer = setTimeout(() => void this.#connect(), RETRY_DELAY_MS);
   }
 
   /** A paused process keeps its connections open but sends nothing. */
-  #watch(): void {
+  #restartSilenceTimer(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#ask(), SILENCE);
+    this.#timer = setTimeout(() => void this.#checkAlive(), MAX_SILENCE_MS);
   }
 
-  async #ask(): Promise<void> {
-    const introduction = await introduce(this.#origin);
+  async #checkAlive(): Promise<void> {
+    const info = await fetchNodeInfo(this.#origin);
     if (this.#closed || this.#events === null) return;
-    if (introduction?.boot === this.#boot) this.#watch();
-    else this.#lose();
+    if (info?.boot === this.#boot) this.#restartSilenceTimer();
+    else this.#disconnectAndRetry();
   }
 }

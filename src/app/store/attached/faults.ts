@@ -1,41 +1,48 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import type { Order } from '../../../core/server/event-stream.js';
-import type { Command } from '../../../core/simulation/command.js';
-import type { RealNode } from './addresses.js';
+import type { AdminInput } from '../../../core/server/event-stream.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type { LiveNode } from './addresses.js';
 
-export type Fault = 'pause' | 'resume' | 'cut' | 'heal' | 'stop' | 'start';
+export type LiveFaultName = 'pause' | 'resume' | 'cut' | 'heal' | 'stop' | 'start';
 
-interface ToUse {
+interface FaultRequest {
   readonly node: NodeId;
-  readonly fault: Fault;
+  readonly fault: LiveFaultName;
   readonly peer: NodeId | null;
 }
 
-function use(node: NodeId, fault: Fault, peer: NodeId | null = null): ToUse {
+function faultRequest(
+  node: NodeId,
+  fault: LiveFaultName,
+  peer: NodeId | null = null,
+): FaultRequest {
   return { node, fault, peer };
 }
 
 /** The faults that carry out a command on real nodes; null if it only works in the simulation. */
-export function faultsOf(
-  command: Exclude<Command, { do: 'request' | Order['kind'] }>,
-  nodes: readonly RealNode[],
-): readonly ToUse[] | null {
+export function faultRequestsFor(
+  command: Exclude<SimulationCommand, { do: 'request' | AdminInput['kind'] }>,
+  nodes: readonly LiveNode[],
+): readonly FaultRequest[] | null {
   switch (command.do) {
     case 'kill':
-      return [use(command.node, 'stop')];
+      return [faultRequest(command.node, 'stop')];
     case 'restart':
-      return [use(command.node, 'start')];
+      return [faultRequest(command.node, 'start')];
     case 'freeze':
-      return [use(command.node, 'pause')];
+      return [faultRequest(command.node, 'pause')];
     case 'thaw':
-      return [use(command.node, 'resume')];
+      return [faultRequest(command.node, 'resume')];
     case 'cut':
-      return [use(command.from, 'cut', command.to)];
+      return [faultRequest(command.from, 'cut', command.to)];
     case 'heal':
       // Either end can have cut the link.
-      return [use(command.from, 'heal', command.to), use(command.to, 'heal', command.from)];
+      return [
+        faultRequest(command.from, 'heal', command.to),
+        faultRequest(command.to, 'heal', command.from),
+      ];
     case 'heal-all':
-      return nodes.map(({ id }) => use(id, 'heal'));
+      return nodes.map(({ id }) => faultRequest(id, 'heal'));
     case 'stream':
     case 'wipe':
     case 'time-out':

@@ -1,2 +1,2 @@
 /** Precedes the addresses of real nodes in the page's own address while it is attached. */
-export const ATTACH = '#attach=';
+export const ATTACH_HASH_PREFIX = '#attach=';

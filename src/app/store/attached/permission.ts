@@ -5,32 +5,36 @@
  */
 
 /** From the nearest to the most distant. A page only needs permission to reach something nearer than itself. */
-const SPACES = ['loopback', 'local', 'public'] as const;
+const ADDRESS_SPACES = ['loopback', 'local', 'public'] as const;
 
 /** The current names of the permissions, and the common name in Chrome 142 to 144. */
-const NAMES: Readonly<Record<'loopback' | 'local', readonly string[]>> = {
+const PERMISSION_NAMES: Readonly<Record<'loopback' | 'local', readonly string[]>> = {
   loopback: ['loopback-network', 'local-network-access'],
   local: ['local-network', 'local-network-access'],
 };
 
-const LOOPBACK = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|\[::1\])$/;
-const LOCAL =
+const LOOPBACK_HOST = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|\[::1\])$/;
+const LOCAL_HOST =
   /^(?:10\.|192\.168\.|169\.254\.|172\.(?:1[6-9]|2\d|3[01])\.|\[f[cd]|\[fe[89ab])|\.local$/;
 
 /** The distance of an address, as far as it is known. */
-export function spaceOf(origin: string): (typeof SPACES)[number] {
+export function addressSpaceOf(origin: string): (typeof ADDRESS_SPACES)[number] {
   const { hostname } = new URL(origin);
-  return LOOPBACK.test(hostname) ? 'loopback' : LOCAL.test(hostname) ? 'local' : 'public';
+  return LOOPBACK_HOST.test(hostname) ? 'loopback' : LOCAL_HOST.test(hostname) ? 'local' : 'public';
 }
 
 /** The permission that a page needs for an address; null if it needs none, or if the browser does not have it. */
-export async function permissionFor(
+export async function queryLocalNetworkPermission(
   origin: string,
-  page: string = window.location.origin,
+  pageOrigin: string = window.location.origin,
 ): Promise<PermissionStatus | null> {
-  const space = spaceOf(origin);
-  if (space === 'public' || SPACES.indexOf(spaceOf(page)) <= SPACES.indexOf(space)) return null;
-  for (const name of NAMES[space]) {
+  const space = addressSpaceOf(origin);
+  if (
+    space === 'public' ||
+    ADDRESS_SPACES.indexOf(addressSpaceOf(pageOrigin)) <= ADDRESS_SPACES.indexOf(space)
+  )
+    return null;
+  for (const name of PERMISSION_NAMES[space]) {
     try {
       // A name that the browser does not know makes it throw; then the next one is tried.
       // oxlint-disable-next-line no-await-in-loop

@@ -1,50 +1,50 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import {
-  countOf,
-  fieldsIn,
-  isDamaged,
-  isFields,
-  nameOf,
-  roleOf,
-  textOf,
-  type Fields,
+  parseNonNegativeInteger,
+  parseJsonLine,
+  isDamagedJsonLine,
+  isJsonFields,
+  parseServerName,
+  parseRole,
+  stringifyValue,
+  type JsonFields,
 } from '../fields.js';
-import type { Changes } from '../trace-builder.js';
-import { Outcomes } from '../outcomes.js';
-import type { Source } from '../source.js';
-import { PER_MS, stampIn } from '../times.js';
-import { UNTOLD_ENTRY, type RecordedReply, type RecordedRequest } from '../trace.js';
+import type { RecordedStateChanges } from '../trace-builder.js';
+import { StepAssembler } from '../outcomes.js';
+import type { TraceFormat } from '../source.js';
+import { TIME_UNITS_PER_MS, parseTimestamp } from '../times.js';
+import { UNKNOWN_LOG_ENTRY, type RecordedReply, type RecordedRequest } from '../trace.js';
 
 /**
  * The traces with which CCF is validated. They contain roles, terms, commits and the number of entries. Logs cannot be
  * compared, because votes depend on the last entry that can be committed.
  */
-export const ccf: Source = {
+export const ccfTraceFormat: TraceFormat = {
   name: 'ccf',
-  isIts: (line) => eventIn(line) !== null,
-  *read(lines, notebook) {
-    const events: Event[] = [];
+  matchesLine: (line) => parseEvent(line) !== null,
+  *read(lines, builder) {
+    const events: CcfEvent[] = [];
     for (const [i, line] of lines.entries()) {
       yield;
-      const event = eventIn(line, i + 1);
+      const event = parseEvent(line, i + 1);
       if (event !== null) events.push(event);
-      else if (isDamaged(line)) notebook.miss(i + 1);
+      else if (isDamagedJsonLine(line)) builder.addUnreadableLine(i + 1);
     }
-    const outcomes = new Outcomes();
-    for (const event of inOrder(events)) tell(event, outcomes);
-    outcomes.takeDown(notebook);
+    const assembler = new StepAssembler();
+    for (const event of sortByWriterSequence(events)) addEvent(event, assembler);
+    assembler.flushTo(builder);
   },
 };
 
 /** Current versions send each line over a network, so the lines of a process can be out of order. They are numbered. */
-function inOrder(events: readonly Event[]): readonly Event[] {
-  const own = new Map<string, Event[]>();
+function sortByWriterSequence(events: readonly CcfEvent[]): readonly CcfEvent[] {
+  const byWriter = new Map<string, CcfEvent[]>();
   for (const event of events) {
-    const all = own.get(event.writer);
-    if (all === undefined) own.set(event.writer, [event]);
+    const all = byWriter.get(event.writer);
+    if (all === undefined) byWriter.set(event.writer, [event]);
     else all.push(event);
   }
-  const sorted = [...own].map(([writer, all]) => {
+  const sorted = [...byWriter].map(([writer, all]) => {
     return [writer, all.toSorted((a, b) => a.number - b.number).values()] as const;
   });
   const next = new Map(sorted);
@@ -52,7 +52,7 @@ function inOrder(events: readonly Event[]): readonly Event[] {
 }
 
 /** An event with our names. CCF's own names differ between versions. */
-interface Event {
+interface CcfEvent {
   readonly line: number;
   /** The author of the line, and the number of its earlier lines; 0 if unknown. */
   readonly writer: string;
@@ -61,67 +61,73 @@ interface Event {
   readonly at: number | undefined;
   readonly node: NodeId;
   readonly peer: NodeId | null;
-  readonly changes: Changes;
-  readonly packet: Fields;
+  readonly changes: RecordedStateChanges;
+  readonly packet: JsonFields;
 }
 
 const TAGS: readonly unknown[] = ['tla', 'raft_trace', 'ccf.raft_trace', 'ccf.cft'];
 
-function eventIn(text: string, line = 0): Event | null {
-  const fields = fieldsIn(text);
+function parseEvent(text: string, line = 0): CcfEvent | null {
+  const fields = parseJsonLine(text);
   const { tag, msg, h_ts: time, ts, pid, m_ts: number } = fields ?? {};
-  if (fields === null || !TAGS.includes(tag) || !isFields(msg)) return null;
+  if (fields === null || !TAGS.includes(tag) || !isJsonFields(msg)) return null;
   const { state } = msg;
   const name = msg['function'] ?? fields['function'];
-  if (!isFields(state) || typeof name !== 'string') return null;
-  const node = nameOf(state['node_id']);
+  if (!isJsonFields(state) || typeof name !== 'string') return null;
+  const node = parseServerName(state['node_id']);
   if (node === undefined) return null;
   const packet = msg['packet'] ?? msg['paket'];
   return {
     line,
-    writer: textOf(pid),
-    number: countOf(number) ?? 0,
+    writer: stringifyValue(pid),
+    number: parseNonNegativeInteger(number) ?? 0,
     name,
-    at: countOf(time) ?? stampIn(ts, PER_MS.ms),
+    at: parseNonNegativeInteger(time) ?? parseTimestamp(ts, TIME_UNITS_PER_MS.ms),
     node,
-    peer: nameOf(msg['to_node_id'] ?? msg['from_node_id']) ?? null,
+    peer: parseServerName(msg['to_node_id'] ?? msg['from_node_id']) ?? null,
     changes: {
-      role: roleOf(state['leadership_state']),
-      currentTerm: countOf(state['current_view']),
-      commitIndex: countOf(state['commit_idx']),
+      role: parseRole(state['leadership_state']),
+      currentTerm: parseNonNegativeInteger(state['current_view']),
+      commitIndex: parseNonNegativeInteger(state['commit_idx']),
     },
-    packet: isFields(packet) ? packet : {},
+    packet: isJsonFields(packet) ? packet : {},
   };
 }
 
 /** Passes on an event. Received messages come with the state before them. */
-function tell({ line, name, at, node, peer, changes, packet }: Event, to: Outcomes): void {
-  const known = { node, at, peer };
-  if (name === 'become_candidate') to.begin(line, { ...known, event: 'timeout', changes });
-  else if (name === 'replicate') to.begin(line, { ...known, event: 'command', changes });
+function addEvent(
+  { line, name, at, node, peer, changes, packet }: CcfEvent,
+  assembler: StepAssembler,
+): void {
+  const common = { node, at, peer };
+  if (name === 'become_candidate')
+    assembler.beginStep(line, { ...common, event: 'timeout', changes });
+  else if (name === 'replicate')
+    assembler.beginStep(line, { ...common, event: 'command', changes });
   else if (name.startsWith('send_') && name.endsWith('_response')) {
-    to.answer(node, replyIn(packet));
-    to.show(node, changes);
+    assembler.setReply(node, parseReply(packet));
+    assembler.updateState(node, changes);
   } else if (name.startsWith('send_')) {
-    to.show(node, changes);
-    to.send(line, { ...known, request: requestIn(packet, node) });
+    assembler.updateState(node, changes);
+    assembler.addSend(line, { ...common, request: parseRequest(packet, node) });
   } else if (name.startsWith('recv_') && name.endsWith('_response')) {
-    const reply = replyIn(packet);
-    const request = requestAnswered(packet, node, changes.currentTerm ?? 0);
-    to.begin(line, { ...known, event: 'reply', request, reply }, changes);
+    const reply = parseReply(packet);
+    const request = inferRequest(packet, node, changes.currentTerm ?? 0);
+    assembler.beginStep(line, { ...common, event: 'reply', request, reply }, changes);
   } else if (name.startsWith('recv_')) {
-    const request = peer === null ? null : requestIn(packet, peer);
-    to.begin(line, { ...known, event: 'request', request }, changes);
-  } else if (!to.show(node, changes)) to.begin(line, { ...known, event: 'other', changes });
+    const request = peer === null ? null : parseRequest(packet, peer);
+    assembler.beginStep(line, { ...common, event: 'request', request }, changes);
+  } else if (!assembler.updateState(node, changes))
+    assembler.beginStep(line, { ...common, event: 'other', changes });
 }
 
 /** The type of a message, without the `raft_` of older versions. */
-const kindOf = ({ msg }: Fields) => textOf(msg).replace(/^raft_/, '');
+const messageType = ({ msg }: JsonFields) => stringifyValue(msg).replace(/^raft_/, '');
 
-function requestIn(packet: Fields, from: NodeId): RecordedRequest | null {
-  const count = (field: string) => countOf(packet[field]) ?? 0;
+function parseRequest(packet: JsonFields, from: NodeId): RecordedRequest | null {
+  const count = (field: string) => parseNonNegativeInteger(packet[field]) ?? 0;
   const term = count('term');
-  switch (kindOf(packet)) {
+  switch (messageType(packet)) {
     case 'request_vote': {
       const last = {
         lastLogIndex: count('last_committable_idx'),
@@ -131,8 +137,8 @@ function requestIn(packet: Fields, from: NodeId): RecordedRequest | null {
     }
     case 'append_entries': {
       const prevLogIndex = count('prev_idx');
-      const entries = Array(Math.min(MOST, Math.max(0, count('idx') - prevLogIndex))).fill(
-        UNTOLD_ENTRY,
+      const entries = Array(Math.min(MAX_ENTRIES, Math.max(0, count('idx') - prevLogIndex))).fill(
+        UNKNOWN_LOG_ENTRY,
       );
       const prev = { prevLogIndex, prevLogTerm: count('prev_term') };
       const leaderCommit = count('leader_commit_idx');
@@ -147,27 +153,27 @@ function requestIn(packet: Fields, from: NodeId): RecordedRequest | null {
 }
 
 /** A message that claims more entries is probably damaged. */
-const MOST = 100_000;
+const MAX_ENTRIES = 100_000;
 
-function replyIn(packet: Fields): RecordedReply | null {
-  const term = countOf(packet['term']) ?? 0;
+function parseReply(packet: JsonFields): RecordedReply | null {
+  const term = parseNonNegativeInteger(packet['term']) ?? 0;
   const { vote_granted: voteGranted, success } = packet;
-  const kind = kindOf(packet);
+  const kind = messageType(packet);
   if (kind === 'request_vote_response') return { term, voteGranted: voteGranted === true };
   if (kind !== 'append_entries_response') return null;
-  const matchIndex = countOf(packet['last_log_idx']) ?? 0;
+  const matchIndex = parseNonNegativeInteger(packet['last_log_idx']) ?? 0;
   return { term, success: success === 'OK', matchIndex };
 }
 
 /** The request that belongs to a reply, which does not repeat it. */
-function requestAnswered(
-  packet: Fields,
+function inferRequest(
+  packet: JsonFields,
   node: NodeId,
   currentTerm: number,
 ): RecordedRequest | null {
-  const kind = kindOf(packet);
-  const isYes = packet['vote_granted'] === true || packet['success'] === 'OK';
-  const term = isYes ? (countOf(packet['term']) ?? currentTerm) : currentTerm;
+  const kind = messageType(packet);
+  const isPositive = packet['vote_granted'] === true || packet['success'] === 'OK';
+  const term = isPositive ? (parseNonNegativeInteger(packet['term']) ?? currentTerm) : currentTerm;
   if (kind === 'request_vote_response') {
     return {
       path: '/request_vote',
@@ -175,7 +181,7 @@ function requestAnswered(
     };
   }
   if (kind !== 'append_entries_response') return null;
-  const prevLogIndex = countOf(packet['last_log_idx']) ?? 0;
+  const prevLogIndex = parseNonNegativeInteger(packet['last_log_idx']) ?? 0;
   const rest = { prevLogTerm: 0, entries: [], leaderCommit: 0 };
   return { path: '/append_entries', body: { term, leaderId: node, prevLogIndex, ...rest } };
 }

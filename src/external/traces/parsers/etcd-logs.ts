@@ -1,23 +1,23 @@
 import type { Entry, NodeId } from '../../../core/raft/node.js';
-import { figure2 } from '../../../core/raft/rules.js';
-import { firstWhere } from '../../../core/util/binary-search.js';
+import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
+import { binarySearch } from '../../../core/util/binary-search.js';
 import { Log } from '../../../core/raft/log.js';
-import type { Changes, Rewrites } from '../trace-builder.js';
-import { UNTOLD_ENTRY } from '../trace.js';
+import type { RecordedStateChanges, LogRewrite } from '../trace-builder.js';
+import { UNKNOWN_LOG_ENTRY } from '../trace.js';
 
 /** An event in a state trace of etcd-raft, with our field names. */
-export interface Event {
+export interface EtcdTraceEvent {
   readonly name: string;
   readonly at: number;
   readonly node: NodeId;
-  readonly changes: Changes;
+  readonly changes: RecordedStateChanges;
   readonly term: number;
   /** The index of its last entry. */
   readonly last: number;
-  readonly message: Message | null;
+  readonly message: EtcdTraceMessage | null;
 }
 
-export interface Message {
+export interface EtcdTraceMessage {
   readonly type: string;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -30,7 +30,7 @@ export interface Message {
 }
 
 /** The last entries sent to a server that has not replied yet, and the index before them. */
-interface Received {
+interface PendingAppend {
   readonly index: number;
   readonly entries: readonly Entry[];
   /** True after a snapshot with these entries, which can replace the log. */
@@ -38,14 +38,14 @@ interface Received {
 }
 
 /** Reconstructs each server's entries from the messages it received. */
-export class Logs {
+export class EtcdLogReconstructor {
   readonly #logs = new Map<NodeId, Log>();
   readonly #sent = new Map<string, readonly Entry[]>();
-  readonly #received = new Map<NodeId, Received>();
+  readonly #received = new Map<NodeId, PendingAppend>();
   /** The log that is certainly on disk, and the one being written. */
   readonly #disks = new Map<NodeId, readonly [Log, Log]>();
 
-  of(node: NodeId): Log {
+  logOf(node: NodeId): Log {
     return this.#logs.get(node) ?? Log.empty;
   }
 
@@ -53,78 +53,79 @@ export class Logs {
    * Adjusts a log to a reported length. A leader's additional entries are from its term. A follower only gets entries
    * without a message when its cluster is founded, and those are from term 1.
    */
-  reach({ node, last, term, changes }: Event): Rewrites | undefined {
-    const log = this.of(node);
+  resizeLog({ node, last, term, changes }: EtcdTraceEvent): LogRewrite | undefined {
+    const log = this.logOf(node);
     const isKnown = this.#logs.has(node);
     if (!isKnown) this.#logs.set(node, log);
-    if (last === log.length || last > log.length + MOST) return undefined;
+    if (last === log.length || last > log.length + MAX_NEW_ENTRIES) return undefined;
     const isOwn = isKnown && (changes.role === 'leader' || (term === 1 && log.length === 0));
-    const more = unknown(last - log.length, isOwn ? { term, command: '' } : UNTOLD_ENTRY);
+    const more = repeatEntry(last - log.length, isOwn ? { term, command: '' } : UNKNOWN_LOG_ENTRY);
     return this.#rewrite(node, Math.min(last, log.length) + 1, more);
   }
 
   /** Records that a server writes its log to disk. The previous write is complete by then. */
-  write({ node }: Event): void {
+  recordDiskWrite({ node }: EtcdTraceEvent): void {
     const [, before] = this.#disks.get(node) ?? [Log.empty, Log.empty];
-    this.#disks.set(node, [before, this.of(node)]);
+    this.#disks.set(node, [before, this.logOf(node)]);
   }
 
   /** The log with which a server restarts. Entries that were not written yet are lost or replaced by older ones. */
-  restart(event: Event): Rewrites {
+  restart(event: EtcdTraceEvent): LogRewrite {
     const { node, last } = event;
-    const log = this.of(node);
+    const log = this.logOf(node);
     const [written = Log.empty, writing = written] = this.#disks.get(node) ?? [];
     const isOnlyLonger = log.extends(writing) && writing.extends(written);
-    if (!isOnlyLonger) this.#logs.set(node, log.truncate(Math.min(sharedBy(log, written), last)));
+    if (!isOnlyLonger)
+      this.#logs.set(node, log.truncate(Math.min(lastCommonIndex(log, written), last)));
     // The following entries are unknown.
-    this.reach({ ...event, term: 0, changes: {} });
-    return { from: 1, entries: this.of(node).slice(1) };
+    this.resizeLog({ ...event, term: 0, changes: {} });
+    return { from: 1, entries: this.logOf(node).slice(1) };
   }
 
   /** Entries from a server's own log in a message. */
-  send(message: Message): readonly Entry[] {
+  recordSend(message: EtcdTraceMessage): readonly Entry[] {
     const { from, index, entries } = message;
-    const sent = this.of(from).slice(index + 1, index + entries);
-    this.#sent.set(nameOfMessage(message), sent);
+    const sent = this.logOf(from).slice(index + 1, index + entries);
+    this.#sent.set(messageKey(message), sent);
     return sent;
   }
 
   /** The entries in a received message; null if its sending was not recorded. */
-  receive(
-    { term, changes: { commitIndex = 0 } }: Event,
-    message: Message,
+  recordReceive(
+    { term, changes: { commitIndex = 0 } }: EtcdTraceEvent,
+    message: EtcdTraceMessage,
   ): readonly Entry[] | null {
     const { to, index, type } = message;
-    const entries = this.#sent.get(nameOfMessage(message)) ?? null;
+    const entries = this.#sent.get(messageKey(message)) ?? null;
     this.#received.delete(to);
     const isSnapshot = type === 'MsgSnap';
     // Ignores messages that start before its commitIndex, and replies with that index.
-    const isTaken = message.term >= term && (isSnapshot || index >= commitIndex);
-    if (isTaken) {
-      const taken = entries ?? unknown(message.entries, UNTOLD_ENTRY);
-      this.#received.set(to, { index, entries: taken, isSnapshot });
+    const isAccepted = message.term >= term && (isSnapshot || index >= commitIndex);
+    if (isAccepted) {
+      const accepted = entries ?? repeatEntry(message.entries, UNKNOWN_LOG_ENTRY);
+      this.#received.set(to, { index, entries: accepted, isSnapshot });
     }
     return entries;
   }
 
   /** Records a reply. Unless the server rejected the message, its log now contains those entries. */
-  answer(event: Event, { type, reject }: Message): Rewrites | undefined {
+  recordReply(event: EtcdTraceEvent, { type, reject }: EtcdTraceMessage): LogRewrite | undefined {
     const { node, last } = event;
     const received = this.#received.get(node);
     this.#received.delete(node);
-    if (type !== 'MsgAppResp' || reject || received === undefined) return this.reach(event);
+    if (type !== 'MsgAppResp' || reject || received === undefined) return this.resizeLog(event);
     const { index, entries, isSnapshot } = received;
-    const log = this.of(node);
-    if (index > log.length) return this.reach(event);
+    const log = this.logOf(node);
+    if (index > log.length) return this.resizeLog(event);
     // A snapshot ends the log, unless the log has the same entry there.
-    if (isSnapshot && last !== entries.length) return this.reach(event);
-    this.#logs.set(node, isSnapshot ? Log.of(entries) : figure2.store(log, index, entries));
-    this.reach(event);
-    return { from: index + 1, entries: this.of(node).slice(index + 1) };
+    if (isSnapshot && last !== entries.length) return this.resizeLog(event);
+    this.#logs.set(node, isSnapshot ? Log.of(entries) : FIGURE_2_RULES.store(log, index, entries));
+    this.resizeLog(event);
+    return { from: index + 1, entries: this.logOf(node).slice(index + 1) };
   }
 
-  #rewrite(node: NodeId, from: number, entries: readonly Entry[]): Rewrites {
-    const kept = this.of(node).truncate(from - 1);
+  #rewrite(node: NodeId, from: number, entries: readonly Entry[]): LogRewrite {
+    const kept = this.logOf(node).truncate(from - 1);
     this.#logs.set(
       node,
       entries.reduce((all, entry) => all.append(entry), kept),
@@ -134,16 +135,16 @@ export class Logs {
 }
 
 /** A log that grows by more at once is probably damaged. */
-const MOST = 1_000_000;
+const MAX_NEW_ENTRIES = 1_000_000;
 
-const unknown = (count: number, entry: Entry): readonly Entry[] =>
-  Array<Entry>(Math.min(MOST, Math.max(0, count))).fill(entry);
+const repeatEntry = (count: number, entry: Entry): readonly Entry[] =>
+  Array<Entry>(Math.min(MAX_NEW_ENTRIES, Math.max(0, count))).fill(entry);
 
 /** The last index up to which two logs are equal. */
-function sharedBy(a: Log, b: Log): number {
+function lastCommonIndex(a: Log, b: Log): number {
   const last = Math.min(a.length, b.length);
-  return firstWhere(1, last + 1, (index) => !a.truncate(index).extends(b.truncate(index))) - 1;
+  return binarySearch(1, last + 1, (index) => !a.truncate(index).extends(b.truncate(index))) - 1;
 }
 
-const nameOfMessage = ({ type, from, to, term, index, entries }: Message) =>
+const messageKey = ({ type, from, to, term, index, entries }: EtcdTraceMessage) =>
   [type, from, to, term, index, entries].join(' ');

@@ -1,45 +1,45 @@
 import { lastLogTerm, termAt, type Entry, type Log, type NodeId } from '../../../core/raft/node.js';
 import {
-  countOf,
-  fieldsIn,
-  isDamaged,
-  isFields,
-  nameOf,
-  once,
-  roleOf,
-  type Fields,
+  parseNonNegativeInteger,
+  parseJsonLine,
+  isDamagedJsonLine,
+  isJsonFields,
+  parseServerName,
+  memoizeBounded,
+  parseRole,
+  type JsonFields,
 } from '../fields.js';
-import { Logs, type Event, type Message } from './etcd-logs.js';
-import type { Notebook } from '../trace-builder.js';
-import { Outcomes } from '../outcomes.js';
-import type { Source } from '../source.js';
-import { PER_MS, stampIn } from '../times.js';
-import type { RecordedReply, RecordedRequest, Voters } from '../trace.js';
+import { EtcdLogReconstructor, type EtcdTraceEvent, type EtcdTraceMessage } from './etcd-logs.js';
+import type { TraceBuilder } from '../trace-builder.js';
+import { StepAssembler } from '../outcomes.js';
+import type { TraceFormat } from '../source.js';
+import { TIME_UNITS_PER_MS, parseTimestamp } from '../times.js';
+import type { RecordedReply, RecordedRequest, VoterSets } from '../trace.js';
 
 /**
  * State traces of etcd-raft, built with `with_tla`. Each event contains the server's state. Messages contain the number
  * of entries, but not their content, which is taken from the leader of that term.
  */
-export const etcd: Source = {
+export const etcdRaftTraceFormat: TraceFormat = {
   name: 'etcd',
-  isIts: (line) => eventIn(line) !== null,
-  *read(lines, notebook) {
-    const reader = new Reader();
+  matchesLine: (line) => parseEvent(line) !== null,
+  *read(lines, builder) {
+    const parser = new EtcdTraceParser();
     for (const [i, line] of lines.entries()) {
       yield;
-      const event = eventIn(line);
-      if (event !== null) reader.tell(event, i + 1);
-      else if (isDamaged(line) || line.includes('"event":')) {
-        notebook.miss(i + 1);
-        reader.forget();
+      const event = parseEvent(line);
+      if (event !== null) parser.addEvent(event, i + 1);
+      else if (isDamagedJsonLine(line) || line.includes('"event":')) {
+        builder.addUnreadableLine(i + 1);
+        parser.resetAfterGap();
       }
     }
-    for (const detail of ALL_TOLD) notebook.tells.add(detail);
-    reader.takeDown(notebook);
+    for (const detail of ALWAYS_RECORDED) builder.recordedFields.add(detail);
+    parser.flushTo(builder);
   },
 };
 
-const ALL_TOLD = [
+const ALWAYS_RECORDED = [
   'answer',
   'lastLogIndex',
   'lastLogTerm',
@@ -48,48 +48,50 @@ const ALL_TOLD = [
   'leaderCommit',
 ] as const;
 
-function eventIn(line: string): Event | null {
-  const fields = fieldsIn(line);
+function parseEvent(line: string): EtcdTraceEvent | null {
+  const fields = parseJsonLine(line);
   const event = fields?.['event'];
-  if (fields === null || !isFields(event) || !isFields(event['state'])) return null;
-  const { name, nid, state, role, log, conf, msg } = event as Fields & { readonly state: Fields };
-  const node = nameOf(nid);
-  const term = countOf(state['term']);
+  if (fields === null || !isJsonFields(event) || !isJsonFields(event['state'])) return null;
+  const { name, nid, state, role, log, conf, msg } = event as JsonFields & {
+    readonly state: JsonFields;
+  };
+  const node = parseServerName(nid);
+  const term = parseNonNegativeInteger(state['term']);
   if (typeof name !== 'string' || node === undefined || term === undefined) return null;
-  const vote = nameOf(state['vote']);
+  const vote = parseServerName(state['vote']);
   return {
     name,
-    at: stampIn(fields['ts'], PER_MS.seconds) ?? 0,
+    at: parseTimestamp(fields['ts'], TIME_UNITS_PER_MS.seconds) ?? 0,
     node,
     term,
-    last: countOf(log) ?? 0,
+    last: parseNonNegativeInteger(log) ?? 0,
     changes: {
       // A pre-candidate asks if it would be elected, and has not started a new term.
-      role: role === 'StatePreCandidate' ? 'follower' : roleOf(role),
+      role: role === 'StatePreCandidate' ? 'follower' : parseRole(role),
       currentTerm: term,
       votedFor: vote === undefined || vote === 'S0' ? null : vote,
-      voters: votersIn(JSON.stringify(conf)),
-      commitIndex: countOf(state['commit']),
+      voters: parseConf(JSON.stringify(conf)),
+      commitIndex: parseNonNegativeInteger(state['commit']),
     },
-    message: isFields(msg) ? messageIn(msg) : null,
+    message: isJsonFields(msg) ? parseMessage(msg) : null,
   };
 }
 
 /** The voters, including the previous ones during a change; undefined if a server does not know them yet. */
-const votersIn = once((conf: string | undefined): Voters | undefined => {
+const parseConf = memoizeBounded((conf: string | undefined): VoterSets | undefined => {
   const groups = conf === undefined ? null : (JSON.parse(conf) as unknown);
   if (!Array.isArray(groups)) return undefined;
   const voters = groups
-    .map((group) => (Array.isArray(group) ? group.flatMap((one) => nameOf(one) ?? []) : []))
+    .map((group) => (Array.isArray(group) ? group.flatMap((id) => parseServerName(id) ?? []) : []))
     .filter((group) => group.length > 0);
   return voters.length === 0 ? undefined : voters;
 });
 
-function messageIn(msg: Fields): Message | null {
-  const [from, to] = [nameOf(msg['from']), nameOf(msg['to'])];
+function parseMessage(msg: JsonFields): EtcdTraceMessage | null {
+  const [from, to] = [parseServerName(msg['from']), parseServerName(msg['to'])];
   const { type, reject } = msg;
   if (from === undefined || to === undefined || typeof type !== 'string') return null;
-  const count = (field: string) => countOf(msg[field]) ?? 0;
+  const count = (field: string) => parseNonNegativeInteger(msg[field]) ?? 0;
   return {
     type,
     from,
@@ -107,41 +109,41 @@ function messageIn(msg: Fields): Message | null {
  * Combines the events into steps. Received messages and proposals come with the state before them, all others with the
  * state after.
  */
-class Reader {
-  readonly #outcomes = new Outcomes();
-  #logs = new Logs();
-  readonly #last = new Map<NodeId, Event>();
+class EtcdTraceParser {
+  readonly #assembler = new StepAssembler();
+  #logs = new EtcdLogReconstructor();
+  readonly #last = new Map<NodeId, EtcdTraceEvent>();
 
-  takeDown(notebook: Notebook): void {
-    this.#outcomes.takeDown(notebook);
+  flushTo(builder: TraceBuilder): void {
+    this.#assembler.flushTo(builder);
   }
 
   /** A line is missing: its server is unknown, and so are all logs from here on. */
-  forget(): void {
-    this.#outcomes.close();
-    this.#logs = new Logs();
+  resetAfterGap(): void {
+    this.#assembler.closeSteps();
+    this.#logs = new EtcdLogReconstructor();
     this.#last.clear();
   }
 
-  tell(event: Event, line: number): void {
+  addEvent(event: EtcdTraceEvent, line: number): void {
     const { name, node, at, changes, message } = event;
     const last = this.#last.get(node);
     this.#last.set(node, event);
-    const alone = last === undefined ? null : this.#beginsAlone(event, last);
-    if (alone !== null) this.#outcomes.begin(line, { node, at, event: alone });
+    const implicitStep = last === undefined ? null : this.#implicitStepKind(event, last);
+    if (implicitStep !== null) this.#assembler.beginStep(line, { node, at, event: implicitStep });
     // A message from a server to itself is not sent.
-    const isOwnWord = message !== null && message.from === message.to;
-    if (message !== null && !isOwnWord) this.#pass(event, last, message, line);
+    const isToSelf = message !== null && message.from === message.to;
+    if (message !== null && !isToSelf) this.#addMessage(event, last, message, line);
     else if (name === 'InitState') {
       const rewrites = this.#logs.restart(event);
-      this.#outcomes.begin(line, { node, at, event: 'start', changes, rewrites });
+      this.#assembler.beginStep(line, { node, at, event: 'start', changes, rewrites });
     } else if (name === 'BecomeCandidate') {
-      this.#outcomes.begin(line, { node, at, event: 'timeout', changes });
+      this.#assembler.beginStep(line, { node, at, event: 'timeout', changes });
     } else if (name === 'Replicate' || name === 'ChangeConf') {
-      this.#outcomes.begin(line, { node, at, event: 'command' }, changes);
+      this.#assembler.beginStep(line, { node, at, event: 'command' }, changes);
     } else {
-      this.#outcomes.show(node, changes, this.#logs.reach(event));
-      if (name === 'Ready') this.#logs.write(event);
+      this.#assembler.updateState(node, changes, this.#logs.resizeLog(event));
+      if (name === 'Ready') this.#logs.recordDiskWrite(event);
     }
   }
 
@@ -149,9 +151,12 @@ class Reader {
    * The start of a step without an earlier event: a new set of voters, a leader without contact to its followers
    * (CheckQuorum), or an unrecorded message such as a rejected pre-vote.
    */
-  #beginsAlone({ name, term, changes }: Event, last: Event): 'other' | 'request' | null {
+  #implicitStepKind(
+    { name, term, changes }: EtcdTraceEvent,
+    last: EtcdTraceEvent,
+  ): 'other' | 'request' | null {
     // A starting server reports everything it read, step by step.
-    if (name === 'InitState' || this.#outcomes.eventOf(last.node) === 'start') return null;
+    if (name === 'InitState' || this.#assembler.currentEventOf(last.node) === 'start') return null;
     // A snapshot replaces its whole state, including the members.
     const isRestored = changes.voters === undefined || last.changes.voters === undefined;
     if (changes.voters !== last.changes.voters && !isRestored) return 'other';
@@ -161,38 +166,43 @@ class Reader {
   }
 
   /** Records a sent or received message. */
-  #pass(event: Event, last: Event | undefined, message: Message, line: number): void {
+  #addMessage(
+    event: EtcdTraceEvent,
+    last: EtcdTraceEvent | undefined,
+    message: EtcdTraceMessage,
+    line: number,
+  ): void {
     const { name, node, at, changes, term } = event;
-    const isAnswer = name.endsWith('Response');
-    if (name.startsWith('Send') && isAnswer) {
+    const isReply = name.endsWith('Response');
+    if (name.startsWith('Send') && isReply) {
       const isLate =
         last?.name.startsWith('Receive') === true && (last.message?.term ?? term) < term;
-      this.#outcomes.answer(node, replyIn(message, isLate));
+      this.#assembler.setReply(node, toReply(message, isLate));
       // The vote is only recorded after this event.
       const isVote = message.type === 'MsgVoteResp' && !message.reject;
       const after = isVote ? { ...changes, votedFor: message.to } : changes;
-      this.#outcomes.show(node, after, this.#logs.answer(event, message));
+      this.#assembler.updateState(node, after, this.#logs.recordReply(event, message));
     } else if (name.startsWith('Send')) {
-      this.#outcomes.show(node, changes, this.#logs.reach(event));
-      const request = requestIn(message, this.#logs.send(message), this.#logs.of(node));
-      this.#outcomes.send(line, { node, at, peer: message.to, request });
-    } else if (isAnswer) {
-      const request = requestAnswered(message, node, term, this.#logs.of(node));
-      const reply = replyIn(message, message.term > term);
-      const said = { node, at, event: 'reply', peer: message.from, request, reply } as const;
-      this.#outcomes.begin(line, said, changes);
+      this.#assembler.updateState(node, changes, this.#logs.resizeLog(event));
+      const request = toRequest(message, this.#logs.recordSend(message), this.#logs.logOf(node));
+      this.#assembler.addSend(line, { node, at, peer: message.to, request });
+    } else if (isReply) {
+      const request = inferRequest(message, node, term, this.#logs.logOf(node));
+      const reply = toReply(message, message.term > term);
+      const parsed = { node, at, event: 'reply', peer: message.from, request, reply } as const;
+      this.#assembler.beginStep(line, parsed, changes);
     } else {
-      const sent = this.#logs.receive(event, message);
-      const request = requestIn(message, sent, this.#logs.of(message.from));
-      const said = { node, at, event: 'request', peer: message.from, request } as const;
-      this.#outcomes.begin(line, said, changes);
+      const sent = this.#logs.recordReceive(event, message);
+      const request = toRequest(message, sent, this.#logs.logOf(message.from));
+      const parsed = { node, at, event: 'request', peer: message.from, request } as const;
+      this.#assembler.beginStep(line, parsed, changes);
     }
   }
 }
 
 /** A request with the paper's names; null for unknown kinds or unknown entries. */
-function requestIn(
-  message: Message,
+function toRequest(
+  message: EtcdTraceMessage,
   sent: readonly Entry[] | null,
   log: Log,
 ): RecordedRequest | null {
@@ -204,17 +214,17 @@ function requestIn(
         body: { term, candidateId: from, lastLogIndex: index, lastLogTerm: logTerm },
       };
     case 'MsgApp':
-      return sent === null ? null : append(message, index, logTerm, sent);
+      return sent === null ? null : toAppendEntries(message, index, logTerm, sent);
     case 'MsgHeartbeat':
       // A leader only commits what the receiver is known to have, so that much is confirmed.
-      return commit > log.length ? null : append(message, commit, termAt(log, commit), []);
+      return commit > log.length ? null : toAppendEntries(message, commit, termAt(log, commit), []);
     default:
       return null;
   }
 }
 
-const append = (
-  { term, from, commit }: Message,
+const toAppendEntries = (
+  { term, from, commit }: EtcdTraceMessage,
   prevLogIndex: number,
   prevLogTerm: number,
   entries: readonly Entry[],
@@ -226,27 +236,30 @@ const append = (
 /**
  * A reply with the paper's names. A reply to an outdated message contains the current term and need not be a rejection.
  */
-function replyIn({ type, term, reject, index }: Message, isLate: boolean): RecordedReply | null {
-  const isYes = !reject && !isLate;
-  if (type === 'MsgVoteResp') return { term, voteGranted: isYes };
+function toReply(
+  { type, term, reject, index }: EtcdTraceMessage,
+  isLate: boolean,
+): RecordedReply | null {
+  const isPositive = !reject && !isLate;
+  if (type === 'MsgVoteResp') return { term, voteGranted: isPositive };
   const isAppend = type === 'MsgAppResp' || type === 'MsgHeartbeatResp';
-  return isAppend ? { term, success: isYes, matchIndex: isYes ? index : 0 } : null;
+  return isAppend ? { term, success: isPositive, matchIndex: isPositive ? index : 0 } : null;
 }
 
 /** The request that belongs to a reply, which only says up to which index the log matches. */
-function requestAnswered(
-  { type, term, index }: Message,
+function inferRequest(
+  { type, term, index }: EtcdTraceMessage,
   node: NodeId,
   currentTerm: number,
   log: Log,
 ): RecordedRequest | null {
   // Only a reply from a later term has another term than its request.
-  const asked = Math.min(term, currentTerm);
+  const requestTerm = Math.min(term, currentTerm);
   if (type === 'MsgVoteResp') {
     const last = { lastLogIndex: log.length, lastLogTerm: lastLogTerm(log) };
-    return { path: '/request_vote', body: { term: asked, candidateId: node, ...last } };
+    return { path: '/request_vote', body: { term: requestTerm, candidateId: node, ...last } };
   }
   const prevLogTerm = index <= log.length ? termAt(log, index) : 0;
-  const body = { term: asked, leaderId: node, prevLogIndex: index, prevLogTerm };
+  const body = { term: requestTerm, leaderId: node, prevLogIndex: index, prevLogTerm };
   return { path: '/append_entries', body: { ...body, entries: [], leaderCommit: 0 } };
 }

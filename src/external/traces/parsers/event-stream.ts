@@ -1,88 +1,117 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { countOf, fieldsIn, isFields, nameOf, textOf, type Fields } from '../fields.js';
-import type { Note, Notebook } from '../trace-builder.js';
-import type { Source } from '../source.js';
-import { Structs, type Stated } from '../structs.js';
+import {
+  parseNonNegativeInteger,
+  parseJsonLine,
+  isJsonFields,
+  parseServerName,
+  stringifyValue,
+  type JsonFields,
+} from '../fields.js';
+import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
+import type { TraceFormat } from '../source.js';
+import { RaftStructParser, type ParsedStateFields } from '../structs.js';
 import type { RecordedRequest } from '../trace.js';
 
 /** Saved output of `GET /events` (docs/http.md). */
-export const events: Source = {
+export const eventStreamTraceFormat: TraceFormat = {
   name: 'events',
-  isIts: (line) => /^data: \{.*"seq":/.test(line),
-  *read(lines, notebook) {
-    const reader = new Reader(notebook);
-    let begun = 0;
+  matchesLine: (line) => /^data: \{.*"seq":/.test(line),
+  *read(lines, builder) {
+    const parser = new EventStreamParser(builder);
+    let firstLine = 0;
     let data: string[] = [];
     for (const [i, line] of lines.entries()) {
       yield;
       if (line.startsWith('data: ')) {
-        if (data.length === 0) begun = i + 1;
+        if (data.length === 0) firstLine = i + 1;
         data.push(line.slice('data: '.length));
       } else if (line === '' && data.length > 0) {
         // A long event has several lines.
-        reader.take(begun, data.join('\n'));
+        parser.addEvent(firstLine, data.join('\n'));
         data = [];
       }
     }
-    if (data.length > 0) reader.take(begun, data.join('\n'));
+    if (data.length > 0) parser.addEvent(firstLine, data.join('\n'));
   },
 };
 
-class Reader {
-  readonly #notebook: Notebook;
-  readonly #structs: Structs;
+class EventStreamParser {
+  readonly #builder: TraceBuilder;
+  readonly #structs: RaftStructParser;
   /** The request of each call, because replies don't repeat it. */
   readonly #calls = new Map<string, RecordedRequest | null>();
   /**
    * The current incarnation for each boot ID. A `snapshot` event also begins one, because earlier steps are missing.
    */
-  readonly #lives = new Map<string, string>();
+  readonly #incarnations = new Map<string, string>();
 
-  constructor(notebook: Notebook) {
-    this.#notebook = notebook;
-    this.#structs = new Structs(notebook.tells);
+  constructor(builder: TraceBuilder) {
+    this.#builder = builder;
+    this.#structs = new RaftStructParser(builder.recordedFields);
   }
 
-  take(line: number, data: string): void {
-    const { node: id, at, boot, seq, input, sends, answers, facts, state } = fieldsIn(data) ?? {};
-    const node = nameOf(id);
-    if (node === undefined || !isFields(input) || !isFields(state) || typeof at !== 'number') {
-      this.#notebook.miss(line);
+  addEvent(line: number, data: string): void {
+    const {
+      node: id,
+      at,
+      boot,
+      seq,
+      input,
+      sends,
+      answers,
+      facts,
+      state,
+    } = parseJsonLine(data) ?? {};
+    const node = parseServerName(id);
+    if (
+      node === undefined ||
+      !isJsonFields(input) ||
+      !isJsonFields(state) ||
+      typeof at !== 'number'
+    ) {
+      this.#builder.addUnreadableLine(line);
       return;
     }
-    const run = textOf(boot);
+    const run = stringifyValue(boot);
     // An address that outlives its process also reports its disk after a crash, and that it starts again.
     const begins =
       input['kind'] === 'snapshot' ||
       input['fault'] === 'start' ||
       (input['fault'] === 'stop' && state['down'] === true);
-    if (begins) this.#lives.set(run, `${run} ${textOf(seq)}`);
-    const known = { node, at, boot: this.#lives.get(run) ?? run };
-    const said = this.#inputIn(input, listIn(answers), state, node) ?? aloneIn(listIn(facts));
-    if (said !== null) this.#notebook.note(line, { ...known, ...said, ...this.#stateIn(state) });
-    for (const sent of listIn(sends)) {
+    if (begins) this.#incarnations.set(run, `${run} ${stringifyValue(seq)}`);
+    const common = { node, at, boot: this.#incarnations.get(run) ?? run };
+    const parsed =
+      this.#parseInput(input, objectsOf(answers), state, node) ?? eventFromFacts(objectsOf(facts));
+    if (parsed !== null)
+      this.#builder.addLine(line, { ...common, ...parsed, ...this.#parseState(state) });
+    for (const sent of objectsOf(sends)) {
       const { exchange, to } = sent;
-      const request = this.#requestIn(sent, node);
-      this.#calls.set(textOf(exchange), request);
+      const request = this.#parseRequest(sent, node);
+      this.#calls.set(stringifyValue(exchange), request);
       if (request === null) continue;
-      this.#notebook.note(line, { ...known, event: 'send', peer: nameOf(to) ?? null, request });
+      this.#builder.addLine(line, {
+        ...common,
+        event: 'send',
+        peer: parseServerName(to) ?? null,
+        request,
+      });
     }
   }
 
-  #requestIn({ path, body }: Fields, sender: NodeId | null): RecordedRequest | null {
+  #parseRequest({ path, body }: JsonFields, sender: NodeId | null): RecordedRequest | null {
     const request = this.#structs.request(body, sender, path);
     return request?.path === path ? request : null;
   }
 
   /** The kind of step; null if the node's own state did not change. */
-  #inputIn(
-    input: Fields,
-    answers: readonly Fields[],
-    state: Fields,
+  #parseInput(
+    input: JsonFields,
+    answers: readonly JsonFields[],
+    state: JsonFields,
     node: NodeId,
-  ): Pick<Note, 'event' | 'peer' | 'request' | 'reply' | 'command'> | null {
+  ): Pick<ParsedTraceLine, 'event' | 'peer' | 'request' | 'reply' | 'command'> | null {
     const { kind, exchange, from, body, command, fault } = input;
-    const peer = nameOf(from) ?? null;
+    const peer = parseServerName(from) ?? null;
     switch (kind) {
       case 'start':
         return { event: 'start' };
@@ -94,26 +123,27 @@ class Reader {
         return { event: 'snapshot' };
       case 'deadline': {
         // Without a new term, it only sends heartbeats or repeats its requests.
-        const isNew = countOf(state['currentTerm']) !== this.#notebook.stateOf(node).currentTerm;
-        if (isNew) return { event: roleIn(state) === 'follower' ? 'other' : 'timeout' };
-        const { role } = this.#notebook.stateOf(node);
-        const givesUp = role !== 'follower' && roleIn(state) === 'follower';
-        return givesUp ? { event: 'other' } : this.#storedIn(state);
+        const isNew =
+          parseNonNegativeInteger(state['currentTerm']) !== this.#builder.stateOf(node).currentTerm;
+        if (isNew) return { event: deriveRole(state) === 'follower' ? 'other' : 'timeout' };
+        const { role } = this.#builder.stateOf(node);
+        const stepsDown = role !== 'follower' && deriveRole(state) === 'follower';
+        return stepsDown ? { event: 'other' } : this.#parseNewEntry(state);
       }
       case 'request': {
-        const request = this.#requestIn(input, peer);
-        const answer = answers.find((one) => one['exchange'] === exchange)?.['body'];
-        const reply = request === null ? null : this.#structs.reply(answer, request);
+        const request = this.#parseRequest(input, peer);
+        const replyBody = answers.find((item) => item['exchange'] === exchange)?.['body'];
+        const reply = request === null ? null : this.#structs.reply(replyBody, request);
         return { event: 'request', peer, request, reply };
       }
       case 'reply': {
-        const request = this.#calls.get(textOf(exchange)) ?? null;
+        const request = this.#calls.get(stringifyValue(exchange)) ?? null;
         if (request === null) return null;
         return { event: 'reply', peer, request, reply: this.#structs.reply(body, request) };
       }
       case 'command':
-        return isFields(state['leadership'])
-          ? { event: 'command', command: textOf(command) }
+        return isJsonFields(state['leadership'])
+          ? { event: 'command', command: stringifyValue(command) }
           : null;
       case 'fault':
         return fault === 'stop' || fault === 'start' ? { event: fault } : null;
@@ -123,29 +153,34 @@ class Reader {
   }
 
   /** A leader's new entry, if its client was not seen. */
-  #storedIn({ log, leadership }: Fields): Pick<Note, 'event' | 'command'> | null {
-    const [entry, ...more] = listIn(isFields(log) ? log['entries'] : undefined);
+  #parseNewEntry({
+    log,
+    leadership,
+  }: JsonFields): Pick<ParsedTraceLine, 'event' | 'command'> | null {
+    const [entry, ...more] = objectsOf(isJsonFields(log) ? log['entries'] : undefined);
     if (entry === undefined) return null;
-    const isOne = more.length === 0 && isFields(leadership);
-    return isOne ? { event: 'command', command: textOf(entry['command']) } : { event: 'other' };
+    const isOne = more.length === 0 && isJsonFields(leadership);
+    return isOne
+      ? { event: 'command', command: stringifyValue(entry['command']) }
+      : { event: 'other' };
   }
 
   /** The state with the names of Figure 2, a derived role, and new log entries. */
-  #stateIn(state: Fields): Stated {
+  #parseState(state: JsonFields): ParsedStateFields {
     const { leadership, electionTimer, log } = state;
-    const { from, entries, snapshot } = isFields(log) ? log : {};
-    if (isEstimate(electionTimer)) this.#notebook.tells.add('estimates');
+    const { from, entries, snapshot } = isJsonFields(log) ? log : {};
+    if (isEstimate(electionTimer)) this.#builder.recordedFields.add('estimates');
     return this.#structs.state({
       currentTerm: state['currentTerm'],
       votedFor: state['votedFor'],
       commitIndex: state['commitIndex'],
       lastApplied: state['lastApplied'],
-      role: roleIn(state),
+      role: deriveRole(state),
       configuration: state['firstConfiguration'],
       snapshot,
-      ...(isFields(electionTimer) &&
+      ...(isJsonFields(electionTimer) &&
         !isEstimate(electionTimer) && { deadline: electionTimer['deadline'] }),
-      ...(isFields(leadership) && {
+      ...(isJsonFields(leadership) && {
         ...(!isEstimate(leadership['heartbeatTimer']) && { nextIndex: leadership['nextIndex'] }),
         matchIndex: leadership['matchIndex'],
       }),
@@ -155,21 +190,21 @@ class Reader {
   }
 }
 
-function roleIn({ leadership, candidacy, currentTerm }: Fields): string {
-  if (isFields(leadership)) return 'leader';
-  if (!isFields(candidacy)) return 'follower';
+function deriveRole({ leadership, candidacy, currentTerm }: JsonFields): string {
+  if (isJsonFields(leadership)) return 'leader';
+  if (!isJsonFields(candidacy)) return 'follower';
   return (candidacy['term'] ?? currentTerm) === currentTerm ? 'candidate' : 'pre-candidate';
 }
 
 /** Identifies a step by its facts, if it changes neither term nor log. */
-function aloneIn(facts: readonly Fields[]): Pick<Note, 'event'> | null {
+function eventFromFacts(facts: readonly JsonFields[]): Pick<ParsedTraceLine, 'event'> | null {
   const has = (kind: string) => facts.some((fact) => fact['kind'] === kind);
   if (has('pre-vote-started')) return { event: 'timeout' };
   return has('configured') || has('committed') ? { event: 'other' } : null;
 }
 
 /** True for values of another system that were estimated from outside, so that they cannot be compared. */
-const isEstimate = (timer: unknown) => isFields(timer) && timer['unsure'] !== undefined;
+const isEstimate = (timer: unknown) => isJsonFields(timer) && timer['unsure'] !== undefined;
 
-const listIn = (value: unknown): readonly Fields[] =>
-  Array.isArray(value) ? value.filter(isFields) : [];
+const objectsOf = (value: unknown): readonly JsonFields[] =>
+  Array.isArray(value) ? value.filter(isJsonFields) : [];

@@ -1,77 +1,89 @@
-import { fieldsIn, isFields, nameOf, textOf, type Fields } from '../fields.js';
-import type { Note } from '../trace-builder.js';
-import type { Source } from '../source.js';
-import { Structs, type Stated } from '../structs.js';
-import { PER_MS, stampIn } from '../times.js';
-import { EVENTS, type RecordedRequest, type State } from '../trace.js';
+import {
+  parseJsonLine,
+  isJsonFields,
+  parseServerName,
+  stringifyValue,
+  type JsonFields,
+} from '../fields.js';
+import type { ParsedTraceLine } from '../trace-builder.js';
+import type { TraceFormat } from '../source.js';
+import { RaftStructParser, type ParsedStateFields } from '../structs.js';
+import { TIME_UNITS_PER_MS, parseTimestamp } from '../times.js';
+import { TRACE_EVENT_NAMES, type RecordedRequest, type RecordedState } from '../trace.js';
 
 /** Our own format (docs/your-own-run.md): one JSON object per line, for each thing that a server has handled. */
-export const own: Source = {
+export const raftariumTraceFormat: TraceFormat = {
   name: 'own',
-  isIts: (line) => {
-    const fields = fieldsIn(line);
+  matchesLine: (line) => {
+    const fields = parseJsonLine(line);
     return fields !== null && 'node' in fields && 'ev' in fields;
   },
-  *read(lines, notebook) {
-    const structs = new Structs(notebook.tells);
+  *read(lines, builder) {
+    const structs = new RaftStructParser(builder.recordedFields);
     for (const [i, line] of lines.entries()) {
       yield;
       // Tests print other text between the lines.
       if (!line.startsWith('{')) {
-        if (line.includes('"ev":')) notebook.miss(i + 1);
+        if (line.includes('"ev":')) builder.addUnreadableLine(i + 1);
         continue;
       }
-      const fields = fieldsIn(line);
-      const note = fields === null ? null : noteOf(fields, structs);
-      if (note === null) notebook.miss(i + 1);
-      else notebook.note(i + 1, withRepetition(note, notebook.stateOf(note.node)));
+      const fields = parseJsonLine(line);
+      const parsed = fields === null ? null : parseLine(fields, structs);
+      if (parsed === null) builder.addUnreadableLine(i + 1);
+      else builder.addLine(i + 1, withRepeatedLogMark(parsed, builder.stateOf(parsed.node)));
     }
   },
 };
 
-function noteOf(fields: Fields, structs: Structs): Note | null {
-  const { t, node: id, boot, ev, peer: end, path, req, res, state } = fields;
-  const event = EVENTS.find((one) => one === textOf(ev).toLowerCase());
-  const node = nameOf(id);
+function parseLine(fields: JsonFields, structs: RaftStructParser): ParsedTraceLine | null {
+  const { t, node: id, boot, ev, peer: peerName, path, req, res, state } = fields;
+  const event = TRACE_EVENT_NAMES.find((name) => name === stringifyValue(ev).toLowerCase());
+  const node = parseServerName(id);
   if (node === undefined || event === undefined) return null;
-  const peer = nameOf(end) ?? null;
+  const peer = parseServerName(peerName) ?? null;
   const isCall = event === 'send' || event === 'request' || event === 'reply';
   const request = isCall ? structs.request(req, event === 'request' ? peer : node, path) : null;
-  const taken = event === 'snapshot' ? structs.snapshot(req) : undefined;
-  const stated = isFields(state) ? structs.state(state, taken) : { snapshot: taken };
-  const told = event === 'request' ? afterRequest(stated, request) : stated;
+  const takenSnapshot = event === 'snapshot' ? structs.snapshot(req) : undefined;
+  const parsedState = isJsonFields(state)
+    ? structs.state(state, takenSnapshot)
+    : { snapshot: takenSnapshot };
+  const finalState =
+    event === 'request' ? withInstalledSnapshot(parsedState, request) : parsedState;
   return {
     node,
     event,
-    at: stampIn(t, PER_MS.ms),
-    boot: boot === undefined ? undefined : textOf(boot),
+    at: parseTimestamp(t, TIME_UNITS_PER_MS.ms),
+    boot: boot === undefined ? undefined : stringifyValue(boot),
     peer,
     request,
     reply: request === null ? null : structs.reply(res, request),
-    command: event === 'command' ? textOf(req) : null,
-    changes: told.changes,
-    snapshot: told.snapshot,
-    rewrites: told.rewrites,
+    command: event === 'command' ? stringifyValue(req) : null,
+    changes: finalState.changes,
+    snapshot: finalState.snapshot,
+    rewrites: finalState.rewrites,
   };
 }
 
 /** A log can show that a snapshot was installed without naming it. An unknown request may have been one, too. */
-function afterRequest(stated: Stated, request: RecordedRequest | null): Stated {
-  const { snapshot, rewrites } = stated;
-  if (rewrites === undefined) return stated;
-  if (request === null) return { ...stated, rewrites: { ...rewrites, bySnapshot: true } };
-  if (request.path !== '/install_snapshot') return stated;
+function withInstalledSnapshot(
+  parsedState: ParsedStateFields,
+  request: RecordedRequest | null,
+): ParsedStateFields {
+  const { snapshot, rewrites } = parsedState;
+  if (rewrites === undefined) return parsedState;
+  if (request === null) return { ...parsedState, rewrites: { ...rewrites, bySnapshot: true } };
+  if (request.path !== '/install_snapshot') return parsedState;
   const { lastIncludedIndex, lastIncludedTerm } = request.body;
   const isInstalled = (snapshot?.lastIncludedIndex ?? rewrites.from - 1) === lastIncludedIndex;
-  if (!isInstalled) return stated;
-  return { ...stated, snapshot: { lastIncludedIndex, lastIncludedTerm, ...snapshot } };
+  if (!isInstalled) return parsedState;
+  return { ...parsedState, snapshot: { lastIncludedIndex, lastIncludedTerm, ...snapshot } };
 }
 
 /** Some recorders show a snapshot only by writing the rest of the log again. */
-function withRepetition(note: Note, { log }: State): Note {
-  const { from = 1, entries = [] } = note.rewrites ?? {};
-  if (from === 1 || log === undefined) return note;
-  const own = log.has(from) ? log.at(from) : undefined;
-  if (own?.term !== entries[0]?.term) return note;
-  return { ...note, changes: { ...note.changes, repeatedAfter: from - 1 } };
+function withRepeatedLogMark(parsed: ParsedTraceLine, { log }: RecordedState): ParsedTraceLine {
+  const { from = 1, entries = [] } = parsed.rewrites ?? {};
+  if (from === 1 || log === undefined) return parsed;
+  const existing = log.has(from) ? log.at(from) : undefined;
+  if (existing?.term !== entries[0]?.term) return parsed;
+  return { ...parsed, changes: { ...parsed.changes, repeatedAfter: from - 1 } };
 }

@@ -1,13 +1,13 @@
 import type { Role } from '../../../core/raft/node.js';
-import type { Changes } from '../trace-builder.js';
-import type { Patterns, Source } from '../source.js';
-import type { State } from '../trace.js';
+import type { RecordedStateChanges } from '../trace-builder.js';
+import type { RoleLogPatterns, TraceFormat } from '../source.js';
+import type { RecordedState } from '../trace.js';
 
 /** `000411 VOTE S1 <- S2 Got vote`: a time, a topic of four letters, a server, and free text. */
 const LINE = /^(?<time>\d{5,}) (?<topic>[A-Z][A-Z0-9]{3}) (?<node>S\d+) (?<text>.*)$/;
 
 /** The most common wording. */
-const usualPatterns: Patterns = {
+const DEFAULT_PATTERNS: RoleLogPatterns = {
   leader: /(?:convert|becom|became|entering|achieved|won|elected)\w*.*\bleader\b|election won/i,
   follower: /(?:convert|becom|became|entering|step)\w*.*\b(?:follower|down)\b/i,
   candidate: /^(?!.*\bvote).*(?:\bcandidate\b|starting election|election timeout)/i,
@@ -15,23 +15,23 @@ const usualPatterns: Patterns = {
 };
 
 /** The text logs that students write in courses. They contain roles and terms, each in the author's own words. */
-export const course: Source = {
+export const studentLogFormat: TraceFormat = {
   name: 'course',
-  isIts: (line) => LINE.test(line),
-  *read(lines, notebook, { patterns }) {
-    const by: Patterns = { ...usualPatterns, ...patterns };
+  matchesLine: (line) => LINE.test(line),
+  *read(lines, builder, { patterns }) {
+    const wording: RoleLogPatterns = { ...DEFAULT_PATTERNS, ...patterns };
     const perMs = unitsPerMs(lines);
     for (const [i, line] of lines.entries()) {
       yield;
       const groups = LINE.exec(line)?.groups;
       if (groups === undefined) continue;
       const { time = '', node = '', text = '' } = groups;
-      const known = notebook.stateOf(node);
-      notebook.note(i + 1, {
+      const known = builder.stateOf(node);
+      builder.addLine(i + 1, {
         node,
         at: Number(time) / perMs,
         event: 'other',
-        changes: changesIn(text, by, known),
+        changes: parseChanges(text, wording, known),
       });
     }
   },
@@ -48,35 +48,41 @@ function unitsPerMs(lines: readonly string[]): number {
 }
 
 /** Something that only a leader does: `Leader, sends heartbeats at T2`. */
-const LEADS = /^leader\b[,:]? *(?:send|check|broadcast|replicat|append|commit)/i;
+const LEADER_ACTION = /^leader\b[,:]? *(?:send|check|broadcast|replicat|append|commit)/i;
 
 /** `S2 has become leader` or `the new leader is S2`, written by another server. */
-const OF_ANOTHER = /\bS\d+\b[^,;:.]*\bleader\b|\bleader\b[^,;.]*\bS\d+\b/i;
+const ABOUT_ANOTHER_SERVER = /\bS\d+\b[^,;:.]*\bleader\b|\bleader\b[^,;.]*\bS\d+\b/i;
 
-function changesIn(
+function parseChanges(
   text: string,
-  by: Patterns,
-  { role: was, currentTerm: known = 0 }: State,
-): Changes {
-  const said = by.term.exec(text)?.slice(1).find(Boolean);
-  const found = said === undefined ? undefined : Number(said);
-  const role = roleIn(text, by);
+  wording: RoleLogPatterns,
+  { role: previousRole, currentTerm: known = 0 }: RecordedState,
+): RecordedStateChanges {
+  const termText = wording.term.exec(text)?.slice(1).find(Boolean);
+  const term = termText === undefined ? undefined : Number(termText);
+  const role = matchRole(text, wording);
   if (role === 'leader') {
     // Only a term mentioned together with its role is certainly the one it leads.
-    if (found !== undefined && found >= known) return { role, currentTerm: found };
-    return was === 'leader' ? {} : { role, currentTerm: undefined };
+    if (term !== undefined && term >= known) return { role, currentTerm: term };
+    return previousRole === 'leader' ? {} : { role, currentTerm: undefined };
   }
   const changes = role === undefined ? {} : { role };
   // A message can be from an earlier term.
-  if (found === undefined || found <= known) return changes;
+  if (term === undefined || term <= known) return changes;
   // No leader keeps its role in the next term.
-  return { ...(was === 'leader' && { role: 'follower' as const }), ...changes, currentTerm: found };
+  return {
+    ...(previousRole === 'leader' && { role: 'follower' as const }),
+    ...changes,
+    currentTerm: term,
+  };
 }
 
-function roleIn(text: string, by: Patterns): Role | undefined {
-  const own = text.replace(/^(?:<-|->) S\d+ /, '');
-  const role = ROLES.find((one) => by[one].test(own)) ?? (LEADS.test(own) ? 'leader' : undefined);
-  return role === 'leader' && OF_ANOTHER.test(own) ? undefined : role;
+function matchRole(text: string, wording: RoleLogPatterns): Role | undefined {
+  const message = text.replace(/^(?:<-|->) S\d+ /, '');
+  const role =
+    ROLES.find((one) => wording[one].test(message)) ??
+    (LEADER_ACTION.test(message) ? 'leader' : undefined);
+  return role === 'leader' && ABOUT_ANOTHER_SERVER.test(message) ? undefined : role;
 }
 
 const ROLES: readonly Role[] = ['leader', 'follower', 'candidate'];

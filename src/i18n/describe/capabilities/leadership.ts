@@ -1,107 +1,124 @@
-import { say } from '../../texts.js';
-import { countedInBoth, ending, lastHeard, share, short, type Of } from './parts.js';
+import { phrase } from '../../texts.js';
+import {
+  jointVoteCountPhrases,
+  logEndedPhrase,
+  lastHeardPhrase,
+  countOfVotersPhrase,
+  withShortCommand,
+  type FactOf,
+} from './parts.js';
 
 /** Phrases about pre-vote, CheckQuorum, leadership transfer and reads. */
-export const leadership = {
-  'pre-vote-started': (f: Of<'pre-vote-started'>) =>
-    f.term <= f.currentTerm
-      ? [say('starts-election', f), say('same-term', f)]
+export const leadershipPhrases = {
+  'pre-vote-started': (fact: FactOf<'pre-vote-started'>) =>
+    fact.term <= fact.currentTerm
+      ? [phrase('starts-election', fact), phrase('same-term', fact)]
       : [
-          say('asks-first', f),
-          say(f.waited > 0 ? 'timer-ran-out' : 'timer-ran-out-at-once', {
-            ...f,
-            ms: Math.round(f.waited),
+          phrase('asks-first', fact),
+          phrase(fact.waited > 0 ? 'timer-ran-out' : 'timer-ran-out-at-once', {
+            ...fact,
+            ms: Math.round(fact.waited),
           }),
-          say('stays-in-term', f),
+          phrase('stays-in-term', fact),
         ],
-  'pre-vote-granted': (f: Of<'pre-vote-granted'>) => [
-    say('would-vote', f),
-    say('would-vote-because', f),
-    say('is-no-vote', f),
-    ...(f.resetsTimer ? [say('timer-reset-wrong', f)] : []),
+  'pre-vote-granted': (fact: FactOf<'pre-vote-granted'>) => [
+    phrase('would-vote', fact),
+    phrase('would-vote-because', fact),
+    phrase('is-no-vote', fact),
+    ...(fact.resetsTimer ? [phrase('timer-reset-wrong', fact)] : []),
   ],
-  'pre-vote-refused': (f: Of<'pre-vote-refused'>) => {
-    switch (f.reason) {
+  'pre-vote-refused': (fact: FactOf<'pre-vote-refused'>) => {
+    switch (fact.reason) {
       case 'stale-term':
-        return [say('would-not-vote-term', f)];
+        return [phrase('would-not-vote-term', fact)];
       case 'has-leader':
-        return f.leader === f.node
-          ? [say('would-not-vote-leads', f), say('leader-is-active', f)]
+        return fact.leader === fact.node
+          ? [phrase('would-not-vote-leads', fact), phrase('leader-is-active', fact)]
           : [
-              say('would-not-vote-hears', { ...f, heard: lastHeard(f) }),
-              say('leader-is-active', f),
+              phrase('would-not-vote-hears', { ...fact, heard: lastHeardPhrase(fact) }),
+              phrase('leader-is-active', fact),
             ];
       case 'log-behind':
         return [
-          say('would-not-vote-log', f),
-          say('logs-ended', {
-            ...f,
-            theirs: ending(f.lastLogIndex, f.lastLogTerm),
-            own: ending(f.ownLastLogIndex, f.ownLastLogTerm),
+          phrase('would-not-vote-log', fact),
+          phrase('logs-ended', {
+            ...fact,
+            theirs: logEndedPhrase(fact.lastLogIndex, fact.lastLogTerm),
+            own: logEndedPhrase(fact.ownLastLogIndex, fact.ownLastLogTerm),
           }),
-          say('later-log', f),
+          phrase('later-log', fact),
         ];
     }
   },
-  'pre-vote-counted': (f: Of<'pre-vote-counted'>) => [
-    ...(countedInBoth(f) ?? [say(f.granted ? 'counts-support' : 'hears-no-support', f)]),
-    ...(f.despite === undefined ? [] : [say('support-as-vote-wrong', f)]),
+  'pre-vote-counted': (fact: FactOf<'pre-vote-counted'>) => [
+    ...(jointVoteCountPhrases(fact) ?? [
+      phrase(fact.granted ? 'counts-support' : 'hears-no-support', fact),
+    ]),
+    ...(fact.despite === undefined ? [] : [phrase('support-as-vote-wrong', fact)]),
   ],
 
-  'stepped-down': (f: Of<'stepped-down'>) =>
-    f.rule === 'members'
-      ? [say('steps-down-removed', f), say('led-until-committed', f)]
+  'stepped-down': (fact: FactOf<'stepped-down'>) =>
+    fact.rule === 'members'
+      ? [phrase('steps-down-removed', fact), phrase('led-until-committed', fact)]
       : [
-          say('steps-down-alone', {
-            ...f,
-            within: Math.round(f.within),
-            share: share(f.heard, f.clusterSize, f),
+          phrase('steps-down-alone', {
+            ...fact,
+            within: Math.round(fact.within),
+            share: countOfVotersPhrase(fact.heard, fact.clusterSize, fact),
           }),
-          say('could-not-commit', f),
+          phrase('could-not-commit', fact),
         ],
 
-  'transfer-by-hand': (f: Of<'transfer-by-hand'>) => [
-    say(f.by === 'you' ? 'you-transfer' : 'is-to-transfer', f),
+  'transfer-by-hand': (fact: FactOf<'transfer-by-hand'>) => [
+    phrase(fact.by === 'you' ? 'you-transfer' : 'is-to-transfer', fact),
   ],
-  'transfer-started': (f: Of<'transfer-started'>) => [
-    say('hands-over', f),
-    say(f.missing === 0 ? 'successor-is-ready' : 'successor-lacks', f),
-    say('takes-no-commands', f),
+  'transfer-started': (fact: FactOf<'transfer-started'>) => [
+    phrase('hands-over', fact),
+    phrase(fact.missing === 0 ? 'successor-is-ready' : 'successor-lacks', fact),
+    phrase('takes-no-commands', fact),
   ],
-  'timeout-now-sent': (f: Of<'timeout-now-sent'>) => [
-    say('tells-to-start', f),
-    say(f.despite === undefined ? 'need-not-wait' : 'successor-behind-wrong', f),
+  'timeout-now-sent': (fact: FactOf<'timeout-now-sent'>) => [
+    phrase('tells-to-start', fact),
+    phrase(fact.despite === undefined ? 'need-not-wait' : 'successor-behind-wrong', fact),
   ],
-  'timeout-now-ignored': (f: Of<'timeout-now-ignored'>) => [
-    say('ignores-transfer', f),
-    say(f.term === f.currentTerm ? 'has-no-timer' : 'is-in-other-term', f),
+  'timeout-now-ignored': (fact: FactOf<'timeout-now-ignored'>) => [
+    phrase('ignores-transfer', fact),
+    phrase(fact.term === fact.currentTerm ? 'has-no-timer' : 'is-in-other-term', fact),
   ],
-  'transfer-given-up': (f: Of<'transfer-given-up'>) => [
-    say('gives-up-transfer', f),
-    say('has-not-taken-over', { ...f, ms: Math.round(f.waited) }),
+  'transfer-given-up': (fact: FactOf<'transfer-given-up'>) => [
+    phrase('gives-up-transfer', fact),
+    phrase('has-not-taken-over', { ...fact, ms: Math.round(fact.waited) }),
   ],
 
-  'read-taken': (f: Of<'read-taken'>) => [
-    say('notes-read-index', short(f)),
-    say('confirms-first', f),
+  'read-taken': (fact: FactOf<'read-taken'>) => [
+    phrase('notes-read-index', withShortCommand(fact)),
+    phrase('confirms-first', fact),
   ],
-  'read-waits': (f: Of<'read-waits'>) => [
-    say('cannot-read-yet', short(f)),
-    say('knows-no-commit', f),
+  'read-waits': (fact: FactOf<'read-waits'>) => [
+    phrase('cannot-read-yet', withShortCommand(fact)),
+    phrase('knows-no-commit', fact),
   ],
-  'read-confirmed': (f: Of<'read-confirmed'>) => [
-    say('can-read', { ...short(f), share: share(f.heard, f.clusterSize, f) }),
-    say(f.despite === undefined ? 'nothing-newer' : (`read-${f.despite}-wrong` as const), f),
-  ],
-  'read-by-lease': (f: Of<'read-by-lease'>) => [
-    say('reads-by-lease', { ...short(f), left: Math.floor(f.left) }),
-    say(
-      f.despite === undefined ? 'nobody-else-until-then' : (`read-${f.despite}-wrong` as const),
-      f,
+  'read-confirmed': (fact: FactOf<'read-confirmed'>) => [
+    phrase('can-read', {
+      ...withShortCommand(fact),
+      share: countOfVotersPhrase(fact.heard, fact.clusterSize, fact),
+    }),
+    phrase(
+      fact.despite === undefined ? 'nothing-newer' : (`read-${fact.despite}-wrong` as const),
+      fact,
     ),
   ],
-  'read-locally': (f: Of<'read-locally'>) => [
-    say('reads-locally', short(f)),
-    say('may-be-stale', f),
+  'read-by-lease': (fact: FactOf<'read-by-lease'>) => [
+    phrase('reads-by-lease', { ...withShortCommand(fact), left: Math.floor(fact.left) }),
+    phrase(
+      fact.despite === undefined
+        ? 'nobody-else-until-then'
+        : (`read-${fact.despite}-wrong` as const),
+      fact,
+    ),
+  ],
+  'read-locally': (fact: FactOf<'read-locally'>) => [
+    phrase('reads-locally', withShortCommand(fact)),
+    phrase('may-be-stale', fact),
   ],
 };

@@ -1,32 +1,37 @@
-import { say } from '../../texts.js';
-import type { Of } from './parts.js';
+import { phrase } from '../../texts.js';
+import type { FactOf } from './parts.js';
 
-const counting = <F extends { readonly learners: readonly string[] }>(f: F) => ({
-  ...f,
-  count: f.learners.length,
+const withLearnerCount = <F extends { readonly learners: readonly string[] }>(fact: F) => ({
+  ...fact,
+  count: fact.learners.length,
 });
 
-const changed = ({ node, how, configuration, before }: Of<'configured'>) => {
+const configurationChangePhrases = ({ node, how, configuration, before }: FactOf<'configured'>) => {
   const {
     voters: [voters = [], next],
     learners,
   } = configuration;
   if (next !== undefined)
     return [
-      say('goes-by-both', { node }),
-      say('two-majorities', { node, old: voters, voters: next }),
+      phrase('goes-by-both', { node }),
+      phrase('two-majorities', { node, old: voters, voters: next }),
     ];
-  if (voters.length === 0) return [say('belongs-nowhere', { node })];
-  const title = say('goes-by', { node, voters, count: voters.length });
-  const [old = [], joined] = before.voters;
-  if (joined !== undefined) return [title];
-  const moved = [...old, ...voters].filter((id) => old.includes(id) !== voters.includes(id));
-  if (moved.length > 1 && how === 'appended')
-    return [title, say('switches-directly-wrong', { node })];
-  if (moved.length > 0) return [title];
+  if (voters.length === 0) return [phrase('belongs-nowhere', { node })];
+  const title = phrase('goes-by', { node, voters, count: voters.length });
+  const [old = [], jointVoters] = before.voters;
+  if (jointVoters !== undefined) return [title];
+  const changedVoters = [...old, ...voters].filter(
+    (id) => old.includes(id) !== voters.includes(id),
+  );
+  if (changedVoters.length > 1 && how === 'appended')
+    return [title, phrase('switches-directly-wrong', { node })];
+  if (changedVoters.length > 0) return [title];
   return learners.length === 0
-    ? [say('has-no-learners', { node })]
-    : [say('has-learners', counting({ node, learners })), say('learners-do-not-count', { node })];
+    ? [phrase('has-no-learners', { node })]
+    : [
+        phrase('has-learners', withLearnerCount({ node, learners })),
+        phrase('learners-do-not-count', { node }),
+      ];
 };
 
 const REASONS = {
@@ -37,27 +42,29 @@ const REASONS = {
 } as const;
 
 /** Phrases about membership changes (§6, D§4). */
-export const members = {
-  'reconfigure-by-hand': (f: Of<'reconfigure-by-hand'>) => [
-    say(f.by === 'you' ? 'you-reconfigure' : 'is-to-reconfigure', f),
+export const membershipPhrases = {
+  'reconfigure-by-hand': (fact: FactOf<'reconfigure-by-hand'>) => [
+    phrase(fact.by === 'you' ? 'you-reconfigure' : 'is-to-reconfigure', fact),
   ],
-  configured: (f: Of<'configured'>) =>
-    f.how === 'reported' ? changed(f) : [...changed(f), say(REASONS[f.how], f)],
-  'configuration-refused': (f: Of<'configuration-refused'>) => [
-    say('refuses-change', f),
-    say(`change-${f.reason}`, f),
+  configured: (fact: FactOf<'configured'>) =>
+    fact.how === 'reported'
+      ? configurationChangePhrases(fact)
+      : [...configurationChangePhrases(fact), phrase(REASONS[fact.how], fact)],
+  'configuration-refused': (fact: FactOf<'configuration-refused'>) => [
+    phrase('refuses-change', fact),
+    phrase(`change-${fact.reason}`, fact),
   ],
   // A learner that has caught up already is promoted in the same event.
-  'catch-up-started': (f: Of<'catch-up-started'>) => [
-    say('promotes-once-caught-up', counting(f)),
-    say('learners-do-not-count', f),
+  'catch-up-started': (fact: FactOf<'catch-up-started'>) => [
+    phrase('promotes-once-caught-up', withLearnerCount(fact)),
+    phrase('learners-do-not-count', fact),
   ],
-  'caught-up': (f: Of<'caught-up'>) => [
-    say('have-caught-up', counting(f)),
-    say('round-was-short', f),
+  'caught-up': (fact: FactOf<'caught-up'>) => [
+    phrase('have-caught-up', withLearnerCount(fact)),
+    phrase('round-was-short', fact),
   ],
-  'catch-up-failed': (f: Of<'catch-up-failed'>) => [
-    say('gives-up-change', f),
-    say(`learners-${f.reason}`, counting(f)),
+  'catch-up-failed': (fact: FactOf<'catch-up-failed'>) => [
+    phrase('gives-up-change', fact),
+    phrase(`learners-${fact.reason}`, withLearnerCount(fact)),
   ],
 };

@@ -1,42 +1,44 @@
-import { say } from '../../texts.js';
-import type { Of } from './parts.js';
+import { phrase } from '../../texts.js';
+import type { FactOf } from './parts.js';
 
 /** Phrases about nodes that are not correct simulated ones: edited, buggy or real. */
-export const otherRafts = {
-  'lines-edited': (f: Of<'lines-edited'>) => {
-    const count = Object.keys(f.edits).length;
-    if (count === 0) return [say('no-line-edited', f)];
-    return [count === 1 ? say('line-edited', f) : say('lines-edited', { ...f, count })];
+export const bugAndRealNodePhrases = {
+  'lines-edited': (fact: FactOf<'lines-edited'>) => {
+    const count = Object.keys(fact.edits).length;
+    if (count === 0) return [phrase('no-line-edited', fact)];
+    return [count === 1 ? phrase('line-edited', fact) : phrase('lines-edited', { ...fact, count })];
   },
-  'mistake-set': (f: Of<'mistake-set'>) => {
-    if (f.mistake === null) {
-      return f.node === null
-        ? [say('no-mistakes', f)]
-        : [say('no-mistake-in', { ...f, node: f.node })];
+  'mistake-set': (fact: FactOf<'mistake-set'>) => {
+    if (fact.mistake === null) {
+      return fact.node === null
+        ? [phrase('no-mistakes', fact)]
+        : [phrase('no-mistake-in', { ...fact, node: fact.node })];
     }
-    const values = { ...f, mistake: say(f.mistake) };
-    return f.node === null
-      ? [say('mistake-in-all', values)]
-      : [say('mistake-in', { ...values, node: f.node })];
+    const values = { ...fact, mistake: phrase(fact.mistake) };
+    return fact.node === null
+      ? [phrase('mistake-in-all', values)]
+      : [phrase('mistake-in', { ...values, node: fact.node })];
   },
-  'node-seen': (f: Of<'node-seen'>) => {
-    const log = say(f.entries === 0 ? 'empty-log' : 'so-many-entries', f);
-    const values = { ...f, log };
-    if (f.how === 'restarted') {
-      const title = say('seen-restarted', values);
-      return f.term === 0 && f.entries === 0 ? [title, say('begins-empty', f)] : [title];
+  'node-seen': (fact: FactOf<'node-seen'>) => {
+    const log = phrase(fact.entries === 0 ? 'empty-log' : 'so-many-entries', fact);
+    const values = { ...fact, log };
+    if (fact.how === 'restarted') {
+      const title = phrase('seen-restarted', values);
+      return fact.term === 0 && fact.entries === 0
+        ? [title, phrase('begins-empty', fact)]
+        : [title];
     }
-    return [say(f.how === 'first' ? 'seen' : 'seen-again', values)];
+    return [phrase(fact.how === 'first' ? 'seen' : 'seen-again', values)];
   },
-  'node-out-of-reach': (f: Of<'node-out-of-reach'>) => [
-    say('out-of-reach', f),
-    say('process-or-way-gone', f),
-    say('shown-as-last-seen', f),
+  'node-out-of-reach': (fact: FactOf<'node-out-of-reach'>) => [
+    phrase('out-of-reach', fact),
+    phrase('process-or-way-gone', fact),
+    phrase('shown-as-last-seen', fact),
   ],
-  'fault-used': (f: Of<'fault-used'>) => {
-    const deed = say(f.fault);
-    return f.peer === null
-      ? [say('told-to', { ...f, deed })]
-      : [say('told-to-peer', { ...f, deed, peer: f.peer })];
+  'fault-used': (fact: FactOf<'fault-used'>) => {
+    const action = phrase(fact.fault);
+    return fact.peer === null
+      ? [phrase('told-to', { ...fact, deed: action })]
+      : [phrase('told-to-peer', { ...fact, deed: action, peer: fact.peer })];
   },
 };

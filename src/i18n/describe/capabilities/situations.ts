@@ -1,85 +1,105 @@
-import type { Awaited, Count } from '../../../teaching/explain/counts.js';
-import type { BeyondSituation } from '../../../teaching/explain/situation-types.js';
-import { say } from '../../texts.js';
-import { share } from './parts.js';
+import type { PendingEntryTally, VoterSetTally } from '../../../teaching/explain/counts.js';
+import type { CapabilitySituation } from '../../../teaching/explain/situation-types.js';
+import { phrase } from '../../texts.js';
+import { countOfVotersPhrase } from './parts.js';
 
-type Of<Kind extends BeyondSituation['kind']> = Extract<BeyondSituation, { kind: Kind }>;
+type SituationOf<Kind extends CapabilitySituation['kind']> = Extract<
+  CapabilitySituation,
+  { kind: Kind }
+>;
 
-const isShort = ({ count, needed }: Count) => count < needed;
+const lacksMajority = ({ count, needed }: VoterSetTally) => count < needed;
 
-const shared = <S extends { readonly counts: readonly Count[] }>(s: S) => {
-  const [last, old] = s.counts.toReversed();
+const withVoterCount = <S extends { readonly counts: readonly VoterSetTally[] }>(situation: S) => {
+  const [last, old] = situation.counts.toReversed();
   return {
-    ...s,
-    share: share(last?.count ?? 0, last?.size ?? 0, { ofVoters: true, ...(old && { old }) }),
+    ...situation,
+    share: countOfVotersPhrase(last?.count ?? 0, last?.size ?? 0, {
+      ofVoters: true,
+      ...(old && { old }),
+    }),
   };
 };
 
 /** The voters that would complete a majority: `S4`, `S4 or S5`, `2 of S2, S4 and S5`. */
-const enough = ({ lacking, count, needed }: Count) => {
+const missingVotersPhrase = ({ lacking, count, needed }: VoterSetTally) => {
   const [one = '', other = ''] = lacking;
   const values = { lacking, one, other, more: needed - count };
-  if (values.more === lacking.length) return say('all-of', values);
-  return say(lacking.length === 2 ? 'either' : 'some-of', values);
+  if (values.more === lacking.length) return phrase('all-of', values);
+  return phrase(lacking.length === 2 ? 'either' : 'some-of', values);
 };
 
 /** A sentence about some servers, if there are any. */
-const about = <const Key extends string, S>(key: Key, ids: readonly string[], s: S) =>
-  ids.length === 0 ? [] : [say(key, { ...s, ids, count: ids.length })];
+const phraseAboutServers = <const Key extends string, S>(
+  key: Key,
+  ids: readonly string[],
+  situation: S,
+) => (ids.length === 0 ? [] : [phrase(key, { ...situation, ids, count: ids.length })]);
 
 /** The leader's count of an entry's copies, and the servers that cannot add to it. */
-export const counted = (s: Awaited) => [
-  say('confirmed-by', shared(s)),
-  ...about('not-running', s.down, { node: s.leader }),
-  ...about('not-counted', s.uncounted, s),
+export const copyCountPhrases = (situation: PendingEntryTally) => [
+  phrase('confirmed-by', withVoterCount(situation)),
+  ...phraseAboutServers('not-running', situation.down, { node: situation.leader }),
+  ...phraseAboutServers('not-counted', situation.uncounted, situation),
 ];
 
 /** The voters for which a leader waits; null if it has every majority. */
-export const waitsFor = (s: Awaited) => {
-  const [first, second] = s.counts.filter(isShort).map(enough);
+export const awaitedVotersPhrase = (situation: PendingEntryTally) => {
+  const [first, second] = situation.counts.filter(lacksMajority).map(missingVotersPhrase);
   if (first === undefined) return null;
   return second === undefined || JSON.stringify(first) === JSON.stringify(second)
-    ? say('waits-for', { ...s, first })
-    : say('waits-for-both', { ...s, first, second });
+    ? phrase('waits-for', { ...situation, first })
+    : phrase('waits-for-both', { ...situation, first, second });
 };
 
 /** Phrases about the situations that only capabilities cause. */
 export const capabilitySituationPhrases = {
-  asking: (s: Of<'asking'>) => [say('asks-first', s), say('stays-in-term', s)],
-  'handing-over': (s: Of<'handing-over'>) => [say('hands-over', s), say('takes-no-commands', s)],
-  'catching-up': (s: Of<'catching-up'>) => [
-    say('waits-for-learners', s),
-    say('learners-do-not-count', { node: s.leader }),
+  asking: (situation: SituationOf<'asking'>) => [
+    phrase('asks-first', situation),
+    phrase('stays-in-term', situation),
   ],
-  waiting: (s: Of<'waiting'>) => {
-    const title = waitsFor(s);
-    if (title !== null) return [title, ...counted(s)];
+  'handing-over': (situation: SituationOf<'handing-over'>) => [
+    phrase('hands-over', situation),
+    phrase('takes-no-commands', situation),
+  ],
+  'catching-up': (situation: SituationOf<'catching-up'>) => [
+    phrase('waits-for-learners', situation),
+    phrase('learners-do-not-count', { node: situation.leader }),
+  ],
+  waiting: (situation: SituationOf<'waiting'>) => {
+    const title = awaitedVotersPhrase(situation);
+    if (title !== null) return [title, ...copyCountPhrases(situation)];
     return [
-      say('not-committed-yet', s),
-      ...(s.entryTerm < s.term ? [say('entry-from-earlier-term', s)] : counted(s)),
+      phrase('not-committed-yet', situation),
+      ...(situation.entryTerm < situation.term
+        ? [phrase('entry-from-earlier-term', situation)]
+        : copyCountPhrases(situation)),
     ];
   },
-  leading: (s: Of<'leading'>) =>
-    s.counts.some(isShort)
-      ? [say('unheard', s), say('reaches-voters', shared(s))]
+  leading: (situation: SituationOf<'leading'>) =>
+    situation.counts.some(lacksMajority)
+      ? [phrase('unheard', situation), phrase('reaches-voters', withVoterCount(situation))]
       : [
-          say('is-leading', s),
-          ...about('voters-are', s.voters, s),
-          ...about('learners-are', s.learners, s),
+          phrase('is-leading', situation),
+          ...phraseAboutServers('voters-are', situation.voters, situation),
+          ...phraseAboutServers('learners-are', situation.learners, situation),
         ],
-  standing: (s: Of<'standing'>) => [
-    say('campaign', { ...s, candidate: s.node }),
-    say('supported-by', shared(s)),
+  standing: (situation: SituationOf<'standing'>) => [
+    phrase('campaign', { ...situation, candidate: situation.node }),
+    phrase('supported-by', withVoterCount(situation)),
   ],
-  'one-majority': (s: Of<'one-majority'>) => [
-    say(s.counts.findIndex(isShort) === 0 ? 'lacks-old' : 'lacks-new', s),
-    ...about('said-no', s.refused, s),
-    ...about('no-yes-from', s.silent, s),
-    say('supported-by', shared(s)),
+  'one-majority': (situation: SituationOf<'one-majority'>) => [
+    phrase(situation.counts.findIndex(lacksMajority) === 0 ? 'lacks-old' : 'lacks-new', situation),
+    ...phraseAboutServers('said-no', situation.refused, situation),
+    ...phraseAboutServers('no-yes-from', situation.silent, situation),
+    phrase('supported-by', withVoterCount(situation)),
   ],
-  removed: (s: Of<'removed'>) => [say('removed-campaigns', s), say('lacks-removal', s)],
-  'voters-down': (s: Of<'voters-down'>) => [
-    say('too-few-voters', s),
-    ...about('not-running', s.down, s),
+  removed: (situation: SituationOf<'removed'>) => [
+    phrase('removed-campaigns', situation),
+    phrase('lacks-removal', situation),
+  ],
+  'voters-down': (situation: SituationOf<'voters-down'>) => [
+    phrase('too-few-voters', situation),
+    ...phraseAboutServers('not-running', situation.down, situation),
   ],
 };

@@ -1,57 +1,63 @@
-import { say } from '../../texts.js';
-import { range, short, type Of } from './parts.js';
+import { phrase } from '../../texts.js';
+import { entryRangePhrase, withShortCommand, type FactOf } from './parts.js';
 
-const logAfter = (f: Of<'snapshot-installed'>) => {
-  if (f.despite !== undefined) return [say(`snapshot-${f.despite}-wrong`, f)];
-  if (f.kept > 0) return [say('keeps-newer', f)];
-  return f.discarded > 0 ? [say('replaces-log', f)] : [];
+const remainingLogPhrases = (fact: FactOf<'snapshot-installed'>) => {
+  if (fact.despite !== undefined) return [phrase(`snapshot-${fact.despite}-wrong`, fact)];
+  if (fact.kept > 0) return [phrase('keeps-newer', fact)];
+  return fact.discarded > 0 ? [phrase('replaces-log', fact)] : [];
 };
 
 /** Phrases about snapshots (§7) and client sessions (D§6.3). */
-export const snapshots = {
-  'compact-by-hand': (f: Of<'compact-by-hand'>) => [
-    say(f.by === 'you' ? 'you-compact' : 'is-to-compact', f),
+export const snapshotPhrases = {
+  'compact-by-hand': (fact: FactOf<'compact-by-hand'>) => [
+    phrase(fact.by === 'you' ? 'you-compact' : 'is-to-compact', fact),
   ],
-  'snapshot-taken': (f: Of<'snapshot-taken'>) => [
-    say('takes-snapshot', {
-      ...f,
-      range: range(f.lastIncludedIndex - f.entries + 1, f.lastIncludedIndex),
+  'snapshot-taken': (fact: FactOf<'snapshot-taken'>) => [
+    phrase('takes-snapshot', {
+      ...fact,
+      range: entryRangePhrase(fact.lastIncludedIndex - fact.entries + 1, fact.lastIncludedIndex),
     }),
-    say('snapshot-holds', f),
-    say('compacts-alone', f),
+    phrase('snapshot-holds', fact),
+    phrase('compacts-alone', fact),
   ],
-  'snapshot-sent': (f: Of<'snapshot-sent'>) => [say('sends-snapshot', f), say('entry-is-gone', f)],
-  'snapshot-refused': (f: Of<'snapshot-refused'>) => [
-    say('snapshot-term-over', f),
-    say('is-in-term', f),
+  'snapshot-sent': (fact: FactOf<'snapshot-sent'>) => [
+    phrase('sends-snapshot', fact),
+    phrase('entry-is-gone', fact),
   ],
-  'snapshot-ignored': (f: Of<'snapshot-ignored'>) => [
-    say('ignores-snapshot', f),
-    say(f.lastIncludedIndex <= f.commitIndex ? 'snapshot-is-old' : 'snapshot-new-wrong', f),
+  'snapshot-refused': (fact: FactOf<'snapshot-refused'>) => [
+    phrase('snapshot-term-over', fact),
+    phrase('is-in-term', fact),
   ],
-  'snapshot-installed': (f: Of<'snapshot-installed'>) => [
-    say(
-      f.despite !== undefined && f.kept === 0 && f.discarded > 0
+  'snapshot-ignored': (fact: FactOf<'snapshot-ignored'>) => [
+    phrase('ignores-snapshot', fact),
+    phrase(
+      fact.lastIncludedIndex <= fact.commitIndex ? 'snapshot-is-old' : 'snapshot-new-wrong',
+      fact,
+    ),
+  ],
+  'snapshot-installed': (fact: FactOf<'snapshot-installed'>) => [
+    phrase(
+      fact.despite !== undefined && fact.kept === 0 && fact.discarded > 0
         ? 'loses-log-to-snapshot'
         : 'installs-snapshot',
-      f,
+      fact,
     ),
-    ...logAfter(f),
-    say('takes-state', f),
+    ...remainingLogPhrases(fact),
+    phrase('takes-state', fact),
   ],
-  'snapshot-acknowledged': (f: Of<'snapshot-acknowledged'>) => [
-    say(f.matchIndex === f.before ? 'hears-from' : 'match-grows', f),
-    say('confirms-snapshot', f),
+  'snapshot-acknowledged': (fact: FactOf<'snapshot-acknowledged'>) => [
+    phrase(fact.matchIndex === fact.before ? 'hears-from' : 'match-grows', fact),
+    phrase('confirms-snapshot', fact),
   ],
 
-  'client-registered': (f: Of<'client-registered'>) => [
-    say('opens-session', f),
-    say('remembers-number', f),
+  'client-registered': (fact: FactOf<'client-registered'>) => [
+    phrase('opens-session', fact),
+    phrase('remembers-number', fact),
   ],
-  'duplicate-skipped': (f: Of<'duplicate-skipped'>) => [
-    say('skips-command', short(f)),
-    f.first === null
-      ? say('has-other-number', f)
-      : say('executed-before', { ...f, first: f.first }),
+  'duplicate-skipped': (fact: FactOf<'duplicate-skipped'>) => [
+    phrase('skips-command', withShortCommand(fact)),
+    fact.first === null
+      ? phrase('has-other-number', fact)
+      : phrase('executed-before', { ...fact, first: fact.first }),
   ],
 };

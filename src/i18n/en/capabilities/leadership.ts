@@ -1,5 +1,5 @@
 /** No-ops, pre-vote, CheckQuorum, leadership transfer and reads. */
-export const leadership = {
+export const enLeadershipHeadlines = {
   'stores-no-op': '{node} starts its term with an empty entry at index {index}.',
   'no-op-commits': 'Once that entry is committed, so is everything before it.',
   'no-op-term-wrong':

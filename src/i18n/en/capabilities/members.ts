@@ -1,7 +1,7 @@
 import { enVoterCounts } from '../voter-counts.js';
 
 /** Texts about clusters whose members can change. */
-export const members = {
+export const enMembershipHeadlines = {
   // Counting
   ...enVoterCounts,
   'says-yes': '{voter} says yes to {node}.',

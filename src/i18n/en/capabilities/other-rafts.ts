@@ -1,5 +1,5 @@
 /** Texts about bugs, edited lines and real nodes. */
-export const otherRafts = {
+export const enBugAndRealNodeHeadlines = {
   'timer-reset-wrong': 'It resets its election timer anyway. Correct Raft would not.',
   'voted-already-wrong':
     'It already voted for {votedFor} in this term: correct Raft would deny this vote.',

@@ -1,5 +1,5 @@
 /** Questions about the decisions that capabilities add. */
-export const questions = {
+export const enCapabilityQuestions = {
   noOp: '{follower} confirms {node}’s empty entry at index {index}. {node}’s commitIndex is {commitIndex}. What does {node} commit?',
   backup:
     '{follower} rejects prevLogIndex {prevLogIndex}: its entries from term {conflictTerm} begin at index {conflictIndex}. How far back does {node} go?',
@@ -32,13 +32,13 @@ export const questions = {
     '{node} is in a joint configuration, and {voter} denies its vote. What does {node} do?',
 } as const;
 
-const lacks = {
+const missingMajority = {
   'lacks-old': 'It waits: it has a majority of the new voters, but not of the old.',
   'lacks-new': 'It waits: it has a majority of the old voters, but not of the new.',
   'lacks-both': 'It waits: it has a majority of neither the old nor the new voters.',
 };
 
-export const outcomes = {
+export const enCapabilityOutcomes = {
   noOp: {
     'commits-no-op': 'Only the empty entry.',
     'commits-all': 'The empty entry and everything before it.',
@@ -89,14 +89,14 @@ export const outcomes = {
     'not-a-voter': 'It waits for the voters.',
   },
   voterCopy: { commits: 'It commits.', 'too-few-voters': 'It waits for more voters.' },
-  jointCopy: { commits: 'It commits.', ...lacks },
-  jointVote: { leads: 'It becomes leader.', ...lacks },
+  jointCopy: { commits: 'It commits.', ...missingMajority },
+  jointVote: { leads: 'It becomes leader.', ...missingMajority },
 };
 
-const both =
+const needsBothMajorities =
   'A decision needs a majority of the old voters and a majority of the new. A server in both sets counts towards both (§6).';
 
-export const reasons = {
+export const enCapabilityReasons = {
   'commits-nothing':
     'Earlier entries are committed once a majority has an entry from the leader’s own term (§5.4.2).',
   'keeps-leading': 'A leader needs contact with a majority, not with everyone (dissertation §6.2).',
@@ -107,12 +107,12 @@ export const reasons = {
   'not-a-voter': 'A learner’s copy never counts towards a majority (dissertation §4.2.1).',
   'too-few-voters':
     'It needs a majority of the voters in its latest configuration, committed or not (§6).',
-  'lacks-old': both,
-  'lacks-new': both,
-  'lacks-both': both,
+  'lacks-old': needsBothMajorities,
+  'lacks-new': needsBothMajorities,
+  'lacks-both': needsBothMajorities,
 };
 
-export const refutations = {
+export const enCapabilityRefutations = {
   'commits-in-order': 'Committing an entry always commits everything before it.',
   'no-election-timer': 'A leader has no election timer running.',
   'needs-votes': 'Even a chosen successor must win an election.',

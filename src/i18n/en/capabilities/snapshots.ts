@@ -1,5 +1,5 @@
 /** Texts about snapshots and client sessions. */
-export const snapshots = {
+export const enSnapshotHeadlines = {
   // Snapshots
   'you-compact': 'You asked {node} to take a snapshot up to index {index}.',
   'is-to-compact': '{node} is asked to take a snapshot up to index {index}.',

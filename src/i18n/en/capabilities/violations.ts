@@ -1,5 +1,5 @@
 /** Texts about violated safety properties: what happened, and the rule. */
-export const violations = {
+export const enViolationHeadlines = {
   // Figure 3
   'two-leaders': '{a} and {b} both led in term {term}.',
   'rule-election-safety': 'Broken rule: at most one leader can be elected in a given term.',

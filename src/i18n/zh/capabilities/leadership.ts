@@ -1,5 +1,5 @@
 /** No-ops, pre-vote, CheckQuorum, leadership transfer and reads. */
-export const leadership = {
+export const zhLeadershipHeadlines = {
   'stores-no-op': '{node} 在任期开始时写入一个空操作条目，索引为 {index}',
   'no-op-commits': '空操作条目一提交，之前的条目也随之提交。',
   'no-op-term-wrong': '它把条目的任期写成 {term}；正确的 Raft 会用领导者自己的任期。',

@@ -1,7 +1,7 @@
 import { zhVoterCounts } from '../voter-counts.js';
 
 /** Texts about clusters whose members can change. */
-export const members = {
+export const zhMembershipHeadlines = {
   // Counting
   ...zhVoterCounts,
   'says-yes': '{voter} 支持 {node}',

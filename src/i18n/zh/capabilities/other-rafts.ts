@@ -1,5 +1,5 @@
 /** Texts about bugs, edited lines and real nodes. */
-export const otherRafts = {
+export const zhBugAndRealNodeHeadlines = {
   'timer-reset-wrong': '但它仍重置了选举计时器，正确的 Raft 不会这样做。',
   'voted-already-wrong': '它在这个任期已经投票给 {votedFor}；按论文的规则，它应当拒绝。',
   'log-behind-wrong': '它自己的日志比 {candidate} 的新；按论文的规则，它应当拒绝。',

@@ -1,5 +1,5 @@
 /** Questions about the decisions that capabilities add. */
-export const questions = {
+export const zhCapabilityQuestions = {
   noOp: '{follower} 确认了 {node} 在索引 {index} 的空操作条目。{node} 的 commitIndex 是 {commitIndex}。{node} 会提交什么？',
   backup:
     '{follower} 拒绝了 prevLogIndex 为 {prevLogIndex} 的请求。它的日志中，任期 {conflictTerm} 的条目从索引 {conflictIndex} 开始。{node} 会回退多少？',
@@ -29,13 +29,13 @@ export const questions = {
   'jointVote-denied': '{node} 处于联合共识阶段，{voter} 拒绝投票给它。{node} 会怎么做？',
 } as const;
 
-const lacks = {
+const missingMajority = {
   'lacks-old': '等待：新配置中已过半数，旧配置中还没有。',
   'lacks-new': '等待：旧配置中已过半数，新配置中还没有。',
   'lacks-both': '等待：在新配置和旧配置中都还没过半数。',
 };
 
-export const outcomes = {
+export const zhCapabilityOutcomes = {
   noOp: {
     'commits-no-op': '只提交空操作条目。',
     'commits-all': '提交空操作条目及之前的全部条目。',
@@ -80,13 +80,14 @@ export const outcomes = {
   },
   learnerCopy: { commits: '计入这份副本并提交。', 'not-a-voter': '继续等投票成员确认。' },
   voterCopy: { commits: '提交。', 'too-few-voters': '等更多投票成员确认。' },
-  jointCopy: { commits: '提交。', ...lacks },
-  jointVote: { leads: '当选领导者。', ...lacks },
+  jointCopy: { commits: '提交。', ...missingMajority },
+  jointVote: { leads: '当选领导者。', ...missingMajority },
 };
 
-const both = '选举和提交都要在新旧两组中分别过半数。同属两组的节点，在两边都计入（§6）。';
+const needsBothMajorities =
+  '选举和提交都要在新旧两组中分别过半数。同属两组的节点，在两边都计入（§6）。';
 
-export const reasons = {
+export const zhCapabilityReasons = {
   'commits-nothing': '领导者当前任期的条目复制到多数派后，更早的条目才随之提交（§5.4.2）。',
   'keeps-leading': '领导者只需与多数派保持联系，不必联系上每个节点（博士论文 §6.2）。',
   'read-waits':
@@ -94,12 +95,12 @@ export const reasons = {
   executes: '只要客户端会话里没有相同或更大的序列号，命令就会执行（博士论文 §6.3）。',
   'not-a-voter': '学习者的副本不计入任何多数派（博士论文 §4.2.1）。',
   'too-few-voters': '领导者需要最新配置中过半数的投票成员确认，无论该配置是否已提交（§6）。',
-  'lacks-old': both,
-  'lacks-new': both,
-  'lacks-both': both,
+  'lacks-old': needsBothMajorities,
+  'lacks-new': needsBothMajorities,
+  'lacks-both': needsBothMajorities,
 };
 
-export const refutations = {
+export const zhCapabilityRefutations = {
   'commits-in-order': '一个条目提交时，之前的条目全都随之提交。',
   'no-election-timer': '领导者不运行选举计时器。',
   'needs-votes': '即使是指定的接任者，也必须赢得选举。',

@@ -1,5 +1,5 @@
 /** Texts about snapshots and client sessions. */
-export const snapshots = {
+export const zhSnapshotHeadlines = {
   // Snapshots
   'you-compact': '你让 {node} 生成快照，到索引 {index} 为止',
   'is-to-compact': '{node} 收到指令：生成快照，到索引 {index} 为止',

@@ -1,5 +1,5 @@
 /** Texts about violated safety properties: what happened, and the rule. */
-export const violations = {
+export const zhViolationHeadlines = {
   // Figure 3
   'two-leaders': '{a} 和 {b} 在任期 {term} 都当过领导者',
   'rule-election-safety': '违反的规则：一个任期最多选出一个领导者。',

@@ -1,11 +1,11 @@
-import type { Act, Directed } from '../repro-builders.js';
+import type { ReproCommand, BugRepro } from '../repro-builders.js';
 
-const one = { term: 1, command: 'SET x = 1' };
+const firstEntry = { term: 1, command: 'SET x = 1' };
 
 /** S1 and S2 have an entry that the others lack. */
 const onTwoDisks = [
-  { currentTerm: 1, votedFor: null, log: [one] },
-  { currentTerm: 1, votedFor: null, log: [one] },
+  { currentTerm: 1, votedFor: null, log: [firstEntry] },
+  { currentTerm: 1, votedFor: null, log: [firstEntry] },
 ];
 
 /**
@@ -29,18 +29,18 @@ const twoTermsOfS1 = [
   { at: 165, do: 'request', to: 'S1', command: 'SET z = 4' },
   { at: 210, do: 'kill', node: 'S1' },
   { at: 215, do: 'time-out', node: 'S3' },
-] as const satisfies readonly Act[];
+] as const satisfies readonly ReproCommand[];
 
 /** S3 missed an entry that S1 and S2 committed before the next heartbeat. */
-const missed = [
+const s3MissesEntry = [
   { at: 20, do: 'time-out', node: 'S1' },
   { at: 40, do: 'partition', groups: [['S1', 'S2'], ['S3']] },
   { at: 45, do: 'request', to: 'S1', command: 'SET x = 2' },
   { at: 70, do: 'heal-all' },
   { at: 75, do: 'beat', node: 'S1' },
-] as const satisfies readonly Act[];
+] as const satisfies readonly ReproCommand[];
 
-export const commitment = {
+export const COMMITMENT_BUG_REPROS = {
   // Figure 8 with three nodes: in term 3, S1 commits its entry from term 1. S2 has one from term 2, and wins term 4.
   'commits-old-terms': {
     breaks: 'leader-completeness',
@@ -66,12 +66,12 @@ export const commitment = {
     disks: [
       { currentTerm: 1, votedFor: null, log: [] },
       { currentTerm: 1, votedFor: null, log: [] },
-      { currentTerm: 1, votedFor: null, log: [one] },
+      { currentTerm: 1, votedFor: null, log: [firstEntry] },
     ],
-    agenda: missed,
+    agenda: s3MissesEntry,
   },
 
-  'commits-blindly': { breaks: 'panic', agenda: missed },
+  'commits-blindly': { breaks: 'panic', agenda: s3MissesEntry },
 
   'late-acks-counted': {
     breaks: 'leader-completeness',
@@ -103,4 +103,4 @@ export const commitment = {
     disks: onTwoDisks,
     agenda: twoTermsOfS1,
   },
-} as const satisfies Record<string, Directed>;
+} as const satisfies Record<string, BugRepro>;

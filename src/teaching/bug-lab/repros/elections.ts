@@ -1,4 +1,4 @@
-import type { Directed } from '../repro-builders.js';
+import type { BugRepro } from '../repro-builders.js';
 
 /** S3 votes for S1, crashes, and gets a request from S2 in the same term. */
 const voteCrashVote = {
@@ -10,9 +10,9 @@ const voteCrashVote = {
     { at: 60, do: 'restart', node: 'S3' },
     { at: 70, do: 'time-out', node: 'S2' },
   ],
-} as const satisfies Directed;
+} as const satisfies BugRepro;
 
-export const elections = {
+export const ELECTION_BUG_REPROS = {
   // Two candidates ask S3.
   'votes-for-anyone': {
     breaks: 'election-safety',
@@ -193,4 +193,4 @@ export const elections = {
       { at: 95, do: 'heal-all' },
     ],
   },
-} as const satisfies Record<string, Directed>;
+} as const satisfies Record<string, BugRepro>;

@@ -1,9 +1,9 @@
-import type { Directed } from '../repro-builders.js';
+import type { BugRepro } from '../repro-builders.js';
 
-const x = { term: 1, command: 'SET x = 1' };
+const firstEntry = { term: 1, command: 'SET x = 1' };
 
 /** The bugs that are most likely in someone's first Raft implementation. */
-export const first = {
+export const BEGINNER_BUG_REPROS = {
   // No commands are needed.
   'one-timer': { breaks: 'elections', settings: { latency: [10, 25] } },
 
@@ -31,7 +31,7 @@ export const first = {
   'reply-success-ignored': {
     breaks: 'leader-completeness',
     disks: [
-      { currentTerm: 1, votedFor: null, log: [x] },
+      { currentTerm: 1, votedFor: null, log: [firstEntry] },
       { currentTerm: 1, votedFor: null, log: [] },
       { currentTerm: 1, votedFor: null, log: [] },
     ],
@@ -47,10 +47,10 @@ export const first = {
   'no-bounds-check': {
     breaks: 'panic',
     disks: [
-      { currentTerm: 1, votedFor: null, log: [x] },
-      { currentTerm: 1, votedFor: null, log: [x] },
+      { currentTerm: 1, votedFor: null, log: [firstEntry] },
+      { currentTerm: 1, votedFor: null, log: [firstEntry] },
       { currentTerm: 1, votedFor: null, log: [] },
     ],
     agenda: [{ at: 20, do: 'time-out', node: 'S1' }],
   },
-} as const satisfies Record<string, Directed>;
+} as const satisfies Record<string, BugRepro>;

@@ -1,27 +1,27 @@
-import { diskWith, elected, type Directed } from '../repro-builders.js';
+import { diskWithTerms, ELECT_S1, type BugRepro } from '../repro-builders.js';
 
 /** Bugs in the no-op, fast backup, pre-vote, CheckQuorum and leadership transfer. */
-export const leaders = {
+export const LEADERSHIP_BUG_REPROS = {
   // Index 2 from term 1 is a write in S1's log, and S2's no-op in the others.
   'no-op-of-old-term': {
     breaks: 'log-matching',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'partition', groups: [['S1']] },
       { at: 70, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 80, do: 'time-out', node: 'S2' },
     ],
   },
 
-  'no-op-not-understood': { breaks: 'panic', agenda: [elected] },
+  'no-op-not-understood': { breaks: 'panic', agenda: [ELECT_S1] },
 
   // S1 needs S2, whose log is as long as its own and ends in another term.
   'hint-is-own-end': {
     breaks: 'committed',
-    disks: [diskWith(1, 2, 2), diskWith(1, 1, 1), diskWith(1)],
+    disks: [diskWithTerms(1, 2, 2), diskWithTerms(1, 1, 1), diskWithTerms(1)],
     agenda: [
       { at: 0, do: 'kill', node: 'S3' },
-      elected,
+      ELECT_S1,
       { at: 100, do: 'request', to: 'S1', command: 'SET y = 1' },
     ],
   },
@@ -29,15 +29,15 @@ export const leaders = {
   // S2's rejection of the first heartbeat arrives after S2 has caught up.
   'late-hint-believed': {
     breaks: 'repeated',
-    disks: [diskWith(1, 1, 1, 1, 1), diskWith(), diskWith(1, 1, 1, 1, 1)],
-    agenda: [elected, { at: 55, do: 'delay', exchange: 3, by: 140 }],
+    disks: [diskWithTerms(1, 1, 1, 1, 1), diskWithTerms(), diskWithTerms(1, 1, 1, 1, 1)],
+    agenda: [ELECT_S1, { at: 55, do: 'delay', exchange: 3, by: 140 }],
   },
 
   // S2's yes starts S1's election, and S3's yes wins it. Neither has voted.
   'pre-vote-is-vote': {
     breaks: 'election-safety',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 45, do: 'partition', groups: [['S1']] },
       { at: 60, do: 'time-out', node: 'S2' },
     ],
@@ -46,7 +46,7 @@ export const leaders = {
   // S1 has the longer log, S2 the higher term.
   'pre-vote-term-ignored': {
     breaks: 'leaderless',
-    disks: [diskWith(1, 1), { ...diskWith(1), currentTerm: 5 }],
+    disks: [diskWithTerms(1, 1), { ...diskWithTerms(1), currentTerm: 5 }],
     agenda: [{ at: 0, do: 'kill', node: 'S3' }],
   },
 
@@ -56,7 +56,7 @@ export const leaders = {
     agenda: [
       { at: 0, do: 'cut', from: 'S2', to: 'S1' },
       { at: 0, do: 'cut', from: 'S3', to: 'S1' },
-      elected,
+      ELECT_S1,
     ],
   },
 
@@ -64,7 +64,7 @@ export const leaders = {
   'sticky-without-check': {
     breaks: 'committed',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true },
       { at: 65, do: 'cut', from: 'S2', to: 'S1' },
       { at: 1000, do: 'request', to: 'leader', command: 'SET x = 1' },
@@ -74,7 +74,7 @@ export const leaders = {
   // S3 does not hear the leader. Its term reaches S1 through S2.
   'sticky-adopts-term': {
     breaks: 'successors',
-    agenda: [elected, { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true }],
+    agenda: [ELECT_S1, { at: 65, do: 'cut', from: 'S1', to: 'S3', both: true }],
   },
 
   // A reply from S2 arrives when S2 already leads, and renews S1's lease.
@@ -82,7 +82,7 @@ export const leaders = {
     breaks: 'fresh-reads',
     capabilities: ['lease-reads'],
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 45, do: 'link', from: 'S2', to: 'S1', latency: [200, 200], loss: null },
       { at: 55, do: 'cut', from: 'S1', to: 'S2' },
       { at: 55, do: 'cut', from: 'S1', to: 'S3' },
@@ -96,7 +96,7 @@ export const leaders = {
   'transfer-to-laggard': {
     breaks: 'leaderless',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 70, do: 'drop', exchange: 7 },
       { at: 90, do: 'transfer', to: 'S3' },
@@ -107,7 +107,7 @@ export const leaders = {
   'commands-during-transfer': {
     breaks: 'leaderless',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 70, do: 'transfer', to: 'S2' },
       { at: 75, do: 'request', to: 'S1', command: 'SET x = 1' },
     ],
@@ -116,10 +116,10 @@ export const leaders = {
   'transfer-never-ends': {
     breaks: 'committed',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'kill', node: 'S2' },
       { at: 70, do: 'transfer', to: 'S2' },
       { at: 400, do: 'request', to: 'S1', command: 'SET x = 1' },
     ],
   },
-} as const satisfies Record<string, Directed>;
+} as const satisfies Record<string, BugRepro>;

@@ -1,6 +1,6 @@
-import type { Directed } from '../repro-builders.js';
+import type { BugRepro } from '../repro-builders.js';
 
-export const log = {
+export const LOG_BUG_REPROS = {
   // x = 1 is committed on S1 and S2; S2 restarts and elects S3.
   'log-forgotten': {
     breaks: 'leader-completeness',
@@ -96,4 +96,4 @@ export const log = {
       { at: 160, do: 'request', to: 'S1', command: 'SET y = 2' },
     ],
   },
-} as const satisfies Record<string, Directed>;
+} as const satisfies Record<string, BugRepro>;

@@ -1,22 +1,22 @@
-import { elected, type Directed } from '../repro-builders.js';
+import { ELECT_S1, type BugRepro } from '../repro-builders.js';
 
-const three = ['S1', 'S2', 'S3'] as const;
+const threeVoters = ['S1', 'S2', 'S3'] as const;
 
 /** Cuts off a majority of the old voters. */
-const apart = { at: 65, do: 'partition', groups: [['S2', 'S3']] } as const;
+const isolateS2AndS3 = { at: 65, do: 'partition', groups: [['S2', 'S3']] } as const;
 
 /** Bugs in learners, joint consensus and changes of one server at a time. */
-export const members = {
+export const MEMBERSHIP_BUG_REPROS = {
   // Two of three voters are up, which is not a majority of four.
   'learner-counted': {
     breaks: 'committed',
     nodes: 4,
-    members: three,
+    members: threeVoters,
     agenda: [
       { at: 0, do: 'kill', node: 'S3' },
       { at: 0, do: 'kill', node: 'S4' },
-      elected,
-      { at: 65, do: 'reconfigure', voters: three, learners: ['S4'] },
+      ELECT_S1,
+      { at: 65, do: 'reconfigure', voters: threeVoters, learners: ['S4'] },
     ],
   },
 
@@ -26,10 +26,10 @@ export const members = {
     capabilities: ['single-server'],
     members: ['S1', 'S2'],
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'reconfigure', voters: ['S1', 'S2'], learners: ['S3'] },
       { at: 90, do: 'cut', from: 'S1', to: 'S3' },
-      { at: 95, do: 'reconfigure', voters: three },
+      { at: 95, do: 'reconfigure', voters: threeVoters },
       { at: 120, do: 'kill', node: 'S1' },
     ],
   },
@@ -37,10 +37,10 @@ export const members = {
   'learner-stands': {
     breaks: 'successors',
     nodes: 4,
-    members: three,
+    members: threeVoters,
     agenda: [
-      elected,
-      { at: 65, do: 'reconfigure', voters: three, learners: ['S4'] },
+      ELECT_S1,
+      { at: 65, do: 'reconfigure', voters: threeVoters, learners: ['S4'] },
       { at: 90, do: 'cut', from: 'S1', to: 'S4' },
     ],
   },
@@ -49,10 +49,10 @@ export const members = {
   'no-joint': {
     breaks: 'election-safety',
     nodes: 5,
-    members: three,
+    members: threeVoters,
     agenda: [
-      elected,
-      apart,
+      ELECT_S1,
+      isolateS2AndS3,
       { at: 70, do: 'time-out', node: 'S2' },
       { at: 100, do: 'reconfigure', to: 'S1', voters: ['S1', 'S4', 'S5'] },
       { at: 115, do: 'kill', node: 'S1' },
@@ -64,10 +64,10 @@ export const members = {
   'one-majority': {
     breaks: 'leader-completeness',
     nodes: 5,
-    members: three,
+    members: threeVoters,
     agenda: [
-      elected,
-      apart,
+      ELECT_S1,
+      isolateS2AndS3,
       { at: 70, do: 'reconfigure', voters: ['S1', 'S4', 'S5'] },
       { at: 115, do: 'time-out', node: 'S2' },
     ],
@@ -77,11 +77,11 @@ export const members = {
   'removed-leader-counts-itself': {
     breaks: 'leader-completeness',
     nodes: 4,
-    members: three,
+    members: threeVoters,
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'reconfigure', voters: ['S2', 'S3', 'S4'] },
-      { ...apart, at: 90 },
+      { ...isolateS2AndS3, at: 90 },
       { at: 115, do: 'time-out', node: 'S2' },
     ],
   },
@@ -91,11 +91,11 @@ export const members = {
     breaks: 'leader-completeness',
     nodes: 4,
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'partition', groups: [['S1']] },
       { at: 65, do: 'reconfigure', voters: ['S1', 'S3', 'S4'] },
       { at: 70, do: 'time-out', node: 'S2' },
-      { ...apart, at: 95 },
+      { ...isolateS2AndS3, at: 95 },
       { at: 95, do: 'reconfigure', voters: ['S2', 'S3', 'S4'] },
       { at: 215, do: 'time-out', node: 'S1' },
     ],
@@ -105,13 +105,13 @@ export const members = {
   'changes-overlap': {
     breaks: 'leader-completeness',
     nodes: 5,
-    members: three,
+    members: threeVoters,
     agenda: [
-      elected,
-      apart,
-      { at: 70, do: 'reconfigure', voters: [...three, 'S4'] },
-      { at: 95, do: 'reconfigure', voters: [...three, 'S4', 'S5'] },
+      ELECT_S1,
+      isolateS2AndS3,
+      { at: 70, do: 'reconfigure', voters: [...threeVoters, 'S4'] },
+      { at: 95, do: 'reconfigure', voters: [...threeVoters, 'S4', 'S5'] },
       { at: 125, do: 'time-out', node: 'S2' },
     ],
   },
-} as const satisfies Record<string, Directed>;
+} as const satisfies Record<string, BugRepro>;

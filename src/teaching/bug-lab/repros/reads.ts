@@ -1,12 +1,12 @@
-import { elected, type Directed } from '../repro-builders.js';
+import { ELECT_S1, type BugRepro } from '../repro-builders.js';
 
 /** In each run, a client reads no x after another has been told that x = 1. */
-export const reads = {
+export const READ_BUG_REPROS = {
   // S1 does not know that S2 has replaced it.
   'reads-unconfirmed': {
     breaks: 'fresh-reads',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'partition', groups: [['S1']] },
       { at: 70, do: 'time-out', node: 'S2' },
       { at: 115, do: 'request', to: 'S2', command: 'SET x = 1' },
@@ -19,7 +19,7 @@ export const reads = {
     breaks: 'fresh-reads',
     agenda: [
       { at: 0, do: 'partition', groups: [['S3']] },
-      elected,
+      ELECT_S1,
       { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 90, do: 'partition', groups: [['S1']] },
       { at: 90, do: 'time-out', node: 'S2' },
@@ -33,7 +33,7 @@ export const reads = {
     settings: { electionTimeout: [500, 1000] },
     agenda: [
       { at: 0, do: 'clock', node: 'S1', rate: 0.85 },
-      elected,
+      ELECT_S1,
       { at: 65, do: 'partition', groups: [['S1']] },
       { at: 555, do: 'time-out', node: 'S2' },
       { at: 580, do: 'request', to: 'S2', command: 'SET x = 1' },
@@ -45,7 +45,7 @@ export const reads = {
   'lease-outlives-transfer': {
     breaks: 'fresh-reads',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'transfer', to: 'S2' },
       { at: 80, do: 'partition', groups: [['S1']] },
       { at: 120, do: 'request', to: 'S2', command: 'SET x = 1' },
@@ -58,7 +58,7 @@ export const reads = {
     breaks: 'fresh-reads',
     settings: { heartbeatInterval: 130 },
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'partition', groups: [['S3']] },
       { at: 195, do: 'partition', groups: [['S1']] },
       { at: 195, do: 'kill', node: 'S2' },
@@ -68,4 +68,4 @@ export const reads = {
       { at: 280, do: 'request', to: 'S1', command: 'GET x' },
     ],
   },
-} as const satisfies Record<string, Directed>;
+} as const satisfies Record<string, BugRepro>;

@@ -1,17 +1,17 @@
-import { elected, type Directed } from '../repro-builders.js';
+import { ELECT_S1, type BugRepro } from '../repro-builders.js';
 
-const add = { do: 'request', to: 'S1', command: 'ADD x 1' } as const;
-const numbered = { ...add, client: 'C1', sequence: 1 } as const;
+const addRequest = { do: 'request', to: 'S1', command: 'ADD x 1' } as const;
+const sessionRequest = { ...addRequest, client: 'C1', sequence: 1 } as const;
 
 /** Bugs in snapshots and sessions. */
-export const state = {
+export const STATE_MACHINE_BUG_REPROS = {
   // A copy of the snapshot reaches S2 after x = 2 was committed on S1 and S2.
   'old-snapshot-installed': {
     breaks: 'leader-completeness',
     settings: { electionTimeout: [300, 600] },
     agenda: [
       { at: 0, do: 'partition', groups: [['S2']] },
-      elected,
+      ELECT_S1,
       { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 90, do: 'compact', node: 'S1' },
       { at: 100, do: 'partition', groups: [['S3']] },
@@ -26,7 +26,7 @@ export const state = {
   'restart-from-nothing': {
     breaks: 'state-machine-safety',
     agenda: [
-      elected,
+      ELECT_S1,
       { at: 65, do: 'request', to: 'S1', command: 'SET x = 1' },
       { at: 155, do: 'compact', node: 'S2' },
       { at: 165, do: 'kill', node: 'S2' },
@@ -38,9 +38,9 @@ export const state = {
   'snapshot-of-now': {
     breaks: 'state-machine-safety',
     agenda: [
-      elected,
-      { at: 65, ...add },
-      { at: 90, ...add },
+      ELECT_S1,
+      { at: 65, ...addRequest },
+      { at: 90, ...addRequest },
       { at: 155, do: 'compact', node: 'S2', index: 1 },
       { at: 165, do: 'kill', node: 'S2' },
       { at: 175, do: 'restart', node: 'S2' },
@@ -51,10 +51,10 @@ export const state = {
   'sessions-of-the-leader': {
     breaks: 'exactly-once',
     agenda: [
-      elected,
-      { at: 65, ...numbered },
+      ELECT_S1,
+      { at: 65, ...sessionRequest },
       { at: 165, do: 'time-out', node: 'S2' },
-      { at: 210, ...numbered, to: 'S2' },
+      { at: 210, ...sessionRequest, to: 'S2' },
     ],
   },
 
@@ -62,12 +62,12 @@ export const state = {
   'sessions-not-in-snapshot': {
     breaks: 'state-machine-safety',
     agenda: [
-      elected,
-      { at: 65, ...numbered },
+      ELECT_S1,
+      { at: 65, ...sessionRequest },
       { at: 155, do: 'compact', node: 'S2' },
       { at: 165, do: 'kill', node: 'S2' },
       { at: 175, do: 'restart', node: 'S2' },
-      { at: 185, ...numbered },
+      { at: 185, ...sessionRequest },
     ],
   },
-} as const satisfies Record<string, Directed>;
+} as const satisfies Record<string, BugRepro>;

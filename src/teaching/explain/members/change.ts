@@ -1,11 +1,11 @@
 import type { Moment } from '../../../core/history/moment.js';
 import {
   isVoter,
-  newVoters,
-  NO_MEMBERS,
+  newestVoterSet,
+  EMPTY_CONFIGURATION,
   type Configuration,
   type NodeId,
-  type Voters,
+  type VoterSets,
 } from '../../../core/raft/configuration.js';
 import {
   configurationOf,
@@ -14,69 +14,74 @@ import {
   type RaftNode,
 } from '../../../core/raft/node.js';
 import { hasQuorum } from '../../../core/raft/quorum.js';
-import { hasCommitted } from '../../../core/safety/safety-state.js';
-import { isRunning, isUnknown } from '../../../core/server/server.js';
-import { leaderOf, type World } from '../../../core/simulation/world.js';
+import { wasEverCommitted } from '../../../core/safety/safety-state.js';
+import { isServerRunning, wasNeverReached } from '../../../core/server/server.js';
+import { findLeader, type World } from '../../../core/simulation/world.js';
 
-export type Ids = readonly NodeId[];
+export type NodeIds = readonly NodeId[];
 
 /** The voters before and after a change. */
-export type Change = readonly [old: Ids, next: Ids];
+export type VoterChange = readonly [old: NodeIds, next: NodeIds];
 
-export const without = (ids: Ids, others: Ids): Ids => ids.filter((id) => !others.includes(id));
+export const withoutNodes = (ids: NodeIds, others: NodeIds): NodeIds =>
+  ids.filter((id) => !others.includes(id));
 
-export const isSameSet = (a: Ids, b: Ids): boolean =>
-  a.length === b.length && without(a, b).length === 0;
+export const isSameNodeSet = (a: NodeIds, b: NodeIds): boolean =>
+  a.length === b.length && withoutNodes(a, b).length === 0;
 
-export const areSameSets = (a: Voters, b: Voters): boolean =>
-  a.length === b.length && a.every((set, i) => isSameSet(set, b[i] ?? []));
+export const areSameVoterSets = (a: VoterSets, b: VoterSets): boolean =>
+  a.length === b.length && a.every((set, i) => isSameNodeSet(set, b[i] ?? []));
 
-const latestVoters = (node: RaftNode) => newVoters(configurationOf(node));
+const latestVoters = (node: RaftNode) => newestVoterSet(configurationOf(node));
 
 /** Servers can disagree about the members, so diagrams follow the leader or, without one, the most up-to-date log. */
-function guideOf(world: World): RaftNode | undefined {
+function findReferenceNode(world: World): RaftNode | undefined {
   const members = world.servers.filter(
-    (one) => !isUnknown(one) && latestVoters(one.node).length > 0,
+    (server) => !wasNeverReached(server) && latestVoters(server.node).length > 0,
   );
   const [newest] = members.toSorted(
     ({ node: { log: a } }, { node: { log: b } }) =>
       lastLogTerm(b) - lastLogTerm(a) || b.length - a.length,
   );
-  return (leaderOf(world) ?? newest)?.node;
+  return (findLeader(world) ?? newest)?.node;
 }
 
-export function membersIn(world: World): Configuration {
-  const guide = guideOf(world);
-  return guide === undefined ? NO_MEMBERS : configurationOf(guide);
+export function displayedConfiguration(world: World): Configuration {
+  const reference = findReferenceNode(world);
+  return reference === undefined ? EMPTY_CONFIGURATION : configurationOf(reference);
 }
 
 /** The change that a configuration makes; null if the voters stay the same. */
-function changeBetween(before: Configuration, now: Configuration): Change | null {
+function voterChangeBetween(before: Configuration, now: Configuration): VoterChange | null {
   const [old = []] = now.voters.length > 1 ? now.voters : before.voters;
-  return old.length === 0 || isSameSet(old, newVoters(now)) ? null : [old, newVoters(now)];
+  return old.length === 0 || isSameNodeSet(old, newestVoterSet(now))
+    ? null
+    : [old, newestVoterSet(now)];
 }
 
 /** The change that a node's latest configuration makes, as long as no leader has committed its entry. */
-function openChangeOf(node: RaftNode, { world, safety }: Moment): Change | null {
+function uncommittedChangeOf(node: RaftNode, { world, safety }: Moment): VoterChange | null {
   const { log, commitIndex } = node;
   if (log.configured === null) return null;
   const { index, configuration, previous } = log.configured;
-  if (index <= commitIndex || !log.has(index) || hasCommitted(safety, index, log.at(index)))
+  if (index <= commitIndex || !log.has(index) || wasEverCommitted(safety, index, log.at(index)))
     return null;
   // A server that joined later does not know the first members.
   const first = world.servers
     .map((one) => configurationOf(one.node, 0))
-    .find((one) => one !== NO_MEMBERS);
-  return changeBetween(previous?.configuration ?? first ?? NO_MEMBERS, configuration);
+    .find((one) => one !== EMPTY_CONFIGURATION);
+  return voterChangeBetween(previous?.configuration ?? first ?? EMPTY_CONFIGURATION, configuration);
 }
 
 /** Two sets of voters that can each decide without the other, which only a bug allows. */
-function rivalSets(nodes: readonly RaftNode[]): Change | null {
-  const able = nodes
+function findRivalVoterSets(nodes: readonly RaftNode[]): VoterChange | null {
+  const selfSufficient = nodes
     .toSorted((a, b) => (a.log.configured?.index ?? 0) - (b.log.configured?.index ?? 0))
     .map((node) => configurationOf(node))
     .filter(({ voters }) => {
-      const agreeing = nodes.filter((node) => areSameSets(configurationOf(node).voters, voters));
+      const agreeing = nodes.filter((node) =>
+        areSameVoterSets(configurationOf(node).voters, voters),
+      );
       return (
         voters.length === 1 &&
         hasQuorum(
@@ -85,61 +90,79 @@ function rivalSets(nodes: readonly RaftNode[]): Change | null {
         )
       );
     });
-  return changeBetween(able[0] ?? NO_MEMBERS, able.at(-1) ?? NO_MEMBERS);
+  return voterChangeBetween(
+    selfSufficient[0] ?? EMPTY_CONFIGURATION,
+    selfSufficient.at(-1) ?? EMPTY_CONFIGURATION,
+  );
 }
 
 /** The change that led to a node's voters within the last `ms` ms. */
-function recentChange(guide: RaftNode, { feed, world }: Moment, ms: number): Change | null {
+function recentChange(
+  reference: RaftNode,
+  { feed, world }: Moment,
+  ms: number,
+): VoterChange | null {
   for (let i = feed.length; i > 0 && feed.at(i).at > world.time - ms; i--) {
     const { fact } = feed.at(i);
     if (fact.kind === 'cluster-begun') break;
     if (fact.kind !== 'configured' || fact.how === 'fell-back') continue;
-    const change = changeBetween(fact.before, fact.configuration);
-    if (change !== null && isSameSet(change[1], latestVoters(guide))) return change;
+    const change = voterChangeBetween(fact.before, fact.configuration);
+    if (change !== null && isSameNodeSet(change[1], latestVoters(reference))) return change;
   }
   return null;
 }
 
 /** The change that is in progress, or whose last step was taken within `lingerMs`; null if there is none. */
-export function changeAt(moment: Moment, lingers: number): Change | null {
+export function findVoterChange(moment: Moment, lingerMs: number): VoterChange | null {
   const { world } = moment;
   if (world.servers.every(({ node }) => hasFixedMembers(node))) return null;
-  const guide = guideOf(world);
-  if (guide === undefined) return null;
-  const members = configurationOf(guide);
-  const wanted = guide.leadership?.beyond?.catchUp?.members.voters;
-  if (wanted !== undefined) return [newVoters(members), wanted];
-  const running = world.servers.filter(isRunning).map(({ node }) => node);
+  const reference = findReferenceNode(world);
+  if (reference === undefined) return null;
+  const members = configurationOf(reference);
+  const targetVoters = reference.leadership?.beyond?.catchUp?.members.voters;
+  if (targetVoters !== undefined) return [newestVoterSet(members), targetVoters];
+  const running = world.servers.filter(isServerRunning).map(({ node }) => node);
   return (
-    changeBetween(members, members) ??
-    [guide, ...running].map((node) => openChangeOf(node, moment)).find((one) => one !== null) ??
-    rivalSets(running) ??
-    recentChange(guide, moment, lingers)
+    voterChangeBetween(members, members) ??
+    [reference, ...running]
+      .map((node) => uncommittedChangeOf(node, moment))
+      .find((one) => one !== null) ??
+    findRivalVoterSets(running) ??
+    recentChange(reference, moment, lingerMs)
   );
 }
 
-export type Step = 'old' | 'joint' | 'new' | 'none' | 'other';
+export type VoterChangePhase = 'old' | 'joint' | 'new' | 'none' | 'other';
 
-export function stepOf({ voters }: Configuration, change: Change): Step {
+export function phaseOfConfiguration(
+  { voters }: Configuration,
+  change: VoterChange,
+): VoterChangePhase {
   if (voters.flat().length === 0) return 'none';
-  if (areSameSets(voters, change)) return 'joint';
-  if (areSameSets(voters, [change[0]])) return 'old';
-  return areSameSets(voters, [change[1]]) ? 'new' : 'other';
+  if (areSameVoterSets(voters, change)) return 'joint';
+  if (areSameVoterSets(voters, [change[0]])) return 'old';
+  return areSameVoterSets(voters, [change[1]]) ? 'new' : 'other';
 }
 
-export function partIn(members: Configuration, id: NodeId): 'voter' | 'learner' | 'outsider' {
+export function membershipRoleOf(
+  members: Configuration,
+  id: NodeId,
+): 'voter' | 'learner' | 'outsider' {
   if (isVoter(members, id)) return 'voter';
   return members.learners.includes(id) ? 'learner' : 'outsider';
 }
 
 /** Running servers that have a log but are no longer members. Until the change is committed, they may be needed. */
-export function removedAt(moment: Moment): Ids {
+export function findRemovedServers(moment: Moment): NodeIds {
   const { world } = moment;
-  if (changeAt(moment, 0) !== null) return [];
-  const members = membersIn(world);
+  if (findVoterChange(moment, 0) !== null) return [];
+  const members = displayedConfiguration(world);
   return world.servers
     .filter(
-      (one) => isRunning(one) && one.node.log.length > 0 && partIn(members, one.id) === 'outsider',
+      (server) =>
+        isServerRunning(server) &&
+        server.node.log.length > 0 &&
+        membershipRoleOf(members, server.id) === 'outsider',
     )
     .map(({ id }) => id);
 }

@@ -1,50 +1,55 @@
-import { inContact } from '../../../core/raft/check-quorum.js';
+import { nodesInContact } from '../../../core/raft/check-quorum.js';
 import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
-import { hasQuorum, votersOf } from '../../../core/raft/quorum.js';
-import { rulesOf, timing, type World } from '../../../core/simulation/world.js';
+import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
+import { rulesOf, stepTimeFor, type World } from '../../../core/simulation/world.js';
 
 /** A period in ms, and how much of it remains. */
-interface Remaining {
+interface Countdown {
   readonly left: number;
   readonly of: number;
 }
 
 /** A leader's latest contact with a majority, and the two timeouts that depend on it. */
-export interface Contact {
+export interface LeaderQuorumContact {
   /** The majority that it has heard from most recently, and within how many ms; null if there is none yet. */
   readonly majority: { readonly ids: readonly NodeId[]; readonly ago: number } | null;
   /** Null without lease reads. */
-  readonly lease: Remaining | null;
+  readonly lease: Countdown | null;
   /** Once this runs out, it steps down at its next heartbeat. */
-  readonly patience: Remaining;
+  readonly stepDownTimeout: Countdown;
 }
 
 /** Null unless the node leads with CheckQuorum or a lease. */
-export function contactOf(world: World, node: RaftNode, time: number): Contact | null {
+export function leaderQuorumContact(
+  world: World,
+  node: RaftNode,
+  time: number,
+): LeaderQuorumContact | null {
   const rules = rulesOf(world, node.id);
   const beyond = node.leadership?.beyond;
   if (beyond == null || !(rules.checksQuorum() || rules.readsByLease())) return null;
-  const since = (at: number) => inContact(node, (heardAt) => heardAt >= at);
+  const heardSince = (at: number) => nodesInContact(node, (heardAt) => heardAt >= at);
   const at = [time, ...Object.values(beyond.heardAt)]
     .toSorted((a, b) => b - a)
-    .find((one) => hasQuorum(votersOf(node, rules), since(one), rules));
+    .find((candidate) => hasQuorum(voterSetsOf(node, rules), heardSince(candidate), rules));
   const { seed, settings, oddities } = world;
-  const [least, most] =
-    timing(seed, settings, 0, 0, oddities.clocks[node.id] ?? 1).electionTimeouts ??
+  const [minTimeout, maxTimeout] =
+    stepTimeFor(seed, settings, 0, 0, oddities.clocks[node.id] ?? 1).electionTimeouts ??
     settings.electionTimeout;
-  const remaining = (of: number, from = -Infinity) => ({ of, left: Math.max(0, from + of - time) });
+  const countdown = (of: number, from = -Infinity) => ({ of, left: Math.max(0, from + of - time) });
   const hasLease =
     (!beyond.hasYielded || rules.keepsLeaseInTransfer()) &&
-    rules.knowsCommitted(termAtCommit(node), node.currentTerm);
+    rules.knowsCommitted(termAtCommitIndex(node), node.currentTerm);
   return {
-    majority: at === undefined ? null : { ids: since(at).toSorted(), ago: Math.max(0, time - at) },
+    majority:
+      at === undefined ? null : { ids: heardSince(at).toSorted(), ago: Math.max(0, time - at) },
     lease: rules.readsByLease()
-      ? remaining(rules.leaseDuration(least), hasLease ? at : undefined)
+      ? countdown(rules.leaseDuration(minTimeout), hasLease ? at : undefined)
       : null,
-    patience: remaining(most, Math.max(at ?? -Infinity, beyond.since)),
+    stepDownTimeout: countdown(maxTimeout, Math.max(at ?? -Infinity, beyond.since)),
   };
 }
 
 /** The term of a node's last committed entry. A buggy node's commitIndex can lie outside its log. */
-export const termAtCommit = ({ log, commitIndex }: RaftNode): number =>
+export const termAtCommitIndex = ({ log, commitIndex }: RaftNode): number =>
   termAt(log, Math.max(log.start, Math.min(commitIndex, log.length)));

@@ -1,56 +1,60 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { configurationOf, lastLogTerm, type NodeId } from '../../../core/raft/node.js';
-import { hasQuorum, tallyIn } from '../../../core/raft/quorum.js';
-import type { Command } from '../../../core/simulation/command.js';
-import { leaderOf, serverOf, type World } from '../../../core/simulation/world.js';
-import { without, type Change, type Ids } from './change.js';
-import { awaitedIndex } from './counting.js';
+import { hasQuorum, tallyVoterSet } from '../../../core/raft/quorum.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import { findLeader, findServer, type World } from '../../../core/simulation/world.js';
+import { withoutNodes, type VoterChange, type NodeIds } from './change.js';
+import { indexAwaitingCommit } from './counting.js';
 
 /** "Which servers are enough to commit this entry?", about a leader that needs two majorities. */
-export interface Question {
+export interface QuorumQuiz {
   readonly leader: NodeId;
   readonly term: number;
   readonly index: number;
-  readonly change: Change;
+  readonly change: VoterChange;
 }
 
 /** Null unless a leader with a joint configuration waits for an entry of its term. */
-export function questionIn(world: World): Question | null {
-  const leader = leaderOf(world);
+export function findQuorumQuiz(world: World): QuorumQuiz | null {
+  const leader = findLeader(world);
   if (leader?.status !== 'up') return null;
   const { id, log, commitIndex, currentTerm: term } = leader.node;
   const [old = [], next] = configurationOf(leader.node).voters;
   if (next === undefined) return null;
-  const index = awaitedIndex(leader.node);
+  const index = indexAwaitingCommit(leader.node);
   if (index <= commitIndex || !log.has(index) || log.at(index).term !== term) return null;
   return { leader: id, term, index, change: [old, next] };
 }
 
-export const everyoneIn = (change: Change): Ids => [...new Set(change.flat())].toSorted();
+export const allVotersOfChange = (change: VoterChange): NodeIds =>
+  [...new Set(change.flat())].toSorted();
 
-function groupsOf(ids: Ids, size: number): readonly Ids[] {
+function combinations(ids: NodeIds, size: number): readonly NodeIds[] {
   if (size <= 0) return [[]];
-  return ids.flatMap((id, i) => groupsOf(ids.slice(i + 1), size - 1).map((rest) => [id, ...rest]));
+  return ids.flatMap((id, i) =>
+    combinations(ids.slice(i + 1), size - 1).map((rest) => [id, ...rest]),
+  );
 }
 
-const MOST_EXAMPLES = 6;
+const MAX_EXAMPLES = 6;
 
 /** Groups with the leader that would just be a majority if both sets were one. If possible, some are enough and some not. */
-export function examplesFor({ leader, change }: Question): readonly Ids[] {
-  const all = everyoneIn(change);
-  const groups = groupsOf(without(all, [leader]), tallyIn(all, []).needed - 1).map((ids) => [
-    leader,
-    ...ids,
-  ]);
-  const enough = groups.filter((ids) => hasQuorum(change, ids));
-  const few = groups.filter((ids) => !enough.includes(ids));
-  const half = MOST_EXAMPLES / 2;
-  const shown = [...new Set([...few.slice(0, half), ...enough, ...few])].slice(0, MOST_EXAMPLES);
+export function quizExampleGroups({ leader, change }: QuorumQuiz): readonly NodeIds[] {
+  const all = allVotersOfChange(change);
+  const groups = combinations(withoutNodes(all, [leader]), tallyVoterSet(all, []).needed - 1).map(
+    (ids) => [leader, ...ids],
+  );
+  const sufficient = groups.filter((ids) => hasQuorum(change, ids));
+  const insufficient = groups.filter((ids) => !sufficient.includes(ids));
+  const half = MAX_EXAMPLES / 2;
+  const shown = [
+    ...new Set([...insufficient.slice(0, half), ...sufficient, ...insufficient]),
+  ].slice(0, MAX_EXAMPLES);
   return groups.filter((ids) => shown.includes(ids));
 }
 
 /** The event after which only the leader had the entry: it appended the configuration, or its no-op when it won. */
-export function startOf({ leader }: Question, { feed, world }: Moment): number {
+export function quizStartEvent({ leader }: QuorumQuiz, { feed, world }: Moment): number {
   for (let i = feed.length; i > 0; i--) {
     const { fact, event } = feed.at(i);
     if ((fact.kind === 'configured' || fact.kind === 'became-leader') && fact.node === leader)
@@ -60,23 +64,23 @@ export function startOf({ leader }: Question, { feed, world }: Moment): number {
 }
 
 /** The commands that let the leader reach exactly the selected servers. */
-export function trialOf(chosen: Ids, world: World): readonly Command[] {
-  const revived = chosen.flatMap((node): readonly Command[] => {
-    const status = serverOf(world, node)?.status;
+export function quizTrialCommands(selected: NodeIds, world: World): readonly SimulationCommand[] {
+  const restarts = selected.flatMap((node): readonly SimulationCommand[] => {
+    const status = findServer(world, node)?.status;
     return status === 'up' ? [] : [{ do: status === 'paused' ? 'thaw' : 'restart', node }];
   });
   // The leader would only send a lost entry again after two heartbeats.
-  const rescued = world.exchanges
+  const redeliveries = world.exchanges
     .filter(
       ({ phase, lost, from, to }) =>
-        phase === 'request' && lost && without([from, to], chosen).length === 0,
+        phase === 'request' && lost && withoutNodes([from, to], selected).length === 0,
     )
-    .map(({ id }): Command => ({ do: 'deliver', exchange: id }));
-  const isEveryone = chosen.length === world.servers.length;
+    .map(({ id }): SimulationCommand => ({ do: 'deliver', exchange: id }));
+  const isEveryone = selected.length === world.servers.length;
   return [
-    isEveryone ? { do: 'heal-all' } : { do: 'partition', groups: [chosen] },
-    ...revived,
-    ...rescued,
+    isEveryone ? { do: 'heal-all' } : { do: 'partition', groups: [selected] },
+    ...restarts,
+    ...redeliveries,
   ];
 }
 
@@ -84,15 +88,17 @@ export function trialOf(chosen: Ids, world: World): readonly Command[] {
  * `stuck` means that all selected servers have the entry and it is still uncommitted; `helped`, that other servers got
  * it too.
  */
-export function outcomeOf(
-  { leader, term, index, change }: Question,
-  chosen: Ids,
+export function quizOutcome(
+  { leader, term, index, change }: QuorumQuiz,
+  selected: NodeIds,
   world: World,
 ): 'committed' | 'helped' | 'stuck' | 'open' | 'deposed' {
-  const node = serverOf(world, leader)?.node;
+  const node = findServer(world, leader)?.node;
   if (node?.currentTerm !== term) return 'deposed';
   if (node.commitIndex >= index) {
-    const others = without(everyoneIn(change), chosen).flatMap((id) => serverOf(world, id) ?? []);
+    const others = withoutNodes(allVotersOfChange(change), selected).flatMap(
+      (id) => findServer(world, id) ?? [],
+    );
     const isHelped = others.some(
       ({ node: { log } }) => log.length >= index && lastLogTerm(log) === term,
     );
@@ -100,7 +106,8 @@ export function outcomeOf(
   }
   const matches = node.leadership?.matchIndex;
   if (matches === undefined) return 'deposed';
-  const isThere =
-    node.log.has(index) && without(chosen, [leader]).every((id) => (matches[id] ?? 0) >= index);
-  return isThere ? 'stuck' : 'open';
+  const isReplicated =
+    node.log.has(index) &&
+    withoutNodes(selected, [leader]).every((id) => (matches[id] ?? 0) >= index);
+  return isReplicated ? 'stuck' : 'open';
 }

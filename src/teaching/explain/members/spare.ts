@@ -1,13 +1,13 @@
 import type { Branch } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
-import { Replay } from '../../../core/history/replay.js';
+import { SavedRunReplay } from '../../../core/history/replay.js';
 import { Run } from '../../../core/history/run.js';
-import type { Command, Timed } from '../../../core/simulation/command.js';
-import { firstMembersOf } from '../../../core/simulation/first-members.js';
-import { leaderOf, type World } from '../../../core/simulation/world.js';
+import type { SimulationCommand, TimedCommand } from '../../../core/simulation/command.js';
+import { initialMembersOf } from '../../../core/simulation/first-members.js';
+import { findLeader, type World } from '../../../core/simulation/world.js';
 
 /** A run whose only branch ends at a moment. */
-export interface Grown {
+export interface RunWithSpareServer {
   readonly run: Run;
   readonly moment: Moment;
 }
@@ -17,17 +17,17 @@ export interface Grown {
  * values are drawn for each server and link, so the others do the same as before. Returns `differs` if they don't, as with random
  * faults, which choose among all servers. Yields the progress from 0 to 1.
  */
-export function* withSpare(
-  { origin, isSeen }: Run,
+export function* replayWithSpareServer(
+  { origin, isRecorded }: Run,
   { actions }: Branch,
   { world, feed }: Moment,
-): Generator<number, Grown | 'differs'> {
-  if (isSeen) return 'differs';
+): Generator<number, RunWithSpareServer | 'differs'> {
+  if (isRecorded) return 'differs';
   const ids = world.servers.map(({ id }) => id);
-  const larger = { nodes: ids.length + 1, members: firstMembersOf(world).members ?? ids };
-  const begun = [...feed].findLast(({ fact }) => fact.kind === 'cluster-begun');
-  const leader = leaderOf(world)?.id ?? '';
-  const changed = (command: Command): Command => {
+  const larger = { nodes: ids.length + 1, members: initialMembersOf(world).members ?? ids };
+  const clusterStart = [...feed].findLast(({ fact }) => fact.kind === 'cluster-begun');
+  const leader = findLeader(world)?.id ?? '';
+  const withSpare = (command: SimulationCommand): SimulationCommand => {
     if (command.do === 'cluster') return { ...command, ...larger };
     if (command.do !== 'partition') return command;
     // The new server must be on the leader's side. Unnamed nodes form a group.
@@ -36,25 +36,32 @@ export function* withSpare(
     );
     return { ...command, groups };
   };
-  const since = (timed: Timed, isOurs: boolean): Timed =>
-    isOurs ? { ...timed, command: changed(timed.command) } : timed;
+  const adjust = (timed: TimedCommand, isInCurrentCluster: boolean): TimedCommand =>
+    isInCurrentCluster ? { ...timed, command: withSpare(timed.command) } : timed;
 
-  const agenda = origin.agenda?.map((timed) => since(timed, timed.at >= (begun?.at ?? 0)));
-  const run = new Run({ ...origin, ...(begun === undefined && larger), ...(agenda && { agenda }) });
-  const done = actions
+  const agenda = origin.agenda?.map((timed) => adjust(timed, timed.at >= (clusterStart?.at ?? 0)));
+  const run = new Run({
+    ...origin,
+    ...(clusterStart === undefined && larger),
+    ...(agenda && { agenda }),
+  });
+  const pastActions = actions
     .filter(({ after }) => after < world.events)
-    .map(({ after, timed }) => ({ after, timed: since(timed, after + 1 >= (begun?.event ?? 0)) }));
-  yield* new Replay(run, Infinity).play([
-    { name: null, parent: null, fork: 0, actions: done, events: world.events },
+    .map(({ after, timed }) => ({
+      after,
+      timed: adjust(timed, after + 1 >= (clusterStart?.event ?? 0)),
+    }));
+  yield* new SavedRunReplay(run, Infinity).play([
+    { name: null, parent: null, fork: 0, actions: pastActions, events: world.events },
   ]);
   const moment = run.branch(0).tip;
   const isSame =
     moment.world.servers.length === larger.nodes &&
-    stateOf(moment.world, ids.length) === stateOf(world, ids.length);
+    fingerprintOf(moment.world, ids.length) === fingerprintOf(world, ids.length);
   return isSame ? { run, moment } : 'differs';
 }
 
-const stateOf = ({ time, servers }: World, count: number) =>
+const fingerprintOf = ({ time, servers }: World, count: number) =>
   JSON.stringify([
     time,
     servers

@@ -1,81 +1,97 @@
-import { contactOf } from '../../../../teaching/explain/members/contact.js';
+import { leaderQuorumContact } from '../../../../teaching/explain/members/contact.js';
 import type { MemberWords } from '../../../../i18n/en/members.js';
-import type { OperationWords } from '../../../../i18n/en/operations.js';
-import { configurationOf, hasFixedMembers, isAsking } from '../../../../core/raft/node.js';
+import type { CapabilityLabelWords } from '../../../../i18n/en/operations.js';
+import { configurationOf, hasFixedMembers, isPreCandidate } from '../../../../core/raft/node.js';
 import { canLead } from '../../../../core/raft/quorum.js';
-import { isRunning, isUnknown, type Server } from '../../../../core/server/server.js';
-import { leaderOf, type World } from '../../../../core/simulation/world.js';
-import { asHeading } from '../../../ui/terms.js';
-import { fateOf, partOf, type Scene } from '../../members/labels.js';
-import type { Geometry, Spot } from '../../../diagrams/stage/geometry.js';
-import type { Guise } from '../../../diagrams/stage/node.js';
-import { linesOf } from '../../../diagrams/stage/node-label.js';
-import { Crown, LeaseLine } from './crown.js';
+import { isServerRunning, wasNeverReached, type Server } from '../../../../core/server/server.js';
+import { findLeader, type World } from '../../../../core/simulation/world.js';
+import { capitalizeName } from '../../../ui/terms.js';
+import { plannedChangeFor, nonVoterRoleOf, type MembershipScene } from '../../members/labels.js';
+import type { StageGeometry, NodePlacement } from '../../../diagrams/stage/geometry.js';
+import type { NodeDecoration } from '../../../diagrams/stage/node.js';
+import { layOutNodeLabel } from '../../../diagrams/stage/node-label.js';
+import { LeaderCrownGauge, LeaseCountdownText } from './crown.js';
 
-interface Seated {
+interface PlacedServer {
   readonly world: World;
   readonly server: Server;
-  readonly spot: Spot;
-  readonly geometry: Geometry;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
 }
 
 /** Decorates a pre-candidate, a leader that transfers leadership, and a leader with a lease or CheckQuorum. */
-export function guiseAtWork(
-  { world, server, spot, geometry }: Seated,
-  words: OperationWords,
-): Guise {
+export function capabilityDecoration(
+  { world, server, spot, geometry }: PlacedServer,
+  words: CapabilityLabelWords,
+): NodeDecoration {
   const { id, node, status } = server;
-  if (!isRunning(server)) return {};
-  if (isAsking(node)) {
-    const name = words.asking(node.currentTerm + 1);
-    return { kind: 'asking', name, told: name };
+  if (!isServerRunning(server)) return {};
+  if (isPreCandidate(node)) {
+    const roleName = words.asking(node.currentTerm + 1);
+    return { className: 'asking', roleName, ariaDetails: roleName };
   }
   const transfer = node.leadership?.beyond?.transfer;
-  const contact = contactOf(world, node, world.time);
-  const isSent = transfer?.isTold === true;
-  const crown = isSent || contact ? <Crown id={id} isSent={isSent} /> : undefined;
+  const contact = leaderQuorumContact(world, node, world.time);
+  const isTimeoutNowSent = transfer?.isTold === true;
+  const crown =
+    isTimeoutNowSent || contact ? (
+      <LeaderCrownGauge id={id} isSent={isTimeoutNowSent} />
+    ) : undefined;
   if (transfer)
-    return { crown, name: words.handing(transfer.to), told: words.handing(transfer.to) };
-  const at = geometry.level?.names && status === 'up' && linesOf(spot, geometry)?.first;
-  return contact?.lease && at
-    ? { crown, name: '', note: <LeaseLine id={id} at={at} /> }
+    return { crown, roleName: words.handing(transfer.to), ariaDetails: words.handing(transfer.to) };
+  const position =
+    geometry.level?.names && status === 'up' && layOutNodeLabel(spot, geometry)?.textStart;
+  return contact?.lease && position
+    ? { crown, roleName: '', note: <LeaseCountdownText id={id} at={position} /> }
     : { crown };
 }
 
 /** Decorates a learner, a non-member, and a server that the user can select. */
-export function guiseAsMember(
-  { world, server, spot, geometry }: Seated,
-  scene: Scene,
+export function membershipDecoration(
+  { world, server, spot, geometry }: PlacedServer,
+  scene: MembershipScene,
   words: MemberWords,
-): Guise {
+): NodeDecoration {
   const { id, node, status } = server;
   const { choice } = scene;
   if (choice?.kind === 'guess') return { selected: choice.chosen.includes(id) };
-  const part = isUnknown(server) ? null : partOf(server, scene);
-  const kind =
-    part === 'learner'
-      ? part
-      : part === null || node.leadership || node.candidacy
+  const role = wasNeverReached(server) ? null : nonVoterRoleOf(server, scene);
+  const className =
+    role === 'learner'
+      ? role
+      : role === null || node.leadership || node.candidacy
         ? ''
         : 'outsider';
-  if (choice !== null) return { kind, told: words.plan.told[fateOf(id, choice, scene) ?? 'stays'] };
-  if (part === null && scene.change === null && hasFixedMembers(node)) return {};
+  if (choice !== null)
+    return {
+      className,
+      ariaDetails: words.plan.statusLabels[plannedChangeFor(id, choice, scene) ?? 'stays'],
+    };
+  if (role === null && scene.change === null && hasFixedMembers(node)) return {};
   const { voters } = configurationOf(node);
-  const told = [part && words.parts[part], voters.flat().length > 0 && words.goesByInWords(voters)]
+  const ariaDetails = [
+    role && words.parts[role],
+    voters.flat().length > 0 && words.usesInWords(voters),
+  ]
     .filter(Boolean)
     .join(', ');
-  const at = linesOf(spot, geometry)?.timer;
-  if (status !== 'up' || canLead(node) || node.electionTimer || node.leadership || !at)
-    return { kind, told };
+  const position = layOutNodeLabel(spot, geometry)?.timer;
+  if (status !== 'up' || canLead(node) || node.electionTimer || node.leadership || !position)
+    return { className, ariaDetails };
   const note = (text: string) => (
-    <text x={at.x} y={at.y} textAnchor={at.anchor}>
+    <text x={position.x} y={position.y} textAnchor={position.anchor}>
       {text}
     </text>
   );
-  if (part !== 'learner') return { kind, told, note: note(words.noTimer) };
-  const all = Math.max(node.log.length, leaderOf(world)?.node.log.length ?? 0);
+  if (role !== 'learner') return { className, ariaDetails, note: note(words.noTimer) };
+  const longestLog = Math.max(node.log.length, findLeader(world)?.node.log.length ?? 0);
   const progress = geometry.level?.names
-    ? words.entries(node.log.length, all)
+    ? words.entries(node.log.length, longestLog)
     : words.parts.learner;
-  return { kind, told, name: asHeading(words.parts.learner), note: note(progress) };
+  return {
+    className,
+    ariaDetails,
+    roleName: capitalizeName(words.parts.learner),
+    note: note(progress),
+  };
 }

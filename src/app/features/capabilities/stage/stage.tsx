@@ -1,107 +1,134 @@
 import { useCallback, type ReactNode } from 'react';
-import { membersIn, partIn, type Change } from '../../../../teaching/explain/members/change.js';
-import { operationWords } from '../../../../i18n/catalogs/operations.js';
-import { newVoters } from '../../../../core/raft/configuration.js';
+import {
+  displayedConfiguration,
+  membershipRoleOf,
+  type VoterChange,
+} from '../../../../teaching/explain/members/change.js';
+import { capabilityLabelWords } from '../../../../i18n/catalogs/operations.js';
+import { newestVoterSet } from '../../../../core/raft/configuration.js';
 import type { Server } from '../../../../core/server/server.js';
-import { rulesOf, serverOf } from '../../../../core/simulation/world.js';
-import type { State } from '../../../store/state.js';
-import { useApp, useSlice, useStill, useWordsOf } from '../../../ui/app-context.js';
-import { arrange, type Arranged, type Grouping } from '../../members/arrange.js';
-import { press, useChoice, type Choice } from '../../members/choice.js';
-import { useGlide } from '../../members/glide.js';
-import { changeIn, useData, useMemberWords } from '../../members/hooks.js';
-import { Labels, type Scene } from '../../members/labels.js';
-import { Sets } from '../../members/sets.js';
-import { Cluster } from '../../../diagrams/stage/cluster.js';
-import type { Asked, Spot } from '../../../diagrams/stage/geometry.js';
-import type { layOut } from '../../../diagrams/stage/lay-out.js';
-import type { Guise } from '../../../diagrams/stage/node.js';
-import { guiseAsMember, guiseAtWork } from './node-decoration.js';
+import { rulesOf, findServer } from '../../../../core/simulation/world.js';
+import type { AppState } from '../../../store/state.js';
+import {
+  useApp,
+  useAppState,
+  useWorldIgnoringTimers,
+  useCatalogWords,
+} from '../../../ui/app-context.js';
+import {
+  layOutMembership,
+  type MembershipLayout,
+  type ServerGrouping,
+} from '../../members/arrange.js';
+import {
+  toggleSelectedMember,
+  useMemberSelection,
+  type MemberSelection,
+} from '../../members/choice.js';
+import { useNodeMoveAnimationRef } from '../../members/glide.js';
+import { visibleMembershipChange, useDeepEqualSlice, useMemberWords } from '../../members/hooks.js';
+import { MemberLabels, type MembershipScene } from '../../members/labels.js';
+import { VoterSetOutlines } from '../../members/sets.js';
+import { ClusterDiagram } from '../../../diagrams/stage/cluster.js';
+import type { ClientSpaceByNode, NodePlacement } from '../../../diagrams/stage/geometry.js';
+import type { layOutStage } from '../../../diagrams/stage/lay-out.js';
+import type { NodeDecoration } from '../../../diagrams/stage/node.js';
+import { membershipDecoration, capabilityDecoration } from './node-decoration.js';
 import './stage.css';
 
 /** The membership change to show, and the servers outside the cluster. A single node's view shows neither. */
-function groupingOf(state: State, choice: Choice): Grouping {
-  if (state.lens !== null) return { change: null, aside: [], isBare: false };
+function groupServers(state: AppState, choice: MemberSelection): ServerGrouping {
+  if (state.viewpoint !== null) return { change: null, outsiders: [], isCompact: false };
   const { world } = state.moment;
-  const members = membersIn(world);
-  const change: Change | null =
+  const members = displayedConfiguration(world);
+  const change: VoterChange | null =
     choice === null
-      ? changeIn(state)
+      ? visibleMembershipChange(state)
       : choice.kind === 'guess'
         ? choice.question.change
-        : [newVoters(members), choice.wanted.voters];
+        : [newestVoterSet(members), choice.wanted.voters];
   // A removed server stays on the ring as long as it can disturb the others.
   const isAside = ({ id, node }: Server) =>
     change === null
-      ? partIn(members, id) === 'outsider' && !node.electionTimer && !node.leadership
+      ? membershipRoleOf(members, id) === 'outsider' && !node.electionTimer && !node.leadership
       : !change.flat().includes(id);
   return {
     change,
-    aside: world.servers.filter(isAside).map(({ id }) => id),
-    isBare: choice !== null,
+    outsiders: world.servers.filter(isAside).map(({ id }) => id),
+    isCompact: choice !== null,
   };
 }
 
 /** The cluster diagram with the decorations and membership layout that capabilities add. */
-export function StageBeyond() {
+export function CapabilityStage() {
   const { raftarium } = useApp();
-  const [operations, words] = [useWordsOf(operationWords), useMemberWords()];
-  const world = useStill();
-  const isWhole = useSlice(({ lens }) => lens === null);
-  const chosen = useChoice();
-  const choice = chosen?.isRunning ? null : chosen;
-  const grouping = useData((state) => groupingOf(state, choice));
+  const [capabilityWords, words] = [useCatalogWords(capabilityLabelWords), useMemberWords()];
+  const world = useWorldIgnoringTimers();
+  const showsWholeCluster = useAppState(({ viewpoint }) => viewpoint === null);
+  const currentChoice = useMemberSelection();
+  const choice = currentChoice?.isRunning ? null : currentChoice;
+  const grouping = useDeepEqualSlice((state) => groupServers(state, choice));
   const { change } = grouping;
   const arranged = useCallback(
-    (...room: Parameters<typeof layOut>) => arrange(...room, grouping),
+    (...args: Parameters<typeof layOutStage>) => layOutMembership(...args, grouping),
     [grouping],
   );
-  const scene: Scene = {
-    members: membersIn(world),
+  const scene: MembershipScene = {
+    members: displayedConfiguration(world),
     change,
     choice,
     hasFixedVoters: rulesOf(world).changesVoters() === null,
   };
-  const onPress = (id: string) => press(raftarium, id);
+  const onPress = (id: string) => toggleSelectedMember(raftarium, id);
 
-  function guiseOf(server: Server, spot: Spot, geometry: Arranged): Guise {
-    const seated = { world, server, spot, geometry };
-    return { ...guiseAsMember(seated, scene, words), ...guiseAtWork(seated, operations) };
+  function decorationOf(
+    server: Server,
+    spot: NodePlacement,
+    geometry: MembershipLayout,
+  ): NodeDecoration {
+    const placed = { world, server, spot, geometry };
+    return {
+      ...membershipDecoration(placed, scene, words),
+      ...capabilityDecoration(placed, capabilityWords),
+    };
   }
-  const under = (layout: Arranged) => change && <Sets {...{ layout, change, choice }} />;
-  const over = (layout: Arranged, asked: Asked) =>
-    isWhole && (
-      <Overlay layout={layout} choice={choice}>
+  const drawUnder = (layout: MembershipLayout) =>
+    change && <VoterSetOutlines {...{ layout, change, choice }} />;
+  const drawOver = (layout: MembershipLayout, asked: ClientSpaceByNode) =>
+    showsWholeCluster && (
+      <LabelOverlay layout={layout} choice={choice}>
         {layout.spots.map((spot) => {
-          const server = serverOf(world, spot.id);
+          const server = findServer(world, spot.id);
           return (
-            server && <Labels key={spot.id} {...{ server, spot, layout, scene, asked, onPress }} />
+            server && (
+              <MemberLabels key={spot.id} {...{ server, spot, layout, scene, asked, onPress }} />
+            )
           );
         })}
-      </Overlay>
+      </LabelOverlay>
     );
   return (
-    <Cluster
+    <ClusterDiagram
       arrange={arranged}
-      {...{ guiseOf, under, over }}
-      onPress={choice ? onPress : undefined}
+      {...{ decorationOf, renderUnder: drawUnder, renderOver: drawOver }}
+      onNodePress={choice ? onPress : undefined}
     />
   );
 }
 
-function Overlay({
+function LabelOverlay({
   layout,
   choice,
   children,
 }: {
-  readonly layout: Arranged;
-  readonly choice: Choice;
+  readonly layout: MembershipLayout;
+  readonly choice: MemberSelection;
   readonly children: ReactNode;
 }) {
   return (
     <div
       className={`member-labels ${choice ? `choosing ${choice.kind}` : ''}`}
-      ref={useGlide(layout)}
+      ref={useNodeMoveAnimationRef(layout)}
       aria-hidden="true"
     >
       {children}
