@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { findChromium, findOtherBrowsers, launchOptions } from './scripts/browser.mjs';
-import type { OtherBrowser } from './tests/browser/support/other-engines.js';
+import type { OtherBrowser } from './tests/browser/support/webdriver-client.js';
 
 const executablePath = findChromium();
 const otherBrowsers = findOtherBrowsers().flatMap(({ name, path }) =>
@@ -29,7 +29,7 @@ export default defineConfig<object, { other: OtherBrowser }>({
     { name: 'Chromium' },
     ...otherBrowsers.map((other) => ({
       name: other.name,
-      testMatch: 'tests/browser/engines.spec.ts',
+      testMatch: 'tests/browser/cross-browser.spec.ts',
       use: { other },
     })),
   ],

@@ -1,17 +1,17 @@
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { scenarioPagesPlugin } from './scripts/build/addresses.js';
+import { scenarioPagesPlugin } from './scripts/build/scenario-pages.js';
 import { firstPaintPlugins } from './scripts/build/first-paint.js';
-import { elementScriptPlugin } from './scripts/build/element.js';
+import { elementScriptPlugin } from './scripts/build/element-script.js';
 import { offlinePlugin } from './scripts/build/offline.js';
-import { subsetFontsPlugin } from './scripts/build/fonts.js';
-import { singleFilePlugin } from './scripts/build/one-file.js';
+import { subsetFontsPlugin } from './scripts/build/subset-fonts.js';
+import { singleFilePlugin } from './scripts/build/single-file.js';
 import {
   securityPolicyPlugin,
   minifyHtmlPlugin,
   inlineStylesPlugin,
-} from './scripts/build/in-page.js';
+} from './scripts/build/html-plugins.js';
 
 /** `--mode file` makes one file of the page, beside the site. */
 export default defineConfig(({ mode }) => ({

@@ -1,5 +1,5 @@
 import { createWorld, type World } from '../src/core/simulation/world.js';
-import type { Measurement } from './figures.js';
+import type { Measurement } from './measurements.js';
 import {
   runMessageRound,
   hasLeader,

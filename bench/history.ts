@@ -3,15 +3,15 @@ import { runInNewContext } from 'node:vm';
 import { Run } from '../src/core/history/run.js';
 import { CURRENT_LEADER, type SimulationCommand } from '../src/core/simulation/command.js';
 import { nextEventAt } from '../src/core/simulation/world.js';
-import { en } from '../src/i18n/en/messages.js';
-import { drawTimeline } from '../src/app/diagrams/timeline/drawing.js';
+import { en } from '../src/i18n/en/words.js';
+import { drawTimeline } from '../src/app/diagrams/timeline/draw-timeline.js';
 import {
   layOutTimeline,
   createTimeScale,
   timelineLengthFor,
-} from '../src/app/diagrams/timeline/layout.js';
-import { cpuTimeMicros, median, type Measurement } from './figures.js';
-import { createStubCanvasContext } from './blind-context.js';
+} from '../src/app/diagrams/timeline/timeline-layout.js';
+import { cpuTimeMicros, median, type Measurement } from './measurements.js';
+import { createStubCanvasContext } from './stub-canvas.js';
 
 /**
  * Measures time travel: the memory of a run, and the time to seek and to draw the timeline. The runs have 3 nodes and a

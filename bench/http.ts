@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { buildProgram, CLI_ENTRY } from '../scripts/bundle.mjs';
-import { LocalCluster, findFreeEndpoints } from '../src/node/http/cluster.js';
-import { median, type Measurement } from './figures.js';
+import { LocalCluster, findFreeEndpoints } from '../src/node/http/local-cluster.js';
+import { median, type Measurement } from './measurements.js';
 
 /**
  * Measures consensus over HTTP: commands that three processes commit, by number of simultaneous clients, compared with

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import type { ConsoleApi } from '../src/app/store/console.js';
+import type { ConsoleApi } from '../src/app/store/console-api.js';
 import {
   EMPTY_PAGE,
   MINIMAL_PAGE,
@@ -10,8 +10,8 @@ import {
   startBenchBrowser,
   type BenchBrowser,
   type MeasuredTab,
-} from './browser.js';
-import { median, type Measurement } from './figures.js';
+} from './bench-browser.js';
+import { median, type Measurement } from './measurements.js';
 import { reportProgress } from './progress.js';
 
 /**

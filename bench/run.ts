@@ -1,15 +1,15 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { measureEngine } from './engine.js';
-import { formatMeasurements, type Measurement } from './figures.js';
+import { formatMeasurements, type Measurement } from './measurements.js';
 import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
-import { measureLinks } from './link.js';
+import { measureLinks } from './link-length.js';
 import { measurePage } from './page.js';
 import { reportProgress } from './progress.js';
 import { measureSearch } from './search.js';
-import { measureDamagedInputs } from './strangers.js';
-import { measureTraces } from './traces.js';
+import { measureDamagedInputs } from './damaged-inputs.js';
+import { measureTraces } from './trace-loading.js';
 
 /** `npm run bench` runs all groups, or those named; `-- --json FILE` also writes the results to a file. */
 const groups: Readonly<

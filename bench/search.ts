@@ -6,7 +6,7 @@ import {
   searchForCounterexample,
   DEFAULT_CLUSTER_SIZES,
 } from '../src/teaching/model-check/find-counterexample.js';
-import { cpuTimeMicros, type Measurement } from './figures.js';
+import { cpuTimeMicros, type Measurement } from './measurements.js';
 
 const MAX_SEARCH_SECONDS = 10;
 

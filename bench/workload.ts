@@ -1,7 +1,7 @@
 import { advanceWorld } from '../src/core/simulation/advance.js';
-import { applyUserCommand } from '../src/core/simulation/apply.js';
+import { applyUserCommand } from '../src/core/simulation/apply-command.js';
 import { nextEventAt, type World } from '../src/core/simulation/world.js';
-import { cpuTimeMicros, median } from './figures.js';
+import { cpuTimeMicros, median } from './measurements.js';
 
 const ROUNDS = 25;
 const WARM_UP_ROUNDS = 8;

@@ -4,7 +4,7 @@ import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { expectationDeadline } from '../src/teaching/scenarios/expectation.js';
 import { expectationsOfSubject, loadScenario } from '../src/teaching/scenarios/library.js';
-import { SCENARIO_NAMES, type ScenarioName } from '../src/teaching/scenarios/names.js';
+import { SCENARIO_NAMES, type ScenarioName } from '../src/teaching/scenarios/scenario-names.js';
 import { findChromium, launchOptions } from './browser.mjs';
 
 /*

@@ -10,18 +10,21 @@ import {
   parseUrlOptions,
   type HideablePagePart,
 } from './app/store/url-options.js';
-import { createAnnouncer, type ScreenReaderAnnouncer } from './app/ui/announcer.js';
+import { createAnnouncer, type ScreenReaderAnnouncer } from './app/ui/screen-reader-announcer.js';
 import { AppProvider } from './app/ui/app-context.js';
 import { ErrorBoundary, LoadFailedNotice } from './app/ui/lazy-component.js';
 import { startFrameLoop } from './app/ui/frame-loop.js';
 import { runWhenIdle } from './app/ui/idle.js';
 import { isEmbedded } from './app/ui/is-embedded.js';
-import { hasRunToOpen } from './app/features/share/address.js';
+import { hasRunToOpen } from './app/features/share/page-urls.js';
 import { finishSetupWhenIdle } from './app/shell/idle-setup.js';
-import { installKeyboardShortcuts } from './app/shell/keyboard.js';
+import { installKeyboardShortcuts } from './app/shell/keyboard-listeners.js';
 import { Page } from './app/shell/page.js';
-import { hasSidePanel } from './app/ui/has-side-panel.js';
-import { savePresenterMode, wasPresentingBeforeReload } from './app/features/presenter/kept.js';
+import { hasSidePanel } from './app/ui/side-panel.js';
+import {
+  savePresenterMode,
+  wasPresentingBeforeReload,
+} from './app/features/presenter/presenter-mode-storage.js';
 import { loadShare } from './app/features/share/lazy.js';
 import './app/ui/styles/fonts.css';
 import './app/ui/styles/index.css';

@@ -3,27 +3,27 @@ import { resolve } from 'node:path';
 import { argv, env } from 'node:process';
 import { parseArgs } from 'node:util';
 import * as fc from 'fast-check';
-import { printError, printLine } from '../src/node/http/printing.js';
+import { printError, printLine } from '../src/node/http/terminal-output.js';
 import { FIGURE_2_BUG_NAMES, type BugName } from '../src/core/edits/bugs.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../src/core/raft/capabilities.js';
 import { areValidCapabilities } from '../src/core/simulation/world.js';
 import { formatRunFile } from '../src/formats/run-file.js';
-import { encodeRunLink } from '../src/formats/link.js';
+import { encodeRunLink } from '../src/formats/run-link.js';
 import {
   arbitraryCapabilities,
   scriptOrigin,
   playCapabilityScript,
   arbitraryScriptWith,
   type CapabilityFaultScript,
-} from './support/faults-beyond.js';
+} from './support/capability-fault-scripts.js';
 import {
   recoversFromFaults,
   WorldCollectingRun,
   playFaultScript,
   arbitraryFaultScript,
   type FaultScript,
-} from './support/faults.js';
-import { TestRun } from './support/run.js';
+} from './support/fault-scripts.js';
+import { TestRun } from './support/test-run.js';
 import {
   firstWorldWithFinding,
   firstDivergentWorld,

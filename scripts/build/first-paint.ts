@@ -47,7 +47,7 @@ const preloadWordsPlugin: Plugin = {
       html.replaceAll(/data-words="(\w+)"/g, (_, language: string) => {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
         const wordsChunk = chunks.find(({ facadeModuleId }) =>
-          facadeModuleId?.endsWith(`/src/i18n/${language}/messages.ts`),
+          facadeModuleId?.endsWith(`/src/i18n/${language}/words.ts`),
         );
         return `data-words="${wordsChunk === undefined ? '' : filesToPreload(wordsChunk, chunks).join(' ')}"`;
       }),

@@ -2,12 +2,12 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { LANGUAGE_NAMES, loadLanguage, type Language } from '../../src/i18n/languages.js';
 import { GREETING_TIME_MS, DEFAULT_RUN_ORIGIN } from '../../src/app/store/default-run.js';
 import { createRaftarium } from '../../src/app/store/store.js';
-import { ActionBar } from '../../src/app/features/actions/actions.js';
-import { createAnnouncer } from '../../src/app/ui/announcer.js';
+import { ActionBar } from '../../src/app/features/actions/action-bar.js';
+import { createAnnouncer } from '../../src/app/ui/screen-reader-announcer.js';
 import { AppProvider } from '../../src/app/ui/app-context.js';
-import { TopBar, FooterMenu } from '../../src/app/shell/bar.js';
-import { HeadlineBar } from '../../src/app/diagrams/headline/headline.js';
-import { PlaybackBar } from '../../src/app/features/playback/transport.js';
+import { TopBar, FooterMenu } from '../../src/app/shell/top-bar.js';
+import { HeadlineBar } from '../../src/app/diagrams/headline/headline-bar.js';
+import { PlaybackBar } from '../../src/app/features/playback/playback-bar.js';
 
 /** Opening states: for a newcomer, or with a run that only the scripts can read. */
 const START_KINDS = ['first', 'other'] as const;

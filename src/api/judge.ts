@@ -1,10 +1,10 @@
-import { listOf, objectWith, stringUpTo, type Validator } from '../core/history/schema.js';
-import { fileProblemWords } from '../i18n/catalogs/problems.js';
+import { listOf, objectWith, stringUpTo, type Validator } from '../core/history/validators.js';
+import { fileProblemWords } from '../i18n/catalogs/file-problems.js';
 import { formatFinding, judgeWords } from '../i18n/catalogs/judge.js';
-import { judgeTrace } from '../external/judge/judge.js';
-import { parseTrace } from '../external/traces/reading.js';
+import { judgeTrace } from '../external/judge/judge-trace.js';
+import { parseTrace } from '../external/traces/parse-trace.js';
 import type { TraceFileLocation } from '../external/traces/trace.js';
-import { parseArgument } from './given.js';
+import { parseArgument } from './parse-argument.js';
 
 /** A recorded run, or the part of it that one server wrote. */
 export interface TraceFile {

@@ -3,11 +3,11 @@ import type { RaftNode } from '../core/raft/node.js';
 import { FIGURE_2_RULES } from '../core/raft/rules.js';
 import { step } from '../core/raft/step.js';
 import { crashServer, createServer, startServer, type Server } from '../core/server/server.js';
-import { parseArgument } from './given.js';
-import { inputReader, nodeOptionsReader, timeReader } from './node-arguments.js';
+import { parseArgument } from './parse-argument.js';
+import { inputReader, nodeOptionsReader, timeReader } from './node-argument-readers.js';
 import type { Input, NodeOptions, Reply, Send, Time } from './node-input.js';
 import type { Entry, NodeState } from './node-state.js';
-import { toNodeState } from './state-of.js';
+import { toNodeState } from './to-node-state.js';
 
 export type * from './node-input.js';
 export type { Entry, NodeState };

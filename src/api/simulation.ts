@@ -5,10 +5,15 @@ import {
   settingsSchema,
   withMembersSchema,
 } from '../core/history/run-schema.js';
-import { numberBetween, objectWith, withDefault, integerBetween } from '../core/history/schema.js';
+import {
+  numberBetween,
+  objectWith,
+  withDefault,
+  integerBetween,
+} from '../core/history/validators.js';
 import { configurationOf, termAt } from '../core/raft/node.js';
 import { advanceWorld } from '../core/simulation/advance.js';
-import { applyUserCommand } from '../core/simulation/apply.js';
+import { applyUserCommand } from '../core/simulation/apply-command.js';
 import { isInFlight, type Exchange } from '../core/simulation/exchange.js';
 import { SETTING_LIMITS } from '../core/simulation/settings.js';
 import {
@@ -18,9 +23,9 @@ import {
   type World as EngineWorld,
 } from '../core/simulation/world.js';
 import type { Server } from '../core/server/server.js';
-import { rejectUnknownFields, parseArgument } from './given.js';
+import { rejectUnknownFields, parseArgument } from './parse-argument.js';
 import type { Entry, NodeState } from './node-state.js';
-import { toNodeState } from './state-of.js';
+import { toNodeState } from './to-node-state.js';
 
 export type { Entry, NodeState };
 

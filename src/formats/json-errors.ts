@@ -2,7 +2,7 @@ import type {
   JsonSyntaxErrorKind,
   LineAndColumn,
   ValidationResult,
-} from '../core/history/schema.js';
+} from '../core/history/validators.js';
 
 /** On failure, reports the position of the first error and, if possible, its likely cause. */
 export function parseJsonWithDiagnosis(text: string): ValidationResult<unknown> {

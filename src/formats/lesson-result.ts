@@ -1,10 +1,10 @@
 import { loadScenario } from '../teaching/scenarios/library.js';
-import { textInFirstLanguage } from '../teaching/scenarios/steps.js';
-import { isBuiltInChallenge } from '../teaching/scenarios/names.js';
-import { playScenario } from '../teaching/scenarios/play.js';
+import { textInFirstLanguage } from '../teaching/scenarios/lesson-steps.js';
+import { isBuiltInChallenge } from '../teaching/scenarios/scenario-names.js';
+import { playScenario } from '../teaching/scenarios/play-scenario.js';
 import type { TimedCommand } from '../core/simulation/command.js';
 import { fromBase64Url, toBase64Url } from './deflate.js';
-import { decodeRunLink } from './link.js';
+import { decodeRunLink } from './run-link.js';
 
 /** A submitted result: a line of text with the student, the lesson and the answers. */
 export interface LessonResult {

@@ -1,4 +1,4 @@
-import { ownField, isJsonObject } from '../core/history/schema.js';
+import { ownField, isJsonObject } from '../core/history/validators.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../core/raft/capabilities.js';
 import { CURRENT_LEADER, type SimulationCommand } from '../core/simulation/command.js';
 import type { SimulationSettings } from '../core/simulation/settings.js';

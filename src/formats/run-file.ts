@@ -3,12 +3,12 @@ import {
   isJsonObject,
   type ValidationProblem,
   type ValidationResult,
-} from '../core/history/schema.js';
+} from '../core/history/validators.js';
 import {
   parseScenario,
   scenarioToJson,
   type ScenarioDocument,
-} from '../teaching/scenarios/document.js';
+} from '../teaching/scenarios/scenario-document.js';
 import { parseJsonWithDiagnosis } from './json-errors.js';
 
 export const MAX_RUN_FILE_BYTES = 5_000_000;

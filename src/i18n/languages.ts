@@ -1,4 +1,4 @@
-import type { Words } from './en/messages.js';
+import type { Words } from './en/words.js';
 
 /** Each in its own language. */
 export const LANGUAGE_NAMES = { en: 'English', zh: '中文' } as const;
@@ -6,8 +6,8 @@ export const LANGUAGE_NAMES = { en: 'English', zh: '中文' } as const;
 export type Language = keyof typeof LANGUAGE_NAMES;
 
 const loaders: Readonly<Record<Language, () => Promise<Words>>> = {
-  en: async () => (await import('./en/messages.js')).en,
-  zh: async () => (await import('./zh/messages.js')).zh,
+  en: async () => (await import('./en/words.js')).en,
+  zh: async () => (await import('./zh/words.js')).zh,
 };
 
 const loaded = new Map<Language, Words>();

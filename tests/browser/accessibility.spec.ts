@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { situationPattern, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
-import { expect, test } from './support/test.js';
-import type { RaftariumPage } from './support/raftarium.js';
+import { expect, test } from './support/fixtures.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
 
 /**
  * A laptop and a phone, each in one language because the languages share all elements. axe checks each in both themes.

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { expect, test } from './support/test.js';
+import { expect, test } from './support/fixtures.js';
 
 const INVALID_COMMANDS = [
   ['a key without a value', 'SET x', words.page.client.errors['no-value']],

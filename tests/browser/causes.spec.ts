@@ -1,12 +1,12 @@
 import type { Locator } from '@playwright/test';
 import { languages } from '../support/languages.js';
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { firstUnlessSoak } from './support/looks.js';
-import { logCellName } from './support/names.js';
-import type { RaftariumPage } from './support/raftarium.js';
+import { firstUnlessSoak } from './support/soak.js';
+import { logCellName } from './support/accessible-names.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
-import { expect, test } from './support/test.js';
+import { expect, test } from './support/fixtures.js';
 
 /** A run without faults, just after its leader has committed the first entry. */
 async function openAtCommit(app: RaftariumPage): Promise<{ leader: string; followers: string[] }> {

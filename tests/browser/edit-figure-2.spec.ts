@@ -1,5 +1,5 @@
 import { expectNoAxeViolations } from './support/axe.js';
-import { expect, test } from './support/test.js';
+import { expect, test } from './support/fixtures.js';
 
 test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can be shared without that run', async ({
   page,

@@ -1,7 +1,7 @@
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, situationPattern, words } from '../support/words.js';
-import { nodeName } from './support/names.js';
-import { expect, test } from './support/test.js';
+import { nodeName } from './support/accessible-names.js';
+import { expect, test } from './support/fixtures.js';
 
 test('An election shows the candidate’s requests, each vote, and the new leader, one event at a time', async ({
   app,

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { findEtcd } from '../../src/node/etcd/program.js';
-import { areEndpointsFree } from '../../src/node/http/cluster.js';
+import { findEtcd } from '../../src/node/etcd/find-etcd.js';
+import { areEndpointsFree } from '../../src/node/http/local-cluster.js';
 import { buildCli } from '../support/real-processes.js';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
-import { expect, test } from './support/test.js';
+import { expect, test } from './support/fixtures.js';
 
 const etcd = await findEtcd(process.env['ETCD'] ?? null).catch(() => null);
 

@@ -1,10 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { clientReplyText, logCellName, nodeName } from './support/names.js';
-import type { RaftariumPage } from './support/raftarium.js';
+import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
-import { expect, test } from './support/test.js';
+import { expect, test } from './support/fixtures.js';
 
 // Wide enough for all buttons.
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -243,13 +243,9 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   await app.actions.getByRole('button', { name: words.page.actions.names.drop }).click();
   await expect(app.headline).toHaveText(factPattern('you-dropped'));
   await expect(
-    app
-      .inFlight()
-      .filter({
-        hasText: textPattern(
-          words.messageDescriptions.inWordsLost(ANY_VALUE, ANY_VALUE, ANY_VALUE),
-        ),
-      }),
+    app.inFlight().filter({
+      hasText: textPattern(words.messageDescriptions.inWordsLost(ANY_VALUE, ANY_VALUE, ANY_VALUE)),
+    }),
   ).toHaveCount(1);
   // Immediately, not only when its arrival was due.
   await expect(page.locator('.message.gone')).toHaveCount(1);

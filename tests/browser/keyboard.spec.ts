@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, situationPattern, words } from '../support/words.js';
-import { nodeName } from './support/names.js';
-import { expect, test } from './support/test.js';
+import { nodeName } from './support/accessible-names.js';
+import { expect, test } from './support/fixtures.js';
 
 test.describe('Keyboard', () => {
   test('The help lists every key', async ({ app, page }) => {
@@ -59,13 +59,11 @@ test.describe('Keyboard', () => {
     await page.keyboard.press('d');
     await expect(app.headline).toHaveText(factPattern('you-dropped'));
     await expect(
-      app
-        .inFlight()
-        .filter({
-          hasText: textPattern(
-            words.messageDescriptions.inWordsLost(ANY_VALUE, ANY_VALUE, ANY_VALUE),
-          ),
-        }),
+      app.inFlight().filter({
+        hasText: textPattern(
+          words.messageDescriptions.inWordsLost(ANY_VALUE, ANY_VALUE, ANY_VALUE),
+        ),
+      }),
     ).toHaveCount(1);
     await page.keyboard.press('Escape');
     await expect(page.locator('.message.selected')).toHaveCount(0);

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { words } from '../support/words.js';
-import { ReleaseServer } from './support/releases.js';
-import { expect, test } from './support/test.js';
+import { ReleaseServer } from './support/release-server.js';
+import { expect, test } from './support/fixtures.js';
 
 test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } });
 

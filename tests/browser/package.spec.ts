@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { reserveEndpoints } from '../support/real-processes.js';
-import { expect, test } from './support/test.js';
+import { expect, test } from './support/fixtures.js';
 
 /** An empty folder for installing the packed project as a user would. */
 const folder = mkdtempSync(join(tmpdir(), 'raftarium-'));

@@ -1,6 +1,6 @@
 import { words } from '../support/words.js';
-import { switchLesson } from './support/lessons.js';
-import { expect, test } from './support/test.js';
+import { switchLesson } from './support/switch-lesson.js';
+import { expect, test } from './support/fixtures.js';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 

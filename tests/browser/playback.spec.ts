@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { words } from '../support/words.js';
-import { countTextSizeReads } from './support/measuring.js';
-import { nodeName } from './support/names.js';
-import { expect, test } from './support/test.js';
+import { countTextSizeReads } from './support/text-size-reads.js';
+import { nodeName } from './support/accessible-names.js';
+import { expect, test } from './support/fixtures.js';
 
 declare global {
   interface Window {

@@ -1,10 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { boundingBoxOf } from './support/boxes.js';
+import { boundingBoxOf } from './support/bounding-box.js';
 import { expectNoAxeViolations } from './support/axe.js';
-import { expect, test } from './support/test.js';
-import type { RaftariumPage } from './support/raftarium.js';
+import { expect, test } from './support/fixtures.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 

@@ -1,7 +1,7 @@
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { clientReplyText, logCellName } from './support/names.js';
-import { expect, test } from './support/test.js';
+import { clientReplyText, logCellName } from './support/accessible-names.js';
+import { expect, test } from './support/fixtures.js';
 
 test('The leader stores a request, replicates it and commits it, and the followers learn of the commit later', async ({
   app,

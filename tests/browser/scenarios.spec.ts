@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
-import { logCellName } from './support/names.js';
+import { logCellName } from './support/accessible-names.js';
 import { expectNoAxeViolations } from './support/axe.js';
-import { expect, test } from './support/test.js';
+import { expect, test } from './support/fixtures.js';
 
 /** The description of the run. */
 const card = (page: Page, title: string) => page.getByRole('region', { name: title, exact: true });

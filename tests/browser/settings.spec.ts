@@ -1,9 +1,9 @@
 import { enLog } from '../../src/i18n/en/log.js';
-import { ANY_VALUE, textPattern } from '../support/like.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { clientReplyText, logCellName, nodeName } from './support/names.js';
-import { chooseMemoryOnly } from './support/setup.js';
-import { expect, test } from './support/test.js';
+import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
+import { chooseMemoryOnly } from './support/memory-only.js';
+import { expect, test } from './support/fixtures.js';
 
 test('Memory only is labelled unsafe, and a new run keeps it and the node count but has another seed', async ({
   app,

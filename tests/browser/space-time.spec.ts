@@ -1,10 +1,10 @@
 import type { Locator } from '@playwright/test';
-import { textPattern } from '../support/like.js';
+import { textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { firstUnlessSoak } from './support/looks.js';
-import type { RaftariumPage } from './support/raftarium.js';
+import { firstUnlessSoak } from './support/soak.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
-import { expect, test } from './support/test.js';
+import { expect, test } from './support/fixtures.js';
 
 /** Opens space-time at the commit of a run with an election and a request. */
 async function openDiagram(app: RaftariumPage): Promise<Locator> {

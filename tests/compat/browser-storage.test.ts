@@ -1,18 +1,21 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { savePresenterMode } from '../../src/app/features/presenter/kept.js';
-import { keepPresenterWindowForReload } from '../../src/app/features/presenter/desk-window.js';
-import { saveDraftPlaylist } from '../../src/app/features/presenter/draft.js';
-import { saveChallengeScore } from '../../src/app/features/scenarios/best.js';
+import { savePresenterMode } from '../../src/app/features/presenter/presenter-mode-storage.js';
+import { keepPresenterWindowForReload } from '../../src/app/features/presenter/window-lifecycle.js';
+import { saveDraftPlaylist } from '../../src/app/features/presenter/playlist-storage.js';
+import { saveChallengeScore } from '../../src/app/features/scenarios/challenge-scores.js';
 import {
   answerLessonQuestion,
   openLessonStep,
 } from '../../src/app/features/lesson/lesson-runner.js';
-import { resetLessonProgress, saveFreeTextAnswer } from '../../src/app/features/lesson/progress.js';
-import { syncRunWithBrowser } from '../../src/app/features/share/restore.js';
+import {
+  resetLessonProgress,
+  saveFreeTextAnswer,
+} from '../../src/app/features/lesson/progress-storage.js';
+import { syncRunWithBrowser } from '../../src/app/features/share/run-persistence.js';
 import { readPreferences, writePreferences } from '../../src/app/store/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { openTraceFiles } from '../../src/app/store/traces.js';
-import { parseScenario, type RunSubject } from '../../src/teaching/scenarios/document.js';
+import { openTraceFiles } from '../../src/app/store/open-traces.js';
+import { parseScenario, type RunSubject } from '../../src/teaching/scenarios/scenario-document.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { formatOwnTrace, simulateWorlds } from '../support/traces.js';
 import { FieldNames } from './field-names.js';

@@ -6,9 +6,9 @@ import type { CliOutput } from '../../src/node/cli/output.js';
 import { runScenarioCommand } from '../../src/node/cli/scenario.js';
 import { runSurvivesCommand } from '../../src/node/cli/survives.js';
 import { LESSON_NAMES } from '../../src/teaching/scenarios/lessons.js';
-import { SCENARIO_NAMES } from '../../src/teaching/scenarios/names.js';
-import { identityRecord, putRecord, stateRecord, writeWal } from '../node/etcd/written-wal.js';
-import { createTempFolder } from '../node/http/nodes.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { identityRecord, putRecord, stateRecord, writeWal } from '../node/etcd/wal-writer.js';
+import { createTempFolder } from '../node/http/in-process-cluster.js';
 import { listFieldPaths } from './field-paths.js';
 
 /* Other programs read this JSON. A field may be added to a snapshot, but never renamed or removed. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createConsoleApi, type ConsoleApi } from '../../src/app/store/console.js';
+import { createConsoleApi, type ConsoleApi } from '../../src/app/store/console-api.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { CAPABILITY_NAMES } from '../../src/core/raft/capabilities.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';

@@ -5,7 +5,7 @@ import { createWorld, nextEventAt } from '../../src/core/simulation/world.js';
 import { originOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { loadScenario } from '../../src/teaching/scenarios/library.js';
-import { SCENARIO_NAMES } from '../../src/teaching/scenarios/names.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { FieldNames } from './field-names.js';
 
 const DURATION_MS = 2000;

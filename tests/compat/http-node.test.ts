@@ -2,9 +2,9 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { CAPABILITY_NAMES } from '../../src/core/raft/capabilities.js';
-import { LocalCluster, pollUntil, type NodeEndpoint } from '../../src/node/http/cluster.js';
-import { createTempFolder } from '../node/http/nodes.js';
-import { readEvents, type EventStreamReader } from '../support/events.js';
+import { LocalCluster, pollUntil, type NodeEndpoint } from '../../src/node/http/local-cluster.js';
+import { createTempFolder } from '../node/http/in-process-cluster.js';
+import { readEvents, type EventStreamReader } from '../support/event-stream-reader.js';
 import {
   buildCli,
   createNodeClient,

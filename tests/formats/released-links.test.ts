@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-schema.js';
 import type { Server } from '../../src/core/server/server.js';
-import { decodeRunLink, encodeRunLink } from '../../src/formats/link.js';
+import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { openRunDocument } from '../../src/app/store/run-document.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../support/preferences.js';

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { violationProofWords } from '../../src/i18n/catalogs/proof.js';
-import { enLeadershipHeadlines } from '../../src/i18n/en/capabilities/leadership.js';
-import { enMembershipHeadlines } from '../../src/i18n/en/capabilities/members.js';
-import { enBugAndRealNodeHeadlines } from '../../src/i18n/en/capabilities/other-rafts.js';
-import { enSnapshotHeadlines } from '../../src/i18n/en/capabilities/snapshots.js';
-import { enViolationHeadlines } from '../../src/i18n/en/capabilities/violations.js';
-import { enCapabilityNames } from '../../src/i18n/en/capabilities.js';
-import { enHeadlines } from '../../src/i18n/en/captions.js';
-import { enFactHeadlines } from '../../src/i18n/en/facts.js';
-import { enBugNames } from '../../src/i18n/en/mistakes.js';
-import { enSituationHeadlines } from '../../src/i18n/en/situations.js';
-import { formatFact } from '../../src/i18n/facts.js';
+import { violationProofWords } from '../../src/i18n/catalogs/violation-proof.js';
+import { enLeadershipHeadlines } from '../../src/i18n/en/headlines/leadership.js';
+import { enMembershipHeadlines } from '../../src/i18n/en/headlines/members.js';
+import { enBugAndRealNodeHeadlines } from '../../src/i18n/en/headlines/bugs-and-real-nodes.js';
+import { enSnapshotHeadlines } from '../../src/i18n/en/headlines/snapshots.js';
+import { enViolationHeadlines } from '../../src/i18n/en/headlines/violations.js';
+import { enCapabilityNames } from '../../src/i18n/en/capability-names.js';
+import { enHeadlines } from '../../src/i18n/en/headlines.js';
+import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
+import { enBugNames } from '../../src/i18n/en/bug-names.js';
+import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
+import { formatFact } from '../../src/i18n/headlines.js';
 import { languages } from '../support/languages.js';
 
 describe('The headline texts', () => {

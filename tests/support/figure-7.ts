@@ -1,4 +1,4 @@
-import { ManualCluster, createFollowers } from './cluster.js';
+import { ManualCluster, createFollowers } from './manual-cluster.js';
 import { logOf } from './nodes.js';
 
 /** The paper's Figure 7: possible logs when the leader of term 8 is elected. */

@@ -1,5 +1,5 @@
 import type { Rules } from '../../src/core/raft/rules.js';
-import { ManualCluster, createFollowers } from './cluster.js';
+import { ManualCluster, createFollowers } from './manual-cluster.js';
 import { logOf } from './nodes.js';
 
 export const FIGURE_8_IDS = ['S1', 'S2', 'S3', 'S4', 'S5'];

@@ -8,10 +8,10 @@ import {
   consecutiveEndpoints,
   pollUntil,
   type NodeEndpoint,
-} from '../../src/node/http/cluster.js';
-import { startHttpNode } from '../../src/node/http/listening.js';
-import { parseNodeArgs } from '../../src/node/http/options.js';
-import type { NodeStateResponse } from '../../src/node/http/state.js';
+} from '../../src/node/http/local-cluster.js';
+import { startHttpNode } from '../../src/node/http/start-node.js';
+import { parseNodeArgs } from '../../src/node/http/cli-options.js';
+import type { NodeStateResponse } from '../../src/node/http/state-response.js';
 
 /** Settings for which a delay of a second on a slow machine causes no election. */
 export const SLOW_ELECTION_ARGS = ['--heartbeat', '100', '--election', '1000-2000'] as const;

@@ -1,13 +1,13 @@
-import { divergesFromCorrectRaft } from '../../src/teaching/explain/right-step.js';
+import { divergesFromCorrectRaft } from '../../src/teaching/explain/replay-without-bugs.js';
 import type { Origin, World } from '../../src/core/simulation/world.js';
 import { createWorld, nextEventAt } from '../../src/core/simulation/world.js';
 import { advanceWorld } from '../../src/core/simulation/advance.js';
-import { judgeTrace, type TraceVerdict } from '../../src/external/judge/judge.js';
+import { judgeTrace, type TraceVerdict } from '../../src/external/judge/judge-trace.js';
 import { runToEnd } from '../../src/core/util/run-to-end.js';
 import { prepareTraceReplay } from '../../src/external/trace-replay/moment-builder.js';
-import { parseTrace, type TraceInputFile } from '../../src/external/traces/reading.js';
+import { parseTrace, type TraceInputFile } from '../../src/external/traces/parse-trace.js';
 import type { Trace } from '../../src/external/traces/trace.js';
-import { TraceWriter } from '../../src/external/traces/writing.js';
+import { TraceWriter } from '../../src/external/traces/trace-writer.js';
 
 /** The worlds of a run up to a time in ms. */
 export function simulateWorlds(origin: Origin, until: number): readonly World[] {

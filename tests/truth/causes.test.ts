@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { traceEventCauses, type CausalLink } from '../../src/teaching/explain/causal-chain.js';
-import { phrase, type Phrase } from '../../src/i18n/texts.js';
-import { CachedRun } from '../support/remembered.js';
+import { phrase, type Phrase } from '../../src/i18n/phrases.js';
+import { CachedRun } from '../support/cached-run.js';
 import { SEED } from '../support/seed.js';
 import { causeClaims } from './causes.js';
-import { ClaimChecker } from './judge.js';
+import { ClaimChecker } from './claim-checker.js';
 import { formatReport } from './report.js';
 import { runsToViolation } from './runs.js';
 import { scenesOf } from './scene.js';

@@ -1,11 +1,11 @@
 import type { CausalStateKind } from '../../src/teaching/explain/cause-search.js';
 import type { ChainEndReason } from '../../src/teaching/explain/causal-chain.js';
-import type { Phrase } from '../../src/i18n/texts.js';
+import type { Phrase } from '../../src/i18n/phrases.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { Claim } from './claims.js';
 import { electionTimeoutRange } from './events/leadership.js';
-import { configurationIn } from './paper.js';
-import { createPhraseClaimer } from './said.js';
+import { configurationIn } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
 /** True if a condition became true at some node in this event. */

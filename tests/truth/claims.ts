@@ -1,4 +1,4 @@
-import type { Phrase } from '../../src/i18n/texts.js';
+import type { Phrase } from '../../src/i18n/phrases.js';
 import type { Scene } from './scene.js';
 
 const list = (text: string): readonly string[] => text.split(', ');

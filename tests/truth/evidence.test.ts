@@ -1,17 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { collectViolationEvidence } from '../../src/teaching/explain/evidence.js';
+import { collectViolationEvidence } from '../../src/teaching/explain/violation-evidence.js';
 import { findProofGap } from '../../src/teaching/explain/proof-gap.js';
-import { buildViolationProof } from '../../src/teaching/explain/proof.js';
-import { violationPhrases } from '../../src/i18n/describe/capabilities/violations.js';
-import { safetyArgumentPhrases, proofStepPhrases } from '../../src/i18n/describe/proof.js';
+import { buildViolationProof } from '../../src/teaching/explain/violation-proof.js';
+import { violationPhrases } from '../../src/i18n/describe/violations.js';
+import {
+  safetyArgumentPhrases,
+  proofStepPhrases,
+} from '../../src/i18n/describe/violation-proof.js';
 import { hasFixedMembers } from '../../src/core/raft/node.js';
-import { CachedRun } from '../support/remembered.js';
+import { CachedRun } from '../support/cached-run.js';
 import { SEED } from '../support/seed.js';
 import { leadershipClaims } from './events/leadership.js';
 import { membershipClaims } from './events/members.js';
 import { snapshotClaims } from './events/snapshots.js';
 import { proofStepClaims, violationClaims } from './evidence.js';
-import { ClaimChecker } from './judge.js';
+import { ClaimChecker } from './claim-checker.js';
 import { formatReport } from './report.js';
 import { runsToViolation } from './runs.js';
 import { scenesOf } from './scene.js';

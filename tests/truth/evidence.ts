@@ -1,11 +1,14 @@
-import type { ViolationPhrase } from '../../src/i18n/facts.js';
-import type { SafetyArgumentPhrase, ProofStepPhrase } from '../../src/i18n/describe/proof.js';
+import type { ViolationPhrase } from '../../src/i18n/headlines.js';
+import type {
+  SafetyArgumentPhrase,
+  ProofStepPhrase,
+} from '../../src/i18n/describe/violation-proof.js';
 import type { Log } from '../../src/core/raft/node.js';
-import { endedCalls } from './calls.js';
+import { endedCalls } from './client-calls.js';
 import type { Claim } from './claims.js';
 import { hasLost } from './events/processes.js';
-import { logsAgree, entryIn, isSameEntry, majorityOf, termIn } from './paper.js';
-import { createPhraseClaimer } from './said.js';
+import { logsAgree, entryIn, isSameEntry, majorityOf, termIn } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
 /** The votes counted for a new leader: its own, earlier ones, and the last one. */

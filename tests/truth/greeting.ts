@@ -1,7 +1,7 @@
 import type { GreetingPhrase } from '../../src/i18n/describe/greeting.js';
 import type { Claim } from './claims.js';
-import { majorityOf } from './paper.js';
-import { createPhraseClaimer } from './said.js';
+import { majorityOf } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
 const claim = createPhraseClaimer<GreetingPhrase>();

@@ -6,9 +6,9 @@ import {
   describePendingRead,
   describeSnapshotStorage,
   describeCapabilityStatus,
-} from '../../src/app/features/inspector/beyond-texts.js';
+} from '../../src/app/features/inspector/capability-status.js';
 import { claimSentence, splitSentences, type Claim } from './claims.js';
-import { configurationIn, isQuorum, termIn } from './paper.js';
+import { configurationIn, isQuorum, termIn } from './paper-rules.js';
 import type { Scene } from './scene.js';
 
 /** The inspector's texts about the capabilities of the acting node. */

@@ -1,12 +1,12 @@
-import type { CapabilityDecision } from '../../src/teaching/explain/capability-questions.js';
-import type { Phrase } from '../../src/i18n/texts.js';
-import { appliedSince } from './applied.js';
+import type { CapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
+import type { Phrase } from '../../src/i18n/phrases.js';
+import { appliedSince } from './applied-entries.js';
 import type { Claim } from './claims.js';
-import { actorStates } from './code.js';
+import { actorStates } from './pseudocode.js';
 import { applicableRefusals } from './events/members.js';
 import { snapshotRequest } from './events/snapshots.js';
-import { configurationIn, isQuorum, countPerVoterSet, termIn } from './paper.js';
-import { createPhraseClaimer } from './said.js';
+import { configurationIn, isQuorum, countPerVoterSet, termIn } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
 type AnswerPhrase<Q> = Q extends CapabilityDecision

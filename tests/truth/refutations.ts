@@ -3,18 +3,18 @@ import {
   predictionQuestionFor,
   type DecisionOutcome,
   type PredictionQuestion,
-} from '../../src/teaching/explain/question.js';
-import { refutePrediction } from '../../src/teaching/explain/refutation.js';
-import { phrase, type Phrase } from '../../src/i18n/texts.js';
+} from '../../src/teaching/explain/prediction-question.js';
+import { refutePrediction } from '../../src/teaching/explain/prediction-refutation.js';
+import { phrase, type Phrase } from '../../src/i18n/phrases.js';
 import { stepTimeFor } from '../../src/core/simulation/world.js';
 import type { Claim } from './claims.js';
 import { applicableRefusals } from './events/members.js';
 import { snapshotRequest } from './events/snapshots.js';
 import { hasOwnCommit } from './inspector.js';
-import { configurationIn, isQuorum, countPerVoterSet, termIn } from './paper.js';
-import { createPhraseClaimer } from './said.js';
+import { configurationIn, isQuorum, countPerVoterSet, termIn } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
-import { serversInContact } from './shares.js';
+import { serversInContact } from './quorum-counts.js';
 
 type WrongAnswerPhrase = Phrase<
   'refuted',

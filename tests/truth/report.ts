@@ -1,4 +1,4 @@
-import type { ClaimChecker } from './judge.js';
+import type { ClaimChecker } from './claim-checker.js';
 
 /** The results for each kind of sentence, the worst first, with examples. */
 export function formatReport({ results, unmatched }: ClaimChecker): string {

@@ -4,9 +4,9 @@ import { BUG_REPROS as repros } from '../../src/teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../src/core/raft/capabilities.js';
 import { loadScenario } from '../../src/teaching/scenarios/library.js';
-import { SCENARIO_NAMES } from '../../src/teaching/scenarios/names.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { advanceWorld } from '../../src/core/simulation/advance.js';
-import { applyUserCommand, applyCommand } from '../../src/core/simulation/apply.js';
+import { applyUserCommand, applyCommand } from '../../src/core/simulation/apply-command.js';
 import { CURRENT_LEADER, type SimulationCommand } from '../../src/core/simulation/command.js';
 import { isInFlight } from '../../src/core/simulation/exchange.js';
 import {
@@ -15,8 +15,8 @@ import {
   type Origin,
   type World,
 } from '../../src/core/simulation/world.js';
-import { configurationIn } from './paper.js';
-import { RARE_RUNS } from './purposes.js';
+import { configurationIn } from './paper-rules.js';
+import { RARE_RUNS } from './rare-runs.js';
 
 /** A run event by event, with a name that identifies it. */
 export interface NamedRun {

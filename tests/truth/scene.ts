@@ -4,11 +4,11 @@ import type { Server } from '../../src/core/server/server.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import type { World } from '../../src/core/simulation/world.js';
-import { leaderIn, newCall } from './calls.js';
-import { eventExchange, receivedMessage, type ReceivedMessage } from './input.js';
-import { appliedSince } from './applied.js';
-import { configurationIn } from './paper.js';
-import { RunHistory } from './past.js';
+import { leaderIn, newCall } from './client-calls.js';
+import { eventExchange, receivedMessage, type ReceivedMessage } from './received-message.js';
+import { appliedSince } from './applied-entries.js';
+import { configurationIn } from './paper-rules.js';
+import { RunHistory } from './run-history.js';
 
 type MessageOf<T, Path extends string, Leg extends string> = Extract<T, { path: Path; leg: Leg }>;
 

@@ -3,11 +3,11 @@ import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { factTrait } from '../../src/core/history/fact-traits.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
 import { SEED } from '../support/seed.js';
-import { ClaimChecker } from './judge.js';
+import { ClaimChecker } from './claim-checker.js';
 import { formatReport } from './report.js';
 import { knownRuns, randomRuns } from './runs.js';
 import { scenesOf } from './scene.js';
-import { TEXT_SOURCES } from './surfaces.js';
+import { TEXT_SOURCES } from './text-sources.js';
 
 /**
  * `RUNS=5000 npx vitest run tests/truth` plays this number of random runs, and prints the results for every sentence.

@@ -1,9 +1,9 @@
-import type { UncommittedEntryPhrase } from '../../src/i18n/describe/uncommitted.js';
+import type { UncommittedEntryPhrase } from '../../src/i18n/describe/uncommitted-entry.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import type { Claim } from './claims.js';
 import { countKnownCopies, isShortFormOf } from './events/replication.js';
-import { configurationIn, majorityOf, termIn } from './paper.js';
-import { createPhraseClaimer } from './said.js';
+import { configurationIn, majorityOf, termIn } from './paper-rules.js';
+import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
 const claim = createPhraseClaimer<UncommittedEntryPhrase>();

@@ -1,13 +1,13 @@
-import { hasChallengeGoal } from '../../teaching/scenarios/names.js';
-import type { AppState } from '../store/state.js';
+import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
+import type { AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
-import type { ScreenReaderAnnouncer } from '../ui/announcer.js';
+import type { ScreenReaderAnnouncer } from '../ui/screen-reader-announcer.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { reconnectPresenterWindow } from '../features/presenter/desk-window.js';
-import { startScreenReaderNarration } from '../diagrams/headline/narrating.js';
+import { reconnectPresenterWindow } from '../features/presenter/window-lifecycle.js';
+import { startScreenReaderNarration } from '../diagrams/headline/screen-reader-narration.js';
 import { registerServiceWorker } from '../features/share/offline.js';
-import { enableScrollIntoView } from './in-view.js';
-import { installFocusRecovery } from './lost-focus.js';
+import { enableScrollIntoView } from './scroll-into-view.js';
+import { installFocusRecovery } from './focus-recovery.js';
 import { enablePrintAtScreenSize } from './printing.js';
 import { installMisclickGuard } from './misclick-guard.js';
 import { loadShare } from '../features/share/lazy.js';
@@ -33,7 +33,7 @@ export async function finishSetupWhenIdle(
     registerServiceWorker();
   }
   (await loadShare()).syncRunWithBrowser(raftarium);
-  const api = (await import('../store/console.js')).createConsoleApi(raftarium);
+  const api = (await import('../store/console-api.js')).createConsoleApi(raftarium);
   Object.assign(window, { raftarium: api });
   if (isEmbedded()) (await loadEmbed()).servePostMessageApi(window.parent, raftarium, api);
 }

@@ -1,22 +1,22 @@
-import { visiblePanelTab } from '../store/state.js';
+import { visiblePanelTab } from '../store/app-state.js';
 import { Suspense, useLayoutEffect } from 'react';
-import { ActionBar } from '../features/actions/actions.js';
+import { ActionBar } from '../features/actions/action-bar.js';
 import { partsHiddenByLesson, useWords, useAppState } from '../ui/app-context.js';
-import { GlossaryTooltipLoader } from './tooltips.js';
+import { GlossaryTooltipLoader } from './glossary-tooltip-loader.js';
 import { HatchPattern } from '../ui/icons.js';
-import { RenderWhenIdle } from '../ui/when-idle.js';
+import { RenderWhenIdle } from '../ui/render-when-idle.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { LogPanel, type WelcomeRowCount } from '../diagrams/log/log.js';
-import { DetailsPanel } from './panel/panel.js';
-import { HeadlineBar } from '../diagrams/headline/headline.js';
-import { AriaLiveRegion } from '../diagrams/headline/live-region.js';
-import { ActiveSheet } from './sheets/sheets.js';
-import { PlaybackBar } from '../features/playback/transport.js';
-import { TopBar, FooterMenu } from './bar.js';
-import { MainView } from './run-view.js';
+import { LogPanel, type WelcomeRowCount } from '../diagrams/log/log-panel.js';
+import { DetailsPanel } from './panel/details-panel.js';
+import { HeadlineBar } from '../diagrams/headline/headline-bar.js';
+import { AriaLiveRegion } from '../diagrams/headline/aria-live-region.js';
+import { ActiveSheet } from './sheets/active-sheet.js';
+import { PlaybackBar } from '../features/playback/playback-bar.js';
+import { TopBar, FooterMenu } from './top-bar.js';
+import { MainView } from './main-view.js';
 import { ActiveDialog } from './dialogs.js';
 import { NewcomerInvitation } from '../features/help/lazy.js';
-import { PanelDragHandle } from './panel/grabber.js';
+import { PanelDragHandle } from './panel/drag-handle.js';
 
 const renderInvitation = (room: WelcomeRowCount) => (
   <RenderWhenIdle>

@@ -1,27 +1,27 @@
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { presenterWords } from '../../i18n/catalogs/presenting.js';
+import { presenterWords } from '../../i18n/catalogs/presenter.js';
 import { isOnDetour } from '../store/detour.js';
-import { useHeadlineContent } from '../diagrams/headline/use-caption.js';
-import { headlineForMoment } from '../diagrams/headline/paused-headline.js';
+import { useHeadlineContent } from '../diagrams/headline/use-headline-content.js';
+import { headlineForMoment } from '../diagrams/headline/headline-content.js';
 import { AppProvider, useApp, useWords, useAppState, useCatalogWords } from '../ui/app-context.js';
-import { installKeyboardShortcuts } from './keyboard.js';
+import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { ScenarioTitle } from '../features/scenarios/index.js';
 import { useScenarioWords } from '../features/scenarios/words.js';
-import { ActionsSheet } from './sheets/act.js';
+import { ActionsSheet } from './sheets/actions-sheet.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
-import { PlaybackBar } from '../features/playback/transport.js';
+import { PlaybackBar } from '../features/playback/playback-bar.js';
 import { currentBookmarkCaption, nextBookmarkAfter } from '../features/presenter/bookmarks.js';
 import {
   keepPresenterWindowForReload,
   mirrorStyleSheets,
-} from '../features/presenter/desk-window.js';
-import { NextPlaylistItemTitle } from '../features/presenter/class-order.js';
-import { PresenterNotes } from '../features/presenter/notes.js';
-import { isAtScenarioBoundary } from '../features/presenter/teaching.js';
-import { EndDetourButton } from '../features/presenter/way-home.js';
-import { lessonProgressOf } from '../store/state.js';
+} from '../features/presenter/window-lifecycle.js';
+import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
+import { PresenterNotes } from '../features/presenter/presenter-notes.js';
+import { isAtScenarioBoundary } from '../features/presenter/lecture-runner.js';
+import { EndDetourButton } from '../features/presenter/end-detour-button.js';
+import { lessonProgressOf } from '../store/app-state.js';
 import './presenter-window.css';
 
 /**

@@ -1,6 +1,6 @@
 import { isOnDetour } from './detour.js';
 import type { RunCursor } from './run-cursor.js';
-import { lessonToolOf, type Tool } from './state.js';
+import { lessonToolOf, type Tool } from './app-state.js';
 
 /** Null clears the tool. A lesson is suspended while another tool is active, and resumes afterwards. */
 export function setActiveTool(

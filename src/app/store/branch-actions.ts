@@ -1,6 +1,6 @@
 import type { RunCursor } from './run-cursor.js';
 import type { ViewActions } from './view-actions.js';
-import { lessonToolOf, type DetourStart } from './state.js';
+import { lessonToolOf, type DetourStart } from './app-state.js';
 
 export type BranchActions = ReturnType<typeof createBranchActions>;
 

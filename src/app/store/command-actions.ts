@@ -3,7 +3,7 @@ import { CURRENT_LEADER, type SimulationCommand } from '../../core/simulation/co
 import { isOnDetour, isScriptedRun, detourStartAt } from './detour.js';
 import type { RunCursor } from './run-cursor.js';
 import { setActiveTool } from './active-tool.js';
-import type { ClientRequestStatus, Tool } from './state.js';
+import type { ClientRequestStatus, Tool } from './app-state.js';
 
 export function createCommandActions(cursor: RunCursor) {
   const { getState: get, setState: set } = cursor.store;

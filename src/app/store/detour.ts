@@ -1,6 +1,6 @@
-import { hasChallengeGoal } from '../../teaching/scenarios/names.js';
-import type { Playhead } from './playback.js';
-import type { DetourStart, AppState } from './state.js';
+import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
+import type { Playhead } from './playhead.js';
+import type { DetourStart, AppState } from './app-state.js';
 
 /** Saves the base tab, not the details that were only opened to issue the command. */
 export const detourStartAt = ({ branch, baseTab }: AppState, playhead: Playhead): DetourStart => ({

@@ -1,9 +1,9 @@
 import { Run } from '../../core/history/run.js';
-import type { RunSubject } from '../../teaching/scenarios/document.js';
+import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { Origin } from '../../core/simulation/world.js';
 import type { RunCursor } from './run-cursor.js';
-import type { Playhead } from './playback.js';
-import type { RunPosition } from './state.js';
+import type { Playhead } from './playhead.js';
+import type { RunPosition } from './app-state.js';
 import type { LiveSource } from './live-source.js';
 
 /** Actions that open another run or real nodes, and that return to the previous run. */

@@ -2,11 +2,11 @@ import type { Moment } from '../../core/history/moment.js';
 import type { RunCursor } from './run-cursor.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
 import { activeBookmarks, type ViewActions } from './view-actions.js';
-import { advancePlayhead } from './playback.js';
-import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraws.js';
+import { advancePlayhead } from './playhead.js';
+import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraw-throttle.js';
 import { startTimeSlice } from './time-slicing.js';
-import { quietPeriodSpeed, adjacentSpeed } from './speeds.js';
-import type { StopTiming } from './state.js';
+import { quietPeriodSpeed, adjacentSpeed } from './playback-speeds.js';
+import type { StopTiming } from './app-state.js';
 
 export function createPlaybackActions(
   cursor: RunCursor,

@@ -2,9 +2,9 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Branch, RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { Run } from '../../core/history/run.js';
-import { updateSelectionAfterEvent, messageSelectionAt } from './follow-selection.js';
-import type { MomentSource, Playhead } from './playback.js';
-import type { AppState } from './state.js';
+import { updateSelectionAfterEvent, messageSelectionAt } from './selection-updates.js';
+import type { MomentSource, Playhead } from './playhead.js';
+import type { AppState } from './app-state.js';
 
 /**
  * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the

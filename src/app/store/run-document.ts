@@ -1,16 +1,16 @@
 import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
-import type { ValidationProblem } from '../../core/history/schema.js';
+import type { ValidationProblem } from '../../core/history/validators.js';
 import type { Moment } from '../../core/history/moment.js';
-import { SavedRunReplay, type ReplayDifference } from '../../core/history/replay.js';
+import { SavedRunReplay, type ReplayDifference } from '../../core/history/saved-run-replay.js';
 import { Run } from '../../core/history/run.js';
 import { runToEnd } from '../../core/util/run-to-end.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { ScenarioDocument } from '../../teaching/scenarios/document.js';
+import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { visibleSenderNote } from './view-actions.js';
-import { loadWithProgress } from './with-progress.js';
-import type { Playhead } from './playback.js';
+import { loadWithProgress } from './load-with-progress.js';
+import type { Playhead } from './playhead.js';
 import type { Raftarium } from './store.js';
-import { lessonProgressOf, type RunPosition } from './state.js';
+import { lessonProgressOf, type RunPosition } from './app-state.js';
 
 /** The current run with the position in it, or the current lesson. */
 export function toRunDocument(raftarium: Raftarium): ScenarioDocument {

@@ -3,12 +3,12 @@ import type { BranchActions } from './branch-actions.js';
 import { isOnDetour, stepBackEndsDetour } from './detour.js';
 import type { RunCursor } from './run-cursor.js';
 import { delegateToTool } from './active-tool.js';
-import { findLandmarkEvent, type LandmarkEventKind } from './landmarks.js';
+import { findLandmarkEvent, type LandmarkEventKind } from './landmark-events.js';
 import type { ViewActions } from './view-actions.js';
-import { advancePlayheadTo } from './playback.js';
+import { advancePlayheadTo } from './playhead.js';
 import { startTimeSlice } from './time-slicing.js';
 import { findPreviousStop, countEventsToNextStop } from './stepping.js';
-import { lessonProgressOf } from './state.js';
+import { lessonProgressOf } from './app-state.js';
 
 /** Actions that move the playhead, step by step or to any moment. They all pause the run. */
 export function createSeekActions(

@@ -4,13 +4,13 @@ import { Run } from '../../core/history/run.js';
 import type { Origin } from '../../core/simulation/world.js';
 import { createCommandActions } from './command-actions.js';
 import { createBranchActions } from './branch-actions.js';
-import { createInitialState } from './first-state.js';
+import { createInitialState } from './initial-state.js';
 import { RunCursor } from './run-cursor.js';
 import { createViewActions } from './view-actions.js';
-import type { Playhead } from './playback.js';
+import type { Playhead } from './playhead.js';
 import { createPlaybackActions } from './playback-actions.js';
 import type { Preferences } from './preferences.js';
-import type { AppState } from './state.js';
+import type { AppState } from './app-state.js';
 import { createSeekActions } from './seek-actions.js';
 import { createOpenRunActions } from './open-run-actions.js';
 

@@ -5,8 +5,8 @@ import {
   SLOWDOWN_BEFORE_EVENT_MS,
   type PlaybackSpeeds,
   type Playhead,
-} from './playback.js';
-import { quietPeriodSpeed } from './speeds.js';
+} from './playhead.js';
+import { quietPeriodSpeed } from './playback-speeds.js';
 import type { Raftarium } from './store.js';
 
 /** A future event of a playing run, or the place at which it pauses. */

@@ -1,9 +1,9 @@
-import { hasChallengeGoal } from '../../teaching/scenarios/names.js';
+import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Branch } from '../../core/history/run-source.js';
-import type { RunSubject } from '../../teaching/scenarios/document.js';
-import type { ValidationProblem } from '../../core/history/schema.js';
-import type { LoadWarnings } from '../../teaching/scenarios/notes.js';
+import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
+import type { ValidationProblem } from '../../core/history/validators.js';
+import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
 import type { Preferences } from './preferences.js';
 import type {
@@ -17,7 +17,7 @@ import type {
   PanelTab,
   MainViewName,
   TimeWindow,
-} from './state.js';
+} from './app-state.js';
 
 export function visibleSenderNote({ senderNote, branch, moment }: AppState): string | null {
   const isHere = senderNote?.branch === branch.id && senderNote.events === moment.world.events;

@@ -1,12 +1,12 @@
 import { createContext, useCallback, useContext, useRef, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { loadedWords, type Language } from '../../i18n/languages.js';
-import type { Words } from '../../i18n/en/messages.js';
-import { hiddenPagePartsAt, type PagePart } from '../../teaching/scenarios/hidden-parts.js';
+import type { Words } from '../../i18n/en/words.js';
+import { hiddenPagePartsAt, type PagePart } from '../../teaching/scenarios/hidden-page-parts.js';
 import type { World } from '../../core/simulation/world.js';
-import { lessonProgressOf, activeToolTab, type AppState } from '../store/state.js';
+import { lessonProgressOf, activeToolTab, type AppState } from '../store/app-state.js';
 import type { Raftarium } from '../store/store.js';
-import type { ScreenReaderAnnouncer } from './announcer.js';
+import type { ScreenReaderAnnouncer } from './screen-reader-announcer.js';
 import { areWorldsEqualIgnoringTimers } from '../store/equal-ignoring-timers.js';
 import type { FrameLoop } from './frame-loop.js';
 

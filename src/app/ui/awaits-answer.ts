@@ -1,5 +1,5 @@
 import { isOnDetour } from '../store/detour.js';
-import { lessonProgressOf, predictionOf, type AppState } from '../store/state.js';
+import { lessonProgressOf, predictionOf, type AppState } from '../store/app-state.js';
 
 /**
  * True while a question is unanswered, so that the space bar does not reveal the answer. Always false for a lecturer.

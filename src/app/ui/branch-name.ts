@@ -1,5 +1,5 @@
 import type { Branch } from '../../core/history/run-source.js';
-import type { Words } from '../../i18n/en/messages.js';
+import type { Words } from '../../i18n/en/words.js';
 
 /** The user's name for a branch, or its number. */
 export function branchDisplayName({ id, name }: Branch, { branches }: Words): string {

@@ -1,5 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
-import type { SafetyViolation } from '../../core/safety/safety.js';
+import type { SafetyViolation } from '../../core/safety/check-safety.js';
 
 /** The violation of this moment, either about logs or about an election. */
 export function findViolationAt(

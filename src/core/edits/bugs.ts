@@ -1,4 +1,4 @@
-import type { LineEdits } from './lines.js';
+import type { LineEdits } from './editable-lines.js';
 import { CAPABILITY_BUG_EDITS } from './capability-bugs.js';
 import { withEdits } from './with-edits.js';
 import type { Rules } from '../raft/rules.js';

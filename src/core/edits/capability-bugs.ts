@@ -1,4 +1,4 @@
-import type { LineEdits } from './lines.js';
+import type { LineEdits } from './editable-lines.js';
 
 /** Bugs in capabilities. `D` is Ongaro's dissertation. */
 export const CAPABILITY_BUG_EDITS = {

@@ -1,4 +1,4 @@
-import { lineDefinerFor } from './line.js';
+import { lineDefinerFor } from './define-line.js';
 
 const noOpLine = lineDefinerFor('no-op');
 const fastBackupLine = lineDefinerFor('fast-backup');

@@ -1,10 +1,10 @@
 import { termAt, type Entry, type Log } from '../raft/node.js';
 import { FIGURE_2_RULES, type Rules } from '../raft/rules.js';
 import { MAX_TERM } from '../raft/terms.js';
-import { compileExpression } from './compile.js';
-import { EDITABLE_LINES, type LineEdits, type EditableLineName } from './lines.js';
+import { compileExpression } from './compile-expression.js';
+import { EDITABLE_LINES, type LineEdits, type EditableLineName } from './editable-lines.js';
 import { clampToInteger, type CompiledLineLookup, type RuleBuilders } from './rule-builders.js';
-import { parseExpression } from './parse.js';
+import { parseExpression } from './parse-expression.js';
 import { CAPABILITY_RULE_BUILDERS } from './compile-capability-rules.js';
 
 /** Shortest and longest timer in ms. A timer of 0 ms would stop time. */

@@ -1,4 +1,4 @@
-import type { ExpressionType } from './types.js';
+import type { ExpressionType } from './expression-types.js';
 
 /** Plain data, so that it can be translated. */
 export type ExpressionErrorReason =

@@ -1,6 +1,6 @@
 import type { Rules } from '../raft/rules.js';
-import type { EditableLineName, EDITABLE_LINES } from './lines.js';
-import type { ExpressionValues } from './types.js';
+import type { EditableLineName, EDITABLE_LINES } from './editable-lines.js';
+import type { ExpressionValues } from './expression-types.js';
 
 /** Returns a line as a function. Its arguments are the values of the line's scope, in order. */
 export type CompiledLineLookup = <L extends EditableLineName>(

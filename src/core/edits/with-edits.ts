@@ -1,5 +1,5 @@
 import type { Rules } from '../raft/rules.js';
-import type { LineEdits } from './lines.js';
+import type { LineEdits } from './editable-lines.js';
 import { compileEditedRules } from './compile-rules.js';
 
 export const NO_EDITS: LineEdits = {};

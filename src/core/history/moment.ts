@@ -1,7 +1,7 @@
 import { PersistentList } from '../util/persistent-list.js';
-import { checkSafety, initialSafetyState, type SafetyState } from '../safety/safety.js';
+import { checkSafety, initialSafetyState, type SafetyState } from '../safety/check-safety.js';
 import { advanceWorld } from '../simulation/advance.js';
-import { applyUserCommand } from '../simulation/apply.js';
+import { applyUserCommand } from '../simulation/apply-command.js';
 import type { TimedCommand } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
 import { startsNewCluster, createWorld, type Origin, type World } from '../simulation/world.js';

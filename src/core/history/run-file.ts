@@ -25,7 +25,7 @@ import {
   throwExpected,
   type ValidationResult,
   type Validator,
-} from './schema.js';
+} from './validators.js';
 import type { BranchData, RunData } from './run.js';
 
 export type { SavedView };

@@ -1,5 +1,5 @@
-import { EDITABLE_LINES, type LineEdits } from '../edits/lines.js';
-import { isEditableLineName, validateEditedLine } from '../edits/read-line.js';
+import { EDITABLE_LINES, type LineEdits } from '../edits/editable-lines.js';
+import { isEditableLineName, validateEditedLine } from '../edits/validate-line.js';
 import {
   MAX_KV_COMMAND_LENGTH,
   MAX_TYPED_COMMAND_LENGTH,
@@ -16,9 +16,9 @@ import {
 import type { ClientSequence } from '../raft/log.js';
 import type { Entry, NodeId } from '../raft/node.js';
 import { MAX_TERM } from '../raft/terms.js';
-import { READ_MODES } from '../server/reads.js';
+import { READ_MODES } from '../server/read-modes.js';
 import type { DiskContents } from '../server/server.js';
-import { MAX_CLIENT_NAME_LENGTH } from '../server/state.js';
+import { MAX_CLIENT_NAME_LENGTH } from '../server/replicated-state.js';
 import {
   CURRENT_LEADER,
   type SimulationCommand,
@@ -55,7 +55,7 @@ import {
   checkInRange,
   throwExpected,
   type Validator,
-} from './schema.js';
+} from './validators.js';
 import type { UserAction } from './run-source.js';
 import { formatUntrustedName, suggestNameForError, findSimilarName } from './did-you-mean.js';
 import type { BranchData } from './run.js';

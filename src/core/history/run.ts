@@ -13,7 +13,7 @@ import {
   findLastSharedEvent,
   toReadonlyBranch,
   type MutableBranch,
-} from './append-moment.js';
+} from './mutable-branch.js';
 import { momentAfterCommand, createFirstMoment, nextMoment, type Moment } from './moment.js';
 import { NO_UNKNOWN_FIELDS, type RecordedPast, type RecordableField } from './recorded-past.js';
 

@@ -4,7 +4,7 @@ import { sendSnapshotIfNeeded } from './snapshots.js';
 import type { RaftFact } from './facts.js';
 import type { ReplyInput } from './messages.js';
 import type { Leadership, RaftNode } from './node.js';
-import { advanceFollowerProgress, lowerNextIndex, sendEntries } from './progress.js';
+import { advanceFollowerProgress, lowerNextIndex, sendEntries } from './send-entries.js';
 import { FIGURE_2_RULES } from './rules.js';
 import { adoptNewerReplyTerm, checkReplyIsCurrent } from './terms.js';
 import type { StepContext } from './step-context.js';

@@ -4,7 +4,7 @@ import { stepDownWithoutQuorum } from './check-quorum.js';
 import { abortOverdueTransfer } from './transfer.js';
 import type { RaftInput } from './messages.js';
 import { clusterSize, lastLogIndex } from './node.js';
-import { sendEntries, sendHeartbeats } from './progress.js';
+import { sendEntries, sendHeartbeats } from './send-entries.js';
 import { followersOf } from './quorum.js';
 import type { StepContext } from './step-context.js';
 

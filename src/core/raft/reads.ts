@@ -2,7 +2,7 @@ import { nodesInContact } from './check-quorum.js';
 import { updateCapabilityState } from './follower-contact.js';
 import type { RaftInput } from './messages.js';
 import { termAt, type PendingRead } from './node.js';
-import { sendHeartbeats } from './progress.js';
+import { sendHeartbeats } from './send-entries.js';
 import { followersOf, hasQuorum, tallyQuorum, voterSetsOf } from './quorum.js';
 import { FIGURE_2_RULES } from './rules.js';
 import type { StepContext } from './step-context.js';

@@ -2,7 +2,7 @@ import { recordFollowerContact } from './follower-contact.js';
 import { Log } from './log.js';
 import type { RaftInput, InstallSnapshot, ReplyInput } from './messages.js';
 import { termAt, type NodeId } from './node.js';
-import { advanceFollowerProgress, sendEntries } from './progress.js';
+import { advanceFollowerProgress, sendEntries } from './send-entries.js';
 import { adoptNewerTerm, adoptNewerReplyTerm, checkReplyIsCurrent, acceptLeader } from './terms.js';
 import type { StepContext } from './step-context.js';
 

@@ -1,6 +1,6 @@
 import { updateCapabilityState } from './follower-contact.js';
 import type { NodeId } from './node.js';
-import { sendEntries } from './progress.js';
+import { sendEntries } from './send-entries.js';
 import { otherVotersOf } from './quorum.js';
 import type { StepContext } from './step-context.js';
 

@@ -2,7 +2,7 @@ import type { CapabilityName } from '../raft/capabilities.js';
 import { isSameEntry, type Entry, type Log } from '../raft/log.js';
 import type { NodeId, RaftNode } from '../raft/node.js';
 import { PersistentList } from '../util/persistent-list.js';
-import type { ReplicatedState } from '../server/state.js';
+import type { ReplicatedState } from '../server/replicated-state.js';
 import type { World } from '../simulation/world.js';
 
 /** The five properties of the paper's Figure 3, in its order. */

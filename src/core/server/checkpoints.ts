@@ -1,6 +1,6 @@
 import type { Entry, Log } from '../raft/log.js';
 import { FIGURE_2_RULES } from '../raft/rules.js';
-import { executeEntry, stateInSnapshot, type ReplicatedState } from './state.js';
+import { executeEntry, stateInSnapshot, type ReplicatedState } from './replicated-state.js';
 
 /** Number of entries between two checkpoints. */
 const ENTRIES_PER_CHECKPOINT = 16;

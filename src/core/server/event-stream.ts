@@ -13,7 +13,7 @@ import type {
 } from '../raft/node.js';
 import type { KvState } from '../kv/machine.js';
 import type { ClientReply, ClientRequest, ServerInput } from './server.js';
-import type { SessionsByClient } from './state.js';
+import type { SessionsByClient } from './replicated-state.js';
 
 /**
  * One step of a real process, as `GET /events` reports it: input, decisions, output, and the resulting state. Times are

@@ -16,8 +16,12 @@ import {
 } from '../raft/node.js';
 import { canLead } from '../raft/quorum.js';
 import type { Rules } from '../raft/rules.js';
-import type { ReadMode } from './reads.js';
-import { EMPTY_REPLICATED_STATE, stateInSnapshot, type ReplicatedState } from './state.js';
+import type { ReadMode } from './read-modes.js';
+import {
+  EMPTY_REPLICATED_STATE,
+  stateInSnapshot,
+  type ReplicatedState,
+} from './replicated-state.js';
 
 /** A client call that waits until the entry at `index` is applied. `call` is the driver's own number for it. */
 export interface WaitingClient {

@@ -2,8 +2,8 @@ import type { NodeId } from '../raft/node.js';
 import { otherVotersOf } from '../raft/quorum.js';
 import { CURRENT_LEADER, type SimulationCommand } from './command.js';
 import type { WorldDraft } from './world-draft.js';
-import { withActiveServer } from './processes.js';
-import { refuseCommand } from './refusal.js';
+import { withActiveServer } from './process-commands.js';
+import { refuseCommand } from './refuse-command.js';
 import { findLeader, rulesOf, type World } from './world.js';
 
 /** Makes the leader hand over to another node. */

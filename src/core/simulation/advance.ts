@@ -1,4 +1,4 @@
-import { applyCommand } from './apply.js';
+import { applyCommand } from './apply-command.js';
 import { deliverExchange } from './delivery.js';
 import type { CommandSource, TimedCommand } from './command.js';
 import { WorldDraft } from './world-draft.js';

@@ -1,4 +1,4 @@
-import type { LineEdits } from '../edits/lines.js';
+import type { LineEdits } from '../edits/editable-lines.js';
 import type { BugName } from '../edits/bugs.js';
 import type { CapabilityName } from '../raft/capabilities.js';
 import type { NodeId } from '../raft/node.js';

@@ -1,5 +1,5 @@
 import type { RaftInput } from '../raft/messages.js';
-import { deliverClientRequest } from './client.js';
+import { deliverClientRequest } from './client-request.js';
 import { failedOutcome, toMessageRef, type WorldDraft } from './world-draft.js';
 import { arrivalTimeOf, CLIENT_ID, type Exchange, type MessageLossReason } from './exchange.js';
 

@@ -1,7 +1,7 @@
 import type { StepTime, OutgoingRequest } from '../raft/messages.js';
 import type { NodeId } from '../raft/node.js';
 import type { ForwardedCommand, Server, ServerInput, ServerStepResult } from '../server/server.js';
-import { stepServer } from '../server/serve.js';
+import { stepServer } from '../server/step-server.js';
 import { crashServer, findDiskLosses, dropNewestEntries } from '../server/server.js';
 import type { CommandSource } from './command.js';
 import {
@@ -16,7 +16,7 @@ import {
 } from './exchange.js';
 import type { Fact, MessageRef } from './facts.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
-import { stepTimeFor } from './timing.js';
+import { stepTimeFor } from './step-time.js';
 import { linkName, rulesOf, type WorldEvent, type World } from './world.js';
 
 /** The parts of a world that only commands change. */

@@ -1,4 +1,4 @@
-import type { LineEdits } from '../edits/lines.js';
+import type { LineEdits } from '../edits/editable-lines.js';
 import { NO_EDITS, withEdits } from '../edits/with-edits.js';
 import { withBug, type BugName } from '../edits/bugs.js';
 import {
@@ -9,7 +9,7 @@ import {
 import { EMPTY_CONFIGURATION } from '../raft/configuration.js';
 import { nextDeadline, type NodeId } from '../raft/node.js';
 import type { Rules } from '../raft/rules.js';
-import { isSnapshotDue } from '../server/serve.js';
+import { isSnapshotDue } from '../server/step-server.js';
 import { createServer, startServer, type DiskContents, type Server } from '../server/server.js';
 import type { CommandSource, SimulationCommand, TimedCommand } from './command.js';
 import { exchangeDueAt, type Exchange } from './exchange.js';
@@ -24,7 +24,7 @@ import {
   type NumberRange,
   type SimulationSettings,
 } from './settings.js';
-import { stepTimeFor } from './timing.js';
+import { stepTimeFor } from './step-time.js';
 
 export { stepTimeFor };
 

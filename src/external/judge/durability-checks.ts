@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { RecordedReply, RecordedRequest, RecordedState, TraceStep } from '../traces/trace.js';
 import type { Divergence } from './finding.js';
-import { isAcceptingReply } from './known.js';
+import { isAcceptingReply } from './known-server-state.js';
 
 /** The votes and entries that servers have acknowledged to each other, which must survive a crash. */
 export class AcknowledgedState {

@@ -1,9 +1,9 @@
 import { canLead } from '../../core/raft/quorum.js';
 import type { RecordableField } from '../traces/trace.js';
-import type { StepComparison, StepCheck } from './case.js';
+import type { StepComparison, StepCheck } from './step-comparison.js';
 import type { Divergence } from './finding.js';
-import { latestLateVote } from './known.js';
-import { findQuorumShortfall, possibleVoterSets } from './voters.js';
+import { latestLateVote } from './known-server-state.js';
+import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 
 /** Sources of a higher term. If one of them is never recorded, the term may have come from there. */
 export const TERM_CHANGING_EVENTS: readonly RecordableField[] = ['request', 'reply', 'timeout'];

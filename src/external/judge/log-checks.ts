@@ -15,16 +15,16 @@ import {
   type TraceStep,
   type VoterSets,
 } from '../traces/trace.js';
-import type { StepComparison, StepCheck } from './case.js';
+import type { StepComparison, StepCheck } from './step-comparison.js';
 import type { Divergence } from './finding.js';
-import { isAcceptingReply } from './known.js';
+import { isAcceptingReply } from './known-server-state.js';
 import {
   entryAtOrNull,
   isSameEntryOrNull,
   snapshotReceivedIn,
   commonPrefixLength,
-} from './logs.js';
-import { findQuorumShortfall, possibleVoterSets } from './voters.js';
+} from './log-helpers.js';
+import { findQuorumShortfall, possibleVoterSets } from './quorum-checks.js';
 
 /** AppendEntries 3 and 4, and for a leader §5.3: it only appends, and only entries from its own term. */
 export const checkLog: StepCheck = (comparison) => {

@@ -2,9 +2,9 @@ import { FIGURE_2_BUG_NAMES as names, withBug, type BugName } from '../../core/e
 import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
 import type { RecordableField, TraceStep } from '../traces/trace.js';
 import type { JudgeFinding } from './finding.js';
-import { compareStep, type StepWithContext } from './compare.js';
+import { compareStep, type StepWithContext } from './compare-step.js';
 import type { StepChecker } from './step-checker.js';
-import { isAcceptingReply } from './known.js';
+import { isAcceptingReply } from './known-server-state.js';
 import { referenceAccepts } from './reference-step.js';
 
 /** Limit for the compared steps of a kind, enough to tell bugs apart. */

@@ -2,13 +2,13 @@ import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
 import { step as take } from '../../core/raft/step.js';
 import type { StepResult as Taken } from '../../core/raft/step-context.js';
 import { isEntryUnknown, type TraceStep } from '../traces/trace.js';
-import { raftInputOfStep } from './input.js';
+import { raftInputOfStep } from './step-input.js';
 import {
   withPeerIndexes,
   isAcceptingReply,
   EXPIRED_TIMER,
   type KnownServerState,
-} from './known.js';
+} from './known-server-state.js';
 
 /** Variants of the rules that allow for the choices a correct server may make. */
 interface RuleVariants {

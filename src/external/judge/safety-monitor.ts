@@ -5,11 +5,11 @@ import {
   FIGURE_3_PROPERTIES,
   type ClusterView,
   type SafetyViolation,
-} from '../../core/safety/safety.js';
+} from '../../core/safety/check-safety.js';
 import type { TraceStep } from '../traces/trace.js';
 import type { TraceViolation } from './violation.js';
-import { isAcceptingReply } from './known.js';
-import { entryAtOrNull, isSameEntryOrNull, commonPrefixLength } from './logs.js';
+import { isAcceptingReply } from './known-server-state.js';
+import { entryAtOrNull, isSameEntryOrNull, commonPrefixLength } from './log-helpers.js';
 
 /** Finds the first violation of each safety property while a run is read. */
 export class TraceSafetyMonitor {

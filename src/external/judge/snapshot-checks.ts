@@ -1,7 +1,7 @@
 import { termAt } from '../../core/raft/node.js';
 import { isEntryUnknown, lastUnavailableIndex } from '../traces/trace.js';
-import type { StepComparison, StepCheck } from './case.js';
-import { logHasTermAt, snapshotReceivedIn } from './logs.js';
+import type { StepComparison, StepCheck } from './step-comparison.js';
+import { logHasTermAt, snapshotReceivedIn } from './log-helpers.js';
 
 /** True if a leader's snapshot has replaced the log since the previous line, in a step that was not recorded. */
 export function hasUnrecordedSnapshotInstall({

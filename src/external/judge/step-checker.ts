@@ -1,15 +1,19 @@
 import { createEmptyNode, type NodeId } from '../../core/raft/node.js';
 import type { RecordableField, ClusterRecording, TraceStep } from '../traces/trace.js';
-import { compareStep, type StepWithContext } from './compare.js';
+import { compareStep, type StepWithContext } from './compare-step.js';
 import { findLostPersistentState, AcknowledgedState } from './durability-checks.js';
 import { createFinding, type Divergence, type JudgeFinding } from './finding.js';
 import type { TraceViolation } from './violation.js';
-import { initialKnownState, isStateFullyKnown, type KnownServerState } from './known.js';
+import {
+  initialKnownState,
+  isStateFullyKnown,
+  type KnownServerState,
+} from './known-server-state.js';
 import { referenceAccepts } from './reference-step.js';
 import { TraceSafetyMonitor } from './safety-monitor.js';
-import { RepeatedRequestDetector } from './repetitions.js';
-import { checkSentRequest } from './sending.js';
-import { TimerResetEvidence } from './timers.js';
+import { RepeatedRequestDetector } from './repeated-requests.js';
+import { checkSentRequest } from './sent-request-checks.js';
+import { TimerResetEvidence } from './timer-reset-evidence.js';
 
 /** Properties shared by all recordings of a trace. */
 export interface StepCheckerOptions {

@@ -1,5 +1,5 @@
 import type { Entry, NodeId } from '../../core/raft/node.js';
-import type { FIGURE_3_PROPERTIES } from '../../core/safety/safety.js';
+import type { FIGURE_3_PROPERTIES } from '../../core/safety/check-safety.js';
 import type { TraceStep } from '../traces/trace.js';
 
 /** A safety property of Figure 3, or one vote per server and term. */

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Configuration } from '../../core/raft/configuration.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { READ_MODES } from '../../core/server/reads.js';
+import { READ_MODES } from '../../core/server/read-modes.js';
 import type {
   StreamEventReply,
   StreamEvent,
@@ -17,15 +17,15 @@ import {
   type RpcFieldSchemas,
   type SchemaOf,
 } from '../observed/rpc-schemas.js';
-import { finiteNumber, naturalNumber, objectSchema, variantSchema } from './checks.js';
-import { raftFactSchema } from './facts.js';
+import { finiteNumber, naturalNumber, objectSchema, variantSchema } from './schema-helpers.js';
+import { raftFactSchema } from './fact-schemas.js';
 import {
   lenientConfigurationSchema,
   logEntriesSchema,
   membersSchema,
   SNAPSHOT_FIELDS,
-} from './reading-log.js';
-import { nodeStateSchema } from './reading-state.js';
+} from './log-schemas.js';
+import { nodeStateSchema } from './node-state-schema.js';
 
 /** The parts of `GET /state` besides the node's own state. */
 export interface LiveNodeInfo {

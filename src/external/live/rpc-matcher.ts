@@ -2,7 +2,7 @@ import type {
   ObservedCall,
   ObservedRequest,
   ObservedReply as ObservedReply,
-} from '../observed/messages.js';
+} from '../observed/open-exchanges.js';
 import type { ObservedInput, ObservedTraffic } from '../observed/observed-event.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type {
@@ -22,7 +22,7 @@ import {
 } from '../../core/simulation/exchange.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 import { linkName, findServer, type World } from '../../core/simulation/world.js';
-import type { ToRunTime } from './replica.js';
+import type { ToRunTime } from './reported-state.js';
 
 /** Looks ahead in the queue for the other end of an exchange. Times in ms of the run. */
 export interface ExchangeLookahead {

@@ -1,4 +1,8 @@
-import { nodeSeenFact, neverReachedServer, asUnreachableServer } from '../observed/processes.js';
+import {
+  nodeSeenFact,
+  neverReachedServer,
+  asUnreachableServer,
+} from '../observed/server-reachability.js';
 import { applyObservedEvent, type ObservedTraffic } from '../observed/observed-event.js';
 import { CAPABILITY_NAMES } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
@@ -7,9 +11,9 @@ import { isServerRunning, type Server } from '../../core/server/server.js';
 import type { Fact, WorldFact } from '../../core/simulation/facts.js';
 import type { PresetName, SimulationSettings } from '../../core/simulation/settings.js';
 import { createWorld, linkName, type World } from '../../core/simulation/world.js';
-import { nodeOfLiveEvent, type LiveEvent } from './queue.js';
+import { nodeOfLiveEvent, type LiveEvent } from './event-queue.js';
 import type { LiveNodeInfo } from './parse-events.js';
-import { serverFromReportedState, type ToRunTime } from './replica.js';
+import { serverFromReportedState, type ToRunTime } from './reported-state.js';
 import { RpcMatcher, type ExchangeLookahead } from './rpc-matcher.js';
 
 /** The capabilities and the disk that a process was started with. */

@@ -10,7 +10,7 @@ import {
   type ObservedCall,
   type ObservedCallResult,
   type ObservedRequest,
-} from './messages.js';
+} from './open-exchanges.js';
 
 /** The reason for an event. `start` stands for everything that needs neither a timer nor a message. */
 export type ObservedInput =

@@ -3,13 +3,13 @@ import type {
   ObservedCall,
   ObservedRequest,
   MessageDelivery,
-} from '../observed/messages.js';
+} from '../observed/open-exchanges.js';
 import type { ObservedTraffic } from '../observed/observed-event.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { TraceStep } from '../traces/trace.js';
-import { sampleLatencies, type RecordedCall, type RecordedCallsByStep } from './calls.js';
-import type { StepWithSends } from './episodes.js';
-import { medianOfSorted } from './settings.js';
+import { sampleLatencies, type RecordedCall, type RecordedCallsByStep } from './match-calls.js';
+import type { StepWithSends } from './group-steps.js';
+import { medianOfSorted } from './estimate-settings.js';
 
 /** A missing message counts as lost after this many median latencies. */
 const LOST_AFTER_LATENCIES = 5;

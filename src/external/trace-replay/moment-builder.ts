@@ -4,8 +4,8 @@ import {
   type Moment,
 } from '../../core/history/moment.js';
 import type { TraceViolation } from '../judge/violation.js';
-import { initialKnownState } from '../judge/known.js';
-import { nodeSeenFact, neverReachedServer } from '../observed/processes.js';
+import { initialKnownState } from '../judge/known-server-state.js';
+import { nodeSeenFact, neverReachedServer } from '../observed/server-reachability.js';
 import { applyObservedEvent } from '../observed/observed-event.js';
 import { scaleProgress } from '../../core/util/run-to-end.js';
 import { mutableCopyOfNode, type NodeId, type RaftNode, type Timer } from '../../core/raft/node.js';
@@ -15,7 +15,7 @@ import {
   EMPTY_SAFETY_STATE,
   type SafetyState,
   type SafetyViolation,
-} from '../../core/safety/safety.js';
+} from '../../core/safety/check-safety.js';
 import { replicatedStateAt } from '../../core/server/checkpoints.js';
 import { crashServer, type Server } from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
@@ -27,14 +27,14 @@ import {
   type World,
 } from '../../core/simulation/world.js';
 import type { ClusterRecording, TraceStep } from '../traces/trace.js';
-import { replayRecordedStep } from './as-recorded.js';
-import { matchRecordedCalls, assignCallIds } from './calls.js';
-import { groupStepsWithSends, type StepWithSends } from './episodes.js';
+import { replayRecordedStep } from './replay-step.js';
+import { matchRecordedCalls, assignCallIds } from './match-calls.js';
+import { groupStepsWithSends, type StepWithSends } from './group-steps.js';
 import { orderReplayEvents, type ReplayEvent, type OrderedReplayEvents } from './ordered-events.js';
-import { mayBeEtcdHeartbeat, markAsUncompared } from './heartbeats.js';
+import { mayBeEtcdHeartbeat, markAsUncompared } from './etcd-heartbeats.js';
 import { RecordedDelivery } from './message-delivery.js';
 import { snapshotSentFacts } from './unexplained-changes.js';
-import { detectTraceCapabilities, estimateTraceSettings } from './settings.js';
+import { detectTraceCapabilities, estimateTraceSettings } from './estimate-settings.js';
 
 /** Prepares a recording for the page; yields the progress from 0 to 1. */
 export function* prepareTraceReplay(

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { TraceStep } from '../traces/trace.js';
-import type { ObservedCall } from '../observed/messages.js';
-import type { StepWithSends } from './episodes.js';
+import type { ObservedCall } from '../observed/open-exchanges.js';
+import type { StepWithSends } from './group-steps.js';
 import type { RecordedDelivery } from './message-delivery.js';
 
 /** An event of a recorded run: a server's step, or a lost message. `at` is in ms of the run. */

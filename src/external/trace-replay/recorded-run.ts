@@ -2,12 +2,12 @@ import type { Moment } from '../../core/history/moment.js';
 import type { RecordableField } from '../../core/history/recorded-past.js';
 import { Run } from '../../core/history/run.js';
 import type { JudgeFinding } from '../judge/finding.js';
-import { mostSevereFinding, type TraceVerdict } from '../judge/judge.js';
+import { mostSevereFinding, type TraceVerdict } from '../judge/judge-trace.js';
 import type { ClusterRecording, TraceStep, Trace } from '../traces/trace.js';
 import { toSimulatedMoment } from './resume-simulation.js';
-import { isEtcdTrace } from './heartbeats.js';
+import { isEtcdTrace } from './etcd-heartbeats.js';
 import type { TraceMomentBuilder } from './moment-builder.js';
-import type { ShortServerNames } from './short-names.js';
+import type { ShortServerNames } from './short-server-names.js';
 
 /** The files of a recorded run, and the verdict. */
 export interface TraceReport {

@@ -1,7 +1,7 @@
 import type { Moment } from '../../core/history/moment.js';
 import { mutableCopyOfNode, type Timer } from '../../core/raft/node.js';
 import { canLead, followersOf } from '../../core/raft/quorum.js';
-import { initialSafetyState } from '../../core/safety/safety.js';
+import { initialSafetyState } from '../../core/safety/check-safety.js';
 import { replicatedStateAt } from '../../core/server/checkpoints.js';
 import type { Server } from '../../core/server/server.js';
 import { exchangeDueAt, type Exchange } from '../../core/simulation/exchange.js';

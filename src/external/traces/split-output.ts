@@ -1,4 +1,4 @@
-import { parseJsonLine, stringifyValue } from './fields.js';
+import { parseJsonLine, stringifyValue } from './parse-json-fields.js';
 import type { TraceFileLocation } from './trace.js';
 
 /** The lines of one program, prepared for its parser. */

@@ -5,7 +5,7 @@ import {
   SnapshotResolver,
   type LogRewrite,
   type RecordedSnapshot,
-} from './snapshots.js';
+} from './log-rewrites.js';
 import {
   UNKNOWN_RECORDED_STATE,
   type RecordableField,

@@ -1,4 +1,4 @@
-import type { ScenarioName } from '../../teaching/scenarios/names.js';
+import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import { enScenarios, type ScenarioWords } from '../en/scenarios.js';
 import type { Language } from '../languages.js';
 import { zhScenarios } from '../zh/scenarios.js';

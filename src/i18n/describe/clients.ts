@@ -1,6 +1,6 @@
-import { shortCommand } from '../short.js';
-import { phrase } from '../texts.js';
-import type { FactOf } from './capabilities/parts.js';
+import { shortCommand } from '../short-forms.js';
+import { phrase } from '../phrases.js';
+import type { FactOf } from './phrase-parts.js';
 
 /** Phrases about clients and their commands. */
 export const clientPhrases = {

@@ -1,4 +1,4 @@
-import { phrase } from '../texts.js';
+import { phrase } from '../phrases.js';
 import {
   jointVoteCountPhrases,
   logEndedPhrase,
@@ -6,7 +6,7 @@ import {
   lastHeardPhrase,
   countOfVotersPhrase,
   type FactOf,
-} from './capabilities/parts.js';
+} from './phrase-parts.js';
 
 const electionReason = (fact: FactOf<'election-started'>) => {
   if (fact.rule === 'pre-vote') return phrase('has-support', fact);

@@ -1,6 +1,6 @@
 import type { LatestWriteStatus } from '../../teaching/explain/latest-write.js';
-import { withoutSetKeyword } from '../short.js';
-import { phrase, type PhrasesReturnedBy } from '../texts.js';
+import { withoutSetKeyword } from '../short-forms.js';
+import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 
 type WriteOf<Kind extends LatestWriteStatus['kind']> = Extract<LatestWriteStatus, { kind: Kind }>;
 

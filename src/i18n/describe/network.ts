@@ -1,8 +1,8 @@
 import type { CallPath, CLIENT_ID } from '../../core/simulation/exchange.js';
 import type { MessageRef } from '../../core/simulation/facts.js';
-import { RPC_NAMES } from '../rpcs.js';
-import { phrase } from '../texts.js';
-import type { FactOf } from './capabilities/parts.js';
+import { RPC_NAMES } from '../rpc-names.js';
+import { phrase } from '../phrases.js';
+import type { FactOf } from './phrase-parts.js';
 
 const callNamePhrase = (path: CallPath) =>
   path === '/request' ? phrase('client-request') : phrase('rpc', { rpc: RPC_NAMES[path] });

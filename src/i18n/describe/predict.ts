@@ -1,10 +1,10 @@
-import type { CapabilityDecision } from '../../teaching/explain/capability-questions.js';
+import type { CapabilityDecision } from '../../teaching/explain/capability-predictions.js';
 import type {
   MessagePredictionQuestion,
   PredictionQuestion,
-} from '../../teaching/explain/question.js';
-import type { PredictionRefutation } from '../../teaching/explain/refutation.js';
-import { phrase, type Phrase, type PhrasesReturnedBy } from '../texts.js';
+} from '../../teaching/explain/prediction-question.js';
+import type { PredictionRefutation } from '../../teaching/explain/prediction-refutation.js';
+import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
 
 const logEndPhrase = (index: number, term: number) =>
   index === 0 ? phrase('empty') : phrase('ending', { index, term });

@@ -1,6 +1,6 @@
 import type { DiskLoss } from '../../core/server/server.js';
-import { phrase } from '../texts.js';
-import type { FactOf } from './capabilities/parts.js';
+import { phrase } from '../phrases.js';
+import type { FactOf } from './phrase-parts.js';
 
 const diskPartPhrase = (part: DiskLoss) => {
   if (typeof part === 'string') {

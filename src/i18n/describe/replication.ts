@@ -1,11 +1,11 @@
-import { phrase } from '../texts.js';
+import { phrase } from '../phrases.js';
 import {
   isAmongVoters,
   entryRangePhrase,
   countOfVotersPhrase,
   withShortCommand,
   type FactOf,
-} from './capabilities/parts.js';
+} from './phrase-parts.js';
 
 const acceptanceTitle = (fact: FactOf<'append-accepted'>) => {
   const sent = entryRangePhrase(fact.prevLogIndex + 1, fact.prevLogIndex + fact.entries);
@@ -74,7 +74,7 @@ export const replicationPhrases = {
         }),
       ];
     }
-    // etcd's heartbeats compare no logs (src/external/trace-replay/heartbeats.ts).
+    // etcd's heartbeats compare no logs (src/external/trace-replay/etcd-heartbeats.ts).
     if ('uncompared' in fact) return [title];
     if (fact.despite === 'no-match') return [title, phrase('no-match-wrong', fact)];
     if (fact.despite === 'stored-already') return [title, phrase('stored-already-wrong', fact)];

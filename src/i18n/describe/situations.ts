@@ -1,6 +1,6 @@
 import type { ClusterSituation } from '../../teaching/explain/situation-types.js';
-import { commandInSentence } from '../short.js';
-import { phrase } from '../texts.js';
+import { commandInSentence } from '../short-forms.js';
+import { phrase } from '../phrases.js';
 
 type SituationOf<Kind extends ClusterSituation['kind']> = Extract<ClusterSituation, { kind: Kind }>;
 

@@ -1,4 +1,4 @@
-import { createTextDefiner, type DefineTexts } from '../texts.js';
+import { createTextDefiner, type DefineTexts } from '../phrases.js';
 
 export const defineEnglishTexts: DefineTexts = createTextDefiner({
   gap: ' ',

@@ -1,5 +1,5 @@
 import type { Divergence, FindingSeverity } from '../../external/judge/finding.js';
-import type { UncheckedAspect } from '../../external/judge/gaps.js';
+import type { UncheckedAspect } from '../../external/judge/coverage-gaps.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
 import type {

@@ -1,4 +1,4 @@
-import type { CommandLabels } from '../deeds.js';
+import type { CommandLabels } from '../command-labels.js';
 
 const times = (count: number) => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
 

@@ -2,21 +2,21 @@ import type {
   DecisionOutcome,
   PerOutcome,
   PredictionQuestion,
-} from '../../teaching/explain/question.js';
-import type { PredictionRefutation } from '../../teaching/explain/refutation.js';
+} from '../../teaching/explain/prediction-question.js';
+import type { PredictionRefutation } from '../../teaching/explain/prediction-refutation.js';
 import {
   refutationPhrase,
   questionPhrase,
   type RefutationPhrase,
   type QuestionPhrase,
 } from '../describe/predict.js';
-import { formatPhrase } from '../texts.js';
+import { formatPhrase } from '../phrases.js';
 import {
   enCapabilityOutcomes,
   enCapabilityQuestions,
   enCapabilityReasons,
   enCapabilityRefutations,
-} from './capabilities/predict.js';
+} from './predict-capabilities.js';
 import { defineEnglishTexts } from './grammar.js';
 
 const votes = {

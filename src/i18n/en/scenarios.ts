@@ -1,9 +1,12 @@
-import type { ChallengeName, ScenarioName } from '../../teaching/scenarios/names.js';
+import type { ChallengeName, ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { MissingQuorum } from '../../teaching/scenarios/missing-quorums.js';
-import type { Headline } from '../texts.js';
-import { comparisonScenarioDescriptions, type ScenarioDescription } from '../stories.js';
-import { enCapabilityComparisons } from './differences.js';
-import { enMembershipScenarios } from './member-stories.js';
+import type { Headline } from '../phrases.js';
+import {
+  comparisonScenarioDescriptions,
+  type ScenarioDescription,
+} from '../scenario-descriptions.js';
+import { enCapabilityComparisons } from './capability-comparisons.js';
+import { enMembershipScenarios } from './membership-scenarios.js';
 
 /** The name of a challenge, its goal, and a hint. */
 export interface ChallengeDescription {

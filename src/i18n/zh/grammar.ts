@@ -1,4 +1,4 @@
-import { createTextDefiner, type DefineTexts } from '../texts.js';
+import { createTextDefiner, type DefineTexts } from '../phrases.js';
 
 const CHINESE = '\\u3001-\\u303f\\u4e00-\\u9fff\\uff01-\\uff5e“”';
 

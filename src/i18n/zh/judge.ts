@@ -1,4 +1,4 @@
-import type { UncheckedAspect } from '../../external/judge/gaps.js';
+import type { UncheckedAspect } from '../../external/judge/coverage-gaps.js';
 import type { TraceViolation } from '../../external/judge/violation.js';
 import type { Entry } from '../../core/raft/node.js';
 import type { DivergenceWords, JudgeWords, FormatTracePlace } from '../en/judge.js';

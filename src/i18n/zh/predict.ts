@@ -5,13 +5,13 @@ import {
   type RefutationPhrase,
   type QuestionPhrase,
 } from '../describe/predict.js';
-import { formatPhrase } from '../texts.js';
+import { formatPhrase } from '../phrases.js';
 import {
   zhCapabilityOutcomes,
   zhCapabilityQuestions,
   zhCapabilityReasons,
   zhCapabilityRefutations,
-} from './capabilities/predict.js';
+} from './predict-capabilities.js';
 import { defineChineseTexts } from './grammar.js';
 
 const logs = { empty: '为空', ending: '止于索引 {index}、任期 {term}' } as const;

@@ -1,7 +1,7 @@
 import type { ScenarioWords } from '../en/scenarios.js';
-import { comparisonScenarioDescriptions } from '../stories.js';
-import { zhCapabilityComparisons } from './differences.js';
-import { zhMembershipScenarios } from './member-stories.js';
+import { comparisonScenarioDescriptions } from '../scenario-descriptions.js';
+import { zhCapabilityComparisons } from './capability-comparisons.js';
+import { zhMembershipScenarios } from './membership-scenarios.js';
 
 const figure8 = {
   a: {

@@ -6,7 +6,7 @@ import {
   loadClusterOptions,
   saveClusterOptions,
 } from '../http/cluster-folder.js';
-import { LocalCluster, consecutiveEndpoints, type NodeEndpoint } from '../http/cluster.js';
+import { LocalCluster, consecutiveEndpoints, type NodeEndpoint } from '../http/local-cluster.js';
 import {
   UsageError,
   withUsageErrors,
@@ -16,9 +16,9 @@ import {
   parsePageUrlFlag,
   parseTimingFlags,
   TIMING_FLAGS,
-} from '../http/options.js';
-import { printLine } from '../http/printing.js';
-import { isMembershipCapability } from '../http/settings.js';
+} from '../http/cli-options.js';
+import { printLine } from '../http/terminal-output.js';
+import { isMembershipCapability } from '../http/node-settings.js';
 import { httpNodeWords } from '../http/words.js';
 
 const options = {

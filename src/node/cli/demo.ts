@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { LocalCluster, findFreeEndpoints, pollUntil } from '../http/cluster.js';
-import { withUsageErrors, parseTimingFlags, TIMING_FLAGS } from '../http/options.js';
-import type { NodeStateResponse } from '../http/state.js';
-import { printLine } from '../http/printing.js';
+import { LocalCluster, findFreeEndpoints, pollUntil } from '../http/local-cluster.js';
+import { withUsageErrors, parseTimingFlags, TIMING_FLAGS } from '../http/cli-options.js';
+import type { NodeStateResponse } from '../http/state-response.js';
+import { printLine } from '../http/terminal-output.js';
 import { httpNodeWords } from '../http/words.js';
 
 const options = {

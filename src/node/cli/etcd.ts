@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
-import { withUsageErrors, parseIntegerFlag, parsePageUrlFlag } from '../http/options.js';
-import { printLine } from '../http/printing.js';
+import { withUsageErrors, parseIntegerFlag, parsePageUrlFlag } from '../http/cli-options.js';
+import { printLine } from '../http/terminal-output.js';
 import { EtcdCluster, MAX_ETCD_SERVERS } from '../etcd/cluster.js';
-import { prepareEtcdDataFolder } from '../etcd/places.js';
-import { findEtcd } from '../etcd/program.js';
+import { prepareEtcdDataFolder } from '../etcd/data-folder.js';
+import { findEtcd } from '../etcd/find-etcd.js';
 import { etcdWords } from '../etcd/words.js';
 
 const options = {

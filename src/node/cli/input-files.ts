@@ -2,7 +2,7 @@ import { constants } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { env, stdin } from 'node:process';
-import { fileProblemWords } from '../../i18n/catalogs/problems.js';
+import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { decodeTextFile } from '../../formats/text-encoding.js';
 
 /** A file's text and its size in bytes, or a sentence that explains why it cannot be read. */

@@ -1,21 +1,21 @@
 import { parseArgs } from 'node:util';
-import { findEtcdDataDirectories } from '../etcd/comparison.js';
-import { formatCommandPrefix } from '../http/called-as.js';
+import { findEtcdDataDirectories } from '../etcd/compare-logs.js';
+import { formatCommandPrefix } from '../http/command-prefix.js';
 import { LANGUAGE_NAMES, loadLanguage, loadedWords, type Language } from '../../i18n/languages.js';
 import type { FormatTracePlace } from '../../i18n/en/judge.js';
 import { formatFindingWithRule, judgeWords } from '../../i18n/catalogs/judge.js';
-import { fileProblemWords } from '../../i18n/catalogs/problems.js';
+import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { FINDING_SEVERITIES } from '../../external/judge/finding.js';
 import {
   mostSevereFinding,
   judgeTrace,
   groupFindingsByKind,
   type TraceVerdict,
-} from '../../external/judge/judge.js';
-import { parseTrace, type TraceInputFile } from '../../external/traces/reading.js';
+} from '../../external/judge/judge-trace.js';
+import { parseTrace, type TraceInputFile } from '../../external/traces/parse-trace.js';
 import type { TraceFileLocation, Trace } from '../../external/traces/trace.js';
 import { readInputFile, resolveInputPath } from './input-files.js';
-import { judgeEtcdDataFolders } from './saved-logs.js';
+import { judgeEtcdDataFolders } from './judge-etcd-data.js';
 import type { CliOutput } from './output.js';
 
 /* `raftarium judge FILE…`: compares a recorded run with the paper, and reports where it goes wrong. */

@@ -5,8 +5,8 @@ import { argv, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { version } from '../../../package.json';
-import { UsageError, withUsageErrors, parseIntegerFlag } from '../http/options.js';
-import { printError, printLine } from '../http/printing.js';
+import { UsageError, withUsageErrors, parseIntegerFlag } from '../http/cli-options.js';
+import { printError, printLine } from '../http/terminal-output.js';
 import { openInBrowser } from './open-browser.js';
 import type { CliOutput } from './output.js';
 

@@ -1,7 +1,7 @@
-import { startHttpNode } from '../http/listening.js';
-import { parseNodeArgs } from '../http/options.js';
-import { LISTENING_IPC_MESSAGE } from '../http/cluster.js';
-import { printLine } from '../http/printing.js';
+import { startHttpNode } from '../http/start-node.js';
+import { parseNodeArgs } from '../http/cli-options.js';
+import { LISTENING_IPC_MESSAGE } from '../http/local-cluster.js';
+import { printLine } from '../http/terminal-output.js';
 import { httpNodeWords } from '../http/words.js';
 
 /** `raftarium node`: starts one process. */

@@ -1,6 +1,6 @@
 import { scenarioTitle } from '../../i18n/catalogs/scenarios.js';
 import { enScenarios } from '../../i18n/en/scenarios.js';
-import { isBuiltInChallenge, type ScenarioName } from '../../teaching/scenarios/names.js';
+import { isBuiltInChallenge, type ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 
 /** The page's description for search engines and link previews. */
 export const DESCRIPTION_META_PATTERN = /<meta\s+name="description"\s+content="([^"]*)"\s*\/>/;

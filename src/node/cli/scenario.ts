@@ -2,19 +2,19 @@ import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { ValidationProblem, ValidationResult } from '../../core/history/schema.js';
-import { formatCommandPrefix } from '../http/called-as.js';
+import type { ValidationProblem, ValidationResult } from '../../core/history/validators.js';
+import { formatCommandPrefix } from '../http/command-prefix.js';
 import {
   formatFileWarnings,
   formatFileProblem,
   fileProblemWords,
-} from '../../i18n/catalogs/problems.js';
+} from '../../i18n/catalogs/file-problems.js';
 import { counterNameOf } from '../../teaching/scenarios/claim.js';
 import {
   parseScenario,
   type Lesson,
   type ScenarioDocument,
-} from '../../teaching/scenarios/document.js';
+} from '../../teaching/scenarios/scenario-document.js';
 import type { Expectation, ExpectationStatus } from '../../teaching/scenarios/expectation.js';
 import { validateLesson } from '../../teaching/scenarios/validate-lesson.js';
 import { expectationsOfSubject, loadScenario } from '../../teaching/scenarios/library.js';
@@ -23,14 +23,14 @@ import {
   QUESTION_SET_LOADERS,
   COURSE_TEST_LOADERS,
 } from '../../teaching/scenarios/lessons.js';
-import { SCENARIO_NAMES } from '../../teaching/scenarios/names.js';
-import type { LoadWarnings } from '../../teaching/scenarios/notes.js';
-import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play.js';
-import { computeStepRanges } from '../../teaching/scenarios/step-ranges.js';
+import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
+import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
+import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play-scenario.js';
+import { computeStepRanges } from '../../teaching/scenarios/lesson-step-ranges.js';
 import { toMessageRef } from '../../core/simulation/world-draft.js';
 import { parseRunFile, looksLikeRunFile } from '../../formats/run-file.js';
 import { findUndecodableCharacter } from '../../formats/json-errors.js';
-import { TraceWriter } from '../../external/traces/writing.js';
+import { TraceWriter } from '../../external/traces/trace-writer.js';
 import { readInputFile, resolveInputPath, STDIN_FILE_NAME } from './input-files.js';
 import type { CliOutput } from './output.js';
 

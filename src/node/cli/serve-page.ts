@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { serve } from '@hono/node-server';
 import { serveStatic } from '@hono/node-server/serve-static';
 import { Hono } from 'hono';
-import { UsageError } from '../http/options.js';
+import { UsageError } from '../http/cli-options.js';
 import { enScenarios } from '../../i18n/en/scenarios.js';
 import { LESSON_LOADERS } from '../../teaching/scenarios/lessons.js';
-import { SCENARIO_NAMES } from '../../teaching/scenarios/names.js';
+import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
 import { renderLessonPage, renderRecordedRunPage, renderScenarioPage } from './page-html.js';
 
 const MAX_PORT_ATTEMPTS = 20;

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
-import { EDITABLE_LINES, capabilitiesNeededByEdits } from '../../core/edits/lines.js';
-import { isEditableLineName, validateEditedLine } from '../../core/edits/read-line.js';
+import { EDITABLE_LINES, capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
+import { isEditableLineName, validateEditedLine } from '../../core/edits/validate-line.js';
 import { toRunFileJson } from '../../core/history/run-file.js';
 import { RUN_FILE_DEFAULTS } from '../../core/history/run-schema.js';
 import {
@@ -9,15 +9,15 @@ import {
   findSimilarName,
 } from '../../core/history/did-you-mean.js';
 import { Run } from '../../core/history/run.js';
-import { formatCommandPrefix } from '../http/called-as.js';
-import { enExpressionErrors } from '../../i18n/en/slips.js';
-import { enCounterexampleSearch } from '../../i18n/en/survival.js';
+import { formatCommandPrefix } from '../http/command-prefix.js';
+import { enExpressionErrors } from '../../i18n/en/expression-errors.js';
+import { enCounterexampleSearch } from '../../i18n/en/counterexample-search.js';
 import {
   COST_FORMATTERS,
   formatSearchStepResults,
   formatSearchStep,
   formatPerformanceVerdict,
-} from '../../i18n/catalogs/survival.js';
+} from '../../i18n/catalogs/counterexample-search.js';
 import { runToEnd } from '../../core/util/run-to-end.js';
 import {
   areCapabilitiesCompatible,
@@ -25,7 +25,7 @@ import {
   withRequiredCapabilities,
   type CapabilityName,
 } from '../../core/raft/capabilities.js';
-import { measureEditCost, type EditCostComparison } from '../../teaching/model-check/cost.js';
+import { measureEditCost, type EditCostComparison } from '../../teaching/model-check/edit-cost.js';
 import type { Counterexample } from '../../teaching/model-check/confirm-in-simulation.js';
 import {
   searchForCounterexample,

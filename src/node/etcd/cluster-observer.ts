@@ -1,5 +1,5 @@
 import { epochNowMs } from '../http/clock.js';
-import { logHasTermAt } from '../../external/judge/logs.js';
+import { logHasTermAt } from '../../external/judge/log-helpers.js';
 import { membersOf } from '../../core/raft/configuration.js';
 import type { RaftFact } from '../../core/raft/facts.js';
 import {
@@ -11,17 +11,17 @@ import {
 } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { snapshotSentFacts } from '../../external/trace-replay/unexplained-changes.js';
-import type { EtcdMemberTracker } from './member-steps.js';
-import { toRaftRequest } from './bodies.js';
-import { EtcdCallTracker, type EtcdCall } from './calls.js';
+import type { EtcdMemberTracker } from './member-tracker.js';
+import { toRaftRequest } from './to-raft-rpcs.js';
+import { EtcdCallTracker, type EtcdCall } from './call-tracker.js';
 import { lastIndexOfEtcdMessage, type EtcdMessage } from './messages.js';
-import { reportAppliedEntries, reportStepDown, reportStoredEntries } from './own-steps.js';
+import { reportAppliedEntries, reportStepDown, reportStoredEntries } from './report-local-steps.js';
 import {
   reportHandledRequest,
   reportReceivedReply,
   reportReceivedRequest,
   indexesAfterRejection,
-} from './receiving.js';
+} from './report-received-messages.js';
 
 /** Time in ms in which a message may still explain what a member has saved. */
 const EXPLANATION_TIMEOUT_MS = 500;

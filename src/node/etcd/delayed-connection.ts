@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { epochNowMs } from '../http/clock.js';
-import type { RaftHttpFrame } from './frames.js';
+import type { RaftHttpFrame } from './rafthttp-frames.js';
 
 /** The callbacks through which a connection sees the faults and reports its messages. */
 export interface ConnectionHooks {

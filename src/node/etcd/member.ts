@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { JsonResponse } from '../http/clients.js';
+import type { JsonResponse } from '../http/waiting-clients.js';
 import { epochNowMs } from '../http/clock.js';
-import type { NodeFaultKind } from '../http/driver.js';
+import type { NodeFaultKind } from '../http/node-driver.js';
 import type { NodeEventBuffer } from '../http/event-buffer.js';
-import type { ServedNode } from '../http/served.js';
+import type { ServedNode } from '../http/served-node.js';
 import { formatKvCommand, parseKvCommand, type KvCommand } from '../../core/kv/command.js';
 import { ETCD_CAPABILITIES } from '../../core/raft/capabilities.js';
 import { termAt, type NodeId } from '../../core/raft/node.js';
@@ -14,13 +14,13 @@ import type {
   RequestOptions,
 } from '../../core/server/event-stream.js';
 import type { Server } from '../../core/server/server.js';
-import type { EtcdMemberTracker } from './member-steps.js';
+import type { EtcdMemberTracker } from './member-tracker.js';
 import {
   callEtcdGateway,
   gatewayCallForCommand,
   gatewayCallForAdminRequest,
   resultOfGatewayReply,
-} from './gateway.js';
+} from './gateway-client.js';
 import type { EtcdPeerProxy } from './proxy.js';
 import type { EtcdProcess } from './process.js';
 import type { EtcdClusterObserver } from './cluster-observer.js';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdMemberNames } from './names.js';
+import type { EtcdMemberNames } from './member-names.js';
 import { ProtobufFields } from './protobuf.js';
 
 /** The names of `raftpb.MessageType`, by number. */

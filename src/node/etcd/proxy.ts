@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeId } from '../../core/raft/node.js';
-import type { EtcdMemberNames } from './names.js';
-import { RaftHttpFrameReader, type RaftHttpStreamKind } from './frames.js';
+import type { EtcdMemberNames } from './member-names.js';
+import { RaftHttpFrameReader, type RaftHttpStreamKind } from './rafthttp-frames.js';
 import { DelayedConnection, type ConnectionHooks } from './delayed-connection.js';
 import { decodeEtcdMessage, type EtcdMessage } from './messages.js';
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { EtcdMemberNames } from './names.js';
+import { EtcdMemberNames } from './member-names.js';
 
 /** A server that is or was a member. */
 export interface RosterEntry {

@@ -1,4 +1,4 @@
-import { formatCommandPrefix } from '../http/called-as.js';
+import { formatCommandPrefix } from '../http/command-prefix.js';
 
 /** How to install etcd, by the name of the system. */
 const INSTALL = {

@@ -8,9 +8,9 @@ import { isChangingMembers, whyCannotChangeMembers } from '../../core/raft/membe
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import type { Rules } from '../../core/raft/rules.js';
 import type { AdminInput, RequestOptions } from '../../core/server/event-stream.js';
-import { supportsReadMode } from '../../core/server/reads.js';
-import { badRequestResponse, type JsonResponse } from './clients.js';
-import type { PeerRequest } from './peers.js';
+import { supportsReadMode } from '../../core/server/read-modes.js';
+import { badRequestResponse, type JsonResponse } from './waiting-clients.js';
+import type { PeerRequest } from './peer-client.js';
 import { httpNodeWords } from './words.js';
 
 /** The node when an admin request (`/transfer`, `/compact` or `/members`) arrives. */

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { array, is, string } from 'valibot';
-import { UsageError, withFolderErrors } from './options.js';
+import { UsageError, withFolderErrors } from './cli-options.js';
 import { httpNodeWords } from './words.js';
 
 /* The folder of `raftarium cluster` has a folder for each node, and the options with which the cluster last ran. */

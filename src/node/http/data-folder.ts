@@ -8,10 +8,14 @@ import {
   type PersistentState,
 } from '../../core/raft/node.js';
 import type { DiskContents, Server } from '../../core/server/server.js';
-import { lockDataFolder } from './lock.js';
-import { UsageError } from './options.js';
-import { RecordFile, fsyncFolder } from './records.js';
-import { initialPeerIds, createServerFromSettings, type HttpNodeSettings } from './settings.js';
+import { lockDataFolder } from './data-folder-lock.js';
+import { UsageError } from './cli-options.js';
+import { RecordFile, fsyncFolder } from './record-file.js';
+import {
+  initialPeerIds,
+  createServerFromSettings,
+  type HttpNodeSettings,
+} from './node-settings.js';
 import { commonLogPrefixLength } from './event-encoding.js';
 import { httpNodeWords } from './words.js';
 

@@ -9,7 +9,7 @@ import type {
   StreamEventRequest,
 } from '../../core/server/event-stream.js';
 import type { Server } from '../../core/server/server.js';
-import { EMPTY_REPLICATED_STATE } from '../../core/server/state.js';
+import { EMPTY_REPLICATED_STATE } from '../../core/server/replicated-state.js';
 
 export interface ActiveFaults {
   readonly paused: boolean;

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { ReplyInput, RpcPath, RpcBodies, OutgoingRequest } from '../../core/raft/messages.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { formatKvCommand, parseKvCommand } from '../../core/kv/command.js';
-import { READ_MODES } from '../../core/server/reads.js';
+import { READ_MODES } from '../../core/server/read-modes.js';
 import type { ClientReply } from '../../core/server/server.js';
 import {
   appendEntriesSchema,
@@ -12,8 +12,8 @@ import {
   voteRequestSchema,
   type RpcFieldSchemas,
 } from '../../external/observed/rpc-schemas.js';
-import type { HttpCallFailure, HttpCallResult } from './call.js';
-import type { JsonResponse } from './clients.js';
+import type { HttpCallFailure, HttpCallResult } from './post-json.js';
+import type { JsonResponse } from './waiting-clients.js';
 import {
   addressesSchema,
   clientIdSchema,
@@ -26,7 +26,7 @@ import {
   termSchema,
   integerSchema,
   type NodeIdSchema,
-} from './fields.js';
+} from './field-schemas.js';
 import { httpNodeWords } from './words.js';
 
 /* Schemas for all data from the network. The error message of each says what the field must be. */

@@ -1,5 +1,5 @@
 import type { InstallSnapshot } from '../../core/raft/messages.js';
-import { snapshotDataSchema } from './fields.js';
+import { snapshotDataSchema } from './field-schemas.js';
 import { parseJsonBody, type ParsedJsonBody } from './schemas.js';
 import { httpNodeWords } from './words.js';
 

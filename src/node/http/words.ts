@@ -1,6 +1,6 @@
 import type { KvCommandError } from '../../core/kv/command.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../core/raft/capabilities.js';
-import { formatCommandPrefix } from './called-as.js';
+import { formatCommandPrefix } from './command-prefix.js';
 
 interface Endpoint {
   readonly id: string;

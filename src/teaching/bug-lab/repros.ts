@@ -1,15 +1,15 @@
-import { capabilitiesNeededByEdits } from '../../core/edits/lines.js';
+import { capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
 import { BUG_EDITS, type BugName } from '../../core/edits/bugs.js';
 import { withRequiredCapabilities } from '../../core/raft/capabilities.js';
 import type { BugRepro } from './repro-builders.js';
 import { COMMITMENT_BUG_REPROS } from './repros/commitment.js';
 import { ELECTION_BUG_REPROS } from './repros/elections.js';
-import { BEGINNER_BUG_REPROS } from './repros/first.js';
-import { LEADERSHIP_BUG_REPROS } from './repros/leaders.js';
+import { BEGINNER_BUG_REPROS } from './repros/beginner-bugs.js';
+import { LEADERSHIP_BUG_REPROS } from './repros/leadership.js';
 import { LOG_BUG_REPROS } from './repros/log.js';
-import { MEMBERSHIP_BUG_REPROS } from './repros/members.js';
+import { MEMBERSHIP_BUG_REPROS } from './repros/membership.js';
 import { READ_BUG_REPROS } from './repros/reads.js';
-import { STATE_MACHINE_BUG_REPROS } from './repros/state.js';
+import { STATE_MACHINE_BUG_REPROS } from './repros/snapshots-and-sessions.js';
 
 const BASE_REPROS: Readonly<Record<BugName, BugRepro>> = {
   ...BEGINNER_BUG_REPROS,

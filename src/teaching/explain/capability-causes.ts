@@ -1,6 +1,6 @@
 import type { CapabilityFact } from '../../core/raft/capability-facts.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
-import { findClientSession } from '../../core/server/state.js';
+import { findClientSession } from '../../core/server/replicated-state.js';
 import { findServer } from '../../core/simulation/world.js';
 import { hasFactRole } from '../../core/history/fact-traits.js';
 import type { EventCause, CauseSearch } from './cause-search.js';
@@ -15,7 +15,7 @@ import {
   type OptionalCauses,
   type CauseFinder,
   type FactOfKind,
-} from './origins.js';
+} from './cause-finders.js';
 
 const clientRequestCause = (search: CauseSearch) => search.causeInSameEvent('act', 'client-asked');
 

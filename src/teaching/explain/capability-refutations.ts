@@ -4,10 +4,10 @@ import { isChangingMembers } from '../../core/raft/members.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { nodesWithEntry, votersExcept } from '../../core/raft/quorum.js';
 import type { World } from '../../core/simulation/world.js';
-import { tallyPerVoterSet, isShortOfMajority } from './counts.js';
-import { termAtCommitIndex } from './members/contact.js';
-import type { CapabilityDecision } from './capability-questions.js';
-import type { DecisionOutcome } from './question.js';
+import { tallyPerVoterSet, isShortOfMajority } from './voter-tallies.js';
+import { termAtCommitIndex } from './members/leader-quorum-contact.js';
+import type { CapabilityDecision } from './capability-predictions.js';
+import type { DecisionOutcome } from './prediction-question.js';
 
 type SimpleRefutationKind =
   | 'too'

@@ -12,8 +12,8 @@ import {
   tallyPerVoterSet,
   findBlockingDownVoters,
   isShortOfMajority,
-} from './counts.js';
-import { areSameVoterSets } from './members/change.js';
+} from './voter-tallies.js';
+import { areSameVoterSets } from './members/voter-change.js';
 import { nodesReachableFrom } from './reachable-nodes.js';
 import type { ClusterSituation, CandidateTally } from './situation-types.js';
 

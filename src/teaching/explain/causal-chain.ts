@@ -1,14 +1,14 @@
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
-import { findDirectCauses } from './causes.js';
+import { findDirectCauses } from './direct-causes.js';
 import type { EventCause, CauseMechanism } from './cause-search.js';
 import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 import { mostImportantFact, isRoutineFact } from '../../core/history/fact-priority.js';
 import { hasFactRole } from '../../core/history/fact-traits.js';
-import { hasEntryOrSnapshotAt, entryOrNullAt } from './entries.js';
-import { BranchHistory } from './past.js';
+import { hasEntryOrSnapshotAt, entryOrNullAt } from './log-lookup.js';
+import { BranchHistory } from './branch-history.js';
 
 /** The explained event, or one that led to it. */
 export interface CausalStep {

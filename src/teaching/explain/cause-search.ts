@@ -9,8 +9,8 @@ import {
   type FactRole,
   type ExplainableField,
 } from '../../core/history/fact-traits.js';
-import type { BranchHistory } from './past.js';
-import { currentFlightOf, type MessageFlight } from './traffic.js';
+import type { BranchHistory } from './branch-history.js';
+import { currentFlightOf, type MessageFlight } from './message-traffic.js';
 import { findRpcDecision } from './rpc-decision.js';
 
 /** A cause of a fact: an earlier event, and how it led there. */

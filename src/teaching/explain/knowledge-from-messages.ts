@@ -6,7 +6,7 @@ import type {
   CallFailure,
   VoteExchange,
 } from '../../core/simulation/exchange.js';
-import { termOrNullAt } from './entries.js';
+import { termOrNullAt } from './log-lookup.js';
 
 /** One node's knowledge about another, from the newest message and its implications. Times in ms. */
 export interface PeerKnowledge {

@@ -7,7 +7,7 @@ import {
 import type { Server } from '../../core/server/server.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import type { PeerKnowledge } from './knowledge-from-messages.js';
-import { createNodeKnowledgeCache, type NodeKnowledge } from './knowledge.js';
+import { createNodeKnowledgeCache, type NodeKnowledge } from './node-knowledge.js';
 import type { RunSource } from '../../core/history/run-source.js';
 import type { Moment } from '../../core/history/moment.js';
 

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { SafetyViolation } from '../../core/safety/safety.js';
-import type { ViolationEvidence } from './evidence.js';
-import type { ViolationProof } from './proof.js';
-import { stepLacksMajority, crashLosesEntries, type EvidenceStep } from './steps.js';
+import type { SafetyViolation } from '../../core/safety/check-safety.js';
+import type { ViolationEvidence } from './violation-evidence.js';
+import type { ViolationProof } from './violation-proof.js';
+import { stepLacksMajority, crashLosesEntries, type EvidenceStep } from './evidence-steps.js';
 
 /** The part of the paper's argument for a property that does not hold in a run. */
 export type ProofGap =

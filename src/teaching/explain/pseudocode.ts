@@ -1,4 +1,4 @@
-import type { EditableLineName } from '../../core/edits/lines.js';
+import type { EditableLineName } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { RaftFact, RuleId } from '../../core/raft/facts.js';
 import type { JointTallyFields } from '../../core/raft/quorum.js';

@@ -2,7 +2,7 @@ import type { RpcPath } from '../../core/raft/messages.js';
 import type { Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { hasFactRole } from '../../core/history/fact-traits.js';
-import { RPC_INTERPRETERS, type ExpectedReplyOutcome } from './rpcs.js';
+import { RPC_INTERPRETERS, type ExpectedReplyOutcome } from './rpc-interpreters.js';
 import { findRpcDecision } from './rpc-decision.js';
 
 /** The expected reaction of a request's sender, from the reply itself and from the facts of the request's arrival. */

@@ -1,6 +1,6 @@
 import type { RuleId } from '../../core/raft/facts.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { PendingEntryTally, VoterSetTally } from './counts.js';
+import type { PendingEntryTally, VoterSetTally } from './voter-tallies.js';
 
 export interface HasTerm {
   readonly term: number;

@@ -1,9 +1,9 @@
-import type { ModelCluster } from './cluster.js';
+import type { ModelCluster } from './model-cluster.js';
 import { hashModelState } from './state-hash.js';
 import type { DelayFilter } from './delayed-messages.js';
-import type { ModelMove } from './move.js';
-import { listPossibleMoves } from './moves.js';
-import { applyMove, initialModelState, type ModelState } from './state.js';
+import type { ModelMove } from './model-move.js';
+import { listPossibleMoves } from './possible-moves.js';
+import { applyMove, initialModelState, type ModelState } from './model-state.js';
 
 /** A state with the moves that lead to it, as a linked list from the last move to the first. */
 interface SearchPath {

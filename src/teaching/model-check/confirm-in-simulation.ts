@@ -1,7 +1,7 @@
 import type { TimedCommand } from '../../core/simulation/command.js';
 import { linkName, type Origin } from '../../core/simulation/world.js';
-import { MODEL_LATENCY_MS, STICKY_TIMEOUT_MS, type ModelCluster } from './cluster.js';
-import { isLocalAction, type ModelMove } from './move.js';
+import { MODEL_LATENCY_MS, STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
+import { isLocalAction, type ModelMove } from './model-move.js';
 import { ScriptBuilder } from './script-builder.js';
 import {
   applyMove,
@@ -9,8 +9,12 @@ import {
   messagesOfMove,
   type ModelViolation,
   type ModelState,
-} from './state.js';
-import { annotateMovesWithResults, type CounterexampleStep, type TimedMove } from './steps.js';
+} from './model-state.js';
+import {
+  annotateMovesWithResults,
+  type CounterexampleStep,
+  type TimedMove,
+} from './counterexample-steps.js';
 
 /** A run that ends in a violation, in the form that the page plays. */
 export interface Counterexample {

@@ -1,6 +1,6 @@
-import type { EditableLineName } from '../../core/edits/lines.js';
+import type { EditableLineName } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import type { ModelMessage } from './state.js';
+import type { ModelMessage } from './model-state.js';
 
 /** Kinds of messages that can cause a violation only if they arrive late or twice. */
 type MessageKind = 'vote' | 'entries' | 'success' | 'acknowledgement' | 'timeout-now' | 'snapshot';

@@ -1,11 +1,11 @@
-import type { LineEdits, EditableLineName } from '../../core/edits/lines.js';
+import type { LineEdits, EditableLineName } from '../../core/edits/editable-lines.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import { BreadthFirstSearch } from './breadth-first.js';
-import { createModelCluster } from './cluster.js';
+import { createModelCluster } from './model-cluster.js';
 import { createDelayFilter } from './delayed-messages.js';
 import { confirmInSimulation, type Counterexample } from './confirm-in-simulation.js';
-import { RandomSearch } from './random.js';
-import { shrinkCounterexample } from './shrink.js';
+import { RandomSearch } from './random-search.js';
+import { shrinkCounterexample } from './shrink-counterexample.js';
 
 export interface ModelCheckQuery {
   readonly edits: LineEdits;

@@ -2,7 +2,7 @@ import type { RaftReply } from '../../core/raft/messages.js';
 import type { RaftNode } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { logContainsEntry } from '../../core/safety/safety-state.js';
-import type { ModelState } from './state.js';
+import type { ModelState } from './model-state.js';
 
 /** How close a state is to a violation. It guides the random search. */
 export type RiskScore = 0 | 1 | 2 | 3;

@@ -1,12 +1,16 @@
 import type { RaftNode } from '../../core/raft/node.js';
-import { EMPTY_SAFETY_STATE, checkSafety, type SafetyState } from '../../core/safety/safety.js';
+import {
+  EMPTY_SAFETY_STATE,
+  checkSafety,
+  type SafetyState,
+} from '../../core/safety/check-safety.js';
 import { advanceWorld } from '../../core/simulation/advance.js';
-import { applyCommand } from '../../core/simulation/apply.js';
+import { applyCommand } from '../../core/simulation/apply-command.js';
 import type { SimulationCommand, TimedCommand } from '../../core/simulation/command.js';
 import { CLIENT_ID, isInFlight, type Exchange } from '../../core/simulation/exchange.js';
 import { createWorld, nextEventAt, type Origin, type World } from '../../core/simulation/world.js';
-import { modelClientRequest, type ModelMove } from './move.js';
-import type { ModelViolation, ModelMessage, ModelState } from './state.js';
+import { modelClientRequest, type ModelMove } from './model-move.js';
+import type { ModelViolation, ModelMessage, ModelState } from './model-state.js';
 
 /** Time for all messages that follow from a move. */
 const MAX_MOVE_DURATION_MS = 150;

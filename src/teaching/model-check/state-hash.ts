@@ -1,7 +1,7 @@
 import { hasFixedMembers, type RaftNode } from '../../core/raft/node.js';
 import type { Server } from '../../core/server/server.js';
-import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './cluster.js';
-import type { ModelState } from './state.js';
+import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './model-cluster.js';
+import type { ModelState } from './model-state.js';
 
 /**
  * The hash ignores the names of nodes, so that runs that differ only in names are searched once. With 53 bits,

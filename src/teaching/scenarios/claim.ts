@@ -3,7 +3,7 @@ import { isSplitVote } from '../../core/history/split-vote.js';
 import type { VoteHistory } from '../../core/history/votes.js';
 import type { VoterSets } from '../../core/raft/configuration.js';
 import { configurationOf, type Entry, type NodeId } from '../../core/raft/node.js';
-import type { SafetyProperty, SafetyState } from '../../core/safety/safety.js';
+import type { SafetyProperty, SafetyState } from '../../core/safety/check-safety.js';
 import { roleOrStatusOf, type Server, type RoleOrStatus } from '../../core/server/server.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findLeader, rulesOf, type World } from '../../core/simulation/world.js';

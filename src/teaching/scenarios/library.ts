@@ -1,5 +1,5 @@
-import type { ScenarioName } from './names.js';
-import { parseScenario, type ScenarioDocument, type RunSubject } from './document.js';
+import type { ScenarioName } from './scenario-names.js';
+import { parseScenario, type ScenarioDocument, type RunSubject } from './scenario-document.js';
 import type { Expectation } from './expectation.js';
 import { CAPABILITY_SCENARIO_FILES } from './capability-library.js';
 import changeTheMembers from './challenges/change-the-members.json';

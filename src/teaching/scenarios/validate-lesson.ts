@@ -1,7 +1,7 @@
-import type { Lesson, LessonPart } from './document.js';
-import { listLessonQuestions } from './questions.js';
-import type { LessonStep, LocalizedText } from './steps.js';
-import { computeStepRanges, type LessonStepRange } from './step-ranges.js';
+import type { Lesson, LessonPart } from './scenario-document.js';
+import { listLessonQuestions } from './lesson-questions.js';
+import type { LessonStep, LocalizedText } from './lesson-steps.js';
+import { computeStepRanges, type LessonStepRange } from './lesson-step-ranges.js';
 
 /** Problems with a step whose format is valid. */
 export type LessonProblemKind =

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { SavedRunReplay } from '../../../src/core/history/replay.js';
-import { rerunWithCorrectRaft } from '../../../src/core/history/rerun.js';
+import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
+import { rerunWithCorrectRaft } from '../../../src/core/history/corrected-rerun.js';
 import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
 import { runToEnd } from '../../../src/core/util/run-to-end.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
-import { decodeRunLink, encodeRunLink } from '../../../src/formats/link.js';
+import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
 import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';

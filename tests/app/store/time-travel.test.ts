@@ -2,7 +2,7 @@ import { words } from '../../support/words.js';
 import { describe, expect, it } from 'vitest';
 import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
-import { createConsoleApi } from '../../../src/app/store/console.js';
+import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { toRunDocument, openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';

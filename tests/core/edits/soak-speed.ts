@@ -1,7 +1,7 @@
 import { cpuUsage } from 'node:process';
-import { EDITABLE_LINES, type LineEdits } from '../../../src/core/edits/lines.js';
+import { EDITABLE_LINES, type LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { NO_EDITS } from '../../../src/core/edits/with-edits.js';
-import { printLine } from '../../../src/node/http/printing.js';
+import { printLine } from '../../../src/node/http/terminal-output.js';
 import { advanceWorld } from '../../../src/core/simulation/advance.js';
 import { createWorld } from '../../../src/core/simulation/world.js';
 

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import type { UserAction, Branch } from '../../../src/core/history/run-source.js';
-import { SavedRunReplay } from '../../../src/core/history/replay.js';
+import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
 import { Run, type RunData } from '../../../src/core/history/run.js';
 import { Log } from '../../../src/core/raft/log.js';
 import { PersistentList } from '../../../src/core/util/persistent-list.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_ENTRIES_PER_REQUEST } from '../../../src/core/raft/progress.js';
+import { MAX_ENTRIES_PER_REQUEST } from '../../../src/core/raft/send-entries.js';
 import { roleOf } from '../../../src/core/raft/node.js';
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES } from '../../../src/core/raft/rules.js';
 import {

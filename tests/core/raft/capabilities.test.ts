@@ -15,8 +15,8 @@ import {
   playCapabilityScript,
   arbitraryScriptWith,
   type CapabilityFaultScript,
-} from '../../support/faults-beyond.js';
-import { recoversFromFaults } from '../../support/faults.js';
+} from '../../support/capability-fault-scripts.js';
+import { recoversFromFaults } from '../../support/fault-scripts.js';
 import {
   appendReply,
   AT,
@@ -28,7 +28,7 @@ import {
   OLD_TIMER,
   stepNode,
 } from '../../support/nodes.js';
-import { TestRun } from '../../support/run.js';
+import { TestRun } from '../../support/test-run.js';
 
 describe('capabilities', () => {
   it('share no rule, so that their order does not matter', () => {

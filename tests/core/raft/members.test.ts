@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { formatConfiguration } from '../../../src/core/raft/configuration.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
-import { commitAdds, ledByS1 } from '../../support/led.js';
-import type { TestRun } from '../../support/run.js';
+import { commitAdds, ledByS1 } from '../../support/led-cluster.js';
+import type { TestRun } from '../../support/test-run.js';
 
 const cluster = (...capabilities: CapabilityName[]) =>
   ledByS1({ nodes: 5, members: ['S1', 'S2', 'S3'], capabilities });

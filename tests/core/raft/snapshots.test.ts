@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../../src/core/raft/log.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
-import { stateInSnapshot } from '../../../src/core/server/state.js';
-import { commitAdds, ledByS1 } from '../../support/led.js';
+import { stateInSnapshot } from '../../../src/core/server/replicated-state.js';
+import { commitAdds, ledByS1 } from '../../support/led-cluster.js';
 import {
   appendEntries,
   appendReply,

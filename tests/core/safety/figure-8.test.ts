@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { roleOf } from '../../../src/core/raft/node.js';
 import { FIGURE_2_RULES, type Rules } from '../../../src/core/raft/rules.js';
-import type { ManualCluster } from '../../support/cluster.js';
+import type { ManualCluster } from '../../support/manual-cluster.js';
 import { FIGURE_8_IDS, playFigure8D, playFigure8ToC } from '../../support/figure-8.js';
 import { termsOf } from '../../support/nodes.js';
 

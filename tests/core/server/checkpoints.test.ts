@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Entry } from '../../../src/core/raft/node.js';
 import { FIGURE_2_RULES } from '../../../src/core/raft/rules.js';
-import { stepServer } from '../../../src/core/server/serve.js';
+import { stepServer } from '../../../src/core/server/step-server.js';
 import {
   crashServer,
   createServer,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftNode } from '../../../src/core/raft/node.js';
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES } from '../../../src/core/raft/rules.js';
-import { stepServer } from '../../../src/core/server/serve.js';
+import { stepServer } from '../../../src/core/server/step-server.js';
 import {
   crashServer,
   wasNeverReached,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ledByS1 } from '../../support/led.js';
-import type { TestRun } from '../../support/run.js';
+import { ledByS1 } from '../../support/led-cluster.js';
+import type { TestRun } from '../../support/test-run.js';
 
 function send(run: TestRun, sequence: number, client = 'C1', to = 'leader') {
   run.do({ do: 'request', to, command: 'ADD x 1', client, sequence });

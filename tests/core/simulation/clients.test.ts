@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
 import { CALL_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
-import { TestRun } from '../../support/run.js';
+import { TestRun } from '../../support/test-run.js';
 
 /** A cluster whose followers know their leader. */
 const clusterWithLeader = (nodes = 3) => new TestRun({ seed: 1, nodes }).untilLeader().pass(150);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { applyUserCommand } from '../../../src/core/simulation/apply.js';
+import { applyUserCommand } from '../../../src/core/simulation/apply-command.js';
 import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
 import { CLIENT_ID } from '../../../src/core/simulation/exchange.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
-import { TestRun } from '../../support/run.js';
+import { TestRun } from '../../support/test-run.js';
 
 describe('a command', () => {
   it('happens between the last event and the next one', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { roleOf } from '../../../src/core/raft/node.js';
-import { TestRun } from '../../support/run.js';
+import { TestRun } from '../../support/test-run.js';
 
 const seeds = Array.from({ length: 1000 }, (_, seed) => seed);
 

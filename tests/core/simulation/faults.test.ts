@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { applyUserCommand } from '../../../src/core/simulation/apply.js';
+import { applyUserCommand } from '../../../src/core/simulation/apply-command.js';
 import { CURRENT_LEADER, type SimulationCommand } from '../../../src/core/simulation/command.js';
 import { CALL_TIMEOUT_MS, CLIENT_ID } from '../../../src/core/simulation/exchange.js';
-import { TestRun } from '../../support/run.js';
+import { TestRun } from '../../support/test-run.js';
 
 /** A cluster whose followers know their leader. */
 const clusterWithLeader = (nodes = 3, seed = 1) =>

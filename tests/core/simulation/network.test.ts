@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { advanceWorld, advanceWorldTo } from '../../../src/core/simulation/advance.js';
 import { CALL_TIMEOUT_MS } from '../../../src/core/simulation/exchange.js';
 import { findLeader, findServer, type World } from '../../../src/core/simulation/world.js';
-import { TestRun } from '../../support/run.js';
+import { TestRun } from '../../support/test-run.js';
 
 /** Every world of a run up to a time. */
 function worlds(run: TestRun, until: number): readonly World[] {

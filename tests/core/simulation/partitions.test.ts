@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { findPartitionGroups, moveToNextGroup } from '../../../src/core/simulation/groups.js';
+import {
+  findPartitionGroups,
+  moveToNextGroup,
+} from '../../../src/core/simulation/partition-groups.js';
 import { linkName } from '../../../src/core/simulation/world.js';
-import { TestRun } from '../../support/run.js';
+import { TestRun } from '../../support/test-run.js';
 
 const clusterWithLeader = (nodes = 3) => new TestRun({ seed: 1, nodes }).untilLeader().pass(150);
 

@@ -5,7 +5,7 @@ import {
   playFaultScript,
   arbitraryFaultScript,
   type FaultScript,
-} from '../../support/faults.js';
+} from '../../support/fault-scripts.js';
 import { SEED } from '../../support/seed.js';
 
 /** Fails with everything needed to repeat the failure: the seed, and the shortest failing script. */

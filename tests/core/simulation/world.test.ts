@@ -4,7 +4,7 @@ import { advanceWorld, advanceWorldTo } from '../../../src/core/simulation/advan
 import type { TimedCommand } from '../../../src/core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
 import { createWorld, nextEventAt, type World } from '../../../src/core/simulation/world.js';
-import { TestRun } from '../../support/run.js';
+import { TestRun } from '../../support/test-run.js';
 
 /** A busy run with lost messages, crashes and requests. */
 const agenda: readonly TimedCommand[] = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EtcdTraceBuilder } from '../../support/etcd-trace.js';
+import { EtcdTraceBuilder } from '../../support/etcd-trace-builder.js';
 import { judgeTexts, parseTraceTexts } from '../../support/traces.js';
 
 const findingsIn = ({ text }: EtcdTraceBuilder) =>

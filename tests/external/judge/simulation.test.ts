@@ -3,7 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { originOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { FIGURE_2_BUG_NAMES, type BugName } from '../../../src/core/edits/bugs.js';
-import { WorldCollectingRun, playFaultScript, arbitraryFaultScript } from '../../support/faults.js';
+import {
+  WorldCollectingRun,
+  playFaultScript,
+  arbitraryFaultScript,
+} from '../../support/fault-scripts.js';
 import {
   firstWorldWithFinding,
   firstDivergentWorld,

@@ -9,8 +9,8 @@ import {
   SimulatedProcesses,
   type EventArrival,
   type DeliveryOptions,
-} from '../../support/processes.js';
-import { liveMoments, liveFactsOfKind, playLiveRun } from '../../support/watching.js';
+} from '../../support/simulated-processes.js';
+import { liveMoments, liveFactsOfKind, playLiveRun } from '../../support/live-runs.js';
 
 const ALL: readonly NodeId[] = ['S1', 'S2', 'S3'];
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { buildProgram } from '../../../scripts/bundle.mjs';
-import { createTempFolder } from '../http/nodes.js';
+import { createTempFolder } from '../http/in-process-cluster.js';
 
 /** Builds a program that imports `greeting.ts`. */
 async function buildExample() {

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { enScenarios } from '../../../src/i18n/en/scenarios.js';
 import { serveBuiltPage } from '../../../src/node/cli/serve-page.js';
 import { reserveEndpoints } from '../../support/real-processes.js';
-import { createTempFolder } from '../http/nodes.js';
+import { createTempFolder } from '../http/in-process-cluster.js';
 
 it.each(Object.entries(enScenarios.recorded.descriptions))(
   'the package serves a page for the recorded run %s, as the site does',

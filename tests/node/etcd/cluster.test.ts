@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { compareEtcdLogs, findEtcdDataDirectories } from '../../../src/node/etcd/comparison.js';
-import type { EtcdBinary } from '../../../src/node/etcd/program.js';
+import { compareEtcdLogs, findEtcdDataDirectories } from '../../../src/node/etcd/compare-logs.js';
+import type { EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
 import { Run } from '../../../src/core/history/run.js';
-import { pollUntil } from '../../../src/node/http/cluster.js';
-import { simulateWithSameFaults } from '../../../src/external/trace-replay/same-faults.js';
+import { pollUntil } from '../../../src/node/http/local-cluster.js';
+import { simulateWithSameFaults } from '../../../src/external/trace-replay/simulate-same-faults.js';
 import type { NodeId } from '../../../src/core/raft/node.js';
 import { findLeader, findServer } from '../../../src/core/simulation/world.js';
-import { installedEtcd, SETTINGS, LiveEtcdCluster } from './watched-cluster.js';
+import { installedEtcd, SETTINGS, LiveEtcdCluster } from './live-etcd-cluster.js';
 
 const program = await installedEtcd();
 

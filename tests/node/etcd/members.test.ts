@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findFreeAddresses, prepareEtcdDataFolder } from '../../../src/node/etcd/places.js';
-import type { EtcdBinary } from '../../../src/node/etcd/program.js';
+import { findFreeAddresses, prepareEtcdDataFolder } from '../../../src/node/etcd/data-folder.js';
+import type { EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
 import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
 import { findServer } from '../../../src/core/simulation/world.js';
-import { installedEtcd, LiveEtcdCluster } from './watched-cluster.js';
+import { installedEtcd, LiveEtcdCluster } from './live-etcd-cluster.js';
 
 const program = await installedEtcd();
 const POLL_OPTIONS = { timeout: 20_000 };

@@ -7,11 +7,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { MAX_ETCD_SERVERS } from '../../../src/node/etcd/cluster.js';
 import type { EtcdMember } from '../../../src/node/etcd/member.js';
-import { findEtcd } from '../../../src/node/etcd/program.js';
+import { findEtcd } from '../../../src/node/etcd/find-etcd.js';
 import { membersOf, newestVoterSet } from '../../../src/core/raft/configuration.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
-import { findUntrueSentences } from './untrue.js';
-import { LiveEtcdCluster } from './watched-cluster.js';
+import { findUntrueSentences } from './untrue-sentences.js';
+import { LiveEtcdCluster } from './live-etcd-cluster.js';
 
 /*
  * `node scripts/program.mjs tests/node/etcd/soak.ts --seconds 600 --etcd PATH`: random faults against a real etcd under load,

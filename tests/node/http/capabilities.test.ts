@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { pollUntil } from '../../../src/node/http/cluster.js';
+import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { httpNodeWords } from '../../../src/node/http/words.js';
 import { electLeader, reserveEndpoints } from '../../support/real-processes.js';
-import { InProcessCluster } from './nodes.js';
+import { InProcessCluster } from './in-process-cluster.js';
 
 describe('reads over HTTP', () => {
   it('append a log entry only when the client asks for one, also through a follower', async () => {

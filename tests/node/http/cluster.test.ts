@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { MAX_ENTRIES_PER_REQUEST } from '../../../src/core/raft/progress.js';
-import { pollUntil, type LocalCluster } from '../../../src/node/http/cluster.js';
-import type { NodeStateResponse } from '../../../src/node/http/state.js';
+import { MAX_ENTRIES_PER_REQUEST } from '../../../src/core/raft/send-entries.js';
+import { pollUntil, type LocalCluster } from '../../../src/node/http/local-cluster.js';
+import type { NodeStateResponse } from '../../../src/node/http/state-response.js';
 import {
   createNodeClient,
   SLOW_ELECTION_ARGS,

@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { LocalCluster } from '../../../src/node/http/cluster.js';
-import { parseNodeArgs } from '../../../src/node/http/options.js';
+import { LocalCluster } from '../../../src/node/http/local-cluster.js';
+import { parseNodeArgs } from '../../../src/node/http/cli-options.js';
 import { reserveEndpoints, buildCli } from '../../support/real-processes.js';
 
 const text = readFileSync('docs/http.md', 'utf8');

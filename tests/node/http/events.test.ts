@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { pollUntil, type LocalCluster } from '../../../src/node/http/cluster.js';
+import { pollUntil, type LocalCluster } from '../../../src/node/http/local-cluster.js';
 import { NodeEventBuffer } from '../../../src/node/http/event-buffer.js';
-import { streamNodeEvents } from '../../../src/node/http/events.js';
+import { streamNodeEvents } from '../../../src/node/http/stream-events.js';
 import type { Entry } from '../../../src/core/raft/node.js';
 import type { StreamEvent } from '../../../src/core/server/event-stream.js';
-import { readEvents, type EventStreamReader } from '../../support/events.js';
+import { readEvents, type EventStreamReader } from '../../support/event-stream-reader.js';
 import {
   createNodeClient,
   SLOW_ELECTION_ARGS,

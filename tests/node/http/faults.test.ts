@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NodeDriver } from '../../../src/node/http/driver.js';
+import { NodeDriver } from '../../../src/node/http/node-driver.js';
 import { withNode, type NodeClient } from '../../support/real-processes.js';
 
 const FAULTS = ['--allow-faults'] as const;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { httpNodeWords } from '../../../src/node/http/words.js';
 import { electLeader } from '../../support/real-processes.js';
-import { InProcessCluster } from './nodes.js';
+import { InProcessCluster } from './in-process-cluster.js';
 
 describe('POST /members', () => {
   it('replaces all members with joining processes, which find each other after a restart', async () => {

@@ -8,7 +8,7 @@ import {
 } from '../../../src/node/http/snapshot-chunks.js';
 import { httpNodeWords } from '../../../src/node/http/words.js';
 import { electLeader, reserveEndpoints, withNode } from '../../support/real-processes.js';
-import { InProcessCluster } from './nodes.js';
+import { InProcessCluster } from './in-process-cluster.js';
 
 const snapshotOf = (machine: object) => ({
   term: 1,

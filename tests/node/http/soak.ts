@@ -8,12 +8,12 @@ import {
   findFreeEndpoints,
   pollUntil,
   type NodeEndpoint,
-} from '../../../src/node/http/cluster.js';
-import { printError, printLine } from '../../../src/node/http/printing.js';
+} from '../../../src/node/http/local-cluster.js';
+import { printError, printLine } from '../../../src/node/http/terminal-output.js';
 import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
-import type { ReadMode } from '../../../src/core/server/reads.js';
+import type { ReadMode } from '../../../src/core/server/read-modes.js';
 import { createNodeClient, buildCli } from '../../support/real-processes.js';
-import { CheckedLoad, pickRandom } from './load.js';
+import { CheckedLoad, pickRandom } from './checked-load.js';
 
 /* Long runs of real processes: `node scripts/program.mjs tests/node/http/soak.ts kills 1000`. See docs/http.md. */
 

@@ -12,13 +12,13 @@ import {
   findRemovedServers,
   phaseOfConfiguration,
   type NodeIds,
-} from '../../../src/teaching/explain/members/change.js';
-import { leaderQuorumContact } from '../../../src/teaching/explain/members/contact.js';
-import { quorumProgressIn } from '../../../src/teaching/explain/members/counting.js';
+} from '../../../src/teaching/explain/members/voter-change.js';
+import { leaderQuorumContact } from '../../../src/teaching/explain/members/leader-quorum-contact.js';
+import { quorumProgressIn } from '../../../src/teaching/explain/members/quorum-progress.js';
 import {
   planMembershipChange,
   type MembershipChangeMethod,
-} from '../../../src/teaching/explain/members/plan.js';
+} from '../../../src/teaching/explain/members/membership-plan.js';
 import {
   createFirstMoment,
   nextMoment,

@@ -8,8 +8,8 @@ import { markLineForFacts } from '../../../src/teaching/explain/pseudocode.js';
 import { PAPER_SECTION_BY_RULE, type RaftFact, type RuleId } from '../../../src/core/raft/facts.js';
 import { advanceWorld } from '../../../src/core/simulation/advance.js';
 import { createWorld, type World } from '../../../src/core/simulation/world.js';
-import { arbitraryDocument } from '../../support/documents.js';
-import { SavedRunReplay } from '../../../src/core/history/replay.js';
+import { arbitraryDocument } from '../../support/random-documents.js';
+import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
 import {
   appendEntries,
   DEADLINE,

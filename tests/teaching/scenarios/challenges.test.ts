@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rerunWithCorrectRaft } from '../../../src/core/history/rerun.js';
+import { rerunWithCorrectRaft } from '../../../src/core/history/corrected-rerun.js';
 import { runToEnd } from '../../../src/core/util/run-to-end.js';
 import { findMissingQuorums } from '../../../src/teaching/scenarios/missing-quorums.js';
 import type { ExpectationStatuses } from '../../../src/teaching/scenarios/expectation.js';
@@ -8,10 +8,10 @@ import { loadScenario } from '../../../src/teaching/scenarios/library.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,
-} from '../../../src/teaching/scenarios/names.js';
+} from '../../../src/teaching/scenarios/scenario-names.js';
 import { openRunDocument } from '../../../src/app/store/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { CHALLENGE_SOLUTIONS, type Solution } from '../../support/solutions.js';
+import { CHALLENGE_SOLUTIONS, type Solution } from '../../support/challenge-solutions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 const names = Object.keys(FEWEST_STEPS_BY_CHALLENGE) as ChallengeName[];

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { SavedRunReplay } from '../../../src/core/history/replay.js';
+import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
 import type { RunClaim } from '../../../src/teaching/scenarios/claim.js';
-import type { ScenarioDocument } from '../../../src/teaching/scenarios/document.js';
+import type { ScenarioDocument } from '../../../src/teaching/scenarios/scenario-document.js';
 import type {
   Expectation,
   ExpectationStatus,
 } from '../../../src/teaching/scenarios/expectation.js';
 import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-tracker.js';
 import { loadScenario } from '../../../src/teaching/scenarios/library.js';
-import { playScenario } from '../../../src/teaching/scenarios/play.js';
+import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 
 /** The status of expectations at the end of a run. */

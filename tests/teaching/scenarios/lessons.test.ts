@@ -1,26 +1,26 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { SavedRunReplay } from '../../../src/core/history/replay.js';
+import { SavedRunReplay } from '../../../src/core/history/saved-run-replay.js';
 import { Run } from '../../../src/core/history/run.js';
 import {
   parseScenario,
   scenarioToJson,
   type Lesson,
   type LessonPart,
-} from '../../../src/teaching/scenarios/document.js';
+} from '../../../src/teaching/scenarios/scenario-document.js';
 import {
   PAGE_PARTS_IN_COURSE_ORDER,
   hiddenPagePartsAt,
   type PagePart,
-} from '../../../src/teaching/scenarios/hidden-parts.js';
+} from '../../../src/teaching/scenarios/hidden-page-parts.js';
 import {
   validateLessonStep,
   type LessonProblemKind,
 } from '../../../src/teaching/scenarios/validate-lesson.js';
 import { CORE_LESSON_NAMES, LESSON_NAMES } from '../../../src/teaching/scenarios/lessons.js';
-import { playScenario } from '../../../src/teaching/scenarios/play.js';
-import type { LessonAnswer, LessonStep } from '../../../src/teaching/scenarios/steps.js';
-import { computeStepRanges } from '../../../src/teaching/scenarios/step-ranges.js';
+import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
+import type { LessonAnswer, LessonStep } from '../../../src/teaching/scenarios/lesson-steps.js';
+import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { roleOrStatusOf } from '../../../src/core/server/server.js';
 import { linkPacking } from '../../../src/formats/link-packing.js';
 

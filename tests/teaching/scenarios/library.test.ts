@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { CLAIM_WILDCARD, type RunClaim } from '../../../src/teaching/scenarios/claim.js';
-import { parseScenario } from '../../../src/teaching/scenarios/document.js';
+import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import {
   expectationDeadline,
   type Expectation,
@@ -13,9 +13,9 @@ import {
   SCENARIO_NAMES,
   SCENARIOS_BY_TOPIC,
   type ScenarioName,
-} from '../../../src/teaching/scenarios/names.js';
-import { playScenario } from '../../../src/teaching/scenarios/play.js';
-import { TestRun } from '../../support/run.js';
+} from '../../../src/teaching/scenarios/scenario-names.js';
+import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
+import { TestRun } from '../../support/test-run.js';
 
 const names = Object.values(SCENARIOS_BY_TOPIC).flat();
 

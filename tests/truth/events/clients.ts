@@ -1,7 +1,7 @@
-import { endedCalls, newCall } from '../calls.js';
+import { endedCalls, newCall } from '../client-calls.js';
 import type { Claim } from '../claims.js';
-import { termIn } from '../paper.js';
-import { claim } from '../said.js';
+import { termIn } from '../paper-rules.js';
+import { claim } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
 import { isShortFormOf } from './replication.js';
 

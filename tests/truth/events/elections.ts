@@ -1,5 +1,5 @@
-import { enFactHeadlines } from '../../../src/i18n/en/facts.js';
-import { zhFactHeadlines } from '../../../src/i18n/zh/facts.js';
+import { enFactHeadlines } from '../../../src/i18n/en/headlines/facts.js';
+import { zhFactHeadlines } from '../../../src/i18n/zh/headlines/facts.js';
 import type { Claim } from '../claims.js';
 import {
   configurationIn,
@@ -8,8 +8,8 @@ import {
   majorityOf,
   countPerVoterSet,
   termIn,
-} from '../paper.js';
-import { claim } from '../said.js';
+} from '../paper-rules.js';
+import { claim } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
 
 /** The voters of a candidate in its term, according to the replies so far. */

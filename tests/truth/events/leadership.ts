@@ -1,5 +1,5 @@
-import type { lastHeardPhrase } from '../../../src/i18n/describe/capabilities/parts.js';
-import { endedCalls } from '../calls.js';
+import type { lastHeardPhrase } from '../../../src/i18n/describe/phrase-parts.js';
+import { endedCalls } from '../client-calls.js';
 import type { Claim } from '../claims.js';
 import {
   configurationIn,
@@ -9,10 +9,10 @@ import {
   majorityOf,
   countPerVoterSet,
   termIn,
-} from '../paper.js';
-import { claim, claimsByUserOrNot } from '../said.js';
+} from '../paper-rules.js';
+import { claim, claimsByUserOrNot } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
-import { readConfirmers, serversInContact, matchesVoterCount } from '../shares.js';
+import { readConfirmers, serversInContact, matchesVoterCount } from '../quorum-counts.js';
 import { isShortFormOf } from './replication.js';
 
 /** The pre-vote request that a node reads. */

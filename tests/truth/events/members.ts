@@ -8,10 +8,10 @@ import {
   majorityOf,
   countPerVoterSet,
   termIn,
-} from '../paper.js';
-import { claim, claimsByUserOrNot } from '../said.js';
+} from '../paper-rules.js';
+import { claim, claimsByUserOrNot } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
-import { matchesVoterCount, lacksOnly } from '../shares.js';
+import { matchesVoterCount, lacksOnly } from '../quorum-counts.js';
 import { electionTimeoutRange } from './leadership.js';
 
 /** The configurations that a node adopts in this event. A leader can append several. */

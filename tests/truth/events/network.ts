@@ -1,7 +1,7 @@
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import type { MessageRef } from '../../../src/core/simulation/facts.js';
 import type { Claim } from '../claims.js';
-import { claim, claimsByUserOrNot } from '../said.js';
+import { claim, claimsByUserOrNot } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
 
 /** True if the event is about this message. */

@@ -1,6 +1,6 @@
 import type { DiskLoss } from '../../../src/core/server/server.js';
 import type { Claim } from '../claims.js';
-import { claim, claimsByUserOrNot } from '../said.js';
+import { claim, claimsByUserOrNot } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
 
 /** True if a node has lost exactly these parts of its disk. */

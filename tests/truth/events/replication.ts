@@ -8,8 +8,8 @@ import {
   isSameEntry,
   countPerVoterSet,
   termIn,
-} from '../paper.js';
-import { claim } from '../said.js';
+} from '../paper-rules.js';
+import { claim } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
 
 /** True if this is the short form of a command in a log cell. */

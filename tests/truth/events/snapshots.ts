@@ -1,8 +1,8 @@
-import { appliedSince } from '../applied.js';
-import { endedCalls, newCall } from '../calls.js';
+import { appliedSince } from '../applied-entries.js';
+import { endedCalls, newCall } from '../client-calls.js';
 import type { Claim } from '../claims.js';
-import { logsAgree, entryIn, termIn } from '../paper.js';
-import { claim, claimsByUserOrNot } from '../said.js';
+import { logsAgree, entryIn, termIn } from '../paper-rules.js';
+import { claim, claimsByUserOrNot } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
 import { isShortFormOf } from './replication.js';
 

@@ -1,6 +1,6 @@
 import { useLayoutEffect, type ReactNode } from 'react';
-import { useAnnouncedRef } from '../../ui/aloud.js';
-import { fitHeadline } from './fit.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
+import { fitHeadline } from './fit-headline.js';
 
 /** A headline and its reason, in a space of fixed size. If they do not fit, whole sentences are left out. */
 export function HeadlineText({

@@ -1,1 +1,1 @@
-export { SpaceTimeDiagram } from './space-time.js';
+export { SpaceTimeDiagram } from './space-time-diagram.js';

@@ -1,14 +1,14 @@
 import { select } from 'd3';
-import type { Words } from '../../../i18n/en/messages.js';
+import type { Words } from '../../../i18n/en/words.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { FrameCallback } from '../../ui/frame-loop.js';
-import { stageFlightsOf, type StageFlight } from './flights.js';
+import { stageFlightsOf, type StageFlight } from './messages-in-flight.js';
 import type { Box, StageGeometry } from './geometry.js';
-import { selectionElement, isHeartbeat, messageClassNames } from './glyphs.js';
+import { selectionElement, isHeartbeat, messageClassNames } from './message-glyphs.js';
 import { createMessageMover, type MessageMover } from './message-mover.js';
-import { messageLabelOf } from './message-words.js';
-import { layOutNodeLabel } from './node-label.js';
+import { messageLabelOf } from './message-labels.js';
+import { layOutNodeLabel } from './node-label-layout.js';
 
 interface DrawnMessage {
   readonly flight: StageFlight;

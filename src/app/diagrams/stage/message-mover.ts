@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { skipUnchanged } from '../../ui/frame-loop.js';
-import { glyphBoundingBox, unobstructedLaneRange, signedDistanceToShape } from './extent.js';
-import type { StageFlight } from './flights.js';
+import { glyphBoundingBox, unobstructedLaneRange, signedDistanceToShape } from './glyph-extent.js';
+import type { StageFlight } from './messages-in-flight.js';
 import { boxesCollide, type Box, type StageGeometry, type Point } from './geometry.js';
 import {
   drawDirectedGlyph,
@@ -10,8 +10,8 @@ import {
   type GlyphDetailLevel,
   type SvgGroupSelection,
   type DirectedGlyph,
-} from './glyphs.js';
-import { formatSvgPoints, pointOnLane, lanePolylinePoints, roundToTenth } from './lanes.js';
+} from './message-glyphs.js';
+import { formatSvgPoints, pointOnLane, lanePolylinePoints, roundToTenth } from './message-lanes.js';
 
 /** A lost message stops at this fraction of its path at the latest. */
 const LOST_AT_FRACTION = 0.6;

@@ -1,8 +1,8 @@
 import { Suspense } from 'react';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import { useAppState } from '../../ui/app-context.js';
-import { ClusterDiagram } from './cluster.js';
-import { layOutStage } from './lay-out.js';
+import { ClusterDiagram } from './cluster-diagram.js';
+import { layOutStage } from './stage-layout.js';
 import { CapabilityStage } from '../../features/capabilities/lazy.js';
 
 export function Stage() {

@@ -1,5 +1,5 @@
-import { visibleClientCalls, type ClientCall } from '../../../core/history/clients.js';
-import type { AppState } from '../../store/state.js';
+import { visibleClientCalls, type ClientCall } from '../../../core/history/client-calls.js';
+import type { AppState } from '../../store/app-state.js';
 import { useAppState } from '../../ui/app-context.js';
 
 /** Real nodes run at real speed, so the result of a request stays visible for this time, in ms. */

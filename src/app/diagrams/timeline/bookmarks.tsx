@@ -1,10 +1,10 @@
-import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
-import { formatMs } from '../../ui/terms.js';
-import { useTextSize } from '../../ui/text-size.js';
-import { createTimeScale, spreadWithoutOverlap } from './layout.js';
-import { effectiveTimeWindow } from './window.js';
+import { formatMs } from '../../ui/formatting.js';
+import { useTextSize } from '../../ui/use-text-size.js';
+import { createTimeScale, spreadWithoutOverlap } from './timeline-layout.js';
+import { effectiveTimeWindow } from './time-window.js';
 import './bookmarks.css';
 
 /** Width of a character with its brackets, in em; and the width for a fingertip, in px, if there is room. */

@@ -1,5 +1,5 @@
-export { LiveNodeActions } from './actions.js';
-export { AttachedStatusBar } from './bar.js';
-export { AttachDialog } from './dialog.js';
-export { LiveActionErrorNotice } from './notice.js';
-export { SaveRecordingButton } from './save.js';
+export { LiveNodeActions } from './live-node-actions.js';
+export { AttachedStatusBar } from './attached-status-bar.js';
+export { AttachDialog } from './attach-dialog.js';
+export { LiveActionErrorNotice } from './action-error-notice.js';
+export { SaveRecordingButton } from './save-recording-button.js';

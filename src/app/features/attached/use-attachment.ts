@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { ClusterAttachment } from '../../store/attached/attachment.js';
+import { ClusterAttachment } from '../../store/attached/cluster-attachment.js';
 import { useAppState } from '../../ui/app-context.js';
 
 /** The connection to real nodes, or null. */

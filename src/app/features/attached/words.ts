@@ -1,5 +1,5 @@
-import type { AttachedWords } from '../../../i18n/en/live.js';
-import { attachedWords } from '../../../i18n/catalogs/live.js';
+import type { AttachedWords } from '../../../i18n/en/attached.js';
+import { attachedWords } from '../../../i18n/catalogs/attached.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 
 export function useLiveWords(): AttachedWords {

@@ -1,6 +1,6 @@
-export { TwoLeadersVoterBrackets } from './majorities.js';
-export { ViolationHeadline } from './broken.js';
-export { ConflictingEntryMark } from './entry-mark.js';
-export { BugLabDialog } from './lab.js';
-export { ViolationPanel } from './verdict.js';
+export { TwoLeadersVoterBrackets } from './voter-brackets.js';
+export { ViolationHeadline } from './violation-headline.js';
+export { ConflictingEntryMark } from './conflicting-entry-mark.js';
+export { BugLabDialog } from './bug-lab-dialog.js';
+export { ViolationPanel } from './violation-panel.js';
 export { openRerunWithoutBug } from './rerun-without-bug.js';

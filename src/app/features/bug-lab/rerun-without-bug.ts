@@ -1,6 +1,6 @@
 import type { Moment } from '../../../core/history/moment.js';
-import { rerunWithCorrectRaft } from '../../../core/history/rerun.js';
-import { loadWithProgress } from '../../store/with-progress.js';
+import { rerunWithCorrectRaft } from '../../../core/history/corrected-rerun.js';
+import { loadWithProgress } from '../../store/load-with-progress.js';
 import type { Raftarium } from '../../store/store.js';
 
 /**

@@ -1,7 +1,7 @@
-import { bugLabWords } from '../../../i18n/catalogs/lab.js';
-import type { BugLabWords } from '../../../i18n/en/lab.js';
-import { violationProofWords } from '../../../i18n/catalogs/proof.js';
-import type { ViolationProofWords } from '../../../i18n/en/proof.js';
+import { bugLabWords } from '../../../i18n/catalogs/bug-lab.js';
+import type { BugLabWords } from '../../../i18n/en/bug-lab.js';
+import { violationProofWords } from '../../../i18n/catalogs/violation-proof.js';
+import type { ViolationProofWords } from '../../../i18n/en/violation-proof.js';
 import { useCatalogWords } from '../../ui/app-context.js';
 
 export function useBugLabWords(): BugLabWords {

@@ -1,2 +1,2 @@
-export { RaftVariantName } from './raft-name.js';
-export { CapabilityStage } from './stage/stage.js';
+export { RaftVariantName } from './raft-variant-name.js';
+export { CapabilityStage } from './stage/capability-stage.js';

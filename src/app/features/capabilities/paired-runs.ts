@@ -3,7 +3,7 @@ import type { Origin } from '../../../core/simulation/world.js';
 import type { Preferences } from '../../store/preferences.js';
 import { createRaftarium } from '../../store/store.js';
 import type { FrameCallback, FrameLoop } from '../../ui/frame-loop.js';
-import { collectChartData } from './story.js';
+import { collectChartData } from './comparison-chart-data.js';
 
 export const COMPARISON_SIDES = ['without', 'with'] as const;
 export type ComparisonSide = (typeof COMPARISON_SIDES)[number];

@@ -7,14 +7,14 @@ import type {
 } from '../../../teaching/explain/causal-chain.js';
 import { causesWords } from '../../../i18n/catalogs/causes.js';
 import type { CausesWords } from '../../../i18n/en/causes.js';
-import { formatFact } from '../../../i18n/facts.js';
-import { RPC_NAMES } from '../../../i18n/rpcs.js';
-import { useAnnouncedRef } from '../../ui/aloud.js';
+import { formatFact } from '../../../i18n/headlines.js';
+import { RPC_NAMES } from '../../../i18n/rpc-names.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { formatMs } from '../../ui/terms.js';
-import { explainCurrentEvent, findAdjacentCause, seekAdjacentCause } from './asking.js';
-import { causeNumberOf } from './steps.js';
-import { useCausalChain } from '../../ui/use-explained.js';
+import { formatMs } from '../../ui/formatting.js';
+import { explainCurrentEvent, findAdjacentCause, seekAdjacentCause } from './explain-actions.js';
+import { causeNumberOf } from './chain-queries.js';
+import { useCausalChain } from '../../ui/use-causal-chain.js';
 import './causes.css';
 
 /** The causes of the explained event, step by step. Pressing a step jumps to it. */

@@ -1,12 +1,12 @@
-export { UncommittedEntryHeadline } from './asked.js';
+export { UncommittedEntryHeadline } from './uncommitted-headline.js';
 export {
   explainOrStepThroughCauses,
   explainEntry,
   explainEvent,
   explainCurrentEvent,
-} from './asking.js';
+} from './explain-actions.js';
 export { CausesPanel } from './causes-panel.js';
-export { LogCauseHighlights } from './lit-cells.js';
-export { SpaceTimeCauseNumbers, SpaceTimeCauseHighlights } from './lit-lanes.js';
-export { StageCauseHighlights, StageCauseNumbers } from './lit-stage.js';
-export { TimelineCauseHighlights } from './lit-timeline.js';
+export { LogCauseHighlights } from './log-highlights.js';
+export { SpaceTimeCauseNumbers, SpaceTimeCauseHighlights } from './space-time-highlights.js';
+export { StageCauseHighlights, StageCauseNumbers } from './stage-highlights.js';
+export { TimelineCauseHighlights } from './timeline-highlights.js';

@@ -1,2 +1,2 @@
 export { servePostMessageApi } from './post-message-api.js';
-export { OpenFullPageLink } from './whole-page.js';
+export { OpenFullPageLink } from './full-page-link.js';

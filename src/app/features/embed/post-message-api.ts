@@ -1,11 +1,11 @@
 import { loadedWords } from '../../../i18n/languages.js';
 import { findLeader } from '../../../core/simulation/world.js';
-import type { ConsoleApi } from '../../store/console.js';
-import type { AppState } from '../../store/state.js';
+import type { ConsoleApi } from '../../store/console-api.js';
+import type { AppState } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { pacedHeadline } from '../../diagrams/headline/captions.js';
-import type { HeadlineContent } from '../../diagrams/headline/paused-headline.js';
-import { createTotalsCounter, type RunTotals } from './totals.js';
+import { pacedHeadline } from '../../diagrams/headline/caption-pacing.js';
+import type { HeadlineContent } from '../../diagrams/headline/headline-content.js';
+import { createTotalsCounter, type RunTotals } from './run-totals.js';
 
 /** The functions that an embedding page can call, named as in the console. */
 const ALLOWED_CALLS = ['play', 'pause', 'advance', 'seek', 'dispatch'] as const;

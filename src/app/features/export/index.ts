@@ -1,1 +1,1 @@
-export { PictureExportForm } from './picture-fields.js';
+export { PictureExportForm } from './picture-export-form.js';

@@ -2,15 +2,15 @@ import { createRoot } from 'react-dom/client';
 import { loadLanguage } from '../../../i18n/languages.js';
 import type { Preferences } from '../../store/preferences.js';
 import { createRaftarium, type Raftarium } from '../../store/store.js';
-import { createAnnouncer } from '../../ui/announcer.js';
+import { createAnnouncer } from '../../ui/screen-reader-announcer.js';
 import { AppProvider } from '../../ui/app-context.js';
 import type { FrameCallback, FrameLoop } from '../../ui/frame-loop.js';
-import { paintOnCanvas } from './canvas.js';
+import { paintOnCanvas } from './paint-canvas.js';
 import { loadCapabilities } from '../capabilities/lazy.js';
-import { expandSvgMarkers } from './drawings.js';
-import type { Drawable } from './mark.js';
-import { captureDrawables } from './marks.js';
-import { PictureContent, type PictureView } from './composition.js';
+import { expandSvgMarkers } from './capture-svg.js';
+import type { Drawable } from './drawable.js';
+import { captureDrawables } from './capture-element.js';
+import { PictureContent, type PictureView } from './picture-content.js';
 
 export interface PictureOptions {
   readonly subject: PictureView;

@@ -1,5 +1,5 @@
 import type { Raftarium } from '../../store/store.js';
-import type { ClipEncoderFactory } from './encoder.js';
+import type { ClipEncoderFactory } from './clip-encoder.js';
 import { openOffscreenPage, type PictureOptions } from './offscreen-page.js';
 
 /** For each format: frames per second, width in px, file extension, and its encoder, which is loaded on demand. */
@@ -9,13 +9,13 @@ export const CLIP_FORMATS = {
     rate: 20,
     width: 960,
     ending: 'gif',
-    load: async () => (await import('./gif.js')).createGifEncoder,
+    load: async () => (await import('./gif-encoder.js')).createGifEncoder,
   },
   video: {
     rate: 30,
     width: 1280,
     ending: 'mp4',
-    load: async () => (await import('./video.js')).createVideoEncoder,
+    load: async () => (await import('./video-encoder.js')).createVideoEncoder,
   },
 } satisfies Record<
   string,

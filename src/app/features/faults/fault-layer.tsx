@@ -1,15 +1,15 @@
 import { Fragment, useLayoutEffect } from 'react';
-import { listNextEventChoices } from '../../../core/simulation/choices.js';
-import { findPartitionGroups } from '../../../core/simulation/groups.js';
+import { listNextEventChoices } from '../../../core/simulation/next-event-choices.js';
+import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
 import { useAppState } from '../../ui/app-context.js';
 import type { Box, StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
-import { PartitionPreviewWalls } from './chosen-groups.js';
-import { layOutLinkQualityLabels, LinkQualityLabels } from './link-labels.js';
-import { ClickableNetworkLinks } from './links.js';
+import { PartitionPreviewWalls } from './partition-preview.js';
+import { layOutLinkQualityLabels, LinkQualityLabels } from './link-quality-labels.js';
+import { ClickableNetworkLinks } from './clickable-links.js';
 import { FrozenNodeMark } from './frozen-mark.js';
-import { boxesCoveringWalls, PartitionWallLines } from './wall-line.js';
-import { usePartitionWalls } from './use-walls.js';
+import { boxesCoveringWalls, PartitionWallLines } from './partition-wall-lines.js';
+import { usePartitionWalls } from './use-partition-walls.js';
 import { useFaultWords } from './words.js';
 
 interface Props {

@@ -1,6 +1,6 @@
 import type { Server } from '../../../core/server/server.js';
 import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
-import { heartbeatBeadRadius, heartbeatBeadPositions } from '../../diagrams/stage/timers.js';
+import { heartbeatBeadRadius, heartbeatBeadPositions } from '../../diagrams/stage/timer-display.js';
 
 /** The stopped countdown and the pause sign of a frozen process. */
 export function FrozenNodeMark({

@@ -1,8 +1,8 @@
 import './faults.css';
 
-export { PartitionGroupNumbers } from './chosen-groups.js';
+export { PartitionGroupNumbers } from './partition-preview.js';
 export { StageFaultLayer, FrozenAndClockRateMarks } from './fault-layer.js';
-export { ManualModePanel } from './by-hand.js';
+export { ManualModePanel } from './manual-mode-panel.js';
 export { LinkInspector } from './link-inspector.js';
-export { FaultToolInstructions } from './tool-card.js';
-export { toggleManualMode } from './tools.js';
+export { FaultToolInstructions } from './tool-instructions.js';
+export { toggleManualMode } from './fault-tools.js';

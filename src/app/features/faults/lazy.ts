@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
-import { StaticNetworkLinks } from '../../diagrams/stage/links.js';
+import { StaticNetworkLinks } from '../../diagrams/stage/network-links.js';
 
 export const loadFaults = () => import('./index.js');
 

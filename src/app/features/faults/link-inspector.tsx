@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { linkName, type LinkQuality } from '../../../core/simulation/world.js';
-import { ActionButtons } from '../actions/act-buttons.js';
+import { ActionButtons } from '../actions/action-buttons.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
-import { LatencyAndLossFields } from '../settings/quality-fields.js';
+import { LatencyAndLossFields } from '../settings/latency-loss-fields.js';
 import { useFaultWords } from './words.js';
 import '../inspector/inspector.css';
 

@@ -1,3 +1,3 @@
-export { VoteTable } from '../../diagrams/log/votes.js';
-export { EventFeed } from './feed.js';
-export { RecentEventsList } from './lately.js';
+export { VoteTable } from '../../diagrams/log/vote-table.js';
+export { EventFeed } from './event-feed.js';
+export { RecentEventsList } from './recent-events.js';

@@ -1,3 +1,3 @@
-export { HelpDialog } from './help.js';
-export { NewcomerInvitation } from './invitation.js';
-export { GlossaryTooltip } from './meaning.js';
+export { HelpDialog } from './help-dialog.js';
+export { NewcomerInvitation } from './newcomer-invitation.js';
+export { GlossaryTooltip } from './glossary-tooltip.js';

@@ -1,16 +1,16 @@
 import { Suspense } from 'react';
 import { TIMELINE_MARK_KINDS } from '../../../core/history/fact-traits.js';
-import type { HelpWords } from '../../../i18n/en/guide.js';
+import type { HelpWords } from '../../../i18n/en/help.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
-import { useTextSize } from '../../ui/text-size.js';
-import { LogIndexAxis } from '../../diagrams/log/axis.js';
-import { CellStateLegend } from '../../diagrams/log/key.js';
-import { logLayoutCssVariables, layOutLog } from '../../diagrams/log/layout.js';
-import { inclusiveRange, LogRow } from '../../diagrams/log/row.js';
-import { messageLabelOf } from '../../diagrams/stage/message-words.js';
-import { TimelineLaneSwatch, TimelineMarkSwatch } from './canvas.js';
+import { useTextSize } from '../../ui/use-text-size.js';
+import { LogIndexAxis } from '../../diagrams/log/index-axis.js';
+import { CellStateLegend } from '../../diagrams/log/log-legend.js';
+import { logLayoutCssVariables, layOutLog } from '../../diagrams/log/log-layout.js';
+import { inclusiveRange, LogRow } from '../../diagrams/log/log-row.js';
+import { messageLabelOf } from '../../diagrams/stage/message-labels.js';
+import { TimelineLaneSwatch, TimelineMarkSwatch } from './timeline-swatches.js';
 import {
   LegendBranchFigure,
   LegendClientFigure,
@@ -20,16 +20,16 @@ import {
   LegendNodeFigure,
   LegendOneWayCutFigure,
   LegendPartitionFigure,
-} from './figures.js';
-import { capabilitySymbolsIn } from './shapes.js';
+} from './legend-figures.js';
+import { capabilitySymbolsIn } from './capability-symbols.js';
 import {
   SAMPLE_CLIENTS,
   SAMPLE_LOG_SERVERS,
   SAMPLE_MESSAGES,
   SAMPLE_SERVERS_BY_ROLE,
   SAMPLE_TIMER_SERVERS,
-} from './specimens.js';
-import { CapabilityLegend } from './beyond.js';
+} from './legend-samples.js';
+import { CapabilityLegend } from './capability-legend.js';
 import './legend.css';
 
 interface Props {

@@ -5,18 +5,18 @@ import {
   findRpcDecision,
   type RpcRuleCheck,
 } from '../../../teaching/explain/rpc-decision.js';
-import type { MessageDetailsWords } from '../../../i18n/en/why.js';
-import { formatFact } from '../../../i18n/facts.js';
+import type { MessageDetailsWords } from '../../../i18n/en/message-details.js';
+import { formatFact } from '../../../i18n/headlines.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { ActionButtons } from '../actions/act-buttons.js';
-import { actionableSelection } from '../actions/acts.js';
+import { ActionButtons } from '../actions/action-buttons.js';
+import { actionableSelection } from '../actions/available-actions.js';
 import { useWords } from '../../ui/app-context.js';
-import { messageVerbPhrase } from '../../diagrams/stage/message-verbs.js';
-import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-words.js';
-import { CopyAsCurlButton } from './curl.js';
-import { MessageBodyJson } from './json.js';
-import { useExchangeProgress, useMessageInspectorWords } from './use-fate.js';
-import { ReceiverRuleChecklist, SenderReaction } from './verdict.js';
+import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
+import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
+import { CopyAsCurlButton } from './copy-as-curl-button.js';
+import { MessageBodyJson } from './message-json.js';
+import { useExchangeProgress, useMessageInspectorWords } from './use-exchange-progress.js';
+import { ReceiverRuleChecklist, SenderReaction } from './receiver-checks.js';
 import './inspector.css';
 
 /** One HTTP exchange: its result and the reason, the request, the reply, and what happens next. */

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useRef } from 'react';
-import type { GlossaryId } from '../../../i18n/sources.js';
-import { shortCommand } from '../../../i18n/short.js';
+import type { GlossaryId } from '../../../i18n/glossary-sources.js';
+import { shortCommand } from '../../../i18n/short-forms.js';
 import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
@@ -11,7 +11,7 @@ import {
   type Server,
 } from '../../../core/server/server.js';
 import { findServer } from '../../../core/simulation/world.js';
-import { ActionButtons } from '../actions/act-buttons.js';
+import { ActionButtons } from '../actions/action-buttons.js';
 import { useApp, useWords, useAppState, useIsLive, useCatalogWords } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
@@ -24,10 +24,10 @@ import {
   remainingTimerFraction,
   displayedTimerOf,
   formatTimeLeft,
-} from '../../diagrams/stage/timers.js';
-import { termColorClass } from '../../ui/terms.js';
-import { SessionAndSnapshotSections, CapabilityStatusSections } from './beyond.js';
-import { InspectorField, InspectorSection, KeyValueList } from './group.js';
+} from '../../diagrams/stage/timer-display.js';
+import { termColorClass } from '../../ui/formatting.js';
+import { SessionAndSnapshotSections, CapabilityStatusSections } from './capability-sections.js';
+import { InspectorField, InspectorSection, KeyValueList } from './inspector-section.js';
 import { loadNodeKnowledge, PeerKnowledgeList } from '../node-knowledge/lazy.js';
 import './inspector.css';
 

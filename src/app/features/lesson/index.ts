@@ -1,12 +1,12 @@
-export { LessonCard } from './card.js';
-export { SubmitChallengeForm } from './hand-in.js';
-export { LessonListSheet } from './list.js';
+export { LessonCard } from './lesson-card.js';
+export { SubmitChallengeForm } from './submit-result.js';
+export { LessonListSheet } from './lesson-list.js';
 export { resumeLessonOnDetour } from './lesson-runner.js';
-export { LessonEditorSheet } from './maker.js';
+export { LessonEditorSheet } from './lesson-editor.js';
 export {
   findCustomLessonProblems,
   resumeLesson,
   continueCourse,
   openLessonByName,
-} from './open.js';
-export { WarnIfLessonHasProblems } from './unless-faulty.js';
+} from './open-lesson.js';
+export { WarnIfLessonHasProblems } from './lesson-problems-gate.js';

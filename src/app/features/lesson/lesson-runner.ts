@@ -1,12 +1,12 @@
-import { applyUserCommand } from '../../../core/simulation/apply.js';
+import { applyUserCommand } from '../../../core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { World } from '../../../core/simulation/world.js';
 import {
   documentForLesson,
   type Lesson,
   type RunSubject,
-} from '../../../teaching/scenarios/document.js';
-import { hiddenPagePartsAt } from '../../../teaching/scenarios/hidden-parts.js';
+} from '../../../teaching/scenarios/scenario-document.js';
+import { hiddenPagePartsAt } from '../../../teaching/scenarios/hidden-page-parts.js';
 import { openRunDocument } from '../../store/run-document.js';
 import { isOnDetour } from '../../store/detour.js';
 import {
@@ -15,7 +15,7 @@ import {
   type StopTiming,
   type LessonProgress,
   type Tool,
-} from '../../store/state.js';
+} from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { isAwaitingQuizAnswer } from '../../ui/awaits-answer.js';
 import {
@@ -24,8 +24,8 @@ import {
   countLessonSteps,
   type LessonStepPhase,
   type LocatedLessonStep,
-} from './places.js';
-import { saveLessonAnswer, saveCurrentStep } from './progress.js';
+} from './step-lookup.js';
+import { saveLessonAnswer, saveCurrentStep } from './progress-storage.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {

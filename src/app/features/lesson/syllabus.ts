@@ -1,10 +1,10 @@
-import { parseScenario, type RunSubject } from '../../../teaching/scenarios/document.js';
+import { parseScenario, type RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import {
   CORE_LESSON_NAMES,
   LESSON_LOADERS,
   COURSE_TEST_LOADERS,
 } from '../../../teaching/scenarios/lessons.js';
-import { lessonIdOf, loadLessonProgress } from './progress.js';
+import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
 
 export async function loadLessonFile(
   load: () => Promise<{ readonly default: unknown }>,

@@ -1,8 +1,8 @@
 import { useCallback } from 'react';
 import { lessonWords } from '../../../i18n/catalogs/lesson.js';
 import type { LessonWords } from '../../../i18n/en/lesson.js';
-import { localizeText } from '../../../i18n/wording.js';
-import type { LocalizedText } from '../../../teaching/scenarios/steps.js';
+import { localizeText } from '../../../i18n/localized-text.js';
+import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 
 export function useLessonWords(): LessonWords {

@@ -1,12 +1,12 @@
 import { Check, X } from 'lucide-react';
 import { use } from 'react';
-import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { LESSON_NAMES } from '../../../teaching/scenarios/lessons.js';
 import reasons from '../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../ui/app-context.js';
-import { QuestionLogsFigure } from './figure.js';
-import { continueOrRestartLesson } from './open.js';
-import { questionsWithSavedAnswers } from './progress.js';
+import { QuestionLogsFigure } from './question-logs.js';
+import { continueOrRestartLesson } from './open-lesson.js';
+import { questionsWithSavedAnswers } from './progress-storage.js';
 import { loadCourseLessons } from './syllabus.js';
 import { useLessonWords, useLocalizer } from './words.js';
 

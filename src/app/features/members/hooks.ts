@@ -1,7 +1,10 @@
-import { findVoterChange, type VoterChange } from '../../../teaching/explain/members/change.js';
+import {
+  findVoterChange,
+  type VoterChange,
+} from '../../../teaching/explain/members/voter-change.js';
 import type { MemberWords } from '../../../i18n/en/members.js';
 import { memberWords } from '../../../i18n/catalogs/members.js';
-import type { AppState } from '../../store/state.js';
+import type { AppState } from '../../store/app-state.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
 
 export const useMemberWords = (): MemberWords => useCatalogWords(memberWords);

@@ -1,5 +1,5 @@
-export { MembershipActionButtons, StartQuorumQuizButton } from './acts.js';
-export { MembershipHeadline, MembershipPanel } from './panel.js';
+export { MembershipActionButtons, StartQuorumQuizButton } from './member-action-buttons.js';
+export { MembershipHeadline, MembershipPanel } from './members-panel.js';
 export { InlineQuorumQuiz } from './quorum-quiz.js';
-export { MembershipChangeSteps } from './steps.js';
-export { VoterSetTallies } from './tallies.js';
+export { MembershipChangeSteps } from './change-steps.js';
+export { VoterSetTallies } from './voter-set-tallies.js';

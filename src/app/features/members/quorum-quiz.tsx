@@ -5,7 +5,7 @@ import {
   quizOutcome,
   findQuorumQuiz,
 } from '../../../teaching/explain/members/quorum-quiz.js';
-import { isSameNodeSet, withoutNodes } from '../../../teaching/explain/members/change.js';
+import { isSameNodeSet, withoutNodes } from '../../../teaching/explain/members/voter-change.js';
 import type { MemberWords } from '../../../i18n/en/members.js';
 import { hasQuorum, tallyVoterSet } from '../../../core/raft/quorum.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
@@ -17,7 +17,7 @@ import {
   simulateQuorumGuess,
   useMemberSelection,
   type QuorumGuess,
-} from './choice.js';
+} from './member-selection.js';
 import { useDeepEqualSlice, useMemberWords } from './hooks.js';
 import {
   MembershipCard,
@@ -25,8 +25,8 @@ import {
   QuorumOutcomeMessage,
   usePauseWhenDone,
   type QuorumOutcomeText,
-} from './parts.js';
-import { MembershipChangeThumbnail } from './sketch.js';
+} from './panel-elements.js';
+import { MembershipChangeThumbnail } from './change-thumbnail.js';
 
 /** Says whether a guess is a quorum and, if not, which majority is missing. */
 function judgeGuess(

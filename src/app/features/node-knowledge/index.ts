@@ -1,6 +1,6 @@
-export { NodeViewNodes } from './known-nodes.js';
-export { PeerKnowledgeList } from './known-others.js';
-export { NodeViewLogRow } from './known-row.js';
-export { toggleNodeView } from './look.js';
-export { NodeViewHeadline } from './sight-headline.js';
-export { NodeViewScreenReaderLists } from './sight-in-words.js';
+export { NodeViewNodes } from './node-view-nodes.js';
+export { PeerKnowledgeList } from './peer-knowledge-list.js';
+export { NodeViewLogRow } from './node-view-log-row.js';
+export { toggleNodeView } from './toggle-node-view.js';
+export { NodeViewHeadline } from './node-view-headline.js';
+export { NodeViewScreenReaderLists } from './screen-reader-lists.js';

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import { useWords } from '../../ui/app-context.js';
 import type { Player } from './player.js';
-import { RoundIconButton } from './round.js';
+import { RoundIconButton } from './round-button.js';
 
 interface Props extends Pick<Player, 'toggle' | 'step'> {
   readonly playing: boolean;

@@ -1,3 +1,3 @@
-export { PredictionPanel } from './panel.js';
-export { togglePredictionMode } from './predicting.js';
-export { PredictionHeadline } from './question.js';
+export { PredictionPanel } from './prediction-panel.js';
+export { togglePredictionMode } from './prediction-mode.js';
+export { PredictionHeadline } from './prediction-headline.js';

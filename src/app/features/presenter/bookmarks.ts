@@ -1,6 +1,6 @@
 import type { ScenarioWords } from '../../../i18n/en/scenarios.js';
 import { currentBookmark, activeBookmarks } from '../../store/view-actions.js';
-import type { AppState } from '../../store/state.js';
+import type { AppState } from '../../store/app-state.js';
 
 /** The headline of the bookmark at which the run is paused, as on the projector; null if there is none. */
 export function currentBookmarkCaption(

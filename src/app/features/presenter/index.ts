@@ -1,7 +1,7 @@
-export { blackOutScreen } from './black.js';
-export { LecturePlaylistView } from './class-order.js';
-export { LecturePlaylistEditor } from './plan.js';
-export { LectureSlideHeadline } from './sign.js';
-export { openLectureFromHash, resumeLectureFromHash } from './teaching.js';
-export { EndDetourButton } from './way-home.js';
-export { ExitPresenterButton } from './way-out.js';
+export { blackOutScreen } from './black-screen.js';
+export { LecturePlaylistView } from './playlist-view.js';
+export { LecturePlaylistEditor } from './playlist-editor.js';
+export { LectureSlideHeadline } from './lecture-slide-headline.js';
+export { openLectureFromHash, resumeLectureFromHash } from './lecture-runner.js';
+export { EndDetourButton } from './end-detour-button.js';
+export { ExitPresenterButton } from './exit-presenter-button.js';

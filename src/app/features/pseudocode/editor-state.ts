@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { EditableLineName } from '../../../core/edits/lines.js';
+import type { EditableLineName } from '../../../core/edits/editable-lines.js';
 import type { PseudocodeProcedure } from '../../../teaching/explain/pseudocode.js';
 import { useIsRecorded, useAppState, useIsLive } from '../../ui/app-context.js';
 

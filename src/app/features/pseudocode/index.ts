@@ -1,1 +1,1 @@
-export { PseudocodePanel } from './code-panel.js';
+export { PseudocodePanel } from './pseudocode-panel.js';

@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { EditCostComparison } from '../../../teaching/model-check/cost.js';
+import type { EditCostComparison } from '../../../teaching/model-check/edit-cost.js';
 import type {
   ModelCheckQuery,
   ModelCheckResult,
 } from '../../../teaching/model-check/find-counterexample.js';
 import type { Origin } from '../../../core/simulation/world.js';
-import type { RunPosition } from '../../store/state.js';
+import type { RunPosition } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { yieldToBrowser, startTimeSlice } from '../../store/time-slicing.js';
 import { runSearchJob, type SearchProgressUpdate } from './search-job.js';

@@ -1,4 +1,7 @@
-import { measureEditCost, type EditCostComparison } from '../../../teaching/model-check/cost.js';
+import {
+  measureEditCost,
+  type EditCostComparison,
+} from '../../../teaching/model-check/edit-cost.js';
 import {
   searchForCounterexample,
   type ModelCheckQuery,

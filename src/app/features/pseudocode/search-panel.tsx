@@ -7,21 +7,21 @@ import {
   formatSearchStepResults,
   formatSearchStep,
   counterexampleSearchWords,
-} from '../../../i18n/catalogs/survival.js';
+} from '../../../i18n/catalogs/counterexample-search.js';
 import type { Counterexample } from '../../../teaching/model-check/confirm-in-simulation.js';
 import {
   MAX_EXHAUSTIVE_STEPS,
   DEFAULT_CLUSTER_SIZES,
 } from '../../../teaching/model-check/find-counterexample.js';
-import { initialMembersOf } from '../../../core/simulation/first-members.js';
+import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { CopyableTextField } from '../../ui/copy-field.js';
-import { createRunLink } from '../share/restore.js';
-import { EditCostBars } from './cost-bars.js';
+import { createRunLink } from '../share/run-persistence.js';
+import { EditCostBars } from './edit-cost-bars.js';
 import { searchControllerFor, type CounterexampleSearchState } from './search-controller.js';
-import { useCurrentCounterexampleStep, useCounterexampleSearch } from './use-survey.js';
+import { useCurrentCounterexampleStep, useCounterexampleSearch } from './use-search.js';
 import { loadLesson } from '../lesson/lazy.js';
-import './survival.css';
+import './search-panel.css';
 
 /** Searches for a run in which the edited lines violate safety, and shows the result. */
 export function CounterexampleSearchPanel({ onSearch }: { readonly onSearch: () => void }) {

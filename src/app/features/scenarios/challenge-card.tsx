@@ -1,28 +1,28 @@
 import { Check } from 'lucide-react';
 import { Suspense, useEffect, useMemo, type ComponentType, type ReactNode } from 'react';
 import { RUN_FILE_DEFAULTS } from '../../../core/history/run-schema.js';
-import { localizeText } from '../../../i18n/wording.js';
-import type { CustomChallenge, RunSubject } from '../../../teaching/scenarios/document.js';
+import { localizeText } from '../../../i18n/localized-text.js';
+import type { CustomChallenge, RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import type { Expectation, ExpectationStatuses } from '../../../teaching/scenarios/expectation.js';
-import { textInFirstLanguage } from '../../../teaching/scenarios/steps.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
 import { loadScenario } from '../../../teaching/scenarios/library.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,
-} from '../../../teaching/scenarios/names.js';
-import { useAnnouncedRef } from '../../ui/aloud.js';
+} from '../../../teaching/scenarios/scenario-names.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { openRunDocument } from '../../store/run-document.js';
 import { SubmitChallengeForm } from '../lesson/lazy.js';
 import { MembershipActionButtons } from '../members/lazy.js';
-import { loadBestChallengeScores, saveChallengeScore } from './best.js';
-import { ExpectationChecklist, useExpectationStatuses } from './expectations.js';
+import { loadBestChallengeScores, saveChallengeScore } from './challenge-scores.js';
+import { ExpectationChecklist, useExpectationStatuses } from './expectation-checklist.js';
 import {
   JointConsensusReplayResult,
   JointConsensusReplayButton,
   useReplayedBranchId,
-} from './joint-replay.js';
-import { openScenario } from './open.js';
+} from './joint-consensus-replay.js';
+import { openScenario } from './open-scenario.js';
 import { useScenarioWords } from './words.js';
 
 /** A challenge in the current language. */

@@ -1,10 +1,10 @@
 import './scenarios.css';
 
-export { BookmarkCaption } from './caption.js';
-export { RunDescriptionCard } from './card.js';
-export { ChallengesDialog } from './challenges.js';
-export { ScenarioList } from './list.js';
+export { BookmarkCaption } from './bookmark-caption.js';
+export { RunDescriptionCard } from './description-card.js';
+export { ChallengesDialog } from './challenges-dialog.js';
+export { ScenarioList } from './scenario-list.js';
 export { ScenarioTitle } from './words.js';
-export { openScenarioByName } from './open.js';
-export { showRecordingDescription, openBundledRecording } from './recordings.js';
-export { showChallengeCardWhenSolved } from './solving.js';
+export { openScenarioByName } from './open-scenario.js';
+export { showRecordingDescription, openBundledRecording } from './open-recording.js';
+export { showChallengeCardWhenSolved } from './show-when-solved.js';

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import type { ScenarioWords } from '../../../i18n/en/scenarios.js';
 import { scenarioWords, scenarioTitle } from '../../../i18n/catalogs/scenarios.js';
-import { localizeText } from '../../../i18n/wording.js';
-import type { RunSubject } from '../../../teaching/scenarios/document.js';
-import type { LocalizedText } from '../../../teaching/scenarios/steps.js';
+import { localizeText } from '../../../i18n/localized-text.js';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
 import { useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 
 export function useScenarioWords(): ScenarioWords {

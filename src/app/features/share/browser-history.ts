@@ -1,11 +1,11 @@
-import type { RunSubject } from '../../../teaching/scenarios/document.js';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { DEFAULT_RUN_ORIGIN } from '../../store/default-run.js';
-import { visiblePanelTab, type RunPosition, type AppState } from '../../store/state.js';
+import { visiblePanelTab, type RunPosition, type AppState } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 
-import { hasSidePanel } from '../../ui/has-side-panel.js';
-import { lessonNameInUrl, scenarioNameInUrl } from './address.js';
-import { openRunFromUrl } from './open-address.js';
+import { hasSidePanel } from '../../ui/side-panel.js';
+import { lessonNameInUrl, scenarioNameInUrl } from './page-urls.js';
+import { openRunFromUrl } from './open-url.js';
 import { loadLesson } from '../lesson/lazy.js';
 
 /** The state stored with an entry in the browser's history. */

@@ -1,3 +1,3 @@
-export { openInitialRun } from './open-address.js';
-export { SenderNoteHeadline } from './remark.js';
-export { syncRunWithBrowser } from './restore.js';
+export { openInitialRun } from './open-url.js';
+export { SenderNoteHeadline } from './sender-note.js';
+export { syncRunWithBrowser } from './run-persistence.js';

@@ -1,16 +1,16 @@
-import type { ValidationResult } from '../../../core/history/schema.js';
-import type { ScenarioDocument } from '../../../teaching/scenarios/document.js';
+import type { ValidationResult } from '../../../core/history/validators.js';
+import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
 import { decodeTextFile } from '../../../formats/text-encoding.js';
 import { parseRunFile, looksLikeRunFile } from '../../../formats/run-file.js';
 import { findUndecodableCharacter } from '../../../formats/json-errors.js';
-import { decodeRunLink } from '../../../formats/link.js';
+import { decodeRunLink } from '../../../formats/run-link.js';
 import { openRunDocumentWithProgress } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
-import type { TraceInputFile } from '../../../external/traces/reading.js';
-import { hasSidePanel } from '../../ui/has-side-panel.js';
-import { retainTraceFiles } from './kept-files.js';
-import { rememberRemoteLessonUrl } from './served.js';
+import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
+import { hasSidePanel } from '../../ui/side-panel.js';
+import { retainTraceFiles } from './stored-trace-files.js';
+import { rememberRemoteLessonUrl } from './remote-lesson.js';
 import { loadLesson } from '../lesson/lazy.js';
 
 /**
@@ -96,14 +96,14 @@ export async function openUserFiles(
   }
   const [first] = files;
   if (first === undefined) return false;
-  const { looksLikeTrace } = await import('../../../external/traces/reading.js');
+  const { looksLikeTrace } = await import('../../../external/traces/parse-trace.js');
   // For a run written by hand, the JSON error is reported.
   if (files.length === 1 && looksLikeRunFile(first.text) && !looksLikeTrace(first.text)) {
     return openParsedRun(raftarium, parseRunFile(first.text, size), first.text);
   }
   // The code that shows a recorded run is fetched while the files are read.
   void loadTraceReport();
-  const { openTraceFiles } = await import('../../store/traces.js');
+  const { openTraceFiles } = await import('../../store/open-traces.js');
   raftarium.showProblems([]);
   const problems = await openTraceFiles(raftarium, files);
   raftarium.showProblems(problems);

@@ -1,5 +1,5 @@
-import { LAST_RUN_STORAGE_KEY } from './address.js';
-import type { StoredTraceFiles } from './kept-files.js';
+import { LAST_RUN_STORAGE_KEY } from './page-urls.js';
+import type { StoredTraceFiles } from './stored-trace-files.js';
 import type { StoredDetour } from './stored-detour.js';
 
 /** The run that a tab keeps across a reload. */

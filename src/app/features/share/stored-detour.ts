@@ -1,7 +1,7 @@
 import { isOnDetour } from '../../store/detour.js';
 import { parseRunFile, formatRunFile } from '../../../formats/run-file.js';
 import { toRunDocument } from '../../store/run-document.js';
-import { lessonProgressOf, type PanelTab, type LessonProgress } from '../../store/state.js';
+import { lessonProgressOf, type PanelTab, type LessonProgress } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadLesson } from '../lesson/lazy.js';
 

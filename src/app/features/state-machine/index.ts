@@ -1,2 +1,2 @@
-export { StateMachineView } from './fold.js';
-export { StateMachineViewButton } from './to-fold.js';
+export { StateMachineView } from './state-machine-view.js';
+export { StateMachineViewButton } from './state-machine-view-button.js';

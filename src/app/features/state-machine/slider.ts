@@ -1,5 +1,5 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
-import { cssZoomOf } from '../../ui/zoom.js';
+import { cssZoomOf } from '../../ui/css-zoom.js';
 
 export interface SliderState {
   readonly value: number;

@@ -1,3 +1,3 @@
-export { AvoidedWrongStepNote } from './righted.js';
-export { TraceReportPanel } from './verdict.js';
-export { WrongStepHeadline } from './wrong-step.js';
+export { AvoidedWrongStepNote } from './avoided-step.js';
+export { TraceReportPanel } from './trace-report-panel.js';
+export { WrongStepHeadline } from './wrong-step-headline.js';

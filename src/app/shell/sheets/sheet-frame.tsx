@@ -1,18 +1,18 @@
 import { ChevronDown, X } from 'lucide-react';
 import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react';
-import { playbackWords } from '../../../i18n/catalogs/go-to.js';
-import { lessonProgressOf, type SheetName } from '../../store/state.js';
+import { playbackWords } from '../../../i18n/catalogs/playback.js';
+import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { mayTakeFocus } from '../../ui/is-embedded.js';
 import { LessonListSheet, LessonEditorSheet } from '../../features/lesson/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ScenarioList } from '../../features/scenarios/lazy.js';
-import { ShareForm } from '../../features/share/share.js';
-import { ActionsSheet } from './act.js';
-import { MenuSheet } from './menu.js';
-import { RunSetupSheet } from './run.js';
-import { PlaybackOptionsSheet } from '../../features/playback/time-sheet.js';
+import { ShareForm } from '../../features/share/share-form.js';
+import { ActionsSheet } from './actions-sheet.js';
+import { MenuSheet } from './menu-sheet.js';
+import { RunSetupSheet } from './run-setup-sheet.js';
+import { PlaybackOptionsSheet } from '../../features/playback/playback-options-sheet.js';
 import { handleTypeAhead } from './type-ahead.js';
 import './sheets.css';
 

@@ -1,10 +1,10 @@
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import type { Raftarium } from '../store.js';
-import { resolveClusterNodes, parseNodeAddresses, type AttachProblem } from './addresses.js';
-import { ClusterAttachment } from './attachment.js';
-import { fetchNodeInfo } from './calls.js';
-import { ATTACH_HASH_PREFIX } from './hash.js';
-import { queryLocalNetworkPermission } from './permission.js';
+import { resolveClusterNodes, parseNodeAddresses, type AttachProblem } from './node-addresses.js';
+import { ClusterAttachment } from './cluster-attachment.js';
+import { fetchNodeInfo } from './http-requests.js';
+import { ATTACH_HASH_PREFIX } from './url-hash.js';
+import { queryLocalNetworkPermission } from './local-network-permission.js';
 
 /** Maximum time to wait for the first data before showing the nodes, in ms. */
 const FIRST_DATA_TIMEOUT_MS = 10_000;

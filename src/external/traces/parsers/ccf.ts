@@ -8,11 +8,11 @@ import {
   parseRole,
   stringifyValue,
   type JsonFields,
-} from '../fields.js';
+} from '../parse-json-fields.js';
 import type { RecordedStateChanges } from '../trace-builder.js';
-import { StepAssembler } from '../outcomes.js';
-import type { TraceFormat } from '../source.js';
-import { TIME_UNITS_PER_MS, parseTimestamp } from '../times.js';
+import { StepAssembler } from '../step-assembler.js';
+import type { TraceFormat } from '../trace-format.js';
+import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
 import { UNKNOWN_LOG_ENTRY, type RecordedReply, type RecordedRequest } from '../trace.js';
 
 /**

@@ -8,12 +8,16 @@ import {
   memoizeBounded,
   parseRole,
   type JsonFields,
-} from '../fields.js';
-import { EtcdLogReconstructor, type EtcdTraceEvent, type EtcdTraceMessage } from './etcd-logs.js';
+} from '../parse-json-fields.js';
+import {
+  EtcdLogReconstructor,
+  type EtcdTraceEvent,
+  type EtcdTraceMessage,
+} from './etcd-log-reconstructor.js';
 import type { TraceBuilder } from '../trace-builder.js';
-import { StepAssembler } from '../outcomes.js';
-import type { TraceFormat } from '../source.js';
-import { TIME_UNITS_PER_MS, parseTimestamp } from '../times.js';
+import { StepAssembler } from '../step-assembler.js';
+import type { TraceFormat } from '../trace-format.js';
+import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
 import type { RecordedReply, RecordedRequest, VoterSets } from '../trace.js';
 
 /**

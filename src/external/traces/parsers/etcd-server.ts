@@ -5,11 +5,11 @@ import {
   voteRequestFrom,
   type EtcdLogLine,
   type LastLogPosition,
-} from './etcd-lines.js';
-import { isDamagedJsonLine, parseServerName, stringifyValue } from '../fields.js';
+} from './etcd-server-lines.js';
+import { isDamagedJsonLine, parseServerName, stringifyValue } from '../parse-json-fields.js';
 import type { TraceBuilder, LogRewrite } from '../trace-builder.js';
-import { StepAssembler } from '../outcomes.js';
-import type { TraceFormat } from '../source.js';
+import { StepAssembler } from '../step-assembler.js';
+import type { TraceFormat } from '../trace-format.js';
 import type { RecordedRequest } from '../trace.js';
 
 /**

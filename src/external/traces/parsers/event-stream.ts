@@ -6,10 +6,10 @@ import {
   parseServerName,
   stringifyValue,
   type JsonFields,
-} from '../fields.js';
+} from '../parse-json-fields.js';
 import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
-import type { TraceFormat } from '../source.js';
-import { RaftStructParser, type ParsedStateFields } from '../structs.js';
+import type { TraceFormat } from '../trace-format.js';
+import { RaftStructParser, type ParsedStateFields } from '../raft-struct-parser.js';
 import type { RecordedRequest } from '../trace.js';
 
 /** Saved output of `GET /events` (docs/http.md). */

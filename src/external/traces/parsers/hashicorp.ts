@@ -5,10 +5,10 @@ import {
   isDamagedJsonLine,
   parseServerName,
   stringifyValue,
-} from '../fields.js';
+} from '../parse-json-fields.js';
 import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
-import type { TraceFormat } from '../source.js';
-import { parseDateTime } from '../times.js';
+import type { TraceFormat } from '../trace-format.js';
+import { parseDateTime } from '../parse-timestamps.js';
 import type { RecordedRequest } from '../trace.js';
 
 /** The log of hashicorp/raft, as text or JSON. It contains roles and votes, but terms only for elections. */

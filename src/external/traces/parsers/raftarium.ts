@@ -4,11 +4,11 @@ import {
   parseServerName,
   stringifyValue,
   type JsonFields,
-} from '../fields.js';
+} from '../parse-json-fields.js';
 import type { ParsedTraceLine } from '../trace-builder.js';
-import type { TraceFormat } from '../source.js';
-import { RaftStructParser, type ParsedStateFields } from '../structs.js';
-import { TIME_UNITS_PER_MS, parseTimestamp } from '../times.js';
+import type { TraceFormat } from '../trace-format.js';
+import { RaftStructParser, type ParsedStateFields } from '../raft-struct-parser.js';
+import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
 import { TRACE_EVENT_NAMES, type RecordedRequest, type RecordedState } from '../trace.js';
 
 /** Our own format (docs/your-own-run.md): one JSON object per line, for each thing that a server has handled. */

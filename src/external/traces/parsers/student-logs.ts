@@ -1,6 +1,6 @@
 import type { Role } from '../../../core/raft/node.js';
 import type { RecordedStateChanges } from '../trace-builder.js';
-import type { RoleLogPatterns, TraceFormat } from '../source.js';
+import type { RoleLogPatterns, TraceFormat } from '../trace-format.js';
 import type { RecordedState } from '../trace.js';
 
 /** `000411 VOTE S1 <- S2 Got vote`: a time, a topic of four letters, a server, and free text. */

@@ -1,16 +1,20 @@
-import { leaderQuorumContact } from '../../../../teaching/explain/members/contact.js';
+import { leaderQuorumContact } from '../../../../teaching/explain/members/leader-quorum-contact.js';
 import type { MemberWords } from '../../../../i18n/en/members.js';
-import type { CapabilityLabelWords } from '../../../../i18n/en/operations.js';
+import type { CapabilityLabelWords } from '../../../../i18n/en/capability-labels.js';
 import { configurationOf, hasFixedMembers, isPreCandidate } from '../../../../core/raft/node.js';
 import { canLead } from '../../../../core/raft/quorum.js';
 import { isServerRunning, wasNeverReached, type Server } from '../../../../core/server/server.js';
 import { findLeader, type World } from '../../../../core/simulation/world.js';
-import { capitalizeName } from '../../../ui/terms.js';
-import { plannedChangeFor, nonVoterRoleOf, type MembershipScene } from '../../members/labels.js';
+import { capitalizeName } from '../../../ui/formatting.js';
+import {
+  plannedChangeFor,
+  nonVoterRoleOf,
+  type MembershipScene,
+} from '../../members/member-labels.js';
 import type { StageGeometry, NodePlacement } from '../../../diagrams/stage/geometry.js';
-import type { NodeDecoration } from '../../../diagrams/stage/node.js';
-import { layOutNodeLabel } from '../../../diagrams/stage/node-label.js';
-import { LeaderCrownGauge, LeaseCountdownText } from './crown.js';
+import type { NodeDecoration } from '../../../diagrams/stage/node-disc.js';
+import { layOutNodeLabel } from '../../../diagrams/stage/node-label-layout.js';
+import { LeaderCrownGauge, LeaseCountdownText } from './lease-gauge.js';
 
 interface PlacedServer {
   readonly world: World;

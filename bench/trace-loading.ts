@@ -1,0 +1,56 @@
+import { createWorld, type World } from '../src/core/simulation/world.js';
+import { returningVisitorPreferences } from '../tests/support/preferences.js';
+import { createRaftarium } from '../src/app/store/store.js';
+import { openTraceFiles } from '../src/app/store/open-traces.js';
+import { TraceWriter } from '../src/external/traces/trace-writer.js';
+import { cpuTimeMicros, median, type Measurement } from './measurements.js';
+import { runWorkload, writeEvery70Ms } from './workload.js';
+
+/**
+ * Measures opening a long recorded run: CPU time until it is visible, read and judged, and until its last event has
+ * been processed. It is compared with decoding the JSON of its lines.
+ */
+
+const LINES = 100_000;
+const ROUNDS = 7;
+
+export async function measureTraces(): Promise<readonly Measurement[]> {
+  const lines = recordTraceLines(createWorld({ seed: 1 }));
+  const files = [{ name: 'run.ndjson', text: lines.join('\n') }];
+  const rounds: { readonly json: number; readonly shown: number; readonly told: number }[] = [];
+  for (let round = 0; round < ROUNDS; round++) {
+    const startedAt = cpuTimeMicros();
+    for (const line of lines) JSON.parse(line);
+    const parsed = cpuTimeMicros();
+    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    // Rounds that ran at the same time would slow each other down.
+    // oxlint-disable-next-line no-await-in-loop
+    await openTraceFiles(raftarium, files);
+    const shown = cpuTimeMicros();
+    raftarium.run().atTime(0, Infinity);
+    rounds.push({
+      json: parsed - startedAt,
+      shown: shown - parsed,
+      told: cpuTimeMicros() - parsed,
+    });
+  }
+  const name = `traces.${LINES}`;
+  const ratioToJson = (what: 'shown' | 'told') => median(rounds.map((one) => one[what] / one.json));
+  const ms = median(rounds.map(({ shown }) => shown / 1000));
+  return [
+    { name: `${name}.shown_ms`, value: ms, unit: 'ms' },
+    { name: `${name}.shown_per_json`, value: ratioToJson('shown'), unit: '×', atMost: 10 },
+    { name: `${name}.told_per_json`, value: ratioToJson('told'), unit: '×' },
+  ];
+}
+
+/** The trace begins with one line for each server. */
+function recordTraceLines(from: World): readonly string[] {
+  const writer = new TraceWriter();
+  const lines = [...writer.linesOf(from)];
+  runWorkload(from, writeEvery70Ms(3), (world) => {
+    if (world !== from) lines.push(...writer.linesOf(world));
+    return lines.length >= LINES;
+  });
+  return lines.slice(0, LINES);
+}

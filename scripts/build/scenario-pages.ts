@@ -1,0 +1,72 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { Plugin } from 'vite';
+import { enScenarios } from '../../src/i18n/en/scenarios.js';
+import {
+  DESCRIPTION_META_PATTERN,
+  addLinkPreviewTags,
+  renderLessonPage,
+  renderRecordedRunPage,
+  renderScenarioPage,
+  type LessonPageTexts,
+} from '../../src/node/cli/page-html.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+
+const LESSONS_FOLDER = 'src/teaching/scenarios/lessons';
+
+/**
+ * Adds the page's own location, so that it finds its files whatever the address bar says. Also creates an addressable
+ * page for every scenario and lesson, with a title and description for link previews. `404.html` handles unknown
+ * addresses, as on GitHub Pages.
+ */
+export const scenarioPagesPlugin: Plugin = {
+  name: 'addresses',
+  transformIndexHtml: (html, { server }) =>
+    html.replace('<link', `<base href="${server === undefined ? './' : '/'}" />\n    <link`),
+  generateBundle: {
+    order: 'post',
+    handler(_, bundle) {
+      const page = bundle['index.html'];
+      if (page?.type !== 'asset') return;
+      const html = String(page.source);
+      for (const name of SCENARIO_NAMES) {
+        const source = renderScenarioPage(html, name);
+        this.emitFile({ type: 'asset', fileName: `scenario/${name}/index.html`, source });
+      }
+      for (const [name, story] of Object.entries(enScenarios.recorded.descriptions)) {
+        const source = renderRecordedRunPage(html, story);
+        this.emitFile({ type: 'asset', fileName: `scenario/${name}/index.html`, source });
+      }
+      for (const file of readdirSync(LESSONS_FOLDER)) {
+        const name = basename(file, '.json');
+        const lesson = JSON.parse(
+          readFileSync(join(LESSONS_FOLDER, file), 'utf8'),
+        ) as LessonPageTexts;
+        const source = renderLessonPage(html, lesson);
+        this.emitFile({ type: 'asset', fileName: `lesson/${name}/index.html`, source });
+      }
+      const [title = '', about = ''] = [/<title>(.*)<\/title>/, DESCRIPTION_META_PATTERN].map(
+        (pattern) => pattern.exec(html)?.[1],
+      );
+      page.source = addLinkPreviewTags(html, title, about);
+    },
+  },
+  configureServer({ middlewares }) {
+    middlewares.use((request, _, next) => {
+      request.url = request.url?.replace(/^\/(?:scenario|lesson)\/[^/]+\/?/, '/');
+      next();
+    });
+  },
+  configurePreviewServer({ middlewares, config }) {
+    const { outDir } = config.build;
+    return () =>
+      middlewares.use(({ url = '' }, response, next) => {
+        if (existsSync(join(outDir, new URL(url, 'file:').pathname))) {
+          next();
+          return;
+        }
+        response.writeHead(404, { 'content-type': 'text/html' });
+        response.end(readFileSync(join(outDir, '404.html')));
+      });
+  },
+};

@@ -1,0 +1,30 @@
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { capitalizeName } from '../../ui/formatting.js';
+import './active-bug-badge.css';
+
+/** Shows the active bug or edit in red as a reminder. Clicking it opens the lab or the edited lines. */
+export function ActiveBugBadge() {
+  const words = useWords();
+  const { raftarium } = useApp();
+  const { mistakes } = useAppState((state) => state.moment.world.oddities);
+  const preset = useAppState((state) => state.moment.world.preset);
+  const editedLineCount = useAppState((state) => Object.keys(state.moment.world.edits).length);
+  const names = [...new Set(Object.values(mistakes))].map((name) =>
+    capitalizeName(words.bugNames[name]),
+  );
+  if (preset === 'memory-only') names.push(`${words.preset[preset]}: ${words.preset.unsafe}`);
+  const isEdited = names.length === 0 && editedLineCount > 0;
+  if (isEdited) names.push(words.top.edited(editedLineCount));
+  if (names.length === 0) return null;
+  const fullText = names.join(', ');
+  return (
+    <button
+      type="button"
+      className="mistake-mark"
+      title={fullText}
+      onClick={() => (isEdited ? raftarium.selectTab('code') : raftarium.setDialog('lab'))}
+    >
+      {names.length < 2 ? fullText : words.top.bugCount(names.length)}
+    </button>
+  );
+}

@@ -1,0 +1,19 @@
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { useHeadlineContent } from './use-headline-content.js';
+import { HeadlineText } from './headline-text.js';
+import { WhyButton } from './why-button.js';
+
+export function CurrentEventHeadline() {
+  const words = useWords();
+  const pausedWhileHidden = useAppState((state) => state.pausedWhileHidden);
+  const { title, why, section } = useHeadlineContent();
+  return (
+    <HeadlineText
+      title={title}
+      why={pausedWhileHidden ? words.playback.hidden : why}
+      cite={section && words.sections(section)}
+    >
+      <WhyButton />
+    </HeadlineText>
+  );
+}

@@ -1,0 +1,65 @@
+import { Suspense } from 'react';
+import { isOnDetour } from '../../store/detour.js';
+import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js';
+import { predictionOf, type AppState } from '../../store/app-state.js';
+import { LiveActionErrorNotice } from '../../features/attached/lazy.js';
+import { useIsRecorded, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { NewcomerGreeting } from './newcomer-greeting.js';
+import { CurrentEventHeadline } from './event-headline.js';
+import { HeadlineOverride, type HeadlineKind } from './headline-overrides.js';
+import { EndDetourButton } from '../../features/presenter/lazy.js';
+import { ActiveBugBadge } from './active-bug-badge.js';
+
+/**
+ * The headline: what is happening now, and why. Anything more urgent replaces it for a while, so nothing ever covers
+ * anything else.
+ */
+export function HeadlineBar() {
+  const { label } = useWords().headline;
+  const name = useAppState(chooseHeadlineKind);
+
+  const isRecorded = useIsRecorded();
+  return (
+    <section className={`sentence by-${name}`} aria-label={label}>
+      <Suspense fallback={<CurrentEventHeadline />}>
+        {name === 'greeting' ? (
+          <NewcomerGreeting />
+        ) : name === 'run' && !isRecorded ? (
+          <CurrentEventHeadline />
+        ) : (
+          <HeadlineOverride name={name} />
+        )}
+      </Suspense>
+      <Suspense>{useIsLive() && <LiveActionErrorNotice />}</Suspense>
+      <Suspense>{useAppState(isOnDetour) && <EndDetourButton />}</Suspense>
+      <Suspense>{useAppState(hasAlteredRules) && <ActiveBugBadge />}</Suspense>
+    </section>
+  );
+}
+
+/** True if any node departs from correct Raft. */
+const hasAlteredRules = ({ moment: { world } }: AppState) =>
+  world.preset === 'memory-only' ||
+  Object.keys({ ...world.oddities.mistakes, ...world.edits }).length > 0;
+
+/** The conditions are ordered by urgency. */
+function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
+  const { loadProgress, problems, loadNotes, moment, tool, viewpoint, showsGreeting, causalChain } =
+    state;
+  if (loadProgress !== null) return 'opening';
+  if (problems.length > 0) return 'problems';
+  if (loadNotes !== null) return 'notes';
+  if (visibleSenderNote(state) !== null) return 'remark';
+  const slide = state.lecture?.slideAt(state);
+  if (slide === 'end' || slide === 'point') return 'sign';
+  if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
+  if (tool?.name === 'cut' || tool?.name === 'partition') return 'tool';
+  const pending = predictionOf(tool)?.pending;
+  if (pending?.answer === null && pending.moment === moment) return 'question';
+  if (viewpoint !== null) return 'sight';
+  if (causalChain?.entry?.events === moment.world.events) return 'entry';
+  if (moment.safety.violations.length > 0) return 'broken';
+  if (tool?.name === 'members') return 'members';
+  if (slide === 'title') return 'sign';
+  return showsGreeting ? 'greeting' : currentBookmark(state) === null ? 'run' : 'caption';
+}

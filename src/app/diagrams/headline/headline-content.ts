@@ -1,0 +1,113 @@
+import type { ClusterSituation } from '../../../teaching/explain/situation-types.js';
+import { classifySituation } from '../../../teaching/explain/cluster-situation.js';
+import type { Moment } from '../../../core/history/moment.js';
+import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { formatFact, formatSituation, formatViolation } from '../../../i18n/headlines.js';
+import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import { wasEverCommitted } from '../../../core/safety/check-safety.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import type { AppState } from '../../store/app-state.js';
+
+/** Without a running majority, only events of at least this priority replace the description of the situation. */
+const MIN_PRIORITY_WITHOUT_MAJORITY = 8;
+
+export interface HeadlineContent {
+  readonly title: string;
+  readonly why?: string;
+  readonly section?: string;
+}
+
+/** The headline of a paused run. A routine heartbeat only counts for users who step through every event. */
+export function pausedHeadline(
+  { moment, preferences }: Pick<AppState, 'moment' | 'preferences'>,
+  words: Words,
+): HeadlineContent {
+  return headlineForMoment(
+    moment,
+    words,
+    preferences.everyEvent ? moment.world.event.facts : undefined,
+  );
+}
+
+/** The headline for the facts of an event, and its reason. Without any, it describes the current situation. */
+export function headlineForMoment(
+  moment: Moment,
+  words: Words,
+  facts: readonly Fact[] = notableFactsOf(moment),
+): HeadlineContent {
+  const violation = moment.safety.violations.at(-1);
+  if (violation?.event === moment.world.events && violation !== undefined) {
+    return formatViolation(words.facts, violation);
+  }
+  const mainFact = mostImportantFact(facts) ?? facts.at(-1) ?? null;
+  const situation = classifySituation(moment.world, (index, entry) =>
+    wasEverCommitted(moment.safety, index, entry),
+  );
+  const lacksMajority =
+    situation.kind === 'no-majority' || ('down' in situation && situation.down.length > 0);
+  if (
+    mainFact === null ||
+    (lacksMajority && factPriority(mainFact) < MIN_PRIORITY_WITHOUT_MAJORITY)
+  ) {
+    return situationHeadline(situation, words);
+  }
+  const section = 'rule' in mainFact ? PAPER_SECTION_BY_RULE[mainFact.rule] : undefined;
+  // For an event without a sentence, such as the reply to a heartbeat, the situation is described.
+  const headline = formatFact(words.facts, mainFact);
+  const others = otherNodesWithFact(mainFact, facts);
+  const title =
+    others.length === 0 ? headline.title : words.headline.several(headline.title, others);
+  const situationTitle = formatSituation(words.facts, situation).title;
+  // The reason only applies to the first node.
+  const why = others.length === 0 ? (headline.why ?? situationTitle) : situationTitle;
+  const forcedTimeout =
+    mainFact.kind.endsWith('-started') && facts.find(({ kind }) => kind === 'timed-out-by-hand');
+  // The client's reply is less important than the commit, but belongs to it.
+  const clientReply = facts.find((fact) => fact.kind === 'client-answered' && fact !== mainFact);
+  const reasons = [forcedTimeout ? formatFact(words.facts, forcedTimeout).title : why];
+  const noOp = facts.find((fact) => fact.kind === 'entry-stored' && fact.rule === 'no-op');
+  if (noOp && mainFact.kind === 'became-leader') reasons.push(formatFact(words.facts, noOp).title);
+  // The vote that makes an election fail also states that result.
+  if (situation.kind === 'split' && mainFact.kind.startsWith('vote-'))
+    reasons.unshift(formatSituation(words.facts, situation).title);
+  if (clientReply !== undefined) reasons.unshift(formatFact(words.facts, clientReply).title);
+  return {
+    title,
+    why: reasons.reduce((before, next) => `${withChineseFullStop(before)} ${next}`).trim(),
+    ...(section === undefined ? {} : { section }),
+  };
+}
+
+/** A Chinese headline has no full stop, but needs one among other sentences. */
+const withChineseFullStop = (text: string) =>
+  /\p{sc=Han}[^。]*$/u.test(text) ? `${text}。` : text;
+
+/** The facts of the last event, if it is more than a routine heartbeat. */
+export function notableFactsOf({ world: { event } }: Moment): readonly Fact[] {
+  return mostImportantFact(event.facts) === null ? [] : event.facts;
+}
+
+/** The other nodes with the same fact, for example after a command that restarts several. */
+function otherNodesWithFact(mainFact: Fact, facts: readonly Fact[]): readonly NodeId[] {
+  const nodes = facts.flatMap((fact) =>
+    fact.kind === mainFact.kind && 'node' in fact && fact.node !== null ? [fact.node] : [],
+  );
+  return [...new Set(nodes)].filter((node) => !('node' in mainFact && node === mainFact.node));
+}
+
+/** The section of the paper for each situation. */
+const SECTION_BY_SITUATION: Readonly<Partial<Record<ClusterSituation['kind'], string>>> = {
+  replicating: '§5.3',
+  withheld: '§5.4.2',
+  'no-majority': '',
+};
+
+function situationHeadline(situation: ClusterSituation, words: Words): HeadlineContent {
+  const section =
+    'rule' in situation
+      ? PAPER_SECTION_BY_RULE[situation.rule]
+      : (SECTION_BY_SITUATION[situation.kind] ?? '§5.2');
+  return { ...formatSituation(words.facts, situation), ...(section !== '' && { section }) };
+}

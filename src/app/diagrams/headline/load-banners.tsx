@@ -1,0 +1,62 @@
+import {
+  formatFileWarnings,
+  formatFileProblem,
+  fileProblemWords,
+} from '../../../i18n/catalogs/file-problems.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+
+/** The reasons why a link or file could not be opened. The previous run stays on the page. */
+export function LoadProblemsBanner() {
+  const words = useCatalogWords(fileProblemWords);
+  const { raftarium } = useApp();
+  const problems = useAppState((state) => state.problems);
+  return (
+    <div className="complaint" role="alert">
+      <p>
+        {!problems.some(({ kind }) => kind === 'no-room' || kind === 'outgrown') && (
+          <b>{words.title}. </b>
+        )}
+        {problems.map((problem) => formatFileProblem(problem, words)).join(' ')}
+      </p>
+      <button type="button" onClick={() => raftarium.showProblems([])}>
+        {words.dismiss}
+      </button>
+    </div>
+  );
+}
+
+/** Differences from the saved run, and fields that were ignored. */
+export function LoadNotesBanner() {
+  const words = useCatalogWords(fileProblemWords);
+  const { raftarium } = useApp();
+  const notes = useAppState((state) => state.loadNotes);
+  const text = useAnnouncedRef<HTMLParagraphElement>();
+  return (
+    <div className="complaint">
+      <p ref={text}>{notes && formatFileWarnings(notes, words).join(' ')}</p>
+      <button type="button" onClick={() => raftarium.setLoadNotes(null)}>
+        {words.dismiss}
+      </button>
+    </div>
+  );
+}
+
+/** The progress of a run that is being opened. The previous run stays until it is ready. */
+export function LoadProgressBanner() {
+  const words = useCatalogWords(fileProblemWords);
+  const { raftarium } = useApp();
+  const percent = useAppState(({ loadProgress }) =>
+    Math.floor((loadProgress?.fraction ?? 0) * 100),
+  );
+  const sentence = words.opening(percent);
+  return (
+    <div className="complaint">
+      <p>{sentence}</p>
+      <progress value={percent} max={100} aria-label={sentence} />
+      <button type="button" onClick={() => raftarium.setLoadProgress(null)}>
+        {words.stop}
+      </button>
+    </div>
+  );
+}

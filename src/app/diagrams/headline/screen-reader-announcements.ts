@@ -1,0 +1,198 @@
+import { classifySituation } from '../../../teaching/explain/cluster-situation.js';
+import { mostImportantFact, factPriority } from '../../../core/history/fact-priority.js';
+import type { Moment } from '../../../core/history/moment.js';
+import { hasFactRole } from '../../../core/history/fact-traits.js';
+import type { AnnouncementWords } from '../../../i18n/en/announcements.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { formatFact, formatSituation } from '../../../i18n/headlines.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import { linkName, findServer } from '../../../core/simulation/world.js';
+import { isOnDetour } from '../../store/detour.js';
+import { formatSpeed } from '../../store/playback-speeds.js';
+import {
+  predictionOf,
+  activeToolTab,
+  visiblePanelTab,
+  type AppState,
+} from '../../store/app-state.js';
+import { joinSentences } from '../../ui/screen-reader-announcer.js';
+import { partsHiddenByLesson } from '../../ui/app-context.js';
+import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
+import { describeMessageInFlight } from '../stage/message-descriptions.js';
+import { pausedHeadline } from './headline-content.js';
+
+/** The page's texts, and those for screen readers only. */
+type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
+
+/** Minimum priority for an announcement while the run plays: elections, commits, crashes, failed requests. */
+const MIN_ANNOUNCED_PRIORITY = 9;
+
+/**
+ * Describes the moment that the user went to or paused at, or the user's action while the run plays. Null if nothing is
+ * new; empty to withdraw a pending announcement.
+ */
+export function describeMomentChange(now: AppState, before: AppState, words: Words): string | null {
+  const { moment, playing } = now;
+  const hasMoved = moment !== before.moment;
+  // The run of a lesson's next step opens shortly before the step itself.
+  if (isNarratedByLesson(now) && !(hasMoved && isAtUserAction(now)))
+    return isNarratedByLesson(before) ? null : '';
+  const isUserAction = hasMoved && isAtUserAction(now);
+  // An event of a playing run can wait, unless the user caused it.
+  const shouldAnnounce = playing ? isUserAction : hasMoved || playing !== before.playing;
+  if (!shouldAnnounce) return null;
+  const { title } = pausedHeadline(now, words);
+  if (playing) return title;
+  const sentences = [title, ...describeNewSplitVote(moment, before, words)];
+  return words.headline.at(formatMs(moment.world.time), sentences);
+}
+
+/** True if a lesson's text replaces the run's own headlines. */
+const isNarratedByLesson = (state: AppState) =>
+  partsHiddenByLesson(state).includes('details') && !isOnDetour(state);
+
+/** False for a command that a scenario planned. */
+const isAtUserAction = ({ branch, moment }: AppState) =>
+  branch.actions.at(-1)?.after === moment.world.events - 1;
+
+/** Null if nothing new is selected. */
+export function describeSelectionChange(
+  { selection, tool, moment: { world } }: AppState,
+  before: AppState,
+  words: ScreenReaderWords,
+): string | null {
+  if (selection === before.selection) return null;
+  switch (selection?.kind) {
+    case 'node': {
+      const server = findServer(world, selection.id);
+      return server === undefined ? null : nodeAriaLabel(server, words);
+    }
+    case 'link': {
+      const { from, to } = selection;
+      const isCut = [linkName(from, to), linkName(to, from)].some((name) =>
+        world.cuts.includes(name),
+      );
+      return words.aloud.link(from, to, isCut);
+    }
+    case 'message': {
+      const { exchange } = selection;
+      const previous = before.selection;
+      const isSame = previous?.kind === 'message' && previous.exchange.id === exchange.id;
+      // A question about the message names it already.
+      return isSame || predictionOf(tool) !== undefined
+        ? null
+        : describeMessageInFlight(exchange, world.time, words);
+    }
+    default:
+      return null;
+  }
+}
+
+const isPanelOpen = (state: AppState) => visiblePanelTab(state) !== 'log';
+
+/** Only for shortcuts, because a control announces its own state. */
+export function describeShortcutEffects(
+  now: AppState,
+  before: AppState,
+  words: ScreenReaderWords,
+): readonly string[] {
+  const { aloud, top } = words;
+  const { skipQuiet } = now.preferences;
+  return [
+    now.playing && !before.playing && now.tool?.name !== 'lesson' && aloud.playing,
+    now.speed !== before.speed && aloud.speed(formatSpeed(now.speed)),
+    isPanelOpen(now) !== isPanelOpen(before) && aloud.state(top.details, isPanelOpen(now)),
+    skipQuiet !== before.preferences.skipQuiet && aloud.state(aloud.skipQuiet, skipQuiet),
+    hasHighlight(before) && !hasHighlight(now) && aloud.none,
+    now.timeWindow !== before.timeWindow &&
+      aloud.timeline(
+        formatMs(now.timeWindow?.[0] ?? 0),
+        formatMs(now.timeWindow?.[1] ?? now.branch.tip.world.time),
+      ),
+  ].filter((sentence) => typeof sentence === 'string');
+}
+
+/** Changes whose control is gone afterwards, as in the menu, so that it cannot announce its state. */
+export function describeModeChanges(
+  now: AppState,
+  before: AppState,
+  { aloud, tabs, top, view }: ScreenReaderWords,
+): readonly string[] {
+  const tool = activeToolTab(before);
+  return [
+    now.view !== before.view && `${view.names[now.view]}.`,
+    now.presenting !== before.presenting && aloud.state(top.present, now.presenting),
+    tool !== null && tool !== activeToolTab(now) && aloud.state(tabs[tool], false),
+  ].filter((sentence) => typeof sentence === 'string');
+}
+
+const hasHighlight = ({ selection, causalChain }: AppState) =>
+  selection !== null || causalChain !== null;
+
+/** A failed election is not an event of its own. It is announced with the vote that decided it. */
+function describeNewSplitVote(moment: Moment, before: AppState, words: Words): readonly string[] {
+  const situation = classifySituation(moment.world);
+  if (situation.kind !== 'split' || classifySituation(before.moment.world).kind === 'split')
+    return [];
+  return [formatSituation(words.facts, situation).title];
+}
+
+/** Only the latest announcement on each topic matters. */
+export interface EventAnnouncement {
+  readonly topic: string;
+  readonly text: string;
+}
+
+/** The important events between two moments of a playing run, the oldest first, without the user's own actions. */
+export function announcementsBetween(
+  from: AppState,
+  to: AppState,
+  words: Words,
+): readonly EventAnnouncement[] {
+  if (isNarratedByLesson(to)) return [];
+  const [now, before] = [to.moment, from.moment];
+  const factsByEvent = new Map<number, Fact[]>();
+  for (let i = now.feed.length; i > 0 && now.feed.at(i).event > before.world.events; i--) {
+    const { event, fact } = now.feed.at(i);
+    factsByEvent.set(event, [fact, ...(factsByEvent.get(event) ?? [])]);
+  }
+  if (isAtUserAction(to)) factsByEvent.delete(now.world.events);
+  const announcements = [...factsByEvent.values()].toReversed().flatMap((facts) => {
+    const mainFact = mostImportantFact(facts);
+    // A scenario is often about changes of the network.
+    if (
+      mainFact === null ||
+      !(factPriority(mainFact) >= MIN_ANNOUNCED_PRIORITY || hasFactRole(mainFact, 'sets cuts'))
+    )
+      return [];
+    const node = 'node' in mainFact ? mainFact.node : '';
+    const { title, why } = formatFact(words.facts, mainFact);
+    // Without its reason, this one sounds like a bug.
+    const text = mainFact.kind === 'commit-withheld' ? joinSentences([title, why ?? '']) : title;
+    return { topic: `${mainFact.kind} ${node}`, text };
+  });
+
+  return [
+    ...announcements,
+    ...describeNewSplitVote(now, from, words).map((text) => ({ topic: 'split', text })),
+    ...replyAnnouncementsBetween(from, to, words),
+  ];
+}
+
+/** The reply to the user's own request. A failure is left out, because it is announced as an event. */
+export function replyAnnouncementsBetween(
+  from: AppState,
+  { clientRequest }: AppState,
+  words: Words,
+): readonly EventAnnouncement[] {
+  if (clientRequest?.answer == null || clientRequest === from.clientRequest) return [];
+  const fact = { kind: 'client-answered', ...clientRequest, answer: clientRequest.answer } as const;
+  return factPriority(fact) >= MIN_ANNOUNCED_PRIORITY
+    ? []
+    : [
+        {
+          topic: 'answer',
+          text: `${clientRequest.command}: ${formatFact(words.facts, fact).title}`,
+        },
+      ];
+}

@@ -1,0 +1,78 @@
+import { loadedWords } from '../../../i18n/languages.js';
+import { announcementWords } from '../../../i18n/catalogs/announcements.js';
+import { localizeText } from '../../../i18n/localized-text.js';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import { isOnDetour } from '../../store/detour.js';
+import { currentBookmark } from '../../store/view-actions.js';
+import type { Raftarium } from '../../store/store.js';
+import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
+import { isAwaitingQuizAnswer } from '../../ui/awaits-answer.js';
+import {
+  replyAnnouncementsBetween,
+  describeShortcutEffects,
+  describeModeChanges,
+  describeMomentChange,
+  announcementsBetween,
+  describeSelectionChange,
+} from './screen-reader-announcements.js';
+
+/** Controls announce their own state when a key changes it. */
+const CONTROL_SELECTOR = 'button, input, select, textarea, [role="tab"]';
+
+/** Announces the user's actions and the run's important events. */
+export function startScreenReaderNarration(
+  { store }: Raftarium,
+  announcer: ScreenReaderAnnouncer,
+): void {
+  const hints = () => announcementWords[store.getState().preferences.language];
+  const words = () => ({ ...loadedWords(store.getState().preferences.language), aloud: hints() });
+
+  /** Names a scenario or lesson that was just opened. */
+  async function announceSubject({ name, title, lesson }: RunSubject): Promise<void> {
+    const { language } = store.getState().preferences;
+    if (name === null) announcer.announceNow(localizeText(title ?? '', language));
+    else {
+      const { scenarioWords, scenarioTitle } = await import('../../../i18n/catalogs/scenarios.js');
+      announcer.announceNow(scenarioTitle(name, scenarioWords[language]));
+    }
+    if (lesson === undefined && !store.getState().playing) announcer.announceNow(hints().paused);
+  }
+
+  store.subscribe((now, before) => {
+    const hasNewSubject =
+      now.subject?.name !== before.subject?.name || now.subject?.title !== before.subject?.title;
+    if (now.subject !== null && hasNewSubject && now.moment !== before.moment)
+      void announceSubject(now.subject);
+    for (const sentence of describeModeChanges(now, before, words()))
+      announcer.announceNow(sentence);
+    if (isOnDetour(before) && now.branch.id === before.detourStart?.branch)
+      announcer.announceNow(hints().back);
+    if (before.tool?.name === 'cut' && now.tool === null) announcer.announceNow(hints().cutDone);
+    const hasMoved = now.moment !== before.moment;
+    // Queued announcements are outdated once the user leaves their moment.
+    if (hasMoved && !now.playing) announcer.clearQueue();
+    announcer.announceNow(describeSelectionChange(now, before, words()) ?? '');
+    const momentText = describeMomentChange(now, before, words());
+    if (momentText !== null) announcer.announceNow(momentText, 'moment');
+    if (!now.playing)
+      for (const { text } of replyAnnouncementsBetween(before, now, words()))
+        announcer.announceNow(text);
+    if (currentBookmark(now) !== null && currentBookmark(before) === null)
+      announcer.announceNow(hints().paused);
+    if (!now.playing || !hasMoved) return;
+    for (const { topic, text } of announcementsBetween(before, now, words()))
+      announcer.enqueue(topic, text);
+  });
+
+  function onKeyDown({ key, target }: KeyboardEvent): void {
+    const isShortcut = key.length === 1 && key !== ' ';
+    if (!isShortcut && target instanceof Element && target.matches(CONTROL_SELECTOR)) return;
+    const before = store.getState();
+    if (key === ' ' && isAwaitingQuizAnswer(before)) announcer.announceNow(hints().asks);
+    setTimeout(() => {
+      for (const sentence of describeShortcutEffects(store.getState(), before, words()))
+        announcer.announceNow(sentence);
+    });
+  }
+  window.addEventListener('keydown', onKeyDown, { capture: true });
+}

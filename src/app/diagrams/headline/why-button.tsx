@@ -1,0 +1,20 @@
+import { useCausalChain } from '../../ui/use-causal-chain.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { loadCauses } from '../../features/causes/lazy.js';
+
+/** Asks for the causes of the event at the playhead. */
+export function WhyButton() {
+  const words = useWords();
+  const { raftarium } = useApp();
+  const isAvailable = useAppState(
+    ({ playing, moment }) => !playing && moment.world.event.facts.length > 0,
+  );
+  const showsCauses = useCausalChain() !== null;
+  if (!isAvailable || showsCauses) return null;
+  const showCauses = async () => (await loadCauses()).explainCurrentEvent(raftarium);
+  return (
+    <button type="button" className="ask" onClick={() => void showCauses()}>
+      {words.headline.ask}
+    </button>
+  );
+}

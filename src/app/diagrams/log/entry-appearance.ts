@@ -1,0 +1,82 @@
+import type { Moment } from '../../../core/history/moment.js';
+import type { LogWords } from '../../../i18n/en/log.js';
+import { shortCommand } from '../../../i18n/short-forms.js';
+import { parseKvCommand } from '../../../core/kv/command.js';
+import {
+  isJointConfiguration,
+  membersOf,
+  newestVoterSet,
+  type Configuration,
+} from '../../../core/raft/configuration.js';
+import { configurationOf } from '../../../core/raft/node.js';
+import type { Server } from '../../../core/server/server.js';
+import { appliedEntriesOf } from './applied-entries.js';
+
+/** An entry's CSS class, its text in the cell, and its description for screen readers. */
+export interface EntryAppearance {
+  readonly className: string;
+  readonly text: string;
+  readonly description: string;
+}
+
+export function entryAppearancesOf(
+  server: Server,
+  moment: Moment,
+  words: LogWords,
+): (index: number) => EntryAppearance {
+  const { node } = server;
+  const { isSkipped } = appliedEntriesOf(server, moment);
+  return (index) => {
+    const { command, session, configuration } = node.log.at(index);
+    const text = shortCommand(command);
+    if (/^\S+( \p{L}+)+$/u.test(command) && !parseKvCommand(command).ok) {
+      return {
+        className: configuration ? 'worded members-entry' : 'worded',
+        text,
+        description: command,
+      };
+    }
+    if (configuration !== undefined) {
+      // A server that joined later does not know the first members.
+      const candidates = [
+        configurationOf(node, index - 1),
+        ...moment.world.servers.map((item) => configurationOf(item.node, 0)),
+      ];
+      const before = candidates.find((item) => membersOf(item).length > 0);
+      const change = formatMembershipChange(before ?? configuration, configuration, words);
+      return {
+        className: change.includes(' ') ? 'worded members-entry' : 'members-entry',
+        text: change,
+        description: command,
+      };
+    }
+    if (command === '') return { className: 'no-op', text, description: text };
+    const description = session
+      ? words.numbered(command, session.client, session.sequence)
+      : command;
+    return isSkipped(index)
+      ? { className: 'skipped', text, description: words.skipped(description) }
+      : { className: '', text, description };
+  };
+}
+
+/** A change of members in a few letters, such as `−S1+S4`. */
+function formatMembershipChange(
+  before: Configuration,
+  after: Configuration,
+  words: LogWords,
+): string {
+  if (isJointConfiguration(after)) return words.joint;
+  if (isJointConfiguration(before)) return words.sets.new;
+  const changes = [
+    ...difference(membersOf(before), membersOf(after)).map((id) => `−${id}`),
+    ...difference(newestVoterSet(after), newestVoterSet(before)).map((id) => `+${id}`),
+  ];
+  const learners = difference(after.learners, before.learners);
+  if (learners.length > 0)
+    return changes.length > 0 ? words.sets.new : `${words.parts.learner} ${learners.join(',')}`;
+  return changes.length === 1 || changes.length === 2 ? changes.join('') : words.sets.new;
+}
+
+const difference = (a: readonly string[], b: readonly string[]) =>
+  a.filter((id) => !b.includes(id));

@@ -1,0 +1,39 @@
+import { Check } from 'lucide-react';
+import { logWords } from '../../../i18n/catalogs/log.js';
+import { tallyVoterSet, type VoterSets } from '../../../core/raft/quorum.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import './majority-tallies.css';
+
+interface Props {
+  readonly voters: VoterSets;
+  /** The servers that have voted, or that have an entry. */
+  readonly counted: readonly string[];
+  /** The name of the tally if there is only one set. */
+  readonly singleSetLabel: (count: number, size: number) => string;
+  readonly ariaLabel: (set: readonly string[], count: number, needed: number) => string;
+}
+
+/** A tally for each set of voters: one field per server, and a post after those that make a majority. */
+export function MajorityTallies({ voters, counted, singleSetLabel, ariaLabel }: Props) {
+  const names = useCatalogWords(logWords).sets;
+  return voters.map((set, i) => {
+    const { count, needed } = tallyVoterSet(set, counted);
+    const name = voters.length === 1 ? 'only' : i === 0 ? 'old' : 'new';
+    const label = ariaLabel(set, count, needed);
+    return (
+      <div
+        key={name}
+        className={`set-tally of-${name}`}
+        role="img"
+        aria-label={label}
+        title={label}
+      >
+        <span>{name === 'only' ? singleSetLabel(count, set.length) : names[name]}</span>
+        {set.map((id, k) => (
+          <i key={id} className={`${k < count ? 'has' : ''} ${k + 1 === needed ? 'enough' : ''}`} />
+        ))}
+        {count >= needed && <Check size="1em" strokeWidth={4} />}
+      </div>
+    );
+  });
+}

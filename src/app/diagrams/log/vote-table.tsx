@@ -1,0 +1,188 @@
+import { Fragment } from 'react';
+import { countBallotsByCandidate, isSplitVote } from '../../../core/history/split-vote.js';
+import type { Ballot, TermVotes } from '../../../core/history/votes.js';
+import { logWords } from '../../../i18n/catalogs/log.js';
+import { useNodeIds, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { BallotIcon } from '../../ui/icons.js';
+import { formatMs, termColorClass } from '../../ui/formatting.js';
+import { rulesOf } from '../../../core/simulation/world.js';
+import { MajorityTallies } from './majority-tallies.js';
+import './vote-table.css';
+
+/** Maximum number of terms in the table, counted from the newest. */
+const MAX_TERMS = 30;
+
+/** The votes and the winner of each term. */
+export function VoteTable({ maxTerms = MAX_TERMS }: { readonly maxTerms?: number }) {
+  const words = useCatalogWords(logWords);
+  const termName = useWords().term;
+  const votes = useAppState((state) => state.moment.votes);
+  const ids = useNodeIds();
+  const highestTerm = useAppState(({ moment }) =>
+    Math.max(...moment.world.servers.map(({ node }) => node.currentTerm)),
+  );
+  const needed = useAppState(({ moment }) =>
+    rulesOf(moment.world).majority(moment.world.servers.length),
+  );
+  const shown = votes.slice(Math.max(1, votes.length - maxTerms + 1));
+  return (
+    <section className="votes" aria-label={words.votes.title}>
+      {shown.length === 0 ? (
+        <p className="empty">{words.votes.none}</p>
+      ) : (
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{words.votes.title}</th>
+              {ids.map((id) => (
+                <th key={id} scope="col">
+                  {id}
+                </th>
+              ))}
+              <th scope="col">
+                <span className="in-words">{words.votes.outcome}</span>
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {shown.map((term) => (
+              <Fragment key={term.term}>
+                <tr className={termColorClass(term.term)}>
+                  <th scope="row" className={term.term === highestTerm ? 'now' : ''}>
+                    {termName(term.term)}
+                  </th>
+                  {ids.map((id) => (
+                    <td key={id}>
+                      <VoteCell
+                        voter={id}
+                        ballots={term.ballots.filter(({ voter }) => voter === id)}
+                      />
+                    </td>
+                  ))}
+                  <td className="outcome">
+                    <ElectionOutcome
+                      votes={term}
+                      nodes={ids.length}
+                      needed={needed}
+                      isOpen={term.term === highestTerm}
+                    />
+                  </td>
+                </tr>
+                <VoterSetTallyRows votes={term} columns={ids.length + 2} />
+              </Fragment>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </section>
+  );
+}
+
+/** With membership changes, each candidate counts its votes in the voter sets of its own configuration. */
+function VoterSetTallyRows({
+  votes: { voters, ballots },
+  columns,
+}: {
+  readonly votes: TermVotes;
+  readonly columns: number;
+}) {
+  const words = useCatalogWords(logWords).votes;
+  return Object.entries(voters ?? {}).map(([candidate, sets]) => (
+    <tr key={candidate} className="by-set">
+      <td colSpan={columns}>
+        <div>
+          {words.votesFor(candidate)}
+          <MajorityTallies
+            voters={sets}
+            counted={ballots
+              .filter((ballot) => ballot.candidate === candidate && ballot.state === 'counted')
+              .map(({ voter }) => voter)}
+            singleSetLabel={words.count}
+            ariaLabel={(...tally) => words.inSet(candidate, ...tally)}
+          />
+        </div>
+      </td>
+    </tr>
+  ));
+}
+
+function VoteCell({
+  voter,
+  ballots,
+}: {
+  readonly voter: string;
+  readonly ballots: readonly Ballot[];
+}) {
+  const words = useCatalogWords(logWords);
+  const granted = ballots.filter(({ state }) => state !== 'refused');
+  const shown = granted.length > 0 ? granted : ballots.slice(-1);
+  if (shown.length === 0) {
+    return (
+      <span className="no-vote" role="img" aria-label={words.votes.notVoted(voter)}>
+        –
+      </span>
+    );
+  }
+  const icons = shown.map(({ candidate, state, at }) => {
+    const label = words.votes.cell(voter, candidate, words.votes.states[state]);
+    return (
+      <svg key={candidate} viewBox="0 0 34 28" width="34" height="28" role="img" aria-label={label}>
+        <title>{`${label}, ${formatMs(at)} ms`}</title>
+        <BallotIcon name={candidate} state={state} />
+      </svg>
+    );
+  });
+  return granted.length > 1 ? <span className="twice">{icons}</span> : icons;
+}
+
+interface OutcomeProps {
+  readonly votes: TermVotes;
+  readonly nodes: number;
+  readonly needed: number;
+  readonly isOpen: boolean;
+}
+
+function ElectionOutcome({ votes, nodes, needed, isOpen }: OutcomeProps) {
+  const words = useCatalogWords(logWords);
+  const { ballots, leader } = votes;
+  const granted = ballots.filter(({ state }) => state !== 'refused');
+  const counted = countBallotsByCandidate(ballots.filter(({ state }) => state === 'counted'));
+  const hasTwoLeaders = useAppState(({ moment }) =>
+    moment.safety.violations.some(
+      ({ property, term }) => property === 'election-safety' && term === votes.term,
+    ),
+  );
+  if (hasTwoLeaders) {
+    return (
+      <>
+        <b className="rivals">{words.votes.rivals}</b>
+        <span>{words.votes.given(granted.length)}</span>
+      </>
+    );
+  }
+  if (leader !== null) {
+    return (
+      <>
+        <b>{words.votes.won(leader)}</b>
+        <span>
+          {votes.voters?.[leader] === undefined &&
+            words.votes.count(counted.get(leader) ?? 0, nodes)}
+        </span>
+      </>
+    );
+  }
+  const split = isSplitVote(votes, nodes, needed);
+  return (
+    <>
+      <b>{split ? words.votes.split : isOpen ? words.votes.open : words.votes.over}</b>
+      <span>
+        {votes.voters === undefined &&
+          counted.size <= MAX_NAMED_CANDIDATES &&
+          words.votes.tally(counted)}
+      </span>
+    </>
+  );
+}
+
+/** With more candidates than this, the numbers of votes are only shown by the ballots. */
+const MAX_NAMED_CANDIDATES = 2;

@@ -1,0 +1,58 @@
+import { useMemo } from 'react';
+import type { MessageFlight, LaneEvent } from '../../../teaching/explain/message-traffic.js';
+import type { Words } from '../../../i18n/en/words.js';
+import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
+import { shortCommand } from '../../../i18n/short-forms.js';
+import { spaceTimeWords } from '../../../i18n/catalogs/space-time.js';
+import { useWords, useCatalogWords } from '../../ui/app-context.js';
+import { messageVerbPhrase } from '../stage/message-descriptions.js';
+import { formatMs } from '../../ui/formatting.js';
+
+/** The page's text, with that of the diagram. */
+export type SpaceTimeDiagramWords = Words & { readonly spaceTime: SpaceTimeWords };
+
+export function useSpaceTimeWords(): SpaceTimeDiagramWords {
+  const words = useWords();
+  const spaceTime = useCatalogWords(spaceTimeWords);
+  return useMemo(() => ({ ...words, spaceTime }), [spaceTime, words]);
+}
+
+/** A message as a sentence, with sender, receiver and times. */
+export function describeFlight(flight: MessageFlight, words: SpaceTimeDiagramWords): string {
+  const { exchange, from, to, sentAt, arrivesAt, endsAt, lost } = flight;
+  const verb = messageVerbPhrase(exchange, words);
+  const { sentence, sentenceLost } = words.spaceTime;
+  return lost || endsAt < arrivesAt
+    ? sentenceLost(from, to, verb, formatMs(sentAt))
+    : sentence(from, to, verb, formatMs(sentAt), formatMs(arrivesAt));
+}
+
+/** A short label for an event. */
+export function laneEventLabel(event: LaneEvent, { spaceTime }: SpaceTimeDiagramWords): string {
+  const { events } = spaceTime;
+  switch (event.kind) {
+    case 'leader':
+    case 'pre-vote':
+      return events[event.kind](event.term);
+    case 'request':
+      return events.request(shortCommand(event.command));
+    case 'commit':
+    case 'snapshot':
+    case 'install':
+    case 'duplicate':
+      return events[event.kind](event.index);
+    case 'transfer':
+      return events.transfer(event.to);
+    case 'step-down':
+    case 'read':
+    case 'members':
+    case 'election':
+    case 'crash':
+    case 'restart':
+      return events[event.kind];
+  }
+}
+
+export function describeLaneEvent(event: LaneEvent, words: SpaceTimeDiagramWords): string {
+  return words.spaceTime.event(formatMs(event.at), event.node, laneEventLabel(event, words));
+}

@@ -1,0 +1,311 @@
+import type {
+  MessageFlight,
+  LaneEvent,
+  ElectionTimerSpan,
+  WindowTraffic,
+} from '../../../teaching/explain/message-traffic.js';
+import { messageKeyOf } from '../../../teaching/explain/message-traffic.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import type { Box, Point } from '../stage/geometry.js';
+import { isHeartbeat } from '../stage/message-glyphs.js';
+import { textWidthInChars } from '../../ui/text-width.js';
+import { hasPositiveReply } from '../stage/message-labels.js';
+import { glyphHalfWidth, shortMessageLabel } from './rpc-labels.js';
+import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
+import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
+import { laneEventLabel, type SpaceTimeDiagramWords } from './diagram-words.js';
+
+/** A text and the box that it fills, in px. */
+export interface PlacedLabel extends Box {
+  readonly text: string;
+}
+
+export interface PlacedMessage {
+  readonly key: string;
+  readonly flight: MessageFlight;
+  /** The path that the message covers. A lost message stops on the way. */
+  readonly line: LineSegment;
+  readonly arrives: boolean;
+  /** The place of its glyph, or null if it has none or there is no room. */
+  readonly glyph: Point | null;
+  readonly label: PlacedLabel | null;
+}
+
+export interface PlacedEvent extends Point {
+  readonly key: string;
+  readonly event: LaneEvent;
+  readonly label: PlacedLabel | null;
+}
+
+/** Messages and events with their places in px. */
+export interface SpaceTimePlacement {
+  readonly flights: readonly PlacedMessage[];
+  readonly events: readonly PlacedEvent[];
+  /** The reasons why election timers were set, below the lanes. */
+  readonly timers: readonly PlacedLabel[];
+}
+
+/** Maximum number of messages that can be told apart. */
+const MAX_MESSAGES = 150;
+/** The fraction of its path at which a lost message stops. */
+const LOST_AT_FRACTION = 0.8;
+/** Height of a line and width of a character, in em. */
+const LINE_HEIGHT_EM = 1.15;
+const CHAR_WIDTH_EM = 0.51;
+const BOLD_CHAR_WIDTH_EM = 0.545;
+/** Space around a label, in em. */
+const LABEL_PADDING_EM = 0.3;
+
+/** True if there are too many messages to draw without zooming in. */
+export function hasTooManyMessages({ flights }: WindowTraffic): boolean {
+  return flights.length > MAX_MESSAGES;
+}
+
+/** Finds a place for everything. The places of marks are fixed, then come glyphs, then labels. */
+export function placeSpaceTimeElements(
+  traffic: WindowTraffic,
+  layout: SpaceTimeLayout,
+  x: (time: number) => number,
+  words: SpaceTimeDiagramWords,
+): SpaceTimePlacement {
+  const shown = hasTooManyMessages(traffic) ? [] : traffic.flights;
+  const { width } = layout;
+  const collisions = new CollisionMap({ x: 0, y: 0, width, height: layout.axisTop });
+  for (const y of layout.middles) {
+    collisions.addBox(boxCenteredAt({ x: width / 2, y }, 3 * width, layout.thin + 2));
+  }
+  const lines = shown.flatMap((flight) => {
+    const line = lineOf(flight, layout, x);
+    if (line === null) return [];
+    collisions.addLine(line);
+    return [{ flight, line }];
+  });
+  const marks = placeEventMarks(traffic.events, layout, x);
+  for (const { box } of marks) collisions.addBox(box);
+  const glyphs = lines.map(({ flight, line }) => placeGlyph(flight, line, layout, collisions));
+  const events = marks.map(({ event, point }, i) => ({
+    ...point,
+    key: `${event.event} ${event.node} ${event.kind} ${i}`,
+    event,
+    label: placeEventLabel(marks, i, laneEventLabel(event, words), layout, collisions),
+  }));
+  const flights = lines.map(({ flight, line }, i) => ({
+    key: messageKeyOf(flight.exchange),
+    flight,
+    line,
+    arrives: arrives(flight),
+    glyph: glyphs[i] ?? null,
+    label: placeMessageLabel(
+      shortMessageLabel(flight, words.spaceTime),
+      flight,
+      line,
+      glyphs[i] ?? null,
+      layout,
+      collisions,
+    ),
+  }));
+  const timers = traffic.timers.flatMap((timer) =>
+    placeTimerLabel(timer, layout, x, words, collisions),
+  );
+  return { flights, events, timers };
+}
+
+function arrives({ lost, endsAt, arrivesAt }: MessageFlight): boolean {
+  return !lost && endsAt >= arrivesAt;
+}
+
+/** The line between two lanes, in px, or null if an end has no lane. */
+function lineOf(
+  flight: MessageFlight,
+  layout: SpaceTimeLayout,
+  x: (time: number) => number,
+): LineSegment | null {
+  const from = nodeLaneY(layout, flight.from);
+  const to = nodeLaneY(layout, flight.to);
+  if (from === null || to === null) return null;
+  const offset = (layout.thick / 2 + 2) * Math.sign(to - from);
+  const fullLine = {
+    from: { x: x(flight.sentAt), y: from + offset },
+    to: { x: x(flight.arrivesAt), y: to - offset },
+  };
+  if (arrives(flight)) return fullLine;
+  const fraction = (flight.endsAt - flight.sentAt) / (flight.arrivesAt - flight.sentAt || 1);
+  return {
+    from: fullLine.from,
+    to: pointAlongLine(fullLine, Math.min(fraction, flight.lost ? LOST_AT_FRACTION : 1)),
+  };
+}
+
+interface Mark {
+  readonly event: LaneEvent;
+  readonly point: Point;
+  readonly box: Box;
+}
+
+/** The marks of the events. If two fall on the same time and lane, the later one is placed beside the earlier one. */
+function placeEventMarks(
+  events: readonly LaneEvent[],
+  layout: SpaceTimeLayout,
+  x: (time: number) => number,
+): readonly Mark[] {
+  const last = new Map<string, Mark>();
+  return events.map((event) => {
+    const before = last.get(event.node);
+    const mark = placeEventMark(event, layout, x);
+    const beside = (before?.point.x ?? -Infinity) + 24 * layout.scale;
+    const moved = event.at === before?.event.at ? movedTo(beside, mark) : mark;
+    last.set(event.node, moved);
+    return moved;
+  });
+}
+
+function movedTo(x: number, { event, point, box }: Mark): Mark {
+  return { event, point: { ...point, x }, box: { ...box, x: box.x + x - point.x } };
+}
+
+function placeEventMark(
+  event: LaneEvent,
+  layout: SpaceTimeLayout,
+  x: (time: number) => number,
+): Mark {
+  const middle = nodeLaneY(layout, event.node) ?? 0;
+  const up = event.kind === 'request' ? layout.thick / 2 + 6 * layout.scale : 0;
+  const point = { x: x(event.at), y: middle - up };
+  return { event, point, box: boxCenteredAt(point, 26 * layout.scale, 26 * layout.scale) };
+}
+
+/** True if a message is drawn as a plain line: a heartbeat, or a positive reply to one. */
+export function isDrawnAsPlainLine(exchange: Exchange): boolean {
+  return isHeartbeat(exchange) && (exchange.phase === 'request' || hasPositiveReply(exchange));
+}
+
+/**
+ * A glyph is placed between two lanes, preferably near the receiver's lane, where messages from the same sender are
+ * furthest apart.
+ */
+function placeGlyph(
+  flight: MessageFlight,
+  line: LineSegment,
+  layout: SpaceTimeLayout,
+  collisions: CollisionMap,
+): Point | null {
+  const { exchange } = flight;
+  if (isDrawnAsPlainLine(exchange) || !layout.hasGlyphs) return null;
+  const gaps = Math.abs(layout.ids.indexOf(flight.from) - layout.ids.indexOf(flight.to));
+  const fractions = Array.from({ length: gaps }, (_, i) => (i + 0.5) / gaps);
+  if (exchange.phase !== 'reply') fractions.reverse();
+  const width = 2 * glyphHalfWidth(exchange) * layout.scale + 4;
+  const height = 30 * layout.scale;
+  for (const fraction of flight.lost ? [0.45 / gaps] : fractions) {
+    const point = pointAlongLine(line, fraction);
+    const box = boxCenteredAt(point, width, height);
+    if (!collisions.isFree(box)) continue;
+    collisions.addBox(box);
+    return point;
+  }
+  return null;
+}
+
+/**
+ * The label of an event is placed above its lane, on the side of what it describes: after a mark that starts
+ * something, such as a leader's term, and before a mark that ends something. If that space is taken, it goes right
+ * above the mark or below the lane. It never covers another mark of the same lane, since it would seem to belong to
+ * that one.
+ */
+function placeEventLabel(
+  marks: readonly Mark[],
+  index: number,
+  text: string,
+  layout: SpaceTimeLayout,
+  collisions: CollisionMap,
+): PlacedLabel | null {
+  const { event, box: mark } = marks[index] as Mark;
+  const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
+  const width = textWidthInChars(text) * BOLD_CHAR_WIDTH_EM * layout.em + padding;
+  const middle = mark.y + mark.height / 2;
+  const above = middle - layout.thick / 2 - height - padding;
+  const at = (x: number, y: number) => ({ x, y, width, height, text });
+  const centre = mark.x + mark.width / 2 - width / 2;
+  const right = mark.x + mark.width + padding;
+  const left = mark.x - width - padding;
+  const startsPeriod = event.kind === 'leader' || event.kind === 'crash';
+  const over = (x: number) => at(x, mark.y - height);
+  const below = middle + layout.thick / 2 + padding;
+  const candidates = startsPeriod
+    ? [at(right, above), over(mark.x), over(centre), at(right, below)]
+    : [
+        at(left, above),
+        over(mark.x + mark.width - width),
+        over(centre),
+        at(right, above),
+        at(left, below),
+        at(right, below),
+      ];
+  const coversNoOtherMark = (candidate: PlacedLabel) =>
+    !marks.some(
+      ({ event: other, point }, i) =>
+        i !== index &&
+        other.node === event.node &&
+        point.x > candidate.x &&
+        point.x < candidate.x + width,
+    );
+  return collisions.claimFirstFree(candidates.filter(coversNoOtherMark));
+}
+
+/** The label of a message is placed beside its glyph or, without a glyph, beside its line. */
+function placeMessageLabel(
+  text: string,
+  { exchange }: MessageFlight,
+  line: LineSegment,
+  glyph: Point | null,
+  layout: SpaceTimeLayout,
+  collisions: CollisionMap,
+): PlacedLabel | null {
+  if (text === '') return null;
+  const [height, padding] = [LINE_HEIGHT_EM * layout.em, LABEL_PADDING_EM * layout.em];
+  const width = textWidthInChars(text) * CHAR_WIDTH_EM * layout.em + padding;
+  const clearance = padding + (glyph === null ? 0 : glyphHalfWidth(exchange) * layout.scale);
+  const fractions = glyph === null ? [0.5, 0.35, 0.65] : [0];
+  const candidates = fractions.flatMap((fraction) => {
+    const { x, y } = glyph ?? pointAlongLine(line, fraction);
+    const skew = glyph === null ? slant(line, height) : 0;
+    const top = y - height / 2;
+    return [x + clearance + skew, x - clearance - skew - width].map((left) => ({
+      x: left,
+      y: top,
+      width,
+      height,
+      text,
+    }));
+  });
+  return collisions.claimFirstFree(candidates);
+}
+
+/** Sideways movement of a line within half the height of a text, in px. */
+function slant({ from, to }: LineSegment, height: number): number {
+  const rise = Math.abs(to.y - from.y);
+  return rise === 0 ? 0 : (Math.abs(to.x - from.x) / rise) * (height / 2);
+}
+
+/** A timer's label is placed inside its wedge, if that is large enough. */
+function placeTimerLabel(
+  timer: ElectionTimerSpan,
+  layout: SpaceTimeLayout,
+  x: (time: number) => number,
+  words: SpaceTimeDiagramWords,
+  collisions: CollisionMap,
+): readonly PlacedLabel[] {
+  const wedge = timerWedgeShape(timer, layout, Infinity);
+  const { em } = layout;
+  if (timer.cause === null || wedge === null || wedge.heightAt(wedge.to) < em) return [];
+  const text = words.spaceTime.timer[timer.cause];
+  const width = textWidthInChars(text) * CHAR_WIDTH_EM * em;
+  const left = x(timer.from) + LABEL_PADDING_EM * em;
+  const right = Math.min(x(wedge.to), layout.width) - width - LABEL_PADDING_EM * em;
+  const candidates = [];
+  for (let at = left; at <= right && candidates.length < 8; at += 1.7 * em) {
+    candidates.push({ x: at, y: wedge.top + 1, width, height: em, text });
+  }
+  const label = collisions.claimFirstFree(candidates);
+  return label === null ? [] : [label];
+}

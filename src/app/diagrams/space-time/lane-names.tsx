@@ -1,0 +1,50 @@
+import { wasNeverReached, roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { RoleIcon } from '../../ui/icons.js';
+import { nodeAriaLabel } from '../../ui/formatting.js';
+import type { SpaceTimeLayout } from './space-time-layout.js';
+
+/** Minimum distance between lanes for showing the term below the name, in em. */
+const TWO_LINE_PITCH_EM = 3.1;
+
+/** The name, role and term of each node at the playhead, to the left of its lane. */
+export function LaneNames({
+  layout,
+  servers,
+}: {
+  readonly layout: SpaceTimeLayout;
+  readonly servers: readonly Server[];
+}) {
+  const { raftarium } = useApp();
+  const words = useWords();
+  const selected = useAppState(({ selection }) =>
+    selection?.kind === 'node' ? selection.id : null,
+  );
+  const { em, pitch, namesWidth, middles } = layout;
+  const isSingleLine = pitch < TWO_LINE_PITCH_EM * em;
+  const height = Math.min(TWO_LINE_PITCH_EM * em, pitch);
+  return (
+    <ul className={`lane-names ${isSingleLine ? 'low' : ''}`} aria-label={words.stage.nodes}>
+      {servers.map((server, i) => (
+        <li
+          key={server.id}
+          style={{ top: (middles[i] ?? 0) - height / 2, width: namesWidth, height }}
+        >
+          <button
+            type="button"
+            aria-label={nodeAriaLabel(server, words)}
+            aria-pressed={selected === server.id}
+            onClick={() => raftarium.inspect({ kind: 'node', id: server.id })}
+          >
+            <b>{server.id}</b> <RoleIcon role={roleOrStatusOf(server)} />
+            {!wasNeverReached(server) && (
+              <small>
+                {isSingleLine ? `t${server.node.currentTerm}` : words.term(server.node.currentTerm)}
+              </small>
+            )}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,132 @@
+import { select } from 'd3';
+import { memo, useLayoutEffect, useRef } from 'react';
+import type { MessageFlight } from '../../../teaching/explain/message-traffic.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import { drawMessageGlyph, isHeartbeat, messageTerm } from '../stage/message-glyphs.js';
+import { termColorClass } from '../../ui/formatting.js';
+import type { LineSegment } from './collision-map.js';
+import { SMALL_GLYPH_SCALE } from './space-time-layout.js';
+import { isDrawnAsPlainLine, type PlacedMessage } from './element-placement.js';
+import { buttonPressProps } from './press-props.js';
+import { describeFlight, type SpaceTimeDiagramWords } from './diagram-words.js';
+
+interface Props {
+  readonly flights: readonly PlacedMessage[];
+  /** The number of the selected exchange. */
+  readonly selected: number | null;
+  /** The keys of messages that the viewing node cannot know. */
+  readonly unknown: ReadonlySet<string>;
+  readonly onSelect: (flight: MessageFlight) => void;
+}
+
+/** Slanted lines between lanes. They are drawn below all glyphs, so each glyph can be seen and pressed. */
+export const MessageArrows = memo(function MessageArrows({
+  flights,
+  selected,
+  unknown,
+  highlighted,
+  onSelect,
+}: Props & { readonly highlighted: ReadonlySet<string> }) {
+  return (
+    <g aria-hidden="true">
+      {flights.map(({ key, flight, line, arrives }) => (
+        <g
+          key={key}
+          className={`way ${highlighted.has(key) ? 'lit' : ''} ${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
+          onClick={() => onSelect(flight)}
+        >
+          <path className="reach" d={pathOf(line)} />
+          <path className="trail" d={pathOf(line)} />
+          {arrives ? (
+            <path className="arrow" d={ARROWHEAD_PATH} transform={transformAtEnd(line)} />
+          ) : (
+            <path
+              className="stop"
+              d={CROSS_PATH}
+              transform={`translate(${line.to.x},${line.to.y})`}
+            />
+          )}
+        </g>
+      ))}
+    </g>
+  );
+});
+
+/** The shapes and labels of the messages on those lines. */
+export const MessageGlyphs = memo(function MessageGlyphs({
+  flights,
+  scale,
+  selected,
+  unknown,
+  words,
+  onSelect,
+}: Props & { readonly scale: number; readonly words: SpaceTimeDiagramWords }) {
+  return flights.map(({ key, flight, line, arrives, glyph, label }) => (
+    <g
+      key={key}
+      className={`${unknown.has(key) ? 'unknown' : ''} ${flightClassNames(flight, arrives, flight.exchange.id === selected)}`}
+      role="button"
+      tabIndex={0}
+      aria-label={describeFlight(flight, words)}
+      {...buttonPressProps(() => onSelect(flight))}
+    >
+      <path className="focus-line" d={pathOf(line)} />
+      {glyph !== null && (
+        <g className="glyph" transform={`translate(${glyph.x},${glyph.y}) scale(${scale})`}>
+          <Glyph exchange={flight.exchange} />
+        </g>
+      )}
+      {label !== null && (
+        <text className="word" x={label.x} y={label.y} dy="0.95em">
+          {label.text}
+        </text>
+      )}
+    </g>
+  ));
+});
+
+const ARROWHEAD_PATH = 'M0,0L-10,-4.5V4.5Z';
+const CROSS_PATH = 'M-6,-6L6,6M6,-6L-6,6';
+
+function flightClassNames(
+  { exchange, lost }: MessageFlight,
+  arrives: boolean,
+  selected: boolean,
+): string {
+  return [
+    'message',
+    exchange.phase,
+    termColorClass(messageTerm(exchange)),
+    isHeartbeat(exchange) && 'heartbeat',
+    isDrawnAsPlainLine(exchange) && 'plain',
+    (lost || !arrives) && 'astray',
+    selected && 'selected',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function pathOf({ from, to }: LineSegment): string {
+  return `M${from.x},${from.y}L${to.x},${to.y}`;
+}
+
+/** The transform that puts a mark at the end of a line, in its direction. */
+function transformAtEnd({ from, to }: LineSegment): string {
+  const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+  return `translate(${to.x},${to.y}) rotate(${angle})`;
+}
+
+/** The same glyph as in the cluster diagram. */
+function Glyph({ exchange }: { readonly exchange: Exchange }) {
+  const group = useRef<SVGGElement>(null);
+  useLayoutEffect(() => {
+    if (group.current === null) return undefined;
+    const drawn = select<SVGGElement, unknown>(group.current).append('g');
+    drawn.append('circle').attr('class', 'halo').attr('r', 23);
+    drawMessageGlyph(drawn, exchange, SMALL_GLYPH_SCALE);
+    return () => {
+      drawn.remove();
+    };
+  }, [exchange]);
+  return <g ref={group} aria-hidden="true" />;
+}

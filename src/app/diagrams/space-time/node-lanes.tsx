@@ -1,0 +1,129 @@
+import { memo } from 'react';
+import type { RolePeriod } from '../../../core/history/timeline.js';
+import type { ElectionTimerSpan } from '../../../teaching/explain/message-traffic.js';
+import type { PersistentList } from '../../../core/util/persistent-list.js';
+import { termColorClass } from '../../ui/formatting.js';
+import type { TimeWindow } from '../../store/app-state.js';
+import { timerWedgeShape, type LaneLayout } from './space-time-layout.js';
+
+interface Props {
+  readonly lanes: readonly PersistentList<RolePeriod>[];
+  readonly timers: readonly ElectionTimerSpan[];
+  readonly layout: LaneLayout;
+  readonly window: TimeWindow;
+  readonly x: (time: number) => number;
+  /** The node whose view is shown. Other nodes' lanes are pale. */
+  readonly viewer?: string | null;
+}
+
+/**
+ * A lane for each node, with the rest of its election timer below. Colour shows the term, and thickness shows the
+ * role.
+ */
+export const NodeLanes = memo(function NodeLanes({
+  lanes,
+  timers,
+  layout,
+  window,
+  x,
+  viewer = null,
+}: Props) {
+  const visibleTimers = timers.filter(({ node }) => viewer === null || node === viewer);
+  return (
+    <g aria-hidden="true">
+      <defs>
+        <pattern
+          id="lane-hatch"
+          width="5"
+          height="5"
+          patternTransform="rotate(45)"
+          patternUnits="userSpaceOnUse"
+        >
+          <path className="lane-hatch" d="M0,0V5" />
+        </pattern>
+      </defs>
+      {visibleTimers.map((timer) => (
+        <ElectionTimerWedge
+          key={`${timer.node} ${timer.from} ${timer.deadline}`}
+          timer={timer}
+          layout={layout}
+          window={window}
+          x={x}
+        />
+      ))}
+      {lanes.map((lane, i) =>
+        roleRangesInWindow(lane, window).map(({ from, to, term, role }) => {
+          const thickness = role === 'follower' ? layout.thin : layout.thick;
+          const middle = layout.middles[i];
+          if (middle === undefined || role === 'absent') return null;
+          const [left, right] = [x(from), Math.max(x(from) + 1, x(to))];
+          const pale = viewer !== null && layout.ids[i] !== viewer ? 'pale' : '';
+          const className = `lane ${role} ${termColorClass(term)} ${pale}`;
+          if (role === 'down' || role === 'unreachable') {
+            return <path key={from} className={className} d={`M${left},${middle}H${right}`} />;
+          }
+          const bounds = {
+            x: left,
+            y: middle - thickness / 2,
+            width: right - left,
+            height: thickness,
+          };
+          return (
+            <g key={from} className={className}>
+              <rect {...bounds} />
+              {role === 'candidate' && <rect className="hatched" {...bounds} />}
+            </g>
+          );
+        }),
+      )}
+    </g>
+  );
+});
+
+interface VisibleRange extends RolePeriod {
+  readonly to: number;
+}
+
+/** Each range lasts until the next one begins. */
+export function roleRangesInWindow(
+  lane: PersistentList<RolePeriod>,
+  [start, end]: TimeWindow,
+): readonly VisibleRange[] {
+  const ranges: VisibleRange[] = [];
+  let to = end;
+  for (let i = lane.length; i > 0 && to > start; i--) {
+    const range = lane.at(i);
+    const from = Math.max(start, range.from);
+    // An election begins a term. A node that only asks for pre-votes stays in its own, and keeps a thin lane.
+    const isPreCandidate =
+      range.role === 'candidate' && i > 1 && lane.at(i - 1).term === range.term;
+    if (from < to)
+      ranges.unshift({ ...range, from, to, ...(isPreCandidate && { role: 'follower' }) });
+    to = Math.min(to, range.from);
+  }
+  return ranges;
+}
+
+/** An election timer from the moment it was set until it was reset. The height shows the remaining time. */
+function ElectionTimerWedge({
+  timer,
+  layout,
+  window,
+  x,
+}: Omit<Props, 'lanes' | 'timers' | 'viewer'> & { readonly timer: ElectionTimerSpan }) {
+  const wedge = timerWedgeShape(timer, layout, window[1]);
+  if (wedge === null) return null;
+  const { top, to, heightAt } = wedge;
+  const [left, right] = [x(timer.from), x(to)];
+  return (
+    <g className="fuse">
+      <path
+        d={`M${left},${top}H${right}V${top + heightAt(to)}L${left},${top + heightAt(timer.from)}Z`}
+      />
+      <path
+        className="edge"
+        d={`M${left},${top}V${top + heightAt(timer.from)}L${right},${top + heightAt(to)}`}
+      />
+    </g>
+  );
+}

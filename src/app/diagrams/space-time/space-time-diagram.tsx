@@ -1,0 +1,293 @@
+import { X } from 'lucide-react';
+import { Suspense, useCallback, useMemo, useRef, useState } from 'react';
+import {
+  messageKeyOf,
+  collectTraffic,
+  type MessageFlight,
+  type WindowTraffic,
+} from '../../../teaching/explain/message-traffic.js';
+import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import type { TimeWindow } from '../../store/app-state.js';
+import { useApp, useNodeIds, useAppState } from '../../ui/app-context.js';
+import { useCausalChain } from '../../ui/use-causal-chain.js';
+import type { NodeView } from '../../../teaching/explain/node-view.js';
+import { useNodeView } from '../../ui/use-node-view.js';
+import { useTextSize } from '../../ui/use-text-size.js';
+import { useElementSize } from '../../ui/use-element-size.js';
+import { TimeAxis } from './time-axis.js';
+import { LaneEventMarkers } from './lane-events.js';
+import { usePanZoomHandlers } from './use-pan-zoom-handlers.js';
+import { SpaceTimeScreenReaderLists } from './screen-reader-lists.js';
+import { NodeLanes } from './node-lanes.js';
+import { layOutSpaceTime, pixelsPerMs, type SpaceTimeLayout } from './space-time-layout.js';
+import { MessageGlyphs, MessageArrows } from './message-arrows.js';
+import { PAST_CLIP_WIDTH_FACTOR, usePlayheadAnimation } from './use-playhead-animation.js';
+import { LaneNames } from './lane-names.js';
+import { placeSpaceTimeElements, hasTooManyMessages } from './element-placement.js';
+import { windowWithOverdraw, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
+import { useSpaceTimeWords } from './diagram-words.js';
+import {
+  loadCauses,
+  SpaceTimeCauseNumbers,
+  SpaceTimeCauseHighlights,
+} from '../../features/causes/lazy.js';
+import './space-time-diagram.css';
+
+/** In a window longer than this, in ms, only the lanes are drawn. Other marks could not be told apart. */
+const MAX_DETAILED_WINDOW_MS = 4000;
+const NO_TRAFFIC: WindowTraffic = { flights: [], timers: [], events: [] };
+
+/**
+ * The space-time diagram: a lane for each node, time from left to right, and messages as slanted lines between
+ * lanes.
+ */
+export function SpaceTimeDiagram() {
+  const { raftarium } = useApp();
+  const words = useSpaceTimeWords();
+  const ids = useNodeIds();
+  const branch = useAppState((state) => state.branch);
+  const zoomedWindow = useAppState((state) => state.timeWindow);
+  const showsCauses = useCausalChain() !== null;
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const textSize = useTextSize();
+  const layout = useMemo(() => layOutSpaceTime(ids, size, textSize), [ids, size, textSize]);
+  const [renderTime, setRenderTime] = useState(() =>
+    quantizeRenderTime(raftarium.playhead().time, false),
+  );
+  const shown = useMemo(
+    () => zoomedWindow ?? windowAroundPlayhead(renderTime, layout),
+    [zoomedWindow, layout, renderTime],
+  );
+  const drawn = useMemo(() => windowWithOverdraw(shown), [shown]);
+  const tooLong = drawn[1] - drawn[0] > MAX_DETAILED_WINDOW_MS;
+  const traffic = useMemo(
+    () => (tooLong ? NO_TRAFFIC : collectTraffic(raftarium.runSource(), branch, ...drawn)),
+    [branch, drawn, raftarium, tooLong],
+  );
+  return (
+    <section
+      className={`space-time ${showsCauses ? 'lit' : ''}`}
+      aria-label={words.spaceTime.label}
+    >
+      <header>
+        <h2>{words.view.names['space-time']}</h2>
+        <p>{(tooLong || hasTooManyMessages(traffic)) && words.spaceTime.closer}</p>
+        {zoomedWindow !== null && (
+          <button type="button" onClick={() => raftarium.setTimeWindow(null)}>
+            {words.spaceTime.follow}
+          </button>
+        )}
+        <button
+          type="button"
+          className="icon"
+          aria-label={words.spaceTime.close}
+          title={words.spaceTime.close}
+          onClick={() => raftarium.showView('cluster')}
+        >
+          <X size="1.3em" />
+        </button>
+      </header>
+      <div className="space-time-box" ref={box}>
+        {size.width > 0 && (
+          <DiagramBody
+            {...{ layout, shown, drawn, traffic }}
+            renderTime={zoomedWindow === null ? renderTime : null}
+            onRenderTime={setRenderTime}
+          />
+        )}
+      </div>
+    </section>
+  );
+}
+
+interface DiagramProps {
+  readonly layout: SpaceTimeLayout;
+  /** The visible part of the run, and the larger part that is drawn. */
+  readonly shown: TimeWindow;
+  readonly drawn: TimeWindow;
+  readonly traffic: WindowTraffic;
+  /** The time for which the picture is drawn; null if the user looks at a part without the playhead. */
+  readonly renderTime: number | null;
+  readonly onRenderTime: (step: number) => void;
+}
+
+function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }: DiagramProps) {
+  const { raftarium } = useApp();
+  const words = useSpaceTimeWords();
+  const branch = useAppState((state) => state.branch);
+  const selection = useAppState((state) => state.selection);
+  const sheet = useRef<HTMLDivElement>(null);
+  const past = useRef<HTMLDivElement>(null);
+  const lanes = useRef<SVGSVGElement>(null);
+  const veil = useRef<HTMLDivElement>(null);
+  const playhead = useRef<HTMLDivElement>(null);
+  const { width } = layout;
+  const causalChain = useCausalChain();
+  const highlighted = useMemo(() => messageKeysInChain(causalChain), [causalChain]);
+  const nodeView = useNodeView();
+  const viewer = nodeView?.knowledge.node ?? null;
+  const servers = useAppState((state) => state.moment.world.servers);
+  const selected = selection?.kind === 'message' ? selection.exchange.id : null;
+
+  usePlayheadAnimation(
+    { sheet, past, lanes, veil, playhead },
+    layout,
+    shown,
+    renderTime,
+    onRenderTime,
+  );
+  const gestures = usePanZoomHandlers(raftarium, layout);
+
+  const x = useMemo(() => {
+    const pxPerMs = pixelsPerMs(layout, shown);
+    return (time: number) => Math.round((time - shown[0]) * pxPerMs * 10) / 10;
+  }, [layout, shown]);
+  const placement = useMemo(
+    () => placeSpaceTimeElements(traffic, layout, x, words),
+    [layout, traffic, words, x],
+  );
+  const unknown = useMemo(() => messageKeysUnknownTo(nodeView, traffic), [nodeView, traffic]);
+
+  const select = useCallback(
+    ({ exchange }: MessageFlight) => {
+      const current = raftarium
+        .playhead()
+        .moment.world.exchanges.find(({ id }) => id === exchange.id);
+      raftarium.inspect({ kind: 'message', exchange, hasEnded: current?.phase !== exchange.phase });
+    },
+    [raftarium],
+  );
+
+  const seekAndExplain = useCallback(
+    (event: number) => {
+      raftarium.seekEvent(event);
+      void loadCauses().then(({ explainEvent }) => explainEvent(raftarium, event));
+    },
+    [raftarium],
+  );
+
+  return (
+    <div className="diagram" {...gestures} onDoubleClick={() => raftarium.setTimeWindow(null)}>
+      <LaneNames layout={layout} servers={nodeView?.world.servers ?? servers} />
+      <div className="window" style={{ left: layout.namesWidth }}>
+        <div className="drawing" ref={sheet}>
+          <svg width={width} height={layout.height} aria-hidden="true">
+            <TimeAxis layout={layout} window={drawn} x={x} />
+            {selection?.kind === 'node' && (
+              <SelectedLaneHighlight layout={layout} id={selection.id} />
+            )}
+            <Suspense>
+              {causalChain !== null && (
+                <SpaceTimeCauseHighlights trail={causalChain} layout={layout} x={x} />
+              )}
+            </Suspense>
+          </svg>
+          <div className="past" ref={past} style={{ width: PAST_CLIP_WIDTH_FACTOR * width }}>
+            <svg width={width} height={layout.height} aria-hidden="true" ref={lanes}>
+              <NodeLanes
+                lanes={branch.tip.timeline.lanes}
+                timers={traffic.timers}
+                layout={layout}
+                window={drawn}
+                x={x}
+                viewer={viewer}
+              />
+            </svg>
+          </div>
+          <svg width={width} height={layout.height} role="group" aria-label={words.spaceTime.label}>
+            <g className="causes" aria-hidden="true">
+              {(nodeView === null ? placement.timers : []).map(({ x: left, y, text }) => (
+                <text key={`${left} ${y}`} x={left} y={y} dy="0.95em">
+                  {text}
+                </text>
+              ))}
+            </g>
+            <MessageArrows
+              flights={placement.flights}
+              selected={selected}
+              unknown={unknown}
+              highlighted={highlighted}
+              onSelect={select}
+            />
+            <MessageGlyphs
+              flights={placement.flights}
+              scale={layout.scale}
+              selected={selected}
+              unknown={unknown}
+              words={words}
+              onSelect={select}
+            />
+            <LaneEventMarkers
+              events={placement.events}
+              viewer={viewer}
+              scale={layout.scale}
+              words={words}
+              onSeek={seekAndExplain}
+            />
+            <Suspense>
+              {causalChain !== null && (
+                <SpaceTimeCauseNumbers trail={causalChain} layout={layout} x={x} />
+              )}
+            </Suspense>
+          </svg>
+        </div>
+        <div className="veil" ref={veil} style={{ height: layout.axisTop }} />
+      </div>
+      <div
+        className="now"
+        ref={playhead}
+        style={{ left: layout.namesWidth, height: layout.axisTop }}
+      >
+        <svg viewBox="0 0 16 14" width="16" height="14" aria-hidden="true">
+          <path d="M0,0H16V8L8,14L0,8Z" fill="currentColor" />
+        </svg>
+      </div>
+      <SpaceTimeScreenReaderLists traffic={traffic} />
+    </div>
+  );
+}
+
+/** The messages that connect the causes. */
+function messageKeysInChain(chain: CausalChain | null): ReadonlySet<string> {
+  const ways = chain?.steps.flatMap(({ leads }) => leads.map(({ way }) => way)) ?? [];
+  return new Set(
+    ways.flatMap((way) => (way.by === 'message' ? messageKeyOf(way.flight.exchange) : [])),
+  );
+}
+
+/** The messages that a node cannot know yet, since it neither sent nor received them. */
+function messageKeysUnknownTo(
+  nodeView: NodeView | null,
+  { flights }: WindowTraffic,
+): ReadonlySet<string> {
+  if (nodeView === null) return new Set();
+  const { node } = nodeView.knowledge;
+  const { time } = nodeView.world;
+  const isKnown = ({ from, to, lost, endsAt }: MessageFlight) =>
+    from === node || (to === node && !lost && endsAt <= time);
+  return new Set(
+    flights.filter((flight) => !isKnown(flight)).map(({ exchange }) => messageKeyOf(exchange)),
+  );
+}
+
+/** The highlight under the selected node's lane. */
+function SelectedLaneHighlight({
+  layout,
+  id,
+}: {
+  readonly layout: SpaceTimeLayout;
+  readonly id: string;
+}) {
+  const middle = layout.middles[layout.ids.indexOf(id)];
+  if (middle === undefined) return null;
+  const height = Math.min(layout.pitch - 2, layout.thick + 8);
+  return (
+    <rect
+      className="chosen-lane"
+      x={-2 * layout.width}
+      y={middle - height / 2}
+      width={5 * layout.width}
+      height={height}
+    />
+  );
+}

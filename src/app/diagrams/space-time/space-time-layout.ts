@@ -1,0 +1,121 @@
+import type { NodeId } from '../../../core/raft/node.js';
+import type { ElectionTimerSpan } from '../../../teaching/explain/message-traffic.js';
+import type { TimeWindow } from '../../store/app-state.js';
+import type { Size } from '../../ui/use-element-size.js';
+
+/** The positions of the lanes. All lengths are in px, from the upper left corner of the picture beside the names. */
+export interface SpaceTimeLayout {
+  readonly em: number;
+  readonly width: number;
+  readonly height: number;
+  /** Width of the names, to the left of the picture. */
+  readonly namesWidth: number;
+  readonly ids: readonly NodeId[];
+  /** The centre line of each lane. */
+  readonly middles: readonly number[];
+  readonly pitch: number;
+  /** Thickness of a leader's lane; a follower's lane has `thin`. */
+  readonly thick: number;
+  readonly thin: number;
+  /** Height of a full election timer below its lane. */
+  readonly timerHeight: number;
+  /** Scale of marks and glyphs, where 1 suits text of 14 px; and whether the letters in glyphs are legible. */
+  readonly scale: number;
+  readonly hasGlyphs: boolean;
+  /** Top of the numbers on the time axis. */
+  readonly axisTop: number;
+}
+
+/* All of these are in em. */
+const NAME_WIDTHS_EM = { wide: 6.6, narrow: 4.3 };
+/** Minimum width of the picture for wide names. */
+const WIDE_LAYOUT_EM = 43;
+const AXIS_HEIGHT_EM = 2.2;
+/** Maximum distance between lanes. More would only add empty space. */
+const MAX_PITCH_EM = 10.7;
+const MAX_LANE_THICKNESS_EM = 1.15;
+const MAX_TIMER_HEIGHT_EM = 2.7;
+/** Scale of messages, compared with a large diagram. If the lanes are closer than this, messages have no glyphs. */
+export const SMALL_GLYPH_SCALE = 0.78;
+const MIN_GLYPH_PITCH_EM = 2.6;
+/** Space below the last lane, as a fraction of the distance between lanes. */
+const BOTTOM_MARGIN_FRACTION = 0.4;
+
+/** Lays out a lane for each node. The size, in px, includes the names. */
+export function layOutSpaceTime(
+  ids: readonly NodeId[],
+  { width, height }: Size,
+  em: number,
+): SpaceTimeLayout {
+  const px = (length: number) => length * em;
+  const namesWidth = px(width < px(WIDE_LAYOUT_EM) ? NAME_WIDTHS_EM.narrow : NAME_WIDTHS_EM.wide);
+  const axisTop = height - px(AXIS_HEIGHT_EM);
+  const top = ids.length === 1 ? axisTop / 2 : px(Math.min(3.1, 1.3 + 6.4 / ids.length));
+  const pitch = Math.max(
+    px(0.57),
+    Math.min(px(MAX_PITCH_EM), (axisTop - top) / (ids.length - 1 + BOTTOM_MARGIN_FRACTION)),
+  );
+  const thick = Math.max(px(0.36), Math.min(px(MAX_LANE_THICKNESS_EM), pitch * 0.26));
+  return {
+    em,
+    width: Math.max(1, width - namesWidth),
+    height,
+    namesWidth,
+    ids,
+    middles: ids.map((_, i) => top + i * pitch),
+    pitch,
+    thick,
+    thin: Math.max(px(0.21), thick * 0.4),
+    timerHeight: Math.min(px(MAX_TIMER_HEIGHT_EM), pitch * BOTTOM_MARGIN_FRACTION - thick / 2),
+    scale: (SMALL_GLYPH_SCALE * Math.min(em, pitch / MIN_GLYPH_PITCH_EM)) / 14,
+    hasGlyphs: pitch >= px(MIN_GLYPH_PITCH_EM),
+    axisTop,
+  };
+}
+
+/** The part of the layout that the lanes themselves need. */
+export type LaneLayout = Pick<
+  SpaceTimeLayout,
+  'ids' | 'middles' | 'thick' | 'thin' | 'timerHeight'
+>;
+
+/** The middle of a node's lane, or null for a client, which has none. */
+export function nodeLaneY(
+  { ids, middles }: Pick<SpaceTimeLayout, 'ids' | 'middles'>,
+  id: NodeId,
+): number | null {
+  return middles[ids.indexOf(id)] ?? null;
+}
+
+export function pixelsPerMs({ width }: SpaceTimeLayout, [from, to]: TimeWindow): number {
+  return width / (to - from);
+}
+
+/** A timer of this many ms or more fills the space below its lane. */
+const FULL_HEIGHT_TIMER_MS = 300;
+
+/** Shows the remaining time of an election timer. It hangs from `top`, in px, and ends at a time in ms. */
+export interface TimerWedgeShape {
+  readonly top: number;
+  readonly to: number;
+  /** Its height in px at a given time. */
+  readonly heightAt: (time: number) => number;
+}
+
+/** The wedge of a timer up to a given time, or null if there is none. */
+export function timerWedgeShape(
+  timer: ElectionTimerSpan,
+  layout: LaneLayout,
+  end: number,
+): TimerWedgeShape | null {
+  const { node, from, deadline } = timer;
+  const to = Math.min(timer.to, deadline, end);
+  const middle = nodeLaneY(layout, node);
+  if (middle === null || to <= from) return null;
+  return {
+    top: middle + layout.thin / 2 + 1,
+    to,
+    heightAt: (time) =>
+      (layout.timerHeight * Math.min(FULL_HEIGHT_TIMER_MS, deadline - time)) / FULL_HEIGHT_TIMER_MS,
+  };
+}

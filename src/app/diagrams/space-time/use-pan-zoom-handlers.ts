@@ -1,0 +1,137 @@
+import { useRef, type PointerEvent, type WheelEvent } from 'react';
+import type { TimeWindow } from '../../store/app-state.js';
+import type { Raftarium } from '../../store/store.js';
+import {
+  branchEndTime,
+  panTimeWindow,
+  effectiveTimeWindow,
+  zoomTimeWindow,
+} from '../timeline/time-window.js';
+import { pointerPositionIn } from '../../ui/css-zoom.js';
+import type { SpaceTimeLayout } from './space-time-layout.js';
+import { windowAroundPlayhead } from './visible-window.js';
+
+/** Maximum movement of a press, in px. Anything longer is a drag. */
+const MAX_PRESS_MOVE_PX = 4;
+/** Fingers closer than this, in px, count as this far apart, so that the zoom has limits. */
+const MIN_PINCH_PX = 20;
+
+/** A press or a drag, and where it started, in px and in ms. */
+interface Drag {
+  readonly x: number;
+  readonly time: number;
+  lastX: number;
+  moved: boolean;
+}
+
+/**
+ * The wheel and two fingers zoom. Dragging moves the visible part of the run or, if the picture follows the playhead, the playhead.
+ * Pressing the time axis jumps there.
+ */
+export function usePanZoomHandlers(raftarium: Raftarium, layout: SpaceTimeLayout) {
+  const drag = useRef<Drag | null>(null);
+  const fingers = useRef(new Map<number, number>());
+
+  function visibleWindow(): TimeWindow {
+    const { timeWindow } = raftarium.store.getState();
+    return timeWindow ?? windowAroundPlayhead(raftarium.playhead().time, layout);
+  }
+
+  function timeAt(x: number): number {
+    const [from, to] = visibleWindow();
+    return from + ((x - layout.namesWidth) / layout.width) * (to - from);
+  }
+
+  function onWheel(event: WheelEvent): void {
+    const { shiftKey, deltaX, deltaY } = event;
+    const { timeWindow } = raftarium.store.getState();
+    if (shiftKey || Math.abs(deltaX) > Math.abs(deltaY)) {
+      const fraction = Math.sign(deltaX + deltaY) * 0.15;
+      const [from, to] = visibleWindow();
+      if (timeWindow === null)
+        raftarium.seekTime(raftarium.playhead().time + fraction * (to - from));
+      else panTimeWindow(raftarium, fraction);
+      return;
+    }
+    if (timeWindow === null) raftarium.setTimeWindow(visibleWindow());
+    zoomWithinRun(
+      raftarium,
+      deltaY > 0 ? 1.25 : 0.8,
+      timeAt(pointerPositionIn(event.currentTarget, event).x),
+    );
+  }
+
+  /** Two fingers zoom by the change of their distance. */
+  function pinch(event: PointerEvent, x: number): void {
+    const [other] = [...fingers.current].filter(([id]) => id !== event.pointerId);
+    const before = fingers.current.get(event.pointerId);
+    if (other === undefined || before === undefined) return;
+    const distanceToOther = (at: number) => Math.max(MIN_PINCH_PX, Math.abs(at - other[1]));
+    if (raftarium.store.getState().timeWindow === null) raftarium.setTimeWindow(visibleWindow());
+    zoomWithinRun(
+      raftarium,
+      distanceToOther(before) / distanceToOther(x),
+      timeAt((x + other[1]) / 2),
+    );
+    fingers.current.set(event.pointerId, x);
+  }
+
+  function onPointerDown(event: PointerEvent): void {
+    if (event.pointerType === 'touch') {
+      fingers.current.set(event.pointerId, pointerPositionIn(event.currentTarget, event).x);
+      if (fingers.current.size > 1) {
+        drag.current = null;
+        return;
+      }
+    }
+    if (event.button !== 0) return;
+    const { time } = raftarium.playhead();
+    const { x } = pointerPositionIn(event.currentTarget, event);
+    drag.current = { x, time, lastX: x, moved: false };
+  }
+
+  function onPointerMove(event: PointerEvent): void {
+    if (fingers.current.size > 1) {
+      pinch(event, pointerPositionIn(event.currentTarget, event).x);
+      return;
+    }
+    const current = drag.current;
+    if (current === null || event.buttons !== 1) return;
+    const { x } = pointerPositionIn(event.currentTarget, event);
+    if (!current.moved && Math.abs(x - current.x) <= MAX_PRESS_MOVE_PX) return;
+    if (!current.moved) event.currentTarget.setPointerCapture(event.pointerId);
+    current.moved = true;
+    const [from, to] = visibleWindow();
+    if (raftarium.store.getState().timeWindow === null) {
+      raftarium.seekTime(current.time - ((x - current.x) / layout.width) * (to - from));
+    } else {
+      panTimeWindow(raftarium, (current.lastX - x) / layout.width);
+    }
+    current.lastX = x;
+  }
+
+  function onPointerUp(event: PointerEvent): void {
+    fingers.current.delete(event.pointerId);
+    const current = drag.current;
+    drag.current = null;
+    const { x, y } = pointerPositionIn(event.currentTarget, event);
+    if (current === null || current.moved || y < layout.axisTop) return;
+    raftarium.seekTime(timeAt(x));
+  }
+
+  function onPointerCancel({ pointerId }: PointerEvent): void {
+    fingers.current.delete(pointerId);
+    drag.current = null;
+  }
+
+  return { onWheel, onPointerDown, onPointerMove, onPointerUp, onPointerCancel };
+}
+
+/** Zooms in or out, but never beyond the whole run. */
+function zoomWithinRun(raftarium: Raftarium, factor: number, around: number): void {
+  const before = raftarium.store.getState().timeWindow;
+  zoomTimeWindow(raftarium, factor, around);
+  if (before === null || raftarium.store.getState().timeWindow !== null) return;
+  const end = branchEndTime(raftarium);
+  raftarium.setTimeWindow(effectiveTimeWindow(null, end));
+}

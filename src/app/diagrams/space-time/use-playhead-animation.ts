@@ -1,0 +1,81 @@
+import { useLayoutEffect, type RefObject } from 'react';
+import type { TimeWindow } from '../../store/app-state.js';
+import { useApp } from '../../ui/app-context.js';
+import { skipUnchanged } from '../../ui/frame-loop.js';
+import { useKeepPlayheadInView } from '../timeline/use-keep-playhead-in-view.js';
+import { pixelsPerMs, type SpaceTimeLayout } from './space-time-layout.js';
+import { OVERDRAW_MS, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
+
+export interface AnimatedElementRefs {
+  /** The whole picture. It slides to the left while it follows the playhead. */
+  readonly sheet: RefObject<HTMLDivElement | null>;
+  /** Clips the lanes at the present moment. Its content is moved back by the same distance. */
+  readonly past: RefObject<HTMLDivElement | null>;
+  readonly lanes: RefObject<SVGSVGElement | null>;
+  /** Covers everything after the playhead. */
+  readonly veil: RefObject<HTMLDivElement | null>;
+  readonly playhead: RefObject<HTMLDivElement | null>;
+}
+
+/** Width of the past compared with the picture, so it always starts to the left of the picture. */
+export const PAST_CLIP_WIDTH_FACTOR = 3;
+/** Minimum time between two drawings of the picture while the run plays, in real ms. */
+const REDRAW_INTERVAL_MS = 80;
+
+/**
+ * Updates everything that moves on each frame. Once the playhead leaves `drawnWindow`, `onRenderTime` gets the time for
+ * which to draw the next picture.
+ */
+export function usePlayheadAnimation(
+  { sheet, past, lanes, veil, playhead }: AnimatedElementRefs,
+  layout: SpaceTimeLayout,
+  drawnWindow: TimeWindow,
+  renderTime: number | null,
+  onRenderTime: (renderTime: number) => void,
+): void {
+  const { frames, raftarium } = useApp();
+  const keepInView = useKeepPlayheadInView();
+  useLayoutEffect(() => {
+    const pxPerMs = pixelsPerMs(layout, drawnWindow);
+    const slide = (part: RefObject<HTMLElement | SVGElement | null>) =>
+      skipUnchanged((px: number) => {
+        if (part.current !== null) part.current.style.transform = `translateX(${px}px)`;
+      });
+    const [slideSheet, slideVeil, slidePlayhead] = [slide(sheet), slide(veil), slide(playhead)];
+    const [slidePast, slideLanes] = [slide(past), slide(lanes)];
+    const drawnAt = performance.now();
+    return frames.add(({ moment, time }) => {
+      const { branch, moment: published, playing } = raftarium.store.getState();
+      keepInView(time);
+      // Only published moments can be drawn.
+      const latestDrawable = moment === published ? Infinity : published.world.time + OVERDRAW_MS;
+      const wanted = quantizeRenderTime(Math.min(time, latestDrawable), playing);
+      const mayDraw = !playing || performance.now() - drawnAt >= REDRAW_INTERVAL_MS;
+      if (renderTime !== null && wanted !== renderTime && mayDraw) onRenderTime(wanted);
+      const from = renderTime === null ? drawnWindow[0] : windowAroundPlayhead(time, layout)[0];
+      const shift = Math.max(-OVERDRAW_MS, Math.min(OVERDRAW_MS, from - drawnWindow[0]));
+      const xAt = (ms: number) => Math.round((ms - drawnWindow[0] - shift) * pxPerMs * 2) / 2;
+      const playheadX = Math.max(-20, Math.min(layout.width, xAt(time)));
+      slideSheet(-shift * pxPerMs);
+      const reachedX = xAt(Math.max(time, branch.tip.world.time)) + shift * pxPerMs;
+      const end = Math.min(reachedX, 2 * layout.width) - PAST_CLIP_WIDTH_FACTOR * layout.width;
+      slidePast(end);
+      slideLanes(-end);
+      slideVeil(playheadX);
+      slidePlayhead(playheadX);
+    });
+  }, [
+    drawnWindow,
+    frames,
+    keepInView,
+    layout,
+    onRenderTime,
+    lanes,
+    past,
+    playhead,
+    raftarium,
+    sheet,
+    renderTime,
+    veil,
+  ]);
+}

@@ -1,0 +1,34 @@
+import type { TimeWindow } from '../../store/app-state.js';
+import type { SpaceTimeLayout } from './space-time-layout.js';
+
+/** Em per ms. At this scale, a message of 10 to 25 ms is legible. */
+const EM_PER_MS = 0.314;
+/** Minimum and maximum length of the visible part, in ms. */
+const WINDOW_LENGTH_LIMITS_MS = [110, 300] as const;
+/** The fraction of the visible part that lies before the playhead. */
+const PAST_FRACTION = 0.81;
+/** While the run plays, the picture is drawn for steps of this many ms and moved in between. */
+const RENDER_STEP_MS = 20;
+/** The picture extends this many ms beyond its edges, so it can be moved that far. */
+export const OVERDRAW_MS = 40;
+
+/** The part of the run around the playhead, in ms, unless the user zoomed in. */
+export function windowAroundPlayhead(
+  time: number,
+  { width, em }: Pick<SpaceTimeLayout, 'width' | 'em'>,
+): TimeWindow {
+  const [min, max] = WINDOW_LENGTH_LIMITS_MS;
+  const span = Math.round(Math.max(min, Math.min(max, width / (EM_PER_MS * em))));
+  const from = Math.max(0, time - Math.round(span * PAST_FRACTION));
+  return [from, from + span];
+}
+
+/** The time for which the picture is drawn, in whole ms. */
+export function quantizeRenderTime(time: number, playing: boolean): number {
+  return playing ? Math.floor(time / RENDER_STEP_MS) * RENDER_STEP_MS : Math.floor(time);
+}
+
+/** The visible part with its margins, in whole ms. */
+export function windowWithOverdraw([from, to]: TimeWindow): TimeWindow {
+  return [Math.max(0, Math.floor(from) - OVERDRAW_MS), Math.ceil(to) + OVERDRAW_MS];
+}

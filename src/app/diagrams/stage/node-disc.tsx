@@ -1,0 +1,240 @@
+import { memo, type KeyboardEvent, type ReactNode } from 'react';
+import type { Words } from '../../../i18n/en/words.js';
+import { shortCommand } from '../../../i18n/short-forms.js';
+import {
+  isServerRunning,
+  wasNeverReached,
+  roleOrStatusOf,
+  type Server,
+} from '../../../core/server/server.js';
+import { partsHiddenByLesson, useAppState } from '../../ui/app-context.js';
+import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
+import { CROWN_PATH, RoleShape } from '../../ui/icons.js';
+import { nodeAriaLabel, termColorClass } from '../../ui/formatting.js';
+import { textWidthInChars } from '../../ui/text-width.js';
+import type { ClientSpaceByNode, StageGeometry, NodePlacement } from './geometry.js';
+import { layOutNodeLabel, type AnchoredTextPosition } from './node-label-layout.js';
+
+/** The changes that a capability makes to a node's appearance. */
+export interface NodeDecoration {
+  readonly className?: string;
+  /** Replaces the name of its role. */
+  readonly roleName?: string;
+  /** Replaces the remaining time. */
+  readonly note?: ReactNode;
+  readonly ariaDetails?: string;
+  /** Replaces the crown, in the same units. */
+  readonly crown?: ReactNode;
+  readonly selected?: boolean;
+}
+
+interface Props extends NodeDecoration {
+  readonly server: Server;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
+  readonly selected: boolean;
+  readonly words: Words;
+  /** The place that clients take beside it. */
+  readonly clientSpace?: ReturnType<ClientSpaceByNode['get']>;
+  readonly onSelect: (id: string) => void;
+}
+
+/** A node's disc, and its role in the label. The frame loop draws its countdown. */
+export const SelectableNode = memo(function SelectableNode(props: Props) {
+  const { server, spot, selected, words, className = '', ariaDetails, onSelect } = props;
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    onSelect(server.id);
+  };
+  return (
+    <g className={`${nodeClassNames(server, selected)} ${className}`}>
+      <g
+        className="press"
+        role="button"
+        tabIndex={0}
+        aria-pressed={selected}
+        aria-label={nodeAriaLabel(server, words, ariaDetails)}
+        data-node={server.id}
+        onClick={() => onSelect(server.id)}
+        onKeyDown={onKeyDown}
+      >
+        <Disc {...props} />
+      </g>
+      {/* The text can be pressed like the disc. */}
+      <g aria-hidden="true" onClick={() => onSelect(server.id)}>
+        {spot.labelBox !== null && <rect className="target" {...boxOf(spot.labelBox)} />}
+        <RoleLabel {...props} />
+      </g>
+    </g>
+  );
+}, arePropsEqualIgnoringTimers);
+
+const boxOf = ({ x, y, width, height }: NonNullable<NodePlacement['labelBox']>) => ({
+  x,
+  y,
+  width,
+  height,
+});
+
+export function nodeClassNames(server: Server, selected: boolean): string {
+  return `node ${roleOrStatusOf(server)} ${termColorClass(server.node.currentTerm)} ${selected ? 'selected' : ''}`;
+}
+
+/** Width of the highlight around a selected node, in em. */
+const HALO_WIDTH_EM = 0.4;
+
+/** Number of dashes in a candidate's rim. */
+const CANDIDATE_DASH_COUNT = 16;
+
+/** The shape shows the role, and the colour shows the term. The label repeats the role. */
+export function NodeShape(props: Omit<Props, 'onSelect' | 'selected'>) {
+  return (
+    <>
+      <Disc {...props} />
+      <RoleLabel {...props} />
+    </>
+  );
+}
+
+function Disc({ server, spot, geometry, words, crown }: Omit<Props, 'onSelect' | 'selected'>) {
+  const hasTerm = useAppState((state) => !partsHiddenByLesson(state).includes('terms'));
+  const hasRole = useAppState((state) => !partsHiddenByLesson(state).includes('elections'));
+  const role = roleOrStatusOf(server);
+  const { disc, em, outerRadius } = { ...geometry, ...spot.size };
+  const dash = (2 * Math.PI * disc) / CANDIDATE_DASH_COUNT;
+  const hasCrown = hasRole && role === 'leader' && disc > 1.78 * em;
+  const idSize = clamp(0.56 * disc, 0.95 * em, 1.85 * em);
+  const termSize = clamp(0.32 * disc, 0.88 * em, 1.1 * em);
+  const idBaseline = 0.12 * idSize + (hasCrown ? 0.09 : -0.02) * disc;
+  const termBaseline = idBaseline + 1.12 * termSize;
+  return (
+    <g transform={`translate(${spot.x},${spot.y})`}>
+      <circle className="halo" r={outerRadius + HALO_WIDTH_EM * em} />
+      <circle className="focus" r={outerRadius + 0.25 * em} />
+      <circle
+        className="disc"
+        r={disc}
+        strokeDasharray={role === 'candidate' ? `${0.58 * dash} ${0.42 * dash}` : undefined}
+      />
+      {!isServerRunning(server) && <circle className="hatch" r={disc} />}
+      {hasCrown && (
+        <g className="crown" transform={`translate(0,${-0.62 * disc}) scale(${disc / 42})`}>
+          {crown ?? <path d={CROWN_PATH} />}
+        </g>
+      )}
+      <text className="id" y={idBaseline} fontSize={idSize}>
+        {server.id}
+      </text>
+      <text className="term" y={termBaseline} fontSize={termSize}>
+        {!hasTerm
+          ? lastCommand(server)
+          : wasNeverReached(server)
+            ? '?'
+            : termTextThatFits(
+                server.node.currentTerm,
+                2 * halfChord(disc, termBaseline),
+                termSize,
+                words,
+              )}
+      </text>
+    </g>
+  );
+}
+
+/** The last command in a node's log. */
+function lastCommand({ node: { log } }: Server): string {
+  const last = [...log].findLast(({ command }) => command !== '' && !command.startsWith('GET'));
+  return last === undefined ? '' : shortCommand(last.command);
+}
+
+const clamp = (length: number, min: number, max: number) => Math.max(min, Math.min(length, max));
+
+/** Half the width of a disc at a distance below its centre. */
+const halfChord = (disc: number, below: number) => Math.sqrt(Math.max(0, disc ** 2 - below ** 2));
+
+/** A term in words or, if that is too wide, in the short form of a log cell. `size` is the letter size in px. */
+function termTextThatFits(term: number, width: number, size: number, words: Words): string {
+  const fullText = words.term(term);
+  return textWidthInChars(fullText) * 0.56 * size < 0.95 * width ? fullText : `t${term}`;
+}
+
+/** A node's role as a shape, with its name if there is room, and a replacement for a timer that does not run. */
+function RoleLabel({
+  server,
+  spot,
+  geometry,
+  words,
+  clientSpace,
+  roleName,
+  note,
+  crown,
+}: Omit<Props, 'onSelect' | 'selected'>) {
+  const lines = layOutNodeLabel(spot, geometry);
+  if (lines === null || geometry.level === null) return null;
+  const role = roleOrStatusOf(server);
+  const { names, client } = geometry.level;
+  const isCandidate = server.node.candidacy !== null;
+  // The number of votes can replace the shape.
+  const showsRoleIcon = !(isCandidate && (clientSpace !== undefined || client === 'mark'));
+  const { roleIcon, textStart, timer } = lines;
+  const isStopped = server.status !== 'up';
+  return (
+    <g className="words">
+      {showsRoleIcon && (
+        <g
+          className="role-mark"
+          transform={`translate(${roleIcon.x},${roleIcon.y}) scale(${geometry.em / ROLE_ICON_DESIGN_PX})`}
+        >
+          {crown ?? <RoleShape role={role} />}
+        </g>
+      )}
+      {names && <LabelLine at={textStart} kind="role" text={roleName ?? words.roles[role]} />}
+      {clientSpace !== 'timer' &&
+        (note ??
+          (isStopped && (
+            <LabelLine
+              at={timer}
+              kind={server.panic === null ? 'note' : 'note panicked'}
+              text={
+                names ? stoppedStatusText(server, words) : shortStoppedStatusText(server, words)
+              }
+            />
+          )))}
+    </g>
+  );
+}
+
+/** Text size in px for which the shapes of the roles are designed. */
+const ROLE_ICON_DESIGN_PX = 16;
+
+function LabelLine({
+  at,
+  kind,
+  text,
+}: {
+  readonly at: AnchoredTextPosition;
+  readonly kind: string;
+  readonly text: string;
+}) {
+  return (
+    <text className={kind} x={at.x} y={at.y} textAnchor={at.anchor}>
+      {text}
+    </text>
+  );
+}
+
+/** The text for the timers of a node that does not run or cannot be reached. */
+function stoppedStatusText(server: Server, { stage }: Words): string {
+  if (server.panic !== null) return stage.panicked;
+  if (server.status === 'paused') return stage.frozen;
+  if (server.status === 'unreachable')
+    return wasNeverReached(server) ? stage.neverSeen : stage.lastSeen;
+  if (server.node.log.length > 0) return stage.kept;
+  return server.node.currentTerm > 0 ? stage.noLog : stage.nothingKept;
+}
+
+/** The same in one word, used where the role has no name. */
+function shortStoppedStatusText(server: Server, { stage, roles }: Words): string {
+  return server.status === 'paused' ? stage.frozen : roles[roleOrStatusOf(server)];
+}

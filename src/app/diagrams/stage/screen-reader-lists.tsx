@@ -1,0 +1,68 @@
+import { clientWords } from '../../../i18n/catalogs/clients.js';
+import { isInFlight } from '../../../core/simulation/exchange.js';
+import { useWords, useScreenReaderState, useCatalogWords } from '../../ui/app-context.js';
+import { nodeAriaLabel } from '../../ui/formatting.js';
+import { visibleClients } from './use-clients.js';
+import { clientLetter, describeClientStatus, clientResultValue } from './client-labels.js';
+import { describeMessageInFlight } from './message-descriptions.js';
+import { displayedTimerOf, formatTimeLeft } from './timer-display.js';
+
+/** Nodes, clients and messages in flight as text lists for screen readers. */
+export function StageScreenReaderLists() {
+  const words = useWords();
+  const clientText = useCatalogWords(clientWords);
+  const appState = useScreenReaderState();
+  const { world } = appState.moment;
+  const clients = visibleClients(appState);
+  const flying = world.exchanges.filter(isInFlight);
+  return (
+    <div className="in-words">
+      <h2>{words.stage.nodes}</h2>
+      <ul>
+        {world.servers.map((server) => {
+          const { id, node } = server;
+          const timer = displayedTimerOf(node);
+          const remaining = timer === null ? '' : formatTimeLeft(timer, world.time);
+          const formatRemaining =
+            node.leadership === null ? words.stage.electionLeft : words.stage.heartbeatLeft;
+          return (
+            <li key={id}>
+              {nodeAriaLabel(server, words, timer === null ? '' : formatRemaining(remaining))}
+            </li>
+          );
+        })}
+      </ul>
+      {clients.length > 0 && (
+        <>
+          <h2>{words.stage.clients}</h2>
+          <ul>
+            {clients.map((client) => {
+              const { call, node, command, session } = client;
+              const state = describeClientStatus(client, world.time, clientText);
+              return (
+                <li key={call}>
+                  {clientText.inWords(
+                    session?.client ?? clientLetter(client),
+                    node,
+                    session ? clientText.numbered(command, session.sequence) : command,
+                    clientResultValue(client) ? clientText.doneWith(state) : state,
+                  )}
+                </li>
+              );
+            })}
+          </ul>
+        </>
+      )}
+      <h2>{words.stage.messages}</h2>
+      {flying.length === 0 ? (
+        <p>{words.stage.noMessages}</p>
+      ) : (
+        <ul>
+          {flying.map((exchange) => (
+            <li key={exchange.id}>{describeMessageInFlight(exchange, world.time, words)}</li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

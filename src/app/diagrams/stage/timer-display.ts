@@ -1,0 +1,67 @@
+import { range } from 'd3';
+import type { RaftNode, Timer } from '../../../core/raft/node.js';
+import type { Point } from './geometry.js';
+import { pointOnCircle } from './message-lanes.js';
+
+/** Number of beads in a heartbeat interval. */
+export const HEARTBEAT_BEAD_COUNT = 10;
+
+/** Positions of the beads on a ring around the origin. */
+export function heartbeatBeadPositions(ring: number): readonly Point[] {
+  return range(HEARTBEAT_BEAD_COUNT).map((i) =>
+    pointOnCircle(ring, ((i + 0.5) * 360) / HEARTBEAT_BEAD_COUNT),
+  );
+}
+
+/** The radius of a bead, by the width of its ring. */
+export function heartbeatBeadRadius(ringWidth: number): number {
+  return ringWidth * 0.78;
+}
+
+/** Fraction of an election timer below which it is marked as about to expire. */
+export const TIMER_WARNING_FRACTION = 0.15;
+
+/**
+ * The visible timer: a leader's heartbeat timer or another node's election timer. Null if the process is stopped or the
+ * timer is unknown.
+ */
+export function displayedTimerOf(node: RaftNode): Timer | null {
+  const timer = node.leadership?.heartbeatTimer ?? node.electionTimer;
+  return timer === null || timer.duration === 0 ? null : timer;
+}
+
+/** The remaining time in whole ms. */
+export function remainingTimerMs({ deadline }: Pick<Timer, 'deadline'>, time: number): number {
+  return Math.max(0, Math.ceil(deadline - time));
+}
+
+/** The same as text: a range if it is not known exactly. */
+export function formatTimeLeft(timer: Timer, time: number): string {
+  const { deadline, unsure } = timer;
+  const min = !unsure ? '' : `${remainingTimerMs({ deadline: deadline - unsure }, time)}–`;
+  return `${min}${remainingTimerMs(timer, time)}`;
+}
+
+/** The same beside a node, where a range only fits in seconds. It is rounded outwards, so it contains the exact one. */
+export function formatShortTimeLeft(timer: Timer, time: number): string {
+  const { deadline, unsure } = timer;
+  if (!unsure) return formatTimeLeft(timer, time);
+  const min = Math.floor(remainingTimerMs({ deadline: deadline - unsure }, time) / 100);
+  const max = Math.ceil(remainingTimerMs(timer, time) / 100);
+  return [min, max].map((tenths) => (tenths / 10).toFixed(1)).join('–');
+}
+
+/** The fraction of a timer in which it can expire at any time. */
+export function uncertainTimerFraction({ duration, unsure = 0 }: Timer): number {
+  return unsure / duration;
+}
+
+/** The remaining fraction of a timer, from 0 to 1. */
+export function remainingTimerFraction({ deadline, duration }: Timer, time: number): number {
+  return duration === 0 ? 0 : Math.max(0, Math.min(1, (deadline - time) / duration));
+}
+
+/** The number of filled beads. */
+export function countFilledBeads(fraction: number): number {
+  return Math.ceil(fraction * HEARTBEAT_BEAD_COUNT);
+}

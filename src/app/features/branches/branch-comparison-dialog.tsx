@@ -1,0 +1,120 @@
+import type { Moment } from '../../../core/history/moment.js';
+import { branchesWords } from '../../../i18n/catalogs/branches.js';
+import type { BranchesWords } from '../../../i18n/en/branches.js';
+import { shortCommand } from '../../../i18n/short-forms.js';
+import { isServerRunning, roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { findAllLeaders, findServer } from '../../../core/simulation/world.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { branchDisplayName } from '../../ui/branch-name.js';
+import { ModalDialog } from '../../ui/dialog.js';
+import { formatMs } from '../../ui/formatting.js';
+import './branch-comparison-dialog.css';
+
+type CompareWords = BranchesWords['compare'];
+
+/** Number of entries shown per log, counted from the newest. */
+const MAX_ENTRIES_SHOWN = 4;
+
+/** Two branches side by side at the playhead's time: where they diverge, and what differs. */
+export function BranchComparisonDialog({
+  otherBranchId: id,
+  onClose,
+}: {
+  readonly otherBranchId: number;
+  readonly onClose: () => void;
+}) {
+  const words = useWords();
+  const compareWords = useCatalogWords(branchesWords).compare;
+  const { raftarium } = useApp();
+  const currentBranch = useAppState((state) => state.branch);
+  const moment = useAppState((state) => state.moment);
+  const run = raftarium.run();
+  const otherBranch = run.branch(id);
+  const { time } = raftarium.playhead();
+  const otherMoment = run.atTime(id, time);
+  const { events } = run.lastSharedMoment(currentBranch.id, id).world;
+  const rows = comparisonRows(moment, otherMoment, words, compareWords);
+  return (
+    <ModalDialog
+      title={compareWords.title}
+      closeLabel={words.help.close}
+      className="compare"
+      onClose={onClose}
+    >
+      <p>{compareWords.parting(formatMs(run.divergenceTime(currentBranch.id, id)), events)}</p>
+      {otherBranch.tip.world.time < time && (
+        <p className="note">{compareWords.shorter(formatMs(otherBranch.tip.world.time))}</p>
+      )}
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{compareWords.at(formatMs(time))}</th>
+            <th scope="col">{branchDisplayName(currentBranch, words)}</th>
+            <th scope="col">{branchDisplayName(otherBranch, words)}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ name, current: a, other: b }) => (
+            <tr key={name} className={a === b ? 'same' : 'different'}>
+              <th scope="row">{name}</th>
+              <td>{a}</td>
+              <td>{b}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {rows.every((row) => row.current === row.other) && <p>{compareWords.same}</p>}
+    </ModalDialog>
+  );
+}
+
+interface Row {
+  readonly name: string;
+  readonly current: string;
+  readonly other: string;
+}
+
+function comparisonRows(
+  current: Moment,
+  other: Moment,
+  words: Words,
+  compareWords: CompareWords,
+): readonly Row[] {
+  const row = (name: string, format: (moment: Moment) => string): Row => ({
+    name,
+    current: format(current),
+    other: format(other),
+  });
+  const nodeRow = (id: string, label: string, format: (server: Server) => string): Row =>
+    row(`${id} ${label}`, ({ world }) => {
+      const server = findServer(world, id);
+      return server === undefined ? '' : format(server);
+    });
+  return [
+    row(
+      words.roles.leader,
+      ({ world }) =>
+        findAllLeaders(world)
+          .map(({ id }) => id)
+          .join(', ') || compareWords.nobody,
+    ),
+    ...current.world.servers.flatMap(({ id }) => [
+      nodeRow(id, compareWords.role, (server) =>
+        compareWords.roleIn(words.roles[roleOrStatusOf(server)], server.node.currentTerm),
+      ),
+      nodeRow(id, 'votedFor', ({ node }) => node.votedFor ?? words.stage.nobody),
+      nodeRow(id, 'log[]', ({ node }) => formatLog(node, compareWords)),
+      nodeRow(id, 'commitIndex', (server) =>
+        isServerRunning(server) ? `${server.node.commitIndex}` : '—',
+      ),
+    ]),
+  ];
+}
+
+function formatLog({ log }: Server['node'], compareWords: CompareWords): string {
+  if (log.length === 0) return compareWords.empty;
+  const from = Math.max(1, log.length - MAX_ENTRIES_SHOWN + 1);
+  const shown = log.slice(from).map(({ term, command }) => `${shortCommand(command)} t${term}`);
+  return `${from > 1 ? '… ' : ''}${shown.join(', ')}`;
+}

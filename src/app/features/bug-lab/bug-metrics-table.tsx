@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react';
+import { originOfRepro } from '../../../teaching/bug-lab/repro-builders.js';
+import { measureRun, type RunMetrics } from '../../../teaching/bug-lab/metrics.js';
+import { BUG_REPROS } from '../../../teaching/bug-lab/repros.js';
+import type { BugName } from '../../../core/edits/bugs.js';
+import { formatMs } from '../../ui/formatting.js';
+import { useBugLabWords } from './words.js';
+import './bug-metrics-table.css';
+
+interface MetricsComparison {
+  readonly withBug: RunMetrics;
+  readonly withoutBug: RunMetrics;
+}
+
+/** Runs are deterministic, so each bug is measured only once. */
+const cache = new Map<BugName, MetricsComparison>();
+
+/** The effect of a bug in numbers: ten seconds of a run with the bug and ten without it, played here. */
+export function BugMetricsTable({
+  bug,
+  metric,
+}: {
+  readonly bug: BugName;
+  readonly metric: keyof RunMetrics;
+}) {
+  const words = useBugLabWords().metrics;
+  const metrics = useMetricsComparison(bug);
+  return (
+    <table className="figures">
+      <caption>{metrics === undefined ? words.measuring : words.title}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{words.figure}</th>
+          <th scope="col">{words.withIt}</th>
+          <th scope="col">{words.without}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr>
+          <th scope="row">{words.names[metric]}</th>
+          <td className="bad">{metrics === undefined ? '…' : formatMs(metrics.withBug[metric])}</td>
+          <td>{metrics === undefined ? '…' : formatMs(metrics.withoutBug[metric])}</td>
+        </tr>
+      </tbody>
+    </table>
+  );
+}
+
+/** Each run takes a few ms, so it gets a task of its own and the page can draw in between. */
+function useMetricsComparison(bug: BugName): MetricsComparison | undefined {
+  const [, setDone] = useState(0);
+  useEffect(() => {
+    if (cache.has(bug)) return undefined;
+    let timer = setTimeout(() => {
+      const withBug = measureRun(originOfRepro(bug, BUG_REPROS[bug]));
+      timer = setTimeout(() => {
+        cache.set(bug, { withBug, withoutBug: measureRun(originOfRepro(null, BUG_REPROS[bug])) });
+        setDone((done) => done + 1);
+      });
+    });
+    return () => clearTimeout(timer);
+  }, [bug]);
+  return cache.get(bug);
+}

@@ -1,0 +1,26 @@
+import { useMemo, type ReactNode } from 'react';
+import { expectationsOfSubject } from '../../../teaching/scenarios/library.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { useExpectationStatuses } from '../scenarios/expectation-checklist.js';
+import { useScenarioWords } from '../scenarios/words.js';
+
+/** In a challenge, a violation can be the goal or a step towards it. Once a goal is missed, this shows its children. */
+export function ChallengeGoalButton({ children }: { readonly children: ReactNode }): ReactNode {
+  const { raftarium } = useApp();
+  const { card } = useScenarioWords();
+  const subject = useAppState((state) => state.subject);
+  const statuses = useExpectationStatuses(
+    useMemo(() => (subject ? expectationsOfSubject(subject) : []), [subject]),
+  );
+  if (statuses.some(({ is }) => is === 'missed')) return children;
+  const isSolved = statuses.every(({ is }) => is === 'met');
+  return (
+    <button
+      type="button"
+      className="primary"
+      onClick={() => (isSolved ? raftarium.selectTab('subject') : raftarium.play())}
+    >
+      {isSolved ? card.toResult : card.playOn}
+    </button>
+  );
+}

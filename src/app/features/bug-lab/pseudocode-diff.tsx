@@ -1,0 +1,31 @@
+import type { BugDiffLine } from '../../../teaching/bug-lab/bug-diffs.js';
+import { useBugLabWords } from './words.js';
+import './pseudocode-diff.css';
+
+const CLASS_BY_SIGN = { '-': 'wrong', '+': 'right', ' ': 'both' } as const;
+
+/**
+ * Pseudocode with wrong and correct lines. Each is marked for screen readers, and the first of a group also has a
+ * label.
+ */
+export function PseudocodeDiff({ lines }: { readonly lines: readonly BugDiffLine[] }) {
+  const words = useBugLabWords();
+  return (
+    <ol className="diff" translate="no">
+      {lines.map(({ sign, depth, text }, i) => (
+        <li key={`${lines.length - i} ${text}`} className={`${CLASS_BY_SIGN[sign]} depth-${depth}`}>
+          {sign !== ' ' && (
+            <span className={sign === lines[i - 1]?.sign ? 'in-words' : 'which'}>
+              {sign === '-' ? words.wrong : words.right}
+              <span className="in-words">: </span>
+            </span>
+          )}
+          <span className="sign" aria-hidden="true">
+            {sign === '-' ? '−' : sign}
+          </span>
+          <code lang="en">{text}</code>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,42 @@
+import { useMemo } from 'react';
+import { findRunCorrection, activeBugsAt } from '../../../core/history/corrected-rerun.js';
+import type { SafetyViolation } from '../../../core/safety/check-safety.js';
+import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { openRerunWithoutBug } from './rerun-without-bug.js';
+import { useProofWords } from './words.js';
+
+/** Repeats the same commands without the bug, if that is known to help. */
+export function RerunWithoutBugButton({ violation }: { readonly violation: SafetyViolation }) {
+  const words = useProofWords();
+  const bugNames = useWords().bugNames;
+  const { raftarium } = useApp();
+  const isLive = useIsLive();
+  const branch = useAppState((state) => state.branch.id);
+  const violationMoment = useMemo(
+    () => raftarium.runSource().at(branch, violation.event),
+    [branch, raftarium, violation],
+  );
+  const fix = useMemo(
+    () => (isLive ? null : findRunCorrection(raftarium.run(), violationMoment)),
+    [violationMoment, raftarium, isLive],
+  );
+  if (fix === null) return null;
+  const [activeBug] = activeBugsAt(violationMoment);
+  const { branch: branchNameFor, onDisk, unedited } = words.rerun;
+  const isEdited = Object.keys(violationMoment.world.edits).length > 0;
+  const branchName =
+    activeBug === undefined
+      ? isEdited
+        ? unedited
+        : onDisk
+      : branchNameFor(bugNames[activeBug.mistake]);
+  return (
+    <button
+      type="button"
+      className="primary"
+      onClick={() => void openRerunWithoutBug(raftarium, violationMoment, branchName)}
+    >
+      {words.rerunFixed}
+    </button>
+  );
+}

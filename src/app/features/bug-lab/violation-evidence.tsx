@@ -1,0 +1,156 @@
+import { useMemo } from 'react';
+import {
+  collectViolationEvidence,
+  type ViolationEvidence,
+} from '../../../teaching/explain/violation-evidence.js';
+import { findProofGap } from '../../../teaching/explain/proof-gap.js';
+import { buildViolationProof } from '../../../teaching/explain/violation-proof.js';
+import { activeBugsAt } from '../../../core/history/corrected-rerun.js';
+import {
+  diffAgainstFigure2,
+  BUG_DIFFS,
+  MEMORY_ONLY_DIFF,
+} from '../../../teaching/bug-lab/bug-diffs.js';
+import { hasFixedMembers } from '../../../core/raft/node.js';
+import type { SafetyViolation } from '../../../core/safety/check-safety.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
+import { PseudocodeDiff } from './pseudocode-diff.js';
+import { RerunWithoutBugButton } from './rerun-button.js';
+import { useBugLabWords, useProofWords } from './words.js';
+
+/** The steps that led to a violation, the bug behind it, and the proof. */
+export function ViolationEvidencePanel({ violation }: { readonly violation: SafetyViolation }) {
+  const words = useProofWords();
+  const { raftarium } = useApp();
+  const branch = useAppState((state) => state.branch.id);
+  const { violationMoment, evidence, argument } = useMemo(() => {
+    const run = raftarium.runSource();
+    const moment = run.at(branch, violation.event);
+    const steps = collectViolationEvidence(run, branch, violation);
+    const proofGap = findProofGap(violation, buildViolationProof(moment, violation), steps);
+    const { servers } = moment.world;
+    const size = servers.every(({ node }) => hasFixedMembers(node)) ? servers.length : null;
+    const why = words.why(violation.property, proofGap, size);
+    return { violationMoment: moment, evidence: steps, argument: why };
+  }, [branch, raftarium, violation, words]);
+  const currentEvent = useAppState((state) => state.moment.world.events);
+  const firstWrongStep = evidence.find((item) => item.wrong) ?? evidence.at(-1);
+  const { safety } = useWords();
+  // After an earlier wrong step, a node can violate the property by following every rule.
+  const isCause = ({ event }: ViolationEvidence) =>
+    event < violation.event || firstWrongStep?.event === event;
+  const effects = evidence.filter((item) => item.wrong && !isCause(item));
+  const violatingStep = effects.find(({ step }) => step.kind === 'leader') ?? effects.at(-1);
+  return (
+    <section className="proof" aria-label={words.title}>
+      <h3>
+        {words.evidence} <span className="note">{words.goThere}</span>
+      </h3>
+      <ol className="evidence">
+        {evidence.map((item) => {
+          const { at, event, step } = item;
+          const isWrong = item.wrong && isCause(item);
+          const isViolatingStep = item === violatingStep;
+          const sentence = words.step(step);
+          return (
+            <li
+              key={`${event} ${sentence}`}
+              className={isWrong ? 'wrong' : isViolatingStep ? 'harm' : ''}
+            >
+              <button
+                type="button"
+                aria-current={event === currentEvent ? 'step' : undefined}
+                onClick={() => raftarium.seekEvent(event)}
+              >
+                <time>{formatMs(at)}</time>
+                <i aria-hidden="true" />
+                <span>
+                  {isWrong && <span className="in-words">{words.wrongStep}: </span>}
+                  {sentence}
+                  {isViolatingStep && (
+                    <b> {safety.violatedAt(safety.properties[violation.property])}</b>
+                  )}
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </ol>
+      <RootCause violationMoment={violationMoment} />
+      <EvidenceButtons violation={violation} firstWrongStep={firstWrongStep} />
+      <h3>{argument.title}</h3>
+      <p className="argument">{argument.text}</p>
+    </section>
+  );
+}
+
+type ViolationMoment = Parameters<typeof activeBugsAt>[0];
+
+/** The cause of the violation: an active bug, edited lines, or a cluster without a disk. */
+function RootCause({ violationMoment }: { readonly violationMoment: ViolationMoment }) {
+  const words = useProofWords();
+  const labWords = useBugLabWords();
+  const bugNames = useWords().bugNames;
+  const activeBugs = activeBugsAt(violationMoment);
+  if (activeBugs.length > 0) {
+    return activeBugs.map(({ mistake, node }) => (
+      <section key={`${mistake} ${node}`}>
+        <h3>
+          {words.bug(bugNames[mistake])} {node !== null && <span className="note">{node}</span>}
+        </h3>
+        <PseudocodeDiff lines={BUG_DIFFS[mistake]} />
+        <p>{labWords.descriptions[mistake]}</p>
+      </section>
+    ));
+  }
+  const diff = diffAgainstFigure2(violationMoment.world.edits);
+  if (diff.length > 0) {
+    return (
+      <section>
+        <h3>{words.edited}</h3>
+        <PseudocodeDiff lines={diff} />
+      </section>
+    );
+  }
+  return violationMoment.world.preset === 'memory-only' ? (
+    <section>
+      <h3>{words.memoryOnly}</h3>
+      <PseudocodeDiff lines={MEMORY_ONLY_DIFF} />
+    </section>
+  ) : (
+    <p>
+      {violationMoment.world.capabilities.includes('lease-reads')
+        ? words.noBugWithLeases
+        : words.noBug}
+    </p>
+  );
+}
+
+interface EvidenceButtonsProps {
+  readonly violation: SafetyViolation;
+  readonly firstWrongStep: { readonly at: number; readonly event: number } | undefined;
+}
+
+/** Buttons to rerun without the bug, and to jump to the first wrong step or to the violation. */
+function EvidenceButtons({ violation, firstWrongStep }: EvidenceButtonsProps) {
+  const words = useProofWords();
+  const { raftarium } = useApp();
+  const currentEvent = useAppState((state) => state.moment.world.events);
+  const { event, at } = violation;
+  return (
+    <div className="choices">
+      <RerunWithoutBugButton violation={violation} />
+      {firstWrongStep !== undefined && firstWrongStep.event !== event && (
+        <button type="button" onClick={() => raftarium.seekEvent(firstWrongStep.event)}>
+          {words.goTo(formatMs(firstWrongStep.at))}
+        </button>
+      )}
+      {currentEvent !== event && (
+        <button type="button" onClick={() => raftarium.seekEvent(event)}>
+          {words.goTo(formatMs(at))}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,57 @@
+import { Suspense, useEffect } from 'react';
+import { PAPER_SECTION_BY_PROPERTY } from '../../../teaching/explain/violation-proof.js';
+import { formatViolation } from '../../../i18n/headlines.js';
+import { FIGURE_3_PROPERTIES } from '../../../core/safety/check-safety.js';
+import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { WhyButton } from '../../diagrams/headline/why-button.js';
+import { usePrimaryViolation } from './use-primary-violation.js';
+import { RerunWithoutBugButton } from './rerun-button.js';
+import { ChallengeGoalButton } from './challenge-goal-button.js';
+
+/**
+ * Announces a violated safety property. At the violating event, it explains the violation; later it appears beside the
+ * headline. "Why?" shows the steps that led to it.
+ */
+export function ViolationHeadline() {
+  const words = useWords();
+  const moment = useAppState((state) => state.moment);
+  const { title } = useHeadlineContent();
+  const isInChallenge = useAppState(
+    ({ subject }) =>
+      subject !== null && (isBuiltInChallenge(subject.name) || subject.challenge !== undefined),
+  );
+  const { violations } = moment.safety;
+  const [first] = violations;
+  const primary = usePrimaryViolation(violations);
+  const current = violations.findLast(({ event }) => event === moment.world.events);
+  const violation = current ?? primary;
+  const name = violation && words.safety.violatedAt(words.safety.properties[violation.property]);
+  const { announcer } = useApp();
+  // The announcement of the event has the headline, but not the property.
+  useEffect(() => {
+    if (current !== undefined) announcer.announceNow(name ?? '');
+  }, [announcer, current, name]);
+  if (first === undefined || violation === undefined || name === undefined) return null;
+  const rerunButton = <RerunWithoutBugButton violation={first} />;
+  const { why = '' } = formatViolation(words.facts, violation);
+  const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
+  return (
+    <HeadlineText
+      title={title}
+      why={words.headline.broken(name, why)}
+      cite={
+        FIGURE_3_PROPERTIES.some((one) => one === violation.property)
+          ? `${section}, Figure 3`
+          : section
+      }
+    >
+      <Suspense>
+        {isInChallenge ? <ChallengeGoalButton>{rerunButton}</ChallengeGoalButton> : rerunButton}
+      </Suspense>{' '}
+      <WhyButton />
+    </HeadlineText>
+  );
+}

@@ -1,0 +1,116 @@
+import { collectTraffic, type WindowTraffic } from '../../../teaching/explain/message-traffic.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { Run } from '../../../core/history/run.js';
+import { parseKvCommand } from '../../../core/kv/command.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
+import type { World } from '../../../core/simulation/world.js';
+
+/** A client's call. Times in ms. */
+export interface ChartClientCall {
+  readonly command: string;
+  readonly from: number;
+  readonly to: number;
+  /** Null if the client is still waiting at the end. */
+  readonly answer: Extract<Fact, { kind: 'client-answered' }>['answer'] | null;
+  /** True for a read that misses a write which was acknowledged before it began. */
+  readonly isStale?: boolean;
+}
+
+/** A period with the same cut links. Times in ms. */
+interface CutPeriod {
+  readonly from: number;
+  readonly to: number;
+  /** The smaller group if the cluster is split in two; otherwise empty. */
+  readonly isolated: readonly NodeId[];
+}
+
+/** Everything that the comparison draws of one run. */
+export interface ComparisonChartData {
+  readonly lastMoment: Moment;
+  readonly traffic: WindowTraffic;
+  readonly calls: readonly ChartClientCall[];
+  readonly cuts: readonly CutPeriod[];
+  readonly maxLogLength: number;
+  /** Times at which stepping stops, in ms. */
+  readonly stopTimes: readonly number[];
+}
+
+/** Plays a run, and collects what happens between two times in ms. */
+export function collectChartData(run: Run, from: number, to: number): ComparisonChartData {
+  const calls = new Map<number, ChartClientCall>();
+  const cutChanges: World[] = [];
+  let lastMoment = run.at(0, 0);
+  let maxLogLength = 0;
+  while (run.nextAt(0, lastMoment) <= to) {
+    lastMoment = run.next(0, lastMoment);
+    const { world } = lastMoment;
+    if (world.cuts !== cutChanges.at(-1)?.cuts) cutChanges.push(world);
+    maxLogLength = Math.max(maxLogLength, ...world.servers.map(({ node }) => node.log.length));
+    for (const fact of world.event.facts) {
+      if (fact.kind === 'client-asked') {
+        calls.set(fact.call, { command: fact.command, from: world.time, to, answer: null });
+      } else if (fact.kind === 'command-refused' && fact.reason === 'no-leader') {
+        // Such a request reaches no node, so it has no number.
+        const { event, events, time } = world;
+        if (event.kind !== 'command' || event.command.do !== 'request') continue;
+        calls.set(-events, {
+          command: event.command.command,
+          from: time,
+          to: time,
+          answer: { error: 'no-leader' },
+        });
+      } else if (fact.kind === 'client-answered') {
+        const call = calls.get(fact.call);
+        if (call) calls.set(fact.call, { ...call, to: world.time, answer: fact.answer });
+      }
+    }
+  }
+  const cuts = cutChanges
+    .flatMap((world, i) =>
+      world.cuts.length === 0
+        ? []
+        : {
+            from: Math.max(from, world.time),
+            to: cutChanges[i + 1]?.time ?? to,
+            isolated: isolatedNodes(world),
+          },
+    )
+    .filter((cut) => cut.from < cut.to);
+  // One ms earlier, so that events at the very start are included.
+  const traffic = collectTraffic(run, run.branch(0), from - 1, to);
+  const allCalls = [...calls.values()];
+  const visibleCalls = allCalls
+    .filter((call) => call.to >= from)
+    .map((call) => ({ ...call, isStale: allCalls.some((other) => missesWrite(call, other)) }));
+  const ends = [...visibleCalls, ...cuts].flatMap((period) => [period.from, period.to]);
+  const stopTimes = [...ends, ...traffic.events.map(({ at }) => at)];
+  return { lastMoment, traffic, calls: visibleCalls, cuts, maxLogLength, stopTimes };
+}
+
+function missesWrite(read: ChartClientCall, write: ChartClientCall): boolean {
+  const [parsedRead, parsedWrite] = [parseKvCommand(read.command), parseKvCommand(write.command)];
+  if (
+    !parsedRead.ok ||
+    !parsedWrite.ok ||
+    parsedRead.command.do !== 'GET' ||
+    parsedWrite.command.do === 'GET'
+  )
+    return false;
+  return (
+    parsedRead.command.key === parsedWrite.command.key &&
+    write.to <= read.from &&
+    logIndexOf(write) > logIndexOf(read)
+  );
+}
+
+const logIndexOf = ({ answer }: ChartClientCall) =>
+  answer !== null && 'index' in answer ? answer.index : NaN;
+
+function isolatedNodes(world: World): readonly NodeId[] {
+  const [smallest = [], ...others] = findPartitionGroups(world).toSorted(
+    (a, b) => a.length - b.length,
+  );
+  return others.length === 1 ? smallest : [];
+}

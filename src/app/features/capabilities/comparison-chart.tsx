@@ -1,0 +1,202 @@
+import { useEffect, useRef } from 'react';
+
+import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
+import { useApp, useCatalogWords } from '../../ui/app-context.js';
+import { termColorClass } from '../../ui/formatting.js';
+import { textWidthInChars } from '../../ui/text-width.js';
+import { CollisionMap, boxCenteredAt } from '../../diagrams/space-time/collision-map.js';
+import { NodeLanes, roleRangesInWindow } from '../../diagrams/space-time/node-lanes.js';
+import { nodeLaneY } from '../../diagrams/space-time/space-time-layout.js';
+import { LaneEventIcon } from '../../diagrams/space-time/event-icons.js';
+import { describeLaneEvent, useSpaceTimeWords } from '../../diagrams/space-time/diagram-words.js';
+import { hasPositiveReply } from '../../diagrams/stage/message-labels.js';
+import { ClientCallLines } from './client-call-lines.js';
+import { CHART_CHAR_WIDTH_EM, type ComparisonChartLayout } from './comparison-chart-layout.js';
+import type { ComparisonChartData } from './comparison-chart-data.js';
+import '../../diagrams/space-time/space-time-diagram.css';
+
+interface Props {
+  readonly data: ComparisonChartData;
+  readonly layout: ComparisonChartLayout;
+}
+
+/** Events that need no mark, because the lanes or the row for client calls already show them. */
+const UNMARKED_KINDS = new Set(['election', 'leader', 'request']);
+
+/** A narrower message is drawn as an almost vertical line, and would only hide the lanes. */
+const MIN_MESSAGE_WIDTH_PX = 5;
+
+/** A small space-time diagram of a whole run. The part after the playhead is pale. */
+export function ComparisonChart({ data, layout }: Props) {
+  const { frames } = useApp();
+  const { width, height, ids, middles, x } = layout;
+  const futureShade = useRef<HTMLDivElement>(null);
+  useEffect(
+    () =>
+      frames.add(({ time }) => futureShade.current?.style.setProperty('translate', `${x(time)}px`)),
+    [frames, x],
+  );
+  return (
+    <>
+      <svg width={width} height={height}>
+        {ids.map((id, i) => (
+          <text key={id} className="lane-name" y={middles[i]}>
+            {id}
+          </text>
+        ))}
+        <MessageLines data={data} layout={layout} />
+        <NodeLanes
+          lanes={data.lastMoment.timeline.lanes}
+          timers={[]}
+          layout={layout}
+          window={layout.window}
+          x={x}
+        />
+        <TermLabels data={data} layout={layout} />
+        <EventMarks data={data} layout={layout} />
+        <CutPeriods data={data} layout={layout} />
+        <ClientCallLines calls={data.calls} layout={layout} />
+      </svg>
+      <div className="future" ref={futureShade} />
+    </>
+  );
+}
+
+/** With more commits than this, their marks would hide rarer ones. The row for client calls shows them too. */
+const MAX_COMMIT_MARKS = 5;
+
+function markedEvents({ traffic }: ComparisonChartData) {
+  const isBusy = traffic.events.filter(({ kind }) => kind === 'commit').length > MAX_COMMIT_MARKS;
+  return traffic.events.filter(
+    ({ kind }) => !UNMARKED_KINDS.has(kind) && !(isBusy && kind === 'commit'),
+  );
+}
+
+/** Explains the marks that occur in the given charts. */
+export function ComparisonChartLegend({
+  charts,
+}: {
+  readonly charts: readonly ComparisonChartData[];
+}) {
+  const { marks } = useCatalogWords(capabilityWords);
+  const kinds = new Set(charts.flatMap(markedEvents).map(({ kind }) => kind));
+  return (
+    <ul className="chart-key" aria-hidden="true">
+      <li>{marks.leader}</li>
+      <li>{marks.election}</li>
+      {[...kinds].map((kind) => (
+        <li key={kind}>
+          <svg viewBox="-13 -13 26 26">
+            <g className="lane-event">
+              <LaneEventIcon kind={kind} />
+            </g>
+          </svg>
+          {marks[kind]}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function EventMarks({ data, layout }: Props) {
+  const words = useSpaceTimeWords();
+  const scale = Math.min(1.3 * layout.em, layout.pitch) / 26;
+  return markedEvents(data).map((event, i) => (
+    <g
+      key={i}
+      className="lane-event"
+      transform={`translate(${layout.x(event.at)},${nodeLaneY(layout, event.node)}) scale(${scale})`}
+    >
+      <title>{describeLaneEvent(event, words)}</title>
+      <LaneEventIcon kind={event.kind} />
+    </g>
+  ));
+}
+
+/** Messages that arrive. Rejections are red and dashed. */
+function MessageLines({ data, layout }: Props) {
+  const { x, window } = layout;
+  if (
+    x(window[0] + data.lastMoment.world.settings.latency[0]) - x(window[0]) <
+    MIN_MESSAGE_WIDTH_PX
+  )
+    return null;
+  return data.traffic.flights.map(({ exchange, from, to, sentAt, arrivesAt, endsAt, lost }, i) => {
+    const [start, end] = [nodeLaneY(layout, from), nodeLaneY(layout, to)];
+    const isFullyVisible =
+      !lost && endsAt >= arrivesAt && sentAt >= window[0] && arrivesAt <= window[1];
+    if (start === null || end === null || !isFullyVisible || exchange.reply?.failure != null)
+      return null;
+    const isRejection = exchange.phase === 'reply' && !hasPositiveReply(exchange);
+    return (
+      <path
+        key={i}
+        className={isRejection ? 'flight no' : 'flight'}
+        d={`M${x(sentAt)},${start}L${x(arrivesAt)},${end}`}
+      />
+    );
+  });
+}
+
+/** Labels each term where it begins on a lane. If space is short, the newest terms take priority. */
+function TermLabels({ data, layout }: Props) {
+  const { x, em, pitch, thick, middles, window } = layout;
+  const isBelow = pitch - thick >= 0.85 * em;
+  const board = new CollisionMap({ ...layout, x: 0, y: -em, height: Infinity });
+  // On a lane, a number must not lie under a mark.
+  for (const { at, node, kind } of isBelow ? [] : data.traffic.events) {
+    if (!UNMARKED_KINDS.has(kind))
+      board.addBox(boxCenteredAt({ x: x(at), y: nodeLaneY(layout, node) ?? 0 }, em, 2));
+  }
+  return data.lastMoment.timeline.lanes.map((lane, i) =>
+    roleRangesInWindow(lane, window)
+      .filter(({ term }, k, all) => term > 0 && term !== all[k - 1]?.term)
+      .toReversed()
+      .map(({ from, to, term }) => {
+        const y = (middles[i] ?? 0) + (isBelow ? thick / 2 + 0.5 * em : 0);
+        const box = board.claimFirstFree(
+          (isBelow ? [0] : [0, 0.7, 1.4, 2.1])
+            .map((shift) => ({
+              x: x(from) + shift * em,
+              y,
+              width: `t${term} `.length * 0.4 * em,
+              height: 1,
+            }))
+            .filter((one) => one.x < x(to)),
+        );
+        return (
+          box && (
+            <g key={from} className={`lane-term ${termColorClass(term)}`}>
+              {!isBelow && (
+                <rect x={box.x} y={y - 0.45 * em} width={box.width} height={0.9 * em} rx="2" />
+              )}
+              <text x={box.x + 2} y={y}>
+                t{term}
+              </text>
+            </g>
+          )
+        );
+      }),
+  );
+}
+
+function CutPeriods({ data, layout: { cutsY: y, x, em } }: Props) {
+  const words = useCatalogWords(capabilityWords);
+  if (y === null) return null;
+  return data.cuts.map(({ from, to, isolated }) => {
+    const text = isolated.length === 0 ? words.cut : words.cutOff(isolated);
+    const [left, right] = [x(from) + 1, x(to) - 1];
+    const arm = (right - left - textWidthInChars(text) * CHART_CHAR_WIDTH_EM * em) / 2;
+    const reach = arm > 0 ? arm : (right - left) / 2;
+    return (
+      <g key={from} className="cut-period">
+        <path
+          d={`M${left},${y + 0.4 * em}V${y}h${reach}M${right},${y + 0.4 * em}V${y}h${-reach}`}
+        />
+        <text x={(left + right) / 2} y={y}>
+          {arm > 0 && text}
+        </text>
+      </g>
+    );
+  });
+}

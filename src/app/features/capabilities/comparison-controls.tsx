@@ -1,0 +1,155 @@
+import { X } from 'lucide-react';
+import { memo, useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Words } from '../../../i18n/en/words.js';
+import type { CapabilityWords } from '../../../i18n/en/capabilities.js';
+import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
+import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { formatMs, termColorClass } from '../../ui/formatting.js';
+import { headlineForMoment } from '../../diagrams/headline/headline-content.js';
+import { roleRangesInWindow } from '../../diagrams/space-time/node-lanes.js';
+import { PlaybackButtons } from '../playback/playback-buttons.js';
+import { playbackActionOf } from '../playback/player.js';
+import { createAnimationLoop } from '../../ui/animation-loop.js';
+import { COMPARISON_SIDES, type PairedRuns, type ComparisonSide } from './paired-runs.js';
+
+interface Props {
+  readonly runs: PairedRuns;
+  readonly onClose: () => void;
+}
+
+/** Controls the shared clock of both runs, with the same buttons and keys as the page's playback bar. */
+export function ComparisonPlaybackControls({ runs, onClose }: Props) {
+  const pageWords = useWords();
+  const { playback } = pageWords;
+  const words = useCatalogWords(capabilityWords);
+  const playing = useStore(runs.clock, (state) => state.playing);
+  const time = useStore(runs.clock, (state) => Math.floor(state.time));
+  useEffect(() => (playing ? startFrameLoop(runs) : undefined), [runs, playing]);
+  const presenting = useAppState((state) => state.presenting);
+  const { root, announcer } = useApp();
+  useEffect(
+    () => announceSteps(runs, announcer, pageWords, words),
+    [runs, announcer, pageWords, words],
+  );
+  useEffect(
+    () => captureKeys({ runs, onClose }, presenting, root),
+    [runs, onClose, presenting, root],
+  );
+  return (
+    <section className="transport of-difference" aria-label={playback.title}>
+      <PlaybackButtons playing={playing} toggle={runs.toggle} step={runs.step} />
+      <div className="clock">
+        <p role="timer" aria-label={playback.time}>
+          <b>{formatMs(time)}</b> ms
+        </p>
+      </div>
+      <div className="both-runs">
+        {COMPARISON_SIDES.map((side) => (
+          <LeaderBar key={side} runs={runs} side={side} />
+        ))}
+        <input
+          type="range"
+          aria-label={words.twice}
+          aria-valuetext={`${time} ms`}
+          min={runs.from}
+          max={runs.to}
+          value={time}
+          onChange={(event) => runs.seek(event.target.valueAsNumber)}
+        />
+      </div>
+      <button type="button" className="foot-menu" aria-label={words.close} onClick={onClose}>
+        <X size="1.2em" aria-hidden="true" /> <span>{words.close}</span>
+      </button>
+    </section>
+  );
+}
+
+/** Announces the headlines of both runs wherever the user steps to. */
+function announceSteps(
+  runs: PairedRuns,
+  announcer: ScreenReaderAnnouncer,
+  pageWords: Words,
+  words: CapabilityWords,
+): () => void {
+  return runs.clock.subscribe(({ time, playing }, before) => {
+    // The comparison opens paused, and plays at once.
+    if (playing) announcer.announceNow('', 'moment');
+    if (playing || before.playing) return;
+    const headlines = COMPARISON_SIDES.map((side) => {
+      const { moment } = runs.sides[side].raftarium.playhead();
+      return words.inHalf[side](headlineForMoment(moment, pageWords).title);
+    });
+    announcer.announceNow(pageWords.headline.at(formatMs(Math.floor(time)), headlines), 'moment');
+  });
+}
+
+/** A bar that has a term's colour while a node leads it. */
+const LeaderBar = memo(function LeaderBar({
+  runs,
+  side,
+}: {
+  readonly runs: PairedRuns;
+  readonly side: ComparisonSide;
+}) {
+  const percent = (ms: number) => `${(100 * ms) / (runs.to - runs.from)}%`;
+  const leaderRanges = runs.sides[side].chartData.lastMoment.timeline.lanes
+    .flatMap((lane) => roleRangesInWindow(lane, [runs.from, runs.to]))
+    .filter(({ role }) => role === 'leader')
+    .toSorted((a, b) => a.term - b.term);
+  return (
+    <>
+      <small aria-hidden="true">{useCatalogWords(capabilityWords).halves[side]}</small>
+      <span>
+        {leaderRanges.map(({ from, to, term }) => (
+          <i
+            key={`${term} ${from}`}
+            className={termColorClass(term)}
+            style={{ left: percent(from - runs.from), width: percent(to - from) }}
+          />
+        ))}
+      </span>
+    </>
+  );
+});
+
+/** True while the presenter has blacked out the screen. The runs wait, and the next key only restores the screen. */
+const isScreenBlack = () => document.querySelector('dialog.black') !== null;
+
+function startFrameLoop(runs: PairedRuns): () => void {
+  const loop = createAnimationLoop(
+    () => runs.clock.getState().playing,
+    (elapsedMs) => {
+      if (!isScreenBlack()) runs.tick(elapsedMs);
+    },
+  );
+  loop.request();
+  return loop.cancel;
+}
+
+/**
+ * Handles keys before the page does, so that none acts on the hidden run. The keys for the black screen still reach the
+ * page.
+ */
+function captureKeys({ runs, onClose }: Props, presenting: boolean, root: Element): () => void {
+  function onKeyDown(event: KeyboardEvent): void {
+    const { key, target, ctrlKey, metaKey, altKey } = event;
+    const targetMatches = (selector: string) =>
+      (target as Partial<Element>).matches?.(selector) === true;
+    if (ctrlKey || metaKey || altKey || key === 'Tab' || targetMatches('select, [type="number"]'))
+      return;
+    if (/^[b.]$/i.test(key) || isScreenBlack() || event.defaultPrevented) return;
+    event.stopPropagation();
+    if (key === ' ' && targetMatches('button, summary, [type="checkbox"]')) return;
+    const action = key === 'Escape' ? onClose : playbackActionOf(runs, key, presenting);
+    if (action === null) return;
+    event.preventDefault();
+    action();
+  }
+  const listening = new AbortController();
+  for (const view of [window, root.ownerDocument.defaultView]) {
+    view?.addEventListener('keydown', onKeyDown, { capture: true, signal: listening.signal });
+  }
+  return () => listening.abort();
+}

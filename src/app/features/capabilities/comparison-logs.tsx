@@ -1,0 +1,39 @@
+import { useWorldIgnoringTimers } from '../../ui/app-context.js';
+import { useElementSize } from '../../ui/use-element-size.js';
+import { createLogIndexScale, type LogIndexScale } from '../state-machine/log-scale.js';
+import { LogStrip } from '../state-machine/log-strip.js';
+import type { ComparisonChartLayout } from './comparison-chart-layout.js';
+
+interface Props {
+  readonly layout: ComparisonChartLayout;
+  /** Length of the longest log in either run. */
+  readonly columns: number;
+}
+
+const MAX_SNAPSHOT_WIDTH_EM = 4.4;
+
+/** Narrows the snapshot, so that it takes less space than the entries it replaces. */
+function withCompactSnapshot(scale: LogIndexScale, start: number, em: number): LogIndexScale {
+  const { x } = scale;
+  const saved = Math.max(0, x(start) - MAX_SNAPSHOT_WIDTH_EM * em);
+  return saved === 0
+    ? scale
+    : { ...scale, x: (index) => x(index) - saved * Math.min(1, x(index) / x(start)) };
+}
+
+/** The log of each node at the playhead, at the end of its lane. */
+export function ComparisonLogs({ layout: { middles, pitch, em }, columns }: Props) {
+  const { servers } = useWorldIgnoringTimers();
+  const [box, { width }] = useElementSize<HTMLDivElement>();
+  const scale = createLogIndexScale(columns, 0, width, em);
+  const cell = Math.min(1.6 * em, pitch - 1);
+  return (
+    <div className="one-line" ref={box} style={{ '--cell': `${cell}px` }}>
+      {servers.map((server, i) => (
+        <div key={server.id} className="log-cells" style={{ top: (middles[i] ?? 0) - cell / 2 }}>
+          <LogStrip server={server} scale={withCompactSnapshot(scale, server.node.log.start, em)} />
+        </div>
+      ))}
+    </div>
+  );
+}

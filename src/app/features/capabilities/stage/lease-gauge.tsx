@@ -1,0 +1,79 @@
+import { useCallback, useEffect, useRef } from 'react';
+import { leaderQuorumContact } from '../../../../teaching/explain/members/leader-quorum-contact.js';
+import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
+import { findServer } from '../../../../core/simulation/world.js';
+import type { Playhead } from '../../../store/playhead.js';
+import { useApp, useCatalogWords } from '../../../ui/app-context.js';
+import { TEXT_UPDATE_INTERVAL_MS, skipUnchanged } from '../../../ui/frame-loop.js';
+import { CROWN_PATH } from '../../../ui/icons.js';
+import { PlayheadSvgText } from '../../../ui/playhead-text.js';
+import type { Point } from '../../../diagrams/stage/geometry.js';
+import { formatSvgPoints, roundToTenth } from '../../../diagrams/stage/message-lanes.js';
+import type { AnchoredTextPosition } from '../../../diagrams/stage/node-label-layout.js';
+
+const [CROWN_TOP, CROWN_BOTTOM] = [-7, 6.5];
+/** The corners of `CROWN_PATH`. */
+const CROWN_CORNERS: readonly Point[] = [
+  { x: -9, y: CROWN_BOTTOM },
+  ...[-5, 0.5, CROWN_TOP, 0.5, -5].map((y, i) => ({ x: 4.5 * i - 9, y })),
+  { x: 9, y: CROWN_BOTTOM },
+];
+
+/** The part of the crown below a height. */
+function crownBelow(level: number): readonly Point[] {
+  return CROWN_CORNERS.flatMap((a, i) => {
+    const b = CROWN_CORNERS[i + 1] ?? a;
+    const crossing = { x: a.x + ((b.x - a.x) * (level - a.y)) / (b.y - a.y), y: level };
+    return [...(a.y >= level ? [a] : []), ...(a.y >= level === b.y >= level ? [] : [crossing])];
+  });
+}
+
+function contactAt({ moment: { world }, time }: Playhead, id: string) {
+  const node = findServer(world, id)?.node;
+  return node === undefined ? null : leaderQuorumContact(world, node, time);
+}
+
+/** A crown that empties while no majority replies, as the lease or CheckQuorum's time runs out. */
+export function LeaderCrownGauge({
+  id,
+  isSent,
+}: {
+  readonly id: string;
+  readonly isSent: boolean;
+}) {
+  const { frames } = useApp();
+  const filling = useRef<SVGPolygonElement>(null);
+  useEffect(() => {
+    const drawLevel = skipUnchanged((level: number) =>
+      filling.current?.setAttribute('points', formatSvgPoints(crownBelow(level))),
+    );
+    return frames.add((playhead) => {
+      const contact = isSent ? null : contactAt(playhead, id);
+      const { left = 0, of = 1 } = contact?.lease ?? contact?.stepDownTimeout ?? {};
+      drawLevel(roundToTenth(CROWN_BOTTOM + ((CROWN_TOP - CROWN_BOTTOM) * left) / of));
+    }, TEXT_UPDATE_INTERVAL_MS);
+  }, [frames, id, isSent]);
+  return (
+    <g className="gauge">
+      <polygon ref={filling} />
+      <path d={CROWN_PATH} />
+    </g>
+  );
+}
+
+/** The remaining time of a leader's lease, in place of its role's name. */
+export function LeaseCountdownText({
+  id,
+  at,
+}: {
+  readonly id: string;
+  readonly at: AnchoredTextPosition;
+}) {
+  const words = useCatalogWords(capabilityLabelWords);
+  const { raftarium } = useApp();
+  const text = useCallback(
+    () => words.lease(Math.ceil(contactAt(raftarium.visiblePlayhead(), id)?.lease?.left ?? 0)),
+    [id, raftarium, words],
+  );
+  return <PlayheadSvgText className="lease" text={text} x={at.x} y={at.y} textAnchor={at.anchor} />;
+}

@@ -1,0 +1,101 @@
+import {
+  traceEventCauses,
+  traceEntryCauses,
+  type CausalChain,
+} from '../../../teaching/explain/causal-chain.js';
+import {
+  explainUncommittedEntry,
+  type UncommittedReason,
+} from '../../../teaching/explain/uncommitted-reason.js';
+import type { Moment } from '../../../core/history/moment.js';
+import { mostImportantFact } from '../../../core/history/fact-priority.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import { wasEverCommitted } from '../../../core/safety/check-safety.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import type { AppState } from '../../store/app-state.js';
+import type { Raftarium } from '../../store/store.js';
+import { hasSidePanel } from '../../ui/side-panel.js';
+import { pausedCaptionFacts } from '../../diagrams/headline/caption-pacing.js';
+import { notableFactsOf } from '../../diagrams/headline/headline-content.js';
+import { visibleCausalChain } from '../../ui/use-causal-chain.js';
+
+/** The headline's fact is looked for among this many of the newest facts. */
+const MAX_FACTS_SEARCHED = 100;
+
+/** Highlights the causes of an event. `kind` selects one of its facts; by default, the most important one. */
+export function explainEvent(raftarium: Raftarium, event: number, kind?: Fact['kind']): void {
+  raftarium.highlightCauses(
+    traceEventCauses(raftarium.runSource(), raftarium.branch().id, event, kind),
+  );
+}
+
+/**
+ * Highlights the events that put an entry into a node's log, and opens the explanation. If the entry is not committed,
+ * the headline says why, and the explanation does not cover the logs.
+ */
+export function explainEntry(raftarium: Raftarium, node: NodeId, index: number): void {
+  raftarium.pause();
+  const { moment } = raftarium.playhead();
+  raftarium.highlightCauses(
+    traceEntryCauses(raftarium.runSource(), raftarium.branch().id, moment, node, index),
+  );
+  const state = raftarium.store.getState();
+  if (hasSidePanel() || uncommittedReasonAt(state) === null) raftarium.openTemporaryTab('causes');
+}
+
+/** Why the entry that the user asked about is not committed; null if it is, if this is unknown, or after a step. */
+export function uncommittedReasonAt(state: AppState): UncommittedReason | null {
+  const { world, safety } = state.moment;
+  const { entry } = visibleCausalChain(state) ?? {};
+  if (entry === undefined || entry.events !== world.events) return null;
+  return explainUncommittedEntry(world, entry.node, entry.index, (index, one) =>
+    wasEverCommitted(safety, index, one),
+  );
+}
+
+/** The number of the event with this fact, if it was recent. */
+function findEventOfFact({ feed }: Moment, fact: Fact): number | null {
+  for (let i = feed.length; i > 0 && feed.length - i < MAX_FACTS_SEARCHED; i--)
+    if (feed.at(i).fact === fact) return feed.at(i).event;
+  return null;
+}
+
+/** Highlights and explains the event in the headline, or the last one before it that has a sentence. */
+export function explainCurrentEvent(raftarium: Raftarium): void {
+  raftarium.pause();
+  const { moment } = raftarium.playhead();
+  const { everyEvent } = raftarium.store.getState().preferences;
+  const hasHeadline = everyEvent || notableFactsOf(moment).length > 0;
+  const headlineFact = mostImportantFact(pausedCaptionFacts(raftarium) ?? []);
+  const lastEvent = moment.feed.last()?.event ?? 0;
+  const event =
+    headlineFact === null ? lastEvent : (findEventOfFact(moment, headlineFact) ?? lastEvent);
+  explainEvent(raftarium, hasHeadline ? moment.world.events : event, headlineFact?.kind);
+  raftarium.openTemporaryTab('causes');
+}
+
+/** Opens the explanation. If it is open already, moves to the previous or next cause. */
+export function explainOrStepThroughCauses(raftarium: Raftarium, direction: 1 | -1): void {
+  const chain = visibleCausalChain(raftarium.store.getState());
+  if (chain === null) explainCurrentEvent(raftarium);
+  else seekAdjacentCause(raftarium, chain, direction);
+}
+
+export function seekAdjacentCause(
+  raftarium: Raftarium,
+  chain: CausalChain,
+  direction: 1 | -1,
+): void {
+  const target = findAdjacentCause(chain, raftarium.playhead().moment.world.events, direction);
+  if (target !== null) raftarium.seekEvent(target);
+}
+
+/** The event number of the previous or next cause, or null if there is none. */
+export function findAdjacentCause(
+  { steps }: CausalChain,
+  events: number,
+  direction: 1 | -1,
+): number | null {
+  const candidates = steps.filter(({ event }) => (event - events) * direction > 0);
+  return candidates.at(direction === 1 ? 0 : -1)?.event ?? null;
+}

@@ -1,0 +1,48 @@
+import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import { useAppState } from '../../ui/app-context.js';
+import { nodeLaneY, type SpaceTimeLayout } from '../../diagrams/space-time/space-time-layout.js';
+import { CAUSE_BADGE_WIDTH_PX, CauseNumberBadge } from './cause-number-badge.js';
+import { causeNumberOf, stepNodePairs } from './chain-queries.js';
+import './causes.css';
+
+interface Props {
+  readonly trail: CausalChain;
+  readonly layout: SpaceTimeLayout;
+  readonly x: (time: number) => number;
+}
+
+/** Highlights the causes in the space-time diagram. */
+export function SpaceTimeCauseHighlights({ trail, layout, x }: Props) {
+  return stepNodePairs(trail).map(({ step, node }) => (
+    <circle
+      key={`${step.event} ${node}`}
+      className="lit-node"
+      cx={x(step.at)}
+      cy={nodeLaneY(layout, node) ?? 0}
+      r={layout.thick / 2 + 10 * layout.scale}
+    />
+  ));
+}
+
+/** The numbers of the causes in the space-time diagram, below each lane and before its time. */
+export function SpaceTimeCauseNumbers({ trail, layout, x }: Props) {
+  const currentEvent = useAppState((state) => state.moment.world.events);
+  return (
+    <g className="lit-lanes" aria-hidden="true">
+      {stepNodePairs(trail).map(({ step, node }) => {
+        const middle = nodeLaneY(layout, node);
+        return (
+          middle !== null && (
+            <CauseNumberBadge
+              key={`${step.event} ${node}`}
+              number={causeNumberOf(trail, step.event)}
+              isCurrent={step.event === currentEvent}
+              x={x(step.at) - CAUSE_BADGE_WIDTH_PX / 2 - 5}
+              y={middle + layout.thick / 2 + 13}
+            />
+          )
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,195 @@
+import { select } from 'd3';
+import { useLayoutEffect, useRef } from 'react';
+import type { CausalChain } from '../../../teaching/explain/causal-chain.js';
+import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/message-traffic.js';
+import { useAppState } from '../../ui/app-context.js';
+import {
+  findNodePlacement,
+  type StageGeometry,
+  type NodePlacement,
+} from '../../diagrams/stage/geometry.js';
+import {
+  drawDirectedGlyph,
+  messageClassNames,
+  type GlyphDetailLevel,
+} from '../../diagrams/stage/message-glyphs.js';
+import {
+  unitVector,
+  laneBetween,
+  pointOnCircle,
+  lanePathData,
+  pointOnLane,
+  lanePolylinePoints,
+  roundToTenth,
+  type MessageLane,
+} from '../../diagrams/stage/message-lanes.js';
+import { CAUSE_BADGE_WIDTH_PX, CauseNumberBadge } from './cause-number-badge.js';
+import { nodesInChain, causeNumberOf, stepNodePairs } from './chain-queries.js';
+import './causes.css';
+
+/** The fraction of its path at which a past message is drawn. There, a request and its reply are side by side. */
+const PAST_MESSAGE_PROGRESS = 0.66;
+/** The form of a message for each minimum path length, in em. */
+const FORM_BY_PATH_LENGTH: readonly (readonly [length: number, form: GlyphDetailLevel])[] = [
+  [9, 'whole'],
+  [6, 'small'],
+  [0, 'bead'],
+];
+
+/** The text size for which the number badges are designed. */
+const BASE_TEXT_SIZE_PX = 14;
+
+interface Props {
+  readonly trail: CausalChain;
+  readonly geometry: StageGeometry;
+}
+
+/** The causes in the cluster diagram, under the nodes: the highlight, and the messages involved. */
+export function StageCauseHighlights({ trail, geometry }: Props) {
+  const { outerRadius, em } = geometry;
+  const paths = messagePaths(trail, geometry);
+  return (
+    <g className="lit-stage" aria-hidden="true">
+      {nodesInChain(trail).map((id) => {
+        const spot = findNodePlacement(geometry, id);
+        return (
+          spot && (
+            <circle
+              key={id}
+              className="lit-node"
+              cx={spot.x}
+              cy={spot.y}
+              r={outerRadius + 0.5 * em}
+            />
+          )
+        );
+      })}
+      {paths.map(({ key, lane }) => (
+        <path key={key} className="lit-way" d={lanePathData(lane, 1)} />
+      ))}
+      {paths.map(({ key, lane, flight }) => (
+        <PastMessage key={key} flight={flight} lane={lane} em={em} />
+      ))}
+    </g>
+  );
+}
+
+/** The numbers of the steps on the rings of their nodes, on the side that faces the others. */
+export function StageCauseNumbers({ trail, geometry }: Props) {
+  return nodesInChain(trail).map((id) => {
+    const spot = findNodePlacement(geometry, id);
+    const events = stepNodePairs(trail)
+      .filter(({ node }) => node === id)
+      .map(({ step }) => step.event);
+    return (
+      spot && (
+        <NodeCauseNumbers key={id} events={events} trail={trail} spot={spot} geometry={geometry} />
+      )
+    );
+  });
+}
+
+/** A path on which causal messages travelled, with the newest of them. */
+interface MessagePath {
+  readonly key: string;
+  readonly flight: MessageFlight;
+  readonly lane: MessageLane;
+}
+
+function messagePaths({ steps }: CausalChain, geometry: StageGeometry): readonly MessagePath[] {
+  const paths = new Map<string, MessagePath>();
+  for (const { leads } of steps) {
+    for (const { way } of leads) {
+      if (way.by !== 'message') continue;
+      const { flight } = way;
+      const key = `${flight.from}>${flight.to}`;
+      const [a, b] = [
+        findNodePlacement(geometry, flight.from),
+        findNodePlacement(geometry, flight.to),
+      ];
+      if (a === undefined || b === undefined) continue;
+      const lane = paths.get(key)?.lane ?? laneBetween(geometry, a, b);
+      paths.set(key, { key, flight, lane });
+    }
+  }
+  return [...paths.values()];
+}
+
+function lengthOf({ from, to }: MessageLane): number {
+  return Math.hypot(to.x - from.x, to.y - from.y);
+}
+
+/** A past message on this path. Messages still in flight are drawn by the diagram itself. */
+function PastMessage({
+  flight,
+  lane,
+  em,
+}: {
+  readonly flight: MessageFlight;
+  readonly lane: MessageLane;
+  readonly em: number;
+}) {
+  const group = useRef<SVGGElement>(null);
+  const { exchange } = flight;
+  const leg = messageKeyOf(exchange);
+  const isInFlight = useAppState(({ moment }) =>
+    moment.world.exchanges.some((one) => messageKeyOf(one) === leg),
+  );
+  useLayoutEffect(() => {
+    if (group.current === null || isInFlight) return undefined;
+    const drawn = select<SVGGElement, unknown>(group.current)
+      .append('g')
+      .attr('class', messageClassNames(exchange));
+    drawn.append('polyline').attr('class', 'trail').attr('points', lanePolylinePoints(lane, 1));
+    const { x, y, angle } = pointOnLane(lane, PAST_MESSAGE_PROGRESS);
+    const marker = drawn
+      .append('g')
+      .attr('transform', `translate(${roundToTenth(x)},${roundToTenth(y)})`);
+    const form =
+      FORM_BY_PATH_LENGTH.find(([length]) => lengthOf(lane) >= length * em)?.[1] ?? 'bead';
+    drawDirectedGlyph(marker, exchange, form, em).rotateArrow(roundToTenth(angle));
+    return () => {
+      drawn.remove();
+    };
+  }, [exchange, isInFlight, lane, em]);
+  return <g ref={group} className="past" />;
+}
+
+/** The numbers of a node's steps along its ring. The one at the playhead is filled. */
+function NodeCauseNumbers({
+  events,
+  trail,
+  spot,
+  geometry: { ring, centre, em },
+}: {
+  readonly events: readonly number[];
+  readonly trail: CausalChain;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
+}) {
+  const currentEvent = useAppState((state) => state.moment.world.events);
+  const inwards = unitVector(spot, centre);
+  const middleDegrees = (Math.atan2(inwards.x, -inwards.y) * 180) / Math.PI;
+  // Numbers are one width apart, or closer if they would not fit.
+  const scale = em / BASE_TEXT_SIZE_PX;
+  const spacingDegrees = Math.min(
+    (1.1 * CAUSE_BADGE_WIDTH_PX * scale * 180) / (Math.PI * ring),
+    360 / events.length,
+  );
+  return events.map((event, i) => {
+    const { x, y } = pointOnCircle(
+      ring,
+      middleDegrees + (i - (events.length - 1) / 2) * spacingDegrees,
+    );
+    return (
+      <CauseNumberBadge
+        key={event}
+        number={causeNumberOf(trail, event)}
+        isCurrent={event === currentEvent}
+        x={spot.x + x}
+        y={spot.y + y}
+        scale={scale}
+      />
+    );
+  });
+}

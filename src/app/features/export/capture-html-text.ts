@@ -1,0 +1,87 @@
+import {
+  type CaptureContext,
+  requiredClip,
+  toCssFont,
+  createTextLine,
+  readFontStyle,
+  parsePaint,
+} from './capture-styles.js';
+import type { StyledTextRun, Drawable, PaintColor } from './drawable.js';
+
+export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+
+/** Captures the lines of text in an element. A line can contain runs with different styles. */
+export function captureHtmlText(
+  element: Element,
+  style: CSSStyleDeclaration,
+  { opacity, clip, measurer }: CaptureContext,
+): Drawable[] {
+  if (style.visibility === 'hidden') return [];
+  const lines: { y: number; runs: StyledTextRun[]; box: DOMRect }[] = [];
+  for (const node of inlineTextNodes(element)) {
+    const nodeStyle = getComputedStyle(node.parentElement as Element);
+    const paint = parsePaint(nodeStyle.color, opacity);
+    const font = readFontStyle(nodeStyle, 1);
+    measurer.font = toCssFont(font);
+    const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } =
+      measurer.measureText('x');
+    for (const { text, box } of paint === null ? [] : splitIntoLines(node)) {
+      const y = box.top + (box.height + ascent - descent) / 2;
+      const run = { ...font, text, x: box.left, end: box.right, paint: paint as PaintColor };
+      const line = lines.at(-1);
+      const last = line?.runs.at(-1);
+      if (line === undefined || last === undefined || Math.abs(line.y - y) > 2)
+        lines.push({ y, runs: [run], box });
+      else if (box.left - last.end < 1) line.runs.push(run);
+      else line.runs.push({ ...run, text: ` ${text}`, x: last.end });
+    }
+  }
+  const isRight = style.textAlign === 'right' || style.textAlign === 'end';
+  const anchor = style.textAlign === 'center' ? 'middle' : isRight ? 'end' : 'start';
+  return lines.flatMap(({ y, runs, box }): Drawable[] => {
+    const visibleClip = requiredClip(clip, box);
+    return visibleClip === undefined ? [] : [createTextLine(runs, y, anchor, visibleClip)];
+  });
+}
+
+export const isInlineElement = (element: Element) => getComputedStyle(element).display === 'inline';
+
+/** The text nodes that flow into an element's lines, including those of inline children. */
+function inlineTextNodes(element: Element): readonly Text[] {
+  return Array.from(element.childNodes).flatMap((node) => {
+    if (node.nodeType === Node.TEXT_NODE)
+      return node.nodeValue?.trim() === '' ? [] : (node as Text);
+    return node.nodeType === Node.ELEMENT_NODE &&
+      isHtmlNode(node) &&
+      isInlineElement(node as Element)
+      ? inlineTextNodes(node as Element)
+      : [];
+  });
+}
+
+export const isHtmlNode = ({ namespaceURI }: Node & { namespaceURI?: string | null }) =>
+  namespaceURI !== SVG_NAMESPACE;
+
+/** A text as the browser broke it into lines, with their positions. */
+function splitIntoLines(node: Text): { text: string; box: DOMRect }[] {
+  const range = node.ownerDocument.createRange();
+  const lines: { from: number; to: number; top: number }[] = [];
+  // Lines can break after any space and after any Chinese character.
+  for (const { index, 0: word } of node.data.matchAll(/[^\s\u2E80-\uFFFF]+|[\u2E80-\uFFFF]/g)) {
+    range.setStart(node, index);
+    range.setEnd(node, index + word.length);
+    const { top, width } = range.getBoundingClientRect();
+    const last = lines.at(-1);
+    if (width === 0) continue;
+    if (last !== undefined && Math.abs(top - last.top) < 2) last.to = index + word.length;
+    else lines.push({ from: index, to: index + word.length, top });
+  }
+  return lines.map(({ from, to }) => {
+    range.setStart(node, from);
+    range.setEnd(node, to);
+    return {
+      text: node.data.slice(from, to).replaceAll(/\s+/g, ' '),
+      box: range.getBoundingClientRect(),
+    };
+  });
+}

@@ -1,0 +1,70 @@
+import type { ClipRect, StyledTextRun, PaintColor, DrawableTextLine } from './drawable.js';
+
+/** Values that an element passes on to its content. */
+export interface CaptureContext {
+  readonly opacity: number;
+  readonly clip: ClipRect;
+  /** Measures text. It must come from the same document, which has the fonts. */
+  readonly measurer: CanvasRenderingContext2D;
+}
+
+/** Null if nothing is painted. */
+export function parsePaint(value: string, opacity: number): PaintColor | null {
+  const [r = 0, g = 0, b = 0, alpha = 1] = (value.match(/[\d.]+/g) ?? []).map(Number);
+  const totalOpacity = Math.round(alpha * opacity * 100) / 100;
+  if (!value.startsWith('rgb') || totalOpacity === 0) return null;
+  const color = `#${[r, g, b].map((part) => part.toString(16).padStart(2, '0')).join('')}`;
+  return { color, opacity: totalOpacity };
+}
+
+/** The visible area within a box that can hide overflow. */
+export function clipToBox(clip: ClipRect, style: CSSStyleDeclaration, box: DOMRect): ClipRect {
+  if (style.overflowX === 'visible' && !style.contain.includes('paint')) return clip;
+  const [left, top, right, bottom] = clip ?? [-Infinity, -Infinity, Infinity, Infinity];
+  return [
+    Math.max(left, box.left),
+    Math.max(top, box.top),
+    Math.min(right, box.right),
+    Math.min(bottom, box.bottom),
+  ];
+}
+
+/** Returns null if all of the box is visible, and undefined if none of it is. */
+export function requiredClip(
+  clip: ClipRect,
+  { left, top, right, bottom }: Omit<DOMRect, 'toJSON'>,
+) {
+  if (clip === null) return null;
+  if (right <= clip[0] || left >= clip[2] || bottom <= clip[1] || top >= clip[3]) return undefined;
+  const isWithin =
+    left >= clip[0] - 1 && top >= clip[1] - 1 && right <= clip[2] + 1 && bottom <= clip[3] + 1;
+  return isWithin ? null : clip;
+}
+
+/** `scale` converts px of the style to px of the picture. */
+export function readFontStyle(style: CSSStyleDeclaration, scale: number) {
+  return {
+    family: style.fontFamily.replaceAll('"', "'"),
+    size: Number.parseFloat(style.fontSize) * scale,
+    weight: Number(style.fontWeight),
+    spacing: (Number.parseFloat(style.letterSpacing) || 0) * scale,
+  };
+}
+
+type FontStyle = ReturnType<typeof readFontStyle>;
+
+export function toCssFont({ family, size, weight }: FontStyle): string {
+  return `${weight} ${size}px ${family}`;
+}
+
+/** `y` is the baseline. */
+export function createTextLine(
+  runs: readonly StyledTextRun[],
+  y: number,
+  anchor: DrawableTextLine['anchor'],
+  clip: ClipRect,
+): DrawableTextLine {
+  const [left = 0, right = 0] = [runs[0]?.x, runs.at(-1)?.end];
+  const x = { start: left, middle: (left + right) / 2, end: right }[anchor];
+  return { kind: 'writing', x, y, anchor, runs, clip };
+}

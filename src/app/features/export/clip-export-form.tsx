@@ -1,0 +1,158 @@
+import { Clapperboard, Square } from 'lucide-react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { exportWords } from '../../../i18n/catalogs/export.js';
+import { formatSpeed, PLAYBACK_SPEEDS } from '../../store/playback-speeds.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
+import { branchEndTime } from '../../diagrams/timeline/time-window.js';
+import { SelectField } from './select-field.js';
+import { recordClip, CLIP_FORMATS, estimateClipBytes, type ClipFormat } from './record-clip.js';
+import { clipRangeAround, clipFrameTimes } from './clip-timing.js';
+import type { PictureOptions } from './offscreen-page.js';
+import { exportFileName, downloadFile } from './picture-file.js';
+
+const FORMAT_NAMES = Object.keys(CLIP_FORMATS) as readonly ClipFormat[];
+
+const MAX_CLIP_SECONDS = 60;
+
+/** Exports a clip of the range selected on the timeline or, by default, of the time around the playhead. */
+export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
+  const { clip: words, saved, failed } = useCatalogWords(exportWords);
+  const { raftarium } = useApp();
+  const { speed: speedWord, speedValue } = useWords().playback;
+  const [speed, setSpeed] = useState(() => raftarium.store.getState().speed);
+  const [format, setFormat] = useState<ClipFormat>('gif');
+  const { rate, ending } = CLIP_FORMATS[format];
+  const [progress, setProgress] = useState<number | null>(null);
+  const [status, setStatus] = useState('');
+  const abortController = useRef<AbortController>(null);
+  useEffect(() => () => abortController.current?.abort(), []);
+
+  const window = useAppState((state) => state.timeWindow);
+  // The available part depends on the playhead.
+  useAppState((state) => state.moment);
+  const end = branchEndTime(raftarium);
+  const [first, last] = window ?? clipRangeAround(raftarium.playhead().time, end, speed);
+  const from = Math.round(first);
+  const to = Math.round(Math.min(end, last));
+  const times = useMemo(() => clipFrameTimes({ from, to, speed }, rate), [from, rate, speed, to]);
+  const seconds = times.length / rate;
+  const tooLong = seconds > MAX_CLIP_SECONDS;
+  const size = useEstimatedSize(tooLong || progress !== null ? null : times, options, format);
+
+  async function exportClip(): Promise<void> {
+    const controller = new AbortController();
+    abortController.current = controller;
+    setStatus('');
+    setProgress(0);
+    try {
+      const { signal } = controller;
+      const file = await recordClip(raftarium, options, times, format, {
+        signal,
+        onProgress: setProgress,
+      });
+      const name = exportFileName(options, from, ending);
+      downloadFile(file, name);
+      setStatus(saved(name));
+    } catch {
+      if (!controller.signal.aborted) setStatus(failed);
+    } finally {
+      setProgress(null);
+    }
+  }
+
+  const playheadTime = () => Math.round(raftarium.playhead().time);
+  return (
+    <section>
+      <p>{words.range(formatMs(from), formatMs(to))}</p>
+      <div className="row">
+        <button
+          type="button"
+          disabled={playheadTime() >= to}
+          onClick={() => raftarium.setTimeWindow([playheadTime(), to])}
+        >
+          {words.from}
+        </button>
+        <button
+          type="button"
+          disabled={playheadTime() <= from}
+          onClick={() => raftarium.setTimeWindow([from, playheadTime()])}
+        >
+          {words.to}
+        </button>
+        {(from > 0 || to < Math.floor(end)) && (
+          <button type="button" onClick={() => raftarium.setTimeWindow([0, end])}>
+            {words.wholeRun}
+          </button>
+        )}
+      </div>
+      <div className="row">
+        <SelectField
+          label={speedWord}
+          value={`${speed}`}
+          options={PLAYBACK_SPEEDS.map((one) => [`${one}`, speedValue(formatSpeed(one))])}
+          onChange={(one) => setSpeed(Number(one))}
+        />
+        <SelectField
+          label={words.format}
+          value={format}
+          options={FORMAT_NAMES.filter((one) => one === 'gif' || 'VideoEncoder' in globalThis).map(
+            (one) => [one, words.formats[one]],
+          )}
+          onChange={setFormat}
+        />
+        {progress === null ? (
+          <button type="button" disabled={tooLong} onClick={() => void exportClip()}>
+            <Clapperboard size={16} /> {words.make}
+          </button>
+        ) : (
+          <>
+            <button type="button" onClick={() => abortController.current?.abort()}>
+              <Square size={16} /> {words.stop}
+            </button>
+            <progress value={progress} aria-label={words.make} />
+          </>
+        )}
+      </div>
+      <p className="note" role="status">
+        {status ||
+          (tooLong ? words.tooLong(MAX_CLIP_SECONDS) : words.length(seconds.toFixed(1), size))}
+      </p>
+    </section>
+  );
+}
+
+/** The size is estimated once the options have not changed for this long. */
+const ESTIMATE_DELAY_MS = 500;
+
+/** The estimated size of a clip in MB; null until it is known. */
+function useEstimatedSize(
+  times: readonly number[] | null,
+  options: PictureOptions,
+  format: ClipFormat,
+): string | null {
+  const { raftarium } = useApp();
+  const playing = useAppState((state) => state.playing);
+  const [estimate, setEstimate] = useState<{ readonly of: unknown; readonly size: string }>();
+  const { subject, theme, language } = options;
+  // The identity changes with each different clip.
+  const clip = useMemo(
+    () => times && { times, kind: format, options: { subject, theme, language } },
+    [format, language, subject, theme, times],
+  );
+  useEffect(() => {
+    if (clip === null || playing) return undefined;
+    const controller = new AbortController();
+    const { signal } = controller;
+    const updateEstimate = async () => {
+      const bytes = await estimateClipBytes(raftarium, clip.options, clip.times, clip.kind, signal);
+      if (!signal.aborted) setEstimate({ of: clip, size: (bytes / 1e6).toFixed(1) });
+    };
+    const timer = setTimeout(() => void updateEstimate().catch(() => {}), ESTIMATE_DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+    };
+  }, [clip, playing, raftarium]);
+  return estimate?.of === clip ? estimate.size : null;
+}

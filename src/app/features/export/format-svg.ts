@@ -1,0 +1,116 @@
+import type {
+  ClipRect,
+  StyledTextRun,
+  Drawable,
+  PaintColor,
+  DrawablePath,
+  DrawableTextLine,
+} from './drawable.js';
+
+/**
+ * Formats a picture as an SVG file with plain shapes and lines of text. Each element has its own colours, so drawing
+ * and presentation programs show it like the page does.
+ */
+export function formatSvg(
+  drawables: readonly Drawable[],
+  {
+    width,
+    height,
+    title,
+  }: { readonly width: number; readonly height: number; readonly title: string },
+): string {
+  const clips: NonNullable<ClipRect>[] = [];
+  const body = drawables.map((drawable) => {
+    const markup = drawable.kind === 'shape' ? formatPath(drawable) : formatTextLine(drawable);
+    if (drawable.clip === null) return markup;
+    const existing = clips.findIndex((clip) => clip.join() === drawable.clip?.join());
+    const clipId = existing < 0 ? clips.push(drawable.clip) - 1 : existing;
+    return `<g clip-path="url(#clip-${clipId})">${markup}</g>`;
+  });
+  const clipPaths = clips.map(
+    ([left, top, right, bottom], i) =>
+      `<clipPath id="clip-${i}">${formatTag('rect', { x: left, y: top, width: right - left, height: bottom - top })}</clipPath>`,
+  );
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" style="font-feature-settings:'tnum'">`,
+    `<title>${escapeXml(title)}</title>`,
+    ...(clipPaths.length > 0 ? [`<defs>${clipPaths.join('')}</defs>`] : []),
+    ...body,
+    '</svg>\n',
+  ].join('\n');
+}
+
+function formatPath({ path, matrix, fill, stroke, width, dashes, join }: DrawablePath): string {
+  const matrixText = matrix.map(formatNumber).join(' ');
+  return formatTag('path', {
+    d: path.replaceAll(/-?\d+\.\d+/g, (number) => formatNumber(Number(number))),
+    transform: matrixText === '1 0 0 1 0 0' ? null : `matrix(${matrixText})`,
+    ...paintAttributes('fill', fill),
+    ...(stroke && {
+      ...paintAttributes('stroke', stroke),
+      'stroke-width': width,
+      'stroke-dasharray': dashes.length === 0 ? null : dashes.map(formatNumber).join(' '),
+      'stroke-linejoin': join === 'miter' ? null : join,
+    }),
+  });
+}
+
+function formatTextLine({ x, y, anchor, runs }: DrawableTextLine): string {
+  const position = { x, y, 'text-anchor': anchor === 'start' ? null : anchor };
+  const [first] = runs;
+  if (runs.length === 1 && first !== undefined)
+    return formatTag('text', { ...position, ...fontAttributes(first) }, escapeXml(first.text));
+  const parts = runs.map((run) => formatTag('tspan', fontAttributes(run), escapeXml(run.text)));
+  return formatTag('text', { ...position, 'xml:space': 'preserve' }, parts.join(''));
+}
+
+function fontAttributes({ family, size, weight, spacing, paint }: StyledTextRun): Attributes {
+  return {
+    'font-family': family,
+    'font-size': size,
+    // Older programs only support multiples of 100.
+    'font-weight': weight === 400 ? null : Math.round(weight / 100) * 100,
+    'letter-spacing': spacing === 0 ? null : spacing,
+    ...paintAttributes('fill', paint),
+  };
+}
+
+type Attributes = Readonly<Record<string, string | number | null>>;
+
+function paintAttributes(property: 'fill' | 'stroke', paint: PaintColor | null): Attributes {
+  if (paint === null) return { [property]: 'none' };
+  return {
+    [property]: paint.color,
+    [`${property}-opacity`]: paint.opacity === 1 ? null : paint.opacity,
+  };
+}
+
+function formatTag(name: string, attributes: Attributes, content?: string): string {
+  const markup = Object.entries(attributes).flatMap(([key, value]) =>
+    value === null
+      ? []
+      : ` ${key}="${typeof value === 'number' ? formatNumber(value) : escapeXml(value)}"`,
+  );
+  const open = `<${name}${markup.join('')}`;
+  return content === undefined ? `${open}/>` : `${open}>${content}</${name}>`;
+}
+
+/** Rounds to a hundredth of a px. */
+function formatNumber(number: number): string {
+  return `${Math.round(number * 100) / 100}`;
+}
+
+/** XML cannot contain control characters, so they are replaced by their symbols. */
+function escapeXml(text: string): string {
+  return text
+    .replaceAll(/(?![\t\n\r])\p{Cc}/gu, controlSymbol)
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replaceAll('"', '&quot;');
+}
+
+function controlSymbol(control: string): string {
+  const code = control.charCodeAt(0);
+  return code < 0x20 ? String.fromCharCode(0x2400 + code) : '\uFFFD';
+}

@@ -1,0 +1,57 @@
+import { toCssFont } from './capture-styles.js';
+import type { Drawable, PaintColor, DrawableTextLine } from './drawable.js';
+
+type CanvasContext = CanvasRenderingContext2D;
+
+/** The canvas must belong to the offscreen page, which has the fonts. */
+export function paintOnCanvas(
+  context: CanvasContext,
+  drawables: readonly Drawable[],
+  scale = 1,
+): void {
+  for (const drawable of drawables) {
+    context.save();
+    context.scale(scale, scale);
+    if (drawable.clip !== null) {
+      const [left, top, right, bottom] = drawable.clip;
+      context.beginPath();
+      context.rect(left, top, right - left, bottom - top);
+      context.clip();
+    }
+    if (drawable.kind === 'writing') paintTextLine(context, drawable);
+    else {
+      context.transform(...(drawable.matrix as Parameters<CanvasContext['transform']>));
+      const path = new Path2D(drawable.path);
+      if (drawable.fill !== null) {
+        context.fillStyle = toHexColor(drawable.fill);
+        context.fill(path);
+      }
+      if (drawable.stroke !== null) {
+        context.strokeStyle = toHexColor(drawable.stroke);
+        context.lineWidth = drawable.width;
+        context.lineJoin = drawable.join;
+        context.setLineDash([...drawable.dashes]);
+        context.stroke(path);
+      }
+    }
+    context.restore();
+  }
+}
+
+/** Each piece of text is fitted to its width on the page, because a canvas has no tabular figures. */
+function paintTextLine(context: CanvasContext, { y, runs }: DrawableTextLine): void {
+  for (const run of runs) {
+    context.font = toCssFont(run);
+    context.letterSpacing = '0px';
+    const extraWidth = run.end - run.x - context.measureText(run.text).width;
+    context.letterSpacing = `${extraWidth / run.text.length}px`;
+    context.fillStyle = toHexColor(run.paint);
+    context.fillText(run.text, run.x, y);
+  }
+}
+
+function toHexColor({ color, opacity }: PaintColor): string {
+  return `${color}${Math.round(opacity * 255)
+    .toString(16)
+    .padStart(2, '0')}`;
+}

@@ -1,0 +1,54 @@
+import { formatViolation } from '../../../i18n/headlines.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { HatchPattern } from '../../ui/icons.js';
+import { LogPanel } from '../../diagrams/log/log-panel.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import {
+  headlineForMoment,
+  type HeadlineContent,
+} from '../../diagrams/headline/headline-content.js';
+import { SpaceTimeDiagram } from '../../diagrams/space-time/space-time-diagram.js';
+import { Stage } from '../../diagrams/stage/stage.js';
+import './picture-content.css';
+
+export const PICTURE_VIEWS = ['all', 'stage', 'log', 'space-time'] as const;
+
+export type PictureView = (typeof PICTURE_VIEWS)[number];
+
+/** The content of a picture, drawn by the page's own components. */
+export function PictureContent({
+  view: subject,
+  note,
+}: {
+  readonly view: PictureView;
+  /** A note at the top of the picture; empty for none. */
+  readonly note: string;
+}) {
+  const shows = (view: PictureView) => subject === view || subject === 'all';
+  return (
+    <div className={`composition of-${subject} ${note === '' ? '' : 'noted'}`}>
+      <HatchPattern />
+      {note !== '' && <p className="note-on-picture">{note}</p>}
+      {subject === 'all' && <PictureHeadline />}
+      {shows('stage') && <Stage />}
+      {shows('log') && <LogPanel />}
+      {shows('space-time') && <SpaceTimeDiagram />}
+    </div>
+  );
+}
+
+function PictureHeadline() {
+  const words = useWords();
+  const moment = useAppState((state) => state.moment);
+  // A violation stays. A clip could otherwise pass it between two pictures.
+  const violation = moment.safety.violations.at(-1);
+  const { title, why, section }: HeadlineContent =
+    violation === undefined
+      ? headlineForMoment(moment, words)
+      : formatViolation(words.facts, violation);
+  return (
+    <section className="sentence">
+      <HeadlineText title={title} why={why} cite={section && words.sections(section)} />
+    </section>
+  );
+}

@@ -1,0 +1,112 @@
+import { Copy, Download } from 'lucide-react';
+import { useState } from 'react';
+import { LANGUAGE_NAMES, type Language } from '../../../i18n/languages.js';
+import { exportWords } from '../../../i18n/catalogs/export.js';
+import type { Theme } from '../../store/preferences.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { SelectField } from './select-field.js';
+import { ClipExportForm } from './clip-export-form.js';
+import { PICTURE_VIEWS, type PictureView } from './picture-content.js';
+import type { PictureOptions } from './offscreen-page.js';
+import { exportFileName, downloadFile, renderPictureFile } from './picture-file.js';
+
+/**
+ * Exports a picture of the current moment with the user's note, as a file or to the clipboard. Also contains the clip
+ * form.
+ */
+export function PictureExportForm({ note }: { readonly note: string }) {
+  const words = useCatalogWords(exportWords);
+  const { raftarium } = useApp();
+  const [options, setOptions] = usePictureOptions();
+  const [status, setStatus] = useState('');
+  const [isClipFormOpen, setClipFormOpen] = useState(false);
+
+  async function savePicture(format: 'svg' | 'png'): Promise<void> {
+    const name = exportFileName(options, raftarium.playhead().time, format);
+    downloadFile(await renderPictureFile(raftarium, { ...options, note }, format), name);
+    setStatus(words.saved(name));
+  }
+
+  async function copy(): Promise<void> {
+    // Some browsers allow clipboard access only during the click, so they get a promise.
+    const picture = renderPictureFile(raftarium, { ...options, note }, 'png');
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture })]);
+    setStatus(words.copied);
+  }
+
+  const reportingFailure = (action: () => Promise<void>) => () =>
+    void action().catch(() => setStatus(words.failed));
+  return (
+    <>
+      <section>
+        <h3>{words.title}</h3>
+        <div className="row">
+          <PictureOptionFields options={options} onChange={setOptions} />
+        </div>
+        <div className="row">
+          <button type="button" onClick={reportingFailure(() => savePicture('png'))}>
+            <Download size={16} /> {words.png}
+          </button>
+          <button type="button" onClick={reportingFailure(() => savePicture('svg'))}>
+            <Download size={16} /> {words.svg}
+          </button>
+          {'ClipboardItem' in window && (
+            <button type="button" onClick={reportingFailure(copy)}>
+              <Copy size={16} /> {words.copy}
+            </button>
+          )}
+        </div>
+        <p className="note" role="status">
+          {status || words.note}
+        </p>
+      </section>
+      <details onToggle={({ currentTarget }) => setClipFormOpen(currentTarget.open)}>
+        <summary>{words.clip.title}</summary>
+        {isClipFormOpen && <ClipExportForm options={options} />}
+      </details>
+    </>
+  );
+}
+
+/** The defaults match the page. */
+function usePictureOptions(): readonly [PictureOptions, (options: PictureOptions) => void] {
+  const { theme, language } = useAppState((state) => state.preferences);
+  const [overrides, setOverrides] = useState<Partial<PictureOptions>>({});
+  return [{ subject: 'all', theme, language, ...overrides }, setOverrides];
+}
+
+function PictureOptionFields({
+  options,
+  onChange,
+}: {
+  readonly options: PictureOptions;
+  readonly onChange: (options: PictureOptions) => void;
+}) {
+  const words = useCatalogWords(exportWords);
+  const { themes, language } = useWords().top;
+  return (
+    <>
+      <SelectField
+        label={words.subject}
+        value={options.subject}
+        options={PICTURE_VIEWS.map((one) => [one, words.subjects[one]])}
+        onChange={(subject: PictureView) => onChange({ ...options, subject })}
+      />
+      <SelectField
+        label={themes.title}
+        value={options.theme}
+        options={[
+          ['light', themes.light],
+          ['dark', themes.dark],
+        ]}
+        onChange={(theme: Theme) => onChange({ ...options, theme })}
+      />
+      <SelectField
+        label={language}
+        value={options.language}
+        options={Object.entries(LANGUAGE_NAMES) as [Language, string][]}
+        onChange={(one: Language) => onChange({ ...options, language: one })}
+      />
+    </>
+  );
+}

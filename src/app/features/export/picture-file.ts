@@ -1,0 +1,48 @@
+import type { Raftarium } from '../../store/store.js';
+import { openOffscreenPage, PICTURE_SIZE_PX, type PictureOptions } from './offscreen-page.js';
+import { formatSvg } from './format-svg.js';
+
+/** The run at its playhead as an SVG or PNG file, with the size of a projector. */
+export async function renderPictureFile(
+  raftarium: Raftarium,
+  options: PictureOptions,
+  format: 'svg' | 'png',
+): Promise<Blob> {
+  const page = await openOffscreenPage(raftarium, options);
+  try {
+    const drawables = await page.captureAt(raftarium.playhead().time);
+    if (format === 'png') {
+      const { createCanvas, draw } = page.createCanvas(PICTURE_SIZE_PX.width);
+      draw(drawables);
+      return await toPng(createCanvas);
+    }
+    return new Blob([formatSvg(drawables, { ...PICTURE_SIZE_PX, title: document.title })], {
+      type: 'image/svg+xml',
+    });
+  } finally {
+    page.close();
+  }
+}
+
+function toPng(canvas: HTMLCanvasElement): Promise<Blob> {
+  return new Promise((resolve, reject) => {
+    canvas.toBlob((blob) => (blob === null ? reject(new Error('no picture')) : resolve(blob)));
+  });
+}
+
+/** A file name with the view and the start time in ms. */
+export function exportFileName(
+  { subject }: PictureOptions,
+  time: number,
+  extension: string,
+): string {
+  return `raftarium-${subject}-${Math.floor(time)}.${extension}`;
+}
+
+export function downloadFile(file: Blob, name: string): void {
+  const anchor = document.createElement('a');
+  anchor.href = URL.createObjectURL(file);
+  anchor.download = name;
+  anchor.click();
+  URL.revokeObjectURL(anchor.href);
+}

@@ -1,0 +1,34 @@
+import {
+  BufferTarget,
+  CanvasSource,
+  getFirstEncodableVideoCodec,
+  Mp4OutputFormat,
+  Output,
+  Quality,
+} from 'mediabunny';
+import type { ClipEncoderFactory } from './clip-encoder.js';
+
+/** A clip for slides and players: H.264 if the browser can encode it, because everything plays that. */
+export const createVideoEncoder: ClipEncoderFactory = async (canvas, framesPerSecond) => {
+  const { width, height } = canvas;
+  // WebKit on Linux only initialises its encoders when asked about playback, and crashes without that.
+  document.createElement('video').canPlayType('video/mp4');
+  const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'av1', 'vp8'], {
+    width,
+    height,
+  });
+  if (codec === null) throw new Error('no encoder');
+  const target = new BufferTarget();
+  const output = new Output({ format: new Mp4OutputFormat(), target });
+  const source = new CanvasSource(canvas, { codec, quality: new Quality('high') });
+  output.addVideoTrack(source, { frameRate: framesPerSecond });
+  await output.start();
+  let frameCount = 0;
+  return {
+    add: () => source.add(frameCount++ / framesPerSecond, 1 / framesPerSecond),
+    async finish() {
+      await output.finalize();
+      return new Blob([target.buffer ?? new ArrayBuffer()], { type: 'video/mp4' });
+    },
+  };
+};

@@ -1,0 +1,113 @@
+import { useState, type KeyboardEvent } from 'react';
+import { followersOf } from '../../../core/raft/quorum.js';
+import { isServerRunning } from '../../../core/server/server.js';
+import { linkName, type World } from '../../../core/simulation/world.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { nodesOnRing, type StageGeometry } from '../../diagrams/stage/geometry.js';
+import { linkCurveBetween, lanePathData } from '../../diagrams/stage/message-lanes.js';
+import { NetworkLinkLine, nodePairs } from '../../diagrams/stage/network-links.js';
+import { describeLinkState } from './describe-link.js';
+import { useFaultWords } from './words.js';
+
+interface Props {
+  readonly world: World;
+  readonly geometry: StageGeometry;
+  /** True if two nodes are in different groups. On the ring, a wall already shows that. */
+  readonly inDifferentGroups: (a: string, b: string) => boolean;
+}
+
+/**
+ * Links that can be pressed. One is in the tab order; the up and down keys lead to the others. From six nodes on,
+ * and off the ring, unused links only show on hover or focus.
+ */
+export function ClickableNetworkLinks({ world, geometry, inDifferentGroups }: Props) {
+  const words = useFaultWords();
+  const { raftarium } = useApp();
+  const selection = useAppState((state) => state.selection);
+  const isCutTool = useAppState((state) => state.tool?.name === 'cut');
+  const [focusIndex, setFocusIndex] = useState(0);
+  const ring = nodesOnRing(geometry);
+  const pairs = nodePairs(geometry);
+
+  function pressLink(from: string, to: string): void {
+    const { tool } = raftarium.store.getState();
+    if (tool?.onLinkPress === undefined) raftarium.inspect({ kind: 'link', from, to });
+    else tool.onLinkPress(from, to);
+  }
+
+  function onKeyDown(event: KeyboardEvent<SVGGElement>, i: number): void {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step === undefined) return;
+    event.preventDefault();
+    const next = (i + step + pairs.length) % pairs.length;
+    setFocusIndex(next);
+    const { parentElement } = event.currentTarget;
+    (parentElement?.children[next] as SVGElement | undefined)?.focus();
+  }
+
+  return (
+    <g className={`links ${isCutTool ? 'offered' : ''}`} role="group" aria-label={words.link.links}>
+      {pairs.map(([a, b], i) => {
+        const isCutForward = world.cuts.includes(linkName(a.id, b.id));
+        const isCutBackward = world.cuts.includes(linkName(b.id, a.id));
+        const ends = world.servers.filter(({ id }) => id === a.id || id === b.id);
+        const inUse = ends.some(
+          ({ node }) =>
+            (node.leadership !== null || node.candidacy !== null) &&
+            ends.some(({ id }) => followersOf(node).includes(id)),
+        );
+        const isOnRing = ring.includes(a) && ring.includes(b);
+        // Off the ring, a partition's links would cross each other, so only those between neighbours show.
+        const passesOtherNodes =
+          !isOnRing && geometry.spots.some(({ x }) => (x - a.x) * (x - b.x) < -1);
+        const showsCut =
+          (isCutForward || isCutBackward) && (!passesOtherNodes || !inDifferentGroups(a.id, b.id));
+        const faint = (ring.length >= 6 || !isOnRing) && !inUse && !showsCut;
+        return (
+          <g
+            key={`${a.id}${b.id}`}
+            className="pressable-link"
+            role="button"
+            tabIndex={i === focusIndex ? 0 : -1}
+            aria-pressed={
+              selection?.kind === 'link' && selection.from === a.id && selection.to === b.id
+            }
+            aria-label={words.link.label(
+              a.id,
+              b.id,
+              describeLinkState(isCutForward, isCutBackward, a.id, b.id, words),
+            )}
+            onClick={() => pressLink(a.id, b.id)}
+            onKeyDown={(event) => {
+              if (event.key === 'Enter' || event.key === ' ') {
+                event.preventDefault();
+                pressLink(a.id, b.id);
+              } else onKeyDown(event, i);
+            }}
+          >
+            <path
+              className={`reach ${Math.hypot(a.x - b.x, a.y - b.y) - 2 * geometry.outerRadius < MIN_TOUCH_GAP_PX ? 'short' : ''}`}
+              d={lanePathData(linkCurveBetween(geometry, a, b), 1)}
+            />
+            <NetworkLinkLine
+              geometry={geometry}
+              a={a}
+              b={b}
+              there={isCutForward}
+              back={isCutBackward}
+              slashed={!inDifferentGroups(a.id, b.id) || !(isOnRing || passesOtherNodes)}
+              broken={!ends.every(isServerRunning)}
+              faint={faint}
+              selected={
+                selection?.kind === 'link' && selection.from === a.id && selection.to === b.id
+              }
+            />
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+/** A smaller gap between two rings is too narrow for a finger. */
+const MIN_TOUCH_GAP_PX = 44;

@@ -1,0 +1,62 @@
+import { listNextEventChoices } from '../../../core/simulation/next-event-choices.js';
+import { findPartitionGroups, moveToNextGroup } from '../../../core/simulation/partition-groups.js';
+import type { Tool } from '../../store/app-state.js';
+import type { Raftarium } from '../../store/store.js';
+import { toggleLinkCut } from './toggle-link.js';
+
+/** Tools only work on the cluster view. */
+function startTool(raftarium: Raftarium, tool: Tool): void {
+  raftarium.showView('cluster');
+  raftarium.toggleSheet(null);
+  raftarium.setTool(tool);
+}
+
+/** With this tool, pressing a link, or its two nodes one after the other, cuts or heals it. */
+export function startCutTool(raftarium: Raftarium): void {
+  raftarium.select(null);
+  startTool(raftarium, {
+    name: 'cut',
+    onLinkPress: (from, to) => toggleLinkCut(raftarium, from, to),
+    onNodePress(id) {
+      const { selection } = raftarium.store.getState();
+      const isSecond = selection?.kind === 'node' && selection.id !== id;
+      raftarium.select(isSecond ? null : { kind: 'node', id });
+      if (isSecond) toggleLinkCut(raftarium, selection.id, id);
+    },
+  });
+}
+
+/** With this tool, pressing a node moves it to another group of the planned partition. */
+export function startPartitionTool(
+  raftarium: Raftarium,
+  groups = findPartitionGroups(raftarium.playhead().moment.world),
+): void {
+  startTool(raftarium, {
+    name: 'partition',
+    groups,
+    onNodePress: (id) => startPartitionTool(raftarium, moveToNextGroup(groups, id)),
+  });
+}
+
+export function toggleManualMode(raftarium: Raftarium): void {
+  if (raftarium.store.getState().tool?.name === 'by-hand') raftarium.setTool(null);
+  else startManualMode(raftarium);
+}
+
+/** In manual mode, nothing happens by itself: pressing a message delivers it, and pressing a node fires its timer. */
+export function startManualMode(raftarium: Raftarium): void {
+  raftarium.selectTab('tool');
+  startTool(raftarium, {
+    name: 'by-hand',
+    onNodePress(id) {
+      const { timers } = listNextEventChoices(raftarium.playhead().moment.world);
+      const timer = timers.find(({ node, kind }) => node === id && kind !== 'retry');
+      if (timer === undefined) raftarium.select({ kind: 'node', id });
+      else raftarium.dispatch(timer.command);
+    },
+    onMessagePress(exchange) {
+      if (exchange.lost) raftarium.select({ kind: 'message', exchange, hasEnded: false });
+      else raftarium.dispatch({ do: 'deliver', exchange: exchange.id });
+    },
+  });
+}

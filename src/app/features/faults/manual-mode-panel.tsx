@@ -1,0 +1,100 @@
+import {
+  listNextEventChoices,
+  type TimerChoice,
+} from '../../../core/simulation/next-event-choices.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
+import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
+import { remainingTimerMs } from '../../diagrams/stage/timer-display.js';
+import { useFaultWords } from './words.js';
+
+/** Lists the messages and timers that could come next, so that the user can pick the next event. */
+export function ManualModePanel() {
+  const words = useFaultWords().hand;
+  const { raftarium } = useApp();
+  const world = useAppState((state) => state.moment.world);
+  const { messages, timers } = listNextEventChoices(world);
+  return (
+    <section className="hand-panel" aria-label={words.title}>
+      <header>
+        <h2>{words.title}</h2>
+        <button type="button" onClick={() => raftarium.setTool(null)}>
+          {words.leave}
+        </button>
+      </header>
+      <p className="note">{words.note}</p>
+      <h3>{words.messages}</h3>
+      {messages.length === 0 && <p className="note">{words.noMessages}</p>}
+      <ul>
+        {messages.map((exchange) => (
+          <MessageItem key={exchange.id} exchange={exchange} />
+        ))}
+      </ul>
+      <h3>{words.timers}</h3>
+      {timers.length === 0 && <p className="note">{words.noTimers}</p>}
+      <ul>
+        {timers.map((choice) => (
+          <TimerItem
+            key={`${choice.node} ${choice.kind}`}
+            choice={choice}
+            now={raftarium.playhead().time}
+          />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function MessageItem({ exchange }: { readonly exchange: Exchange }) {
+  const words = useFaultWords().hand;
+  const pageWords = useWords();
+  const { raftarium } = useApp();
+  const [from, to] = senderAndReceiver(exchange);
+  const description = `${from} → ${to}, ${messageVerbPhrase(exchange, pageWords)}`;
+  return (
+    <li>
+      <span>
+        <b>
+          {from} → {to}
+        </b>{' '}
+        {messageVerbPhrase(exchange, pageWords)}{' '}
+        <small>{messageLabelOf(exchange, pageWords).meaning}</small>
+      </span>
+      <button
+        type="button"
+        aria-label={words.deliverThis(description)}
+        onClick={() => raftarium.dispatch({ do: 'deliver', exchange: exchange.id })}
+      >
+        {words.deliver}
+      </button>
+      <button
+        type="button"
+        aria-label={words.dropThis(description)}
+        onClick={() => raftarium.dispatch({ do: 'drop', exchange: exchange.id })}
+      >
+        {words.drop}
+      </button>
+    </li>
+  );
+}
+
+function TimerItem({ choice, now }: { readonly choice: TimerChoice; readonly now: number }) {
+  const words = useFaultWords().hand;
+  const { raftarium } = useApp();
+  const kind = words.kinds[choice.kind];
+  return (
+    <li>
+      <span>
+        <b>{choice.node}</b> {kind} <small>{words.left(remainingTimerMs(choice.timer, now))}</small>
+      </span>
+      <button
+        type="button"
+        aria-label={words.runOutThis(choice.node, kind)}
+        onClick={() => raftarium.dispatch(choice.command)}
+      >
+        {words.runOut}
+      </button>
+    </li>
+  );
+}

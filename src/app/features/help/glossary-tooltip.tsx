@@ -1,0 +1,121 @@
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { glossaryWords, formatGlossarySource } from '../../../i18n/catalogs/glossary.js';
+import type { GlossaryId } from '../../../i18n/glossary-sources.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { positionTooltip } from './tooltip-position.js';
+import './glossary-tooltip.css';
+
+/** With this delay, a passing pointer opens no tooltip, and a pointer that leaves a term can reach its tooltip. */
+const HOVER_DELAY_MS = 120;
+
+/** Explains a term while the pointer is on the term or the tooltip, while the term has the focus, or after a tap. */
+export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Element }) {
+  const anchor = useTooltipAnchor(initialTarget);
+  const words = useCatalogWords(glossaryWords);
+  const box = useRef<HTMLDivElement>(null);
+  const id = useId();
+
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (anchor === null || element === null) return undefined;
+    const { clientWidth: width, clientHeight: height } = document.documentElement;
+    const size = { width: element.offsetWidth, height: element.offsetHeight };
+    // Terms in the panel are stacked, so the tooltip must not cover the next one.
+    const side = anchor.closest('[role="tabpanel"]') === null ? 'below' : 'beside';
+    const { x, y } = positionTooltip(anchor.getBoundingClientRect(), size, { width, height }, side);
+    element.style.translate = `${Math.round(x)}px ${Math.round(y)}px`;
+    const control = anchor.matches('button, select')
+      ? anchor
+      : anchor.querySelector('button, select');
+    control?.setAttribute('aria-describedby', id);
+    return () => control?.removeAttribute('aria-describedby');
+  });
+
+  if (anchor === null) return null;
+  const field = anchor.getAttribute('data-field') as GlossaryId;
+  return createPortal(
+    <div className="meaning" id={id} role="tooltip" ref={box}>
+      {words.meanings[field]} <span className="cite">{formatGlossarySource(field, words)}</span>
+    </div>,
+    // The tooltip goes into the same landmark as its term. While a dialog is open, nothing outside it is visible.
+    anchor.closest('dialog, header, main, .transport') ?? document.body,
+  );
+}
+
+/** The term whose tooltip is shown now. */
+function useTooltipAnchor(initialTarget: Element): Element | null {
+  const [anchor, setAnchor] = useState<Element | null>(null);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let current: Element | null = null;
+    let top = 0;
+
+    function showSoon(element: Element | null): void {
+      clearTimeout(timer);
+      timer = setTimeout(() => showNow(element), HOVER_DELAY_MS);
+    }
+    function showNow(element: Element | null): void {
+      clearTimeout(timer);
+      current = element;
+      top = element?.getBoundingClientRect().top ?? 0;
+      setAnchor(element);
+    }
+    // Only a moving pointer counts, not one that rests while the page changes below it.
+    function onPointerMove({ target, pointerType }: PointerEvent): void {
+      if (pointerType === 'touch') return;
+      if (termElementAt(target) === null && (target as Element).closest('.meaning') !== null) {
+        clearTimeout(timer);
+      } else showSoon(termElementAt(target) ?? focusedTermElement());
+    }
+    function onFocus({ target }: FocusEvent): void {
+      if ((target as Element).matches(':focus-visible')) showNow(termElementAt(target));
+    }
+    function onClick({ target }: MouseEvent): void {
+      // Elements that open a list or fields must not be covered.
+      const element = termElementAt(target);
+      showNow(element?.matches('.explained') === true ? element : null);
+    }
+    function onKeyDown({ key }: KeyboardEvent): void {
+      if (key === 'Escape') showNow(null);
+    }
+    const hide = () => showNow(null);
+    /** A tooltip closes when its term scrolls away, and opens for a term that stops under the pointer. */
+    function onScroll(): void {
+      if (current?.getBoundingClientRect().top === top) return;
+      showNow(null);
+      showSoon([...document.querySelectorAll('[data-field]:hover')].at(-1) ?? null);
+    }
+
+    showNow(termElementAt(initialTarget));
+    document.addEventListener('pointermove', onPointerMove);
+    document.addEventListener('focusin', onFocus);
+    document.addEventListener('focusout', hide);
+    document.addEventListener('click', onClick);
+    document.addEventListener('keydown', onKeyDown, { capture: true });
+    document.addEventListener('scroll', onScroll, { capture: true });
+    window.addEventListener('resize', hide);
+    return () => {
+      clearTimeout(timer);
+      document.removeEventListener('pointermove', onPointerMove);
+      document.removeEventListener('focusin', onFocus);
+      document.removeEventListener('focusout', hide);
+      document.removeEventListener('click', onClick);
+      document.removeEventListener('keydown', onKeyDown, { capture: true });
+      document.removeEventListener('scroll', onScroll, { capture: true });
+      window.removeEventListener('resize', hide);
+    };
+  }, [initialTarget]);
+  return anchor;
+}
+
+/** A term with an open popover gets no tooltip, since one would cover the other. */
+function termElementAt(target: EventTarget | null): Element | null {
+  const field = target instanceof Element ? target.closest('[data-field]') : null;
+  return field?.nextElementSibling?.matches(':popover-open') === true ? null : field;
+}
+
+function focusedTermElement(): Element | null {
+  const focused = document.activeElement;
+  return focused?.matches(':focus-visible') === true ? termElementAt(focused) : null;
+}

@@ -1,0 +1,229 @@
+import { select } from 'd3';
+import { useLayoutEffect, useMemo, useRef } from 'react';
+import { PersistentList } from '../../../core/util/persistent-list.js';
+import type { ClientCall } from '../../../core/history/client-calls.js';
+import type { Server } from '../../../core/server/server.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import { useWords } from '../../ui/app-context.js';
+import { useTextSize } from '../../ui/use-text-size.js';
+import { NodeLanes } from '../../diagrams/space-time/node-lanes.js';
+
+import { FrozenNodeMark } from '../faults/frozen-mark.js';
+import { PartitionWallLines } from '../faults/partition-wall-lines.js';
+import { ClientQueue } from '../../diagrams/stage/client-queues.js';
+import { drawCountdown } from '../../diagrams/stage/countdown-layer.js';
+import type { StageGeometry, NodePlacement } from '../../diagrams/stage/geometry.js';
+import { drawDirectedGlyph, messageClassNames } from '../../diagrams/stage/message-glyphs.js';
+import { nodeRadiiFor } from '../../diagrams/stage/stage-layout.js';
+import { ARROWHEAD_PATH, CUT_SLASHES_PATH } from '../../diagrams/stage/network-links.js';
+import { nodeClassNames, NodeShape } from '../../diagrams/stage/node-disc.js';
+import { layOutNodeLabel, type NodeLabelLayout } from '../../diagrams/stage/node-label-layout.js';
+import '../faults/faults.css';
+import '../../diagrams/space-time/space-time-diagram.css';
+
+/** Width and height of a node's label with only a timer, and with room for a client. */
+const [TIMER_LABEL_SIZE_EM, CLIENT_LABEL_SIZE_EM] = [
+  [5.4, 1.4],
+  [6.6, 3.2],
+] as const;
+
+/** A node with its label below it. The radius of its disc is in em. */
+function singleNodeGeometry(
+  disc: number,
+  size: readonly [number, number],
+  em: number,
+): StageGeometry {
+  const { outerRadius, ...nodeSizes } = nodeRadiiFor(disc * em);
+  const [width, height] = [size[0] * em, size[1] * em];
+  const totalWidth = Math.max(2 * outerRadius + em, width);
+  const middle = outerRadius + 0.5 * em;
+  const labelBox = {
+    x: (totalWidth - width) / 2,
+    y: 2 * middle,
+    width,
+    height,
+    anchor: 'middle',
+  } as const;
+  const spot = { id: 'S2', x: totalWidth / 2, y: middle, labelBox };
+  return {
+    ...nodeSizes,
+    outerRadius,
+    em,
+    width: totalWidth,
+    height: labelBox.y + height,
+    level: { names: false, client: 'command', ballots: 0 },
+    spots: [spot],
+    centre: spot,
+  };
+}
+
+/** A node as in the cluster diagram, with its timer at time 0; or only its ring. */
+export function LegendNodeFigure({
+  server,
+  selected,
+  ringOnly = false,
+  className = '',
+}: {
+  readonly server: Server;
+  readonly selected: boolean;
+  readonly ringOnly?: boolean;
+  readonly className?: string;
+}) {
+  const words = useWords();
+  const countdown = useRef<SVGGElement>(null);
+  const em = useTextSize();
+  const geometry = useMemo(
+    () => singleNodeGeometry(ringOnly ? 1.4 : 2.6, TIMER_LABEL_SIZE_EM, em),
+    [ringOnly, em],
+  );
+  const spot = geometry.spots[0] as NodePlacement;
+  useLayoutEffect(() => {
+    const root = countdown.current;
+    if (root === null || server.status === 'paused') return undefined;
+    drawCountdown(root, server, geometry, words, 0);
+    return () => root.replaceChildren();
+  }, [geometry, server, words]);
+  return (
+    <svg width={geometry.width} height={geometry.height} aria-hidden="true">
+      {server.status === 'paused' && (
+        <FrozenNodeMark server={server} spot={spot} geometry={geometry} />
+      )}
+      {!ringOnly && (
+        <g className={`${nodeClassNames(server, selected)} ${className}`}>
+          <NodeShape server={server} spot={spot} geometry={geometry} words={words} />
+        </g>
+      )}
+      <g ref={countdown} />
+    </svg>
+  );
+}
+
+/** A client beside a node with room for a short command. */
+export function LegendClientFigure({ client }: { readonly client: ClientCall }) {
+  const em = useTextSize();
+  const geometry = useMemo(() => singleNodeGeometry(0, CLIENT_LABEL_SIZE_EM, em), [em]);
+  const spot = geometry.spots[0] as NodePlacement;
+  const { x, y, width, height } = (layOutNodeLabel(spot, geometry) as NodeLabelLayout).spareArea;
+  return (
+    <svg viewBox={`${x} ${y} ${width} ${height}`} width={width} height={height} aria-hidden="true">
+      <ClientQueue clients={[client]} spot={spot} geometry={geometry} />
+    </svg>
+  );
+}
+
+/** The length of a message's trail, and the text size for which the figures are designed. */
+const TRAIL_LENGTH_PX = 62;
+const BASE_TEXT_SIZE_PX = 14;
+/** Attributes for the figure of a message or link, which scales with the text. */
+const LINK_SVG_PROPS = {
+  viewBox: '-64 -18 130 36',
+  width: `${130 / BASE_TEXT_SIZE_PX}rem`,
+  height: `${36 / BASE_TEXT_SIZE_PX}rem`,
+  'aria-hidden': true,
+} as const;
+
+/** A message on its way to the right. A lost one is shown where it stops. */
+export function LegendMessageFigure({ exchange }: { readonly exchange: Exchange }) {
+  const group = useRef<SVGGElement>(null);
+  useLayoutEffect(() => {
+    if (group.current === null) return undefined;
+    const drawn = select<SVGGElement, unknown>(group.current).append('g');
+    drawn.attr('class', messageClassNames(exchange)).classed('gone', exchange.lost !== null);
+    drawn.append('polyline').attr('class', 'trail').attr('points', `${-TRAIL_LENGTH_PX},0 0,0`);
+    drawDirectedGlyph(drawn, exchange, 'whole', BASE_TEXT_SIZE_PX);
+    return () => {
+      drawn.remove();
+    };
+  }, [exchange]);
+  return (
+    <svg {...LINK_SVG_PROPS}>
+      <g ref={group} />
+    </svg>
+  );
+}
+
+export function LegendCutLinkFigure() {
+  return (
+    <svg {...LINK_SVG_PROPS}>
+      <path className="link broken" d="M-46,0H46" />
+      <path className="slashes" d={CUT_SLASHES_PATH} />
+    </svg>
+  );
+}
+
+/** A link that is cut from left to right. Messages to the right use the lower lane. */
+export function LegendOneWayCutFigure() {
+  return (
+    <svg {...LINK_SVG_PROPS}>
+      <g className="pressable-link">
+        <path className="link" d="M-46,-6H46" />
+        <path className="link broken" d="M-46,6H34" />
+        <path className="arrow" d={ARROWHEAD_PATH} transform="translate(34,6)" />
+        <path className="slashes" d={CUT_SLASHES_PATH} transform="translate(0,6)" />
+      </g>
+    </svg>
+  );
+}
+
+export function LegendPartitionFigure() {
+  return (
+    <svg {...LINK_SVG_PROPS}>
+      <path className="link broken" d="M-46,0H46" />
+      <PartitionWallLines
+        walls={[
+          [
+            { x: 0, y: -18 },
+            { x: 0, y: 18 },
+          ],
+        ]}
+      />
+    </svg>
+  );
+}
+
+/** A branch as on the timeline. */
+export function LegendBranchFigure() {
+  return (
+    <svg viewBox="0 0 44 14" width="3.1rem" height="1rem" aria-hidden="true">
+      <g fill="none" stroke="var(--ink3)" strokeWidth="1.2">
+        <path d="M1,2Q1,7 7,7H37" />
+        <circle cx="40" cy="7" r="3" />
+      </g>
+    </svg>
+  );
+}
+
+/** A lane of the space-time diagram. Its timer is reset before it runs out. */
+const lane = [PersistentList.of([{ from: 0, term: 3, role: 'follower' } as const])];
+const WINDOW = [0, 240] as const;
+const timerSpans = [
+  { node: 'S2', from: 0, to: 110, deadline: 210, cause: null },
+  { node: 'S2', from: 110, to: 240, deadline: 340, cause: null },
+];
+const laneLayout = {
+  width: 132,
+  height: 46,
+  namesWidth: 0,
+  ids: ['S2'],
+  middles: [6],
+  pitch: 46,
+  thick: 14,
+  thin: 6,
+  timerHeight: 36,
+  scale: 1,
+  axisTop: 46,
+};
+
+export function LegendElectionTimerFigure() {
+  return (
+    <svg width={laneLayout.width} height={laneLayout.height} aria-hidden="true">
+      <NodeLanes
+        lanes={lane}
+        timers={timerSpans}
+        layout={laneLayout}
+        window={WINDOW}
+        x={(time) => (time / WINDOW[1]) * laneLayout.width}
+      />
+    </svg>
+  );
+}

@@ -1,0 +1,134 @@
+import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
+import { formatConfiguration } from '../../../core/raft/configuration.js';
+import type { Server } from '../../../core/server/server.js';
+import { stateInSnapshot, type SessionsByClient } from '../../../core/server/replicated-state.js';
+import { rulesOf } from '../../../core/simulation/world.js';
+import { useWorldIgnoringTimers, useCatalogWords } from '../../ui/app-context.js';
+import { PlayheadText } from '../../ui/playhead-text.js';
+import {
+  describePendingRead,
+  describeSnapshotStorage,
+  describeCapabilityStatus,
+  type CapabilityStatusTexts,
+} from './capability-status.js';
+import { InspectorField, InspectorSection, KeyValueList } from './inspector-section.js';
+import { NodeConfigurationSection } from './configuration-section.js';
+
+interface Props {
+  readonly server: Server;
+}
+
+/** A node's configuration, and the current state of its pre-vote, transfer, lease, reads and no-op. */
+export function CapabilityStatusSections({ server }: Props) {
+  const words = useCatalogWords(inspectorWords);
+  const world = useWorldIgnoringTimers();
+  const { node } = server;
+  const reads = node.leadership?.beyond?.reads;
+  const status = describeCapabilityStatus(words, world, node, world.time);
+  const textAtTime = (part: keyof CapabilityStatusTexts) => (time: number) =>
+    describeCapabilityStatus(words, world, node, time)[part] ?? '';
+
+  return (
+    <>
+      {status.preVote !== null && (
+        <InspectorSection title={words.preVote.title}>
+          <p>{status.preVote}</p>
+        </InspectorSection>
+      )}
+      <NodeConfigurationSection server={server} world={world} />
+      {status.transfer !== null && (
+        <InspectorSection title={words.transfer.title}>
+          <p>
+            <PlayheadText text={textAtTime('transfer')} />
+          </p>
+        </InspectorSection>
+      )}
+      {status.heard !== null && (
+        <InspectorSection title={words.contact.title}>
+          <p>
+            <PlayheadText text={textAtTime('heard')} />
+          </p>
+          {status.lease !== null && (
+            <p>
+              <PlayheadText text={textAtTime('lease')} />
+            </p>
+          )}
+        </InspectorSection>
+      )}
+      {reads && rulesOf(world).readsByIndex() && (
+        <InspectorSection
+          title={words.reads.title}
+          note={reads.length === 0 ? words.reads.none : undefined}
+        >
+          {reads.map((read) => (
+            <p key={read.call} className="field">
+              <code>{read.command}</code>
+              <span>{describePendingRead(words, read)}</span>
+            </p>
+          ))}
+        </InspectorSection>
+      )}
+      {status.noOp !== null && (
+        <InspectorSection title={words.noOp.title}>
+          <p>{status.noOp}</p>
+        </InspectorSection>
+      )}
+    </>
+  );
+}
+
+export function SessionAndSnapshotSections({ server: { node, sessions } }: Props) {
+  const words = useCatalogWords(inspectorWords);
+  const world = useWorldIgnoringTimers();
+  const rules = rulesOf(world);
+  const { snapshot } = node.log;
+  const snapshotState = stateInSnapshot(snapshot);
+  return (
+    <>
+      {rules.hasSessions() && (
+        <InspectorSection
+          title={words.sessions.title}
+          note={words.sessions[Object.keys(sessions).length === 0 ? 'none' : 'note']}
+        >
+          <SessionLines sessions={sessions} />
+        </InspectorSection>
+      )}
+      {(snapshot !== null || rules.compacts()) && (
+        <InspectorSection
+          title={words.snapshot.title}
+          note={describeSnapshotStorage(words, world, node)}
+        >
+          {snapshot && (
+            <>
+              <InspectorField field="lastIncludedIndex">
+                {snapshot.lastIncludedIndex}
+              </InspectorField>
+              <InspectorField field="lastIncludedTerm">{snapshot.lastIncludedTerm}</InspectorField>
+              {snapshot.lastConfig && (
+                <InspectorField field="lastConfig">
+                  {formatConfiguration(snapshot.lastConfig)}
+                </InspectorField>
+              )}
+              <KeyValueList machine={snapshotState.machine} />
+              <SessionLines sessions={snapshotState.sessions} />
+            </>
+          )}
+        </InspectorSection>
+      )}
+    </>
+  );
+}
+
+function SessionLines({ sessions }: { readonly sessions: SessionsByClient }) {
+  const words = useCatalogWords(inspectorWords);
+  return Object.entries(sessions).map(([client, { sequence, result, index }]) => (
+    <p key={client} className="field session">
+      <code>
+        {client} #{sequence}
+      </code>
+      <span>
+        {result ?? words.none} <span className="note">{words.sessions.at(index)}</span>
+      </span>
+    </p>
+  ));
+}

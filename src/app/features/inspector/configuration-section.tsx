@@ -1,0 +1,78 @@
+import { indexAwaitingCommit } from '../../../teaching/explain/members/quorum-progress.js';
+import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
+import { isVoter, membersOf } from '../../../core/raft/configuration.js';
+import { configurationOf, hasFixedMembers } from '../../../core/raft/node.js';
+import { nodesWithEntry, tallyVoterSet } from '../../../core/raft/quorum.js';
+import type { Server } from '../../../core/server/server.js';
+import { findLeader, type World } from '../../../core/simulation/world.js';
+import { useUnrecordedFields, useCatalogWords } from '../../ui/app-context.js';
+import { useMemberWords } from '../members/hooks.js';
+import { voterSetName, VoterSetTallies } from '../members/voter-set-tallies.js';
+import { InspectorSection } from './inspector-section.js';
+
+/** The configuration that a node uses, with the votes or replicas that it has in each voter set. */
+export function NodeConfigurationSection({
+  server: { id, node },
+  world,
+}: {
+  readonly server: Server;
+  readonly world: World;
+}) {
+  const words = useCatalogWords(inspectorWords).members;
+  const { sets, plan } = useMemberWords();
+  const hasCopies =
+    !useUnrecordedFields().has('matchIndex') && node.leadership !== null && node.log.length > 0;
+  if (hasFixedMembers(node)) return null;
+  const configuration = configurationOf(node);
+  const { voters, learners } = configuration;
+  if (membersOf(configuration).length === 0) {
+    return (
+      <InspectorSection title={words.title}>
+        <p>{words.outsider}</p>
+      </InspectorSection>
+    );
+  }
+  const entryIndex = node.log.configured?.index;
+  const leader = findLeader(world);
+  const entriesBehind = (leader?.node.log.length ?? 0) - node.log.length;
+  const ids = hasCopies ? nodesWithEntry(node, indexAwaitingCommit(node)) : node.candidacy?.granted;
+  return (
+    <InspectorSection
+      title={words.title}
+      note={
+        entryIndex === undefined
+          ? undefined
+          : words.from(entryIndex, entryIndex <= node.commitIndex)
+      }
+    >
+      {ids === undefined ? (
+        voters.map((set, i) => (
+          <p key={voterSetName(voters, i)} className="field">
+            {sets[voterSetName(voters, i)]}
+            <span>
+              {set.join(' ')}{' '}
+              <span className="note">{words.needs(tallyVoterSet(set, []).needed)}</span>
+            </span>
+          </p>
+        ))
+      ) : (
+        <>
+          <p className="note">
+            {hasCopies ? words.copies(indexAwaitingCommit(node)) : words.votes}
+          </p>
+          <VoterSetTallies voters={voters} ids={ids} />
+        </>
+      )}
+      {learners.length > 0 && (
+        <p className="field">
+          {plan.learners}
+          <span>{learners.join(' ')}</span>
+        </p>
+      )}
+      {!isVoter(configuration, id) && <p>{words.notVoter}</p>}
+      {learners.includes(id) && leader && entriesBehind > 0 && (
+        <p>{words.behind(entriesBehind, leader.id)}</p>
+      )}
+    </InspectorSection>
+  );
+}

@@ -1,0 +1,60 @@
+import type { GlossaryId } from '../../../i18n/glossary-sources.js';
+import type { KvState } from '../../../core/kv/machine.js';
+import { useUnrecordedFields } from '../../ui/app-context.js';
+import { GlossaryTerm } from '../../ui/glossary-term.js';
+
+export function InspectorSection({
+  title,
+  note,
+  children,
+}: {
+  readonly title: React.ReactNode;
+  readonly note?: string | undefined;
+  readonly children: React.ReactNode;
+}) {
+  return (
+    <section className="group">
+      <h3>
+        {title} {note !== undefined && <span className="note">{note}</span>}
+      </h3>
+      {children}
+    </section>
+  );
+}
+
+/** A field of the paper. Lists have brackets, as in the paper. */
+export function InspectorField({
+  field,
+  list = false,
+  children,
+}: {
+  readonly field: GlossaryId;
+  readonly list?: boolean;
+  readonly children: React.ReactNode;
+}) {
+  const isUnknown = useUnrecordedFields().has(field);
+  return (
+    <p className="field">
+      <code>
+        <GlossaryTerm field={field}>
+          {field}
+          {list && '[]'}
+        </GlossaryTerm>
+      </code>
+      <span>{isUnknown ? '?' : children}</span>
+    </p>
+  );
+}
+
+export function KeyValueList({ machine }: { readonly machine: KvState }) {
+  return (
+    <dl className="machine">
+      {Object.entries(machine).map(([key, value]) => (
+        <div key={key}>
+          <dt>{key}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,35 @@
+import { useMemo, useState, type ReactNode } from 'react';
+import { formatLessonProblem, fileProblemWords } from '../../../i18n/catalogs/file-problems.js';
+import { validateLesson } from '../../../teaching/scenarios/validate-lesson.js';
+import { toRunDocument } from '../../store/run-document.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { cachedStepRanges } from './step-lookup.js';
+import { useLessonWords } from './words.js';
+
+/** Lists the current lesson's problems in place of the sharing controls. The author can still choose to share it. */
+export function WarnIfLessonHasProblems({ children }: { readonly children: ReactNode }) {
+  const { raftarium } = useApp();
+  const { make } = useLessonWords();
+  const words = useCatalogWords(fileProblemWords);
+  const subject = useAppState((state) => state.subject);
+  const [accepted, setAccepted] = useState<typeof subject>(null);
+  const problems = useMemo(() => {
+    // If the learner has left the lesson, only the run is shared.
+    const { lesson } = (subject && toRunDocument(raftarium).subject) ?? {};
+    return lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
+  }, [raftarium, subject]);
+  if (problems.length === 0 || accepted === subject) return children;
+  return (
+    <section className="faulty" role="status">
+      <p>{make.faulty}</p>
+      <ul>
+        {problems.map((problem) => (
+          <li key={JSON.stringify(problem)}>{formatLessonProblem(problem, words)}</li>
+        ))}
+      </ul>
+      <button type="button" onClick={() => setAccepted(subject)}>
+        {make.shareAnyway}
+      </button>
+    </section>
+  );
+}

@@ -1,0 +1,200 @@
+import { Check, X } from 'lucide-react';
+import { useId } from 'react';
+import type { LessonAnswer, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { ignoreDoubleClick } from './ignore-double-click.js';
+import {
+  questionsWithSavedAnswers,
+  loadLessonProgress,
+  saveFreeTextAnswer,
+} from './progress-storage.js';
+import { answerLessonQuestion, type ActiveLessonStep } from './lesson-runner.js';
+import { useLessonWords, useLocalizer } from './words.js';
+import { lessonProgressOf } from '../../store/app-state.js';
+
+/** A question. Once it is answered, the feedback follows and, when the run shows it, the correct answer. */
+export function LessonQuestion({
+  current: { step, taking, phase, lesson },
+}: {
+  readonly current: ActiveLessonStep;
+}) {
+  const localize = useLocalizer();
+  const questionId = useId();
+  const given = taking.said[taking.step];
+  if (lesson.test && given !== undefined) return null;
+  return (
+    <>
+      {step.ask !== undefined && (
+        <p className="ask" id={questionId}>
+          {localize(step.ask)}
+        </p>
+      )}
+      {step.answers !== undefined &&
+        (given === undefined ? (
+          <AnswerButtons
+            answers={step.answers}
+            labelledBy={questionId}
+            testStep={lesson.test ? taking.step : null}
+          />
+        ) : (
+          <AnswerFeedback answers={step.answers} given={given} isRevealed={phase === 'over'} />
+        ))}
+      {step.points !== undefined && (
+        <FreeTextAnswer points={step.points} isUnanswered={given === undefined} />
+      )}
+    </>
+  );
+}
+
+/** The possible answers, each with its number as a shortcut. In a test, the previous choice is marked. */
+function AnswerButtons({
+  answers,
+  labelledBy,
+  testStep,
+}: {
+  readonly answers: readonly LessonAnswer[];
+  readonly labelledBy: string;
+  /** The number of the question in a test; null in a lesson. */
+  readonly testStep: number | null;
+}) {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const { raftarium } = useApp();
+  const savedAnswer = useAppState(({ subject }) =>
+    subject === null || testStep === null
+      ? undefined
+      : questionsWithSavedAnswers(subject).find(({ step }) => step === testStep)?.said,
+  );
+  const buttonProps = (index: number | null) => ({
+    'aria-pressed':
+      testStep === null
+        ? undefined
+        : (index === null ? null : (answers[index]?.id ?? index)) === savedAnswer,
+    onClick: ignoreDoubleClick(() => answerLessonQuestion(raftarium, index)),
+  });
+  return (
+    <ol className="answers" aria-labelledby={labelledBy}>
+      {answers.map((option, i) => (
+        <li key={localize(option.say)}>
+          <button type="button" {...buttonProps(i)}>
+            <i aria-hidden="true">{i + 1}</i> <span>{localize(option.say)}</span>
+          </button>
+        </li>
+      ))}
+      {testStep !== null && (
+        <li>
+          <button type="button" {...buttonProps(null)}>
+            <i aria-hidden="true">?</i> <span>{words.unknown}</span>
+          </button>
+        </li>
+      )}
+    </ol>
+  );
+}
+
+/**
+ * The chosen answer with its feedback, and the correct answer as soon as the run has shown it. If nobody chose, as
+ * in front of a class, all answers stay until then.
+ */
+function AnswerFeedback({
+  answers,
+  given,
+  isRevealed,
+}: {
+  readonly answers: readonly LessonAnswer[];
+  readonly given: number | null;
+  readonly isRevealed: boolean;
+}) {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const presenting = useAppState((state) => state.presenting);
+  if (given === null && !isRevealed) {
+    return (
+      <>
+        {!presenting && <small className="in-words">{words.skipped}</small>}
+        <ul className="told">
+          {answers.map((option, i) => (
+            <li key={localize(option.say)}>
+              <i>{i + 1}</i> {localize(option.say)}
+            </li>
+          ))}
+        </ul>
+      </>
+    );
+  }
+  const chosen = answers.filter((_, i) => i === given);
+  const shown = new Set([...chosen, ...answers.filter(({ right }) => right && isRevealed)]);
+  return (
+    <ul className="told">
+      {[...shown].map((option) => {
+        const [Icon, label] = option.right
+          ? [Check, chosen.includes(option) ? words.isRight : words.theRight]
+          : [X, words.yours];
+        return (
+          <li key={localize(option.say)} className={option.right ? 'right' : 'wrong'}>
+            <Icon size={17} strokeWidth={3} role="img" aria-label={label} />
+            <div>
+              <b>
+                {/* On a phone, the wrong answer above it may have scrolled away. */}
+                {given !== null && !chosen.includes(option) && (
+                  <span className="correction" aria-hidden="true">
+                    {words.correction}
+                  </span>
+                )}
+                {localize(option.say)}
+              </b>
+              <p>{localize(option.reply)}</p>
+            </div>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** A free-text answer. Afterwards, the learner compares it with the expected points. */
+function FreeTextAnswer({
+  points,
+  isUnanswered,
+}: {
+  readonly points: readonly LocalizedText[];
+  readonly isUnanswered: boolean;
+}) {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const { raftarium } = useApp();
+  const subject = useAppState((state) => state.subject);
+  const step = useAppState(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
+  return (
+    <>
+      <small className="in-words">{words.field}</small>
+      <textarea
+        rows={3}
+        aria-label={words.inWords}
+        placeholder={words.inWords}
+        defaultValue={subject === null ? '' : loadLessonProgress(subject).wrote?.[step]}
+        onChange={({ target }) => {
+          if (subject !== null) saveFreeTextAnswer(subject, step, target.value);
+        }}
+      />
+      {isUnanswered ? (
+        <button type="button" onClick={() => answerLessonQuestion(raftarium, 0)}>
+          {words.compare}
+        </button>
+      ) : (
+        <>
+          <p className="ask">{words.didYouMention}</p>
+          <ul className="points">
+            {points.map((point) => (
+              <li key={localize(point)}>
+                <label>
+                  <input type="checkbox" /> <span>{localize(point)}</span>
+                </label>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+import { Suspense } from 'react';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import { scoreLessonResult } from '../../../formats/lesson-result.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
+import { useApp, useWords } from '../../ui/app-context.js';
+import { QuestionLogsFigure } from './question-logs.js';
+import { LessonFooter } from './lesson-footer.js';
+import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './submit-result.js';
+import { stepShowsFeedback, useScrollIntoViewRef } from './use-scroll-into-view.js';
+import { WrongAnswersReview } from './wrong-answers.js';
+import { countLessonSteps } from './step-lookup.js';
+import { resetLessonProgress } from './progress-storage.js';
+import { LessonQuestion } from './lesson-question.js';
+import { openLessonStep, type ActiveLessonStep } from './lesson-runner.js';
+import { useLessonWords, useLocalizer } from './words.js';
+import { InlineQuorumQuiz } from '../members/lazy.js';
+
+/** A step's text, question and outcome. */
+export function LessonStepContent({
+  current,
+  subject,
+}: {
+  readonly current: ActiveLessonStep;
+  readonly subject: RunSubject;
+}) {
+  const { step, range, taking, phase } = current;
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const text = useAnnouncedRef<HTMLDivElement>();
+  const end = useScrollIntoViewRef<HTMLDivElement>(stepShowsFeedback(current));
+  const isDone = phase === 'over' && taking.step === countLessonSteps(current.lesson) - 1;
+  return (
+    <>
+      <div ref={text}>
+        <div key={taking.step} className="step">
+          {step.say !== undefined && <p>{localize(step.say)}</p>}
+          {step.figure !== undefined && <QuestionLogsFigure rows={step.figure} />}
+          <LessonQuestion current={current} />
+          <Suspense>{step.bet === true && <InlineQuorumQuiz />}</Suspense>
+          {step.do !== undefined && (phase === 'runs' || phase === 'over') && (
+            <small className="in-words">{words.did(localize(step.do))}</small>
+          )}
+          {phase === 'over' && range.lacks !== null && <p className="seen">{words.lost}</p>}
+          {phase === 'over' && range.lacks === null && step.seen !== undefined && (
+            <p className="seen">{localize(step.seen)}</p>
+          )}
+        </div>
+      </div>
+      {taking.step === 0 && <UnsavedProgressWarning />}
+      {isDone && <LessonSummary subject={subject} />}
+      <div className="step-end" ref={end} />
+      <LessonFooter current={current} subject={subject} />
+      {isDone && subject.lesson?.test === true && (
+        <Suspense>
+          <WrongAnswersReview subject={subject} />
+        </Suspense>
+      )}
+    </>
+  );
+}
+
+/** The score, the form for submitting it, and a way to start over. */
+function LessonSummary({ subject }: { readonly subject: RunSubject }) {
+  const { raftarium } = useApp();
+  const words = useLessonWords();
+  const { gap } = useWords().facts.grammar;
+  const result = buildLessonResult(subject, useLocalizer());
+  const { right, questions } = scoreLessonResult(result);
+  return (
+    <>
+      <p ref={useAnnouncedRef<HTMLParagraphElement>()}>
+        {words.finished}
+        {gap}
+        {questions > 0 &&
+          result.first.some((said) => said !== null) &&
+          words.score(right, questions, subject.lesson?.test === true)}
+      </p>
+      <SubmitResultForm result={{ ...result, run: null }} />
+      {/* It takes two presses, so that a slip of the finger erases nothing. */}
+      <details className="start-over">
+        <summary>{words.startOver}</summary>
+        <button
+          type="button"
+          onClick={() => {
+            resetLessonProgress(subject);
+            openLessonStep(raftarium, subject, 0);
+          }}
+        >
+          {words.clear}
+        </button>
+      </details>
+    </>
+  );
+}

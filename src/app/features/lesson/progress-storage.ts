@@ -1,0 +1,171 @@
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/lesson-steps.js';
+import {
+  listLessonQuestions,
+  type MultipleChoiceQuestion,
+} from '../../../teaching/scenarios/lesson-questions.js';
+import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
+import { countLessonSteps } from './step-lookup.js';
+
+const STORAGE_KEY = 'raftarium.lessons';
+
+interface StoredProgress {
+  /** The step at which the learner stopped, from 0. */
+  readonly step: number;
+  /** The time at which the learner started the lesson, in ms since 1970. */
+  readonly began: number;
+  /** True if the learner has reached the last step. */
+  readonly done: boolean;
+  /** The id of the counted answer for each question id. Null means that the answer was revealed. */
+  readonly answers: Answers;
+  /** The furthest step that the learner has reached, if it is not the current one. */
+  readonly reached?: number;
+  /** The sentences that the learner wrote, by the number of their step. */
+  readonly wrote?: Readonly<Record<number, string>>;
+  /** The number of times that the learner cleared their answers; missing if never. */
+  readonly restarts?: number;
+}
+
+type Answers = Readonly<Record<number, number | null>>;
+
+/** The old format of saved progress, with answers by position under the number of their step. */
+interface LegacyProgress extends Pick<StoredProgress, 'step' | 'began'> {
+  readonly first: Answers;
+}
+
+type ProgressByLesson = Readonly<Record<string, StoredProgress | LegacyProgress>>;
+
+/** The only copy if the browser forbids storage. It lasts as long as the tab. */
+let cache: ProgressByLesson | null = null;
+
+let didLastSaveSucceed = true;
+
+/** False if the browser refused to save the latest progress, as in a sandboxed frame. */
+export const isProgressSaved = (): boolean => didLastSaveSucceed;
+
+function loadAllProgress(): ProgressByLesson {
+  if (cache !== null) return cache;
+  try {
+    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}');
+    const entries = typeof stored === 'object' && stored !== null ? Object.entries(stored) : [];
+    cache = Object.fromEntries(entries.filter(([, one]) => isValidProgress(one)));
+  } catch {
+    cache = {};
+  }
+  return cache;
+}
+
+function isValidProgress(value: unknown): value is StoredProgress | LegacyProgress {
+  const { step, began, answers, first } = (value ?? {}) as Partial<StoredProgress & LegacyProgress>;
+  const anyAnswers = answers ?? first;
+  return (
+    Number.isInteger(step) &&
+    Number.isFinite(began) &&
+    typeof anyAnswers === 'object' &&
+    anyAnswers !== null
+  );
+}
+
+/** The stable name of a lesson or, if it has none, its title in its first language. */
+export function lessonIdOf({ title, lesson }: RunSubject): string {
+  return lesson?.name ?? stableLessonName(textInFirstLanguage(title ?? ''));
+}
+
+export function hasStartedAnyLesson(): boolean {
+  return Object.keys(loadAllProgress()).length > 0;
+}
+
+export function loadLessonProgress(subject: RunSubject): StoredProgress {
+  const name = lessonIdOf(subject);
+  const legacy = findLegacyLesson(name);
+  const stored = loadAllProgress()[name] ?? (legacy && loadAllProgress()[legacy.title]);
+  if (stored === undefined) return { step: 0, began: Date.now(), done: false, answers: {} };
+  return 'answers' in stored ? stored : migrateProgress(stored, legacy ?? currentLayout(subject));
+}
+
+const currentLayout = ({ lesson }: RunSubject): LegacyLessonLayout => ({
+  steps: lesson === undefined ? 0 : countLessonSteps(lesson),
+  asked: lesson === undefined ? [] : listLessonQuestions(lesson).map(({ step }) => step),
+});
+
+/** Questions and answers get their old positions as ids. */
+function migrateProgress(
+  { step, began, first }: LegacyProgress,
+  { steps, asked }: LegacyLessonLayout,
+): StoredProgress {
+  const answers = asked.flatMap((at, id) => (at in first ? [[id, first[at] ?? null]] : []));
+  const done = steps > 0 && (step >= steps - 1 || steps - 1 in first);
+  return { step, began, done, answers: Object.fromEntries(answers) as Answers };
+}
+
+export function saveCurrentStep(subject: RunSubject, step: number): void {
+  const progress = loadLessonProgress(subject);
+  const { lesson } = subject;
+  const done = progress.done || (lesson !== undefined && step >= countLessonSteps(lesson) - 1);
+  saveProgress(subject, {
+    ...progress,
+    step,
+    done,
+    reached: Math.max(furthestStepReached(subject), step),
+  });
+}
+
+/** Going back does not change it. */
+export function furthestStepReached(subject: RunSubject): number {
+  const { step, reached = 0 } = loadLessonProgress(subject);
+  return Math.max(step, reached);
+}
+
+/** Called while the learner types. */
+export function saveFreeTextAnswer(subject: RunSubject, step: number, text: string): void {
+  const progress = loadLessonProgress(subject);
+  saveProgress(subject, { ...progress, wrote: { ...progress.wrote, [step]: text } });
+}
+
+/** Saves an answer. In a lesson, the first one counts; in a test, the last one before the end. */
+export function saveLessonAnswer(
+  subject: RunSubject,
+  step: number,
+  answerIndex: number | null,
+): void {
+  const { lesson } = subject;
+  const questions = lesson === undefined ? [] : listLessonQuestions(lesson);
+  const question = questions.find((one) => one.step === step);
+  if (question === undefined) return;
+  const progress = loadLessonProgress(subject);
+  const canStillChange =
+    lesson?.test === true && !((questions.at(-1)?.id ?? -1) in progress.answers);
+  if (question.id in progress.answers && !canStillChange) return;
+  const answer = answerIndex === null ? null : (question.answers[answerIndex]?.id ?? null);
+  saveProgress(subject, { ...progress, answers: { ...progress.answers, [question.id]: answer } });
+}
+
+/** A question with the id of its counted answer: null if the answer was revealed, undefined if there is none yet. */
+export interface AnsweredQuestion extends MultipleChoiceQuestion {
+  readonly said: number | null | undefined;
+}
+
+export function questionsWithSavedAnswers(subject: RunSubject): readonly AnsweredQuestion[] {
+  const { answers } = loadLessonProgress(subject);
+  const questions = subject.lesson === undefined ? [] : listLessonQuestions(subject.lesson);
+  return questions.map((question) => ({ ...question, said: answers[question.id] }));
+}
+
+/** Restarts are counted, because the learner now knows the correct answers. */
+export function resetLessonProgress(subject: RunSubject): void {
+  const { answers, wrote = {}, restarts: before = 0 } = loadLessonProgress(subject);
+  const restarts = before + Number(Object.keys({ ...answers, ...wrote }).length > 0);
+  const cleared = { step: 0, began: Date.now(), done: false, answers: {} };
+  saveProgress(subject, restarts > 0 ? { ...cleared, restarts } : cleared);
+}
+
+function saveProgress(subject: RunSubject, progress: StoredProgress): void {
+  cache = { ...loadAllProgress(), [lessonIdOf(subject)]: progress };
+  try {
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(cache));
+    didLastSaveSucceed = true;
+  } catch {
+    // The copy in memory remains.
+    didLastSaveSucceed = false;
+  }
+}

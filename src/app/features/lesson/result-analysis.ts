@@ -1,0 +1,180 @@
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import type { LogFigureRow, LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
+import type { LessonResult, ReplayedSolution } from '../../../formats/lesson-result.js';
+import type { SubmittedResultLine } from '../../../formats/find-result-lines.js';
+import { stableLessonName } from './legacy-progress.js';
+import { lessonIdOf } from './progress-storage.js';
+
+/** The lesson or test of a result; undefined for challenges and for lessons made by users. */
+export function findLessonOfResult(
+  { about, run }: LessonResult,
+  subjects: readonly RunSubject[],
+): RunSubject | undefined {
+  return run === null
+    ? subjects.find((one) => lessonIdOf(one) === stableLessonName(about))
+    : undefined;
+}
+
+/** A result line that could be parsed, and its replayed solution if it is for a challenge. */
+export interface CheckedSubmission extends SubmittedResultLine {
+  readonly result: LessonResult;
+  readonly solution: ReplayedSolution | null;
+}
+
+/** The latest attempt of a student at a lesson or challenge, and the number of all attempts. */
+export interface LatestSubmission extends CheckedSubmission {
+  readonly attempts: number;
+  readonly earliest: LessonResult;
+}
+
+/** Lines without a date count as the oldest. Ties keep their order. */
+export function latestSubmissions(
+  submissions: readonly CheckedSubmission[],
+): readonly LatestSubmission[] {
+  const byStudent = groupByKey(submissions, ({ result: { who, word, about, version = '' } }) =>
+    JSON.stringify([who, word, stableLessonName(about), version].map(normalizeName)),
+  );
+  return [...byStudent.values()].map((attempts) => {
+    const inOrder = attempts.toSorted((a, b) => (a.result.at ?? 0) - (b.result.at ?? 0));
+    return {
+      ...(inOrder.at(-1) as CheckedSubmission),
+      attempts: inOrder.length,
+      earliest: (inOrder[0] as CheckedSubmission).result,
+    };
+  });
+}
+
+/** Removes differences in case, spacing and Unicode form. */
+const normalizeName = (name: string) =>
+  name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
+
+/** The name of another student who submitted the same run for a challenge, or null. */
+export function findStudentWithSameRun(
+  { result, solution }: CheckedSubmission,
+  submissions: readonly CheckedSubmission[],
+): string | null {
+  const { about, who, run } = result;
+  if (run === null) return null;
+  const moves = solution?.moves;
+  const duplicate = submissions.find(
+    (other) =>
+      other.result.about === about &&
+      (other.result.run === run || (moves !== undefined && other.solution?.moves === moves)) &&
+      normalizeName(other.result.who) !== normalizeName(who),
+  );
+  return duplicate?.result.who ?? null;
+}
+
+/** A question and a student's answer, as text. */
+export interface DescribedAnswer {
+  /** The same for all students who had this question. */
+  readonly key: string;
+  readonly question: string;
+  /** Null if the student did not choose an answer. */
+  readonly answer: string | null;
+  /** Null for an answer in the student's own words. */
+  readonly isRight: boolean | null;
+}
+
+/** Numbered placeholders, used if neither the result line nor the page has the text. */
+interface FallbackWords {
+  readonly question: (number: number) => string;
+  readonly answer: (number: number) => string;
+}
+
+/** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
+export function describeAnswers(
+  { about, first, right, version = '', told, wrote = [] }: LessonResult,
+  subject: RunSubject | undefined,
+  localize: (wording: LocalizedText) => string,
+  words: FallbackWords,
+): readonly DescribedAnswer[] {
+  const questions = subject?.lesson === undefined ? [] : listLessonQuestions(subject.lesson);
+  const choices = right.flatMap((correct, id) => {
+    const given = first[id] ?? null;
+    if (correct === null && given === null) return [];
+    const lessonQuestion = questions.find((one) => one.id === id);
+    const [
+      ask = lessonQuestion &&
+        `${formatFigure(lessonQuestion.figure)}${localize(lessonQuestion.ask)}`,
+      answerText,
+    ] = told?.[id] ?? [];
+    const lessonAnswer = lessonQuestion?.answers.find((one) => one.id === given);
+    return [
+      {
+        key: JSON.stringify([about, version, id]),
+        question: ask ?? words.question(id + 1),
+        answer:
+          given === null
+            ? null
+            : answerText || (lessonAnswer ? localize(lessonAnswer.say) : words.answer(given + 1)),
+        isRight: given !== null && given === correct,
+      },
+    ];
+  });
+  const freeText = wrote.map(([question, given], i) => ({
+    key: JSON.stringify([about, version, 'wrote', i]),
+    question,
+    answer: given || null,
+    isRight: null,
+  }));
+  return [...choices, ...freeText];
+}
+
+/** The logs drawn for a question, which distinguish it from similar ones: `[S1 1 1 2 4] [S2 1 – 2] `. */
+const formatFigure = (figure: readonly LogFigureRow[]) =>
+  figure
+    .map(
+      ({ name, log }) =>
+        `[${[name, ...log.map((term) => (term === null ? '–' : `t${term}`))].join(' ')}] `,
+    )
+    .join('');
+
+/** The challenge from a file that the teacher has open. */
+export interface OriginalChallenge extends Pick<LessonResult, 'about' | 'version'> {
+  readonly task: string;
+}
+
+/**
+ * Marks a run whose starting point or goals differ from the teacher's challenge or, if that is not open, from the other
+ * students' runs.
+ */
+export type TaskMismatch = 'notYours' | 'otherTask';
+
+const challengeKey = ({ about, version }: Pick<LessonResult, 'about' | 'version'>) =>
+  JSON.stringify([about, version]);
+
+/**
+ * The mismatches by result line. Without the original, the expected task is the one that the most runs have; a tie
+ * marks all of them.
+ */
+export function findTaskMismatches(
+  submissions: readonly CheckedSubmission[],
+  original: OriginalChallenge | null,
+): ReadonlyMap<string, TaskMismatch> {
+  const withTask = submissions.filter(({ solution }) => solution?.task != null);
+  return new Map(
+    [...groupByKey(withTask, ({ result }) => challengeKey(result))].flatMap(([key, lines]) => {
+      const tasks = groupByKey(lines, ({ solution }) => solution?.task ?? '');
+      const [mostCommon, runnerUp] = [...tasks].toSorted(([, a], [, b]) => b.length - a.length);
+      const hasOriginal = original !== null && challengeKey(original) === key;
+      const expectedTask = hasOriginal
+        ? original.task
+        : mostCommon?.[1].length !== runnerUp?.[1].length && mostCommon?.[0];
+      return lines
+        .filter(({ solution }) => solution?.task !== expectedTask)
+        .map(({ line }) => [line, hasOriginal ? 'notYours' : 'otherTask'] as const);
+    }),
+  );
+}
+
+/** The items with the same key, in the order in which the keys first appear. */
+export function groupByKey<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    groups.set(key, [...(groups.get(key) ?? []), item]);
+  }
+  return groups;
+}

@@ -1,0 +1,168 @@
+import { useEffect, useState } from 'react';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import { LESSON_LOADERS, COURSE_TEST_LOADERS } from '../../../teaching/scenarios/lessons.js';
+import { listLessonQuestions } from '../../../teaching/scenarios/lesson-questions.js';
+import type { LocalizedText } from '../../../teaching/scenarios/lesson-steps.js';
+import { encodeRunLink } from '../../../formats/run-link.js';
+import { toRunDocument } from '../../store/run-document.js';
+import {
+  resultChecksum,
+  formatResultLine,
+  type LessonResult,
+  type QuestionAndAnswer,
+} from '../../../formats/lesson-result.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import {
+  questionsWithSavedAnswers,
+  isProgressSaved,
+  lessonIdOf,
+  loadLessonProgress,
+} from './progress-storage.js';
+import { useLessonWords } from './words.js';
+
+/** Limits for the text of a question or an answer in a result line. */
+const MAX_TEXT_LENGTH = 100;
+const MAX_FREE_TEXT_LENGTH = 500;
+
+/**
+ * The submitted part of a lesson or test: the first answer to each question, and the correct one. Texts are only
+ * included for custom lessons, which the teacher's page may not have.
+ */
+export function buildLessonResult(
+  subject: RunSubject,
+  localize: (wording: LocalizedText) => string,
+): Omit<LessonResult, 'who' | 'word' | 'run' | 'at'> {
+  const { began, wrote = {}, restarts } = loadLessonProgress(subject);
+  const first: (number | null)[] = [];
+  const right: (number | null)[] = [];
+  const told: (QuestionAndAnswer | null)[] = [];
+  const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
+  for (const { id, said = null, ask, answers } of questionsWithSavedAnswers(subject)) {
+    first[id] = said;
+    // If several answers are marked as correct, each of them counts.
+    const correct = answers.filter((one) => one.right).map((one) => one.id);
+    right[id] = correct.find((one) => one === said) ?? correct[0] ?? null;
+    told[id] = [truncated(ask), truncated(answers.find((one) => one.id === said)?.say ?? '')];
+  }
+  const about = lessonIdOf(subject);
+  const isBuiltIn = Object.hasOwn({ ...LESSON_LOADERS, ...COURSE_TEST_LOADERS }, about);
+  return {
+    about,
+    // Questions that no longer exist leave a gap.
+    first: Array.from(first, (one) => one ?? null),
+    right: Array.from(right, (one) => one ?? null),
+    minutes: Math.ceil((Date.now() - began) / 60_000),
+    ...(restarts !== undefined && { restarts }),
+    ...(!isBuiltIn && {
+      version: versionOf(subject),
+      told: Array.from(told, (one) => one ?? null),
+      title: truncated(subject.title ?? about),
+      wrote: (subject.lesson?.parts ?? [])
+        .flatMap(({ steps }) => steps)
+        .flatMap(({ points, ask = '' }, step) =>
+          points === undefined
+            ? []
+            : [[truncated(ask), wrote[step]?.slice(0, MAX_FREE_TEXT_LENGTH) ?? ''] as const],
+        ),
+    }),
+  };
+}
+
+/** The author's name for the version or, without one, a code that changes with the questions. */
+const versionOf = ({ version, lesson }: RunSubject): string =>
+  version ??
+  resultChecksum(JSON.stringify(lesson === undefined ? [] : listLessonQuestions(lesson))).slice(
+    0,
+    4,
+  );
+
+/** Turns a result, the student's name and the teacher's code into a line for the teacher. */
+export function SubmitResultForm({
+  result,
+}: {
+  readonly result: Omit<LessonResult, 'who' | 'word'>;
+}) {
+  const words = useLessonWords().submit;
+  const [studentName, setStudentName] = useState('');
+  const [codeWord, setCodeWord] = useState('');
+  const [copied, setCopied] = useState('');
+  const [at] = useState(() => Math.floor(Date.now() / 1000));
+  const line =
+    studentName.trim() === ''
+      ? ''
+      : formatResultLine({ ...result, at, who: studentName.trim(), word: codeWord.trim() });
+  return (
+    <>
+      {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
+      {/* Only a teacher's own lesson or challenge has a version. Its results are meant to be submitted. */}
+      <details className="hand-in" open={result.version !== undefined}>
+        <summary>{words.title}</summary>
+        <label>
+          {words.who}{' '}
+          <input
+            autoComplete="name"
+            value={studentName}
+            maxLength={60}
+            onChange={(e) => setStudentName(e.target.value)}
+          />
+        </label>
+        <label>
+          {words.word}{' '}
+          <input value={codeWord} maxLength={60} onChange={(e) => setCodeWord(e.target.value)} />
+        </label>
+        {line !== '' && (
+          <CopyableTextField
+            label={words.line}
+            value={line}
+            getLatest={() => Promise.resolve(line)}
+            onCopied={setCopied}
+          >
+            {words.copy}
+          </CopyableTextField>
+        )}
+        <p className="note" role="status">
+          {line === '' ? words.first : line === copied ? words.copied : words.note}
+        </p>
+      </details>
+    </>
+  );
+}
+
+/** Warns that a reload would erase the answers. A lecturer has none to lose. */
+export function UnsavedProgressWarning() {
+  const { unsaved } = useLessonWords();
+  const presenting = useAppState((state) => state.presenting);
+  return isProgressSaved() || presenting ? null : <p className="note">{unsaved}</p>;
+}
+
+/** A solved challenge is submitted as a run. The teacher's page replays it and checks the goal. */
+export function SubmitChallengeForm({
+  about,
+  steps,
+}: {
+  readonly about: string;
+  readonly steps: number;
+}) {
+  const { raftarium } = useApp();
+  const { submit: words, tooEasy } = useLessonWords();
+  const version = useAppState(({ subject }) => subject?.version);
+  const [run, setRun] = useState<string | null>();
+  useEffect(() => {
+    // Once when the goal is reached, even if the run plays on, and again wherever it pauses.
+    const updateRun = () => void encodeRunLink(toRunDocument(raftarium)).then(setRun);
+    updateRun();
+    return raftarium.store.subscribe(({ playing, moment }, before) => {
+      if (!playing && (before.playing || moment !== before.moment)) updateRun();
+    });
+  }, [raftarium]);
+  if (run === undefined) return null;
+  if (run === null) return <p className="note">{words.tooLong}</p>;
+  const result = { about, first: [], right: [], minutes: 0, run };
+  return (
+    <>
+      {steps === 0 && <p className="note">{tooEasy}</p>}
+      <SubmitResultForm result={version === undefined ? result : { ...result, version }} />
+    </>
+  );
+}

@@ -1,0 +1,225 @@
+import { createStore, useStore, type StoreApi } from 'zustand';
+import {
+  allVotersOfChange,
+  quizOutcome,
+  findQuorumQuiz,
+  quizStartEvent,
+  quizTrialCommands,
+  type QuorumQuiz,
+} from '../../../teaching/explain/members/quorum-quiz.js';
+import {
+  displayedConfiguration,
+  withoutNodes,
+  type NodeIds,
+} from '../../../teaching/explain/members/voter-change.js';
+import { withNodeToggled } from '../../../teaching/explain/members/membership-plan.js';
+import { newestVoterSet, type TargetMembers } from '../../../core/raft/configuration.js';
+import { rulesOf, type World } from '../../../core/simulation/world.js';
+import type { Raftarium } from '../../store/store.js';
+import { useApp } from '../../ui/app-context.js';
+
+export interface DesiredMembers {
+  readonly kind: 'wish';
+  readonly wanted: TargetMembers;
+  /** True once the change has started. The stage then shows the run again. */
+  readonly isRunning: boolean;
+}
+
+/** The servers that the user thinks are enough to commit an entry. */
+export interface QuorumGuess {
+  readonly kind: 'guess';
+  readonly question: QuorumQuiz;
+  readonly chosen: NodeIds;
+  readonly isChecked: boolean;
+  readonly tried: readonly NodeIds[];
+  /** The branch and event from which the guess can be simulated; null for a live or recorded run. */
+  readonly start: { readonly branch: number; readonly events: number } | null;
+  readonly isRunning: boolean;
+}
+
+export type MemberSelection = DesiredMembers | QuorumGuess | null;
+
+/**
+ * The stage and the panel share the selection. It is not part of the tool, because a lesson keeps its own tool during a
+ * quiz.
+ */
+const stores = new WeakMap<Raftarium, StoreApi<MemberSelection>>();
+
+function storeOf(raftarium: Raftarium): StoreApi<MemberSelection> {
+  const store = stores.get(raftarium) ?? createStore<MemberSelection>(() => null);
+  stores.set(raftarium, store);
+  return store;
+}
+
+export const useMemberSelection = (): MemberSelection => useStore(storeOf(useApp().raftarium));
+
+export const setMemberSelection = (raftarium: Raftarium, selection: MemberSelection): void =>
+  storeOf(raftarium).setState(selection, true);
+
+export function createQuorumGuess(
+  question: QuorumQuiz,
+  start: QuorumGuess['start'] = null,
+): QuorumGuess {
+  return {
+    kind: 'guess',
+    question,
+    chosen: [question.leader],
+    isChecked: false,
+    tried: [],
+    start,
+    isRunning: false,
+  };
+}
+
+export const withGuessChecked = (guess: QuorumGuess, chosen = guess.chosen): QuorumGuess => ({
+  ...guess,
+  chosen,
+  isChecked: true,
+  tried: [...guess.tried, chosen],
+});
+
+/** Adds a server to the selection, or removes it. In a cluster whose voters are fixed, it can only be a learner. */
+export function toggleSelectedMember(raftarium: Raftarium, id: string, asLearner = false): void {
+  const selection = storeOf(raftarium).getState();
+  if (selection?.kind === 'guess') {
+    const { leader, change } = selection.question;
+    if (id === leader || selection.isRunning || !allVotersOfChange(change).includes(id)) return;
+    setMemberSelection(raftarium, {
+      ...selection,
+      chosen: withNodeToggled(selection.chosen, id),
+      isChecked: false,
+    });
+  } else if (selection !== null) {
+    const { world } = raftarium.playhead().moment;
+    const isLearner = asLearner || rulesOf(world).changesVoters() === null;
+    const voters = isLearner
+      ? selection.wanted.voters
+      : withNodeToggled(selection.wanted.voters, id);
+    // A learner whose promotion is undone remains a learner.
+    const isToggled = isLearner || displayedConfiguration(world).learners.includes(id);
+    const learners = withoutNodes(
+      isToggled ? withNodeToggled(selection.wanted.learners, id) : selection.wanted.learners,
+      voters,
+    );
+    setMemberSelection(raftarium, { kind: 'wish', wanted: { voters, learners }, isRunning: false });
+  }
+}
+
+/** Opens the membership panel until another tool or cluster replaces it, or safety is violated. */
+function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void {
+  const { store } = raftarium;
+  const { getState: current } = storeOf(raftarium);
+  const {
+    tab,
+    liveSource,
+    moment: {
+      world: { capabilities },
+    },
+  } = store.getState();
+  if (liveSource === null) raftarium.pause();
+  raftarium.showView('cluster');
+  raftarium.select(null);
+  raftarium.setViewpoint(null);
+  raftarium.setTool({
+    name: 'members',
+    actionForDigit(digit) {
+      const id = store.getState().moment.world.servers[digit - 1]?.id;
+      return id === undefined || current()?.isRunning
+        ? null
+        : () => toggleSelectedMember(raftarium, id);
+    },
+    // A clicker first checks the guess, and then simulates it.
+    onAdvance() {
+      const selection = current();
+      if (selection?.kind !== 'guess' || selection.isRunning) return false;
+      if (selection.isChecked) simulateQuorumGuess(raftarium, selection);
+      else setMemberSelection(raftarium, withGuessChecked(selection));
+      return true;
+    },
+  });
+  setMemberSelection(raftarium, initial);
+  raftarium.selectTab('tool');
+  const ownTool = store.getState().tool;
+  const unsubscribe = store.subscribe(({ tool, moment: { world, safety } }, before) => {
+    const isSameCluster =
+      liveSource !== null ||
+      (world.capabilities.join() === capabilities.join() &&
+        world.servers.length === before.moment.world.servers.length);
+    const noNewViolation = safety.violations.length <= before.moment.safety.violations.length;
+    if (tool === ownTool && isSameCluster && noNewViolation) return;
+    unsubscribe();
+    setMemberSelection(raftarium, null);
+    if (tool === ownTool) raftarium.setTool(null);
+    if (store.getState().tool === null && store.getState().tab === 'tool') raftarium.selectTab(tab);
+  });
+}
+
+export function openMembershipChangeForm(raftarium: Raftarium): void {
+  const members = displayedConfiguration(raftarium.playhead().moment.world);
+  startMembersTool(raftarium, {
+    kind: 'wish',
+    wanted: { voters: newestVoterSet(members), learners: members.learners },
+    isRunning: false,
+  });
+}
+
+export function startQuorumQuiz(raftarium: Raftarium, question: QuorumQuiz): void {
+  const { liveSource, branch, moment } = raftarium.store.getState();
+  const isSimulated = liveSource === null && !raftarium.run().isRecorded;
+  startMembersTool(
+    raftarium,
+    createQuorumGuess(
+      question,
+      isSimulated ? { branch: branch.id, events: quizStartEvent(question, moment) } : null,
+    ),
+  );
+}
+
+/** Enough for an election and for a learner to catch up. */
+const MAX_SKIPPED_EVENTS = 400;
+
+/** Steps a simulated run until the condition holds, or gives up after `MAX_SKIPPED_EVENTS`. */
+export function stepRunUntil(raftarium: Raftarium, condition: (world: World) => boolean): void {
+  for (let i = 0; i < MAX_SKIPPED_EVENTS && !condition(raftarium.playhead().moment.world); i++)
+    raftarium.stepEvent();
+}
+
+/** Skips to the next entry that needs two majorities, and starts the quiz about it. */
+export function skipToNextQuorumQuiz(raftarium: Raftarium): void {
+  stepRunUntil(raftarium, (world) => findQuorumQuiz(world) !== null);
+  const question = findQuorumQuiz(raftarium.playhead().moment.world);
+  if (question === null) return;
+  raftarium.setTool(null);
+  startQuorumQuiz(raftarium, question);
+}
+
+/** Goes back to the moment when the entry was appended; false if that is not possible. */
+function rewind(raftarium: Raftarium, { start }: QuorumGuess): boolean {
+  const { branches } = raftarium.store.getState();
+  if (start === null || !branches.some(({ id }) => id === start.branch)) return false;
+  raftarium.goToBranch(start.branch);
+  raftarium.seekEvent(start.events);
+  return true;
+}
+
+export function restartQuorumQuiz(raftarium: Raftarium, guess: QuorumGuess): void {
+  rewind(raftarium, guess);
+  setMemberSelection(raftarium, {
+    ...createQuorumGuess(guess.question, guess.start),
+    tried: guess.tried,
+  });
+}
+
+/** Replays the run with only the chosen servers reachable. A live or recorded run just continues. */
+export function simulateQuorumGuess(raftarium: Raftarium, guess: QuorumGuess): void {
+  const { question, chosen } = guess;
+  if (!rewind(raftarium, guess)) {
+    raftarium.setTool(null);
+    raftarium.play();
+    return;
+  }
+  for (const command of quizTrialCommands(chosen, raftarium.playhead().moment.world))
+    raftarium.dispatch(command);
+  setMemberSelection(raftarium, { ...guess, isRunning: true });
+  if (quizOutcome(question, chosen, raftarium.playhead().moment.world) === 'open') raftarium.play();
+}

@@ -1,0 +1,56 @@
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
+import type { NodeKnowledge } from '../../../teaching/explain/node-knowledge.js';
+import type { NodeKnowledgeWords } from '../../../i18n/en/node-knowledge.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { nodeKnowledgeWords } from '../../../i18n/catalogs/node-knowledge.js';
+import { useCatalogWords } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
+
+export function useNodeViewWords(): NodeKnowledgeWords {
+  return useCatalogWords(nodeKnowledgeWords);
+}
+
+/** The age of the last message from another node in ms, or that there was none. */
+export function describeLastContact(
+  { heard, silent }: PeerKnowledge,
+  { since, isComplete }: NodeKnowledge,
+  time: number,
+  words: NodeKnowledgeWords,
+): string {
+  const ago = (at: number) => formatMs(Math.max(0, time - at));
+  if (silent !== null) return words.silent[silent.failure](ago(silent.at));
+  if (heard !== null) return time - heard.at < 1 ? words.now : words.heard(ago(heard.at));
+  return isComplete ? words.never : words.neverLately(ago(since));
+}
+
+export function describeLastContactBriefly(
+  { heard }: PeerKnowledge,
+  time: number,
+  words: NodeKnowledgeWords,
+): string {
+  if (heard === null) return words.unheard;
+  return time - heard.at < 1 ? words.nowShort : words.ago(formatMs(time - heard.at));
+}
+
+/**
+ * The known state of another node without its age, for example "leader, term 3, voted for S1"; empty if nothing is
+ * known.
+ */
+export function describeKnownPeerState(
+  peer: PeerKnowledge,
+  words: NodeKnowledgeWords,
+  { roles }: Words,
+): string {
+  const { heard, term, role, votedFor, log, reaches, commitIndex } = peer;
+  if (heard === null) return '';
+  const parts = [
+    term !== null && (role === null ? words.inTerm(term) : words.asWhat(roles[role], term)),
+    votedFor !== null && words.votedFor(votedFor),
+    log.length > 0 && words.holds(log.length),
+    reaches !== null &&
+      (reaches.exactly || reaches.index > log.length) &&
+      (reaches.exactly ? words.ends(reaches.index) : words.reaches(reaches.index)),
+    commitIndex !== null && words.committed(commitIndex),
+  ];
+  return words.list(parts.filter((part) => part !== false));
+}

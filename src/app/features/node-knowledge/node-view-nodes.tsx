@@ -1,0 +1,104 @@
+import { useCallback } from 'react';
+import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
+import type { NodeKnowledge } from '../../../teaching/explain/node-knowledge.js';
+import type { NodeView } from '../../../teaching/explain/node-view.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { CandidateBallots } from '../../diagrams/stage/candidate-ballots.js';
+import {
+  findNodePlacement,
+  type StageGeometry,
+  type NodePlacement,
+} from '../../diagrams/stage/geometry.js';
+import { SelectableNode } from '../../diagrams/stage/node-disc.js';
+import { layOutNodeLabel } from '../../diagrams/stage/node-label-layout.js';
+import { PlayheadSvgText } from '../../ui/playhead-text.js';
+import {
+  describeLastContact,
+  describeLastContactBriefly,
+  useNodeViewWords,
+} from './describe-peer.js';
+import './node-view.css';
+
+/** The cluster as one node knows it: its own state, and the last known state of the others with its age. */
+export function NodeViewNodes({
+  view: { knowledge, world },
+  geometry,
+  onPress,
+}: {
+  readonly view: NodeView;
+  readonly geometry: StageGeometry;
+  readonly onPress: (id: string) => void;
+}) {
+  const words = useWords();
+  const selected = useAppState(({ selection }) =>
+    selection?.kind === 'node' ? selection.id : null,
+  );
+  return world.servers.map((server) => {
+    const { id } = server;
+    const spot = findNodePlacement(geometry, id);
+    const peer = knowledge.others.find((other) => other.id === id);
+    if (spot === undefined) return null;
+    return (
+      <g key={id}>
+        <SelectableNode
+          server={server}
+          spot={spot}
+          geometry={geometry}
+          selected={selected === id}
+          words={words}
+          onSelect={() => onPress(id)}
+          note={
+            peer && (
+              <LastContactAge peer={peer} knowledge={knowledge} spot={spot} geometry={geometry} />
+            )
+          }
+        />
+        {peer === undefined && (
+          <CandidateBallots
+            server={server}
+
+            spot={spot}
+            geometry={geometry}
+
+            countedOnly
+          />
+        )}
+      </g>
+    );
+  });
+}
+
+/** The age of the last known state, in place of the timer. */
+function LastContactAge({
+  peer,
+  knowledge,
+  spot,
+  geometry,
+}: {
+  readonly peer: PeerKnowledge;
+  readonly knowledge: NodeKnowledge;
+  readonly spot: NodePlacement;
+  readonly geometry: StageGeometry;
+}) {
+  const words = useNodeViewWords();
+  const line = layOutNodeLabel(spot, geometry)?.timer;
+  const isLong = geometry.level?.names === true;
+  const text = useCallback(
+    (time: number) =>
+      isLong
+        ? describeLastContact(peer, knowledge, time, words)
+        : describeLastContactBriefly(peer, time, words),
+    [knowledge, peer, isLong, words],
+  );
+  return (
+    line && (
+      <PlayheadSvgText
+        className="note"
+        text={text}
+        x={line.x}
+        y={line.y}
+        textAnchor={line.anchor}
+      />
+    )
+  );
+}

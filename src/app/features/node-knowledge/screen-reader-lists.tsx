@@ -1,0 +1,43 @@
+import type { NodeView } from '../../../teaching/explain/node-view.js';
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { describeMessageInFlight as messageInWords } from '../../diagrams/stage/message-descriptions.js';
+import { describeLastContact, describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
+
+/** A node's knowledge as text lists for screen readers. */
+export function NodeViewScreenReaderLists({
+  view: { knowledge, world },
+}: {
+  readonly view: NodeView;
+}) {
+  const pageWords = useWords();
+  const words = useNodeViewWords();
+  const time = useAppState((state) => state.moment.world.time);
+  return (
+    <div className="in-words">
+      <h2>{words.others}</h2>
+      <ul>
+        {knowledge.others.map((peer) => (
+          <li key={peer.id}>
+            {words.list(
+              [
+                peer.id,
+                describeKnownPeerState(peer, words, pageWords),
+                describeLastContact(peer, knowledge, time, words),
+              ].filter(Boolean),
+            )}
+          </li>
+        ))}
+      </ul>
+      <h2>{pageWords.stage.messages}</h2>
+      {world.exchanges.length === 0 ? (
+        <p>{pageWords.stage.noMessages}</p>
+      ) : (
+        <ul>
+          {world.exchanges.map((exchange) => (
+            <li key={exchange.id}>{messageInWords(exchange, time, pageWords)}</li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,19 @@
+import { useWords, useAppState } from '../../ui/app-context.js';
+import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
+import { messageLabelOf, senderAndReceiver } from '../../diagrams/stage/message-labels.js';
+import { predictionAtPlayhead } from './prediction-mode.js';
+import { usePredictWords } from './words.js';
+
+/** The question before the next decision, in place of the headline, and the message that it is about. */
+export function PredictionHeadline() {
+  const words = usePredictWords();
+  const pageWords = useWords();
+  const pending = useAppState(predictionAtPlayhead);
+  if (pending === null) return null;
+  const { exchange } = pending.question;
+  if (exchange === null) return <HeadlineText title={words.ask(pending.question)} />;
+  const [from, to] = senderAndReceiver(exchange);
+  const why = `${from} → ${to}: ${messageVerbPhrase(exchange, pageWords)}, ${messageLabelOf(exchange, pageWords).meaning}`;
+  return <HeadlineText title={words.ask(pending.question)} why={why} />;
+}

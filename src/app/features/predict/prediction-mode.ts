@@ -1,0 +1,129 @@
+import {
+  OUTCOMES_BY_DECISION,
+  predictionQuestionFor,
+  type DecisionOutcome,
+  type PredictionQuestion,
+} from '../../../teaching/explain/prediction-question.js';
+import {
+  predictionOf,
+  type PredictionState,
+  type AppState,
+  type Tool,
+  type PendingQuestion,
+} from '../../store/app-state.js';
+import type { Raftarium } from '../../store/store.js';
+
+/** Turns prediction on or off. While it is on, the run pauses before each decision and asks for its outcome. */
+export function togglePredictionMode(raftarium: Raftarium): void {
+  const { tool, liveSource } = raftarium.store.getState();
+  if (liveSource !== null) return;
+  if (tool?.name === 'predict') {
+    raftarium.setTool(null);
+  } else {
+    raftarium.setTool(createPredictionTool(raftarium, INITIAL_STATE));
+    // The panel can still show something else, such as a challenge.
+    raftarium.selectTab('tool');
+    raftarium.play();
+  }
+}
+
+const INITIAL_STATE: PredictionState = {
+  pending: null,
+  answerCount: 0,
+  correctCount: 0,
+  masteredQuestions: [],
+  run: null,
+};
+
+/**
+ * The question at the playhead: right before its message arrives or, once it is answered, right after. Null
+ * elsewhere, so a question that was left is asked again.
+ */
+export function predictionAtPlayhead({ tool, moment }: AppState): PendingQuestion | null {
+  const pending = predictionOf(tool)?.pending;
+  if (pending == null) return null;
+  const { event, events } = moment.world;
+  const { exchange, fact } = pending.question;
+  const hasJustHappened =
+    event.kind === 'message'
+      ? event.exchange === exchange
+      : events === pending.moment.world.events + 1 &&
+        event.facts.some(({ kind }) => kind === fact.kind);
+  return (pending.answer === null ? pending.moment === moment : hasJustHappened) ? pending : null;
+}
+
+/** Records a prediction and lets the event happen. */
+export function submitPrediction(
+  raftarium: Raftarium,
+  prediction: DecisionOutcome | 'shown',
+): void {
+  const predicting = predictionOf(raftarium.store.getState().tool);
+  if (predicting == null || predicting.pending === null) return;
+  const { pending, answerCount, correctCount } = predicting;
+  const isRight =
+    prediction === pending.question.outcome || prediction === pending.question.byPaper;
+  const known = masteredKeys(predicting, raftarium);
+  raftarium.setTool(
+    createPredictionTool(raftarium, {
+      pending: { ...pending, answer: prediction },
+      answerCount: answerCount + (prediction === 'shown' ? 0 : 1),
+      correctCount: correctCount + (isRight ? 1 : 0),
+      masteredQuestions: isRight ? [...known, questionKey(pending.question)] : known,
+      run: raftarium.run(),
+    }),
+  );
+  raftarium.stepEvent();
+}
+
+/** The keys of the questions that were answered correctly in this run, and need not be repeated. */
+function masteredKeys(
+  { masteredQuestions, run }: PredictionState,
+  raftarium: Raftarium,
+): readonly string[] {
+  return run === raftarium.run() ? masteredQuestions : [];
+}
+
+/** Questions with this key have the same answer, such as a request to several nodes, or their replies. */
+function questionKey(question: PredictionQuestion): string {
+  if ('given' in question) return `${question.decision} ${question.outcome}`;
+  const { decision, outcome, exchange } = question;
+  const { request, from } = exchange;
+  const index = 'entries' in request ? request.prevLogIndex + request.entries.length : 0;
+  return [decision, outcome, request.term, from, index].join(' ');
+}
+
+function createPredictionTool(raftarium: Raftarium, prediction: PredictionState): Tool {
+  const setPending = (pending: PendingQuestion) =>
+    raftarium.setTool(createPredictionTool(raftarium, { ...prediction, pending }));
+  return {
+    name: 'predict',
+    prediction,
+    actionForDigit(digit) {
+      const pending = predictionAtPlayhead(raftarium.store.getState());
+      const outcome =
+        pending?.answer === null
+          ? OUTCOMES_BY_DECISION[pending.question.decision][digit - 1]
+          : undefined;
+      return outcome === undefined ? null : () => submitPrediction(raftarium, outcome);
+    },
+    stopAt(moment) {
+      const { pending } = prediction;
+      if (pending?.moment === moment) {
+        // Continuing without an answer shows it.
+        if (pending.answer === null) setPending({ ...pending, answer: 'shown' });
+        return 'after';
+      }
+      const after = raftarium.run().peek(raftarium.branch().id, moment);
+      const question = predictionQuestionFor(moment.world, after.world);
+      if (
+        question === null ||
+        masteredKeys(prediction, raftarium).includes(questionKey(question))
+      ) {
+        return null;
+      }
+      setPending({ question, moment, answer: null });
+      raftarium.selectTab('tool');
+      return 'before';
+    },
+  };
+}

@@ -1,0 +1,195 @@
+import { Check, X } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import {
+  OUTCOMES_BY_DECISION,
+  type DecisionOutcome,
+  type PredictionQuestion,
+} from '../../../teaching/explain/prediction-question.js';
+import { refutePrediction } from '../../../teaching/explain/prediction-refutation.js';
+import { formatFact } from '../../../i18n/headlines.js';
+import type { PredictWords } from '../../../i18n/en/predict.js';
+import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
+import { predictionOf, type PendingQuestion } from '../../store/app-state.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
+import { submitPrediction, predictionAtPlayhead } from './prediction-mode.js';
+import { usePredictWords } from './words.js';
+import './predict.css';
+
+/** The question before the next decision, the last result, and the score. */
+export function PredictionPanel() {
+  const words = usePredictWords();
+  const { raftarium } = useApp();
+  const pending = useAppState(predictionAtPlayhead);
+  const section = useRef<HTMLElement>(null);
+  const text = useAnnouncedRef<HTMLDivElement>();
+  const question = pending?.answer === null ? pending.question : null;
+  useEffect(() => {
+    if (question === null) return;
+    const { exchange, node: id } = question;
+    raftarium.select(
+      exchange === null ? { kind: 'node', id } : { kind: 'message', exchange, hasEnded: false },
+    );
+    // The run paused for this question, so the focus comes here unless it is elsewhere.
+    if (document.activeElement?.matches('body, main, .panel') === true) section.current?.focus();
+  }, [question, raftarium]);
+  return (
+    <section
+      className={`predict-panel ${pending === null ? 'idle' : ''}`}
+      aria-label={words.title}
+      ref={section}
+      tabIndex={-1}
+    >
+      <div ref={text}>
+        {question !== null && (
+          <>
+            {/* The headline shows it. */}
+            <p className="in-words">{words.ask(question)}</p>
+            <OutcomeButtons question={question} />
+          </>
+        )}
+        {pending === null ? (
+          <p className="note">{words.waits}</p>
+        ) : (
+          pending.answer !== null && <p className="asks">{words.ask(pending.question)}</p>
+        )}
+        {pending !== null && pending.answer !== null && <PredictionResult pending={pending} />}
+      </div>
+      <PredictionFooter pending={pending} />
+    </section>
+  );
+}
+
+/** The possible outcomes, each with its number as a shortcut. */
+function OutcomeButtons({ question: { decision } }: { readonly question: PredictionQuestion }) {
+  const { raftarium } = useApp();
+  const words = useOutcomeWords(decision);
+  return (
+    <ol>
+      {OUTCOMES_BY_DECISION[decision].map((outcome, i) => (
+        <li key={outcome}>
+          <button type="button" onClick={() => submitPrediction(raftarium, outcome)}>
+            <i aria-hidden="true">{i + 1}</i> <span>{words[outcome]}</span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function PredictionFooter({ pending }: { readonly pending: PendingQuestion | null }) {
+  const words = usePredictWords();
+  const { raftarium } = useApp();
+  const score = useAppState((state) => predictionOf(state.tool));
+  const playing = useAppState((state) => state.playing);
+  return (
+    <footer>
+      {pending?.answer === null && (
+        <button type="button" onClick={() => submitPrediction(raftarium, 'shown')}>
+          {words.show}
+        </button>
+      )}
+      {pending?.answer !== null && !playing && (
+        <button
+          type="button"
+          className="primary"
+          // oxlint-disable-next-line jsx-a11y/no-autofocus
+          autoFocus={pending !== null}
+          onClick={() => raftarium.play()}
+        >
+          {words.goOn}
+        </button>
+      )}
+      {score !== undefined && score.answerCount > 0 && (
+        <span className="score">{words.score(score.correctCount, score.answerCount)}</span>
+      )}
+      <button type="button" onClick={() => raftarium.setTool(null)}>
+        {words.stop}
+      </button>
+    </footer>
+  );
+}
+
+function useOutcomeWords(
+  decision: PredictionQuestion['decision'],
+): Readonly<Partial<Record<DecisionOutcome, string>>> {
+  return usePredictWords().outcomes[decision];
+}
+
+/** The actual outcome, the user's prediction, and the reason. */
+function PredictionResult({ pending }: { readonly pending: PendingQuestion }) {
+  const { question, answer, moment } = pending;
+  const words = usePredictWords();
+  const outcomes = useOutcomeWords(question.decision);
+  const { facts, sections, bugNames } = useWords();
+  const { node, outcome, byPaper, fact } = question;
+  const bug = moment.world.oddities.mistakes[node];
+  const { title, why } = formatFact(facts, fact);
+  const isBuggy = byPaper !== outcome && bug !== undefined;
+  const because = isBuggy ? undefined : words.because[outcome];
+  return (
+    <>
+      <ul>
+        <WrongPrediction pending={pending} />
+        <li>
+          <Check size={16} strokeWidth={3} role="img" aria-label={words.happens} />
+          {outcomes[outcome]}
+        </li>
+      </ul>
+      <p>
+        <b>{verdictText(question, answer, words)}</b> {because ?? title}
+      </p>
+      {isBuggy && (
+        <p>{words.correctRaft(byPaper === null ? undefined : outcomes[byPaper], bugNames[bug])}</p>
+      )}
+      {because === undefined && !isBuggy && why !== undefined && (
+        <p className="note">
+          {why}{' '}
+          {'rule' in fact && (
+            <span className="cite">{sections(PAPER_SECTION_BY_RULE[fact.rule])}</span>
+          )}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** The wrong prediction, with the reason against it or a note that correct Raft would have done it. */
+function WrongPrediction({
+  pending: { question, answer, moment },
+}: {
+  readonly pending: PendingQuestion;
+}) {
+  const words = usePredictWords();
+  const outcomes = useOutcomeWords(question.decision);
+  const { outcome, byPaper } = question;
+  if (answer === null || answer === 'shown' || answer === outcome) return null;
+  if (answer === byPaper) {
+    return (
+      <li>
+        <Check size={16} strokeWidth={1.5} role="img" aria-label={words.yours} />
+        {outcomes[answer]}
+      </li>
+    );
+  }
+  const refutation = byPaper === outcome ? refutePrediction(question, moment.world, answer) : null;
+  return (
+    <li>
+      <X size={16} strokeWidth={3} role="img" aria-label={words.yours} />
+      <span>
+        <s>{outcomes[answer]}</s>{' '}
+        {refutation !== null && <em>{words.whyWrong(question, refutation)}</em>}
+      </span>
+    </li>
+  );
+}
+
+function verdictText(
+  { outcome, byPaper }: PredictionQuestion,
+  prediction: PendingQuestion['answer'],
+  words: PredictWords,
+): string {
+  if (prediction === outcome) return words.right;
+  if (prediction === byPaper) return words.trueOfCorrectRaft;
+  return prediction === 'shown' ? words.shown : words.wrong;
+}

@@ -1,0 +1,155 @@
+import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
+import { expectationDeadline } from '../../../teaching/scenarios/expectation.js';
+import { LESSON_LOADERS } from '../../../teaching/scenarios/lessons.js';
+import { expectationsOfSubject, loadScenario } from '../../../teaching/scenarios/library.js';
+import { isOnDetour } from '../../store/detour.js';
+import type { AppState } from '../../store/app-state.js';
+import { isStepStop } from '../../store/stepping.js';
+import type { Raftarium } from '../../store/store.js';
+import { countLessonSteps } from '../lesson/step-lookup.js';
+import { loadLessonFile } from '../lesson/syllabus.js';
+import { openLessonStep } from '../lesson/lesson-runner.js';
+import { openScenario } from '../scenarios/open-scenario.js';
+import {
+  formatPlaylistHash,
+  ALL_PLAYLIST_ITEMS,
+  playlistItemName,
+  parsePlaylistHash,
+  type PlaylistItem,
+} from './playlist.js';
+
+/** Opens the first item of a lecture's link, or the one where the lecturer was. Returns false if it has no items. */
+export async function openLectureFromHash(raftarium: Raftarium, hash: string): Promise<boolean> {
+  const { items, at, unknown } = parsePlaylistHash(hash);
+  if (items.length > 0) {
+    raftarium.setPresenting(true);
+    await openItem(raftarium, items, at, 1);
+  }
+  const names = ALL_PLAYLIST_ITEMS.map(playlistItemName);
+  raftarium.showProblems(
+    unknown.map((name) => ({
+      kind: 'unknown',
+      path: formatUntrustedName(name),
+      nearest: findSimilarName(name, names),
+    })),
+  );
+  return items.length > 0;
+}
+
+/** Continues a lecture whose current item is already open, as after a reload. */
+export function resumeLectureFromHash(raftarium: Raftarium, hash: string): void {
+  const { items, at } = parsePlaylistHash(hash);
+  if (items.length > 0) setLecturePosition(raftarium, items, at);
+}
+
+/** A summary ('point') or closing slide, which stays until the run or the lesson moves. */
+interface PinnedSlide {
+  readonly sign: 'point' | 'end';
+  readonly state: AppState;
+}
+
+function setLecturePosition(
+  raftarium: Raftarium,
+  items: readonly PlaylistItem[],
+  at: number,
+  pinned?: PinnedSlide,
+): void {
+  const pinnedSlideAt = ({ moment, tool }: AppState) =>
+    moment === pinned?.state.moment && tool === pinned.state.tool ? pinned.sign : null;
+  raftarium.startLecture({
+    items: items.map(playlistItemName),
+    at,
+    openItem: (to) => void openItem(raftarium, items, to, 1),
+    stepToItem(direction) {
+      const state = raftarium.store.getState();
+      const slide = pinnedSlideAt(state);
+      const to = at + direction;
+      if (direction === -1 && slide === 'end') showSummary(raftarium, items, at);
+      else if (!isAtScenarioBoundary(raftarium, direction)) return false;
+      else if (direction === 1 && slide === null && state.subject?.name != null)
+        showSummary(raftarium, items, at);
+      else if (to === items.length)
+        setLecturePosition(raftarium, items, at, { sign: 'end', state });
+      else void openItem(raftarium, items, to, direction);
+      return true;
+    },
+    slideAt(state) {
+      if (!state.presenting || state.playing || isOnDetour(state)) return null;
+      const isStart =
+        state.subject?.name != null && state.moment.world.events === scenarioStartEvent(raftarium);
+      return pinnedSlideAt(state) ?? (isStart ? 'title' : null);
+    },
+  });
+}
+
+/** Goes to the end of a scenario and shows its summary. A lesson has its own conclusion. */
+function showSummary(raftarium: Raftarium, items: readonly PlaylistItem[], at: number): void {
+  if (raftarium.store.getState().subject?.name == null) {
+    setLecturePosition(raftarium, items, at);
+    return;
+  }
+  raftarium.seekBy(Math.max(0, scenarioEndTime(raftarium) - raftarium.playhead().time));
+  setLecturePosition(raftarium, items, at, { sign: 'point', state: raftarium.store.getState() });
+}
+
+/** Opens an item at its start or, on the way back, at its last step. */
+async function openItem(
+  raftarium: Raftarium,
+  items: readonly PlaylistItem[],
+  at: number,
+  direction: 1 | -1,
+): Promise<void> {
+  const item = items[at];
+  if (item === undefined) return;
+  if ('lesson' in item) {
+    const subject = await loadLessonFile(LESSON_LOADERS[item.lesson]);
+    const last = subject.lesson === undefined ? 0 : countLessonSteps(subject.lesson) - 1;
+    openLessonStep(raftarium, subject, direction === 1 ? 0 : last);
+  } else {
+    openScenario(raftarium, item.scenario, false);
+    raftarium.selectTab('log');
+  }
+  (direction === 1 ? setLecturePosition : showSummary)(raftarium, items, at);
+  // A hash alone would lose the options before it, because the page has a base address.
+  const { pathname, search } = window.location;
+  window.history.replaceState(null, '', `${pathname}${search}${formatPlaylistHash({ items, at })}`);
+}
+
+/**
+ * True if a step would leave the current scenario: back from its first event, or forward beyond the last event that
+ * matters. A lesson decides this itself.
+ */
+export function isAtScenarioBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
+  const { subject } = raftarium.store.getState();
+  if (subject === null || subject.lesson !== undefined) return true;
+  const [run, { id }, end] = [raftarium.run(), raftarium.branch(), scenarioEndTime(raftarium)];
+  let { moment } = raftarium.playhead();
+  if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);
+  while (run.nextAt(id, moment) <= end) {
+    moment = run.peek(id, moment);
+    if (moment.world.event.facts.some(isStepStop)) return false;
+  }
+  return true;
+}
+
+/** The time by which the current scenario has shown everything, in ms. */
+function scenarioEndTime(raftarium: Raftarium): number {
+  const { subject } = raftarium.store.getState();
+  const dueTimes = (subject === null ? [] : expectationsOfSubject(subject))
+    .filter((one) => !('never' in one))
+    .map(expectationDeadline)
+    .filter(Number.isFinite);
+  const { agenda = [] } = raftarium.run().origin;
+  return Math.max(
+    0,
+    ...dueTimes,
+    ...agenda.map(({ at }) => at),
+    ...Object.values(subject?.marks ?? {}),
+  );
+}
+
+/** The number of events after which the current scenario opens. */
+function scenarioStartEvent(raftarium: Raftarium): number {
+  const name = raftarium.store.getState().subject?.name;
+  return name == null ? 0 : raftarium.run().atTime(0, loadScenario(name).from ?? 0).world.events;
+}

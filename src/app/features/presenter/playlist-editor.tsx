@@ -1,0 +1,156 @@
+import { ArrowDown, ArrowUp, Presentation, X } from 'lucide-react';
+import { Suspense, useId, useState } from 'react';
+import { presenterWords } from '../../../i18n/catalogs/presenter.js';
+import { LESSON_NAMES } from '../../../teaching/scenarios/lessons.js';
+import {
+  SCENARIOS_BY_TOPIC,
+  type ScenarioTopic,
+} from '../../../teaching/scenarios/scenario-names.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { useScenarioWords } from '../scenarios/words.js';
+import { pageBaseUrl } from '../share/page-urls.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
+import {
+  formatPlaylistHash,
+  ALL_PLAYLIST_ITEMS,
+  playlistItemName,
+  type PlaylistItem,
+} from './playlist.js';
+import { loadDraftPlaylist, saveDraftPlaylist } from './playlist-storage.js';
+import { openLectureFromHash } from './lecture-runner.js';
+import { usePlaylistTitleLookup } from './use-playlist-titles.js';
+import './playlist-editor.css';
+
+/** Puts lessons and scenarios into an order, for a link that opens them one after the other. */
+export function LecturePlaylistEditor() {
+  return (
+    <Suspense>
+      <Editor />
+    </Suspense>
+  );
+}
+
+function Editor() {
+  const { plan } = useCatalogWords(presenterWords);
+  const { raftarium } = useApp();
+  const currentItems = useAppState((state) => state.lecture?.items);
+  const [names, setNames] = useState<readonly string[]>(() => currentItems ?? loadDraftPlaylist());
+  const [copied, setCopied] = useState(false);
+  const titleFor = usePlaylistTitleLookup();
+  const items = names.flatMap(
+    (name) => ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name) ?? [],
+  );
+  const hash = formatPlaylistHash({ items, at: 0 });
+  const link = `${pageBaseUrl()}${hash}`;
+
+  function updateNames(next: readonly string[]): void {
+    setNames(next);
+    saveDraftPlaylist(next);
+    setCopied(false);
+  }
+  const moveItem = (from: number, to: number) => {
+    const rest = names.toSpliced(from, 1);
+    updateNames(rest.toSpliced(to, 0, names[from] as string));
+  };
+
+  return (
+    <div className="class-plan">
+      <p className="note">{plan.intro}</p>
+      <ol>
+        {items.map((item, i) => {
+          const title = titleFor(item);
+          return (
+            // An item can occur twice, and only its position tells them apart.
+            // oxlint-disable-next-line react/no-array-index-key
+            <li key={`${i} ${playlistItemName(item)}`}>
+              <span>{title}</span>
+              <button
+                type="button"
+                className="icon"
+                disabled={i === 0}
+                aria-label={plan.earlier(title)}
+                title={plan.earlier(title)}
+                onClick={() => moveItem(i, i - 1)}
+              >
+                <ArrowUp size={18} />
+              </button>
+              <button
+                type="button"
+                className="icon"
+                disabled={i === items.length - 1}
+                aria-label={plan.later(title)}
+                title={plan.later(title)}
+                onClick={() => moveItem(i, i + 1)}
+              >
+                <ArrowDown size={18} />
+              </button>
+              <button
+                type="button"
+                className="icon"
+                aria-label={plan.remove(title)}
+                title={plan.remove(title)}
+                onClick={() => updateNames(names.toSpliced(i, 1))}
+              >
+                <X size={18} />
+              </button>
+            </li>
+          );
+        })}
+      </ol>
+      <AddItemField titleFor={titleFor} onAdd={(name) => updateNames([...names, name])} />
+      {items.length > 0 && (
+        <footer>
+          <CopyableTextField
+            label={plan.link}
+            value={link}
+            getLatest={() => Promise.resolve(link)}
+            onCopied={() => setCopied(true)}
+          >
+            {copied ? plan.copied : plan.copy}
+          </CopyableTextField>
+          <button
+            type="button"
+            className="primary"
+            onClick={() => void openLectureFromHash(raftarium, hash)}
+          >
+            <Presentation size={17} aria-hidden="true" /> {plan.start}
+          </button>
+        </footer>
+      )}
+    </div>
+  );
+}
+
+function AddItemField({
+  titleFor,
+  onAdd,
+}: {
+  readonly titleFor: (item: PlaylistItem) => string;
+  readonly onAdd: (name: string) => void;
+}) {
+  const { plan } = useCatalogWords(presenterWords);
+  const words = useScenarioWords();
+  const [selected, setSelected] = useState(playlistItemName(ALL_PLAYLIST_ITEMS[0] as PlaylistItem));
+  const id = useId();
+  const option = (item: PlaylistItem) => (
+    <option key={playlistItemName(item)} value={playlistItemName(item)}>
+      {titleFor(item)}
+    </option>
+  );
+  return (
+    <p className="row">
+      <label htmlFor={id}>{plan.what}</label>
+      <select id={id} value={selected} onChange={(event) => setSelected(event.target.value)}>
+        <optgroup label={plan.lessons}>{LESSON_NAMES.map((lesson) => option({ lesson }))}</optgroup>
+        {(Object.keys(SCENARIOS_BY_TOPIC) as ScenarioTopic[]).map((topic) => (
+          <optgroup key={topic} label={words.topics[topic]}>
+            {SCENARIOS_BY_TOPIC[topic].map((scenario) => option({ scenario }))}
+          </optgroup>
+        ))}
+      </select>
+      <button type="button" onClick={() => onAdd(selected)}>
+        {plan.add}
+      </button>
+    </p>
+  );
+}

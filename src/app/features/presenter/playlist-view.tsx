@@ -1,0 +1,46 @@
+import { presenterWords } from '../../../i18n/catalogs/presenter.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { ALL_PLAYLIST_ITEMS, playlistItemName } from './playlist.js';
+import { usePlaylistTitleLookup } from './use-playlist-titles.js';
+import './playlist-editor.css';
+
+/** The titles of the current lecture's items, in order. */
+function usePlaylistTitles(): readonly string[] {
+  const titleFor = usePlaylistTitleLookup();
+  const names = useAppState((state) => state.lecture?.items) ?? [];
+  return names.flatMap((name) =>
+    ALL_PLAYLIST_ITEMS.filter((one) => playlistItemName(one) === name).map(titleFor),
+  );
+}
+
+/** The items of the lecture, with the current one marked. Pressing an item opens it. */
+export function LecturePlaylistView() {
+  const titles = usePlaylistTitles();
+  const { presenterWindow } = useCatalogWords(presenterWords);
+  const lecture = useAppState((state) => state.lecture);
+  if (lecture === null) return null;
+  return (
+    <ol className="class-order" aria-label={presenterWindow.order}>
+      {titles.map((title, i) => (
+        // An item can occur twice.
+        // oxlint-disable-next-line react/no-array-index-key
+        <li key={i}>
+          <button
+            type="button"
+            aria-current={i === lecture.at ? 'step' : undefined}
+            onClick={() => lecture.openItem(i)}
+          >
+            {i + 1}. {title}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** The title of the next item, or a note that the lecture is over. */
+export function NextPlaylistItemTitle() {
+  const { end } = useCatalogWords(presenterWords);
+  const position = useAppState((state) => state.lecture?.at ?? 0);
+  return usePlaylistTitles()[position + 1] ?? end;
+}

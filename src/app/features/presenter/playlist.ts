@@ -1,0 +1,46 @@
+import { LESSON_NAMES, type LessonName } from '../../../teaching/scenarios/lessons.js';
+import {
+  isBuiltInChallenge,
+  SCENARIO_NAMES,
+  type ScenarioName,
+} from '../../../teaching/scenarios/scenario-names.js';
+import { PLAYLIST_HASH_PREFIX } from '../share/page-urls.js';
+
+export type PlaylistItem = { readonly lesson: LessonName } | { readonly scenario: ScenarioName };
+
+/** The items of a lecture, the index of the current one, and any unknown names in its link. */
+export interface LecturePlaylist {
+  readonly items: readonly PlaylistItem[];
+  readonly at: number;
+  readonly unknown: readonly string[];
+}
+
+export function formatPlaylistHash({ items, at }: Pick<LecturePlaylist, 'items' | 'at'>): string {
+  return `${PLAYLIST_HASH_PREFIX}${items.map(playlistItemName).join(',')}${at === 0 ? '' : `&at=${at + 1}`}`;
+}
+
+/** The name of an item, as in its own URL. */
+export const playlistItemName = (item: PlaylistItem): string =>
+  'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;
+
+export const ALL_PLAYLIST_ITEMS: readonly PlaylistItem[] = [
+  ...LESSON_NAMES.map((lesson) => ({ lesson })),
+  ...SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)).map((scenario) => ({ scenario })),
+];
+
+export function parsePlaylistHash(hash: string): LecturePlaylist {
+  const [names = '', ...options] = decodeURIComponent(
+    hash.slice(PLAYLIST_HASH_PREFIX.length),
+  ).split('&');
+  const requested = names.split(',').filter((name) => name !== '');
+  const found = requested.map((name) =>
+    ALL_PLAYLIST_ITEMS.find((item) => playlistItemName(item) === name),
+  );
+  const items = found.filter((item) => item !== undefined);
+  const position = Number(new URLSearchParams(options.join('&')).get('at') ?? 1);
+  return {
+    items,
+    at: Number.isInteger(position) ? Math.max(0, Math.min(position, items.length) - 1) : 0,
+    unknown: requested.filter((_, i) => found[i] === undefined),
+  };
+}

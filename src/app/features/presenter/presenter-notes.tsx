@@ -1,0 +1,70 @@
+import { Suspense, type ReactNode } from 'react';
+import { presenterWords } from '../../../i18n/catalogs/presenter.js';
+import { isOnDetour } from '../../store/detour.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { locateLessonStep } from '../lesson/step-lookup.js';
+import { useLocalizer } from '../lesson/words.js';
+import { RunDescriptionCard } from '../scenarios/description-card.js';
+import { LecturePlaylistView, NextPlaylistItemTitle } from './playlist-view.js';
+import { lessonProgressOf } from '../../store/app-state.js';
+
+/** Notes on the current scenario or lesson step, and on what follows in the lecture. */
+export function PresenterNotes() {
+  const { presenterWindow } = useCatalogWords(presenterWords);
+  const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
+  const isUsersRun = useAppState((state) => state.subject === null);
+  const isAway = useAppState(isOnDetour);
+  return (
+    <section className="notes" aria-label={presenterWindow.notes}>
+      {isLesson ? !isAway && <StepNotes /> : !isUsersRun && <RunDescriptionCard />}
+      <Suspense>
+        <LecturePlaylistView />
+      </Suspense>
+    </section>
+  );
+}
+
+/** The answer to the current question, what the class will see, and the next step. */
+function StepNotes() {
+  const { presenterWindow } = useCatalogWords(presenterWords);
+  const localize = useLocalizer();
+  const lesson = useAppState((state) => state.subject?.lesson);
+  const stepIndex = useAppState((state) => lessonProgressOf(state.tool)?.step ?? 0);
+  const isInLecture = useAppState((state) => state.lecture !== null);
+  if (lesson === undefined) return null;
+  const step = locateLessonStep(lesson, stepIndex)?.step;
+  const next = locateLessonStep(lesson, stepIndex + 1)?.step;
+  const nextText = next?.say ?? next?.ask;
+  const correct = step?.answers?.find((answer) => answer.right);
+  return (
+    <dl>
+      {step?.say !== undefined && <Note name={presenterWindow.now}>{localize(step.say)}</Note>}
+      {step?.ask !== undefined && <Note name={presenterWindow.question}>{localize(step.ask)}</Note>}
+      {correct !== undefined && (
+        <Note name={presenterWindow.answer}>
+          <b>{localize(correct.say)}</b> {localize(correct.reply)}
+        </Note>
+      )}
+      {step?.seen !== undefined && (
+        <Note name={presenterWindow.whatItShows}>{localize(step.seen)}</Note>
+      )}
+      {nextText !== undefined && <Note name={presenterWindow.next}>{localize(nextText)}</Note>}
+      {next === undefined && isInLecture && (
+        <Note name={presenterWindow.next}>
+          <Suspense>
+            <NextPlaylistItemTitle />
+          </Suspense>
+        </Note>
+      )}
+    </dl>
+  );
+}
+
+function Note({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+import { use } from 'react';
+import { scenarioTitle } from '../../../i18n/catalogs/scenarios.js';
+import { LESSON_NAMES } from '../../../teaching/scenarios/lessons.js';
+import { loadCourseLessons } from '../lesson/syllabus.js';
+import { useLocalizer } from '../lesson/words.js';
+import { useScenarioWords } from '../scenarios/words.js';
+import type { PlaylistItem } from './playlist.js';
+
+/** Returns a function that gives an item's title in the current language. Suspends until the lessons are loaded. */
+export function usePlaylistTitleLookup(): (item: PlaylistItem) => string {
+  const words = useScenarioWords();
+  const localize = useLocalizer();
+  const course = use(loadCourseLessons());
+  return (item) =>
+    'lesson' in item
+      ? localize(course[LESSON_NAMES.indexOf(item.lesson)]?.title ?? '')
+      : scenarioTitle(item.scenario, words);
+}

@@ -1,0 +1,80 @@
+import { useEffect, useRef } from 'react';
+import { proceduresForCapabilities } from '../../../teaching/explain/figure-2.js';
+import { markLineForFacts } from '../../../teaching/explain/pseudocode.js';
+import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
+import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { usePseudocodeEditorState } from './editor-state.js';
+import { ProcedureListing, type MarkedProcedure } from './procedure-listing.js';
+import './pseudocode-panel.css';
+
+/**
+ * Figure 2 as pseudocode, with the lines of the cluster's capabilities. The lines that the event at the playhead ran
+ * are marked, with their values.
+ */
+export function PseudocodePanel() {
+  const words = useCatalogWords(pseudocodeWords);
+  const event = useAppState((state) => state.moment.world.event);
+  const capabilities = useAppState((state) => state.moment.world.capabilities);
+  const procedures = proceduresForCapabilities(capabilities).map((procedure): MarkedProcedure => {
+    const marks = procedure.lines.map((line) => markLineForFacts(line, event.facts));
+    return { procedure, marks, ran: marks.some((mark) => mark !== null) };
+  });
+  const executed = procedures.filter(({ ran }) => ran);
+  const editor = usePseudocodeEditorState(procedures.map(({ procedure }) => procedure));
+  // An edited line stays in view, whichever lines run.
+  const scrollTarget = editor.searchPanelKey === null ? executed[0]?.procedure.id : undefined;
+  const panel = useRef<HTMLDivElement>(null);
+  const hasScrolled = useRef(false);
+  const playing = useAppState((state) => state.playing);
+  // While the run plays, the lines change faster than they can be heard.
+  const statusRef = useAnnouncedRef<HTMLParagraphElement>(useAppState((state) => !state.playing));
+
+  // While the run plays, the panel does not scroll away from the reader.
+  useEffect(() => {
+    if (playing && hasScrolled.current) return;
+    hasScrolled.current = true;
+    const section = scrollTarget === undefined ? null : panel.current?.querySelector('section.ran');
+    if (section instanceof HTMLElement) scrollToProcedure(section);
+  }, [playing, scrollTarget]);
+
+  const node = event.facts.find((fact) => 'rule' in fact)?.node;
+  return (
+    <div className="code" ref={panel}>
+      <p className="code-now" ref={statusRef}>
+        {node === undefined
+          ? words.nothing
+          : words.at(
+              node,
+              executed.map(({ procedure }) => words.procedures[procedure.id].name),
+            )}
+      </p>
+      {procedures.map((marked) => (
+        <ProcedureListing
+          key={marked.procedure.id}
+          marked={marked}
+          words={words.procedures[marked.procedure.id]}
+          ran={words.ran}
+          otherwise={words.otherwise}
+          edit={words.edit}
+          editor={editor}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** Scrolls the panel, never the page, to the procedure and, if needed, on to its first marked line. */
+function scrollToProcedure(section: HTMLElement): void {
+  const scroller = section.closest('.panel');
+  const mark = section.querySelector('mark');
+  if (scroller === null || mark === null) return;
+  const tabsHeight = scroller.querySelector('[role="tablist"]')?.clientHeight ?? 0;
+  const outer = scroller.getBoundingClientRect();
+  const visibleHeight = outer.height - tabsHeight;
+  const { top, bottom } = section.getBoundingClientRect();
+  if (top >= outer.top + tabsHeight && bottom <= outer.bottom) return;
+  const line = mark.getBoundingClientRect();
+  const fits = line.bottom - top < visibleHeight * (2 / 3);
+  scroller.scrollTop += (fits ? top : line.top - visibleHeight / 4) - outer.top - tabsHeight;
+}

@@ -1,0 +1,98 @@
+import { Check, Circle, X } from 'lucide-react';
+import { useId, useMemo } from 'react';
+import { expectationWords, formatExpectation } from '../../../i18n/catalogs/expectations.js';
+import type { ScenarioWords } from '../../../i18n/en/scenarios.js';
+import type {
+  Expectation,
+  ExpectationStatuses,
+  ExpectationTiming,
+} from '../../../teaching/scenarios/expectation.js';
+import { ExpectationTracker } from '../../../teaching/scenarios/expectation-tracker.js';
+import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
+import { finalExpectationStatuses } from './final-statuses.js';
+import { useScenarioWords } from './words.js';
+
+/** The status of each expectation at the playhead. The array keeps its identity while its content is unchanged. */
+export function useExpectationStatuses(expectations: readonly Expectation[]): ExpectationStatuses {
+  const { raftarium } = useApp();
+  const run = raftarium.run();
+  const tracker = useMemo(() => new ExpectationTracker(run, expectations), [run, expectations]);
+  return useAppState(({ branch, moment }) => tracker.at(branch.id, moment.world.events));
+}
+
+/**
+ * A lecture's summary slide shows every final status, although some expectations are only due after the last event
+ * shown.
+ */
+function useDisplayedStatuses(expectations: readonly Expectation[]): ExpectationStatuses {
+  const { raftarium } = useApp();
+  const soFar = useExpectationStatuses(expectations);
+  const summaryMoment = useAppState((state) => {
+    const slide = state.lecture?.slideAt(state);
+    return slide === 'point' || slide === 'end' ? state.moment : null;
+  });
+  return useMemo(
+    () =>
+      summaryMoment
+        ? finalExpectationStatuses(
+            raftarium.run(),
+            raftarium.branch().id,
+            summaryMoment,
+            expectations,
+            soFar,
+          )
+        : soFar,
+    [expectations, summaryMoment, raftarium, soFar],
+  );
+}
+
+const ICONS = { open: Circle, met: Check, missed: X } as const;
+
+/**
+ * The expectations of the run, checked off one by one. Those about things that must never happen come last, since
+ * they are decided last.
+ */
+export function ExpectationChecklist({
+  expectations,
+}: {
+  readonly expectations: readonly Expectation[];
+}) {
+  const { card } = useScenarioWords();
+  const { safety } = useWords();
+  const claims = useCatalogWords(expectationWords);
+  const statuses = useDisplayedStatuses(expectations);
+  const titleId = useId();
+  const lines = expectations
+    .map((expectation, i) => ({ expectation, is: statuses[i]?.is ?? 'open' }))
+    .toSorted((a, b) => Number('never' in a.expectation) - Number('never' in b.expectation));
+  return (
+    <>
+      <h3 id={titleId}>
+        {card.expected} <span className="note">{card.since}</span>
+      </h3>
+      <ul className="expected" aria-labelledby={titleId}>
+        {lines.map(({ expectation, is }) => {
+          const Icon = ICONS[is];
+          return (
+            <li key={JSON.stringify(expectation)} className={is}>
+              <Icon size={15} strokeWidth={is === 'open' ? 1.5 : 3} aria-hidden="true" />
+              <time>{formatDeadline(expectation, card.when)}</time>{' '}
+              <span>
+                {formatExpectation(expectation, claims, safety.properties)}
+                <span className="in-words">, {card.is[is]}</span>
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}
+
+function formatDeadline(when: ExpectationTiming, words: ScenarioWords['card']['when']): string {
+  if ('next' in when) return words.next;
+  if ('at' in when) return words.at(formatMs(when.at));
+  if ('by' in when) return words.by(formatMs(when.by));
+  return words.never(formatMs(when.never));
+}

@@ -1,0 +1,72 @@
+import { Fragment, Suspense } from 'react';
+import { findOriginalOfRerun } from '../../../core/history/corrected-rerun.js';
+import { findMissingQuorums } from '../../../teaching/scenarios/missing-quorums.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { loadBugLab } from '../bug-lab/lazy.js';
+import { useScenarioWords } from './words.js';
+import { VoterSetTallies } from '../members/lazy.js';
+
+/** The id of the branch that the current one replays with joint consensus; null if it replays none. */
+export function useReplayedBranchId(): number | null {
+  const { raftarium } = useApp();
+  return findOriginalOfRerun(
+    raftarium.run(),
+    useAppState(({ branch }) => branch.id),
+  );
+}
+
+/** Replays the actions that solved the membership challenge, this time with joint consensus. */
+export function JointConsensusReplayButton({ solvedAt }: { readonly solvedAt: number }) {
+  const { raftarium } = useApp();
+  const { joint } = useScenarioWords();
+  async function replay(): Promise<void> {
+    raftarium.seekEvent(solvedAt);
+    const { openRerunWithoutBug } = await loadBugLab();
+    await openRerunWithoutBug(raftarium, raftarium.playhead().moment, joint.title);
+    raftarium.selectTab('subject');
+  }
+  return (
+    <div className="subject-actions">
+      <button type="button" className="primary" onClick={() => void replay()}>
+        {joint.replay}
+      </button>
+    </div>
+  );
+}
+
+const focus = (element: HTMLElement | null) => element?.focus();
+
+/**
+ * Names the missing majority that stops the replayed actions. It takes the focus, because it replaces the replay
+ * button.
+ */
+export function JointConsensusReplayResult({
+  originalBranch,
+}: {
+  readonly originalBranch: number;
+}) {
+  const { raftarium } = useApp();
+  const { joint } = useScenarioWords();
+  const missingQuorums = findMissingQuorums(useAppState(({ moment }) => moment.world));
+  return (
+    <div className="joint-replay" tabIndex={-1} ref={focus}>
+      <h3>{joint.title}</h3>
+      {missingQuorums.map((missing) => (
+        <Fragment key={`${missing.node} ${missing.set}`}>
+          <p>
+            <b>{joint.missing[missing.set]}</b> {joint[missing.of](missing)}
+          </p>
+          <Suspense>
+            <VoterSetTallies voters={[missing.voters]} ids={missing.supporters} />
+          </Suspense>
+        </Fragment>
+      ))}
+      {missingQuorums.length === 0 && <p>{joint.none}</p>}
+      <div className="subject-actions">
+        <button type="button" onClick={() => raftarium.goToBranch(originalBranch)}>
+          {joint.back}
+        </button>
+      </div>
+    </div>
+  );
+}

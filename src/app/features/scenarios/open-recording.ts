@@ -1,0 +1,50 @@
+import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
+import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
+import { inAllLanguages } from '../../../i18n/catalogs/in-all-languages.js';
+import { RECORDING_LOADERS, type RecordingName } from '../../../teaching/scenarios/recordings.js';
+import type { Raftarium } from '../../store/store.js';
+import { retainTraceFiles } from '../share/stored-trace-files.js';
+import { loadTraceReport } from '../trace-report/lazy.js';
+import { hasSidePanel } from '../../ui/side-panel.js';
+
+/** Opens a recorded run that comes with the page, at its beginning. Returns whether it was opened. */
+export async function openBundledRecording(
+  raftarium: Raftarium,
+  name: RecordingName,
+  autoplay: boolean,
+): Promise<boolean> {
+  const { language } = raftarium.store.getState().preferences;
+  const { title } = scenarioWords[language].recorded.descriptions[name];
+  // The code that shows a recorded run is fetched meanwhile.
+  void loadTraceReport();
+  const [{ openTraceFiles }, file] = await Promise.all([
+    import('../../store/open-traces.js'),
+    RECORDING_LOADERS[name](),
+  ]);
+  const files = [{ name: title, text: file.default.text }];
+  const problems = await openTraceFiles(raftarium, files);
+  raftarium.showProblems(problems);
+  if (problems.length > 0 || !showRecordingDescription(raftarium, name)) return false;
+  void retainTraceFiles(raftarium, files);
+  // Skips the silence before its first event.
+  raftarium.seekEvent(1);
+  if (autoplay) raftarium.play();
+  return true;
+}
+
+/**
+ * Gives the open run this recording's title and description. Returns false if another run is open, because the user has
+ * cancelled.
+ */
+export function showRecordingDescription(raftarium: Raftarium, name: RecordingName): boolean {
+  const { store } = raftarium;
+  if (!raftarium.run().isRecorded) return false;
+  const title = inAllLanguages(scenarioWords, ({ recorded }) => recorded.descriptions[name].title);
+  const watch = inAllLanguages(traceReportWords, (words) => words.watch[name]);
+  raftarium.setSubject({ name: null, recording: name, title, watch, expect: null });
+  // Its messages take 300 ms.
+  raftarium.setSpeed(1);
+  // As in other scenarios, the description must not replace the log or reveal the ending in a lecture.
+  if (!hasSidePanel() || store.getState().presenting) raftarium.selectTab('log');
+  return true;
+}

@@ -1,0 +1,38 @@
+import { formatUntrustedName, findSimilarName } from '../../../core/history/did-you-mean.js';
+import { loadScenario } from '../../../teaching/scenarios/library.js';
+import {
+  isBuiltInChallenge,
+  SCENARIO_NAMES,
+  type ScenarioName,
+} from '../../../teaching/scenarios/scenario-names.js';
+import { RECORDING_NAMES } from '../../../teaching/scenarios/recordings.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
+import { hasSidePanel } from '../../ui/side-panel.js';
+import { openRunDocument } from '../../store/run-document.js';
+import type { Raftarium } from '../../store/store.js';
+
+/** Opens a scenario from the library, playing or paused. A challenge waits for the first step. */
+export function openScenario(raftarium: Raftarium, name: ScenarioName, autoplay: boolean): void {
+  const scenario = loadScenario(name);
+  const marks = scenario.subject?.marks;
+  const subject = { name, title: null, watch: null, expect: null, ...(marks && { marks }) };
+  raftarium.showProblems(openRunDocument(raftarium, { ...scenario, subject }));
+  // Shows the description only if it does not replace the log, and not in a lecture, where it would reveal the ending.
+  // A challenge always needs it.
+  const showsDescription = hasSidePanel() && !raftarium.store.getState().presenting;
+  if (showsDescription || isBuiltInChallenge(name)) raftarium.selectTab('subject');
+  if (autoplay && !isBuiltInChallenge(name)) raftarium.play();
+}
+
+/** Opens a scenario by its name. For an unknown name, it shows the list and suggests the nearest name. */
+export function openScenarioByName(raftarium: Raftarium, name: string, autoplay: boolean): boolean {
+  const match = SCENARIO_NAMES.find((one) => one === name);
+  if (match === undefined) {
+    const nearest = findSimilarName(name, [...SCENARIO_NAMES, ...RECORDING_NAMES]);
+    raftarium.showProblems([{ kind: 'unknown', path: formatUntrustedName(name), nearest }]);
+    raftarium.toggleSheet(isEmbedded() ? 'run' : 'scenarios');
+    return false;
+  }
+  openScenario(raftarium, match, autoplay);
+  return true;
+}

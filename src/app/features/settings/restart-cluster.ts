@@ -1,0 +1,36 @@
+import { withCapabilities, type CapabilityName } from '../../../core/raft/capabilities.js';
+import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import { initialMembersOf } from '../../../core/simulation/initial-members.js';
+import { areValidMembers } from '../../../core/simulation/world.js';
+import type { Raftarium } from '../../store/store.js';
+
+type ClusterOptions = Omit<Extract<SimulationCommand, { do: 'cluster' }>, 'do'>;
+
+export function allowsMembershipChanges(capabilities: readonly CapabilityName[]): boolean {
+  const rules = withCapabilities(FIGURE_2_RULES, capabilities);
+  return rules.changesVoters() !== null || rules.hasLearners();
+}
+
+/** Continues with a different cluster. The previous one stays in the history of the run. */
+export function restartClusterWith(raftarium: Raftarium, changes: Partial<ClusterOptions>): void {
+  const { world } = raftarium.playhead().moment;
+  const {
+    nodes = world.servers.length,
+    preset = world.preset,
+    capabilities = world.capabilities,
+  } = changes;
+  const { members: requestedMembers = [] } = { ...initialMembersOf(world), ...changes };
+  const members = requestedMembers.filter((id) => areValidMembers([id], nodes));
+  // Nodes only start as non-members if the cluster can add them later.
+  const hasOutsiders =
+    allowsMembershipChanges(capabilities) && members.length > 0 && members.length < nodes;
+  // Without the two lists, earlier releases can still read the run.
+  raftarium.dispatch({
+    do: 'cluster',
+    nodes,
+    preset,
+    ...(capabilities.length > 0 && { capabilities }),
+    ...(hasOutsiders && { members }),
+  });
+}

@@ -1,0 +1,115 @@
+import { RECORDING_NAMES } from '../../../teaching/scenarios/recordings.js';
+import { ATTACH_HASH_PREFIX } from '../../store/attached/url-hash.js';
+import type { Raftarium } from '../../store/store.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
+import { hasSidePanel } from '../../ui/side-panel.js';
+import {
+  PLAYLIST_HASH_PREFIX,
+  remoteLessonUrl,
+  RUN_HASH_PREFIX,
+  lessonNameInUrl,
+  scenarioNameInUrl,
+  TRACE_HASH_PREFIX,
+} from './page-urls.js';
+import { takeSavedTab, type SavedTab } from './saved-tab.js';
+import { restoreSavedTab } from './restore-tab.js';
+import { loadScenarios } from '../scenarios/lazy.js';
+import { loadPresenter } from '../presenter/lazy.js';
+import { openRemoteLesson, openFilesFromUrls, openRunLink } from './open-files.js';
+import { loadLesson } from '../lesson/lazy.js';
+
+/**
+ * After a reload, opens the previous run; otherwise the run in the address, or the last one of this tab. Returns
+ * whether there was one. Real nodes in the address are offered as well.
+ */
+export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
+  if (isEmbedded()) return openRunFromUrl(raftarium);
+  offerAttachFromUrl(raftarium);
+  const [navigation] = performance.getEntriesByType('navigation');
+  const isReload =
+    navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
+  const savedTab = takeSavedTab();
+  const shouldRestore = isReload && savedTab !== null && canRestore(savedTab);
+  if (!shouldRestore && (await openRunFromUrl(raftarium))) return true;
+  if (savedTab === null) return false;
+  // Problems with the address are also shown beside the previous run.
+  const { problems, sheet } = raftarium.store.getState();
+  const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
+  const isOpen = await restoreSavedTab(raftarium, savedTab);
+  raftarium.showProblems(problems);
+  if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
+  if (isOpen && recording !== undefined)
+    (await loadScenarios()).showRecordingDescription(raftarium, recording);
+  // A run without an address was handed over by another tab, so its description is new.
+  if (isOpen && savedTab.url === '' && hasSidePanel()) raftarium.selectTab('subject');
+  const { hash } = window.location;
+  if (isOpen && hash.startsWith(PLAYLIST_HASH_PREFIX))
+    (await loadPresenter()).resumeLectureFromHash(raftarium, hash);
+  return isOpen;
+}
+
+/** Offers to attach the page to the real nodes in an address. */
+export function offerAttachFromUrl(raftarium: Raftarium): void {
+  const { hash } = window.location;
+  if (hash.startsWith(ATTACH_HASH_PREFIX))
+    raftarium.setAttachOffer(hash.slice(ATTACH_HASH_PREFIX.length).replaceAll(/%2C/gi, ','));
+}
+
+/** A run is removed from the address once it is open, since it will soon differ from the link. */
+export async function openRunFromUrl(
+  raftarium: Raftarium,
+  url: URL | Location = window.location,
+): Promise<boolean> {
+  const { hash, pathname, search } = url;
+  if (hash.startsWith(RUN_HASH_PREFIX)) {
+    window.history.replaceState(null, '', `${pathname}${search}`);
+    return openRunLink(raftarium, hash.slice(RUN_HASH_PREFIX.length));
+  }
+  if (hash.startsWith(TRACE_HASH_PREFIX)) {
+    window.history.replaceState(null, '', `${pathname}${search}`);
+    return openFilesFromUrls(
+      raftarium,
+      hash.slice(TRACE_HASH_PREFIX.length).split(',').map(decodeIfEncoded),
+    );
+  }
+  if (hash.startsWith(PLAYLIST_HASH_PREFIX))
+    return (await loadPresenter()).openLectureFromHash(raftarium, hash);
+  const lesson = lessonNameInUrl(url);
+  if (lesson !== null) return (await loadLesson()).openLessonByName(raftarium, lesson);
+  const name = scenarioNameInUrl(url);
+  if (name === null) {
+    const file = remoteLessonUrl(url);
+    return file !== null && openRemoteLesson(raftarium, file);
+  }
+  // A lecture begins when the lecturer is ready.
+  const { presenting } = raftarium.store.getState();
+  const autoplay =
+    !presenting && !isEmbedded() && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const recording = findRecordingName(name);
+  if (recording === undefined)
+    return (await loadScenarios()).openScenarioByName(raftarium, name, autoplay);
+  const { openBundledRecording } = await loadScenarios();
+  return openBundledRecording(raftarium, recording, autoplay);
+}
+
+function canRestore({ url, run }: SavedTab): boolean {
+  if (url !== window.location.href) return false;
+  // A recording that was not saved in time is still at its address.
+  if (typeof run !== 'string') return run.packed !== null;
+  // A lesson from another server may have been corrected, so it is fetched again.
+  return !(isLesson(run) && remoteLessonUrl() !== null);
+}
+
+const findRecordingName = (name: string | null) => RECORDING_NAMES.find((one) => one === name);
+
+/** Whether a saved run is a lesson. */
+const isLesson = (file: string) => /^ {2}"steps": /m.test(file);
+
+/** An address as it was before someone put it into another one. */
+function decodeIfEncoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

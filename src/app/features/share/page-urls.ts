@@ -1,0 +1,74 @@
+import type { ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
+import type { RecordingName } from '../../../teaching/scenarios/recordings.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
+
+export const RUN_HASH_PREFIX = '#run=';
+const SCENARIO_HASH_PREFIX = '#scenario=';
+const LESSON_HASH_PREFIX = '#lesson=';
+/** The query parameter for the URL of a lesson's file. */
+export const LESSON_URL_PARAM = 'lesson';
+/** Followed by the URLs of recorded runs, separated by commas. */
+export const TRACE_HASH_PREFIX = '#trace=';
+/** Starts the hash of a lecture's link: `#class=lesson/leader,scenario/figure-8&at=2`. */
+export const PLAYLIST_HASH_PREFIX = '#class=';
+/** A key of `sessionStorage`. */
+export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
+
+/** The page's URL without a scenario, a lesson, a query or a hash. */
+export function pageBaseUrl(): string {
+  const { origin, pathname, protocol } = new URL(document.baseURI);
+  return `${protocol === 'file:' ? 'file://' : origin}${pathname}`;
+}
+
+/** True if the page is a site with a folder for each scenario, not a single file. */
+function isSite(): boolean {
+  return document.querySelector('base') !== null;
+}
+
+/** A scenario's folder on a site, or a hash for a single file. */
+export function scenarioUrl(name: ScenarioName | RecordingName): string {
+  return isSite()
+    ? `${pageBaseUrl()}scenario/${name}/`
+    : `${pageBaseUrl()}${SCENARIO_HASH_PREFIX}${name}`;
+}
+
+/** The name as the user wrote it, which may be unknown; null if there is none. */
+export function scenarioNameInUrl(url: UrlParts = window.location): string | null {
+  return nameInUrl(url, 'scenario/', SCENARIO_HASH_PREFIX);
+}
+
+export function lessonNameInUrl(url: UrlParts = window.location): string | null {
+  return nameInUrl(url, 'lesson/', LESSON_HASH_PREFIX);
+}
+
+/** The URL after `?lesson=`, of a lesson or challenge on another server; null if there is none. */
+export function remoteLessonUrl({ search }: Pick<URL, 'search'> = window.location): string | null {
+  return new URLSearchParams(search).get(LESSON_URL_PARAM);
+}
+
+type UrlParts = Pick<URL, 'hash' | 'href'>;
+
+/** A name from a folder of the site, or from the hash. */
+function nameInUrl(
+  { hash, href }: UrlParts,
+  folderName: string,
+  hashPrefix: string,
+): string | null {
+  if (hash.startsWith(hashPrefix)) return hash.slice(hashPrefix.length);
+  const folder = `${pageBaseUrl()}${folderName}`;
+  if (!isSite() || !href.startsWith(folder)) return null;
+  return /^[^/?#]+/.exec(href.slice(folder.length))?.[0] ?? null;
+}
+
+/** True if the URL names a run or real nodes, or if the tab's storage has a run. */
+export function hasRunToOpen(): boolean {
+  try {
+    const isInUrl =
+      /^#(run|attach|trace|class)=/.test(window.location.hash) ||
+      [scenarioNameInUrl(), lessonNameInUrl(), remoteLessonUrl()].some((name) => name !== null);
+    return isInUrl || (!isEmbedded() && sessionStorage.getItem(LAST_RUN_STORAGE_KEY) !== null);
+  } catch {
+    // The browser forbids storage.
+    return false;
+  }
+}

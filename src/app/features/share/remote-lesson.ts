@@ -1,0 +1,18 @@
+import type { Lesson, ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
+import { LESSON_URL_PARAM, pageBaseUrl } from './page-urls.js';
+
+/**
+ * The URL of each lesson that was opened with `?lesson=`. Editing a lesson replaces its `parts`, and so drops the URL.
+ */
+const urlByLesson = new WeakMap<Lesson['parts'], string>();
+
+export function rememberRemoteLessonUrl({ parts }: Lesson, url: string): void {
+  urlByLesson.set(parts, url);
+}
+
+/** A link that fetches this lesson from its server; null for any other run. */
+export function remoteLessonLink({ subject }: ScenarioDocument): string | null {
+  const url = subject?.lesson && urlByLesson.get(subject.lesson.parts);
+  if (url === undefined) return null;
+  return `${pageBaseUrl()}?${LESSON_URL_PARAM}=${encodeURIComponent(url).replaceAll(/%3A|%2F/g, decodeURIComponent)}`;
+}

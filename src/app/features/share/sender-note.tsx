@@ -1,0 +1,23 @@
+import { shareWords } from '../../../i18n/catalogs/share.js';
+import { visibleSenderNote } from '../../store/view-actions.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import './share-form.css';
+
+/** The sender's note on this moment. A button shows the page's own headline. */
+export function SenderNoteHeadline() {
+  const words = useCatalogWords(shareWords);
+  const { raftarium } = useApp();
+  const text = useAppState(visibleSenderNote);
+  const textRef = useAnnouncedRef<HTMLParagraphElement>();
+  return (
+    <div className="complaint remark">
+      <p ref={textRef}>
+        {words.sendersNote} <q>{text}</q>
+      </p>
+      <button type="button" onClick={() => raftarium.setSenderNote(null)}>
+        {words.read}
+      </button>
+    </div>
+  );
+}

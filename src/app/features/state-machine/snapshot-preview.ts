@@ -1,0 +1,36 @@
+import { termAt } from '../../../core/raft/node.js';
+import { followersOf } from '../../../core/raft/quorum.js';
+import type { Server } from '../../../core/server/server.js';
+import { applyUserCommand } from '../../../core/simulation/apply-command.js';
+import { findLeader, type World } from '../../../core/simulation/world.js';
+
+/** Previews a snapshot by running the real command, so the preview cannot differ from the result. */
+export function worldAfterSnapshot(world: World, { id, node }: Server, index: number): World {
+  if (index <= node.log.start) return world;
+  return applyUserCommand(world, { at: world.time, command: { do: 'compact', node: id, index } });
+}
+
+/** An index that a follower lacks, that is not in flight, and that the leader has compacted; null if there is none. */
+export function indexNeedingSnapshot(
+  { id, status, node: { log } }: Server,
+  world: World,
+): number | null {
+  const leader = findLeader(world)?.node;
+  if (leader?.log.snapshot == null || !followersOf(leader).includes(id)) return null;
+  // Other systems, whose timers are only estimated, can keep entries behind their snapshot: etcd keeps 5,000.
+  if (leader.leadership?.heartbeatTimer.unsure !== undefined) return null;
+  const { lastIncludedIndex: last, lastIncludedTerm } = leader.log.snapshot;
+  const hasEntry = (index: number, term: number) =>
+    index <= log.start || (log.has(index) && termAt(log, index) === term);
+  const isInFlight = world.exchanges.some(
+    (exchange) =>
+      exchange.path === '/append_entries' &&
+      exchange.to === id &&
+      exchange.reply === null &&
+      exchange.lost === null &&
+      status !== 'down' &&
+      hasEntry(exchange.request.prevLogIndex, exchange.request.prevLogTerm) &&
+      exchange.request.prevLogIndex + exchange.request.entries.length >= last,
+  );
+  return hasEntry(last, lastIncludedTerm) || isInFlight ? null : Math.min(log.length + 1, last);
+}

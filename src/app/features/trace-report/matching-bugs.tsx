@@ -1,0 +1,30 @@
+import { Play } from 'lucide-react';
+import { BUG_DIFFS } from '../../../teaching/bug-lab/bug-diffs.js';
+import { judgeWords } from '../../../i18n/catalogs/judge.js';
+import type { BugName } from '../../../core/edits/bugs.js';
+import { useApp, useWords, useCatalogWords } from '../../ui/app-context.js';
+import { PseudocodeDiff } from '../bug-lab/pseudocode-diff.js';
+import { openBugRepro } from '../bug-lab/open-bug-repro.js';
+import { useBugLabWords } from '../bug-lab/words.js';
+
+/** The bugs from the lab that would have the same effect, each with its diff and its shortest run. */
+export function MatchingKnownBugs({ bugs }: { readonly bugs: readonly BugName[] }) {
+  const words = useBugLabWords();
+  const judge = useCatalogWords(judgeWords);
+  const bugNames = useWords().bugNames;
+  const { raftarium } = useApp();
+  return (
+    <details open>
+      <summary>{judge.matchingBugs(bugs.map((name) => bugNames[name]))}</summary>
+      {bugs.map((name) => (
+        <div key={name}>
+          <p>{words.descriptions[name]}</p>
+          <PseudocodeDiff lines={BUG_DIFFS[name]} />
+          <button type="button" onClick={() => openBugRepro(raftarium, name)}>
+            <Play size={15} fill="currentColor" aria-hidden="true" /> {words.showIt}
+          </button>
+        </div>
+      ))}
+    </details>
+  );
+}

@@ -1,0 +1,241 @@
+import { Suspense, type ReactNode } from 'react';
+import type { FormatTracePlace } from '../../../i18n/en/judge.js';
+import { formatFindingWithRule, judgeWords } from '../../../i18n/catalogs/judge.js';
+import { traceReportWords } from '../../../i18n/catalogs/trace-report.js';
+import { localizeText } from '../../../i18n/localized-text.js';
+import {
+  FINDING_SEVERITIES,
+  type JudgeFinding,
+  type FindingSeverity,
+} from '../../../external/judge/finding.js';
+import { groupFindingsByKind } from '../../../external/judge/judge-trace.js';
+import type { RecordedRun } from '../../../external/trace-replay/recorded-run.js';
+import type { TraceFileLocation, TraceStep } from '../../../external/traces/trace.js';
+import { goToTraceCluster, goToTraceStep } from '../../store/open-traces.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { openCorrectedBranch } from './corrected-branch.js';
+import { useTraceLocationFormatter, useRecordedRun } from './use-recorded-run.js';
+import { MatchingKnownBugs } from './matching-bugs.js';
+import './trace-report.css';
+
+/**
+ * The judge's report: the first wrong step, its consequences, all other wrong steps, and everything that could not be
+ * checked.
+ */
+export function TraceReportPanel() {
+  const run = useRecordedRun();
+  return run === null ? null : <TraceReport run={run} />;
+}
+
+interface RunProps {
+  readonly run: RecordedRun;
+}
+
+function TraceReport({ run }: RunProps) {
+  const words = useCatalogWords(judgeWords);
+  const { worstFinding, report } = run;
+  const { verdict, trace } = report;
+  const formatLocation = useTraceLocationFormatter(run);
+  const [unread] = trace.unread;
+  const isUnjudged = verdict.gaps.some(({ aspect }) => aspect === 'everything');
+  return (
+    <section className="judged">
+      <Introduction />
+      <ClusterPicker run={run} />
+      {worstFinding !== null && <FirstFinding run={run} finding={worstFinding} />}
+      {worstFinding === null && (
+        <p>{isUnjudged ? words.tooLittleDetail(trace.lines) : words.nothing(trace.lines)}</p>
+      )}
+      <ViolationList run={run} />
+      {FINDING_SEVERITIES.map((severity) => (
+        <OtherFindings key={severity} run={run} severity={severity} />
+      ))}
+      {unread !== undefined && (
+        <p className="note">{words.unread(trace.unread.length, formatLocation(unread))}</p>
+      )}
+      <UncheckedList run={run} />
+      <RenamedServers run={run} />
+    </section>
+  );
+}
+
+/** The description of a recording that comes with the page. */
+function Introduction() {
+  const { title } = useCatalogWords(traceReportWords).verdict;
+  const watch = useAppState(({ subject, preferences }) =>
+    subject?.watch == null ? null : localizeText(subject.watch, preferences.language),
+  );
+  if (watch === null) return null;
+  return (
+    <>
+      <p>{watch}</p>
+      <h3>{title}</h3>
+    </>
+  );
+}
+
+/** A test program can create several clusters in turn. This selects one of them. */
+function ClusterPicker({ run }: RunProps) {
+  const words = useCatalogWords(traceReportWords).verdict;
+  const { raftarium } = useApp();
+  const { recordings } = run.report.trace;
+  if (recordings.length < 2) return null;
+  return (
+    <label>
+      {words.cluster}{' '}
+      <select
+        value={recordings.indexOf(run.recording)}
+        onChange={({ target }) => void goToTraceCluster(raftarium, run, Number(target.value))}
+      >
+        {recordings.map(({ steps }, i) => (
+          <option key={steps[0]?.place.line} value={i}>
+            {words.clusterFrom(i + 1, steps[0]?.place.line ?? 0)}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** The first of the most serious findings, and the bug from the lab that resembles it. */
+function FirstFinding({ run, finding }: RunProps & { readonly finding: JudgeFinding }) {
+  const words = useCatalogWords(traceReportWords).verdict;
+  const { raftarium } = useApp();
+  const { matchingBugs } = run.report.verdict;
+  return (
+    <>
+      <h3>{words.first[finding.weight]}</h3>
+      <FindingLink run={run} finding={finding} />
+      <button
+        type="button"
+        className="primary"
+        onClick={() => openCorrectedBranch(raftarium, run, finding.step, words.right)}
+      >
+        {words.right}
+      </button>
+      <Suspense>{matchingBugs.length > 0 && <MatchingKnownBugs bugs={matchingBugs} />}</Suspense>
+    </>
+  );
+}
+
+/** The safety properties that were violated as a result. */
+function ViolationList({ run }: RunProps) {
+  const words = useCatalogWords(judgeWords);
+  const formatLocation = useTraceLocationFormatter(run);
+  const where: FormatTracePlace = ({ place }) => formatLocation(place);
+  const { violations } = run.report.verdict;
+  if (violations.length === 0) return null;
+  return (
+    <>
+      <h3>{words.consequences}</h3>
+      <ul>
+        {violations.map((violation) => (
+          <li key={`${violation.property} ${violation.step.place.line}`}>
+            <StepLink run={run} step={violation.step}>
+              {words.violation(violation, where)}
+            </StepLink>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+const MAX_REPEATS_LISTED = 12;
+
+/** The other findings of one severity, collapsed, since the first one usually causes them. */
+function OtherFindings({ run, severity }: RunProps & { readonly severity: FindingSeverity }) {
+  const words = useCatalogWords(judgeWords);
+  const { again } = useCatalogWords(traceReportWords).verdict;
+  const { worstFinding, report } = run;
+  const { verdict } = report;
+  const kinds = groupFindingsByKind(verdict.findings, severity);
+  const count = verdict.findings.filter(
+    (one) => one.weight === severity && one !== worstFinding,
+  ).length;
+  if (count === 0) return null;
+  return (
+    <details>
+      <summary>
+        {words.heading[severity]} {count}
+      </summary>
+      <ul>
+        {kinds.map(([first, ...more]) => (
+          <li key={first.divergence.kind}>
+            {first !== worstFinding && <FindingLink run={run} finding={first} />}
+            {more.length > 0 && <p className="note">{again}</p>}
+            {more.slice(0, MAX_REPEATS_LISTED).map((one) => (
+              <FindingLink key={locationKey(one.step.place)} run={run} finding={one} short />
+            ))}
+            {more.length > MAX_REPEATS_LISTED && <span> +{more.length - MAX_REPEATS_LISTED}</span>}
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+const locationKey = ({ file, line }: TraceFileLocation) => `${file} ${line}`;
+
+/** A wrong step as a sentence, or only its location. */
+function FindingLink({
+  run,
+  finding,
+  short = false,
+}: RunProps & { readonly finding: JudgeFinding; readonly short?: boolean }) {
+  const language = useAppState((state) => state.preferences.language);
+  const formatLocation = useTraceLocationFormatter(run);
+  const where: FormatTracePlace = ({ place }) => formatLocation(place);
+  return (
+    <StepLink run={run} step={finding.step}>
+      {!short && formatFindingWithRule(finding, language, where)}
+    </StepLink>
+  );
+}
+
+/** Jumps to a step. */
+function StepLink({
+  run,
+  step,
+  children,
+}: RunProps & { readonly step: TraceStep; readonly children: ReactNode }) {
+  const { raftarium } = useApp();
+  const event = run.eventNumberOf(step);
+  const isCurrent = useAppState(
+    ({ branch, moment }) => branch.id === 0 && moment.world.events === event,
+  );
+  return (
+    <button
+      type="button"
+      className="go"
+      aria-current={isCurrent ? 'step' : undefined}
+      onClick={() => void goToTraceStep(raftarium, run, step)}
+    >
+      {children} <small>{useTraceLocationFormatter(run)(step.place)}</small>
+    </button>
+  );
+}
+
+function UncheckedList({ run }: RunProps) {
+  const words = useCatalogWords(judgeWords);
+  const { gaps } = useCatalogWords(traceReportWords).verdict;
+  const missing = run.report.verdict.gaps;
+  if (missing.length === 0) return null;
+  return (
+    <details>
+      <summary>{gaps}</summary>
+      <ul>
+        {missing.map(({ aspect, record }) => (
+          <li key={aspect}>{words.gap(aspect, record, run.report.trace.sources)}</li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** Lists the servers whose names on the page differ from those in the file. */
+function RenamedServers({ run }: RunProps) {
+  const { called } = useCatalogWords(traceReportWords).verdict;
+  const names = [...run.report.names].map(([name, short]) => called(short, name));
+  return names.length > 0 && <p className="note">{names.join(' ')}</p>;
+}

@@ -1,0 +1,124 @@
+import type { Raftarium } from '../store/store.js';
+import { isEmbedded } from '../ui/is-embedded.js';
+import { forwardKeyToParentPage } from '../features/embed/forward-keys.js';
+import { moveFocusOutOfField } from './focus-recovery.js';
+import { shortcutActionFor } from './shortcuts.js';
+
+/** Handles the keyboard shortcuts of a window of the page. Returns a function that removes them. */
+export function installKeyboardShortcuts(
+  raftarium: Raftarium,
+  page: Document = document,
+): () => void {
+  const { store } = raftarium;
+  let isFocusFromPointer = false;
+
+  /**
+   * Handles the keys of a presentation clicker before any control sees them, so they work wherever the last click was.
+   * Lists and sliders keep the arrow keys if they were focused by keyboard.
+   */
+  function onKeyDownCapture(event: KeyboardEvent): void {
+    const { key, target } = event;
+    if (key === 'Tab') isFocusFromPointer = false;
+    if (hasModifier(event) || page.querySelector('dialog[open]') !== null) return;
+    const isTyping = isTextField(target);
+    const leavesField = isTyping && key === 'Escape';
+    const isStepKey =
+      /^Page(Down|Up)$/.test(key) || (isFocusFromPointer && !isTyping && key.startsWith('Arrow'));
+    const { presenting, preferences } = store.getState();
+    const isBlackScreenKey = preferences.letterKeys && isChoiceField(target) && /^[b.]$/i.test(key);
+    if (!leavesField && !isStepKey && !isBlackScreenKey) return;
+    if (leavesField && !isFocusFromPointer && matches(target, '*')) moveFocusOutOfField(target);
+    else if (isFocusFromPointer || (isTyping && presenting)) blur(target);
+    if (isFocusFromPointer && isEmbedded() && key.startsWith('Page')) {
+      runShortcut(event, () => forwardKeyToParentPage(event));
+      return;
+    }
+    const action = leavesField ? () => {} : shortcutActionFor(raftarium, event);
+    if (action !== null) runShortcut(event, action);
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const { key, target } = event;
+    if (hasModifier(event) || event.defaultPrevented) return;
+    if (page.querySelector('dialog[open], :popover-open') !== null) return;
+    if (isTextField(target) || (isChoiceField(target) && key !== 'Escape')) return;
+    if (key === ' ' && isPressable(target)) return;
+    const isCharacter = key.length === 1 && key !== ' ';
+    if (isCharacter && !store.getState().preferences.letterKeys) return;
+    const action = shortcutActionFor(raftarium, event);
+    if (action !== null) runShortcut(event, action);
+  }
+
+  /** In a lecture, the next key after a command comes from the clicker. */
+  function onSubmit(): void {
+    if (store.getState().presenting && isTextField(page.activeElement)) blur(page.activeElement);
+  }
+
+  function onPointerDown(): void {
+    isFocusFromPointer = true;
+  }
+
+  page.addEventListener('keydown', onKeyDownCapture, { capture: true });
+  page.addEventListener('keydown', onKeyDown);
+  page.addEventListener('pointerdown', onPointerDown, { capture: true });
+  page.addEventListener('click', blurAfterClick);
+  page.addEventListener('submit', onSubmit);
+  return () => {
+    page.removeEventListener('keydown', onKeyDownCapture, { capture: true });
+    page.removeEventListener('keydown', onKeyDown);
+    page.removeEventListener('pointerdown', onPointerDown, { capture: true });
+    page.removeEventListener('click', blurAfterClick);
+    page.removeEventListener('submit', onSubmit);
+  };
+}
+
+function runShortcut(event: KeyboardEvent, action: () => void): void {
+  event.preventDefault();
+  event.stopPropagation();
+  action();
+}
+
+function hasModifier({ ctrlKey, metaKey, altKey, isComposing }: KeyboardEvent): boolean {
+  return ctrlKey || metaKey || altKey || isComposing;
+}
+
+/** Works for elements of any window, unlike `instanceof`. */
+function matches(target: EventTarget | null, selector: string): target is HTMLElement {
+  return target !== null && 'matches' in target && (target as Element).matches(selector);
+}
+
+const CHOICE_INPUT_SELECTOR = '[type="range"], [type="radio"]';
+
+/** True if keys at this element type text. */
+function isTextField(target: EventTarget | null): boolean {
+  return matches(
+    target,
+    `input:not([type="checkbox"], ${CHOICE_INPUT_SELECTOR}), textarea, [contenteditable="true"]`,
+  );
+}
+
+/** True if keys at this element change its value. */
+function isChoiceField(target: EventTarget | null): boolean {
+  return matches(target, `select, ${CHOICE_INPUT_SELECTOR}`);
+}
+
+/** True if the space bar activates the focused element. */
+function isPressable(target: EventTarget | null): boolean {
+  return matches(target, 'button, input, a[href], summary');
+}
+
+function blur(target: EventTarget | null): void {
+  if (matches(target, '*')) target.blur();
+}
+
+/**
+ * After a mouse click, a button loses the focus, so the space bar plays the run instead of pressing the button
+ * again. A frame returns the focus to the page around it, so a clicker still moves its slides.
+ */
+function blurAfterClick({ detail, target }: MouseEvent): void {
+  if (detail === 0 || !matches(target, '*')) return;
+  // A button that opens fields keeps the focus, so it can return there.
+  target.closest<HTMLElement>('button:not([popovertarget]), [role="button"]')?.blur();
+  const needsKeys = isTextField(document.activeElement) || isChoiceField(document.activeElement);
+  if (isEmbedded() && !needsKeys) window.parent.focus();
+}

@@ -1,0 +1,272 @@
+import type { Branch } from '../../core/history/run-source.js';
+import type { Moment } from '../../core/history/moment.js';
+import type {
+  DecisionOutcome,
+  PredictionQuestion,
+} from '../../teaching/explain/prediction-question.js';
+import type { ValidationProblem } from '../../core/history/validators.js';
+import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
+import type { Run } from '../../core/history/run.js';
+import type { NodeViewGetter } from '../../teaching/explain/node-view.js';
+import type { CausalChain } from '../../teaching/explain/causal-chain.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
+import type { ClientReply } from '../../core/server/server.js';
+import type { SimulationCommand } from '../../core/simulation/command.js';
+import type { Exchange, CallFailure } from '../../core/simulation/exchange.js';
+import type { Preferences } from './preferences.js';
+import type { Playhead } from './playhead.js';
+import type { LiveSource } from './live-source.js';
+
+/** The selected element. A message stays selected after its arrival, in its last state. */
+export type DiagramSelection =
+  | { readonly kind: 'node'; readonly id: NodeId }
+  /** A link in both directions, with its first node first. */
+  | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
+  | { readonly kind: 'message'; readonly exchange: Exchange; readonly hasEnded: boolean };
+
+/** The user's last request and its result. */
+export interface ClientRequestStatus {
+  readonly call: number;
+  readonly command: string;
+  readonly node: NodeId;
+  readonly answer: ClientReply | { readonly failure: CallFailure } | null;
+}
+
+/** A tool changes what a press in the diagram does. */
+export type Tool =
+  | LessonTool
+  | (ToolHandlers & ToolData & { readonly suspendedLesson?: LessonTool });
+
+export interface LessonTool extends ToolHandlers {
+  readonly name: 'lesson';
+  readonly lessonProgress: LessonProgress;
+}
+
+type ToolData =
+  | { readonly name: 'cut' | 'by-hand' | 'members' }
+  | { readonly name: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
+  | { readonly name: 'predict'; readonly prediction: PredictionState };
+
+interface ToolHandlers {
+  readonly onNodePress?: (id: NodeId) => void;
+  readonly onMessagePress?: (exchange: Exchange) => void;
+  readonly onLinkPress?: (from: NodeId, to: NodeId) => void;
+  /** Decides whether the run stops for a question about the event after a moment. */
+  readonly stopAt?: ((moment: Moment) => StopTiming) | undefined;
+  /** The action of a number key; null for the default action. */
+  readonly actionForDigit?: (digit: number) => (() => void) | null;
+  /** Handles a command from the user. False if the command should be carried out as usual. */
+  readonly onCommand?: ((command: SimulationCommand) => boolean) | undefined;
+  /** Handles play and a step forward. False if the run should continue as usual. */
+  readonly onAdvance?: (how: 'play' | 'step') => boolean;
+  /** Handles a step back. False if the run should go back as usual. */
+  readonly onStepBack?: () => boolean;
+  /** Continues after the user returned from a detour. */
+  readonly onDetourEnd?: () => void;
+}
+
+/** Saved in session storage during a detour, so the field names must not change. */
+export interface LessonProgress {
+  /** The number of the step from 0, counted through all runs of the lesson. */
+  readonly step: number;
+  /** The branch of the lesson. On any other branch, the learner is trying something. */
+  readonly path: number;
+  /** The chosen answer for each step; null if the answer was shown. */
+  readonly said: Readonly<Record<number, number | null>>;
+}
+
+/** Stops before an event to ask about it, or after it to show the answer. Null for no question. */
+export type StopTiming = 'before' | 'after' | null;
+
+/** The last prediction question, and the number of answers and correct ones. */
+export interface PredictionState {
+  readonly pending: PendingQuestion | null;
+  readonly answerCount: number;
+  readonly correctCount: number;
+  /**
+   * Questions answered correctly for one node, which are not repeated for the others in this run. The keys come from
+   * `sameQuestion`.
+   */
+  readonly masteredQuestions: readonly string[];
+  readonly run: Run | null;
+}
+
+/** A question with its moment and the user's answer. */
+export interface PendingQuestion {
+  readonly question: PredictionQuestion;
+  readonly moment: Moment;
+  /** Null while the question is open. */
+  readonly answer: DecisionOutcome | 'shown' | null;
+}
+
+/** The node whose view of the cluster is shown, and the function that computes this view. */
+export interface NodeViewpoint {
+  readonly node: NodeId;
+  readonly computeView: NodeViewGetter;
+}
+
+/** The open tab. With `log`, the panel is closed, since it can take the log's place. */
+export type PanelTab =
+  | 'log'
+  | 'subject'
+  | 'tool'
+  | 'state'
+  | 'causes'
+  | 'votes'
+  | 'events'
+  | 'code';
+
+/** The open sheet with settings or actions. It replaces the panel or the log. */
+export type SheetName =
+  | 'scenarios'
+  | 'lessons'
+  | 'make'
+  | 'run'
+  | 'share'
+  | 'act'
+  | 'time'
+  | 'menu'
+  | 'class';
+
+/** A sequence of lessons and scenarios that a lecturer presents. */
+export interface Lecture {
+  /** The names of its items, in order. */
+  readonly items: readonly string[];
+  /** The position of the current one, from 0. */
+  readonly at: number;
+  /** Opens the next or previous item if a step leads there. Returns whether it does. */
+  readonly stepToItem: (direction: 1 | -1) => boolean;
+  /** Opens the item at a position, if there is one. */
+  readonly openItem: (at: number) => void;
+  /**
+   * The slide that replaces the headline: a scenario's title at its start, its takeaway at its end, or the end of the
+   * lecture.
+   */
+  readonly slideAt: (state: AppState) => 'title' | 'point' | 'end' | null;
+}
+
+export type DialogName = 'help' | 'lab' | 'challenges';
+
+/** In simulated ms. */
+export type TimeWindow = readonly [from: number, to: number];
+
+export type MainViewName = 'cluster' | 'space-time' | 'fold';
+
+/** A note that the sender of a link attached to one moment of a branch. */
+export interface SenderNote {
+  readonly text: string;
+  readonly branch: number;
+  readonly events: number;
+}
+
+/** The moment and the tab at which a command started a detour on another branch. */
+export interface DetourStart {
+  readonly branch: number;
+  readonly playhead: Playhead;
+  readonly tab: PanelTab;
+}
+
+/** A position in a simulated run, with everything needed to return to it. */
+export interface RunPosition {
+  readonly run: Run;
+  readonly branch: number;
+  readonly playhead: Playhead;
+  readonly speed: number;
+  readonly subject: RunSubject | null;
+  /** Null unless the position is on a detour. */
+  readonly detourStart: DetourStart | null;
+}
+
+/** From 0 to 1. */
+export interface LoadProgress {
+  readonly fraction: number;
+}
+
+export interface AppState {
+  /** The moment that the panels show. The playhead can be a few events ahead. */
+  readonly moment: Moment;
+  /** The current branch up to its end. It contains the moment. */
+  readonly branch: Branch;
+  /** The description of the run: a scenario, a challenge, a lesson, or from a file; null if there is none. */
+  readonly subject: RunSubject | null;
+  /** All branches, as of the last change to their list or names. */
+  readonly branches: readonly Branch[];
+  /** The visible part of the timeline in ms; null for the whole run. */
+  readonly timeWindow: TimeWindow | null;
+  /** The cluster, the space-time diagram, or the logs beside their values. */
+  readonly view: MainViewName;
+  readonly playing: boolean;
+  /** The visitor's first action ends the greeting. */
+  readonly showsGreeting: boolean;
+  /** The real processes on the page, or null for a simulated run. */
+  readonly liveSource: LiveSource | null;
+  /** True if the playhead stays at the latest event of the real nodes. */
+  readonly followsLive: boolean;
+  /** Simulated ms per real ms. */
+  readonly speed: number;
+  readonly selection: DiagramSelection | null;
+  readonly tool: Tool | null;
+  readonly tab: PanelTab;
+  /**
+   * The tab that the user chose. `tab` differs while it temporarily shows an element's details or an event's causes.
+   */
+  readonly baseTab: PanelTab;
+  readonly sheet: SheetName | null;
+  /** True if the open panel or sheet also covers the cluster, on a narrow page. */
+  readonly isPanelExpanded: boolean;
+  readonly dialog: DialogName | null;
+  readonly presenting: boolean;
+  /** The lecturer's second window, with controls and notes. */
+  readonly presenterWindow: WindowProxy | null;
+  readonly lecture: Lecture | null;
+  /** The highlighted event and its causes, on any branch. */
+  readonly causalChain: CausalChain | null;
+  /** Null unless the cluster is shown as one node sees it. */
+  readonly viewpoint: NodeViewpoint | null;
+  readonly clientRequest: ClientRequestStatus | null;
+  readonly pausedWhileHidden: boolean;
+  /** The reasons why a link or file could not be opened, until the user closes them. */
+  readonly problems: readonly ValidationProblem[];
+  /** Notes on the opened run, until the user closes them. */
+  readonly loadNotes: LoadWarnings | null;
+  /** The progress of a run that takes a while to open. */
+  readonly loadProgress: LoadProgress | null;
+  /** Addresses of real nodes offered for attaching; null if there is no offer. */
+  readonly attachOffer: string | null;
+  readonly senderNote: SenderNote | null;
+  /** Null if there is no detour to return from. */
+  readonly detourStart: DetourStart | null;
+  /** Kept for undo. */
+  readonly lastDeletedBranch: Branch | null;
+  readonly previousRun: RunPosition | null;
+  readonly preferences: Preferences;
+}
+
+const TOOLS_WITH_TAB = ['by-hand', 'predict', 'members'] as const;
+
+/** The active tool's name, if that tool has a tab in the panel. */
+export function activeToolTab({ tool }: AppState): (typeof TOOLS_WITH_TAB)[number] | null {
+  return TOOLS_WITH_TAB.find((name) => name === tool?.name) ?? null;
+}
+
+/** The visible tab. It falls back to the log if its content is gone. */
+export function visiblePanelTab(state: AppState): PanelTab {
+  const { tab, subject } = state;
+  const isGone =
+    (tab === 'tool' && activeToolTab(state) === null) || (tab === 'subject' && subject === null);
+  return isGone ? 'log' : tab;
+}
+
+/** The tool of the current lesson, also while another tool takes its place. */
+export const lessonToolOf = (tool: Tool | null): LessonTool | undefined =>
+  tool?.name === 'lesson' ? tool : tool?.suspendedLesson;
+
+export const lessonProgressOf = (tool: Tool | null): LessonProgress | undefined =>
+  lessonToolOf(tool)?.lessonProgress;
+
+export const predictionOf = (tool: Tool | null): PredictionState | undefined =>
+  tool?.name === 'predict' ? tool.prediction : undefined;
+
+export const plannedGroupsOf = (tool: Tool | null): readonly (readonly NodeId[])[] | undefined =>
+  tool?.name === 'partition' ? tool.groups : undefined;

@@ -1,0 +1,106 @@
+import { commandSchemaFor } from '../../core/history/run-schema.js';
+import { tryValidate } from '../../core/history/validators.js';
+import { enFileProblems } from '../../i18n/en/file-problems.js';
+import { formatFileProblem } from '../../i18n/catalogs/file-problems.js';
+import type { SimulationCommand } from '../../core/simulation/command.js';
+import type { World } from '../../core/simulation/world.js';
+import { yieldToBrowser } from './time-slicing.js';
+import type { Raftarium } from './store.js';
+
+/**
+ * The functions of `window.raftarium`, for a lecturer's console, an embedding page or a measurement. All times are
+ * simulated ms. Impossible calls throw an error with the reason.
+ */
+export interface ConsoleApi {
+  readonly play: () => void;
+  readonly pause: () => void;
+  /**
+   * Advances the run by this many ms without playing it, and pauses. Short calls finish before this returns, longer
+   * ones when the promise resolves. If the user moves the playhead, the call ends early.
+   */
+  readonly advance: (ms: number) => Promise<void>;
+  /** Goes to a time and pauses. If the run has not reached it yet, it advances, as with `advance`. */
+  readonly seek: (ms: number) => Promise<void>;
+  /** The beginning and the present end of the run, in ms. */
+  readonly span: () => readonly [from: number, to: number];
+  /**
+   * Carries out a command at the playhead, such as `{ do: 'kill', node: 'S1' }`, and returns the event. Throws while
+   * `advance` or `seek` is still running, because the command would come at another time than the caller expects.
+   */
+  readonly dispatch: (command: SimulationCommand) => World['event'];
+  /** The world at the playhead. It is immutable, so it can be kept and compared. */
+  readonly world: () => World;
+}
+
+export function createConsoleApi(raftarium: Raftarium): ConsoleApi {
+  /** Unfinished calls of `advance` and `seek`. */
+  let pendingCalls = 0;
+
+  /** Short calls end before this returns. */
+  async function advanceTo(time: number): Promise<void> {
+    const { events } = raftarium.playhead().moment.world;
+    pendingCalls++;
+    try {
+      for (;;) {
+        raftarium.advanceTowards(time);
+        const playhead = raftarium.playhead();
+        if (playhead.time >= time || raftarium.store.getState().liveSource !== null) return;
+        if (playhead.moment.world.events > events + MAX_EVENTS_PER_CALL)
+          throw new RangeError(`at most ${MAX_EVENTS_PER_CALL} events at once`);
+        // oxlint-disable-next-line no-await-in-loop
+        await yieldToBrowser();
+        if (raftarium.playhead() !== playhead) return;
+      }
+    } finally {
+      pendingCalls--;
+    }
+  }
+
+  return {
+    play: () => raftarium.play(),
+    pause: () => raftarium.pause(),
+    advance(ms) {
+      return advanceTo(raftarium.playhead().time + validateDuration(ms));
+    },
+    seek(ms) {
+      raftarium.seekTime(validateDuration(ms));
+      return advanceTo(ms);
+    },
+    span: () => [0, Math.max(raftarium.branch().tip.world.time, raftarium.playhead().time)],
+    dispatch(command) {
+      if (pendingCalls > 0) {
+        throw new Error(
+          'The run is still advancing. Wait for it first: await raftarium.advance(ms), or await raftarium.seek(ms).',
+        );
+      }
+      const nodes = raftarium.playhead().moment.world.servers.length;
+      const parsed = tryValidate((ctx) => commandSchemaFor(nodes)(command, '', ctx));
+      const unknown = parsed.ok ? (parsed.ignored ?? []) : [];
+      if (!parsed.ok || unknown.length > 0) {
+        const problems = parsed.ok
+          ? unknown.map((field) => ({ kind: 'unknown', ...field }) as const)
+          : parsed.problems;
+        const sentences = problems.map((problem) => formatFileProblem(problem, enFileProblems));
+        throw new TypeError(
+          `A command looks like { do: 'kill', node: 'S1' }. ${sentences.join(' ')}`,
+        );
+      }
+      raftarium.dispatch(parsed.value);
+      return raftarium.playhead().moment.world.event;
+    },
+    world: () => raftarium.playhead().moment.world,
+  };
+}
+
+/** Maximum duration of one call, in ms. Longer ones would take minutes. */
+const MAX_ADVANCE_MS = 100_000_000;
+
+/** Maximum number of events in one call, since more would fill the memory. */
+const MAX_EVENTS_PER_CALL = 2_000_000;
+
+function validateDuration(ms: number): number {
+  if (!(Number.isFinite(ms) && ms >= 0))
+    throw new RangeError(`${JSON.stringify(ms)} is not a number of ms, 0 or more`);
+  if (ms > MAX_ADVANCE_MS) throw new RangeError(`at most ${MAX_ADVANCE_MS} ms at once`);
+  return ms;
+}

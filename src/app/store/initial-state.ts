@@ -1,0 +1,44 @@
+import type { Run } from '../../core/history/run.js';
+import type { Preferences } from './preferences.js';
+import { DEFAULT_PLAYBACK_SPEED } from './playback-speeds.js';
+import type { AppState } from './app-state.js';
+
+export function createInitialState(run: Run, preferences: Preferences): AppState {
+  const branch = run.branch(0);
+  return {
+    moment: branch.tip,
+    branch,
+    branches: run.branches,
+    subject: null,
+    timeWindow: null,
+    view: 'cluster',
+    playing: false,
+    showsGreeting: false,
+    liveSource: null,
+    followsLive: false,
+    speed: DEFAULT_PLAYBACK_SPEED,
+    selection: null,
+    tool: null,
+    tab: 'log',
+    baseTab: 'log',
+    sheet: null,
+    isPanelExpanded: false,
+    dialog: null,
+    presenting: false,
+    lecture: null,
+    presenterWindow: null,
+    causalChain: null,
+    viewpoint: null,
+    clientRequest: null,
+    pausedWhileHidden: false,
+    problems: [],
+    loadNotes: null,
+    loadProgress: null,
+    attachOffer: null,
+    senderNote: null,
+    detourStart: null,
+    lastDeletedBranch: null,
+    previousRun: null,
+    preferences,
+  };
+}

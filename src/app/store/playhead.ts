@@ -1,0 +1,82 @@
+import { classifySituation } from '../../teaching/explain/cluster-situation.js';
+import type { Moment } from '../../core/history/moment.js';
+import { isInFlight } from '../../core/simulation/exchange.js';
+import type { World } from '../../core/simulation/world.js';
+
+/** A moment and the time of the playhead, which is between the moment's last event and the next one. */
+export interface Playhead {
+  readonly moment: Moment;
+  /** Simulated ms, with a fraction, since the playhead moves smoothly between events. */
+  readonly time: number;
+}
+
+/** Finds the moments that follow: recorded ones or, at the end of a run, new ones. */
+export interface MomentSource {
+  /** The time of the next moment in ms; Infinity if there is none. */
+  readonly nextAt: (moment: Moment) => number;
+  readonly next: (moment: Moment) => Moment;
+}
+
+/** The speed of a run in simulated ms per real ms, in general and while no message is in flight. */
+export interface PlaybackSpeeds {
+  readonly speed: number;
+  readonly quietSpeed: number;
+}
+
+/** A fast-forwarded quiet period ends this long before the next event. */
+export const SLOWDOWN_BEFORE_EVENT_MS = 3;
+
+/** Stops the playhead before or after the event that follows a moment. */
+export interface StopConditions {
+  readonly before: (moment: Moment) => boolean;
+  readonly after: (moment: Moment) => boolean;
+}
+
+/** Moves the playhead by some real time. `stops` is called for every moment on the way. */
+export function advancePlayhead(
+  from: Playhead,
+  realMs: number,
+  { speed, quietSpeed }: PlaybackSpeeds,
+  moments: MomentSource,
+  stops: StopConditions,
+): Playhead {
+  let { moment, time } = from;
+  let remainingMs = realMs;
+  while (remainingMs > 0) {
+    const nextEventAt = moments.nextAt(moment);
+    const skips =
+      quietSpeed > speed &&
+      time < nextEventAt - SLOWDOWN_BEFORE_EVENT_MS &&
+      isQuietPeriod(moment.world);
+    const rate = skips ? quietSpeed : speed;
+    const until = skips ? nextEventAt - SLOWDOWN_BEFORE_EVENT_MS : nextEventAt;
+    if (until > time + remainingMs * rate) return { moment, time: time + remainingMs * rate };
+    remainingMs -= Math.max(0, until - time) / rate;
+    time = Math.max(time, until);
+    if (skips) continue;
+    if (stops.before(moment)) break;
+    moment = moments.next(moment);
+    if (stops.after(moment)) break;
+  }
+  return { moment, time };
+}
+
+/** `time` is in simulated ms. `shouldStop` is called after each event and can end this early. */
+export function advancePlayheadTo(
+  from: Playhead,
+  time: number,
+  moments: MomentSource,
+  shouldStop: () => boolean = () => false,
+): Playhead {
+  let { moment } = from;
+  while (moments.nextAt(moment) <= time) {
+    moment = moments.next(moment);
+    if (shouldStop()) return { moment, time: Math.max(from.time, moment.world.time) };
+  }
+  return { moment, time: Math.max(time, moment.world.time) };
+}
+
+/** True if there is nothing to watch: no message is in flight, and no timers race to settle a split vote. */
+export function isQuietPeriod(world: World): boolean {
+  return !world.exchanges.some(isInFlight) && classifySituation(world).kind !== 'split';
+}

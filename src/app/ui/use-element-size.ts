@@ -1,0 +1,28 @@
+import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { cssZoomOf } from './css-zoom.js';
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The current layout size of an element in px, or 0 × 0 before the first layout. */
+export function useElementSize<E extends Element>(): readonly [RefObject<E | null>, Size] {
+  const ref = useRef<E>(null);
+  const [size, setSize] = useState<Size>({ width: 0, height: 0 });
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (element === null) return undefined;
+    const measure = () => {
+      const bounds = element.getBoundingClientRect();
+      const zoom = cssZoomOf(element);
+      const [width, height] = [bounds.width / zoom, bounds.height / zoom];
+      setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return [ref, size];
+}

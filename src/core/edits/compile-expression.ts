@@ -1,0 +1,295 @@
+import type { NodeId } from '../raft/node.js';
+import { EXPRESSION_FUNCTIONS, type ExpressionTree } from './parse-expression.js';
+import { ExpressionException } from './expression-error.js';
+import type { ExpressionType, ExpressionValues } from './expression-types.js';
+
+/** The names that an expression can use, in the order of their values. */
+export type ExpressionScope = readonly (readonly [name: string, type: ExpressionType])[];
+
+/** Computes a value from the values of the names in scope. */
+type Compute<T extends ExpressionType> = (values: unknown[]) => ExpressionValues[T];
+
+/** A value's type, and how to compute it. */
+type TypedValue = {
+  readonly [T in ExpressionType]: { readonly type: T; readonly compute: Compute<T> };
+}[ExpressionType];
+
+const typedValue = <T extends ExpressionType>(type: T, compute: Compute<T>) =>
+  ({ type, compute }) as TypedValue;
+
+const CONSTANTS: ReadonlyMap<string, TypedValue> = new Map([
+  ['true', typedValue('truth', () => true)],
+  ['false', typedValue('truth', () => false)],
+  ['null', typedValue('node', () => null)],
+]);
+
+/** The index of a server in `count`, which no line can name otherwise. */
+const COUNT_VARIABLE = 'i';
+
+/**
+ * Turns a tree into a function. Types are checked here, so that the function cannot fail, except for an entry that does
+ * not exist. Throws an `ExpressionException` for a wrong type or an unknown name.
+ */
+export function compileExpression<T extends ExpressionType>(
+  tree: ExpressionTree,
+  scope: ExpressionScope,
+  type: T,
+): Compute<T> {
+  return new Compiler(scope).compileAs(tree, type);
+}
+
+class Compiler {
+  readonly #scope: ExpressionScope;
+  /** True within `count`, whose `i` stands for each server. */
+  #isInCount = false;
+
+  constructor(scope: ExpressionScope) {
+    this.#scope = scope;
+  }
+
+  compileAs<T extends ExpressionType>(tree: ExpressionTree, type: T): Compute<T> {
+    const actual = this.#compileNode(tree);
+    if (actual.type !== type) {
+      throw new ExpressionException(tree, { kind: 'type', expected: type, found: actual.type });
+    }
+    return actual.compute as Compute<T>;
+  }
+
+  #compileNode(tree: ExpressionTree): TypedValue {
+    switch (tree.kind) {
+      case 'number':
+        return typedValue('number', () => tree.value);
+      case 'name':
+        return this.#compileName(tree, tree.name);
+      case 'item':
+        return this.#compileItem(tree);
+      case 'of':
+        return this.#compileOperation(tree);
+    }
+  }
+
+  #compileName(tree: ExpressionTree, name: string): TypedValue {
+    const constant = CONSTANTS.get(name);
+    if (constant !== undefined) return constant;
+    const at = this.#scope.findIndex(([candidate]) => candidate === name);
+    if (at >= 0) {
+      return {
+        type: this.#scope[at]?.[1],
+        compute: (values: unknown[]) => values[at],
+      } as TypedValue;
+    }
+    const functions: readonly string[] = EXPRESSION_FUNCTIONS;
+    const known = [
+      ...this.#scope.map(([candidate]) => candidate),
+      ...functions,
+      ...CONSTANTS.keys(),
+    ];
+    throw new ExpressionException(tree, { kind: 'unknown', name, known });
+  }
+
+  #compileItem({
+    list,
+    index,
+    field,
+    ...span
+  }: Extract<ExpressionTree, { kind: 'item' }>): TypedValue {
+    const actual = this.#compileNode(list);
+    if (actual.type === 'indexes' && field === null) {
+      if (this.#isInCount && index.kind === 'name' && index.name === COUNT_VARIABLE) {
+        const counterSlot = this.#scope.length;
+        return typedValue('number', (values) => values[counterSlot] as number);
+      }
+      throw new ExpressionException(span, { kind: 'type', expected: 'number', found: 'indexes' });
+    }
+    if (actual.type !== 'log') {
+      throw new ExpressionException(list, { kind: 'type', expected: 'log', found: actual.type });
+    }
+    if (field !== 'term') {
+      throw new ExpressionException(span, { kind: 'unknown', name: field ?? '', known: ['term'] });
+    }
+    const log = actual.compute;
+    const at = this.compileAs(index, 'number');
+    return typedValue('number', (values) => log(values)(at(values)));
+  }
+
+  #compileOperation({
+    operator,
+    parts,
+    ...span
+  }: Extract<ExpressionTree, { kind: 'of' }>): TypedValue {
+    const number = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'number');
+    const truth = (i: number) => this.compileAs(parts[i] ?? throwValueMissing(span), 'truth');
+    switch (operator) {
+      case 'or':
+      case 'and': {
+        const [a, b] = [truth(0), truth(1)];
+        return typedValue('truth', operator === 'or' ? (v) => a(v) || b(v) : (v) => a(v) && b(v));
+      }
+      case 'not': {
+        const part = truth(0);
+        return typedValue('truth', (values) => !part(values));
+      }
+      case '+':
+      case '-':
+      case '*':
+      case '/':
+        return typedValue('number', ARITHMETIC[operator](number(0), number(1)));
+      case 'negative': {
+        const part = number(0);
+        return typedValue('number', (values) => -part(values));
+      }
+      case 'floor':
+      case 'ceil': {
+        checkMaxArguments(parts, 1);
+        const round = Math[operator];
+        const part = number(0);
+        return typedValue('number', (values) => round(part(values)));
+      }
+      case 'min':
+      case 'max':
+        return typedValue(
+          'number',
+          parts.slice(1).reduce((all, _, i) => ARITHMETIC[operator](all, number(i + 1)), number(0)),
+        );
+      case 'size': {
+        const operand = this.#compileNode(parts[0] ?? throwValueMissing(span));
+        if (operand.type !== 'entries' && operand.type !== 'nodes') {
+          throw new ExpressionException(span, {
+            kind: 'type',
+            expected: 'entries',
+            found: operand.type,
+          });
+        }
+        const list: (values: unknown[]) => readonly unknown[] = operand.compute;
+        return typedValue('number', (values) => list(values).length);
+      }
+      case 'pair': {
+        const all = parts.map((_, i) => number(i));
+        return typedValue('pair', (values) => all.map((one) => one(values)));
+      }
+      case 'set': {
+        const all = parts.map((part) => this.compileAs(part, 'node'));
+        return typedValue('nodes', (values) => all.map((one) => one(values)) as readonly NodeId[]);
+      }
+      case 'count':
+        checkMaxArguments(parts, 1);
+        return this.#compileCount(parts[0] ?? throwValueMissing(span));
+      case '∈':
+      case '∉': {
+        const one = this.compileAs(parts[0] ?? throwValueMissing(span), 'node');
+        const all = this.compileAs(parts[1] ?? throwValueMissing(span), 'nodes');
+        const isIn = operator === '∈';
+        return typedValue('truth', (v) => all(v).includes(one(v) as NodeId) === isIn);
+      }
+      default:
+        return this.#compileComparison(
+          operator,
+          parts[0] ?? throwValueMissing(span),
+          parts[1] ?? throwValueMissing(span),
+        );
+    }
+  }
+
+  /** The number of servers for which a condition holds. */
+  #compileCount(tree: ExpressionTree): TypedValue {
+    const list = this.#scope.findIndex(([, type]) => type === 'indexes');
+    if (list < 0)
+      throw new ExpressionException(tree, { kind: 'unknown', name: 'count', known: this.#names() });
+    // Each level would multiply the time by the number of servers.
+    if (this.#isInCount) throw new ExpressionException(tree, { kind: 'left-over', sign: 'count' });
+    this.#isInCount = true;
+    const condition = this.compileAs(tree, 'truth');
+    this.#isInCount = false;
+    const counterSlot = this.#scope.length;
+    return typedValue('number', (values) => {
+      let count = 0;
+      for (const index of values[list] as readonly number[]) {
+        values[counterSlot] = index;
+        if (condition(values)) count++;
+      }
+      return count;
+    });
+  }
+
+  #names(): readonly string[] {
+    return this.#scope.map(([name]) => name);
+  }
+
+  #compileComparison(
+    operator: Comparison,
+    left: ExpressionTree,
+    right: ExpressionTree,
+  ): TypedValue {
+    const [a, b] = [this.#compileNode(left), this.#compileNode(right)];
+    if (a.type === 'pair' && b.type === 'pair') {
+      const sizes = [left, right].map((tree) => (tree.kind === 'of' ? tree.parts.length : 0));
+      if (sizes[0] !== sizes[1])
+        throw new ExpressionException(right, mismatchReason(a.type, b.type));
+      const [first, second] = [a.compute, b.compute];
+      return typedValue(
+        'truth',
+        COMPARISONS[operator](
+          (values) => compareTuples(first(values), second(values)),
+          () => 0,
+        ),
+      );
+    }
+    if (a.type !== b.type) throw new ExpressionException(right, mismatchReason(a.type, b.type));
+    if (a.type === 'number' && b.type === 'number') {
+      return typedValue('truth', COMPARISONS[operator](a.compute, b.compute));
+    }
+    const from = Math.min(left.from, right.from);
+    if (operator !== '=' && operator !== '≠') {
+      throw new ExpressionException({ from, to: right.to }, { kind: 'no-order', found: a.type });
+    }
+    const isSame = operator === '=';
+    const [first, second]: ((values: unknown[]) => unknown)[] = [a.compute, b.compute];
+    return typedValue('truth', (values) => (first?.(values) === second?.(values)) === isSame);
+  }
+}
+
+type Comparison = keyof typeof COMPARISONS;
+
+type Operators<T extends ExpressionType> = Record<
+  string,
+  (a: Compute<'number'>, b: Compute<'number'>) => Compute<T>
+>;
+
+const COMPARISONS = {
+  '=': (a, b) => (v) => a(v) === b(v),
+  '≠': (a, b) => (v) => a(v) !== b(v),
+  '<': (a, b) => (v) => a(v) < b(v),
+  '≤': (a, b) => (v) => a(v) <= b(v),
+  '>': (a, b) => (v) => a(v) > b(v),
+  '≥': (a, b) => (v) => a(v) >= b(v),
+} satisfies Operators<'truth'>;
+
+const ARITHMETIC = {
+  '+': (a, b) => (v) => a(v) + b(v),
+  '-': (a, b) => (v) => a(v) - b(v),
+  '*': (a, b) => (v) => a(v) * b(v),
+  '/': (a, b) => (v) => a(v) / b(v),
+  min: (a, b) => (v) => Math.min(a(v), b(v)),
+  max: (a, b) => (v) => Math.max(a(v), b(v)),
+} satisfies Operators<'number'>;
+
+const mismatchReason = (left: ExpressionType, right: ExpressionType) =>
+  ({ kind: 'unlike', left, right }) as const;
+
+/** Compares from the left: negative, 0 or positive. */
+function compareTuples(a: readonly number[], b: readonly number[]): number {
+  for (let i = 0; i < a.length; i++) {
+    const difference = (a[i] as number) - (b[i] as number);
+    if (difference !== 0) return difference;
+  }
+  return 0;
+}
+
+function checkMaxArguments(parts: readonly ExpressionTree[], max: number): void {
+  const extra = parts[max];
+  if (extra !== undefined) throw new ExpressionException(extra, { kind: 'left-over', sign: ',' });
+}
+
+function throwValueMissing(span: { readonly from: number; readonly to: number }): never {
+  throw new ExpressionException(span, { kind: 'value-missing' });
+}

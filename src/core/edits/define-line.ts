@@ -1,0 +1,32 @@
+import type { CapabilityName } from '../raft/capabilities.js';
+import type { ExpressionScope } from './compile-expression.js';
+import type { ExpressionType } from './expression-types.js';
+
+/** A line that can be edited: an expression, and the names that it can use. */
+export interface EditableLine<T extends ExpressionType> {
+  /** The pseudocode before the expression. */
+  readonly label: string;
+  readonly type: T;
+  readonly text: string;
+  readonly scope: ExpressionScope;
+  /** The capabilities that add this line; none for Figure 2. */
+  readonly needs: readonly CapabilityName[];
+}
+
+/** Returns a function that defines the lines of these capabilities. */
+export const lineDefinerFor =
+  (...needs: readonly CapabilityName[]) =>
+  <T extends ExpressionType>(
+    label: string,
+    type: T,
+    text: string,
+    scope: Readonly<Record<string, ExpressionType>> = {},
+  ): EditableLine<T> => ({
+    label,
+    type,
+    text,
+    scope: Object.entries(scope),
+    needs,
+  });
+
+export const defineFigure2Line = lineDefinerFor();

@@ -1,0 +1,228 @@
+import { areCapabilitiesCompatible, type CapabilityName } from '../raft/capabilities.js';
+import { defineFigure2Line, type EditableLine } from './define-line.js';
+import { CAPABILITY_LINES } from './capability-lines.js';
+import type { ExpressionType } from './expression-types.js';
+
+const logScope = { log: 'log', lastLogIndex: 'number' } as const;
+const requestScope = { prevLogIndex: 'number', entries: 'entries' } as const;
+const termScope = { term: 'number', currentTerm: 'number' } as const;
+const replyScope = { requestTerm: 'number', currentTerm: 'number' } as const;
+
+/**
+ * Every decision of Figure 2 as an expression. `compile-rules.ts` turns them into rules. Links and files contain the
+ * names, so they never change.
+ */
+export const EDITABLE_LINES = {
+  // Elections
+
+  /** The votes, or copies of an entry, that a cluster of n servers needs. */
+  majority: defineFigure2Line('votes or copies needed:', 'number', '⌊n / 2⌋ + 1', { n: 'number' }),
+  'election-term': defineFigure2Line('currentTerm ←', 'number', 'currentTerm + 1', {
+    currentTerm: 'number',
+  }),
+  vote: defineFigure2Line(
+    'grant the vote if',
+    'truth',
+    'votedFor = null or votedFor = candidateId',
+    {
+      votedFor: 'node',
+      candidateId: 'node',
+    },
+  ),
+  'up-to-date': defineFigure2Line(
+    'grant the vote only if',
+    'truth',
+    '(lastLogTerm, lastLogIndex) ≥ (myLastTerm, myLastIndex)',
+    {
+      lastLogTerm: 'number',
+      lastLogIndex: 'number',
+      myLastTerm: 'number',
+      myLastIndex: 'number',
+    },
+  ),
+  'count-vote': defineFigure2Line('count the vote if', 'truth', 'voter ∉ votes', {
+    voter: 'node',
+    votes: 'nodes',
+  }),
+  'vote-reply': defineFigure2Line(
+    'use a reply to RequestVote if',
+    'truth',
+    'requestTerm = currentTerm',
+    replyScope,
+  ),
+  /** The vote of a candidate after it has recognised the leader of its term. */
+  'vote-after-yielding': defineFigure2Line(
+    'a candidate that follows: votedFor ←',
+    'node',
+    'votedFor',
+    {
+      votedFor: 'node',
+    },
+  ),
+
+  // Terms
+
+  stale: defineFigure2Line('reject the request if', 'truth', 'term < currentTerm', termScope),
+  'newer-request': defineFigure2Line(
+    'on a request, adopt its term if',
+    'truth',
+    'term > currentTerm',
+    termScope,
+  ),
+  'newer-reply': defineFigure2Line(
+    'on a reply, adopt its term if',
+    'truth',
+    'term > currentTerm',
+    termScope,
+  ),
+
+  // Timers
+
+  'vote-resets-timer': defineFigure2Line('reset election timer if', 'truth', 'voteGranted', {
+    voteGranted: 'truth',
+  }),
+  'append-resets-timer': defineFigure2Line(
+    'reset election timer if',
+    'truth',
+    'term ≥ currentTerm',
+    {
+      ...termScope,
+      entries: 'entries',
+    },
+  ),
+  'election-timeout': defineFigure2Line('election timeout ←', 'number', 'random', {
+    random: 'number',
+    heartbeatInterval: 'number',
+  }),
+  'heartbeat-interval': defineFigure2Line('heartbeat interval ←', 'number', 'heartbeatInterval', {
+    heartbeatInterval: 'number',
+    electionTimeout: 'number',
+  }),
+  /** True if a new leader starts a timer of its own, instead of going on with the election timer. */
+  'leader-timer': defineFigure2Line('a new leader starts a new timer:', 'truth', 'true', {}),
+
+  // The log of a follower
+
+  /** True if a request must pass the consistency check. */
+  checked: defineFigure2Line('check the previous entry if', 'truth', 'true', {
+    entries: 'entries',
+  }),
+  'log-matches': defineFigure2Line(
+    'accept the entries if',
+    'truth',
+    'prevLogIndex ≤ lastLogIndex and log[prevLogIndex].term = prevLogTerm',
+    { prevLogIndex: 'number', prevLogTerm: 'number', ...logScope },
+  ),
+  /** Evaluated for each entry `i` after prevLogIndex. The first one that conflicts is deleted. */
+  conflict: defineFigure2Line(
+    'entry i conflicts if',
+    'truth',
+    'i ≤ lastNewIndex and log[i].term ≠ new[i].term',
+    {
+      i: 'number',
+      lastNewIndex: 'number',
+      new: 'log',
+      ...logScope,
+    },
+  ),
+  /** The last entry that is deleted together with a conflicting one. */
+  'delete-to': defineFigure2Line('delete from i to', 'number', 'lastLogIndex', {
+    i: 'number',
+    lastLogIndex: 'number',
+  }),
+  /** Evaluated for each new entry `i`. */
+  append: defineFigure2Line('append new entry i if', 'truth', 'i > lastLogIndex', {
+    i: 'number',
+    lastLogIndex: 'number',
+  }),
+  'follower-commit': defineFigure2Line(
+    'commitIndex ←',
+    'number',
+    'max(commitIndex, min(leaderCommit, prevLogIndex + |entries|))',
+    { commitIndex: 'number', leaderCommit: 'number', ...requestScope, lastLogIndex: 'number' },
+  ),
+
+  // Replication
+
+  'match-index': defineFigure2Line('matchIndex ←', 'number', 'prevLogIndex + |entries|', {
+    ...requestScope,
+    lastLogIndex: 'number',
+  }),
+  success: defineFigure2Line('treat as success if', 'truth', 'success', { success: 'truth' }),
+  'append-reply': defineFigure2Line(
+    'use a reply to AppendEntries if',
+    'truth',
+    'requestTerm = currentTerm',
+    replyScope,
+  ),
+  'next-index': defineFigure2Line('nextIndex ←', 'number', 'nextIndex - 1', {
+    nextIndex: 'number',
+    lastLogIndex: 'number',
+  }),
+  'tells-length': defineFigure2Line('tell the leader the log’s length if', 'truth', 'false', {}),
+  /** The number of missing entries that a heartbeat carries. */
+  'heartbeat-entries': defineFigure2Line('entries in a heartbeat:', 'number', 'missing', {
+    missing: 'number',
+  }),
+  /** Evaluated for each index `N` above commitIndex, the highest first. */
+  commit: defineFigure2Line(
+    'commit the highest N with',
+    'truth',
+    'count(matchIndex[i] ≥ N) ≥ majority and log[N].term = currentTerm',
+    {
+      matchIndex: 'indexes',
+      N: 'number',
+      majority: 'number',
+      log: 'log',
+      currentTerm: 'number',
+      commitIndex: 'number',
+    },
+  ),
+  /** The matchIndex that a new leader begins with. */
+  'first-match': defineFigure2Line('when elected again: matchIndex[i] ←', 'number', '0', {
+    oldMatchIndex: 'number',
+  }),
+  /** The last entry that a leader keeps after it steps down. */
+  'log-after-leading': defineFigure2Line(
+    'a leader that steps down keeps its log up to',
+    'number',
+    'lastLogIndex',
+    {
+      lastLogIndex: 'number',
+      commitIndex: 'number',
+    },
+  ),
+
+  // The disk
+
+  'disk-term': defineFigure2Line('after a crash: currentTerm ←', 'number', 'currentTerm', {
+    currentTerm: 'number',
+  }),
+  'disk-vote': defineFigure2Line('after a crash: votedFor ←', 'node', 'votedFor', {
+    votedFor: 'node',
+  }),
+  /** The last entry on disk. */
+  'disk-log': defineFigure2Line('after a crash: keep the log up to', 'number', 'lastLogIndex', {
+    lastLogIndex: 'number',
+    commitIndex: 'number',
+  }),
+
+  ...CAPABILITY_LINES,
+} as const satisfies Record<string, EditableLine<ExpressionType>>;
+
+export type EditableLineName = keyof typeof EDITABLE_LINES;
+
+/** Changed lines, each as text. */
+export type LineEdits = Readonly<Partial<Record<EditableLineName, string>>>;
+
+/** The capabilities that edited lines belong to. Of two that exclude each other, the first counts. */
+export function capabilitiesNeededByEdits(edits: LineEdits): readonly CapabilityName[] {
+  const names = [
+    ...new Set(
+      Object.keys(edits).flatMap((name) => EDITABLE_LINES[name as EditableLineName].needs),
+    ),
+  ];
+  return names.filter((name, i) =>
+    names.slice(0, i).every((other) => areCapabilitiesCompatible([name, other])),
+  );
+}

@@ -1,0 +1,260 @@
+import type { BugName } from '../edits/bugs.js';
+import type { NodeId } from '../raft/node.js';
+import type { SimulationCommand } from '../simulation/command.js';
+import { isInFlight } from '../simulation/exchange.js';
+import { initialMembersOf } from '../simulation/initial-members.js';
+import { type World } from '../simulation/world.js';
+import type { Branch } from './run-source.js';
+import type { Moment, TimedFact } from './moment.js';
+import { mostImportantFact } from './fact-priority.js';
+import type { Run } from './run.js';
+
+/** An active bug in a node, or in all nodes (null), and the event that switched it on. */
+export interface ActiveBug {
+  readonly mistake: BugName;
+  readonly node: NodeId | null;
+  readonly event: number;
+}
+
+/** The active bugs at a moment, earliest first. */
+export function activeBugsAt({ feed }: Moment): readonly ActiveBug[] {
+  let active: readonly ActiveBug[] = [];
+  for (const { event, fact } of feed) {
+    if (fact.kind === 'cluster-begun') active = [];
+    if (fact.kind !== 'mistake-set') continue;
+    const { mistake, node } = fact;
+    // A cluster-wide bug replaces those of single nodes.
+    active = active.filter((other) => node !== null && other.node !== node);
+    if (mistake !== null) active = [...active, { mistake, node, event }];
+  }
+  return active;
+}
+
+/**
+ * The correction for a run: the event that introduced the problem (0 for the start), and the command that replaces it.
+ */
+interface RunCorrection {
+  readonly event: number;
+  readonly command: SimulationCommand;
+}
+
+/**
+ * Finds the correction for active bugs, for edited lines, or for nodes that save nothing to disk. Null if nothing is
+ * wrong, or if such nodes began with data on their disks, which no command can restore.
+ */
+export function findRunCorrection({ origin }: Run, broken: Moment): RunCorrection | null {
+  const [first] = activeBugsAt(broken);
+  if (first !== undefined) {
+    return { event: first.event, command: { do: 'mistake', mistake: null, node: null } };
+  }
+  const { edits, preset, servers, capabilities } = broken.world;
+  if (Object.keys(edits).length > 0) {
+    const edited = [...broken.feed].findLast(({ fact }) => fact.kind === 'lines-edited');
+    return { event: edited?.event ?? 0, command: { do: 'edit', edits: {} } };
+  }
+  const event = [...broken.feed].findLast(({ fact }) => fact.kind === 'cluster-begun')?.event ?? 0;
+  if (preset === 'figure-2' || (event === 0 && (origin.disks ?? []).length > 0)) return null;
+  const clusterOptions = {
+    ...(capabilities.length > 0 && { capabilities }),
+    ...initialMembersOf(broken.world),
+  };
+  return {
+    event,
+    command: { do: 'cluster', nodes: servers.length, preset: 'figure-2', ...clusterOptions },
+  };
+}
+
+/**
+ * Repeats a branch with correct Raft, as a new branch. It leaves just before the problem was introduced, and repeats
+ * all commands at the same times, including the script's. It becomes as long as the original. Null if there is nothing
+ * to correct.
+ *
+ * Works event by event, and yields the progress from 0 to 1. If it is stopped early, it leaves no branch.
+ */
+export function* rerunWithCorrectRaft(
+  run: Run,
+  branch: number,
+  broken: Moment,
+): Generator<number, Branch | null> {
+  const correction = findRunCorrection(run, broken);
+  if (correction === null) return null;
+  const { event, command: fix } = correction;
+  const { tip } = run.branch(branch);
+  let original = run.at(branch, event);
+  const at = original.world.time;
+  const { id } = run.addActionInsteadOfScript(branch, run.at(branch, Math.max(0, event - 1)), {
+    at,
+    command: fix,
+  });
+  const end = tip.world.time;
+  let isComplete = false;
+  try {
+    while (original.world.events < tip.world.events) {
+      const before = original;
+      original = run.next(branch, original);
+      const command = commandToRepeat(before.world, original.world);
+      if (command === null) continue;
+      const { time } = original.world;
+      // Commands come first at their time, unless they were given after another event.
+      const followsEvent = before.world.time === time && before.world.event.kind !== 'command';
+      yield* advanceBranch(run, id, followsEvent ? time : time - 1, end);
+      const now = run.branch(id).tip;
+      run.addAction(id, now, {
+        at: time,
+        command: retargetCommand(command, before.world, now.world),
+      });
+    }
+    yield* advanceBranch(run, id, end, end);
+    isComplete = true;
+  } finally {
+    if (!isComplete) run.remove(id);
+  }
+  return run.branch(id);
+}
+
+/**
+ * The original of a rerun: it continues with a bug, or with memory-only nodes, where the rerun continues without. If
+ * there are several, the newest one with a violation. Null if the branch is not a rerun.
+ */
+export function findOriginalOfRerun(run: Run, branch: number): number | null {
+  const { parent, fork, actions } = run.branch(branch);
+  const first = actions.find(({ after }) => after === fork)?.timed.command;
+  if (parent === null || first === undefined || !isCorrection(first)) return null;
+  const siblings = run.branches.filter(
+    ({ id, tip }) =>
+      id !== branch &&
+      tip.world.events > fork &&
+      run.lastSharedMoment(id, branch).world.events === fork &&
+      (run.isRecorded || isCorrectedBy(run.at(id, fork + 1).world, first)),
+  );
+  const broken = siblings.findLast(({ tip }) => tip.safety.violations.length > 0);
+  // Choosing Figure 2 at the start is not a rerun if nothing was broken.
+  return (broken ?? (first.do === 'mistake' ? siblings[0] : undefined))?.id ?? null;
+}
+
+const isCorrection = (command: SimulationCommand) =>
+  (command.do === 'edit' && Object.keys(command.edits).length === 0) ||
+  (command.do === 'mistake' && command.mistake === null) ||
+  (command.do === 'cluster' && command.preset === 'figure-2');
+
+/** True if the correction replaces the event before this world, which introduced the problem. */
+function isCorrectedBy(
+  { event, events, edits, preset, servers }: World,
+  correction: SimulationCommand,
+): boolean {
+  if (correction.do === 'edit') return Object.keys(edits).length > 0;
+  const command = event.kind === 'command' ? event.command : null;
+  if (correction.do !== 'cluster') return command?.do === 'mistake' && command !== correction;
+  const isClusterStart = events === 1 || command?.do === 'cluster';
+  return isClusterStart && preset === 'memory-only' && servers.length === correction.nodes;
+}
+
+/** A command from the user or the script; null for automatic events and for bugs. */
+function commandToRepeat({ agenda }: World, { event }: World): SimulationCommand | null {
+  if (event.kind !== 'command') return null;
+  if (event.command.do === 'mistake' || event.command.do === 'edit') return null;
+  const scripted = agenda[0]?.command === event.command;
+  return event.by === 'you' || scripted ? event.command : null;
+}
+
+/** Advances a branch up to and including a time; yields its progress towards `end`. */
+function* advanceBranch(
+  run: Run,
+  branch: number,
+  time: number,
+  end: number,
+): Generator<number, void> {
+  for (let { tip } = run.branch(branch); run.nextAt(branch, tip) <= time;) {
+    tip = run.next(branch, tip);
+    yield tip.world.time / end;
+  }
+}
+
+const NO_EXCHANGE_ID = 0;
+
+/**
+ * Moves a command about a message to the matching message in another run: same sender, receiver and time. If there is
+ * none, the command will be rejected.
+ */
+function retargetCommand(
+  command: SimulationCommand,
+  before: World,
+  after: World,
+): SimulationCommand {
+  if (!('exchange' in command)) return command;
+  const target = before.exchanges.find(({ id }) => id === command.exchange);
+  const candidates = after.exchanges.filter(
+    (exchange) =>
+      isInFlight(exchange) &&
+      exchange.phase === target?.phase &&
+      exchange.path === target.path &&
+      exchange.from === target.from &&
+      exchange.to === target.to &&
+      exchange.sentAt === target.sentAt,
+  );
+  const match = candidates.find(({ id }) => id === target?.id) ?? candidates[0];
+  return { ...command, exchange: match?.id ?? NO_EXCHANGE_ID };
+}
+
+/** The first difference of a rerun: a fact that only occurs in it (`isInRerun`), or only in the original. */
+export interface RerunDifference {
+  readonly timedFact: TimedFact;
+  readonly isInRerun: boolean;
+}
+
+/** Null if no difference can be found. */
+export function firstRerunDifference(
+  run: Run,
+  broken: number,
+  corrected: number,
+): RerunDifference | null {
+  const { length } = run.lastSharedMoment(broken, corrected).feed;
+  const before = factsAfter(run.branch(broken).tip, length);
+  const after = factsAfter(run.branch(corrected).tip, length);
+  const added = firstMissingFact(before, after, ({ fact }) => 'rule' in fact);
+  const removed = firstMissingFact(after, before, () => true);
+  if (added !== null && (removed === null || removed.at >= added.at)) {
+    return { timedFact: added, isInRerun: true };
+  }
+  return removed && { timedFact: removed, isInRerun: false };
+}
+
+/** The events after a position, without commands. */
+function factsAfter({ feed }: Moment, after: number): readonly TimedFact[] {
+  return feed.slice(after + 1).filter(({ fact }) => !('by' in fact));
+}
+
+/** The most important fact of the first event in `list` that is missing in `reference`. */
+function firstMissingFact(
+  reference: readonly TimedFact[],
+  list: readonly TimedFact[],
+  isRelevant: (timedFact: TimedFact) => boolean,
+): TimedFact | null {
+  let from = 0;
+  for (let i = 0; i < list.length;) {
+    const { at } = list[i] as TimedFact;
+    while ((reference[from]?.at ?? Infinity) < at) from++;
+    const referenceKeys = new Set(factsAt(reference, from, at).map(keyOf));
+    const now = factsAt(list, i, at);
+    const missing = now.filter((timedFact) => !referenceKeys.has(keyOf(timedFact)));
+    const first = missing.find(isRelevant);
+    if (first !== undefined) return mostImportantInEvent(first, missing);
+    i += now.length;
+  }
+  return null;
+}
+
+/** The events at a time in ms, in a list that reaches it at `from`. */
+function factsAt(list: readonly TimedFact[], from: number, at: number): readonly TimedFact[] {
+  let to = from;
+  while (list[to]?.at === at) to++;
+  return list.slice(from, to);
+}
+
+const keyOf = ({ fact }: TimedFact) => JSON.stringify(fact);
+
+function mostImportantInEvent(first: TimedFact, list: readonly TimedFact[]): TimedFact {
+  const sameEvent = list.filter(({ event }) => event === first.event);
+  const fact = mostImportantFact(sameEvent.map((timedFact) => timedFact.fact));
+  return sameEvent.find((timedFact) => timedFact.fact === fact) ?? first;
+}

@@ -1,0 +1,266 @@
+import { isSameEntry, type Log } from '../raft/log.js';
+import { resetToEmptyNode, termAt, type RaftNode } from '../raft/node.js';
+import { PersistentList } from '../util/persistent-list.js';
+import type { InitialDisk, World } from '../simulation/world.js';
+import { checkStateMachineSafety } from './state-machine-safety.js';
+import { checkFreshReads, checkSameKvState } from './client-guarantees.js';
+import {
+  withViolation,
+  logContainsEntry,
+  EMPTY_SAFETY_STATE,
+  UNKNOWN_ENTRY,
+  type ElectedLeader,
+  type SafetyState,
+  type WitnessedEntry,
+  type ClusterView,
+} from './safety-state.js';
+
+export {
+  wasEverCommitted,
+  EMPTY_SAFETY_STATE,
+  FIGURE_3_PROPERTIES,
+  type SafetyProperty,
+  type SafetyState,
+  type ClusterView,
+  type SafetyViolation,
+} from './safety-state.js';
+
+/**
+ * The initial state of the check: entries on the nodes' disks, which of them were already committed, and what has been
+ * applied if the run continues a recorded one.
+ */
+export function initialSafetyState(
+  world: World,
+  disks: readonly Pick<InitialDisk, 'committed'>[] = [],
+): SafetyState {
+  return world.servers.reduce((state, { node }, i) => {
+    if (node.log.length === 0 || startsTooLate(state, node)) return state;
+    const stored = checkLogMatching(
+      padToSnapshot(state, node),
+      resetToEmptyNode(node),
+      node,
+      world,
+    );
+    const committed = withWitnessedEntries(stored.committed, node, disks[i]?.committed ?? 0);
+    const applied = withWitnessedEntries(stored.applied, node, node.lastApplied);
+    return { ...stored, committed, applied };
+  }, EMPTY_SAFETY_STATE);
+}
+
+/**
+ * Marks the first entries of a node's log as committed, by its current term at the latest, so that all later leaders
+ * must have them.
+ */
+function withWitnessedEntries(
+  witnessed: PersistentList<WitnessedEntry>,
+  { id: node, currentTerm: term, log }: RaftNode,
+  count: number,
+): PersistentList<WitnessedEntry> {
+  return log
+    .slice(witnessed.length + 1, count)
+    .reduce((all, entry) => all.append({ entry, node, term }), witnessed);
+}
+
+/** Checks an event, given the worlds before and after it and everything earlier. */
+export function checkSafety(
+  safety: SafetyState,
+  before: ClusterView,
+  after: ClusterView,
+): SafetyState {
+  const { capabilities } = after;
+  const hasCapabilities = capabilities !== undefined && capabilities.length > 0;
+  let state = safety;
+  for (let i = 0; i < after.servers.length; i++) {
+    const oldServer = before.servers[i];
+    const newServer = after.servers[i];
+    if (oldServer === newServer || oldServer === undefined || newServer === undefined) continue;
+    const stateBefore = state;
+    state = checkNode(state, oldServer.node, newServer.node, after);
+    if (hasCapabilities && newServer.node.lastApplied > oldServer.node.lastApplied)
+      state = checkSameKvState(state, stateBefore, newServer, after);
+  }
+  if (hasCapabilities && capabilities.includes('read-index')) {
+    for (const fact of after.event?.facts ?? []) state = checkFreshReads(state, fact, after);
+  }
+  return state;
+}
+
+/** Each placeholder takes memory, so a log that starts further than this after the known entries is not checked. */
+const MAX_UNKNOWN_ENTRIES = 2_000_000;
+
+const startsTooLate = ({ applied }: SafetyState, { log }: RaftNode) =>
+  log.start - applied.length > MAX_UNKNOWN_ENTRIES;
+
+/** Adds placeholders for the entries of a node's snapshot that the check has never seen. */
+function padToSnapshot(safety: SafetyState, { log }: RaftNode): SafetyState {
+  const pad = <T>(list: PersistentList<T>, placeholder: T): PersistentList<T> => {
+    let all = list;
+    while (all.length < log.start) all = all.append(placeholder);
+    return all;
+  };
+  const { stored, committed, applied } = safety;
+  return {
+    ...safety,
+    stored: pad(stored, []),
+    committed: pad(committed, UNKNOWN_ENTRY),
+    applied: pad(applied, UNKNOWN_ENTRY),
+  };
+}
+
+function checkNode(
+  safety: SafetyState,
+  before: RaftNode,
+  after: RaftNode,
+  world: ClusterView,
+): SafetyState {
+  const isLeader = after.leadership !== null;
+  const wasLeader = before.leadership !== null && before.currentTerm === after.currentTerm;
+  const hasLogChanged = after.log !== before.log;
+  let state = safety;
+  if (after.log.snapshot !== null) {
+    if (startsTooLate(state, after))
+      return isLeader && !wasLeader ? checkElection(state, after, world) : state;
+    state = padToSnapshot(state, after);
+  }
+  if (hasLogChanged) state = checkLogMatching(state, before, after, world);
+  if (isLeader && !wasLeader) state = checkElection(state, after, world);
+  if (isLeader && wasLeader && hasLogChanged && !after.log.extends(before.log)) {
+    state = withViolation(
+      state,
+      world,
+      'leader-append-only',
+      [after.id],
+      after.currentTerm,
+      before.log.length,
+    );
+  }
+  // A leader steps down in the event in which it commits its own removal.
+  const canCommit = isLeader || (wasLeader && after.leaderId === null);
+  if (canCommit && after.commitIndex > before.commitIndex) state = checkCommit(state, after, world);
+  if (after.lastApplied > before.lastApplied)
+    state = checkStateMachineSafety(state, before, after, world);
+  return state;
+}
+
+/** Checks Election Safety, and Leader Completeness for entries that are already committed. */
+function checkElection(safety: SafetyState, leader: RaftNode, world: ClusterView): SafetyState {
+  const { id, currentTerm: term, log } = leader;
+  let state = safety;
+  for (const other of leadersSince(safety, term)) {
+    if (other.term === term && other.node !== id) {
+      state = withViolation(state, world, 'election-safety', [other.node, id], term, null);
+    }
+  }
+  const lastCommitted = lastCommittedBefore(safety, term);
+  if (
+    lastCommitted > 0 &&
+    !logContainsEntry(log, lastCommitted, safety.committed.at(lastCommitted))
+  ) {
+    const committer = safety.committed.at(lastCommitted).node;
+    state = withViolation(
+      state,
+      world,
+      'leader-completeness',
+      [committer, id],
+      term,
+      lastCommitted,
+    );
+  }
+  return { ...state, leaders: withLeader(state, { node: id, term, log }) };
+}
+
+/** The leaders from a term on. */
+function leadersSince({ leaders }: SafetyState, term: number): readonly ElectedLeader[] {
+  let position = leaders.length;
+  while (position > 0 && leaders.at(position).term >= term) position--;
+  return leaders.slice(position + 1);
+}
+
+/** Inserts by term: a buggy Raft can elect a leader for a term that is over. */
+function withLeader(safety: SafetyState, leader: ElectedLeader): SafetyState['leaders'] {
+  const { leaders } = safety;
+  const later = leadersSince(safety, leader.term + 1);
+  if (later.length === 0) return leaders.append(leader);
+  return PersistentList.of([...leaders.slice(1, leaders.length - later.length), leader, ...later]);
+}
+
+/** By Log Matching, a node that has the last of these entries has them all. */
+function lastCommittedBefore({ committed }: SafetyState, term: number): number {
+  let index = committed.length;
+  while (index > 0 && committed.at(index).term >= term) index--;
+  return index;
+}
+
+/**
+ * Checks Leader Completeness for existing leaders of later terms. A commitIndex covers all entries before it, even if
+ * nobody saw them being committed.
+ */
+function checkCommit(safety: SafetyState, leader: RaftNode, world: ClusterView): SafetyState {
+  const { id: node, currentTerm: term, log } = leader;
+  const later = leadersSince(safety, term + 1);
+  let state = safety;
+  for (let index = safety.committed.length + 1; index <= leader.commitIndex; index++) {
+    const witnessed = { entry: log.at(index), node, term };
+    state = { ...state, committed: state.committed.append(witnessed) };
+    for (const other of later) {
+      if (logContainsEntry(other.log, index, witnessed)) continue;
+      state = withViolation(
+        state,
+        world,
+        'leader-completeness',
+        [node, other.node],
+        other.term,
+        index,
+      );
+    }
+  }
+  return state;
+}
+
+/**
+ * Checks Log Matching over the whole run: an index and term always have the same command and the same previous term.
+ * Two logs that agree at an index then agree at the one before, and so on to the first.
+ */
+function checkLogMatching(
+  safety: SafetyState,
+  before: RaftNode,
+  after: RaftNode,
+  world: ClusterView,
+): SafetyState {
+  let state = safety;
+  const shared = after.log.extends(before.log)
+    ? before.log.length
+    : sharedLength(before.log, after.log);
+  let index = Math.max(shared, after.log.start);
+  while (++index <= after.log.length) {
+    const entry = after.log.at(index);
+    const previousTerm = termAt(after.log, index - 1);
+    const entriesAtIndex = index <= state.stored.length ? state.stored.at(index) : [];
+    if (entriesAtIndex.length === 0 && index <= state.stored.length) continue;
+    const sameTerm = entriesAtIndex.find((stored) => stored.entry.term === entry.term);
+    if (sameTerm === undefined) {
+      const all = [...entriesAtIndex, { entry, previousTerm, node: after.id }];
+      const stored =
+        index <= state.stored.length ? state.stored.with(index, all) : state.stored.append(all);
+      state = { ...state, stored };
+    } else if (!isSameEntry(sameTerm.entry, entry) || sameTerm.previousTerm !== previousTerm) {
+      state = withViolation(
+        state,
+        world,
+        'log-matching',
+        [sameTerm.node, after.id],
+        entry.term,
+        index,
+      );
+    }
+  }
+  return state;
+}
+
+/** Searches from the end, where logs differ. */
+function sharedLength(a: Log, b: Log): number {
+  let index = Math.min(a.length, b.length);
+  const start = Math.max(a.start, b.start);
+  while (index > start && !b.extends(a.truncate(index))) index--;
+  return Math.max(index, start);
+}

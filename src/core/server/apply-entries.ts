@@ -1,0 +1,81 @@
+import type { ClientSequence } from '../raft/log.js';
+import type { Entry } from '../raft/node.js';
+import type { Rules } from '../raft/rules.js';
+import { replicatedStateAt } from './checkpoints.js';
+import { executeEntry, findClientSession, type ExecutionResult } from './replicated-state.js';
+import type { ClientCallReply, ServerStepResult, Server, WaitingClient } from './server.js';
+
+type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
+export type ServerStepDraft = Mutable<Omit<ServerStepResult, 'server'>> & {
+  readonly server: Mutable<Server>;
+};
+
+/** A restarted server applies this many of its last entries one by one, and takes the rest from a checkpoint. */
+const REAPPLIED_ENTRIES = 8;
+
+/** Applies the newly committed entries, and replies to the clients that waited for them. */
+export function applyCommittedEntries(
+  result: ServerStepDraft,
+  oldLastApplied: number,
+  rules: Rules,
+): void {
+  const { server } = result;
+  const { log, lastApplied, leadership } = server.node;
+  const { waiting } = server;
+  const answers: ClientCallReply[] = [];
+  let index = oldLastApplied;
+  if (oldLastApplied === 0 && lastApplied > REAPPLIED_ENTRIES && lastApplied <= log.length) {
+    index = waiting.reduce(
+      (lowest, client) => Math.min(lowest, client.index - 1),
+      lastApplied - REAPPLIED_ENTRIES,
+    );
+    Object.assign(server, replicatedStateAt(log, index));
+  }
+  while (++index <= lastApplied) {
+    const entry = log.at(index);
+    const executed = executeEntry(server, entry, index, rules, leadership !== null);
+    if (entry.session !== undefined) emitSessionFact(result, entry.session, index, executed);
+    server.machine = executed.machine;
+    server.sessions = executed.sessions;
+    for (const client of waiting) {
+      if (client.index === index) answers.push(replyForClient(client, entry, executed));
+    }
+  }
+  if (answers.length === 0) return;
+  result.answers = answers;
+  server.waiting = waiting.filter(({ index }) => index > lastApplied);
+}
+
+function replyForClient(
+  { call, index, term }: WaitingClient,
+  entry: Entry,
+  { result, skippedBy }: ExecutionResult,
+): ClientCallReply {
+  // An entry from another term took its place: the client's own was lost with the old leader.
+  if (term !== entry.term) return { call, status: 503, body: { error: 'overwritten' } };
+  if (skippedBy === null) return { call, status: 200, body: { index, term, result } };
+  const { sequence, ...firstReply } = skippedBy;
+  return sequence === entry.session?.sequence
+    ? { call, status: 200, body: firstReply }
+    : { call, status: 503, body: { error: 'old-sequence' } };
+}
+
+function emitSessionFact(
+  result: ServerStepDraft,
+  session: ClientSequence,
+  index: number,
+  { sessions, skippedBy }: ExecutionResult,
+): void {
+  const { server, facts } = result;
+  const common = { rule: 'sessions', node: server.id, ...session, index } as const;
+  if (skippedBy !== null) {
+    const first = skippedBy.sequence === session.sequence ? skippedBy.index : null;
+    const { command } = server.node.log.at(index);
+    result.facts = [...facts, { kind: 'duplicate-skipped', ...common, command, first }];
+  } else if (
+    sessions !== server.sessions &&
+    findClientSession(server.sessions, session.client) === null
+  ) {
+    result.facts = [...facts, { kind: 'client-registered', ...common }];
+  }
+}

@@ -1,0 +1,180 @@
+import { Log } from '../raft/log.js';
+import type { StepTime, RaftInput } from '../raft/messages.js';
+import type { Rules } from '../raft/rules.js';
+import { step } from '../raft/step.js';
+import { applyCommittedEntries, type ServerStepDraft } from './apply-entries.js';
+import { replicatedStateAt } from './checkpoints.js';
+import type { ResolvedRead, StepResult } from '../raft/step-context.js';
+import { buildReadReply, chooseReadMode } from './read-modes.js';
+import {
+  EMPTY_REPLICATED_STATE,
+  stateInSnapshot,
+  type ReplicatedState,
+} from './replicated-state.js';
+import type {
+  ClientCallReply,
+  ClientReply,
+  ServerStepResult,
+  Server,
+  ServerInput,
+} from './server.js';
+
+type ClientInput = Extract<ServerInput, { kind: 'command' }>;
+
+/** Takes a running server through one input. Pure, like `step`. */
+export function stepServer(
+  server: Server,
+  input: ServerInput,
+  time: StepTime,
+  rules: Rules,
+): ServerStepResult {
+  if (input.kind === 'command') return handleClientInput(server, input, time, rules);
+  const nodeInput =
+    input.kind === 'compact' ? buildCompactInput(server, input.index, rules) : input;
+  return completeStep(server, step(server.node, nodeInput, time, rules), rules);
+}
+
+/**
+ * True if a server has applied `threshold` entries since its last snapshot. Its driver then gives it the input
+ * `compact`.
+ */
+export function isSnapshotDue(
+  { status, node: { log, lastApplied } }: Server,
+  threshold: number,
+): boolean {
+  return (
+    status === 'up' && threshold > 0 && lastApplied - log.start >= threshold && log.has(lastApplied)
+  );
+}
+
+function buildCompactInput(
+  server: Server,
+  requestedIndex: number | undefined,
+  rules: Rules,
+): RaftInput {
+  const { log, lastApplied } = server.node;
+  const index = requestedIndex ?? lastApplied;
+  const stateIndex = rules.snapshotStateAt(index, lastApplied);
+  const state = stateIndex >= lastApplied ? server : replicatedStateAt(log, stateIndex);
+  const { sessions } = rules.snapshotHasSessions() ? state : EMPTY_REPLICATED_STATE;
+  return {
+    kind: 'compact',
+    index,
+    data: { machine: state.machine, sessions } satisfies ReplicatedState,
+  };
+}
+
+/** Adds to a node's step its effects on the state machine and on the clients. */
+function completeStep(
+  server: Server,
+  nodeStep: StepResult,
+  rules: Rules,
+  client?: ClientInput,
+): ServerStepResult {
+  const { node, sends, reply, facts, reads } = nodeStep;
+  // An unchanged server stays the same object. Taking a command or applying an entry always changes the node.
+  const { id, status, machine, sessions, waiting, panic } = server;
+  const next =
+    node === server.node ? server : { id, status, node, machine, sessions, waiting, panic };
+  const result: ServerStepDraft = { server: next, sends, reply, answers: [], forward: null, facts };
+  if (client !== undefined) routeClientCommand(result, client, server.node.log);
+  // A snapshot that comes with a request is the leader's.
+  if (reply !== null && node.log.snapshot !== server.node.log.snapshot) {
+    Object.assign(result.server, stateInSnapshot(node.log.snapshot));
+    failWaitingClients(result, node.log.start);
+  } else if (node.lastApplied !== server.node.lastApplied) {
+    applyCommittedEntries(result, server.node.lastApplied, rules);
+  }
+  if (reads.length > 0) answerReads(result, reads);
+  if (
+    waiting.length > 0 &&
+    node.leadership === null &&
+    facts.some(({ kind }) => kind === 'stepped-down')
+  ) {
+    failWaitingClients(result, Infinity);
+  }
+  return result;
+}
+
+function handleClientInput(
+  server: Server,
+  input: ClientInput,
+  time: StepTime,
+  rules: Rules,
+): ServerStepResult {
+  const { call, command } = input;
+  const by = chooseReadMode(command, input.read, rules);
+  if (by === 'log')
+    return completeStep(server, step(server.node, input, time, rules), rules, input);
+  if (by === 'local') {
+    const { id, lastApplied } = server.node;
+    const body = buildReadReply(server.node, server.machine, command, lastApplied);
+    const fact = {
+      kind: 'read-locally',
+      rule: 'read-index',
+      node: id,
+      command,
+      lastApplied,
+    } as const;
+    const answers = [{ call, status: 200, body } as const];
+    return { server, sends: [], reply: null, answers, forward: null, facts: [fact] };
+  }
+  const read = { kind: 'read', call, command, by } as const;
+  return completeStep(server, step(server.node, read, time, rules), rules, input);
+}
+
+/**
+ * A leader's client waits for its entry, a follower forwards the command, and without a known leader the client gets an
+ * error at once.
+ */
+function routeClientCommand(result: ServerStepDraft, input: ClientInput, oldLog: Log): void {
+  const { call, forwarded } = input;
+  const { server } = result;
+  const { log, currentTerm: term, leadership, leaderId: leader } = server.node;
+  if (log !== oldLog) {
+    server.waiting = [...server.waiting, { call, index: oldLog.length + 1, term }];
+  } else if (leadership !== null) {
+    // The node remembers reads itself, and takes no commands while it hands over.
+    const successor = leadership.beyond?.transfer?.to;
+    if (result.facts.some(({ kind }) => kind === 'not-leader') && successor !== undefined) {
+      const body: ClientReply = { error: 'transferring', leader: successor };
+      result.answers = [{ call, status: 503, body }];
+    }
+  } else if (leader !== null && !forwarded) {
+    const { kind: _kind, forwarded: _forwarded, ...request } = input;
+    result.forward = { ...request, to: leader };
+  } else {
+    const body: ClientReply =
+      leader === null ? { error: 'no-leader' } : { error: 'not-leader', leader };
+    result.answers = [{ call, status: 503, body }];
+  }
+}
+
+/** Replies to the reads that the leader has confirmed, and to those that it can no longer confirm. */
+function replyToReads(result: ServerStepDraft, reads: readonly ResolvedRead[]): void {
+  const { node, machine } = result.server;
+  const { leaderId: leader } = node;
+  const answers = reads.map(({ call, command, readIndex }): ClientCallReply => {
+    if (readIndex !== null) {
+      return { call, status: 200, body: buildReadReply(node, machine, command, readIndex) };
+    }
+    const error: ClientReply =
+      leader === null ? { error: 'no-leader' } : { error: 'not-leader', leader };
+    return { call, status: 503, body: error };
+  });
+  result.answers = [...result.answers, ...answers];
+}
+
+/** D§6.2: tells the clients that wait for entries up to an index that the node does not know the outcome. */
+function failWaitingClients(result: ServerStepDraft, upTo: number): void {
+  const { server } = result;
+  const failures = server.waiting
+    .filter(({ index }) => index <= upTo)
+    .map(({ call }): ClientCallReply => ({
+      call,
+      status: 503,
+      body: { error: 'outcome-unknown' },
+    }));
+  result.answers = [...result.answers, ...failures];
+  server.waiting = server.waiting.filter(({ index }) => index > upTo);
+}

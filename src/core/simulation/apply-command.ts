@@ -1,0 +1,327 @@
+import { formatKvCommand, parseKvCommand } from '../kv/command.js';
+import type { LineEdits } from '../edits/editable-lines.js';
+import { NO_EDITS } from '../edits/with-edits.js';
+import { isBugName } from '../edits/bugs.js';
+import { supportsReadMode } from '../server/read-modes.js';
+import type { ClientRequest } from '../server/server.js';
+import { deliverClientRequest } from './client-request.js';
+import {
+  CURRENT_LEADER,
+  type CommandSource,
+  type SimulationCommand,
+  type TimedCommand,
+} from './command.js';
+import { WorldDraft, failedOutcome, type WorldChanges } from './world-draft.js';
+import { CLIENT_ID, type ClientExchange } from './exchange.js';
+import type { Fact } from './facts.js';
+import { compactNodeLog, requestMembershipChange, transferLeadership } from './admin-commands.js';
+import {
+  healLink,
+  healAllLinks,
+  tamperWithMessage,
+  partitionNetwork,
+  cutLink,
+  setLinkQuality,
+} from './network-commands.js';
+import {
+  forceHeartbeat,
+  pauseProcess,
+  killProcess,
+  withExistingServer,
+  alignElectionTimers,
+  restartProcess,
+  setClockRate,
+  spreadElectionTimers,
+  resumeProcess,
+  forceElectionTimeout,
+  wipeProcess,
+} from './process-commands.js';
+import { refuseCommand } from './refuse-command.js';
+import {
+  isInRange,
+  SETTING_LIMITS,
+  RULE_PRESETS,
+  findInvalidSetting,
+  type SimulationSettings,
+} from './settings.js';
+import { nextFaultAt } from './random-faults.js';
+import {
+  areValidCapabilities,
+  areValidMembers,
+  createClusterState,
+  isValidClusterSize,
+  findLeader,
+  nextEventAt,
+  rulesOf,
+  type WorldOverrides,
+  type World,
+} from './world.js';
+
+/**
+ * Applies a user's command between the last event and the next one; other times are clamped to this interval. The rest
+ * of the agenda is cancelled. If the command is not possible, nothing else changes, and a fact gives the reason.
+ */
+export function applyUserCommand(world: World, timed: TimedCommand): World {
+  return applyCommand(world.agenda.length === 0 ? world : { ...world, agenda: [] }, timed, 'you');
+}
+
+/** Applies a command from the user, the script or the random faults. */
+export function applyCommand(
+  world: World,
+  { at, command }: TimedCommand,
+  by: CommandSource,
+): World {
+  const now = Math.max(world.time, Math.min(Math.floor(at), nextEventAt(world)));
+  if (command.do === 'cluster') return replaceCluster(world, now, command, by);
+  const draft = new WorldDraft(world, now, by);
+  const changes = dispatchCommand(world, draft, command);
+  return draft.toWorld({ kind: 'command', command, by, facts: draft.facts }, changes);
+}
+
+const UNCHANGED: WorldChanges = {};
+
+type ClusterCommand = Extract<SimulationCommand, { do: 'cluster' }>;
+
+/** The old cluster stays in the run's past; the new nodes know nothing about it. */
+function replaceCluster(
+  world: World,
+  now: number,
+  command: ClusterCommand,
+  by: CommandSource,
+): World {
+  const { nodes, preset, capabilities = [], members } = command;
+  const { seed, settings, edits, exchanges } = world;
+  const isValid =
+    isValidClusterSize(nodes) &&
+    Object.hasOwn(RULE_PRESETS, preset) &&
+    areValidCapabilities(capabilities) &&
+    areValidMembers(members, nodes);
+  const facts: Fact[] = isValid
+    ? [
+        {
+          kind: 'cluster-begun',
+          by,
+          nodes,
+          preset,
+          ...(capabilities.length > 0 && { capabilities }),
+        },
+      ]
+    : [{ kind: 'command-refused', reason: 'wrong-setting', node: null }];
+  for (const { id, from, to, path, request, abandoned } of isValid ? exchanges : []) {
+    if (from !== CLIENT_ID || path !== '/request' || abandoned) continue;
+    const answer = { failure: 'connection-reset' } as const;
+    facts.push({ kind: 'client-answered', call: id, node: to, command: request.command, answer });
+  }
+  return {
+    ...world,
+    ...(isValid &&
+      createClusterState(
+        seed,
+        settings,
+        { nodes, preset, capabilities, edits, disks: [] },
+        now,
+        members,
+      )),
+    time: now,
+    events: world.events + 1,
+    event: { kind: 'command', command, by, facts },
+  };
+}
+
+function dispatchCommand(
+  world: World,
+  draft: WorldDraft,
+  command: Exclude<SimulationCommand, ClusterCommand>,
+): WorldChanges {
+  switch (command.do) {
+    case 'request':
+      sendClientRequest(world, draft, command);
+      return UNCHANGED;
+    case 'stream':
+      return setStream(draft, command);
+    case 'kill':
+      killProcess(draft, command);
+      return UNCHANGED;
+    case 'restart':
+      restartProcess(world, draft, command.node);
+      return UNCHANGED;
+    case 'wipe':
+      wipeProcess(draft, command.node);
+      return UNCHANGED;
+    case 'freeze':
+      pauseProcess(draft, command.node);
+      return UNCHANGED;
+    case 'thaw':
+      resumeProcess(draft, command.node);
+      return UNCHANGED;
+    case 'transfer':
+      transferLeadership(world, draft, command.to);
+      return UNCHANGED;
+    case 'compact':
+      compactNodeLog(world, draft, command);
+      return UNCHANGED;
+    case 'reconfigure':
+      requestMembershipChange(world, draft, command);
+      return UNCHANGED;
+    case 'time-out':
+      forceElectionTimeout(draft, command.node);
+      return UNCHANGED;
+    case 'beat':
+      forceHeartbeat(draft, command.node);
+      return UNCHANGED;
+    case 'clock':
+      return setClockRate(world, draft, command);
+    case 'meet':
+      alignElectionTimers(draft);
+      return UNCHANGED;
+    case 'spread':
+      spreadElectionTimers(draft, world.settings.electionTimeout);
+      return UNCHANGED;
+    case 'cut':
+      return cutLink(world, draft, command);
+    case 'heal':
+      return healLink(world, draft, command);
+    case 'partition':
+      return partitionNetwork(draft, command.groups);
+    case 'heal-all':
+      return healAllLinks(draft);
+    case 'link':
+      return setLinkQuality(world, draft, command);
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+    case 'deliver':
+      tamperWithMessage(world, draft, command);
+      return UNCHANGED;
+    case 'configure':
+      return changeSettings(world, draft, command.settings);
+    case 'weather':
+      return setRandomFaults(world, draft, command.strength);
+    case 'edit':
+      return setEdits(world, draft, command.edits);
+    case 'mistake':
+      return setBug(world, draft, command);
+  }
+}
+
+function sendClientRequest(
+  world: World,
+  draft: WorldDraft,
+  request: Extract<SimulationCommand, { do: 'request' }>,
+): void {
+  const { to, read, client, sequence } = request;
+  const command = toLogCommand(request);
+  if (command === null) {
+    refuseCommand(draft, 'not-a-command');
+    return;
+  }
+  const id = to === CURRENT_LEADER ? findLeader(world)?.id : to;
+  if (id === undefined) {
+    refuseCommand(draft, 'no-leader');
+    return;
+  }
+  if (read !== undefined && !supportsReadMode(read, rulesOf(world))) {
+    refuseCommand(draft, 'capability-off');
+    return;
+  }
+  let body: ClientRequest = read === undefined ? { command } : { command, read };
+  if (client !== undefined && sequence !== undefined) body = { ...body, client, sequence };
+  withExistingServer(draft, id, (index, { status }) => {
+    const exchange: ClientExchange = {
+      id: draft.newExchangeId(),
+      from: CLIENT_ID,
+      to: id,
+      path: '/request',
+      request: body,
+      sentAt: draft.now,
+      arrivesAt: draft.now,
+      reply: null,
+      phase: status === 'up' ? 'served' : 'request',
+      lost: null,
+      held: status === 'paused',
+      abandoned: false,
+      onBehalfOf: null,
+    };
+    draft.emit({ kind: 'client-asked', call: exchange.id, node: id, ...body });
+    if (exchange.held) draft.addExchange(exchange);
+    else if (status === 'down') draft.replyWith(exchange, failedOutcome('connection-refused'));
+    else deliverClientRequest(draft, exchange, index);
+  });
+}
+
+/** A client's command in its log form; null if the key-value store does not know it. */
+function toLogCommand({
+  command,
+  foreign,
+}: Pick<Extract<SimulationCommand, { do: 'request' }>, 'command' | 'foreign'>): string | null {
+  if (foreign === true) return command;
+  const parsed = parseKvCommand(command);
+  return parsed.ok ? formatKvCommand(parsed.command) : null;
+}
+
+function setStream(
+  draft: WorldDraft,
+  { to, every }: Extract<SimulationCommand, { do: 'stream' }>,
+): WorldChanges {
+  if (to !== CURRENT_LEADER && draft.indexOf(to) < 0)
+    return refuseCommand(draft, 'no-such-node', to);
+  if (every !== null && !(Number.isInteger(every) && isInRange(every, SETTING_LIMITS.every))) {
+    return refuseCommand(draft, 'wrong-setting');
+  }
+  draft.emit({ kind: 'stream-set', by: draft.by, to, every });
+  return { stream: every === null ? null : { to, every, next: draft.now + every, sent: 0 } };
+}
+
+function changeSettings(
+  world: World,
+  draft: WorldDraft,
+  changed: Partial<SimulationSettings>,
+): WorldChanges {
+  const settings = { ...world.settings, ...changed };
+  if (findInvalidSetting(settings) !== null) return refuseCommand(draft, 'wrong-setting');
+  draft.emit({ kind: 'settings-changed', by: draft.by, settings });
+  return { settings };
+}
+
+/** Strength 0 ends the faults, starts every node and repairs every link. */
+function setRandomFaults(world: World, draft: WorldDraft, strength: number): WorldChanges {
+  if (!isInRange(strength, SETTING_LIMITS.strength)) return refuseCommand(draft, 'wrong-setting');
+  draft.emit({ kind: 'weather-set', by: draft.by, strength });
+  if (strength > 0) {
+    return { weather: { strength, next: nextFaultAt(world.seed, strength, draft.now) } };
+  }
+  for (const { id, status } of world.servers) {
+    if (status === 'down') restartProcess(world, draft, id);
+    if (status === 'paused') resumeProcess(draft, id);
+  }
+  return { weather: null, ...(world.cuts.length > 0 && healAllLinks(draft)) };
+}
+
+function setEdits(world: World, draft: WorldDraft, edits: LineEdits): WorldChanges {
+  const isEmpty = Object.keys(edits).length === 0;
+  const changed = { edits: isEmpty ? NO_EDITS : edits };
+  try {
+    rulesOf({ ...world, ...changed });
+  } catch {
+    return refuseCommand(draft, 'unreadable-line');
+  }
+  draft.emit({ kind: 'lines-edited', by: draft.by, edits });
+  return changed;
+}
+
+function setBug(
+  world: World,
+  draft: WorldDraft,
+  { mistake, node }: Extract<SimulationCommand, { do: 'mistake' }>,
+): WorldChanges {
+  if (node !== null && draft.indexOf(node) < 0) return refuseCommand(draft, 'no-such-node', node);
+  if (mistake !== null && !isBugName(mistake)) return refuseCommand(draft, 'no-such-mistake');
+  draft.emit({ kind: 'mistake-set', by: draft.by, mistake, node });
+  const ids = node === null ? world.servers.map(({ id }) => id) : [node];
+  const others = Object.entries(world.oddities.mistakes).filter(([id]) => !ids.includes(id));
+  const added = mistake === null ? [] : ids.map((id) => [id, mistake] as const);
+  const changed: Pick<WorldOverrides, 'mistakes'> = {
+    mistakes: Object.fromEntries([...others, ...added]),
+  };
+  return { oddities: { ...world.oddities, ...changed } };
+}

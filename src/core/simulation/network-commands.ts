@@ -1,0 +1,147 @@
+import type { NodeId } from '../raft/node.js';
+import { deliverExchange } from './delivery.js';
+import type { SimulationCommand, NetworkLink } from './command.js';
+import { toMessageRef, type WorldChanges, type WorldDraft } from './world-draft.js';
+import { arrivalTimeOf, withArrivalTime, isInFlight, type Exchange } from './exchange.js';
+import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
+import { refuseCommand } from './refuse-command.js';
+import { DEFAULT_SETTINGS, findInvalidSetting } from './settings.js';
+import { linkName, type LinkQuality, type World } from './world.js';
+
+/** Cuts a link, one way or both. Messages on it are lost. */
+export function cutLink(world: World, draft: WorldDraft, link: NetworkLink): WorldChanges {
+  return withValidLink(draft, link, (names) => {
+    draft.emit({ kind: 'link-cut', by: draft.by, ...linkFields(link) });
+    loseMessagesOn(draft, names);
+    return { cuts: [...without(world.cuts, names), ...names] };
+  });
+}
+
+export function healLink(world: World, draft: WorldDraft, link: NetworkLink): WorldChanges {
+  return withValidLink(draft, link, (names) => {
+    draft.emit({ kind: 'link-healed', by: draft.by, ...linkFields(link) });
+    return { cuts: without(world.cuts, names) };
+  });
+}
+
+/** Cuts all links between groups, and repairs those within them. */
+export function partitionNetwork(
+  draft: WorldDraft,
+  groups: readonly (readonly NodeId[])[],
+): WorldChanges {
+  const ids = groups.flat();
+  const unknown = ids.find((id) => draft.indexOf(id) < 0);
+  if (unknown !== undefined) return refuseCommand(draft, 'no-such-node', unknown);
+  const duplicate = ids.find((id, i) => ids.indexOf(id) < i);
+  if (duplicate !== undefined) return refuseCommand(draft, 'node-in-two-groups', duplicate);
+  const rest = draft.servers.map(({ id }) => id).filter((id) => !ids.includes(id));
+  const allGroups = [...groups, rest].filter(({ length }) => length > 0);
+  const cuts = allGroups.flatMap((group) =>
+    allGroups
+      .filter((other) => other !== group)
+      .flatMap((other) => group.flatMap((from) => other.map((to) => linkName(from, to)))),
+  );
+  draft.emit({ kind: 'partitioned', by: draft.by, groups: allGroups });
+  loseMessagesOn(draft, cuts);
+  return { cuts };
+}
+
+export function healAllLinks(draft: WorldDraft): WorldChanges {
+  draft.emit({ kind: 'network-healed', by: draft.by });
+  return { cuts: [] };
+}
+
+export function setLinkQuality(
+  world: World,
+  draft: WorldDraft,
+  { from, to, latency, loss }: Extract<SimulationCommand, { do: 'link' }>,
+): WorldChanges {
+  return withValidLink(draft, { from, to }, ([name]) => {
+    const { latency: defaultLatency, loss: defaultLoss } = DEFAULT_SETTINGS;
+    const asSettings = {
+      ...DEFAULT_SETTINGS,
+      latency: latency ?? defaultLatency,
+      loss: loss ?? defaultLoss,
+    };
+    if (findInvalidSetting(asSettings) !== null) return refuseCommand(draft, 'wrong-setting');
+    draft.emit({ kind: 'link-set', by: draft.by, from, to, latency, loss });
+    const others = Object.entries(world.oddities.links).filter(([link]) => link !== name);
+    const override: [string, LinkQuality][] =
+      latency === null && loss === null ? [] : [[name as string, { latency, loss }]];
+    return { oddities: { ...world.oddities, links: Object.fromEntries([...others, ...override]) } };
+  });
+}
+
+/** Runs an action with the names of the link's directions, or refuses the command if there is no such link. */
+function withValidLink(
+  draft: WorldDraft,
+  link: NetworkLink,
+  action: (names: readonly string[]) => WorldChanges,
+): WorldChanges {
+  const { from, to, both } = link;
+  const unknown = [from, to].find((id) => draft.indexOf(id) < 0);
+  if (unknown !== undefined) return refuseCommand(draft, 'no-such-node', unknown);
+  if (from === to) return refuseCommand(draft, 'no-such-link', from);
+  return action(both === true ? [linkName(from, to), linkName(to, from)] : [linkName(from, to)]);
+}
+
+const linkFields = ({ from, to, both = false }: NetworkLink) => ({ from, to, both });
+
+const without = (cuts: readonly string[], names: readonly string[]) =>
+  cuts.filter((cut) => !names.includes(cut));
+
+function loseMessagesOn(draft: WorldDraft, names: readonly string[]): void {
+  draft.exchanges = draft.exchanges.map((exchange) => {
+    const { phase, from, to } = exchange;
+    const link = phase === 'reply' ? linkName(to, from) : linkName(from, to);
+    return isFlying(exchange) && names.includes(link) ? { ...exchange, lost: 'cut' } : exchange;
+  });
+}
+
+/** Drops, delays, duplicates or delivers the message in flight. */
+export function tamperWithMessage(
+  world: World,
+  draft: WorldDraft,
+  command: Extract<SimulationCommand, { do: 'drop' | 'delay' | 'duplicate' | 'deliver' }>,
+): void {
+  const exchange = draft.exchanges.find(({ id }) => id === command.exchange);
+  if (exchange === undefined || !isInFlight(exchange)) {
+    refuseCommand(draft, 'no-such-message');
+    return;
+  }
+  const common = { by: draft.by, ...toMessageRef(exchange) };
+  switch (command.do) {
+    case 'drop':
+      draft.replaceExchange(exchange, { ...exchange, lost: 'dropped' });
+      draft.emit({ kind: 'message-dropped', ...common });
+      break;
+    case 'delay':
+      draft.replaceExchange(exchange, delayedBy(exchange, Math.max(0, Math.floor(command.by))));
+      draft.emit({ kind: 'message-delayed', ms: command.by, ...common });
+      break;
+    case 'duplicate': {
+      const random = seededRandom(
+        world.seed,
+        RandomPurpose.duplicate,
+        exchange.id,
+        world.events,
+        draft.now,
+      );
+      const copy = delayedBy(exchange, scaleToIntegerRange(world.settings.latency, random));
+      draft.addExchange({ ...copy, id: draft.newExchangeId() });
+      draft.emit({ kind: 'message-duplicated', ...common });
+      break;
+    }
+    case 'deliver': {
+      const arriving = withArrivalTime({ ...exchange, lost: null }, draft.now);
+      draft.replaceExchange(exchange, arriving);
+      draft.emit({ kind: 'message-delivered', ...common });
+      deliverExchange(draft, arriving);
+      break;
+    }
+  }
+}
+
+function delayedBy(exchange: Exchange, ms: number): Exchange {
+  return withArrivalTime(exchange, arrivalTimeOf(exchange) + ms);
+}

@@ -1,0 +1,58 @@
+import type { RecordableField } from '../traces/trace.js';
+import type { StepComparison, StepCheck } from './step-comparison.js';
+import {
+  TERM_CHANGING_EVENTS,
+  checkRole,
+  checkTerm,
+  checkElectionTimer,
+  checkVote,
+} from './election-checks.js';
+import type { Divergence } from './finding.js';
+import { checkLastApplied, checkCommitIndex, checkLog, checkMatchIndex } from './log-checks.js';
+import { checkOwnSnapshot, checkInstalledSnapshot } from './snapshot-checks.js';
+
+const NONE: readonly never[] = [];
+
+/** All divergences of a step, each cause before its effect. */
+export function findDivergences(comparison: StepComparison): readonly Divergence[] {
+  const termDivergence = checkTerm(comparison);
+  // With a wrong term, all other values are meant for another term.
+  if (termDivergence !== null) return [termDivergence];
+  let divergences: readonly Divergence[] = NONE;
+  for (const check of applicableChecks(comparison.recordedFields)) {
+    const divergence = check(comparison);
+    if (divergence !== null) divergences = [...divergences, divergence];
+  }
+  return divergences;
+}
+
+const checksCache = new WeakMap<ReadonlySet<RecordableField>, readonly StepCheck[]>();
+
+/** The checks for which the file records enough. */
+function applicableChecks(recordedFields: ReadonlySet<RecordableField>): readonly StepCheck[] {
+  let checks = checksCache.get(recordedFields);
+  if (checks === undefined) {
+    checks = CHECKS.filter(({ needs }) => needs.every((kind) => recordedFields.has(kind))).map(
+      ({ check }) => check,
+    );
+    checksCache.set(recordedFields, checks);
+  }
+  return checks;
+}
+
+/**
+ * Each check lists the kinds of lines that can change the values it compares. If one is not recorded, it may explain a
+ * difference.
+ */
+const CHECKS: readonly { readonly check: StepCheck; readonly needs: readonly RecordableField[] }[] =
+  [
+    { check: checkVote, needs: TERM_CHANGING_EVENTS },
+    { check: checkRole, needs: TERM_CHANGING_EVENTS },
+    { check: checkLog, needs: ['request', 'log'] },
+    { check: checkInstalledSnapshot, needs: ['log'] },
+    { check: checkOwnSnapshot, needs: ['request'] },
+    { check: checkMatchIndex, needs: ['reply'] },
+    { check: checkCommitIndex, needs: ['request', 'reply'] },
+    { check: checkLastApplied, needs: [] },
+    { check: checkElectionTimer, needs: ['request', 'timeout'] },
+  ];

@@ -1,0 +1,84 @@
+import type { BugName } from '../../core/edits/bugs.js';
+import { runToEnd } from '../../core/util/run-to-end.js';
+import type { Trace } from '../traces/trace.js';
+import { FINDING_SEVERITIES, type JudgeFinding, type FindingSeverity } from './finding.js';
+import { findCoverageGaps, isTraceJudgeable, type CoverageGap } from './coverage-gaps.js';
+import type { TraceViolation } from './violation.js';
+import { StepChecker } from './step-checker.js';
+import { findMatchingBugs } from './match-known-bugs.js';
+
+/** The result of judging a trace. */
+export interface TraceVerdict {
+  /** Wrong steps, in the order of the run. */
+  readonly findings: readonly JudgeFinding[];
+  /** Broken properties, each at its first occurrence. */
+  readonly violations: readonly TraceViolation[];
+  /** Known bugs that explain the most severe finding; usually one at most. */
+  readonly matchingBugs: readonly BugName[];
+  readonly gaps: readonly CoverageGap[];
+}
+
+/** Compares every step of a trace with correct Raft. */
+export function judgeTrace(trace: Trace): TraceVerdict {
+  return runToEnd(judgeTraceWithProgress(trace));
+}
+
+/** Like `judgeTrace`, but yields the progress from 0 to 1 after each step. */
+export function* judgeTraceWithProgress({
+  recordings,
+  recordedFields,
+  sources,
+}: Trace): Generator<number, TraceVerdict> {
+  const options = {
+    recordedFields,
+    logsBeforeSaving: sources.includes('etcd'),
+    isJudgeable: isTraceJudgeable(recordedFields),
+  };
+  const stepCount = recordings.reduce((sum, { steps }) => sum + steps.length, 0);
+  const checkers: StepChecker[] = [];
+  let checkedCount = 0;
+  for (const recording of recordings) {
+    const work = StepChecker.checkRecording(recording, options);
+    let step = work.next();
+    for (; step.done !== true; step = work.next()) yield checkedCount++ / stepCount;
+    checkers.push(step.value);
+  }
+  const findings = checkers.flatMap((checker) => checker.findings);
+  const mostSevere = mostSevereFinding(findings);
+  const failedChecker = checkers.find(
+    (checker) => mostSevere !== null && checker.findings.includes(mostSevere),
+  );
+  return {
+    findings,
+    violations: checkers.flatMap((checker) => checker.violations),
+    matchingBugs:
+      failedChecker === undefined || mostSevere === null
+        ? []
+        : findMatchingBugs(mostSevere, failedChecker, recordedFields),
+    gaps: findCoverageGaps(recordedFields),
+  };
+}
+
+/** The first finding of the highest severity; null if there is none. */
+export function mostSevereFinding(findings: readonly JudgeFinding[]): JudgeFinding | null {
+  for (const weight of FINDING_SEVERITIES) {
+    const first = findings.find((finding) => finding.weight === weight);
+    if (first !== undefined) return first;
+  }
+  return null;
+}
+
+/** Findings of one severity, grouped by kind, in the order of their first occurrence. */
+export function groupFindingsByKind(
+  findings: readonly JudgeFinding[],
+  weight: FindingSeverity,
+): readonly (readonly [JudgeFinding, ...JudgeFinding[]])[] {
+  const kinds = new Map<string, [JudgeFinding, ...JudgeFinding[]]>();
+  for (const finding of findings) {
+    if (finding.weight !== weight) continue;
+    const group = kinds.get(finding.divergence.kind);
+    if (group === undefined) kinds.set(finding.divergence.kind, [finding]);
+    else group.push(finding);
+  }
+  return [...kinds.values()];
+}

@@ -1,0 +1,36 @@
+import type { NodeId } from '../../core/raft/node.js';
+import type { Rules } from '../../core/raft/rules.js';
+import type { VoterSets } from '../traces/trace.js';
+import type { StepComparison } from './step-comparison.js';
+
+/**
+ * The voters that a server may have counted in a step: those after it, and those before if they changed. None if the
+ * file names voters, but not this server's.
+ */
+export function possibleVoterSets({
+  before,
+  recordedState,
+  actual,
+  recordedFields,
+}: StepComparison): readonly VoterSets[] {
+  if (recordedState.voters === undefined)
+    return recordedFields.has('voters') ? [] : [[[actual.id, ...actual.peers]]];
+  const { voters: earlier = recordedState.voters } = before.state;
+  return earlier === recordedState.voters
+    ? [recordedState.voters]
+    : [recordedState.voters, earlier];
+}
+
+/** The first group without a majority among the nodes that agree; null if all have one. */
+export function findQuorumShortfall(
+  groups: VoterSets,
+  agreed: readonly NodeId[],
+  rules: Rules,
+): { readonly of: readonly NodeId[]; readonly needed: number } | null {
+  for (const group of groups) {
+    const of = agreed.filter((id) => group.includes(id));
+    const needed = rules.majority(group.length);
+    if (of.length < needed) return { of, needed };
+  }
+  return null;
+}

@@ -1,0 +1,26 @@
+import type { RaftNode } from '../../core/raft/node.js';
+import type { Rules } from '../../core/raft/rules.js';
+import type { RecordableField, RecordedState, TraceStep } from '../traces/trace.js';
+import type { Divergence } from './finding.js';
+import type { KnownServerState } from './known-server-state.js';
+
+/** A recorded step next to the step that correct Raft would have taken. */
+export interface StepComparison {
+  readonly before: KnownServerState;
+  readonly step: TraceStep;
+  /** The recorded state after the step. */
+  readonly recordedState: RecordedState;
+  /** The node before the step. */
+  readonly previous: RaftNode;
+  /** The node after the step, according to correct Raft. */
+  readonly expected: RaftNode;
+  /** The node after the step, as recorded. */
+  readonly actual: RaftNode;
+  /** The fields that occur anywhere in the trace. */
+  readonly recordedFields: ReadonlySet<RecordableField>;
+  /** Used to count votes and copies. */
+  readonly rules: Rules;
+}
+
+/** Compares one aspect with correct Raft; null if there is nothing to report. */
+export type StepCheck = (comparison: StepComparison) => Divergence | null;

@@ -1,0 +1,201 @@
+import { raftInputOfStep } from '../judge/step-input.js';
+import {
+  withPeerIndexes,
+  isAcceptingReply,
+  withRecordedState,
+} from '../judge/known-server-state.js';
+import { logHasTermAt, snapshotReceivedIn } from '../judge/log-helpers.js';
+import type { RaftFact } from '../../core/raft/facts.js';
+import { mutableCopyOfNode, type Log, type RaftNode } from '../../core/raft/node.js';
+import { canLead } from '../../core/raft/quorum.js';
+import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
+import { step as take } from '../../core/raft/step.js';
+import { UNKNOWN_LOG_ENTRY, type TraceStep } from '../traces/trace.js';
+import { factsForUnexplainedChanges } from './unexplained-changes.js';
+
+/** A server's state after a step, with the facts to report. */
+export interface ReplayedStep {
+  readonly node: RaftNode;
+  readonly facts: readonly RaftFact[];
+}
+
+/**
+ * Replays a recorded step on our own node, with rules that decide everything as recorded, so the same code explains the
+ * step and compares it with the paper. `waitedMs` is how long its election timer has run, or 0 if unknown.
+ * `resetsTimer` is given if the trace shows whether the step reset the timer.
+ */
+export function replayRecordedStep(
+  before: RaftNode,
+  step: TraceStep,
+  waitedMs: number,
+  resetsTimer?: boolean,
+): ReplayedStep {
+  const afterCompaction = applyOwnSnapshot(before, step);
+  const outcome = runNodeStep(afterCompaction.node, step, waitedMs, resetsTimer);
+  const expected = outcome?.node ?? afterCompaction.node;
+  const node = mutableCopyOfNode(withRecordedState(expected, step.state, expected.log));
+  node.lastApplied = Math.max(step.state.lastApplied ?? node.commitIndex, node.log.start);
+  // A former leader does not know the new one yet.
+  if (node.leadership === null && node.leaderId === node.id) node.leaderId = null;
+  const facts = [
+    ...afterCompaction.facts,
+    ...(outcome?.facts ?? []),
+    ...factsForUnexplainedChanges(expected, node, step),
+  ];
+  return { node, facts };
+}
+
+/** A server's own snapshot, which may not have a line of its own. */
+function applyOwnSnapshot(before: RaftNode, step: TraceStep): ReplayedStep {
+  const { id, log } = before;
+  const snapshot = step.state.log?.snapshot;
+  if (!snapshot || snapshotReceivedIn(step) !== null) return { node: before, facts: [] };
+  const { lastIncludedIndex, lastIncludedTerm } = snapshot;
+  const entries = lastIncludedIndex - log.start;
+  if (entries === 0 || !logHasTermAt(log, lastIncludedIndex, lastIncludedTerm))
+    return { node: before, facts: [] };
+  const snapshotFields = { node: id, lastIncludedIndex, lastIncludedTerm, entries };
+  return {
+    node: Object.assign(mutableCopyOfNode(before), { log: log.withSnapshot(snapshot) }),
+    facts: [{ kind: 'snapshot-taken', rule: 'snapshots', ...snapshotFields }],
+  };
+}
+
+function runNodeStep(
+  before: RaftNode,
+  step: TraceStep,
+  waitedMs: number,
+  resetsTimer: boolean | undefined,
+): ReplayedStep | null {
+  const input = raftInputOfStep(step);
+  if (input === null) return null;
+  const timing = { now: step.at, electionTimeout: 1, heartbeatInterval: 1 };
+  const prepared = mutableCopyOfNode(withPeerIndexes(before, step));
+  if (!canLead(prepared)) prepared.electionTimer = null;
+  if (input.kind === 'deadline') prepared.leadership = null;
+  if (input.kind === 'deadline' || prepared.electionTimer !== null) {
+    prepared.electionTimer = { deadline: step.at, duration: waitedMs };
+  }
+  // Makes a new leader start with the recorded matchIndex.
+  const isElected = step.state.role === 'leader' && before.leadership === null;
+  if (isElected) prepared.rememberedMatch = step.state.matchIndex ?? null;
+  try {
+    const { node, facts, reply } = take(
+      prepared,
+      input,
+      timing,
+      rulesMatchingStep(before, step, resetsTimer),
+    );
+    // It rejected something without a known reason, or supported a candidate in a way that our node does not.
+    const isReplyUnexplained =
+      step.reply !== null &&
+      reply !== null &&
+      isAcceptingReply(reply) !== isAcceptingReply(step.reply);
+    const recordsTerm = step.state.currentTerm !== undefined;
+    if (isReplyUnexplained)
+      return { node: before, facts: recordsTerm ? facts.filter(isTermFact) : [] };
+    return { node, facts: facts.filter(isCertain) };
+  } catch (error) {
+    // A foreign state can be impossible, with an index past the end of the log.
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}
+
+/** Only the recording can show that a snapshot is sent, and a new one may just be installed later. */
+const isCertain = (fact: RaftFact) =>
+  fact.kind !== 'snapshot-sent' &&
+  (fact.kind !== 'next-index-lowered' || fact.snapshot === undefined) &&
+  (fact.kind !== 'snapshot-ignored' || fact.lastIncludedIndex <= fact.commitIndex);
+
+const isTermFact = ({ kind }: RaftFact) => kind === 'term-adopted' || kind === 'leader-recognised';
+
+/** Rules that decide as the server did in a step, or like correct Raft if the file does not say. */
+function rulesMatchingStep(
+  before: RaftNode,
+  { event, peer, request, reply, state }: TraceStep,
+  resetsTimer: boolean | undefined,
+): Rules {
+  const { currentTerm, role, log, commitIndex, matchIndex } = state;
+  const hasAccepted = event === 'request' && reply !== null && isAcceptingReply(reply);
+  const recordedCommit = (committed: number, byPaper: number) =>
+    commitIndex === undefined ? byPaper : Math.max(committed, commitIndex);
+  const termRises = currentTerm === undefined || currentTerm > before.currentTerm;
+  const isPreVote = request?.path === '/pre_vote';
+  // Some programs grant a pre-vote with the term that was asked for.
+  const grantsPreVote = isPreVote && reply !== null && isAcceptingReply(reply);
+  return {
+    ...FIGURE_2_RULES,
+    usesPreVote: () => state.isPreCandidate === true,
+    hasRecentLeader: () => false,
+    ...(log !== undefined && {
+      isOldSnapshot: (index) => index !== log.start || index === before.log.start,
+      keepsAfterSnapshot: () => log.length > log.start,
+    }),
+    ...(hasAccepted && {
+      isStale: () => false,
+      mayVoteFor: () => true,
+      isUpToDate: () => true,
+      isChecked: () => false,
+    }),
+    ...(resetsTimer !== undefined && {
+      voteRestartsTimer: () => resetsTimer,
+      appendRestartsTimer: () => resetsTimer,
+    }),
+    electionTerm: (term) => currentTerm ?? FIGURE_2_RULES.electionTerm(term),
+    isNewer: (term, own) => termRises && FIGURE_2_RULES.isNewer(term, own),
+    replyHasNewerTerm: (...terms) =>
+      termRises && !grantsPreVote && FIGURE_2_RULES.replyHasNewerTerm(...terms),
+    majority: (size) =>
+      role === undefined || (isPreVote && termRises)
+        ? FIGURE_2_RULES.majority(size)
+        : role === 'leader'
+          ? 0
+          : Infinity,
+    // A late vote counts if it made a leader.
+    isCurrentReply: (requestTerm, own, path) =>
+      FIGURE_2_RULES.isCurrentReply(requestTerm, own, path) ||
+      (path === '/request_vote' && role === 'leader' && before.leadership === null),
+    logAfterStepDown: (own) => (request?.path === '/request_vote' ? (log ?? own) : own),
+    store: (own, prevLogIndex, entries) => {
+      if (log !== undefined) return log;
+      const filled = padLogTo(own, prevLogIndex);
+      return filled === null ? own : FIGURE_2_RULES.store(filled, prevLogIndex, entries);
+    },
+    followerCommit: (own, request, now) =>
+      recordedCommit(own, FIGURE_2_RULES.followerCommit(own, request, now)),
+    leaderCommit: (own, matches, _, now, term) => {
+      const byPaper = FIGURE_2_RULES.leaderCommit(
+        own,
+        matches,
+        FIGURE_2_RULES.majority(matches.length),
+        now,
+        term,
+      );
+      const to = recordedCommit(own, byPaper);
+      // Entries that it appends in the same step are reported afterwards.
+      return to > now.length && log?.has(to) === true ? byPaper : to;
+    },
+    nextIndexAfterRejection: (...args) =>
+      Math.min(
+        state.nextIndex?.[peer ?? ''] ?? Infinity,
+        FIGURE_2_RULES.nextIndexAfterRejection(...args),
+      ),
+    matchAfter: (request, now) => {
+      const vouched = FIGURE_2_RULES.matchAfter(request, now);
+      const known = Math.max(vouched, before.leadership?.matchIndex[peer ?? ''] ?? 0);
+      const recordedMatch = matchIndex?.[peer ?? ''] ?? 0;
+      return event === 'reply' && recordedMatch > known ? recordedMatch : vouched;
+    },
+  };
+}
+
+const MAX_UNKNOWN_ENTRIES = 10_000;
+
+/** Pads a log with unknown entries; null if that would take too many. */
+function padLogTo(log: Log, index: number): Log | null {
+  if (index - log.length > MAX_UNKNOWN_ENTRIES) return null;
+  let filled = log;
+  while (filled.length < index) filled = filled.append(UNKNOWN_LOG_ENTRY);
+  return filled;
+}

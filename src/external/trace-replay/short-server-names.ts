@@ -1,0 +1,50 @@
+import type { NodeId } from '../../core/raft/node.js';
+import { serverIdsInSteps } from '../traces/split-clusters.js';
+import { renameServersInStep, type ServerRenames } from '../traces/rename-servers.js';
+import type { Trace } from '../traces/trace.js';
+
+/** Longer names don't fit into the diagrams. */
+const MAX_NAME_LENGTH = 4;
+
+/** The names on the page, by the names in the files. */
+export type ShortServerNames = ServerRenames;
+
+/**
+ * A trace in which all servers have names that fit the drawing, and the original names of those that were renamed: S1,
+ * S2 and so on, by the numbers in their names, otherwise in order.
+ */
+export function shortenServerNames(trace: Trace): {
+  readonly trace: Trace;
+  readonly names: ShortServerNames;
+} {
+  const all = [...new Set(trace.recordings.flatMap(({ servers }) => servers))];
+  const shortEnough = new Set(all.filter(({ length }) => length <= MAX_NAME_LENGTH));
+  const tooLong = all.filter((name) => !shortEnough.has(name));
+  const numbers = trailingNumbers(tooLong, shortEnough) ?? freeNumbers(tooLong.length, shortEnough);
+  const names = new Map(tooLong.map((name, i) => [name, `S${numbers[i]}`]));
+  if (names.size === 0) return { trace, names };
+  const recordings = trace.recordings.map((recording) => {
+    const steps = recording.steps.map((step) => renameServersInStep(step, names));
+    return { servers: serverIdsInSteps(steps), steps };
+  });
+  return { trace: { ...trace, recordings }, names };
+}
+
+/** The numbers at the end of names, such as 3 in `etcd-3`; null if they are not distinct. */
+function trailingNumbers(
+  names: readonly NodeId[],
+  taken: ReadonlySet<NodeId>,
+): readonly number[] | null {
+  const numbers = names.map((name) => Number(/(?:^|\D)(\d{1,3})$/.exec(name)?.[1]));
+  const areFree = numbers.every((number) => number >= 0 && !taken.has(`S${number}`));
+  return areFree && new Set(numbers).size === names.length ? numbers : null;
+}
+
+/** The lowest numbers from 1 that no name uses. */
+function freeNumbers(count: number, taken: ReadonlySet<NodeId>): readonly number[] {
+  const numbers: number[] = [];
+  for (let number = 1; numbers.length < count; number++) {
+    if (!taken.has(`S${number}`)) numbers.push(number);
+  }
+  return numbers;
+}

@@ -1,0 +1,99 @@
+import type { Configuration } from '../../core/raft/configuration.js';
+import type { Entry, Snapshot } from '../../core/raft/log.js';
+import type { NodeId } from '../../core/raft/node.js';
+import {
+  unwrapTypeName,
+  parseNonNegativeInteger,
+  fieldByNormalizedName,
+  isJsonFields,
+  parseServerName,
+  memoizeBounded,
+  normalizeFieldName,
+  stringifyValue,
+  type JsonFields,
+} from './parse-json-fields.js';
+import type { VoterSets } from './trace.js';
+
+/** Log entries: objects, pairs of term and command, or only terms. Undefined if one is invalid. */
+export function parseLogEntries(value: unknown): readonly Entry[] | undefined {
+  if (!Array.isArray(value)) return undefined;
+  const entries = value.map(parseEntry);
+  return entries.every((entry) => entry !== null) ? entries : undefined;
+}
+
+function parseEntry(raw: unknown): Entry | null {
+  if (!isJsonFields(raw)) {
+    const [first, command] = Array.isArray(raw) ? (raw as unknown[]) : [raw];
+    const term = parseNonNegativeInteger(first);
+    return term === undefined ? null : { term, command: stringifyValue(command) };
+  }
+  const value = unwrapTypeName(raw);
+  let term: number | undefined;
+  let command = '';
+  for (const key in value) {
+    const name = normalizeFieldName(key);
+    if (name === 'term') term = parseNonNegativeInteger(value[key]);
+    else if (name === 'command') command = stringifyValue(value[key]);
+  }
+  if (term === undefined) return null;
+  const configuration = parseRecordedConfiguration(value['configuration']);
+  if (configuration !== undefined) return { term, command, configuration };
+  const { client, sequence } = isJsonFields(value['session']) ? value['session'] : {};
+  return typeof client === 'string' && typeof sequence === 'number'
+    ? { term, command, session: { client, sequence } }
+    : { term, command };
+}
+
+/** A list of servers, or a set that is written as an object. Undefined if it contains anything else. */
+export function parseServerNames(value: unknown): readonly NodeId[] | undefined {
+  const list: unknown = isJsonFields(value)
+    ? Object.keys(value).filter((key) => value[key] !== false)
+    : (value ?? []);
+  if (!Array.isArray(list)) return undefined;
+  const names = list.map((item) => parseServerName(fieldByNormalizedName(item, 'id') ?? item));
+  return names.every((name) => name !== undefined) ? [...new Set(names)] : undefined;
+}
+
+/** One set of voters, or the old and the new one. Equal values give the same object. */
+export const parseVoters = (value: unknown): VoterSets | undefined =>
+  value == null ? undefined : parseVotersJson(JSON.stringify(value));
+
+const parseVotersJson = memoizeBounded((text: string): VoterSets | undefined => {
+  const value = JSON.parse(text) as unknown;
+  const parts: readonly unknown[] = typeof value === 'object' ? Object.values(value ?? []) : [];
+  const sets = (parts.some(Array.isArray) ? parts : [value]).map(parseServerNames);
+  if (!sets.every((set) => set !== undefined)) return undefined;
+  const voters = sets.filter((set) => set.length > 0);
+  return voters.length === 0 ? [[]] : voters;
+});
+
+/** An object with `voters`, and perhaps `learners`. */
+export function parseRecordedConfiguration(value: unknown): Configuration | undefined {
+  const voters = parseVoters(fieldByNormalizedName(value, 'voters'));
+  return (
+    voters && { voters, learners: parseServerNames(fieldByNormalizedName(value, 'learners')) ?? [] }
+  );
+}
+
+/** The parts of a snapshot besides its index. Only Raftarium's own nodes write data that can be read. */
+export function parseSnapshotContent(snapshot: JsonFields): Partial<Snapshot> {
+  const lastIncludedTerm = parseNonNegativeInteger(
+    fieldByNormalizedName(snapshot, 'lastincludedterm'),
+  );
+  const lastConfig = parseRecordedConfiguration(fieldByNormalizedName(snapshot, 'lastconfig'));
+  const { machine, sessions } = isJsonFields(snapshot['data']) ? snapshot['data'] : {};
+  const isState =
+    isJsonFields(machine) &&
+    isJsonFields(sessions) &&
+    Object.values(machine).every((item) => typeof item === 'string') &&
+    Object.values(sessions).every(
+      (item) => isJsonFields(item) && Object.values(item).every(isPrimitive),
+    );
+  return {
+    ...(lastIncludedTerm !== undefined && { lastIncludedTerm }),
+    ...(lastConfig !== undefined && { lastConfig }),
+    ...(isState && { data: { machine, sessions } }),
+  };
+}
+
+const isPrimitive = (value: unknown) => value === null || typeof value !== 'object';

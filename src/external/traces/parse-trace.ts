@@ -1,0 +1,155 @@
+import { runToEnd } from '../../core/util/run-to-end.js';
+import { ccfTraceFormat } from './parsers/ccf.js';
+import { splitIntoOrderedStreams } from './align-clocks.js';
+import { splitIntoClusters } from './split-clusters.js';
+import { studentLogFormat } from './parsers/student-logs.js';
+import { withInferredCrashes } from './infer-crashes.js';
+import { etcdServerLogFormat } from './parsers/etcd-server.js';
+import { etcdRaftTraceFormat } from './parsers/etcd-raft.js';
+import { eventStreamTraceFormat } from './parsers/event-stream.js';
+import { hashicorpLogFormat } from './parsers/hashicorp.js';
+import { withoutMisindexedLogs } from './misindexed-logs.js';
+import { mergeTraceFiles } from './merge-files.js';
+import { TraceBuilder } from './trace-builder.js';
+import { raftariumTraceFormat } from './parsers/raftarium.js';
+import { renameServersInStep, resolveRenameChains } from './rename-servers.js';
+import { splitOutputByProgram } from './split-output.js';
+import type { TraceParseOptions, TraceFormat } from './trace-format.js';
+import type { RecordableField, RecordedReply, TraceFormatName, TraceStep, Trace } from './trace.js';
+
+/** The supported formats, the most reliably recognized first. */
+const FORMATS: readonly TraceFormat[] = [
+  raftariumTraceFormat,
+  eventStreamTraceFormat,
+  etcdRaftTraceFormat,
+  etcdServerLogFormat,
+  ccfTraceFormat,
+  hashicorpLogFormat,
+  studentLogFormat,
+];
+
+/** A file opened by the user. */
+export interface TraceInputFile {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** The reason why a file cannot be used. */
+export interface UnreadableTraceFile {
+  readonly file: string;
+  readonly why: 'empty' | 'unknown' | 'damaged' | 'unanswered';
+}
+
+/** The content of the files, or the reason why there is none. */
+export type ParseTraceResult =
+  | { readonly ok: true; readonly trace: Trace }
+  | { readonly ok: false; readonly problem: UnreadableTraceFile };
+
+/** Number of non-empty lines that are searched to recognize the format. */
+const DETECTION_LINES = 2000;
+
+/** Reads the files of one run: a single file, or one for each machine. */
+export function parseTrace(
+  files: readonly TraceInputFile[],
+  options: TraceParseOptions = {},
+): ParseTraceResult {
+  return runToEnd(parseTraceWithProgress(files, options));
+}
+
+/** Like `parseTrace`, but yields the progress from 0 to 1 after each line. */
+export function* parseTraceWithProgress(
+  files: readonly TraceInputFile[],
+  options: TraceParseOptions = {},
+): Generator<number, ParseTraceResult> {
+  const recordedFields = new Set<RecordableField>();
+  const builders: TraceBuilder[] = [];
+  const sources = new Set<TraceFormatName>();
+  for (const [i, { name, text }] of files.entries()) {
+    const fileBuilders: TraceBuilder[] = [];
+    const outputs = splitOutputByProgram(text);
+    for (const [j, { lines, places }] of outputs.entries()) {
+      const format = detectFormat(lines);
+      if (format === undefined) continue;
+      const place = (line: number) => ({ file: i + 1, ...(places?.[line - 1] ?? { line }) });
+      const builder = new TraceBuilder(
+        builders.length + fileBuilders.length + 1,
+        place,
+        recordedFields,
+      );
+      let done = 0;
+      for (const _ of format.read(lines, builder, options)) {
+        yield (i + (j + done++ / lines.length) / outputs.length) / files.length;
+      }
+      sources.add(format.name);
+      fileBuilders.push(builder);
+    }
+    const why = findProblem(text, fileBuilders);
+    if (why !== null) return { ok: false, problem: { file: name, why } };
+    builders.push(...fileBuilders);
+  }
+  const steps = withInferredCrashes(
+    mergeTraceFiles(withUnifiedNames(builders).flatMap(splitIntoOrderedStreams)),
+  );
+  return {
+    ok: true,
+    trace: {
+      sources: [...sources],
+      recordings: splitIntoClusters(withoutMisindexedLogs(steps, recordedFields)),
+      lines: builders.reduce((sum, { lines }) => sum + lines, 0),
+      recordedFields,
+      unread: builders.flatMap(({ unread }) => unread),
+    },
+  };
+}
+
+function findProblem(
+  text: string,
+  fileBuilders: readonly TraceBuilder[],
+): UnreadableTraceFile['why'] | null {
+  if (fileBuilders.length === 0) return text.trim() === '' ? 'empty' : 'unknown';
+  if (fileBuilders.every(({ steps }) => steps.length === 0)) return 'damaged';
+  return fileBuilders.some(({ steps }) => hasOnlyBlankReplies(steps)) ? 'unanswered' : null;
+}
+
+/** The steps of each builder. Server names learned from one file apply to all. */
+function withUnifiedNames(builders: readonly TraceBuilder[]): readonly (readonly TraceStep[])[] {
+  const names = resolveRenameChains(new Map(builders.flatMap((builder) => [...builder.names])));
+  if (names.size === 0) return builders.map(({ steps }) => steps);
+  return builders.map(({ steps }) => steps.map((step) => renameServersInStep(step, names)));
+}
+
+/** Number of replies after which at least one should be filled in. */
+const MIN_BLANK_REPLIES = 10;
+
+/**
+ * True if all replies were recorded before the request was handled, which would make every server look wrong. With
+ * terms that are always 0, such replies are correct.
+ */
+function hasOnlyBlankReplies(steps: readonly TraceStep[]): boolean {
+  const replies = steps.flatMap(({ event, reply }) =>
+    event === 'request' && reply !== null ? reply : [],
+  );
+  const hasTerms = steps.some(({ state }) => (state.currentTerm ?? 0) > 0);
+  return hasTerms && replies.length >= MIN_BLANK_REPLIES && replies.every(isBlank);
+}
+
+const isBlank = (reply: RecordedReply) =>
+  reply.term === 0 &&
+  !('success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted);
+
+const DETECTION_CHARS = 1_000_000;
+
+/** Recognizes traces by their first lines. */
+export const looksLikeTrace = (text: string): boolean =>
+  splitOutputByProgram(text.slice(0, DETECTION_CHARS)).some(
+    ({ lines }) => detectFormat(lines) !== undefined,
+  );
+
+function detectFormat(lines: readonly string[]): TraceFormat | undefined {
+  const head: string[] = [];
+  for (const line of lines) {
+    if (line !== '') head.push(line);
+    if (head.length === DETECTION_LINES) break;
+  }
+  return FORMATS.find(({ matchesLine }) => head.some(matchesLine));
+}

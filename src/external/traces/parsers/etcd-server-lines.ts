@@ -1,0 +1,61 @@
+import type { NodeId } from '../../../core/raft/node.js';
+import { parseJsonLine, type JsonFields } from '../parse-json-fields.js';
+import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
+import type { RecordedRequest } from '../trace.js';
+
+/** The content of a line in an etcd server's log. */
+export interface EtcdLogLine {
+  readonly at: number | undefined;
+  readonly text: string;
+  readonly fields: JsonFields;
+}
+
+/** etcd's text formats, and that of etcd-raft's default logger. */
+const LINE_PATTERNS: readonly RegExp[] = [
+  /^raft(?<time>\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)?) [A-Z]+: (?<text>.*)$/,
+  /^(?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+) [A-Z] \| [\w/]+: (?<text>.*)$/,
+  /^(?<time>\d{4}-\d\d-\d\dT\S+)\t\w+\t(?:[\w.-]+\t)?\S+\.go:\d+\t(?<text>[^\t]*)(?:\t(?<fields>\{.*\}))?$/,
+];
+
+/** Null if the line is not from an etcd server. */
+export function parseEtcdLogLine(line: string): EtcdLogLine | null {
+  const fields = parseJsonLine(line);
+  if (fields !== null) {
+    const { msg: text, ts, caller } = fields;
+    if (typeof text !== 'string' || typeof caller !== 'string') return null;
+    return { at: parseTimestamp(ts, TIME_UNITS_PER_MS.seconds), text, fields };
+  }
+  for (const pattern of LINE_PATTERNS) {
+    const groups = pattern.exec(line)?.groups;
+    if (groups === undefined) continue;
+    const { time = '', text = '', fields: more = '' } = groups;
+    return {
+      at: parseTimestamp(time, TIME_UNITS_PER_MS.seconds),
+      text,
+      fields: parseJsonLine(more) ?? {},
+    };
+  }
+  return null;
+}
+
+/** The end of a log. */
+export interface LastLogPosition {
+  readonly index: number;
+  readonly term: number;
+}
+
+/** A candidate's request. */
+export const voteRequestFrom = (
+  candidateId: NodeId,
+  term: number,
+  last: LastLogPosition,
+): RecordedRequest => ({
+  path: '/request_vote',
+  body: { term, candidateId, lastLogIndex: last.index, lastLogTerm: last.term },
+});
+
+/** A leader's message of which only sender and term are known. */
+export const placeholderHeartbeat = (leaderId: NodeId, term: number): RecordedRequest => ({
+  path: '/append_entries',
+  body: { term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 },
+});

@@ -1,0 +1,43 @@
+import type { ValidationProblem, ValidationResult } from '../core/history/validators.js';
+import {
+  parseScenario,
+  scenarioToJson,
+  type ScenarioDocument,
+} from '../teaching/scenarios/scenario-document.js';
+import { deflateToBase64Url, inflateFromBase64Url } from './deflate.js';
+import { linkPacking } from './link-packing.js';
+
+/** Maximum number of characters after `#run=`. */
+export const MAX_LINK_LENGTH = 8_000;
+
+export const MAX_UNPACKED_LINK_BYTES = 1_000_000;
+
+/**
+ * The text after `#run=` in a link to this run: packed, deflated and in base64url. Null if the run is too long for a
+ * link.
+ */
+export async function encodeRunLink(document: ScenarioDocument): Promise<string | null> {
+  return deflateToBase64Url(
+    JSON.stringify(linkPacking.pack(scenarioToJson(document))),
+    MAX_LINK_LENGTH,
+  );
+}
+
+/** Reads the text from `encodeRunLink`. Never rejects. */
+export async function decodeRunLink(text: string): Promise<ValidationResult<ScenarioDocument>> {
+  const inflated = await inflateJson(text);
+  return 'kind' in inflated
+    ? { ok: false, problems: [inflated] }
+    : parseScenario(linkPacking.unpack(inflated.json));
+}
+
+async function inflateJson(text: string): Promise<{ readonly json: unknown } | ValidationProblem> {
+  if (text.length > MAX_LINK_LENGTH) return { kind: 'too-large', most: MAX_LINK_LENGTH };
+  try {
+    const packed = await inflateFromBase64Url(text, MAX_UNPACKED_LINK_BYTES);
+    if (packed === null) return { kind: 'too-large', most: MAX_UNPACKED_LINK_BYTES };
+    return { json: JSON.parse(packed) };
+  } catch {
+    return { kind: 'damaged' };
+  }
+}

@@ -1,0 +1,6 @@
+import { enBugLab, type BugLabWords } from '../en/bug-lab.js';
+import type { Language } from '../languages.js';
+import { zhBugLab } from '../zh/bug-lab.js';
+
+/** Loaded with the bug lab. */
+export const bugLabWords: Readonly<Record<Language, BugLabWords>> = { en: enBugLab, zh: zhBugLab };

@@ -1,0 +1,73 @@
+import type { ModelAction } from '../../teaching/model-check/model-move.js';
+import type { CounterexampleStep } from '../../teaching/model-check/counterexample-steps.js';
+import type { RunCost, EditCostComparison } from '../../teaching/model-check/edit-cost.js';
+import {
+  enCounterexampleSearch,
+  type CounterexampleSearchWords,
+} from '../en/counterexample-search.js';
+import type { Language } from '../languages.js';
+import { zhCounterexampleSearch } from '../zh/counterexample-search.js';
+
+/** Loaded when a line of Figure 2 is edited. */
+export const counterexampleSearchWords: Readonly<Record<Language, CounterexampleSearchWords>> = {
+  en: enCounterexampleSearch,
+  zh: zhCounterexampleSearch,
+};
+
+const nodeIdAt = (position: number) => `S${position + 1}`;
+
+/** The step's action, the nodes that it reaches, and any network fault. */
+export function formatSearchStep(
+  { move: { action, node, group, delay, trips } }: Pick<CounterexampleStep, 'move'>,
+  words: CounterexampleSearchWords,
+): readonly [title: string, ...details: string[]] {
+  const others = Array.from({ length: 9 }, (_, i) => i).filter(
+    (i) => i !== node && (group & (1 << i)) !== 0,
+  );
+  return [
+    (words.actions[action.what] as (node: string, deed: ModelAction) => string)(
+      nodeIdAt(node),
+      action,
+    ),
+    ...(action.what === 'restart' || action.what === 'compact'
+      ? []
+      : [words.reachable(others.map(nodeIdAt))]),
+    ...(trips === undefined ? [] : [words.fails(trips)]),
+    ...(delay === null ? [] : [delay.isCopy ? words.doubled : words.delayed]),
+  ];
+}
+
+/** The elections won and entries committed in a step. */
+export function formatSearchStepResults(
+  { results, lines }: CounterexampleStep,
+  words: CounterexampleSearchWords,
+): readonly string[] {
+  return [
+    ...results.map((fact) =>
+      fact.kind === 'committed'
+        ? words.commits(fact.node, fact.to)
+        : words.wins(fact.node, fact.term),
+    ),
+    ...(lines.length > 0 ? [words.decides] : []),
+  ];
+}
+
+/** In display order. */
+export const COST_FORMATTERS: readonly (readonly [keyof RunCost, (value: number) => string])[] = [
+  ['committed', String],
+  ['leaderless', (ms) => `${(ms / 1000).toFixed(1)} s`],
+  ['elections', String],
+];
+
+/** Compares the edited rules' performance with Figure 2's. */
+export function formatPerformanceVerdict(
+  { figure2, edited }: EditCostComparison,
+  words: CounterexampleSearchWords,
+): string {
+  if (edited.committed === 0) return words.nothing;
+  const isComparable =
+    edited.committed >= 0.9 * figure2.committed &&
+    edited.leaderless <= figure2.leaderless + 500 &&
+    edited.elections <= figure2.elections + 2;
+  return isComparable ? words.alike : words.worse;
+}

@@ -1,0 +1,111 @@
+import type { IgnoredField, ValidationProblem } from '../../core/history/validators.js';
+import type { ReplayDifference } from '../../core/history/saved-run-replay.js';
+import type { LessonStepProblem } from '../../teaching/scenarios/validate-lesson.js';
+import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
+import { enFileProblems, type FileProblemWords } from '../en/file-problems.js';
+import type { Language } from '../languages.js';
+import { zhFileProblems } from '../zh/file-problems.js';
+
+/** Loaded when a link or file has problems. */
+export const fileProblemWords: Readonly<Record<Language, FileProblemWords>> = {
+  en: enFileProblems,
+  zh: zhFileProblems,
+};
+
+export function formatFileProblem(problem: ValidationProblem, words: FileProblemWords): string {
+  const withSuggestion = (sentence: string, nearest?: string) =>
+    nearest === undefined ? sentence : words.didYouMean(sentence, nearest);
+  switch (problem.kind) {
+    case 'not-a-run':
+    case 'no-version':
+    case 'damaged':
+      return words[problem.kind];
+    case 'no-json':
+      return words.noJson(problem.line, problem.column, problem.mistake);
+    case 'newer':
+      return words.newer(problem.version);
+    case 'too-large':
+      return words.tooLarge(
+        problem.most >= 1e6 ? `${problem.most / 1e6} MB` : `${problem.most / 1e3} kB`,
+      );
+    case 'wrong':
+      return withSuggestion(
+        words.wrong(problem.path, words.expected[problem.expected]),
+        problem.nearest,
+      );
+    case 'unknown':
+      return words.unknown(problem.path, problem.nearest);
+    case 'line': {
+      const { path, slip, nearest } = problem;
+      return words.line(path, slip.from + 1, words.expressionError(slip.reason, nearest));
+    }
+    case 'out-of-range':
+      return problem.least === problem.most
+        ? words.wrong(problem.path, formatNumber(problem.least))
+        : words.outOfRange(problem.path, formatNumber(problem.least), formatNumber(problem.most));
+    case 'setting':
+      return words.wrong(
+        problem.path,
+        words.settings[problem.setting](problem.least, problem.most),
+      );
+    case 'too-many':
+      return words.tooMany[problem.of](
+        problem.path,
+        formatNumber(problem.count),
+        formatNumber(problem.most),
+      );
+    case 'too-long':
+      return words.tooLong(formatNumber(problem.events), formatNumber(problem.most));
+    case 'too-far':
+      return words.tooFar(formatNumber(problem.most));
+    case 'no-trace':
+      return words.noTrace(problem.file, words.unreadable[problem.why]);
+    case 'too-many-servers':
+      return words.tooManyServers(problem);
+    case 'not-kept':
+      return words.notKept(problem.files);
+    case 'no-room':
+      return words.noRoom;
+    case 'outgrown':
+      return words.outgrown;
+    case 'not-fetched':
+      return words.notFetched(problem.address);
+  }
+}
+
+const MAX_IGNORED_NAMES = 12;
+
+export const formatLessonProblem = (
+  { run, step, fault }: LessonStepProblem,
+  words: FileProblemWords,
+): string => words.faultAt(run, step, words.faults[fault]);
+
+/** Warnings for the author of a file that could be opened. */
+export function formatFileWarnings(
+  notes: LoadWarnings,
+  words: FileProblemWords,
+): readonly string[] {
+  const { ignored, difference, garbled = null, faults = [] } = notes;
+  return [
+    ...(garbled === null ? [] : [words.garbled(garbled.line, garbled.column)]),
+    ...(ignored.length === 0 ? [] : [formatIgnoredFields(ignored, words)]),
+    ...(difference === null ? [] : [formatReplayDifference(difference, words)]),
+    ...faults.map((fault) => formatLessonProblem(fault, words)),
+  ];
+}
+
+function formatIgnoredFields(ignored: readonly IgnoredField[], words: FileProblemWords): string {
+  const names = ignored
+    .slice(0, MAX_IGNORED_NAMES)
+    .map(({ path, nearest }) => words.ignoredName(path, nearest));
+  const more = ignored.length - names.length;
+  return words.ignored(more > 0 ? [...names, words.andMore(formatNumber(more))] : names);
+}
+
+const formatReplayDifference = (
+  { time, events, saved }: ReplayDifference,
+  words: FileProblemWords,
+) => words.differs(formatNumber(time), formatNumber(events), formatNumber(saved));
+
+/** `1,000,000`, the same in both languages. */
+const formatNumber = (value: number) => value.toLocaleString('en', { maximumFractionDigits: 4 });

@@ -1,0 +1,15 @@
+import { enGlossary } from '../en/glossary.js';
+import type { Language } from '../languages.js';
+import { GLOSSARY_SOURCES, type GlossaryId, type GlossaryWords } from '../glossary-sources.js';
+import { zhGlossary } from '../zh/glossary.js';
+
+/** Loaded when the user first opens a glossary tooltip. */
+export const glossaryWords: Readonly<Record<Language, GlossaryWords>> = {
+  en: enGlossary,
+  zh: zhGlossary,
+};
+
+/** The paper's sections about a glossary entry, formatted for a language. */
+export function formatGlossarySource(id: GlossaryId, { source }: GlossaryWords): string {
+  return source(GLOSSARY_SOURCES[id]);
+}

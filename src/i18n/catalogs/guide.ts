@@ -1,6 +1,0 @@
-import { enHelp, type HelpWords } from '../en/guide.js';
-import type { Language } from '../languages.js';
-import { zhHelp } from '../zh/guide.js';
-
-/** Loaded with the help or the invitation. */
-export const helpWords: Readonly<Record<Language, HelpWords>> = { en: enHelp, zh: zhHelp };

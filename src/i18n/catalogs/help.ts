@@ -1,0 +1,6 @@
+import { enHelp, type HelpWords } from '../en/help.js';
+import type { Language } from '../languages.js';
+import { zhHelp } from '../zh/help.js';
+
+/** Loaded with the help or the invitation. */
+export const helpWords: Readonly<Record<Language, HelpWords>> = { en: enHelp, zh: zhHelp };

@@ -1,6 +1,0 @@
-import { enBugLab, type BugLabWords } from '../en/lab.js';
-import type { Language } from '../languages.js';
-import { zhBugLab } from '../zh/lab.js';
-
-/** Loaded with the bug lab. */
-export const bugLabWords: Readonly<Record<Language, BugLabWords>> = { en: enBugLab, zh: zhBugLab };

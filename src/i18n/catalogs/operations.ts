@@ -1,9 +1,0 @@
-import { enCapabilityLabels, type CapabilityLabelWords } from '../en/operations.js';
-import type { Language } from '../languages.js';
-import { zhCapabilityLabels } from '../zh/operations.js';
-
-/** Loaded with the first cluster that has capabilities. */
-export const capabilityLabelWords: Readonly<Record<Language, CapabilityLabelWords>> = {
-  en: enCapabilityLabels,
-  zh: zhCapabilityLabels,
-};

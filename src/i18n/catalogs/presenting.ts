@@ -1,9 +1,0 @@
-import { enPresenter, type PresenterWords } from '../en/presenting.js';
-import type { Language } from '../languages.js';
-import { zhPresenter } from '../zh/presenting.js';
-
-/** Loaded with presenter mode. */
-export const presenterWords: Readonly<Record<Language, PresenterWords>> = {
-  en: enPresenter,
-  zh: zhPresenter,
-};

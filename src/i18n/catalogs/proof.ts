@@ -1,9 +1,0 @@
-import { enViolationProof, type ViolationProofWords } from '../en/proof.js';
-import type { Language } from '../languages.js';
-import { zhViolationProof } from '../zh/proof.js';
-
-/** Loaded when a safety property breaks. */
-export const violationProofWords: Readonly<Record<Language, ViolationProofWords>> = {
-  en: enViolationProof,
-  zh: zhViolationProof,
-};

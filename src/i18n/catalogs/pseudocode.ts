@@ -1,0 +1,9 @@
+import { enPseudocode, type PseudocodeWords } from '../en/pseudocode.js';
+import type { Language } from '../languages.js';
+import { zhPseudocode } from '../zh/pseudocode.js';
+
+/** Loaded with the pseudocode. */
+export const pseudocodeWords: Readonly<Record<Language, PseudocodeWords>> = {
+  en: enPseudocode,
+  zh: zhPseudocode,
+};

@@ -1,0 +1,9 @@
+import { enStateMachine, type StateMachineWords } from '../en/state-machine.js';
+import type { Language } from '../languages.js';
+import { zhStateMachine } from '../zh/state-machine.js';
+
+/** Loaded with the state machine view. */
+export const stateMachineWords: Readonly<Record<Language, StateMachineWords>> = {
+  en: enStateMachine,
+  zh: zhStateMachine,
+};

@@ -1,0 +1,10 @@
+import { enUncommittedEntry } from '../en/uncommitted-entry.js';
+import type { Language } from '../languages.js';
+import type { TextTable } from '../phrases.js';
+import { zhUncommittedEntry } from '../zh/uncommitted-entry.js';
+
+/** Loaded when the user asks about an entry. */
+export const uncommittedEntryWords: Readonly<Record<Language, TextTable>> = {
+  en: enUncommittedEntry,
+  zh: zhUncommittedEntry,
+};

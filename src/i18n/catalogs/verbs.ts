@@ -1,9 +1,0 @@
-import { enMessageDescriptions, type MessageDescriptionWords } from '../en/verbs.js';
-import type { Language } from '../languages.js';
-import { zhMessageDescriptions } from '../zh/verbs.js';
-
-/** Loaded with the announcements, and with the panels that describe messages. */
-export const messageDescriptionWords: Readonly<Record<Language, MessageDescriptionWords>> = {
-  en: enMessageDescriptions,
-  zh: zhMessageDescriptions,
-};

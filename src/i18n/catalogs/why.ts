@@ -1,9 +1,0 @@
-import { enMessageDetails, type MessageDetailsWords } from '../en/why.js';
-import type { Language } from '../languages.js';
-import { zhMessageDetails } from '../zh/why.js';
-
-/** Loaded with the details of a message. */
-export const messageDetailsWords: Readonly<Record<Language, MessageDetailsWords>> = {
-  en: enMessageDetails,
-  zh: zhMessageDetails,
-};

@@ -1,0 +1,44 @@
+import { phrase } from '../phrases.js';
+import type { FactOf } from './phrase-parts.js';
+
+/** Phrases about nodes that are not correct simulated ones: edited, buggy or real. */
+export const bugAndRealNodePhrases = {
+  'lines-edited': (fact: FactOf<'lines-edited'>) => {
+    const count = Object.keys(fact.edits).length;
+    if (count === 0) return [phrase('no-line-edited', fact)];
+    return [count === 1 ? phrase('line-edited', fact) : phrase('lines-edited', { ...fact, count })];
+  },
+  'mistake-set': (fact: FactOf<'mistake-set'>) => {
+    if (fact.mistake === null) {
+      return fact.node === null
+        ? [phrase('no-mistakes', fact)]
+        : [phrase('no-mistake-in', { ...fact, node: fact.node })];
+    }
+    const values = { ...fact, mistake: phrase(fact.mistake) };
+    return fact.node === null
+      ? [phrase('mistake-in-all', values)]
+      : [phrase('mistake-in', { ...values, node: fact.node })];
+  },
+  'node-seen': (fact: FactOf<'node-seen'>) => {
+    const log = phrase(fact.entries === 0 ? 'empty-log' : 'so-many-entries', fact);
+    const values = { ...fact, log };
+    if (fact.how === 'restarted') {
+      const title = phrase('seen-restarted', values);
+      return fact.term === 0 && fact.entries === 0
+        ? [title, phrase('begins-empty', fact)]
+        : [title];
+    }
+    return [phrase(fact.how === 'first' ? 'seen' : 'seen-again', values)];
+  },
+  'node-out-of-reach': (fact: FactOf<'node-out-of-reach'>) => [
+    phrase('out-of-reach', fact),
+    phrase('process-or-way-gone', fact),
+    phrase('shown-as-last-seen', fact),
+  ],
+  'fault-used': (fact: FactOf<'fault-used'>) => {
+    const action = phrase(fact.fault);
+    return fact.peer === null
+      ? [phrase('told-to', { ...fact, deed: action })]
+      : [phrase('told-to-peer', { ...fact, deed: action, peer: fact.peer })];
+  },
+};

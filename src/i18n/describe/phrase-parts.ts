@@ -1,0 +1,56 @@
+import type { JointTallyFields } from '../../core/raft/quorum.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { commandInSentence } from '../short-forms.js';
+import { phrase } from '../phrases.js';
+
+export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
+
+export const withShortCommand = <F extends { readonly command: string }>(fact: F) => ({
+  ...fact,
+  command: commandInSentence(fact.command),
+});
+
+/** `2 of 3 nodes`, `2 of 3 voters`, or that for both the old and the new voters. */
+export const countOfVotersPhrase = (
+  count: number,
+  size: number,
+  { old, ofVoters }: JointTallyFields,
+) =>
+  old === undefined
+    ? phrase(ofVoters ? 'of-voters' : 'of-nodes', { count, size })
+    : phrase('of-both', { count, size, oldCount: old.count, oldSize: old.size });
+
+/** A reply to a candidate that needs two majorities; null if it needs one. */
+export const jointVoteCountPhrases = ({
+  old,
+  ...fact
+}: FactOf<'vote-counted' | 'pre-vote-counted'>) => {
+  if (old === undefined) return null;
+  const [hasOld, hasNew] = [old.count >= old.needed, fact.votes >= fact.needed];
+  const reply = phrase(fact.granted ? 'says-yes' : 'says-no', fact);
+  const counts = phrase('yes-in-both', { ...fact, oldCount: old.count, oldNeeded: old.needed });
+  return hasOld === hasNew
+    ? [reply, counts]
+    : [phrase(hasOld ? 'lacks-new' : 'lacks-old', fact), counts];
+};
+
+/** True if the count is among the voters of a configuration, rather than among all nodes. */
+export const isAmongVoters = ({ ofVoters, old }: JointTallyFields): boolean =>
+  ofVoters === true || old !== undefined;
+
+/** `entry 4`, or `entries 4 to 6`. */
+export const entryRangePhrase = (first: number, last: number) =>
+  phrase(first === last ? 'one-index' : 'indexes', { first, last });
+
+/** `was empty`, or `ended at index 4 in term 2`. */
+export const logEndedPhrase = (index: number, term: number) =>
+  index === 0 ? phrase('was-empty') : phrase('ended', { index, term });
+
+/** With leases, a node treats its own start like a message from a leader that it has forgotten. */
+export const lastHeardPhrase = ({
+  leader,
+  ago,
+}: {
+  readonly leader: string | null;
+  readonly ago: number;
+}) => phrase(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });

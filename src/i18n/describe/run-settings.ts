@@ -1,0 +1,53 @@
+import { phrase } from '../phrases.js';
+import type { FactOf } from './phrase-parts.js';
+import { formatRange } from './network.js';
+
+/** Phrases about the whole run, and about rejected commands. */
+export const runSettingPhrases = {
+  'stream-set': (fact: FactOf<'stream-set'>) => {
+    if (fact.every === null) return [phrase('no-stream', fact)];
+    const values = { ...fact, every: fact.every };
+    return [phrase(fact.to === 'leader' ? 'stream-to-leader' : 'stream-to-node', values)];
+  },
+  'cluster-begun': (fact: FactOf<'cluster-begun'>) => {
+    const consequences = [phrase('new-nodes', fact), phrase('old-cluster-stays', fact)];
+    if (fact.capabilities === undefined) {
+      const title = phrase(
+        fact.preset === 'figure-2' ? 'another-cluster' : 'another-cluster-in-memory',
+        fact,
+      );
+      return [title, ...consequences];
+    }
+    const names = fact.capabilities.map((name) => phrase(name));
+    return [
+      phrase('extended-cluster', fact),
+      phrase('with-capabilities', { names }),
+      ...consequences,
+    ];
+  },
+  'settings-changed': (fact: FactOf<'settings-changed'>) => {
+    const { heartbeatInterval, electionTimeout, latency, loss } = fact.settings;
+    return [
+      phrase(fact.by === 'you' ? 'you-set' : 'is-set', {
+        ...fact,
+        heartbeat: heartbeatInterval,
+        timeout: formatRange(electionTimeout),
+        latency: formatRange(latency),
+        percent: Math.round(loss * 100),
+      }),
+    ];
+  },
+  'weather-set': (fact: FactOf<'weather-set'>) => [
+    phrase(fact.strength === 0 ? 'fair' : 'rough', fact),
+  ],
+  'command-refused': (fact: FactOf<'command-refused'>) => {
+    const values = { ...fact, node: fact.node ?? '' };
+    if (fact.reason === 'node-down')
+      return [phrase('node-down', values), phrase('restart-first', fact)];
+    if (fact.reason === 'node-paused')
+      return [phrase('node-paused', values), phrase('thaw-first', fact)];
+    if (fact.reason === 'no-leader')
+      return [phrase('no-leader', values), phrase('wait-or-choose', fact)];
+    return [phrase(fact.reason, values)];
+  },
+};

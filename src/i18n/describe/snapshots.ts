@@ -1,0 +1,63 @@
+import { phrase } from '../phrases.js';
+import { entryRangePhrase, withShortCommand, type FactOf } from './phrase-parts.js';
+
+const remainingLogPhrases = (fact: FactOf<'snapshot-installed'>) => {
+  if (fact.despite !== undefined) return [phrase(`snapshot-${fact.despite}-wrong`, fact)];
+  if (fact.kept > 0) return [phrase('keeps-newer', fact)];
+  return fact.discarded > 0 ? [phrase('replaces-log', fact)] : [];
+};
+
+/** Phrases about snapshots (§7) and client sessions (D§6.3). */
+export const snapshotPhrases = {
+  'compact-by-hand': (fact: FactOf<'compact-by-hand'>) => [
+    phrase(fact.by === 'you' ? 'you-compact' : 'is-to-compact', fact),
+  ],
+  'snapshot-taken': (fact: FactOf<'snapshot-taken'>) => [
+    phrase('takes-snapshot', {
+      ...fact,
+      range: entryRangePhrase(fact.lastIncludedIndex - fact.entries + 1, fact.lastIncludedIndex),
+    }),
+    phrase('snapshot-holds', fact),
+    phrase('compacts-alone', fact),
+  ],
+  'snapshot-sent': (fact: FactOf<'snapshot-sent'>) => [
+    phrase('sends-snapshot', fact),
+    phrase('entry-is-gone', fact),
+  ],
+  'snapshot-refused': (fact: FactOf<'snapshot-refused'>) => [
+    phrase('snapshot-term-over', fact),
+    phrase('is-in-term', fact),
+  ],
+  'snapshot-ignored': (fact: FactOf<'snapshot-ignored'>) => [
+    phrase('ignores-snapshot', fact),
+    phrase(
+      fact.lastIncludedIndex <= fact.commitIndex ? 'snapshot-is-old' : 'snapshot-new-wrong',
+      fact,
+    ),
+  ],
+  'snapshot-installed': (fact: FactOf<'snapshot-installed'>) => [
+    phrase(
+      fact.despite !== undefined && fact.kept === 0 && fact.discarded > 0
+        ? 'loses-log-to-snapshot'
+        : 'installs-snapshot',
+      fact,
+    ),
+    ...remainingLogPhrases(fact),
+    phrase('takes-state', fact),
+  ],
+  'snapshot-acknowledged': (fact: FactOf<'snapshot-acknowledged'>) => [
+    phrase(fact.matchIndex === fact.before ? 'hears-from' : 'match-grows', fact),
+    phrase('confirms-snapshot', fact),
+  ],
+
+  'client-registered': (fact: FactOf<'client-registered'>) => [
+    phrase('opens-session', fact),
+    phrase('remembers-number', fact),
+  ],
+  'duplicate-skipped': (fact: FactOf<'duplicate-skipped'>) => [
+    phrase('skips-command', withShortCommand(fact)),
+    fact.first === null
+      ? phrase('has-other-number', fact)
+      : phrase('executed-before', { ...fact, first: fact.first }),
+  ],
+};

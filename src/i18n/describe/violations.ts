@@ -1,0 +1,37 @@
+import type { SafetyViolation } from '../../core/safety/check-safety.js';
+import { phrase } from '../phrases.js';
+
+/** For violations in which no two values differ. */
+const TITLE_KEYS = {
+  'election-safety': 'two-leaders',
+  'leader-append-only': 'rewrote-log',
+  'log-matching': 'logs-differ',
+  'leader-completeness': 'leads-without',
+  'state-machine-safety': 'applied-different',
+} as const;
+
+/** The event, then the rule that it breaks. */
+export function violationPhrases({
+  property,
+  nodes,
+  term,
+  index,
+  first = 0,
+  differs,
+}: SafetyViolation) {
+  const [a = '', b = a] = nodes;
+  const common = { a, b, nodes: [...new Set([a, b])], term, index: index ?? 0 };
+  const rule = phrase(`rule-${property}`);
+  if (differs !== undefined) {
+    const { key, values } = differs;
+    const state = (value: string | null) =>
+      value === null ? phrase('key-unset', { key }) : phrase('key-is', { key, value });
+    const states = { ...common, differs, right: state(values[0]), wrong: state(values[1]) };
+    return property === 'fresh-reads'
+      ? [phrase('stale-read', states), rule]
+      : [phrase('states-differ', states), phrase('rule-same-state')];
+  }
+  return property === 'fresh-reads' || property === 'exactly-once'
+    ? [phrase('executed-twice', { ...common, first }), rule]
+    : [phrase(TITLE_KEYS[property], common), rule];
+}

@@ -1,0 +1,166 @@
+import type { CapabilityComparisonWords } from '../scenario-descriptions.js';
+
+/** `tests/teaching/scenarios/capability-comparisons.test.ts` checks these results against the runs. */
+export const enCapabilityComparisons: CapabilityComparisonWords = {
+  'no-op': {
+    setup: 'S1 replicates x = 1 and crashes before committing it. There are no further writes.',
+    without: {
+      name: 'Without a no-op',
+      title: 'Without a no-op, x = 1 stays uncommitted',
+      why: 'S3 takes over and has the entry, but cannot commit it without an entry from its own term.',
+    },
+    with: {
+      name: 'With a no-op',
+      title: 'With a no-op, x = 1 is committed',
+      why: 'S3 takes over and appends an empty entry. 20 ms later, both entries are committed.',
+    },
+  },
+  'fast-backup': {
+    setup: 'S3 has ten entries from term 2 that conflict with the new leader’s log.',
+    without: {
+      name: 'Without fast backup',
+      title: 'Without fast backup, the leader goes back ten times',
+      why: 'S1 tries one index after another. Repairing S3’s log takes 210 ms.',
+    },
+    with: {
+      name: 'With fast backup',
+      title: 'With fast backup, the leader goes back once',
+      why: 'S3 tells the leader where its term 2 entries begin. Repairing its log takes 30 ms.',
+    },
+  },
+  'pre-vote': {
+    setup: 'S1 is cut off for a while and comes back.',
+    without: {
+      name: 'Without pre-vote',
+      title: 'Without pre-vote, a healthy leader is deposed',
+      why: 'S1 returns in term 6, so the leader, S3, steps down. S2 then wins term 8.',
+    },
+    with: {
+      name: 'With pre-vote',
+      title: 'With pre-vote, S3 keeps leading',
+      why: 'S1’s pre-votes are lost or rejected, so it stays in term 1.',
+    },
+  },
+  'check-quorum': {
+    setup: 'S1, the leader, can still send messages, but no longer receives any.',
+    without: {
+      name: 'Without CheckQuorum',
+      title: 'Without CheckQuorum, the cluster is stuck',
+      why: 'S1’s heartbeats prevent an election. Nothing is committed, and its clients keep waiting.',
+    },
+    with: {
+      name: 'With CheckQuorum',
+      title: 'With CheckQuorum, S1 makes way',
+      why: 'S1 steps down and notifies its client. S2 is elected and commits the next write.',
+    },
+  },
+  transfer: {
+    setup: 'S1, the leader, is shut down for maintenance while clients keep writing.',
+    without: {
+      name: 'Without a transfer',
+      title: 'Without a transfer, 5 of 12 writes get no result',
+      why: 'The others wait for an election timeout. There is no leader for 183 ms.',
+    },
+    with: {
+      name: 'With a transfer',
+      title: 'With a transfer, 1 of 12 writes is rejected',
+      why: 'S1 first transfers leadership to S2. That takes 30 ms, during which no writes are accepted.',
+    },
+  },
+  'read-index': {
+    setup: 'S1 is cut off, and a new leader sets x to 2. Then clients read x from both leaders.',
+    without: {
+      name: 'Without ReadIndex',
+      title: 'Without ReadIndex, reads are stale or costly',
+      why: 'S1 answers from its own state: x is 1. S2 returns 2, but needs a log entry to do so.',
+    },
+    with: {
+      name: 'With ReadIndex',
+      title: 'With ReadIndex, reads are safe and need no entry',
+      why: 'Both check whether they still lead. Only S2 hears from a majority; it returns 2.',
+    },
+  },
+  'lease-reads': {
+    setup: 'Clients read x three times. Each message between nodes takes 20 ms.',
+    without: {
+      name: 'Without lease reads',
+      title: 'Without lease reads, each read takes 40 ms',
+      why: 'S1 uses ReadIndex, so it waits for a majority before each answer.',
+    },
+    with: {
+      name: 'With lease reads',
+      title: 'With lease reads, each read is answered at once',
+      why: 'A majority replied recently. If the clocks are accurate, no other node can be leader yet.',
+    },
+  },
+  snapshots: {
+    setup: 'S3 is down while clients make 14 writes to x. Then it comes back.',
+    without: {
+      name: 'Without snapshots',
+      title: 'Without snapshots, the logs only grow',
+      why: 'Every node keeps 14 entries for one key. S3 needs all 14 to catch up.',
+    },
+    with: {
+      name: 'With snapshots',
+      title: 'With snapshots, the logs stay short',
+      why: 'A snapshot replaces 12 entries. S3 gets that snapshot and the last 2 entries.',
+    },
+  },
+  sessions: {
+    setup: 'A client adds 1 to x. The leader crashes before it answers, so the client retries.',
+    without: {
+      name: 'Without sessions',
+      title: 'Without sessions, the request runs twice',
+      why: 'The first entry survived the crash. Both entries are executed, and x is 2.',
+    },
+    with: {
+      name: 'With sessions',
+      title: 'With sessions, the request runs once',
+      why: 'Both entries hold the client’s request #1. The second is skipped, and x is 1.',
+    },
+  },
+  learners: {
+    setup: 'S4 joins with an empty log, over a slow link. Then S3 crashes, and a client writes.',
+    without: {
+      name: 'Without learners',
+      title: 'Without learners, the write waits 225 ms',
+      why: 'S4 joins as a voter, so a majority is 3 of 4. Nothing commits until S4 has the entries.',
+    },
+    with: {
+      name: 'With learners',
+      title: 'With learners, the write takes 20 ms',
+      why: 'S1 and S2 are still a majority. S4 becomes a voter only once it has caught up.',
+    },
+    products:
+      'etcd does not promote a learner automatically: an operator runs etcdctl member promote.',
+  },
+  'joint-consensus': {
+    setup: 'S1 is cut off from S2 and S3. It starts replacing them with S4 and S5, then crashes.',
+    without: {
+      name: 'Without joint consensus',
+      title: 'Without joint consensus, term 2 has two leaders',
+      why: 'S1 changed the membership in one step. The old members elect S3, and the new ones elect S4.',
+    },
+    with: {
+      name: 'With joint consensus',
+      title: 'With joint consensus, only S3 leads',
+      why: 'S4 also needs votes from 2 of the 3 old members, and gets none.',
+    },
+    products:
+      'Here, as in the paper, a node uses a configuration as soon as it stores the entry. In etcd, a node waits until the entry is applied.',
+  },
+  'single-server': {
+    setup: 'S1 can’t reach S2 or S3, and is asked to add both S4 and S5. Then a client writes.',
+    without: {
+      name: 'Without single-server changes',
+      title: 'Without single-server changes, a write is lost',
+      why: 'S1 commits x = 1 on 3 of 5 nodes. S3 lacks the entry, but is elected by 2 of the 3 old members.',
+    },
+    with: {
+      name: 'With single-server changes',
+      title: 'With single-server changes, no commit is lost',
+      why: 'S1 refuses to add both at once. With just S4 added, only 2 of 4 nodes get x = 1: too few to commit it.',
+    },
+    products: 'hashicorp/raft always changes membership this way.',
+  },
+};

@@ -1,0 +1,47 @@
+import type { ExpressionErrorReason } from '../../core/edits/expression-error.js';
+import type { ExpressionType } from '../../core/edits/expression-types.js';
+
+/** Written to fit inside a sentence. */
+const types: Readonly<Record<ExpressionType, string>> = {
+  number: 'a number',
+  truth: 'true or false',
+  node: 'a server',
+  nodes: 'a set of servers',
+  entries: 'a list of entries',
+  log: 'a log',
+  indexes: 'an index for each server',
+  pair: 'a pair',
+};
+
+/** Explains the error in an edited line of Figure 2. */
+export const enExpressionErrors = (
+  reason: ExpressionErrorReason,
+  nearest: string | null,
+): string => {
+  switch (reason.kind) {
+    case 'empty':
+      return 'This line is empty.';
+    case 'too-long':
+      return `A line can have at most ${reason.most} characters.`;
+    case 'strange':
+      return `“${reason.sign}” has no meaning here.`;
+    case 'value-missing':
+      return 'A value is missing here.';
+    case 'left-over':
+      return `“${reason.sign}” doesn’t fit here.`;
+    case 'unclosed':
+      return `“${reason.sign}” is never closed.`;
+    case 'unknown':
+      return nearest === null
+        ? `There is no “${reason.name}” here.`
+        : `There is no “${reason.name}” here. Did you mean “${nearest}”?`;
+    case 'type':
+      return `This must be ${types[reason.expected]}, but it’s ${types[reason.found]}.`;
+    case 'unlike':
+      return `You can’t compare ${types[reason.left]} with ${types[reason.right]}.`;
+    case 'no-order':
+      return '“Greater than” and “less than” need numbers.';
+    case 'one-comparison':
+      return 'Compare two values at a time, and join comparisons with “and”.';
+  }
+};

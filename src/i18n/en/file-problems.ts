@@ -1,0 +1,149 @@
+import type { JsonSyntaxErrorKind, ValidationProblem } from '../../core/history/validators.js';
+import type { LessonProblemKind } from '../../teaching/scenarios/validate-lesson.js';
+import { enExpressionErrors } from './expression-errors.js';
+
+type TooManyServers = Extract<ValidationProblem, { readonly kind: 'too-many-servers' }>;
+
+/** Advice for a file that is not valid JSON. */
+const jsonErrors: Readonly<Record<JsonSyntaxErrorKind, string>> = {
+  'extra-comma': 'there is one comma too many. Delete it.',
+  'missing-comma': 'a comma is missing before this point.',
+  quotes: 'this quotation mark must be a straight one: ".',
+  'full-width': 'this is a full-width mark. Retype it with an English keyboard.',
+  space: 'this is not a normal space. Delete it and type a space.',
+  comment: 'comments are not allowed in this file. Delete this one.',
+  unfinished: 'the file ends too early. A bracket or quotation mark is not closed.',
+};
+
+const lessonProblems: Readonly<Record<LessonProblemKind, string>> = {
+  'nothing-to-do': 'The student has nothing to do in this part of the run.',
+  'never-there': 'The run never reaches the end of this step.',
+  'half-a-question': 'A question needs answers, and answers need a question.',
+  'one-answer': 'A question needs at least two answers.',
+  'not-one-right': 'Exactly one answer must be correct.',
+  'same-id': 'Each question, and each of its answers, needs a unique "id".',
+  'no-reply': 'Each answer needs feedback.',
+  'only-says': 'A step needs a question or an action.',
+  'not-in-all-languages': 'Some text is missing in one of the languages.',
+};
+
+/** Errors and warnings about a link or file. */
+export const enFileProblems = {
+  title: 'Could not open this',
+  dismiss: 'Dismiss',
+  opening: (percent: number) => `Opening a long run: ${percent}%`,
+  stop: 'Stop',
+  'not-a-run': 'This is not a Raftarium run.',
+  'no-version': 'This file has no valid version number. Add "raftarium": 1 as its first field.',
+  damaged: 'This run cannot be read: it is damaged or incomplete.',
+  noJson: (line: number, column: number, error?: JsonSyntaxErrorKind) =>
+    `Line ${line}, column ${column}: ${
+      error === undefined ? 'this is not valid JSON.' : jsonErrors[error]
+    }`,
+  garbled: (line: number, column: number) =>
+    `Line ${line}, column ${column}: this character cannot be read. Save the file as UTF-8, and open it again.`,
+  newer: (version: number) =>
+    `This run was saved by a newer version of Raftarium (file version ${version}). Open it in that version.`,
+  tooLarge: (max: string) => `This is too large to open: the limit is ${max}.`,
+  tooLong: (events: string, max: string) =>
+    `This run has ${events} events; at most ${max} can be opened.`,
+  tooFar: (max: string) =>
+    `This run cannot be opened at that point, which is more than ${max} events from the start.`,
+  noTrace: (file: string, why: string) => `${file}: ${why}`,
+  unreadable: {
+    empty: 'This file is empty.',
+    unknown:
+      'This is neither a saved run nor a known kind of trace. To record a trace, see the guide next to “Open your own run”.',
+    packed: 'This gzip file is damaged and cannot be unpacked.',
+    damaged: 'This looks like a trace, but none of its lines can be read.',
+    unanswered:
+      'Every reply in this trace is empty. Either each call is recorded before its handler runs, or no handler fills in its reply.',
+  },
+  tooManyServers: ({ count, most, wrong, line }: TooManyServers) =>
+    `This run has ${count} servers, but the page can draw at most ${most}. It was still checked: ${
+      line === null
+        ? 'nothing contradicts Figure 2.'
+        : `${wrong === 1 ? 'one step is' : `${wrong} steps are`} wrong. Start with line ${line}; npm run judge explains it.`
+    }`,
+  notKept: (files: string) => `The page was reloaded, so you need to open ${files} again.`,
+  noRoom:
+    'This browser has no room left to keep this run, so a reload would lose it. To keep it, save it as a file under “Share”.',
+  outgrown:
+    'This run has become too long to keep. A reload would lose it, and a saved file would be too long to open.',
+  notFetched: (address: string) =>
+    `Nothing could be loaded from ${address}. Either it does not exist, or that site does not let other pages read it. If it exists, download the file and open it here.`,
+  wrong: (path: string, needed: string) => `${path}: ${needed} is needed here.`,
+  /** Added to problems with a word from a fixed list. */
+  didYouMean: (sentence: string, nearest: string) =>
+    `${sentence.slice(0, -1)}; did you mean "${nearest}"?`,
+  /** Problems with the steps of a lesson. */
+  faults: lessonProblems,
+  faultAt: (run: number | null, step: number, fault: string) =>
+    `${run === null ? 'Step' : `Run ${run}, step`} ${step}: ${fault}`,
+  ignored: (names: readonly string[]) =>
+    `Raftarium does not recognise these fields and ignores them: ${names.join(', ')}.`,
+  ignoredName: (path: string, nearest: string | null) =>
+    nearest === null ? path : `${path} (did you mean "${nearest}"?)`,
+  andMore: (count: string) => `and ${count} more`,
+  differs: (time: string, events: string, saved: string) =>
+    `This run no longer plays exactly as it did when saved. The number of events up to ${time} ms was ${saved}, and is now ${events}.`,
+  /** An edited line of Figure 2; `column` counts from 1. */
+  line: (path: string, column: number, error: string) => `${path}, character ${column}: ${error}`,
+  expressionError: enExpressionErrors,
+  unknown: (path: string, nearest: string | null) =>
+    `${path}: unknown name${nearest === null ? '.' : `; did you mean "${nearest}"?`}`,
+  outOfRange: (path: string, min: string, max: string) =>
+    `${path}: a number from ${min} to ${max} is needed here.`,
+  tooMany: {
+    items: (path: string, count: string, max: string) =>
+      `${path}: too many items (${count}); the limit is ${max}.`,
+    actions: (path: string, count: string, max: string) =>
+      `${path}: too many actions (${count} in total); the limit is ${max}.`,
+    characters: (path: string, count: string, max: string) =>
+      `${path}: too many characters (${count}); the limit is ${max}.`,
+  },
+  expected: {
+    object: 'an object, { … },',
+    list: 'a list, [ … ],',
+    pair: 'a pair of numbers such as [150, 300]',
+    text: 'text in quotation marks',
+    command: 'a command such as "SET x = 5"',
+    number: 'a number',
+    'whole-number': 'a whole number',
+    nothing: 'null, or nothing at all,',
+    preset: '"figure-2" or "memory-only"',
+    'way-to-read': '"log", "index", "lease" or "local"',
+    capability: 'the name of a feature, such as "pre-vote",',
+    compatible: 'either "joint-consensus" or "single-server", but not both,',
+    members: 'a list of distinct nodes in this cluster, such as ["S1", "S2"],',
+    client: 'the name of a client, such as "C1",',
+    deed: 'a command, such as "request" or "kill",',
+    branch: 'at least one branch',
+    node: 'a node of this cluster, such as "S1",',
+    flag: 'true or false,',
+    mistake: 'the name of a bug, such as "one-timer",',
+    agreement: 'a number of entries that agrees with the other disks',
+    'node-or-leader': '"leader" or a node of this cluster, such as "S1",',
+    scenario: 'the name of a scenario, such as "figure-8",',
+    when: 'exactly one of "at", "by", "never" and "next": true',
+    claim: 'exactly one expectation, such as "leader" or "committed",',
+    leader: 'null, "any", or a node of this cluster, such as "S1",',
+    role: '"leader", "candidate", "follower" or "down"',
+    property: 'a property, such as "election-safety", or "any"',
+    amount: 'a whole number, or a pair such as [1, 3], the smaller first,',
+    nodes: 'a list of nodes, such as ["S1", "S2"], or a number of nodes',
+    'page-part': 'a part of the page, such as "log",',
+    goal: 'at least one goal, such as { "next": true, "role": "leader", "on": 2 },',
+  },
+  settings: {
+    heartbeatInterval: (min: number, max: number) => `a whole number of ms from ${min} to ${max}`,
+    electionTimeout: (min: number, max: number) =>
+      `a pair of whole numbers of ms from ${min} to ${max}, the smaller first,`,
+    latency: (min: number, max: number) =>
+      `a pair of whole numbers of ms from ${min} to ${max}, the smaller first,`,
+    snapshotAfter: (min: number, max: number) => `a number of entries from ${min} to ${max}`,
+    loss: (min: number, max: number) => `a fraction from ${min} to ${max}`,
+  },
+};
+
+export type FileProblemWords = typeof enFileProblems;

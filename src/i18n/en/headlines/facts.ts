@@ -1,0 +1,265 @@
+import { enDiskLosses } from '../disk-losses.js';
+
+/** Texts about the facts of Figure 2, faults and clients. */
+export const enFactHeadlines = {
+  // Elections
+  'starts-election': '{node} starts an election in term {term}.',
+  'no-majority-within': 'It did not get a majority within {ms} ms.',
+  'no-majority-so-far': 'It has no majority so far.',
+  'timer-ran-out': 'Its election timer ran out: nothing had reset it for {ms} ms.',
+  'timer-ran-out-at-once': 'Its election timer ran out: nothing had reset it in time.',
+  'same-term': 'It stays in the same term, but correct Raft would start a new one.',
+  'new-term-alone': 'So it starts a new term and votes for itself.',
+  'new-term': 'So it starts a new term, votes for itself and asks the others for their votes.',
+  'asks-again': '{node} asks {from} again for a vote in term {term}.',
+  'no-answer-yet': '{node} is still waiting for a reply.',
+
+  // Votes
+  'votes-for': '{node} votes for {candidate} in term {term}.',
+  'confirms-vote': '{node} confirms its earlier vote for {candidate} in term {term}.',
+  'vote-was-free':
+    'It has no vote on record for this term, and {candidate}’s log is at least as up to date as its own.',
+  'had-asked': '{candidate} had asked before.',
+  'timer-reset': 'Its election timer is reset.',
+  'vote-term-over': '{node} denies {candidate} its vote: term {term} is over.',
+  'is-in-term': '{node} is already in term {currentTerm}.',
+  'voted-for-itself':
+    '{node} denies {candidate} its vote: it already voted for itself in term {term}.',
+  'voted-for-another':
+    '{node} denies {candidate} its vote: it already voted for {votedFor} in term {term}.',
+  'one-vote': 'One vote per term, first come, first served.',
+  'log-behind': '{node} denies {candidate} its vote: its own log is more up to date.',
+  'logs-ended': 'When {candidate} asked, its log {theirs}; {node}’s log {own}.',
+  'later-log':
+    'The log that ends in the later term wins. If the terms are equal, the longer log wins.',
+  'was-empty': 'was empty',
+  ended: 'ended at index {index} in term {term}',
+  'hears-refusal':
+    '{node} gets no vote from {voter}, and still counts {votes} of the {needed} it needs.',
+  'hears-vote-again':
+    '{node} receives {voter}’s vote again: it still counts {votes} of the {needed} it needs.',
+  'counts-vote': '{node} counts {voter}’s vote: that makes {votes} of the {needed} it needs.',
+
+  // Leaders and terms
+  leads: '{node} leads term {term}.',
+  wins: '{node} leads term {term} with {votes} of {clusterSize} {clusterSize|vote|votes}.',
+  'is-majority': 'That is a majority.',
+  'learns-term': '{node} learns of term {to}.',
+  'steps-down': '{node} learns of term {to} and steps down.',
+  'gives-up-candidacy': '{node} learns of term {to} and gives up its candidacy.',
+  'was-in-term': 'It was in term {from}.',
+  'higher-term-wins': 'The higher term wins, so it becomes a follower in that term.',
+  follows: '{node} follows {leader} in term {term}.',
+  'is-leader': '{leader} sent it an AppendEntries for this term, which only a leader does.',
+  'ignores-late-reply': '{node} ignores {from}’s late reply to a request from term {requestTerm}.',
+  'reply-of-older-term':
+    'It is now in term {currentTerm}, and replies to requests from earlier terms don’t count.',
+  'no-longer-needs-vote': '{node} no longer needs {from}’s vote: its election is over.',
+  'late-vote': 'This late reply changes nothing.',
+
+  // Followers and their logs
+  'append-term-over': '{node} rejects {leader}’s AppendEntries: term {term} is over.',
+  'says-its-term': '{node} replies that it is already in term {currentTerm}.',
+  'no-entry-there':
+    '{node} rejects {leader}’s AppendEntries: it has no entry at prevLogIndex {prevLogIndex}.',
+  'log-empty-so-earlier': 'Its log is empty, so {leader} must start further back.',
+  'last-index-so-earlier': 'Its last index is {lastLogIndex}, so {leader} must start further back.',
+  'other-term-there':
+    '{node} rejects {leader}’s AppendEntries: its entry {prevLogIndex} is from term {ownTerm}, the leader’s from term {prevLogTerm}.',
+  'so-earlier': 'So {leader} must start further back.',
+  'deletes-entry': '{node} deletes its entry at index {from}.',
+  'deletes-entries': '{node} deletes its entries {from} to {to}.',
+  conflict:
+    'At index {from} it had an entry from term {ownTerm}, but the leader has one from term {leaderTerm}.',
+  'leader-log-wins': 'The leader’s log wins.',
+  'accepts-heartbeat': '{node} accepts {leader}’s heartbeat.',
+  'has-already': '{node} already has {range}, and the {entries|term matches|terms match}.',
+  'nothing-new': 'An entry with the same index and term is not stored again.',
+  stores: '{node} stores {range}.',
+  'nothing-to-compare': 'There is no earlier entry to compare: prevLogIndex is 0.',
+  'entry-before-matches':
+    'Its entry at prevLogIndex {prevLogIndex} has the same term as the leader’s entry there.',
+  'one-index': 'entry {last}',
+  indexes: 'entries {first} to {last}',
+
+  // The leader and its log
+  'sends-heartbeats': '{node} sends its heartbeats in term {term}.',
+  'stores-command': '{node} stores {command} at index {index}.',
+  'appends-alone': 'The leader appends the client’s command to its log.',
+  'appends-and-sends':
+    'The leader appends the client’s command to its own log first, then sends it to the others.',
+  appends: 'The leader appends the client’s command to its own log.',
+  'waits-for-all':
+    'It delays sending the entry: the others have not yet acknowledged earlier entries.',
+  'waits-for-some':
+    'It delays sending the entry to {left} {left|node that has|nodes that have} not yet acknowledged earlier entries.',
+  'hears-from': '{node} hears from {follower}.',
+  'match-grows': '{node} now records that {follower} has every entry up to index {matchIndex}.',
+  'follower-said-so':
+    '{follower} confirmed this. These replies tell {node} which entries a majority has.',
+  'next-index-lowered': '{node} lowers nextIndex[{follower}] from {before} to {nextIndex}.',
+  'refused-from': '{follower} rejected entries from {before} on,',
+  'gets-from': 'so it now gets them from {nextIndex} on.',
+
+  // Commitment
+  commits: '{node} commits index {to}: by its count, {copies} of {clusterSize} nodes have it.',
+  'commits-alone': '{node} commits index {to}: it is the only node.',
+  'commits-all':
+    '{node} commits up to index {to}: by its count, {copies} of {clusterSize} nodes have that entry.',
+  'majority-of-own-term': 'That is a majority, and the entry is from the leader’s own term,',
+  applied: 'so it is applied.',
+  'commits-earlier': 'so {range} {count|is|are} committed with it, even if from an earlier term.',
+  'does-not-commit':
+    '{node} does not commit {command}, although by its count the entry is on {copies} of {clusterSize} {clusterSize|node|nodes}.',
+  'from-earlier-term':
+    'The entry is from term {term}, so {node} can commit it only along with one from its own term, {currentTerm}.',
+  'learns-commit': '{node} learns that its leader has committed {range}.',
+  'leader-commit': 'The leader’s commitIndex was {leaderCommit},',
+  'applies-up-to': 'so it applies its log up to index {to}.',
+  applies: '{node} applies {range}.',
+
+  // Processes and their disks
+  'you-crashed': 'You crashed {node}.',
+  crashes: '{node} crashes.',
+  ...enDiskLosses,
+  'disk-without-entries':
+    'Its disk holds term {term} and no entries; commitIndex was only in memory.',
+  'disk-with-entries':
+    'Its disk holds term {term} and {entries} {entries|entry|entries}; commitIndex was only in memory.',
+  panicked: '{node} crashed: {message}.',
+  'own-error': 'The node’s own code threw this error.',
+  'you-restarted': 'You restarted {node}.',
+  'is-restarted': '{node} restarts.',
+  'log-is-empty': 'Its log is empty.',
+  'finds-entries':
+    'It finds {entries} {entries|entry|entries} on its disk; commitIndex is back to 0.',
+  'you-wiped': 'You wiped {node}’s disk.',
+  'is-wiped': '{node}’s disk is wiped.',
+  'disk-gone': 'Its term, vote and log are gone.',
+  'not-survived': 'Raft assumes that a node never loses them.',
+  'you-froze': 'You froze {node}.',
+  'is-frozen': '{node} freezes.',
+  'stands-still':
+    'The process is paused: incoming messages queue up, and no timer expires until it resumes.',
+  'you-thawed': 'You thawed {node}.',
+  'is-thawed': '{node} resumes.',
+  'nothing-queued': 'No messages were queued.',
+  'queue-arrives': '{waiting} queued {waiting|message arrives|messages arrive} now.',
+
+  // Timers and clocks
+  'you-expired-timer': 'You forced {node}’s election timer to expire.',
+  'timer-expired': '{node}’s election timer is forced to expire.',
+  'you-made-beat': 'You forced {node}’s heartbeat timer to expire.',
+  'made-to-beat': '{node}’s heartbeat timer is forced to expire.',
+  'clock-is-usual': '{node}’s clock runs at normal speed.',
+  'clock-runs-at': '{node}’s clock now runs at {rate}× speed.',
+  'new-timers-follow': 'This applies to timers set from now on.',
+  'one-timer-set': 'Only {nodes}’s election timer is running; it is set to run out at {at} ms.',
+  'timers-meet': 'The election timers of {nodes} are set to run out together, at {at} ms.',
+  'unless-reset': 'This holds unless one of them is reset first.',
+  'one-timer-drawn': 'Only {nodes}’s election timer is running; it gets a new timeout.',
+  'timers-spread': 'The election timers of {nodes} are set to run out one after the other.',
+  'first-may-win':
+    'This gives one node a chance to win before another one times out. Random timeouts serve the same purpose.',
+
+  // Links and messages
+  'you-cut-link': 'You cut the link {link}.',
+  'link-is-cut': 'The link {link} is cut.',
+  'you-healed-link': 'You healed the link {link}.',
+  'link-is-healed': 'The link {link} is healed.',
+  'one-group': 'All nodes are in one group.',
+  'no-link-cut': 'All links are up.',
+  'you-split-network': 'You split the network: {groups}.',
+  'network-is-split': 'The network is split: {groups}.',
+  'lost-between-groups': 'From now on, messages between the groups are lost.',
+  'you-healed-network': 'You healed the network.',
+  'network-is-healed': 'The network is healed.',
+  'link-is-usual': 'The link {from} → {to} uses the network’s settings again.',
+  'link-takes': 'The link {from} → {to} now has a latency of {span} ms.',
+  'link-loses': 'The link {from} → {to} now loses {percent}% of its messages.',
+  'link-takes-and-loses':
+    'The link {from} → {to} now has a latency of {span} ms and loses {percent}% of its messages.',
+  'you-dropped': 'You dropped {message}.',
+  'is-dropped': '{Message} is dropped.',
+  'you-delayed': 'You delayed {message} by {ms} ms.',
+  'is-delayed': '{Message} is delayed by {ms} ms.',
+  'you-duplicated': 'You duplicated {message}.',
+  'is-duplicated': '{Message} is duplicated.',
+  'you-delivered': 'You delivered {message}.',
+  'is-delivered': '{Message} is delivered.',
+  'is-held': '{Message} is queued: {receiver} is frozen.',
+  'message-lost': '{Message} is lost.',
+  'link-was-cut': 'Its link was cut.',
+  'was-dropped': 'It was dropped on the way.',
+  'lost-by-chance': 'The network may lose any message.',
+  'cannot-be-delivered': '{to} is down: {sender}’s {name} cannot be delivered.',
+  'nothing-listens': 'Nothing is listening there.',
+  'call-failed': '{Sender}’s {name} to {to} failed.',
+  'no-answer-in-a-second': 'No reply came within a second.',
+  'nothing-listened': 'Nothing was listening at {to}.',
+  'connection-broke': 'The connection broke: {to} went down before it replied.',
+  'reply-to': '{to}’s reply to {sender}’s {name}',
+  'request-to': '{sender}’s {name} to {to}',
+  rpc: '{rpc}',
+  'client-request': 'request',
+  client: 'client',
+
+  // Clients
+  'knows-no-leader': '{node} knows of no leader.',
+  'does-not-lead': '{node} is not the leader: it follows {leader}.',
+  'client-asks': 'A client sends {command} to {node}.',
+  'passes-on': '{node} forwards {command} to {leader}.',
+  'only-leader-takes':
+    'Only a leader accepts commands, so a follower forwards them to its last known leader.',
+  'answers-value': '{node} replies to the client: 200, index {index}, value {result}.',
+  'answers-no-value': '{node} replies to the client: 200, index {index}, no value.',
+  'client-finds-nothing': 'The client cannot reach {node}.',
+  'nobody-took': 'The node is down, so {command} was not received.',
+  'client-gives-up': 'The client gives up on {command}.',
+  'no-answer-in-time': 'No reply came in time.',
+  'may-still-happen': 'The command may still be carried out.',
+  'client-connection-broke': 'The client’s connection to {node} broke.',
+  'client-cannot-know': 'The client cannot know whether {command} will be carried out.',
+  'answers-no-leader': '{node} replies to the client: 503, no leader was found.',
+  'answers-not-leader': '{node} replies to the client: 503, it is not the leader.',
+  'answers-overwritten': '{node} replies to the client: 503, the entry was overwritten.',
+  'was-overwritten': 'The client’s entry was replaced before it was committed.',
+  'answers-unreachable': '{node} replies to the client: 503, the leader cannot be reached.',
+  'no-stream': 'Automatic requests are off.',
+  'stream-to-leader': 'A client sends a request to the leader every {every} ms.',
+  'stream-to-node': 'A client sends a request to {to} every {every} ms.',
+
+  // The whole run
+  'another-cluster': 'A new cluster starts: {nodes} {nodes|node|nodes}, Figure 2.',
+  'another-cluster-in-memory': 'A new cluster starts: {nodes} {nodes|node|nodes}, memory only.',
+  'new-nodes': 'Its nodes know nothing of the previous cluster.',
+  'old-cluster-stays': 'The old cluster stays in this run’s history.',
+  'you-set':
+    'You changed the settings: heartbeat {heartbeat} ms, timeout {timeout} ms, latency {latency} ms, {percent}% loss.',
+  'is-set':
+    'New settings: heartbeat {heartbeat} ms, timeout {timeout} ms, latency {latency} ms, {percent}% loss.',
+  fair: 'Random faults are off: every node is running and every link works.',
+  rough: 'Random faults are on, at strength {strength}.',
+
+  // Refused actions
+  'no-such-node': 'There is no node {node}.',
+  'no-such-link': '{node} has no link to itself.',
+  'node-down': '{node} is down.',
+  'restart-first': 'Restart it first.',
+  'node-up': '{node} is already running.',
+  'no-leader': 'There is no leader to take the client’s request.',
+  'wait-or-choose': 'Wait for the election, or choose a node.',
+  'leader-has-no-election-timer': '{node} is the leader: it has no election timer.',
+  'not-a-command': 'That is not a command.',
+  'no-such-message': 'That message is not in flight.',
+  'wrong-setting': 'That setting is out of range.',
+  'node-paused': '{node} is frozen.',
+  'thaw-first': 'Thaw it first.',
+  'node-not-paused': '{node} is not frozen.',
+  'no-heartbeat-timer': '{node} is a follower: it has no heartbeat timer.',
+  'no-election-timers': 'No election timer is running.',
+  'node-in-two-groups': '{node} is in two groups.',
+  'unreadable-line': 'That line of Figure 2 does not exist, or the edit cannot be read.',
+  'capability-off': 'This cluster does not have that feature.',
+  'no-such-mistake': 'There is no bug with that name.',
+} as const;

@@ -1,0 +1,100 @@
+import type { RpcRuleCheck } from '../../teaching/explain/rpc-decision.js';
+import type { ExpectedReplyOutcome } from '../../teaching/explain/rpc-interpreters.js';
+import {
+  rpcCheckPhrase,
+  expectedReplyPhrase,
+  type RpcCheckPhrase,
+  type ExpectedReplyPhrase,
+} from '../describe/message-details.js';
+import { formatPhrase } from '../phrases.js';
+import { defineEnglishTexts } from './grammar.js';
+
+/** The rules that decide a request. */
+const checkTexts = defineEnglishTexts<RpcCheckPhrase>()({
+  'term-current': 'term ≥ currentTerm: {term} ≥ {currentTerm}',
+  'term-stale': 'term ≥ currentTerm: {term} < {currentTerm}',
+  'may-vote': 'votedFor is null or {candidate}',
+  voted: 'votedFor is null or {candidate}: it is {votedFor}',
+  'log-up-to-date': 'the candidate’s log (index {index}, term {term}) is at least as up to date',
+  'log-compared':
+    'the candidate’s log (index {index}, term {term}) is at least as up to date: the voter’s ends at index {ownIndex}, term {ownTerm}',
+  'no-previous': 'prevLogIndex 0: no previous entry to compare',
+  'has-previous': 'entry at prevLogIndex {index} with term {term}: found',
+  'lacks-previous': 'entry at prevLogIndex {index} with term {term}: not found',
+  'log-too-short':
+    'entry at prevLogIndex {index} with term {term}: its log ends at index {ownLast}',
+  'previous-differs':
+    'entry at prevLogIndex {index} with term {term}: its own is from term {ownTerm}',
+  conflict: 'conflict at {from}, term {ownTerm} ≠ {leaderTerm}: deletes {gone}',
+  'no-conflict': 'no conflict, but it deletes {gone}',
+  one: '{from}',
+  several: '{from} to {to}',
+  'appends-new': 'append new entries: {stored} of {entries}',
+  'appends-again': 'append new entries, but it appends {stored}, some of which it already has',
+  commits: 'leaderCommit > commitIndex: {leaderCommit} > {from}, so commitIndex = {to}',
+  'in-snapshot': 'prevLogIndex {prevLogIndex} is covered by its snapshot, which ends at {snapshot}',
+  'new-snapshot': 'lastIncludedIndex {lastIncludedIndex} is above its commitIndex',
+  'is-leader': 'it is the leader: the command goes to the end of its log',
+  'knows-no-leader': 'it is the leader: no, and it knows of no leader',
+  follows: 'it is the leader: no, it follows {leader}',
+});
+
+/** The sender's expected reaction to a reply. */
+const expectedReplyTexts = defineEnglishTexts<ExpectedReplyPhrase>()({
+  'later-term': 'The reply tells {from} that {to} is in term {term}.',
+  vote: 'With this reply, {to} votes for {from} in term {term}.',
+  'no-vote': 'With this reply, {to} denies {from} its vote in term {term}.',
+  support: 'With this reply, {to} says that it would vote for {from} in term {term}.',
+  'no-support': 'With this reply, {to} says that it would not vote for {from} in term {term}.',
+  accepted: 'The reply accepts {from}’s request.',
+  match: 'The reply confirms everything up to index {index}.',
+  'no-match': 'The reply rejects the request, which starts after index {index}.',
+  done: 'The reply is on its way.',
+  nothing: 'As things stand, {from} will get no reply.',
+  'not-committed': '{to} replies once it has committed and applied the entry.',
+  'not-confirmed': '{to} replies once it is sure that its state is up to date.',
+  'not-passed-on': '{to} replies once it has the leader’s answer.',
+});
+
+/** The details of a selected request and its reply. */
+export const enMessageDetails = {
+  sent: (sent: number, arrives: number, done: boolean) =>
+    `sent ${sent}, ${done ? 'arrived' : 'arrives'} ${arrives}`,
+  sentLost: (sent: number) => `sent ${sent}, lost`,
+  inFlight: (arrives: number) => `in flight, arrives ${arrives}`,
+  waiting: 'no reply yet',
+  processing: 'waiting until the entry is committed',
+  failures: {
+    'connection-refused': 'Connection refused: the node is down.',
+    'connection-reset': 'Connection reset: the node went down before it replied.',
+    'timed-out': 'Timed out: no reply came in time.',
+    'bad-answer': 'The reply was unreadable.',
+  },
+  notSent: 'It has not been sent yet.',
+  underWay: (to: string) => `It has not reached ${to} yet, so the outcome is unknown.`,
+  unanswered: 'Its sender went down or stopped waiting before it got a reply.',
+  receiver: (rpc: string) => `${rpc}, receiver`,
+  clientRequest: 'Client request',
+  check: (check: RpcRuleCheck): string => formatPhrase(checkTexts, rpcCheckPhrase(check)),
+  holds: 'holds',
+  fails: 'does not hold',
+  next: 'Next:',
+  after: 'Then:',
+  expected: (expectation: ExpectedReplyOutcome, from: string, to: string): string =>
+    formatPhrase(expectedReplyTexts, expectedReplyPhrase(expectation, from, to)),
+  nothing: (from: string) => `It tells ${from} nothing new.`,
+  sentences: (titles: readonly string[]) => titles.join(' '),
+  differs: (changes: readonly string[]) =>
+    `Same as the previous one, except ${changes.join(', ')}.`,
+  deliver: 'Deliver',
+  deliverNote: 'Deliver it now',
+  drop: 'Drop',
+  delay: 'Delay',
+  delayNote: 'Delay by 50 ms',
+  duplicate: 'Duplicate',
+  curl: 'Copy as curl',
+  copied: 'Copied.',
+  notCopied: 'This page cannot use the clipboard.',
+};
+
+export type MessageDetailsWords = typeof enMessageDetails;

@@ -1,0 +1,186 @@
+import type { ProofGap } from '../../teaching/explain/proof-gap.js';
+import type { EvidenceStep } from '../../teaching/explain/evidence-steps.js';
+import type { Entry } from '../../core/raft/node.js';
+import type { SafetyProperty } from '../../core/safety/check-safety.js';
+import {
+  safetyArgumentPhrases,
+  isDescribedByFact,
+  proofStepPhrases,
+  type SafetyArgumentPhrase,
+  type ProofStepPhrase,
+} from '../describe/violation-proof.js';
+import { shortCommand } from '../short-forms.js';
+import { formatPhrases } from '../phrases.js';
+import { enHeadlines } from './headlines.js';
+import { defineEnglishTexts } from './grammar.js';
+import { enDiskLosses } from './disk-losses.js';
+import { enBugNames } from './bug-names.js';
+
+/** A heading with its text. */
+export interface SafetyArgumentText {
+  readonly title: string;
+  readonly text: string;
+}
+
+export interface ViolationProofWords {
+  readonly title: string;
+  readonly evidence: string;
+  readonly goThere: string;
+  readonly wrongStep: string;
+  readonly step: (step: EvidenceStep) => string;
+  readonly bug: (name: string) => string;
+  readonly memoryOnly: string;
+  readonly noBug: string;
+  readonly noBugWithLeases: string;
+  readonly edited: string;
+  readonly rerunFixed: string;
+  readonly goTo: (ms: string) => string;
+  readonly goOn: string;
+  readonly more: string;
+  readonly close: string;
+  /** The argument why correct Raft keeps the property, and why it failed here; `nodes` is null if the members can change. */
+  readonly why: (
+    property: SafetyProperty,
+    gap: ProofGap,
+    nodes: number | null,
+  ) => SafetyArgumentText;
+  readonly majority: (leader: string) => string;
+  readonly voters: (ids: readonly string[]) => string;
+  readonly inBoth: (ids: readonly string[]) => string;
+  readonly countedTwice: string;
+  readonly missing: (entry: Entry) => string;
+  readonly rerun: {
+    readonly title: string;
+    readonly holds: (ms: string) => string;
+    readonly instead: (ms: string) => string;
+    readonly not: (ms: string) => string;
+    readonly watch: string;
+    readonly compare: string;
+    readonly back: string;
+    readonly branch: (name: string) => string;
+    readonly onDisk: string;
+    readonly unedited: string;
+  };
+}
+
+const list = (words: readonly string[]) =>
+  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${term}`;
+
+/** The steps that led to the violation. */
+const stepTexts = defineEnglishTexts<ProofStepPhrase>()({
+  'gets-bug': '{node} gets a bug: {mistake}.',
+  'all-get-bug': 'Every node gets a bug: {mistake}.',
+  votes: '{node} votes for {candidate} in term {term}.',
+  'votes-again': '{node} votes again in term {term}, now for {candidate}.',
+  wins: '{node} has {votes} of {nodes} votes and leads term {term}.',
+  'counts-too-many':
+    '{node} counts {votes} votes from {voters} {voters|voter|voters} and leads term {term}.',
+  crashes: '{node} crashes.',
+  restarts:
+    '{node} restarts in term {term} with votedFor = {votedFor} and {entries} {entries|entry|entries}.',
+  'restarts-with-snapshot':
+    '{node} restarts in term {term} with votedFor = {votedFor} and a snapshot up to index {snapshot}.',
+  compacts: '{node} takes a snapshot up to index {index}.',
+  answers: '{node} answers {command} with {result}.',
+  'answers-nothing': '{node} answers {command} with no value.',
+  stores: '{node} stores {named} at index {index}.',
+  replaces: '{node} replaces {old} with {named} at index {index}.',
+  deletes: '{node} deletes {named} at index {index}.',
+  commits: '{node} commits {named}, which {copies} of {nodes} nodes have.',
+  applies: '{node} applies {named} at index {index}.',
+  'applies-nothing': '{node} applies index {index}, although it has no entry there.',
+  ...enDiskLosses,
+  ...enBugNames,
+});
+
+const TITLES: Readonly<Record<SafetyProperty, string>> = {
+  'election-safety': 'Why correct Raft never has two leaders in one term',
+  'leader-completeness': 'Why a leader always has every committed entry',
+  'log-matching': 'Why logs match up to a shared entry',
+  'state-machine-safety': 'Why no two nodes apply different entries at one index',
+  'fresh-reads': 'Why a read is never stale',
+  'exactly-once': 'Why a retry is not executed again',
+  'leader-append-only': 'Why a leader only appends',
+};
+
+/** Why the property holds in Raft, and what went wrong here. */
+const argumentTexts = defineEnglishTexts<SafetyArgumentPhrase>()({
+  'majorities-share': 'Any two majorities of {size} nodes share a node.',
+  'voted-twice': 'Here both majorities include {nodes}, so {nodes} must have voted twice.',
+  'counted-late':
+    'Here both majorities include {nodes}, but one of the two votes from {nodes} was left over from an earlier term.',
+  'too-few-voters':
+    'But {node} had votes from only {voters} of {size} nodes, which is not a majority.',
+  'voters-have-it':
+    'Every committed entry is on a majority of the nodes, and it takes a majority to elect a leader. So any such majority includes a node with the entry, and that node never votes for a candidate whose log is behind its own.',
+  'too-few-copies':
+    'Here {node} committed the entry when only {copies} of {size} nodes had it. That is not a majority.',
+  'old-term':
+    'Here {node} counted copies of an entry from an older term. A candidate that lacks the entry can still win if its log ends in a later term.',
+  lost: 'Here {nodes} had the entry, but lost it before the vote.',
+  'voted-behind': 'Here {nodes} had the entry, but voted for a candidate without it.',
+  'previous-matches':
+    'A term has at most one leader, which creates at most one entry per index and never moves it. A follower stores an entry only if the previous one matches the leader’s, so everything before it matches too.',
+  'applies-confirmed':
+    'A follower applies only entries that an AppendEntries has confirmed. A request confirms the log up to prevLogIndex, plus the entries it carries.',
+  'reads-are-confirmed':
+    'A leader that has committed an entry from its own term knows of every write committed earlier. If a majority still follows it after a read arrives, no newer leader can have completed a write before that read.',
+  'sessions-are-state':
+    'Each client’s last sequence number is part of the replicated state, on every server and in every snapshot. So every server recognises a retried command.',
+  'majorities-overlap':
+    'Raft changes the membership in steps, so any two majorities that could make decisions at the same time share a node.',
+  miscounted:
+    'Here {node} won an election or committed an entry without the majorities that its configuration requires.',
+  'other-voters':
+    'Here the set of voters changed in a way that correct Raft forbids. So the majorities that supported {nodes} did not have to overlap.',
+  'state-follows':
+    'The state must depend only on the entries. So a snapshot holds the whole state as of its last index, sessions included, and a restarted server loads it.',
+  'by-lease':
+    'Here {node} relied on its lease alone, which is safe only if no new leader is elected before the lease expires.',
+  unconfirmed: 'Here {node} answered before a majority had confirmed its leadership.',
+  'read-early': 'Here {node} accepted the read before it had committed an entry from its own term.',
+  'accepts-from-none':
+    'A leader never accepts entries from another node. Its entries can be overwritten only after it steps down, and only by a later leader.',
+});
+
+export const enViolationProof: ViolationProofWords = {
+  title: 'The violation and its proof',
+  evidence: 'Evidence',
+  goThere: 'click a line to go there',
+  wrongStep: 'wrong step',
+  step: (step) =>
+    formatPhrases(isDescribedByFact(step) ? enHeadlines : stepTexts, proofStepPhrases(step)),
+  bug: (name) => `The bug: ${name}`,
+  memoryOnly: 'The bug: everything is kept only in memory',
+  noBug: 'The code has no bug. Raft guarantees this property only if no node loses its disk.',
+  noBugWithLeases:
+    'The code has no bug. But leases are safe only with reliable clocks and timers, and Raft is safe only if no disk loses data.',
+  edited: 'Your change to Figure 2',
+  rerunFixed: 'Fix it and run again',
+  goTo: (ms) => `Go to ${ms} ms`,
+  goOn: 'Continue anyway',
+  more: 'Evidence',
+  close: 'Close the evidence',
+  why: (property, gap, nodes) => ({
+    title: gap.kind === 'other-state' ? 'Why all nodes reach the same state' : TITLES[property],
+    text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),
+  }),
+  majority: (leader) => `${leader}’s majority`,
+  voters: list,
+  inBoth: (ids) => (ids.length === 1 ? `${ids[0]} is in both` : `${list(ids)} are in both`),
+  countedTwice: 'and counted twice',
+  missing: (entry) => `${formatEntry(entry)} missing`,
+  rerun: {
+    title: 'Run again with correct Raft',
+    holds: (ms) => `All safety properties hold up to ${ms} ms.`,
+    instead: (ms) => `At ${ms} ms, this happens instead:`,
+    not: (ms) => `At ${ms} ms, this no longer happens:`,
+    watch: 'Watch',
+    compare: 'Compare',
+    back: 'Back to the broken run',
+    branch: (name) => `Without: ${name}`,
+    onDisk: 'Figure 2: kept on disk',
+    unedited: 'Figure 2 without changes',
+  },
+};

@@ -1,0 +1,290 @@
+import { formatDurationRange } from '../short-forms.js';
+import { enHeadlines } from './headlines.js';
+import { enBugNames } from './bug-names.js';
+import { enGreeting } from './greeting.js';
+
+/** The text of the first screen; the rest is in `src/i18n/catalogs`. Other languages have the same structure. */
+export const en = {
+  language: 'en' as 'en' | 'zh',
+  title: 'Raftarium: Raft, live in your browser',
+  facts: enHeadlines,
+  bugNames: enBugNames,
+
+  preset: {
+    'memory-only': 'Minimal, memory only',
+    unsafe: 'unsafe',
+  },
+  roles: {
+    leader: 'Leader',
+    candidate: 'Candidate',
+    follower: 'Follower',
+    down: 'Down',
+    unreachable: 'Unreachable',
+  },
+  term: (n: number) => `term ${n}`,
+  sections: (list: string) => list,
+  cited: (rule: string, list: string) => `${rule}, ${list}`,
+  noTerm: 'no term yet',
+  newCluster: 'new cluster',
+
+  missing: {
+    part: 'This part of the page could not be loaded. The run continues.',
+    away: 'The website cannot be reached. The run continues.',
+    again: 'Try again',
+  },
+
+  top: {
+    lab: 'Bug lab',
+    bugCount: (count: number) => `${count} bugs`,
+    edited: (count: number) => (count === 1 ? '1 line changed' : `${count} lines changed`),
+    skip: 'Skip to the controls',
+    details: 'Details',
+    nodes: (count: number) => (count === 1 ? '1 node' : `${count} nodes`),
+    language: 'Language',
+    themes: { title: 'Colours', light: 'Light', dark: 'Dark' },
+    text: { title: 'Text size', smaller: 'Smaller text', larger: 'Larger text' },
+    present: 'Presenter mode',
+    /** The short form in the bar. */
+    presentWord: 'Present',
+    presenterWindow: 'Lecturer’s window',
+    help: 'Help',
+    menu: 'Menu',
+    /** For the link from a frame to the page itself. */
+    wholePage: 'Whole page',
+    newRun: 'New run',
+    newRunNote: 'Start again with another seed',
+    seed: (seed: number) => `Seed ${seed}`,
+  },
+
+  client: {
+    label: 'Client',
+    to: 'to',
+    toLeader: (id: string | null) => (id === null ? 'no leader' : `leader ${id}`),
+    command: 'Client’s command',
+    placeholder: 'SET x = 5',
+    send: 'Send',
+    errors: {
+      empty: 'Enter a command: SET x = 5, GET x or DEL x.',
+      'too-long': 'Use at most 40 characters. For example: SET x = 5.',
+      'unknown-verb': 'Start with SET, GET, ADD or DEL, as in SET x = 5.',
+      'no-key': 'Which key? Try SET x = 5, GET x or DEL x.',
+      'no-value': 'Which value? Try SET x = 5.',
+      'no-number': 'ADD needs a whole number, as in ADD x 1.',
+      extra: 'Use one key and one value, with no spaces in either: SET x = 5.',
+    },
+    down: (id: string) => `${id} is down and cannot take a request.`,
+  },
+
+  settings: {
+    nodes: 'Nodes',
+    timeout: 'Timeout',
+    network: 'Network',
+    range: formatDurationRange,
+    noLoss: ', no loss',
+    someLoss: (percent: number) => `, ${percent}% loss`,
+  },
+
+  stage: {
+    label: 'Cluster',
+    nodes: 'Nodes',
+    messages: 'Messages in flight',
+    noMessages: 'No messages in flight.',
+    electionTimer: 'ms election timer',
+    heartbeatTimer: 'ms heartbeat timer',
+    panicked: 'its code threw an error',
+    kept: 'log kept on disk',
+    noLog: 'no log on disk',
+    nothingKept: 'nothing on disk',
+    lastSeen: 'as last seen',
+    neverSeen: 'never connected',
+    nobody: 'none',
+    ballots: (votes: number, of: number) => `${votes} of ${of} ${of === 1 ? 'vote' : 'votes'}`,
+    support: (yes: number, of: number) => `${yes} of ${of} ${yes === 1 ? 'agrees' : 'agree'}`,
+    needs: (needed: number) => `, needs ${needed}`,
+    frozen: 'frozen',
+    nodeLabel: (id: string, role: string, term: number | null, timer: string) =>
+      `${id}, ${role}${term === null ? '' : `, term ${term}`}${timer === '' ? '' : `, ${timer}`}`,
+    electionLeft: (ms: string) => `${ms} ms until its election timeout`,
+    heartbeatLeft: (ms: string) => `${ms} ms until its heartbeat`,
+    clients: 'Clients',
+  },
+
+  view: {
+    names: { cluster: 'Cluster', 'space-time': 'Space-time', fold: 'Log and values' },
+  },
+
+  /** The introduction for newcomers: what Raft is for, and what the cluster is doing. */
+  greeting: {
+    title: 'Raft keeps the same data on several servers, even when one crashes.',
+    now: enGreeting,
+    crash: (leader: string) => `Crash ${leader}`,
+  },
+
+  headline: {
+    label: 'What is happening',
+    at: (ms: string, sentences: readonly string[]) => `${ms} ms: ${sentences.join(' ')}`,
+    broken: (what: string, why: string) => `${what}. ${why}`,
+    /** `title` is the sentence for the first of several nodes. */
+    several: (title: string, others: readonly string[]) =>
+      `${title} The same goes for ${[others.slice(0, -1).join(', '), others.at(-1)].filter(Boolean).join(' and ')}.`,
+    ask: 'Why?',
+  },
+
+  messages: {
+    lost: 'lost on the way',
+    refused: 'connection refused',
+    reset: 'connection reset',
+    vote: (term: number, index: number, lastTerm: number) =>
+      index === 0
+        ? `term ${term} · empty log`
+        : `term ${term} · log ends at ${index}, t${lastTerm}`,
+    reply: (term: number) => `reply · term ${term}`,
+    heartbeat: (term: number) => `heartbeat · term ${term}`,
+    entries: (what: string, prev: number) => `${what} at index ${prev + 1}`,
+    matches: (index: number) => `matches up to index ${index}`,
+    noMatch: (index: number) => `no match at index ${index}`,
+    staleTerm: (term: number) => `term ${term} is higher`,
+    forwarded: (command: string) => `client: ${command}`,
+    transfer: (term: number) => `take over · term ${term}`,
+    snapshot: (index: number) => `snapshot up to index ${index}`,
+  },
+
+  log: {
+    title: 'Replicated log',
+    committed: 'committed',
+    stored: 'stored',
+    kept: 'on disk, node down',
+    missing: 'missing',
+    index: 'index',
+    commit: 'commit',
+    applied: 'applied',
+    match: 'match',
+    next: 'next',
+    empty: 'No entries yet.',
+    contentsUnknown: 'The file does not say what is in the logs.',
+    row: (id: string, role: string, entries: number, commit: number) =>
+      `${id}, ${role}: ${entries || 'no'} ${entries === 1 ? 'entry' : 'entries'}, committed up to ${commit}`,
+    /** An entry for screen readers, which do not see its row. */
+    cellOf: (node: string, cell: string) => `${node}, ${cell}`,
+    cell: (index: number, command: string, term: number, state: string) =>
+      `index ${index}: ${command}, term ${term}, ${state}`,
+    states: { committed: 'committed', stored: 'stored', kept: 'on disk', seen: 'as last seen' },
+  },
+
+  safety: {
+    hold: (properties: number) => `all ${properties} safety properties hold`,
+    broken: (properties: readonly string[]) => `broken: ${properties.join(', ')}`,
+    properties: {
+      'election-safety': 'Election Safety',
+      'leader-append-only': 'Leader Append-Only',
+      'log-matching': 'Log Matching',
+      'leader-completeness': 'Leader Completeness',
+      'state-machine-safety': 'State Machine Safety',
+      'fresh-reads': 'Read Freshness',
+      'exactly-once': 'Exactly Once',
+    },
+    violatedAt: (name: string) => `${name} is violated`,
+    at: (ms: string) => `at ${ms} ms`,
+  },
+
+  playback: {
+    stopped: 'stopped',
+    title: 'Playback',
+    play: 'Play',
+    pause: 'Pause',
+    back: 'One event back',
+    step: 'One event forward',
+    speed: 'Speed',
+    speedValue: (speed: string) => `${speed}×`,
+    /** Quiet periods pass faster. */
+    speedOrMore: (speed: string) => `≥ ${speed}×`,
+    time: 'Simulated time',
+    recordedTime: 'Time since the nodes were first seen',
+    bookmarks: 'Bookmarks',
+    bookmark: (letter: string, ms: string) => `Bookmark ${letter}, ${ms} ms`,
+    timeline: 'The run so far',
+    marks: 'Marks on the timeline',
+    timelineLabel: (ms: string, term: number, leader: string) =>
+      `${ms} ms so far, term ${term}, ${leader === '' ? 'no leader' : `${leader} leads`}`,
+    leads: (term: number, leader: string) => `term ${term} · ${leader} leads`,
+    hidden: 'Paused while the tab was hidden.',
+    act: 'Act',
+  },
+
+  share: {
+    title: 'Share',
+  },
+
+  branches: {
+    title: 'Branches',
+    first: 'First run',
+    number: (n: number) => `Branch ${n}`,
+  },
+
+  /** The panel's tabs. */
+  tabs: {
+    title: 'Details',
+    log: 'Log',
+    lesson: 'Lesson',
+    scenario: 'Scenario',
+    challenge: 'Challenge',
+    verdict: 'Verdict',
+    'by-hand': 'By hand',
+    predict: 'Predict',
+    members: 'Members',
+    node: 'Node',
+    message: 'Message',
+    link: 'Link',
+    causes: 'Why',
+    votes: 'Votes',
+    events: 'Events',
+    code: 'Code',
+  },
+
+  /** Current actions. An action can include the name of its node. */
+  actions: {
+    title: 'Actions',
+    more: 'More',
+    names: {
+      restart: 'Restart',
+      heal: 'Heal the network',
+      healLink: 'Heal',
+      crash: 'Crash',
+      cutOff: 'Cut off',
+      freeze: 'Freeze',
+      thaw: 'Thaw',
+      timeOut: 'Time out now',
+      cut: 'Cut',
+      deliver: 'Deliver now',
+      drop: 'Drop',
+      delay: 'Delay',
+      duplicate: 'Duplicate',
+    },
+    restart: (id: string) => `Restart ${id}`,
+    crashLeader: (id: string) => `Crash ${id}, the leader`,
+    cutOff: (id: string) => `Cut ${id} off`,
+  },
+
+  sheets: {
+    scenarios: 'Scenarios',
+    lessons: 'Lessons',
+    make: 'Make a lesson',
+    run: 'This run',
+    madeOf: 'Setup',
+    share: 'Share',
+    act: 'Actions',
+    time: 'Time',
+    menu: 'Menu',
+    class: 'Plan a class',
+    close: 'Close',
+    larger: 'Pull up',
+    smaller: 'Pull down',
+  },
+
+  help: {
+    title: 'How to read this page',
+    close: 'Close',
+  },
+};
+
+export type Words = typeof en;

@@ -1,0 +1,73 @@
+import type { ModelViolation } from '../../teaching/model-check/model-state.js';
+import type { SearchActionWords, CounterexampleSearchWords } from '../en/counterexample-search.js';
+
+const violations: Readonly<Record<ModelViolation, string>> = {
+  'election-safety': '同一个任期有两个领导者',
+  'leader-append-only': '领导者改写了自己的日志',
+  'log-matching': '两份日志在同一索引处任期相同，到该处为止的内容却不一致',
+  'leader-completeness': '新领导者缺少一个已提交的条目',
+  'state-machine-safety': '各状态机在同一索引处出现分歧',
+  'fresh-reads': '一次读取返回了旧数据',
+  'exactly-once': '一条命令被执行了两次',
+  panic: '一个节点因自身的错误崩溃',
+};
+
+const actions: SearchActionWords = {
+  'time-out': (node) => `${node} 的选举计时器到期。`,
+  request: (node) => `${node} 收到一个写请求。`,
+  beat: (node) => `${node} 发送心跳。`,
+  restart: (node) => `${node} 宕机后重启。`,
+  silence: (node) => `网络中断，直到 ${node} 的选举计时器到期。`,
+  retry: (node) => `客户端把上一次写请求重发给 ${node}。`,
+  read: (node) => `客户端从 ${node} 读取 x。`,
+  transfer: (node, { to }) => `${node} 开始把领导权转移给 ${to}。`,
+  compact: (node, { index }) => `${node} 生成到索引 ${index} 为止的快照。`,
+  reconfigure: (node, { members: { voters, learners } }) =>
+    `${node} 开始把成员变更为 ${[...voters, ...learners.map((id) => `学习者 ${id}`)].join('、')}。`,
+  late: (node) => `迟到的消息到达 ${node}。`,
+};
+
+export const zhCounterexampleSearch: CounterexampleSearchWords = {
+  undo: '撤销',
+  space: '',
+  was: '原为',
+  canUse: '可以使用',
+  title: '这样改，Raft 还安全吗？',
+  find: '查一查',
+  again: '重新查找',
+  stop: '停止',
+  what: '页面会尝试找出一个违反安全性质的运行过程。',
+  searching: '正在寻找违反安全性质的运行过程……',
+  shorter: '正在寻找更短的运行……',
+  progress: (count, nodes, runs) =>
+    `已检查 ${nodes} 个节点在 ${count} 步以内所有可能的运行过程，另外随机运行了 ${runs} 次，暂未发现问题。`,
+  broken: (violation, count) => `不安全。${count} 步之后，${violations[violation]}。`,
+  noneFound: (count, nodes, runs) =>
+    `${nodes} 个节点在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次更长的随机运行，都没有违反安全性质。但这不是证明。`,
+  stopped: '已停止。目前没有发现问题，但这不能证明改动是安全的。',
+  actions: actions,
+  reachable: (nodes) =>
+    nodes.length === 0 ? '该节点与其他节点隔离。' : `${nodes.join('、')} 能与它通信。`,
+  fails: (trips) => `消息往返 ${trips} 次后，网络中断。`,
+  delayed: '有一条消息被延迟。',
+  doubled: '有一条消息重复了，多出的那条被延迟。',
+  wins: (node, term) => `${node} 在任期 ${term} 当选。`,
+  commits: (node, index) => `${node} 提交到索引 ${index}。`,
+  decides: '在这一步，你的改动导致了不同的结果。',
+  questions: '六道同类题',
+  ask: '考考你的学生',
+  askNote:
+    '这个链接只含你的改动，不含答案。请学生找出一个违反安全性质的运行过程，或说明这样改为什么安全。',
+  link: '这道题的链接',
+  copy: '复制',
+  copied: '已复制',
+  whatIsStep: '什么是一步？',
+  step: '每一步从某个节点上的一个事件开始。随后只有部分节点能互相通信，发给其余节点的消息都会丢失。没有消息在途时，这一步结束。对某些改动，页面还会模拟消息迟到、重复或一步提前结束，但只在检查较短的运行过程和随机运行时这样做。所有时钟的快慢都相同。',
+  cost: '带故障运行十秒',
+  costs: { committed: '已提交的条目', leaderless: '没有领导者的时间', elections: '选举次数' },
+  figure2: '改动前',
+  edited: '改动后',
+  nothing: '在一般情况下，你的版本一个条目也提交不了。',
+  alike: '在一般情况下，改动前后的性能差不多。',
+  worse: '在一般情况下，改动后的性能比改动前差。',
+};

@@ -1,0 +1,128 @@
+import type { JsonSyntaxErrorKind } from '../../core/history/validators.js';
+import type { LessonProblemKind } from '../../teaching/scenarios/validate-lesson.js';
+import type { FileProblemWords } from '../en/file-problems.js';
+import { zhExpressionErrors } from './expression-errors.js';
+
+const jsonErrors: Readonly<Record<JsonSyntaxErrorKind, string>> = {
+  'extra-comma': '多了一个逗号，请删掉。',
+  'missing-comma': '这个位置之前少了一个逗号。',
+  quotes: '这里的引号应为英文直引号 "。',
+  'full-width': '这是全角符号，请改用英文输入法输入。',
+  space: '这是特殊的空格，请换成普通空格。',
+  comment: '这个文件里不能有注释，请删掉。',
+  unfinished: '文件提前结束，有括号或引号没有闭合。',
+};
+
+const lessonProblems: Readonly<Record<LessonProblemKind, string>> = {
+  'nothing-to-do': '在这段运行过程中，学生没有可执行的操作。',
+  'never-there': '这一步的结束条件始终没有满足。',
+  'half-a-question': '问题和选项必须同时填写。',
+  'one-answer': '一个问题至少要有两个选项。',
+  'not-one-right': '必须有且只有一个正确选项。',
+  'same-id': '各问题的 "id" 不能重复，同一问题各选项的 "id" 也不能重复。',
+  'no-reply': '每个选项都要附上反馈。',
+  'only-says': '每一步都要有一个问题，或者一个要做的操作。',
+  'not-in-all-languages': '有些文字缺少某种语言的版本。',
+};
+
+export const zhFileProblems: FileProblemWords = {
+  title: '未能打开',
+  dismiss: '知道了',
+  opening: (percent) => `运行记录较长，正在打开：${percent}%`,
+  stop: '停止',
+  'not-a-run': '这不是 Raftarium 的运行记录。',
+  'no-version': '文件缺少有效的版本号。请在开头加上字段 "raftarium": 1。',
+  damaged: '无法读取：内容已损坏，或者不完整。',
+  noJson: (line, column, error) =>
+    `第 ${line} 行第 ${column} 列：${
+      error === undefined ? '这里不符合 JSON 语法。' : jsonErrors[error]
+    }`,
+  garbled: (line, column) =>
+    `第 ${line} 行第 ${column} 列：这个字符无法识别。请把文件另存为 UTF-8，再重新打开。`,
+  newer: (version) =>
+    `这份记录由较新版本的 Raftarium 保存（格式版本 ${version}），请用新版本打开。`,
+  tooLarge: (max) => `内容过大，超过了 ${max} 的上限，无法打开。`,
+  tooLong: (events, max) => `这次运行有 ${events} 个事件，超过了 ${max} 个的上限，无法打开。`,
+  tooFar: (max) => `无法跳转到这一时刻：此前的事件数超过了 ${max} 个的上限。`,
+  noTrace: (file, why) => `${file}：${why}`,
+  unreadable: {
+    empty: '这个文件是空的。',
+    unknown:
+      '无法识别这个文件：它不是本页保存的运行记录，也不是本页支持的其他记录格式。记录方法见“打开你自己的运行记录”旁边的指南。',
+    packed: '这个 gzip 文件已损坏，无法解压。',
+    damaged: '这看起来是 Raft 的记录，但没有一行能读取。',
+    unanswered:
+      '这份记录中的应答全是空的：要么程序还没处理请求就写了记录，要么处理函数没有填写应答。',
+  },
+  tooManyServers: ({ count, most, wrong, line }) =>
+    `这次运行有 ${count} 台服务器，超过了页面能显示的 ${most} 台。不过检查已完成：${
+      line === null
+        ? '没有与图 2 矛盾的地方。'
+        : `有 ${wrong} 步不对。请从第 ${line} 行看起，npm run judge 会说明原因。`
+    }`,
+  notKept: (files) => `${files}：刷新页面后，之前打开的内容未能保留。请重新打开。`,
+  noRoom: '浏览器的存储空间已满，刷新页面会丢失这次运行。如需保留，请在“分享”中保存为文件。',
+  outgrown: '这次运行太长，刷新页面后就会丢失。即使存成文件，也无法再打开。',
+  notFetched: (address) =>
+    `无法从 ${address} 读取内容：也许文件不存在，也许该网站不允许其他页面读取。若是后者，请下载文件，再在这里打开。`,
+  wrong: (path, needed) => `${path}：这里应为${needed}。`,
+  didYouMean: (sentence, nearest) => `${sentence.slice(0, -1)}，是否应为 "${nearest}"？`,
+  faults: lessonProblems,
+  faultAt: (run, step, fault) =>
+    `${run === null ? '' : `第 ${run} 段运行，`}第 ${step} 步：${fault}`,
+  ignored: (names) => `Raftarium 不认识以下字段，已忽略：${names.join('、')}。`,
+  ignoredName: (path, nearest) => (nearest === null ? path : `${path}（是否应为 "${nearest}"？）`),
+  andMore: (count) => `另有 ${count} 项`,
+  differs: (time, events, saved) =>
+    `这次运行的过程与保存的记录不完全相同（到 ${time} 毫秒为止的事件数：现在 ${events}，保存时 ${saved}）。`,
+  line: (path, column, error) => `${path}，第 ${column} 个字符：${error}`,
+  expressionError: zhExpressionErrors,
+  unknown: (path, nearest) =>
+    `${path}：无法识别这个名称${nearest === null ? '。' : `，是否应为 "${nearest}"？`}`,
+  outOfRange: (path, min, max) => `${path}：这里应为 ${min} 到 ${max} 之间的数。`,
+  tooMany: {
+    items: (path, count, max) => `${path}：共有 ${count} 项，超过了 ${max} 项的上限。`,
+    actions: (path, count, max) => `${path}：总共有 ${count} 个操作，超过了 ${max} 个的上限。`,
+    characters: (path, count, max) => `${path}：共有 ${count} 个字符，超过了 ${max} 个的上限。`,
+  },
+  expected: {
+    object: '一个对象 { … }',
+    list: '一个列表 [ … ]',
+    pair: '一对数，例如 [150, 300]',
+    text: '一段带引号的文本',
+    command: '一条命令，例如 "SET x = 5"',
+    number: '一个数',
+    'whole-number': '一个整数',
+    nothing: ' null，或者不写',
+    preset: ' "figure-2" 或 "memory-only"',
+    'way-to-read': ' "log"、"index"、"lease" 或 "local"',
+    capability: '一项扩展的名称，例如 "pre-vote"',
+    compatible: ' "joint-consensus" 或 "single-server"，两者只能选一个',
+    members: '本集群节点的列表，节点不能重复，例如 ["S1", "S2"]',
+    client: '客户端的名称，例如 "C1"',
+    deed: '一种操作，例如 "request" 或 "kill"',
+    branch: '至少一个分支',
+    node: '本集群的一个节点，例如 "S1"',
+    flag: ' true 或 false',
+    mistake: '错误实验室所列的名称，例如 "one-timer"',
+    agreement: '已提交的条目数；这些条目须与其他节点磁盘上的一致',
+    'node-or-leader': ' "leader" 或本集群的一个节点，例如 "S1"',
+    scenario: '一个场景的名称，例如 "figure-8"',
+    when: ' "at"、"by"、"never"、"next": true 中的一个，而且只能有一个',
+    claim: '一项预期（只能有一项），例如 "leader" 或 "committed"',
+    leader: ' null，或 "any"，或本集群的一个节点，例如 "S1"',
+    role: ' "leader"、"candidate"、"follower" 或 "down"',
+    property: '一条性质（例如 "election-safety"）或 "any"',
+    amount: '一个整数，或一对整数，例如 [1, 3]，小的在前',
+    nodes: '节点列表，例如 ["S1", "S2"]，或者节点的个数',
+    'page-part': '页面某一部分的名称，例如 "log"',
+    goal: '至少一个目标，例如 { "next": true, "role": "leader", "on": 2 }',
+  },
+  settings: {
+    heartbeatInterval: (min, max) => ` ${min} 到 ${max} 毫秒之间的整数`,
+    electionTimeout: (min, max) => `两个整数，都在 ${min} 到 ${max} 毫秒之间，小的在前`,
+    latency: (min, max) => `两个整数，都在 ${min} 到 ${max} 毫秒之间，小的在前`,
+    snapshotAfter: (min, max) => ` ${min} 到 ${max} 之间的条目数`,
+    loss: (min, max) => ` ${min} 到 ${max} 之间的比例`,
+  },
+};

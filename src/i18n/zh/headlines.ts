@@ -1,0 +1,24 @@
+import type { HeadlinePhrase } from '../headlines.js';
+import { zhCapabilityNames } from './capability-names.js';
+import { zhLeadershipHeadlines } from './headlines/leadership.js';
+import { zhMembershipHeadlines } from './headlines/members.js';
+import { zhBugAndRealNodeHeadlines } from './headlines/bugs-and-real-nodes.js';
+import { zhSnapshotHeadlines } from './headlines/snapshots.js';
+import { zhViolationHeadlines } from './headlines/violations.js';
+import { zhFactHeadlines } from './headlines/facts.js';
+import { defineChineseTexts } from './grammar.js';
+import { zhBugNames } from './bug-names.js';
+import { zhSituationHeadlines } from './headlines/situations.js';
+
+/** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
+export const zhHeadlines = defineChineseTexts<HeadlinePhrase>()({
+  ...zhFactHeadlines,
+  ...zhSituationHeadlines,
+  ...zhLeadershipHeadlines,
+  ...zhSnapshotHeadlines,
+  ...zhMembershipHeadlines,
+  ...zhBugAndRealNodeHeadlines,
+  ...zhViolationHeadlines,
+  ...zhCapabilityNames,
+  ...zhBugNames,
+});

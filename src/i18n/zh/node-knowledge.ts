@@ -1,0 +1,43 @@
+import type { NodeKnowledgeWords } from '../en/node-knowledge.js';
+
+export const zhNodeKnowledge: NodeKnowledgeWords = {
+  title: (id) => `${id} 所知道的集群`,
+  why: '该节点自己的状态完整显示。对其他节点，只显示它从消息中得知了什么、何时得知。它无从得知的内容以浅色显示。',
+  down: (id) => `${id} 已宕机，什么也不知道`,
+  downWhy:
+    '其他节点的情况，它只记在内存中。重启后，它只知道磁盘上的内容，收到新消息才能重新了解其他节点。',
+  showAll: '显示全部',
+  heard: (ms) => `${ms} 毫秒前收到消息`,
+  now: '刚刚收到消息',
+  nowShort: '刚刚',
+  ago: (ms) => `${ms} ms 前`,
+  never: '还没有收到过消息',
+  neverLately: (ms) => `已有 ${ms} 毫秒没收到消息`,
+  unheard: '无消息',
+  role: '未知',
+  silent: {
+    'connection-refused': (ms) => `${ms} 毫秒前连接被拒绝`,
+    'connection-reset': (ms) => `${ms} 毫秒前连接被重置`,
+    'bad-answer': (ms) => `${ms} 毫秒前的应答无法解析`,
+    'timed-out': (ms) => `${ms} 毫秒前请求超时`,
+  },
+  unknown: '?',
+  others: '它对其他节点的了解',
+  asWhat: (role, term) => `${role}，任期 ${term}`,
+  inTerm: (term) => `任期 ${term}`,
+  votedFor: (id) => `投票给 ${id}`,
+  holds: (index) => `索引 ${index} 及之前，两者日志相同`,
+  ends: (index) => (index === 0 ? '日志为空' : `日志到索引 ${index} 为止`),
+  reaches: (index) => `日志至少到索引 ${index}`,
+  committed: (index) => (index === 0 ? '尚未提交任何条目' : `已提交到索引 ${index}`),
+  list: (parts) => parts.join('，'),
+  cell: (index) => `索引 ${index}：它没见过这个条目`,
+  places: {
+    voter: '投票成员',
+    old: '仅在旧配置中是投票成员',
+    new: '仅在新配置中是投票成员',
+    learner: '学习者',
+    none: '不是已知的成员',
+  },
+  row: (id, what) => `${id} 的已知情况：${what}`,
+};

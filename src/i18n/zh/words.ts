@@ -1,0 +1,279 @@
+import type { Words } from '../en/words.js';
+import { formatDurationRange } from '../short-forms.js';
+import { zhHeadlines } from './headlines.js';
+import { zhBugNames } from './bug-names.js';
+import { zhGreeting } from './greeting.js';
+
+/** The paper's field names are not translated. */
+export const zh: Words = {
+  language: 'zh',
+  title: 'Raftarium：在浏览器里看 Raft 运行',
+  facts: zhHeadlines,
+  bugNames: zhBugNames,
+
+  preset: {
+    'memory-only': '最小实现，仅内存',
+    unsafe: '不安全',
+  },
+  roles: {
+    leader: '领导者',
+    candidate: '候选人',
+    follower: '跟随者',
+    down: '已宕机',
+    unreachable: '无法连接',
+  },
+  term: (n) => `任期 ${n}`,
+  sections: (list) => list.replaceAll(', ', '、'),
+  cited: (rule, list) => `${rule}，${list.replaceAll(', ', '、')}`,
+  noTerm: '尚无任期',
+  newCluster: '新集群',
+
+  missing: {
+    part: '页面的这一部分未能加载。这次运行不受影响。',
+    away: '无法连接到本页所在的网站。这次运行不受影响。',
+    again: '重试',
+  },
+
+  top: {
+    lab: '错误实验室',
+    bugCount: (count) => `${count} 个错误`,
+    edited: (count) => `改动了 ${count} 行`,
+    skip: '跳到播放控制',
+    details: '详情',
+    nodes: (count) => `${count} 个节点`,
+    language: '语言',
+    themes: { title: '颜色', light: '浅色', dark: '深色' },
+    text: { title: '文字大小', smaller: '缩小文字', larger: '放大文字' },
+    present: '演示模式',
+    presentWord: '演示',
+    presenterWindow: '教师窗口',
+    help: '帮助',
+    menu: '菜单',
+    wholePage: '完整页面',
+    newRun: '新建运行',
+    newRunNote: '换一个随机种子重新开始',
+    seed: (seed) => `种子 ${seed}`,
+  },
+
+  client: {
+    label: '客户端',
+    to: '发给',
+    toLeader: (id) => (id === null ? '无领导者' : `领导者 ${id}`),
+    command: '客户端命令',
+    placeholder: 'SET x = 5',
+    send: '发送',
+    errors: {
+      empty: '请输入命令：SET x = 5、GET x 或 DEL x。',
+      'too-long': '超过了 40 个字符的上限。示例：SET x = 5、GET x 或 DEL x。',
+      'unknown-verb': '请以 SET、GET、ADD 或 DEL 开头，例如 SET x = 5。',
+      'no-key': '缺少键。示例：SET x = 5、GET x 或 DEL x。',
+      'no-value': '缺少值：请写成 SET x = 5。',
+      'no-number': 'ADD 需要一个整数，例如 ADD x 1。',
+      extra: '格式如 SET x = 5：只能有一个键和一个值，键和值本身不能含空格。',
+    },
+    down: (id) => `${id} 已宕机，无法接收请求。`,
+  },
+
+  settings: {
+    nodes: '节点',
+    timeout: '选举超时',
+    network: '网络',
+    range: formatDurationRange,
+    noLoss: '，无丢包',
+    someLoss: (percent) => `，丢包 ${percent}%`,
+  },
+
+  stage: {
+    label: '集群',
+    nodes: '节点',
+    messages: '在途消息',
+    noMessages: '没有在途消息。',
+    electionTimer: 'ms 后选举超时',
+    heartbeatTimer: 'ms 后发送心跳',
+    panicked: '自身代码出错',
+    kept: '日志仍在磁盘上',
+    noLog: '磁盘上没有日志',
+    nothingKept: '磁盘上什么都没有',
+    lastSeen: '最后一次看到的状态',
+    neverSeen: '从未连上',
+    nobody: '无',
+    ballots: (votes, of) => `${votes}/${of} 票`,
+    support: (yes, of) => `${yes}/${of} 支持`,
+    needs: (needed) => `，需 ${needed} 票`,
+    frozen: '已冻结',
+    nodeLabel: (id, role, term, timer) =>
+      `${id}，${role}${term === null ? '' : `，任期 ${term}`}${timer === '' ? '' : `，${timer}`}`,
+    electionLeft: (ms) => `选举计时器剩余 ${ms} 毫秒`,
+    heartbeatLeft: (ms) => `心跳计时器剩余 ${ms} 毫秒`,
+    clients: '客户端',
+  },
+
+  view: {
+    names: { cluster: '集群', 'space-time': '时空图', fold: '日志与键值' },
+  },
+
+  greeting: {
+    title: 'Raft 让多台服务器保存同样的数据，一台宕机也没关系',
+    now: zhGreeting,
+    crash: (leader) => `让 ${leader} 宕机`,
+  },
+
+  headline: {
+    label: '正在发生的事',
+    at: (ms, sentences) => `${ms} 毫秒：${sentences.join('。')}`,
+    broken: (what, why) => `${what}。${why}`,
+    several: (title, others) => `${title}，${others.join('、')} 也一样`,
+    ask: '为什么？',
+  },
+
+  messages: {
+    lost: '途中丢失',
+    refused: '连接被拒绝',
+    reset: '连接被重置',
+    vote: (term, index, lastTerm) =>
+      index === 0
+        ? `任期 ${term} · 日志为空`
+        : `任期 ${term} · 最后一个条目：索引 ${index}，任期 ${lastTerm}`,
+    reply: (term) => `应答 · 任期 ${term}`,
+    heartbeat: (term) => `心跳 · 任期 ${term}`,
+    entries: (what, prev) => `${what} 放在索引 ${prev + 1}`,
+    matches: (index) => `已匹配到索引 ${index}`,
+    noMatch: (index) => `索引 ${index} 不匹配`,
+    staleTerm: (term) => `任期 ${term} 更高`,
+    forwarded: (command) => `客户端：${command}`,
+    transfer: (term) => `接任 · 任期 ${term}`,
+    snapshot: (index) => `到索引 ${index} 为止的快照`,
+  },
+
+  log: {
+    title: '各节点的日志',
+    committed: '已提交',
+    stored: '已存储',
+    kept: '在宕机节点的磁盘上',
+    missing: '缺失',
+    index: '索引',
+    commit: '提交',
+    applied: '应用',
+    match: 'match',
+    next: 'next',
+    empty: '还没有条目。',
+    contentsUnknown: '文件中没有日志内容。',
+    row: (id, role, entries, commit) =>
+      `${id}，${role}：${entries === 0 ? '没有条目' : `${entries} 个条目`}，已提交到索引 ${commit}`,
+    cellOf: (node, cell) => `${node}，${cell}`,
+    cell: (index, command, term, state) => `索引 ${index}：${command}，任期 ${term}，${state}`,
+    states: { committed: '已提交', stored: '已存储', kept: '在磁盘上', seen: '最后一次看到的状态' },
+  },
+
+  safety: {
+    hold: (properties) => `${properties} 条安全性质都成立`,
+    broken: (properties) => `已违反：${properties.join('、')}`,
+    properties: {
+      'election-safety': '选举安全性',
+      'leader-append-only': '领导者只追加',
+      'log-matching': '日志匹配',
+      'leader-completeness': '领导者完整性',
+      'state-machine-safety': '状态机安全性',
+      'fresh-reads': '线性一致读',
+      'exactly-once': '只执行一次',
+    },
+    violatedAt: (name) => `${name}被违反`,
+    at: (ms) => `${ms} ms`,
+  },
+
+  playback: {
+    stopped: '已停止',
+    title: '播放控制',
+    play: '播放',
+    pause: '暂停',
+    back: '后退一个事件',
+    step: '前进一个事件',
+    speed: '速度',
+    speedValue: (speed) => `${speed}×`,
+    speedOrMore: (speed) => `≥ ${speed}×`,
+    time: '模拟时间',
+    recordedTime: '首次连上节点后经过的时间',
+    bookmarks: '书签',
+    bookmark: (letter, ms) => `书签 ${letter}，${ms} 毫秒`,
+    timeline: '到目前为止的运行',
+    marks: '时间线上的标记',
+    timelineLabel: (ms, term, leader) =>
+      `已运行 ${ms} 毫秒，任期 ${term}，${leader === '' ? '没有领导者' : `领导者 ${leader}`}`,
+    leads: (term, leader) => `任期 ${term} · 领导者 ${leader}`,
+    hidden: '标签页在后台时，这次运行暂停了。',
+    act: '操作',
+  },
+
+  share: {
+    title: '分享',
+  },
+
+  branches: {
+    title: '分支',
+    first: '最初的运行',
+    number: (n) => `分支 ${n}`,
+  },
+
+  tabs: {
+    title: '详情',
+    log: '日志',
+    lesson: '本课',
+    scenario: '场景',
+    challenge: '挑战',
+    verdict: '判定',
+    'by-hand': '手动',
+    predict: '预测',
+    members: '成员',
+    node: '节点',
+    message: '消息',
+    link: '链路',
+    causes: '为什么',
+    votes: '投票',
+    events: '事件',
+    code: '代码',
+  },
+
+  actions: {
+    title: '操作',
+    more: '更多',
+    names: {
+      restart: '重启',
+      heal: '恢复网络',
+      healLink: '恢复',
+      crash: '让它宕机',
+      cutOff: '隔离',
+      freeze: '冻结',
+      thaw: '解冻',
+      timeOut: '立即超时',
+      cut: '切断',
+      deliver: '立即送达',
+      drop: '丢弃',
+      delay: '延迟',
+      duplicate: '重复发送',
+    },
+    restart: (id) => `重启 ${id}`,
+    crashLeader: (id) => `让领导者 ${id} 宕机`,
+    cutOff: (id) => `隔离 ${id}`,
+  },
+
+  sheets: {
+    scenarios: '场景',
+    lessons: '课程',
+    make: '制作课程',
+    run: '这次运行',
+    madeOf: '运行参数',
+    share: '分享',
+    act: '操作',
+    time: '时间',
+    menu: '菜单',
+    class: '安排一堂课',
+    close: '关闭',
+    larger: '向上展开',
+    smaller: '向下收起',
+  },
+
+  help: {
+    title: '怎样看懂这个页面',
+    close: '关闭',
+  },
+};

@@ -1,0 +1,110 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { describeEtcdEntry } from './describe-entries.js';
+import { EtcdMemberNames } from './member-names.js';
+import { SavedEtcdLog } from './saved-log.js';
+import { listWalFiles, type RawEtcdEntry } from './wal.js';
+
+/** The log of a member, as its data directory has it. */
+interface SavedLog {
+  readonly name: string;
+  readonly folder: string;
+  readonly term: number;
+  /** The first and last index with an entry on disk; earlier ones are in a snapshot. */
+  readonly first: number;
+  readonly last: number;
+  /** The entries of the most up-to-date log that it does not have; null if there are none. */
+  readonly lacks: readonly [first: number, last: number] | null;
+  /** True if a damaged or incomplete record hides the rest. */
+  readonly isDamaged: boolean;
+}
+
+/** An entry at which logs differ. */
+interface SavedEntry {
+  readonly name: string;
+  readonly term: number;
+  readonly command: string;
+}
+
+/** The result of comparing the logs of several members. `judge --json` prints it is. */
+export interface EtcdLogComparison {
+  readonly logs: readonly SavedLog[];
+  /** False if the directories belong to different clusters. */
+  readonly isOneCluster: boolean;
+  /** True for a difference that no leader can repair: within one term, or between two committed entries. */
+  readonly isBroken: boolean;
+  /** The first index with different entries, and these; null if all logs agree. */
+  readonly differs: { readonly index: number; readonly entries: readonly SavedEntry[] } | null;
+}
+
+const isDataDirectory = (folder: string) => listWalFiles(folder).length > 0;
+
+/** The folders of members in a folder: itself, or those of a whole cluster. */
+export function findEtcdDataDirectories(folder: string): readonly string[] {
+  if (isDataDirectory(folder)) return [folder];
+  const parent = resolve(folder, '..');
+  if (basename(folder) === 'member' && isDataDirectory(parent)) return [parent];
+  if (!existsSync(folder) || !statSync(folder).isDirectory()) return [];
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((item) => item.isDirectory())
+    .map((item) => join(folder, item.name))
+    .filter(isDataDirectory)
+    .toSorted();
+}
+
+/**
+ * Compares the logs in the data directories of running or stopped members. Values are hidden unless `withValues` is
+ * set.
+ */
+export function compareEtcdLogs(
+  folders: readonly string[],
+  withValues: boolean,
+): EtcdLogComparison {
+  const members = folders.map((folder) => new SavedEtcdLog(folder));
+  const names = new EtcdMemberNames();
+  // Describing the entries fills in the members' names.
+  for (const { entries } of members) for (const entry of entries) describeEtcdEntry(entry, names);
+  const nameOf = ({ member, folder }: SavedEtcdLog) => {
+    const isUnique = members.filter((other) => other.member === member).length === 1;
+    return isUnique && names.has(member) ? names.nameOf(member) : folder;
+  };
+  // §5.4.1
+  const mostUpToDate = members.reduce((a, b) =>
+    (b.lastTerm - a.lastTerm || b.last - a.last) > 0 ? b : a,
+  );
+  const logs = members.map((item): SavedLog => {
+    const { folder, term, first, last, isDamaged } = item;
+    const from = firstDifference(item, mostUpToDate)?.index ?? last + 1;
+    const lacks = from <= mostUpToDate.last ? ([from, mostUpToDate.last] as const) : null;
+    return { name: nameOf(item), folder, term, first, last, lacks, isDamaged };
+  });
+  const differences = members.flatMap((a, i) =>
+    members.slice(i + 1).flatMap((b) => firstDifference(a, b) ?? []),
+  );
+  const index = Math.min(...differences.map((item) => item.index));
+  const entries = members.flatMap((item) => {
+    const entry = item.at(index);
+    if (entry === undefined) return [];
+    const text = describeEtcdEntry(entry, names);
+    const command = withValues ? text : text.replace(/^(SET \S*) = .*$/s, '$1');
+    return [{ name: nameOf(item), term: entry.term, command }];
+  });
+  return {
+    logs,
+    isOneCluster: new Set(members.flatMap(({ cluster }) => cluster || [])).size <= 1,
+    isBroken: differences.some(({ isBroken }) => isBroken),
+    differs: differences.length === 0 ? null : { index, entries },
+  };
+}
+
+/** Null if two logs agree wherever both have entries. */
+function firstDifference(a: SavedEtcdLog, b: SavedEtcdLog) {
+  const entry = a.entries.find((item) => !isSameEntry(item, b.at(item.index) ?? item));
+  if (entry === undefined) return null;
+  const { index, term } = entry;
+  // A member that was cut off can still hold an old entry where the others have committed a new one.
+  return { index, isBroken: term === b.at(index)?.term || index <= Math.min(a.commit, b.commit) };
+}
+
+const isSameEntry = (a: RawEtcdEntry, b: RawEtcdEntry) =>
+  a.term === b.term && Buffer.compare(a.data, b.data) === 0;

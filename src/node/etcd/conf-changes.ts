@@ -1,0 +1,67 @@
+import { newestVoterSet, type Configuration, type NodeId } from '../../core/raft/configuration.js';
+import { parseJsonLine } from '../../external/traces/parse-json-fields.js';
+import { ProtobufFields } from './protobuf.js';
+import type { RawEtcdEntry } from './wal.js';
+
+/** Types of `raftpb.ConfChange`, in plain words. */
+const KINDS = ['joins', 'leaves', 'changes its address', 'joins as a learner'] as const;
+
+/** A change of members. The server of etcd changes one at a time. */
+export interface EtcdConfChange {
+  readonly kind: (typeof KINDS)[number] | 'becomes a voter';
+  readonly member: string;
+  /** Empty where the entry has none. */
+  readonly name: string;
+  readonly url: string;
+}
+
+/** Types of `raftpb.Entry`. */
+const ENTRY_NORMAL = 0;
+const ENTRY_CONF_CHANGE = 1;
+
+/** Null for other entries. */
+export function parseConfChange({ type, data }: RawEtcdEntry): EtcdConfChange | null {
+  if (type === ENTRY_NORMAL || data.length === 0) return null;
+  const fields = new ProtobufFields(data);
+  // The second version contains a list of changes.
+  const [change, typeField] = type === ENTRY_CONF_CHANGE ? [fields, 2] : [fields.message(2), 1];
+  const { name, peerURLs, isPromote } = parseJsonLine(fields.text(4)) ?? {};
+  return {
+    kind: isPromote === true ? 'becomes a voter' : (KINDS[change.number(typeField)] ?? KINDS[2]),
+    member: change.id(typeField + 1),
+    name: typeof name === 'string' ? name : '',
+    url: Array.isArray(peerURLs) ? String(peerURLs[0]) : '',
+  };
+}
+
+/** etcd 3.4 and 3.5 allow no more, and later versions not by default. */
+const MAX_LEARNERS = 1;
+
+/** etcd checks a change only when it applies the entry, so rejected ones are in the log too. */
+export function isConfChangeRejected(
+  { kind, url }: EtcdConfChange,
+  id: NodeId,
+  configuration: Configuration,
+  urlOf: (id: NodeId) => string,
+): boolean {
+  const { learners } = configuration;
+  const members = [...newestVoterSet(configuration), ...learners];
+  if (kind === 'becomes a voter') return !learners.includes(id);
+  if (kind === 'leaves' || kind === 'changes its address') return !members.includes(id);
+  if (kind === 'joins as a learner' && learners.length >= MAX_LEARNERS) return true;
+  return members.some((other) => urlOf(other) === url);
+}
+
+export function applyConfChange(
+  { kind }: EtcdConfChange,
+  id: NodeId,
+  before: Configuration,
+): Configuration {
+  if (kind === 'changes its address') return before;
+  const withMember = (ids: readonly NodeId[], isIncluded: boolean) =>
+    [...ids.filter((other) => other !== id), ...(isIncluded ? [id] : [])].toSorted();
+  return {
+    voters: [withMember(newestVoterSet(before), kind === 'joins' || kind === 'becomes a voter')],
+    learners: withMember(before.learners, kind === 'joins as a learner'),
+  };
+}

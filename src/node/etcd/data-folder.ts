@@ -1,0 +1,97 @@
+import { randomInt } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { areEndpointsFree, consecutiveEndpoints } from '../http/local-cluster.js';
+import { UsageError } from '../http/cli-options.js';
+import { deleteFolderOnExit } from './process.js';
+import { resolveUserPath } from './find-etcd.js';
+import type { RosterEntries } from './roster.js';
+import { etcdWords } from './words.js';
+
+/** The folder with the data of a cluster. */
+export interface EtcdDataFolder {
+  readonly folder: string;
+  readonly seats: RosterEntries;
+  /** Remembers the announced addresses, which the members have saved too. */
+  readonly saveRoster: (seats: RosterEntries) => void;
+  /** Deletes the data, unless the user named the folder. */
+  readonly cleanUp: () => void;
+}
+
+const DEFAULT_NODE_COUNT = 3;
+
+/** The members remember each other's addresses, so a later start needs the same ports. */
+const ROSTER_FILE = 'raftarium.json';
+
+const rosterFileSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.record(
+    v.pipe(v.string(), v.regex(/^S\d+$/)),
+    v.object({ url: v.string(), member: v.exactOptional(v.string()) }),
+  ),
+  v.minEntries(1),
+);
+
+/** Prepares the folder that the user named, or a new one. `nodes` is null if the user did not choose. */
+export async function prepareEtcdDataFolder(
+  data: string | null,
+  nodes: number | null,
+): Promise<EtcdDataFolder> {
+  if (data === null) {
+    const folder = mkdtempSync(join(tmpdir(), 'raftarium-etcd-'));
+    deleteFolderOnExit(folder);
+    const cleanUp = () => rmSync(folder, { recursive: true, force: true });
+    return { folder, seats: await newRosterEntries(nodes), saveRoster: () => undefined, cleanUp };
+  }
+  const folder = resolveUserPath(data);
+  const rosterFile = join(folder, ROSTER_FILE);
+  const saveRoster = (seats: RosterEntries) => writeFileSync(rosterFile, JSON.stringify(seats));
+  if (!existsSync(rosterFile)) {
+    const seats = await newRosterEntries(nodes);
+    try {
+      mkdirSync(folder, { recursive: true });
+      if (readdirSync(folder).length === 0) saveRoster(seats);
+    } catch {
+      throw new UsageError(etcdWords.notAFolder(folder));
+    }
+  }
+  const parsed = v.safeParse(
+    rosterFileSchema,
+    existsSync(rosterFile) && readFileSync(rosterFile, 'utf8'),
+  );
+  if (!parsed.success) throw new UsageError(etcdWords.foreignData(folder));
+  const seats = parsed.output;
+  const founderCount = Object.values(seats).filter(({ member }) => member === undefined).length;
+  if (nodes !== null && nodes !== founderCount)
+    throw new UsageError(etcdWords.nodeCountMismatch(data, founderCount));
+  return { folder, seats, saveRoster, cleanUp: () => undefined };
+}
+
+async function newRosterEntries(nodes: number | null): Promise<RosterEntries> {
+  const urls = await findFreeAddresses(nodes ?? DEFAULT_NODE_COUNT);
+  return Object.fromEntries(urls.map((url, i) => [`S${i + 1}`, { url }]));
+}
+
+/** A member's ports are free while it is down, but must not be given to another. */
+const assignedUrls = new Set<string>();
+
+/** Addresses on this machine with random ports where nobody listens now, below those of our own nodes. */
+export async function findFreeAddresses(count: number): Promise<readonly string[]> {
+  const places = consecutiveEndpoints(randomInt(10_000, 14_990), count);
+  const urls = places.map(({ url }) => url);
+  if (!(await areEndpointsFree(places)) || urls.some((url) => assignedUrls.has(url)))
+    return findFreeAddresses(count);
+  for (const url of urls) assignedUrls.add(url);
+  return urls;
+}

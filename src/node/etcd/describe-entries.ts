@@ -1,0 +1,117 @@
+import { MAX_KV_COMMAND_LENGTH } from '../../core/kv/command.js';
+import { NO_OP_COMMAND } from '../../core/raft/leader.js';
+import { parseJsonLine } from '../../external/traces/parse-json-fields.js';
+import { parseConfChange } from './conf-changes.js';
+import type { EtcdMemberNames } from './member-names.js';
+import { ProtobufError, ProtobufFields } from './protobuf.js';
+import type { RawEtcdEntry } from './wal.js';
+
+/** The text for an entry: a client's command in the page's syntax, or a description of an internal entry. */
+export function describeEtcdEntry(entry: RawEtcdEntry, names: EtcdMemberNames): string {
+  if (entry.data.length === 0) return NO_OP_COMMAND;
+  try {
+    const change = parseConfChange(entry);
+    if (change === null) return describeRequest(new ProtobufFields(entry.data), names);
+    names.learn(change.member, change.name);
+    return `${names.nameOf(change.member)} ${change.kind}`;
+  } catch (error) {
+    // From a later version.
+    if (error instanceof ProtobufError) return UNKNOWN;
+    throw error;
+  }
+}
+
+const UNKNOWN = 'unknown entry';
+
+function describeRequest(request: ProtobufFields, names: EtcdMemberNames): string {
+  // A record of etcd's second version is not wrapped like the other requests.
+  if (request.text(3).startsWith('/')) return describeV2Request(request, names);
+  for (const [field, describe] of REQUESTS) {
+    if (request.has(field)) return describe(request.message(field), names);
+  }
+  return UNKNOWN;
+}
+
+type Describe = (request: ProtobufFields, names: EtcdMemberNames) => string;
+
+/** The fields of `etcdserverpb.InternalRaftRequest`. */
+const REQUESTS: readonly (readonly [field: number, textOf: Describe])[] = [
+  [4, describePut],
+  [5, describeDelete],
+  [6, describeTransaction],
+  [7, (request) => `compaction to ${request.number(1)}`],
+  [8, (request) => `lease for ${request.number(1)} s`],
+  [9, () => 'lease ends'],
+  [10, () => 'alarm'],
+  [11, () => 'lease renewed'],
+  [1300, (request) => describeVersion(request.text(1))],
+  [1301, (request, names) => describeReady(request.id(1), request.message(2).text(1), names)],
+];
+
+/** Records of the cluster about itself, as etcd has written them since its second version. */
+function describeV2Request(request: ProtobufFields, names: EtcdMemberNames): string {
+  const path = request.text(3);
+  const member = /^\/0\/members\/(?<id>[\da-f]+)\/attributes$/.exec(path)?.groups?.['id'];
+  if (member !== undefined)
+    return describeReady(member, parseJsonLine(request.text(4))?.['name'], names);
+  return path === '/0/version' ? describeVersion(request.text(4)) : UNKNOWN;
+}
+
+/** A member announces its name after each start. */
+function describeReady(member: string, name: unknown, names: EtcdMemberNames): string {
+  if (typeof name === 'string') names.learn(member, name);
+  return `${names.nameOf(member)} is ready`;
+}
+
+const describeVersion = (text: string) => `version ${text.replace(/\.0$/, '')}`;
+
+function describePut(request: ProtobufFields): string {
+  const [key, value] = [toWord(request.bytes(1)), toWord(request.bytes(2)) || '""'];
+  const isShort = `SET ${key}=${value}`.length <= MAX_KV_COMMAND_LENGTH;
+  const shownKey = isShort ? key : truncateStart(key, MAX_KEY_LENGTH);
+  const room = MAX_KV_COMMAND_LENGTH - `SET ${shownKey}=`.length;
+  return `SET ${shownKey} = ${truncateStart(value, room)}`;
+}
+
+function describeDelete(request: ProtobufFields): string {
+  const key = truncateStart(toWord(request.bytes(1)), MAX_KEY_LENGTH);
+  return request.has(2) ? `DEL ${key} and more` : `DEL ${key}`;
+}
+
+/**
+ * A transaction without conditions is shown as its operation. For others, only the members know which branch was taken.
+ */
+function describeTransaction(request: ProtobufFields): string {
+  const [only, ...more] = request.all(2).map((bytes) => new ProtobufFields(bytes));
+  if (!request.has(1) && more.length === 0 && only !== undefined) {
+    if (only.has(2)) return describePut(only.message(2));
+    if (only.has(3)) return describeDelete(only.message(3));
+  }
+  return 'transaction';
+}
+
+/** Limit in characters for a key, which leaves room for a value. */
+const MAX_KEY_LENGTH = 24;
+
+/** Keeps the end, where the keys of most programs differ. */
+const truncateStart = (text: string, maxLength: number) =>
+  text.length <= maxLength ? text : `…${text.slice(1 - maxLength)}`;
+
+const decoder = new TextDecoder('utf-8', { fatal: true });
+
+/** A key or value as one word. Spaces stay visible, and bytes that are not text are written as %00. */
+function toWord(bytes: Uint8Array): string {
+  let text: string;
+  try {
+    text = decoder.decode(bytes);
+  } catch {
+    text = Array.from(bytes, (byte) =>
+      byte > 32 && byte < 127 ? String.fromCharCode(byte) : percentEncode(byte),
+    ).join('');
+  }
+  return text
+    .replaceAll(' ', '␣')
+    .replaceAll(/[\s=\p{C}]/gu, (character) => percentEncode(character.codePointAt(0) ?? 0));
+}
+
+const percentEncode = (code: number) => `%${code.toString(16).padStart(2, '0')}`;

@@ -1,0 +1,68 @@
+import type { RaftFact } from '../../core/raft/facts.js';
+import type { NodeId, RaftNode } from '../../core/raft/node.js';
+import { followersOf } from '../../core/raft/quorum.js';
+import { replayRecordedStep } from '../../external/trace-replay/replay-step.js';
+import { markAsUncompared } from '../../external/trace-replay/etcd-heartbeats.js';
+import {
+  UNKNOWN_RECORDED_STATE,
+  type TraceEventName,
+  type RecordedReply,
+  type RecordedRequest,
+  type RecordedState,
+} from '../../external/traces/trace.js';
+
+/** The known parts of a member's step. Everything that is left out is as in the paper. */
+export interface ObservedMemberStep {
+  readonly event: TraceEventName;
+  readonly peer?: NodeId;
+  readonly request?: RecordedRequest;
+  readonly reply?: RecordedReply | null;
+  readonly isHeartbeat?: boolean;
+  /** Facts that only etcd's own behaviour explains. */
+  readonly facts?: readonly RaftFact[];
+  readonly state?: Partial<RecordedState>;
+}
+
+/**
+ * The state of a member after a step, and the facts to report. Our own node replays the step with the member's
+ * decisions, so that the same code explains both. `waitedMs` is how long its election timer has run.
+ */
+export function explainMemberStep(
+  before: RaftNode,
+  { event, peer, request, reply, state, isHeartbeat, facts: ownFacts }: ObservedMemberStep,
+  at: number,
+  waitedMs: number,
+): { readonly node: RaftNode; readonly facts: readonly RaftFact[] } {
+  const step = {
+    place: { file: 1, line: 1 },
+    at,
+    node: before.id,
+    incarnation: '',
+    isAfterGap: false,
+    event,
+    peer: peer ?? null,
+    request: request ?? null,
+    reply: reply ?? null,
+    command: null,
+    state: { ...UNKNOWN_RECORDED_STATE, nextIndex: before.leadership?.nextIndex, ...state },
+  };
+  const { node, facts } = replayRecordedStep(before, step, waitedMs);
+  const replayedFacts = isHeartbeat === true ? facts.map(markAsUncompared) : facts;
+  return { node: withFollowerIndexes(node), facts: ownFacts ?? replayedFacts };
+}
+
+/** A leader has indexes for exactly its followers. nextIndex is the paper's: it rises when entries are confirmed. */
+function withFollowerIndexes(node: RaftNode): RaftNode {
+  const { leadership, log } = node;
+  if (leadership === null) return node;
+  const forEachFollower = (indexOf: (id: NodeId) => number) =>
+    Object.fromEntries(followersOf(node).map((id) => [id, indexOf(id)]));
+  const matchOf = (id: NodeId) => leadership.matchIndex[id] ?? 0;
+  const nextIndex = forEachFollower((id) =>
+    Math.max(matchOf(id) + 1, leadership.nextIndex[id] ?? log.length + 1),
+  );
+  return {
+    ...node,
+    leadership: { ...leadership, nextIndex, matchIndex: forEachFollower(matchOf) },
+  };
+}

@@ -1,0 +1,52 @@
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { env, platform } from 'node:process';
+import { resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { UsageError } from '../http/cli-options.js';
+import { etcdWords, type OperatingSystem } from './words.js';
+
+/** An installed etcd. */
+export interface EtcdBinary {
+  readonly path: string;
+  readonly version: string;
+}
+
+/** npm starts programs in the folder of package.json, but names are relative to the user's folder. */
+export const resolveUserPath = (name: string): string => resolve(env['INIT_CWD'] ?? '', name);
+
+/** Finds etcd and its version. `path` is null for the installed one. */
+export async function findEtcd(path: string | null): Promise<EtcdBinary> {
+  if (platform === 'win32') throw new UsageError(etcdWords.windows);
+  const program = path === null ? 'etcd' : resolveUserPath(path);
+  const version = await versionOf(program);
+  if (version === null) {
+    throw new UsageError(
+      path === null ? etcdWords.notInstalled(detectSystem()) : etcdWords.notEtcd(path),
+    );
+  }
+  const [major = 0, minor = 0] = version.split('.').map(Number);
+  if (major < 3 || (major === 3 && minor < 4)) throw new UsageError(etcdWords.tooOld(version));
+  return { path: program, version };
+}
+
+async function versionOf(program: string): Promise<string | null> {
+  try {
+    const { stdout } = await promisify(execFile)(program, ['--version'], { timeout: 10_000 });
+    return /^etcd Version: (\d+\.\d+\.\S+)/m.exec(stdout)?.[1] ?? null;
+  } catch {
+    return null;
+  }
+}
+
+function detectSystem(): OperatingSystem {
+  if (platform === 'darwin') return 'mac';
+  try {
+    const release = readFileSync('/etc/os-release', 'utf8');
+    const names = /^ID(?:_LIKE)?=.*$/gm;
+    const found = release.match(names)?.join(' ') ?? '';
+    return /debian|ubuntu/.test(found) ? 'debian' : /fedora|rhel/.test(found) ? 'fedora' : 'other';
+  } catch {
+    return 'other';
+  }
+}

@@ -1,0 +1,225 @@
+import { randomBytes } from 'node:crypto';
+import { epochNowMs } from '../http/clock.js';
+import type { NodeEventBuffer } from '../http/event-buffer.js';
+import { encodeNodeState, type ActiveFaults } from '../http/event-encoding.js';
+import { EMPTY_CONFIGURATION } from '../../core/raft/configuration.js';
+import type { RaftFact } from '../../core/raft/facts.js';
+import { Log } from '../../core/raft/log.js';
+import {
+  resetToEmptyNode,
+  createEmptyNode,
+  roleOf,
+  type NodeId,
+  type RaftNode,
+} from '../../core/raft/node.js';
+import { followersOf } from '../../core/raft/quorum.js';
+import { replicatedStateAt } from '../../core/server/checkpoints.js';
+import type {
+  StreamEvent,
+  StreamEventInput,
+  StreamEventRequest,
+} from '../../core/server/event-stream.js';
+import type { Server } from '../../core/server/server.js';
+import type { RecordedState } from '../../external/traces/trace.js';
+import { MemberStepBuffer, lastSentEntryIndex, type OpenMemberStep } from './step-buffer.js';
+import type { EtcdMemberDisk } from './member-disk.js';
+import { explainMemberStep, type ObservedMemberStep } from './explain-step.js';
+import { EtcdTimerEstimates, type EtcdTiming } from './timer-estimates.js';
+
+/** Number of heartbeat intervals after which a leader considers a silent follower unreachable. */
+const MAX_SILENT_HEARTBEATS = 3;
+
+const TIMER_INPUT = { kind: 'deadline' } as const;
+
+/** Tracks one member's state, and reports its changes as the steps of a Raft node. */
+export class EtcdMemberTracker {
+  readonly id: NodeId;
+  readonly disk: EtcdMemberDisk;
+  readonly timers: EtcdTimerEstimates;
+  /** Identifies this run of the program; the events continue when the member is started again. */
+  readonly boot = randomBytes(3).toString('hex');
+  #node: RaftNode;
+  #faults: ActiveFaults = { paused: false, cut: [], down: true };
+  readonly #steps = new MemberStepBuffer(this.boot, () => this.server);
+  #isStarting = false;
+  readonly #lastReplyAt = new Map<NodeId, number>();
+
+  constructor(id: NodeId, disk: EtcdMemberDisk, timing: EtcdTiming) {
+    this.id = id;
+    this.disk = disk;
+    this.timers = new EtcdTimerEstimates(timing);
+    this.#node = createEmptyNode(id, [], EMPTY_CONFIGURATION);
+  }
+
+  get past(): NodeEventBuffer {
+    return this.#steps.past;
+  }
+
+  get node(): RaftNode {
+    return this.#node;
+  }
+
+  get faults(): ActiveFaults {
+    return this.#faults;
+  }
+
+  /** A paused process does nothing: what it has just sent is shown when it resumes. */
+  get isActive(): boolean {
+    return this.#faults.down === false && !this.#faults.paused;
+  }
+
+  /** The member as a node of this page. */
+  get server(): Server {
+    const { down, paused } = this.#faults;
+    const node = down ? { ...this.#node, electionTimer: null } : this.timers.applyTo(this.#node);
+    const status = down ? 'down' : paused ? 'paused' : 'up';
+    const state = replicatedStateAt(node.log, node.lastApplied);
+    return { id: this.id, status, node, ...state, waiting: [], panic: null };
+  }
+
+  /** The whole state, for a reader who missed earlier events. */
+  snapshot(): StreamEvent {
+    this.#steps.flush();
+    return {
+      seq: this.past.lastSeq,
+      boot: this.boot,
+      node: this.id,
+      at: epochNowMs(),
+      input: { kind: 'snapshot' },
+      sends: [],
+      answers: [],
+      facts: [],
+      state: encodeNodeState(this.server, 1, this.#faults),
+    };
+  }
+
+  /** The followers that have replied within this many ms. */
+  heardWithin(time: number): readonly NodeId[] {
+    return followersOf(this.#node).filter(
+      (id) => (this.#lastReplyAt.get(id) ?? 0) > epochNowMs() - time,
+    );
+  }
+
+  recordStep(observed: ObservedMemberStep, input: StreamEventInput = TIMER_INPUT): OpenMemberStep {
+    this.#steps.finish();
+    const at = epochNowMs();
+    const before = this.#node;
+    const { node, facts } = explainMemberStep(before, observed, at, at - this.timers.resetAt);
+    const plausibleFacts = facts.filter((fact) => this.timers.isPlausible(fact, before, at));
+    this.#node = node;
+    // etcd also resets it in every new term and role.
+    const isNew = roleOf(node) !== roleOf(before) || node.currentTerm > before.currentTerm;
+    if (isNew || node.leaderHeardAt === at || facts.some(resetsTimer)) this.timers.reset(at);
+    if (isNew || facts[0]?.kind === 'heartbeat-sent') this.timers.recordHeartbeat(at);
+    if (input.kind === 'reply') this.#lastReplyAt.set(input.from, at);
+    return this.#openStep(
+      input,
+      at,
+      input.kind === 'snapshot' ? resetToEmptyNode(before) : before,
+      plausibleFacts,
+    );
+  }
+
+  /** Adds a sent request to the step that caused it. Heartbeats to several followers are one step. */
+  recordSend(sent: StreamEventRequest, isHeartbeat: boolean): void {
+    const commit = sent.path === '/append_entries' ? sent.body.leaderCommit : 0;
+    const isCause = (fact: RaftFact) => {
+      if (isHeartbeat) return fact.kind === 'heartbeat-sent';
+      if (sent.path === '/request_vote') return fact.kind === 'election-started';
+      if (sent.path === '/pre_vote') return fact.kind === 'pre-vote-started';
+      if (fact.kind === 'next-index-lowered') return fact.follower === sent.to;
+      return fact.kind === 'entry-stored' && fact.index === lastSentEntryIndex(sent);
+    };
+    const step =
+      this.#steps.find(
+        ({ facts, sends, commitIndex, after }) =>
+          facts.some(isCause) &&
+          (after?.node ?? this.#node).log.length >= lastSentEntryIndex(sent) &&
+          commitIndex >= commit &&
+          !sends.some(({ to }) => to === sent.to),
+      ) ??
+      (isHeartbeat
+        ? this.#recordHeartbeat()
+        : (this.#steps.find(() => true) ?? this.recordInput(TIMER_INPUT)));
+    step.sends.push(sent);
+  }
+
+  #recordHeartbeat(): OpenMemberStep {
+    const { id: node, currentTerm: term } = this.#node;
+    const fact = { kind: 'heartbeat-sent', rule: 'leaders-1', node, term } as const;
+    return this.recordStep({ event: 'other', facts: [fact] });
+  }
+
+  /** Records an input that does not change the Raft state, such as a fault or a client's command. */
+  recordInput(input: StreamEventInput, faults: Partial<ActiveFaults> = {}): OpenMemberStep {
+    this.#steps.finish();
+    this.#faults = { ...this.#faults, ...faults };
+    if (faults.paused !== undefined) this.timers.pause(faults.paused);
+    return this.#openStep(input, epochNowMs(), this.#node, []);
+  }
+
+  /** Its process has started. It is shown once its state can be read from its disk. */
+  markStarting(): void {
+    this.#isStarting = true;
+  }
+
+  /** Reads its disk. A member that founds a cluster writes its first entries before it does anything else. */
+  pollDisk(isFounder: boolean): void {
+    const { disk } = this;
+    if (!disk.update() || !this.#isStarting) return;
+    if (isFounder ? disk.term === 0 : disk.member === '') return;
+    this.#isStarting = false;
+    this.#resetFromDisk({ kind: 'fault', fault: 'start', peer: null }, { down: false });
+    this.timers.reset(epochNowMs(), true);
+  }
+
+  /** After its process has exited, only its disk is left. */
+  recordExit(wasKilled: boolean): void {
+    this.#isStarting = false;
+    this.disk.update();
+    const stop = { kind: 'fault', fault: 'stop', peer: null } as const;
+    this.#resetFromDisk(wasKilled && !this.#faults.down ? stop : { kind: 'snapshot' }, {
+      down: true,
+      paused: false,
+    });
+    this.timers.pause(false);
+  }
+
+  /** Reports values that no message explains, without giving a reason. By default, those on its disk. */
+  resync(state?: Partial<RecordedState>): void {
+    if (state === undefined) this.#resetFromDisk({ kind: 'snapshot' }, {});
+    else this.recordStep({ event: 'other', state, facts: [] }, { kind: 'snapshot' });
+  }
+
+  #resetFromDisk(input: StreamEventInput, faults: Partial<ActiveFaults>): void {
+    this.#steps.finish();
+    const { id, disk } = this;
+    const { term: currentTerm, vote: votedFor, start } = disk;
+    const log = Log.of(disk.entries(start + 1), start === 0 ? null : disk.snapshotAt(start));
+    // The disk is often behind, but what has been committed before a crash stays so.
+    const commitIndex = Math.min(Math.max(disk.commit, start, this.#node.commitIndex), log.length);
+    const members = disk.log.truncate(commitIndex).configured?.configuration ?? EMPTY_CONFIGURATION;
+    const empty = createEmptyNode(id, [], members);
+    this.#node = { ...empty, currentTerm, votedFor, log, commitIndex, lastApplied: commitIndex };
+    this.#faults = { ...this.#faults, ...faults };
+    // Comparing with an empty node makes the event contain the whole log.
+    this.#openStep(input, epochNowMs(), empty, []);
+  }
+
+  #openStep(
+    input: StreamEventInput,
+    at: number,
+    before: RaftNode,
+    facts: readonly RaftFact[],
+  ): OpenMemberStep {
+    const { commitIndex, leadership } = this.#node;
+    const heard = this.heardWithin(MAX_SILENT_HEARTBEATS * this.timers.timing.heartbeatInterval);
+    const followers = Object.entries(leadership?.matchIndex ?? {})
+      .filter(([id, match]) => match >= before.log.length || (match > 0 && heard.includes(id)))
+      .map(([id]) => id);
+    const faults = this.#faults;
+    return this.#steps.begin({ at, input, facts, before, faults, followers, commitIndex });
+  }
+}
+
+const resetsTimer = ({ kind }: RaftFact) => kind === 'pre-vote-started' || kind === 'vote-granted';

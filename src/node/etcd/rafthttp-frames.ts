@@ -1,0 +1,130 @@
+import type { NodeId } from '../../core/raft/node.js';
+import type { EtcdMemberNames } from './member-names.js';
+import { lastIndexOfEtcdMessage, decodeEtcdMessage, type EtcdMessage } from './messages.js';
+
+/** A part of a stream that must be passed on as a whole. `message` is null if it only keeps the connection alive. */
+export interface RaftHttpFrame {
+  readonly bytes: Buffer;
+  readonly message: EtcdMessage | null;
+}
+
+/** The two kinds of streams between members, by the last part of their path. */
+export type RaftHttpStreamKind = 'message' | 'msgapp';
+
+/** Limit in bytes for one frame, as in etcd. */
+const MAX_FRAME_BYTES = 512 * 1024 * 1024;
+
+/** Frames of `msgapp`, by their first byte. */
+const FRAME_KEEP_ALIVE = 0;
+const FRAME_ENTRIES = 1;
+
+interface Ends {
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+/**
+ * Splits a stream of etcd's `rafthttp` into frames. Most messages with entries leave out the term and the index before
+ * them, which follow from the frame before.
+ */
+export class RaftHttpFrameReader {
+  readonly #kind: RaftHttpStreamKind;
+  readonly #ends: Ends;
+  readonly #names: EtcdMemberNames;
+  #rest: Buffer = Buffer.alloc(0);
+  #term = 0;
+  #index = 0;
+
+  constructor(kind: RaftHttpStreamKind, ends: Ends, names: EtcdMemberNames) {
+    this.#kind = kind;
+    this.#ends = ends;
+    this.#names = names;
+  }
+
+  /** All frames that are complete with this data. */
+  *push(data: Buffer): Generator<RaftHttpFrame> {
+    this.#rest = this.#rest.length === 0 ? data : Buffer.concat([this.#rest, data]);
+    for (;;) {
+      const cursor = new Cursor(this.#rest);
+      const message =
+        this.#kind === 'message' ? this.#readMessage(cursor) : this.#readAppend(cursor);
+      if (message === undefined) return;
+      yield { bytes: this.#rest.subarray(0, cursor.at), message };
+      this.#rest = this.#rest.subarray(cursor.at);
+    }
+  }
+
+  /** Undefined if the frame is incomplete. */
+  #readMessage(cursor: Cursor): EtcdMessage | null | undefined {
+    const bytes = cursor.block();
+    if (bytes === undefined) return undefined;
+    const message = decodeEtcdMessage(bytes, this.#names);
+    return message?.from === this.#ends.from ? message : null;
+  }
+
+  #readAppend(cursor: Cursor): EtcdMessage | null | undefined {
+    const type = cursor.byte();
+    if (type === undefined || type === FRAME_KEEP_ALIVE)
+      return type === undefined ? undefined : null;
+    if (type === FRAME_ENTRIES) return this.#readEntries(cursor);
+    const message = this.#readMessage(cursor);
+    if (message) {
+      this.#term = message.term;
+      this.#index = lastIndexOfEtcdMessage(message);
+    }
+    return message;
+  }
+
+  #readEntries(cursor: Cursor): EtcdMessage | undefined {
+    const count = cursor.number();
+    if (count === undefined) return undefined;
+    for (let i = 0; i < count; i++) if (cursor.block() === undefined) return undefined;
+    const commit = cursor.number();
+    if (commit === undefined) return undefined;
+    const index = this.#index;
+    this.#index += count;
+    const term = this.#term;
+    return {
+      type: 'App',
+      ...this.#ends,
+      term,
+      logTerm: term,
+      index,
+      entries: count,
+      commit,
+      reject: false,
+      rejectHint: 0,
+    };
+  }
+}
+
+/** Reads from a buffer that may end too early; then the result is undefined. */
+class Cursor {
+  at = 0;
+  readonly #data: Buffer;
+
+  constructor(data: Buffer) {
+    this.#data = data;
+  }
+
+  byte(): number | undefined {
+    return this.#data[this.at++];
+  }
+
+  /** 8 bytes, big-endian. */
+  number(): number | undefined {
+    this.at += 8;
+    return this.at > this.#data.length
+      ? undefined
+      : Number(this.#data.readBigUInt64BE(this.at - 8));
+  }
+
+  /** A length and this number of bytes. */
+  block(): Buffer | undefined {
+    const length = this.number();
+    if (length === undefined) return undefined;
+    if (length > MAX_FRAME_BYTES) throw new RangeError(`a frame of ${length} bytes`);
+    this.at += length;
+    return this.at > this.#data.length ? undefined : this.#data.subarray(this.at - length, this.at);
+  }
+}

@@ -1,0 +1,108 @@
+import { isAcceptingReply } from '../../external/judge/known-server-state.js';
+import { logHasTermAt } from '../../external/judge/log-helpers.js';
+import { Log } from '../../core/raft/log.js';
+import type { RaftReply, RaftRequest } from '../../core/raft/messages.js';
+import type { RaftNode } from '../../core/raft/node.js';
+import { followersOf } from '../../core/raft/quorum.js';
+import type { RecordedState } from '../../external/traces/trace.js';
+import type { EtcdMemberTracker } from './member-tracker.js';
+import { nextIndexAfterRejection, toRaftReply } from './to-raft-rpcs.js';
+import type { EtcdCall } from './call-tracker.js';
+import type { OpenMemberStep } from './step-buffer.js';
+import type { EtcdMessage } from './messages.js';
+import { reportAppliedEntries, reportLostElection } from './report-local-steps.js';
+
+/** Several requests can share one reply, so `arrives` is given only for the last of them. */
+export function reportHandledRequest(
+  tracker: EtcdMemberTracker,
+  call: EtcdCall,
+  message: Pick<EtcdMessage, 'term' | 'reject'>,
+  arrives: number | null,
+): void {
+  const { exchange, request } = call;
+  const reply = toRaftReply(request, message, tracker.node.currentTerm);
+  // Replies travel in their own stream, so one can be seen after the member has entered a later term.
+  if (reply.term < tracker.node.currentTerm) return;
+  const isConsistent = () => !isAcceptingReply(reply) || matchesLog(tracker.node.log, request);
+  // Its rejection was replaced by the reply to a later request.
+  if (arrives === null && !isConsistent()) return;
+  const requestTerm = request.path === '/pre_vote' ? 0 : request.body.term;
+  if (!isConsistent() || reply.term > Math.max(requestTerm, tracker.node.currentTerm))
+    tracker.resync();
+  if (!isConsistent() || reply.term < tracker.node.currentTerm) return;
+  const step = reportReceivedRequest(
+    tracker,
+    call,
+    reply,
+    stateAfterSnapshot(tracker.node, request),
+  );
+  if (arrives !== null) {
+    call.reply = reply;
+    step.answers.push({ exchange, status: 200, body: reply, arrives });
+  }
+  reportAppliedEntries(tracker);
+}
+
+export function reportReceivedRequest(
+  tracker: EtcdMemberTracker,
+  { exchange, from: peer, request, message }: EtcdCall,
+  reply: RaftReply | null,
+  state: Partial<RecordedState>,
+): OpenMemberStep {
+  const input = { kind: 'request', exchange, from: peer, ...request } as const;
+  const isHeartbeat = message.type === 'Heartbeat';
+  return tracker.recordStep({ event: 'request', peer, request, reply, state, isHeartbeat }, input);
+}
+
+const matchesLog = (log: Log, { path, body }: RaftRequest) =>
+  path !== '/append_entries' ||
+  body.prevLogIndex < log.start ||
+  logHasTermAt(log, body.prevLogIndex, body.prevLogTerm);
+
+/** etcd installs a snapshot only if its log lacks the last entry. */
+function stateAfterSnapshot(
+  { log, commitIndex }: RaftNode,
+  { path, body }: RaftRequest,
+): Partial<RecordedState> {
+  if (path !== '/install_snapshot') return {};
+  const { term: _, leaderId: __, ...snapshot } = body;
+  const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
+  return {
+    log: index <= commitIndex || logHasTermAt(log, index, term) ? log : Log.of([], snapshot),
+  };
+}
+
+export function reportReceivedReply(
+  tracker: EtcdMemberTracker,
+  call: EtcdCall,
+  state: Partial<RecordedState>,
+): void {
+  const { exchange, to: peer, request, reply } = call;
+  if (reply === null) return;
+  const input = { kind: 'reply', exchange, from: peer, status: 200, body: reply } as const;
+  // A removed server's copies no longer count.
+  const { node } = tracker;
+  const counts = followersOf(node).includes(peer) || reply.term > node.currentTerm;
+  tracker.recordStep(
+    counts ? { event: 'reply', peer, request, reply, state } : { event: 'other' },
+    input,
+  );
+  reportLostElection(tracker);
+  reportAppliedEntries(tracker);
+}
+
+/** A leader's indexes after a reply. It goes back only while it searches for the point at which the logs match. */
+export function indexesAfterRejection(
+  { node, disk }: EtcdMemberTracker,
+  reply: EtcdMessage,
+): Partial<RecordedState> {
+  const { leadership, currentTerm } = node;
+  const { type, reject, from, term } = reply;
+  const isProbing = term === currentTerm && leadership?.matchIndex[from] === 0;
+  if (type !== 'AppResp' || !reject || !isProbing) return {};
+  const next = Math.min(
+    nextIndexAfterRejection(reply, disk),
+    leadership.nextIndex[from] ?? Infinity,
+  );
+  return { nextIndex: { ...leadership.nextIndex, [from]: next } };
+}

@@ -1,0 +1,63 @@
+import { isIP } from 'node:net';
+import type { HttpBindings } from '@hono/node-server';
+import type { Context, MiddlewareHandler } from 'hono';
+import { bodyLimit } from 'hono/body-limit';
+import { cors } from 'hono/cors';
+import { MAX_BODY_BYTES } from './post-json.js';
+import type { NodeFaultKind } from './node-driver.js';
+import { httpNodeWords } from './words.js';
+
+/** Gives handlers the request and response objects of Node.js. */
+export interface HonoEnv {
+  readonly Bindings: HttpBindings;
+}
+
+export interface AccessRules {
+  /** The only origins whose pages may send requests. */
+  readonly origins: readonly string[];
+  /** The only host names accepted, in lower case. IP addresses are always accepted. */
+  readonly hostnames: readonly string[];
+  /** The faults that callers may inject. */
+  readonly faults: readonly NodeFaultKind[];
+}
+
+/**
+ * Blocks pages from other origins, even if they don't need the reply. A page could avoid this by pointing its own name
+ * at this address (DNS rebinding), so unknown host names are blocked too. Peers may use any name: a page could pretend
+ * to be one, but its POST requests state their origin.
+ */
+export function originAndHostGuard(
+  { origins, hostnames }: AccessRules,
+  isPeerId: (name: unknown) => boolean,
+): MiddlewareHandler<HonoEnv> {
+  const allowCors = cors({ origin: [...origins], allowMethods: ['GET', 'POST'], maxAge: 600 });
+  return async (c, next) => {
+    // Reads the request of Node.js, because creating a Fetch API request would slow down every response.
+    const { method, headers } = c.env.incoming;
+    const { host = '', origin } = headers;
+    const isPeer = method === 'POST' && isPeerId(headers['x-from']);
+    if (!isPeer && !isIpAddress(host) && !hostnames.includes(hostnameOf(host))) {
+      return c.json({ error: httpNodeWords.unknownHost(host) }, 403);
+    }
+    if (origin === undefined) return next();
+    return origins.includes(origin)
+      ? allowCors(c, next)
+      : c.json({ error: httpNodeWords.forbiddenOrigin(origin) }, 403);
+  };
+}
+
+/** `node.test:7001` without its port, in lower case. */
+const hostnameOf = (host: string) => host.replace(/:\d+$/, '').toLowerCase();
+
+/** `127.0.0.1:7001`, `[::1]:7001`: DNS rebinding cannot produce these. */
+const isIpAddress = (host: string) => isIP(hostnameOf(host).replace(/^\[(.*)\]$/, '$1')) !== 0;
+
+const rejectTooLarge = (c: Context) => c.json({ error: httpNodeWords.tooLarge }, 413);
+const chunkedBodyLimit = bodyLimit({ maxSize: MAX_BODY_BYTES, onError: rejectTooLarge });
+
+/** Rejects bodies that are too large. Usually the length header is enough. */
+export const bodySizeGuard: MiddlewareHandler<HonoEnv> = async (c, next) => {
+  const { headers } = c.env.incoming;
+  if (headers['transfer-encoding'] !== undefined) return chunkedBodyLimit(c, next);
+  return Number(headers['content-length'] ?? 0) > MAX_BODY_BYTES ? rejectTooLarge(c) : next();
+};

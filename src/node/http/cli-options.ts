@@ -1,0 +1,252 @@
+import { lookup } from 'node:dns/promises';
+import { isIP } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import { parseArgs } from 'node:util';
+import {
+  areCapabilitiesCompatible,
+  CAPABILITY_NAMES,
+  withRequiredCapabilities,
+  type CapabilityName,
+} from '../../core/raft/capabilities.js';
+import type { NodeId } from '../../core/raft/node.js';
+import { isHttpOrigin, isValidNodeId } from './field-schemas.js';
+import { isMembershipCapability, type HttpNodeSettings } from './node-settings.js';
+import { httpNodeWords } from './words.js';
+
+/** An error that the user can fix. Its message is one sentence. */
+export class UsageError extends Error {}
+
+function throwUsageError(message: string): never {
+  throw new UsageError(message);
+}
+
+export interface ListenAddress {
+  readonly host: string;
+  readonly port: number;
+}
+
+export interface NodeCliOptions {
+  readonly settings: HttpNodeSettings;
+  readonly listen: ListenAddress;
+  /** Origins whose pages may send requests. */
+  readonly origins: readonly string[];
+  readonly faults: boolean;
+  /** The folder for its persistent state; null if it keeps everything in memory. */
+  readonly data: string | null;
+}
+
+/** Turns file system errors into usage errors. */
+export function withFolderErrors<T>(folder: string, action: () => T): T {
+  try {
+    return action();
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    return throwUsageError(httpNodeWords.disk.failed(folder, error));
+  }
+}
+
+/** Turns errors from `parseArgs` into usage errors. */
+export function withUsageErrors<T>(parse: () => T): T {
+  try {
+    return parse();
+  } catch (error) {
+    // Node's first sentence, without its advice about arguments that start with a dash.
+    const [message = ''] = (error as Error).message.split('. ');
+    return throwUsageError(`${message.replace(/\.$/, '')}. ${httpNodeWords.seeHelp}`);
+  }
+}
+
+export const TIMING_FLAGS = {
+  heartbeat: { type: 'string', default: '100' },
+  election: { type: 'string', default: '150-300' },
+} as const;
+
+export function parseTimingFlags({
+  heartbeat,
+  election,
+}: {
+  readonly heartbeat: string;
+  readonly election: string;
+}): Pick<HttpNodeSettings, 'heartbeatInterval' | 'electionTimeout'> {
+  return {
+    heartbeatInterval: parseMs('--heartbeat', heartbeat),
+    electionTimeout: parseElectionRange(election),
+  };
+}
+
+export const RAFT_FLAGS = {
+  capabilities: { type: 'string', default: '' },
+  'snapshot-after': { type: 'string' },
+  data: { type: 'string' },
+} as const;
+
+/** As in the simulation: often enough to watch it. */
+const DEFAULT_SNAPSHOT_AFTER = '20';
+
+/** Adds the capabilities that the listed ones depend on. */
+export function parseRaftFlags(values: {
+  readonly capabilities: string;
+  readonly 'snapshot-after'?: string | undefined;
+}): Pick<HttpNodeSettings, 'capabilities' | 'snapshotAfter'> {
+  const names = values.capabilities.split(/[\s,]+/).filter((name) => name !== '');
+  const capabilities = withRequiredCapabilities(names.map(parseCapability));
+  if (!areCapabilitiesCompatible(capabilities)) throwUsageError(httpNodeWords.incompatible);
+  const compacts = capabilities.includes('snapshots');
+  const { 'snapshot-after': after = compacts ? DEFAULT_SNAPSHOT_AFTER : '0' } = values;
+  const snapshotAfter = parseIntegerFlag('--snapshot-after', after, 0, 1_000_000);
+  if (snapshotAfter > 0 && !compacts) throwUsageError(httpNodeWords.needsSnapshots);
+  return { capabilities, snapshotAfter };
+}
+
+function parseCapability(name: string): CapabilityName {
+  return (
+    CAPABILITY_NAMES.find((capability) => capability === name) ??
+    throwUsageError(httpNodeWords.badCapability(name))
+  );
+}
+
+const NODE_FLAGS = {
+  id: { type: 'string' },
+  listen: { type: 'string', default: '127.0.0.1:7001' },
+  peers: { type: 'string', default: '' },
+  ...TIMING_FLAGS,
+  ...RAFT_FLAGS,
+  join: { type: 'boolean', default: false },
+  cors: { type: 'string', multiple: true, default: [] as string[] },
+  'allow-faults': { type: 'boolean', default: false },
+  help: { type: 'boolean', short: 'h', default: false },
+} as const;
+
+/** Returns null for `--help`. */
+export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOptions | null> {
+  const values = withUsageErrors(() => parseArgs({ args: [...args], options: NODE_FLAGS }).values);
+  if (values.help) return null;
+  const id = parseNodeId(values.id ?? throwUsageError(httpNodeWords.noId));
+  const peers = parsePeers(values.peers, id);
+  const listen = parseListenAddress(values.listen);
+  const raft = parseRaftFlags(values);
+  const needsDisk = raft.capabilities.find(
+    (name) => name === 'snapshots' || isMembershipCapability(name),
+  );
+  if (values.data === undefined && (values.join || needsDisk !== undefined)) {
+    throwUsageError(
+      httpNodeWords.needsData(values.join ? '--join' : `--capabilities ${needsDisk}`),
+    );
+  }
+  if (values.join && !raft.capabilities.some(isMembershipCapability))
+    throwUsageError(httpNodeWords.needsMembershipCapability('--join'));
+  await checkPeersReachable(peers, listen);
+  return {
+    settings: {
+      id,
+      peers,
+      ...parseTimingFlags(values),
+      ...raft,
+      joins: values.join,
+    },
+    listen,
+    origins: values.cors.map(parseOrigin),
+    faults: values['allow-faults'],
+    data: values.data === '' ? throwUsageError(httpNodeWords.disk.noName) : (values.data ?? null),
+  };
+}
+
+function parseNodeId(text: string): NodeId {
+  return isValidNodeId(text) ? text : throwUsageError(httpNodeWords.badId(text));
+}
+
+function parsePeers(text: string, self: NodeId): ReadonlyMap<NodeId, URL> {
+  const peers = new Map<NodeId, URL>();
+  for (const part of text.split(',').filter((item) => item.trim() !== '')) {
+    const [, name = '', address = ''] =
+      /^([^=]*)=(.*)$/.exec(part.trim()) ?? throwUsageError(httpNodeWords.badPeer(part));
+    const id = parseNodeId(name);
+    if (id === self) throwUsageError(httpNodeWords.selfAsPeer(id));
+    if (peers.has(id)) throwUsageError(httpNodeWords.duplicatePeer(id));
+    peers.set(
+      id,
+      isHttpOrigin(address) ? new URL(address) : throwUsageError(httpNodeWords.badPeer(part)),
+    );
+  }
+  return peers;
+}
+
+/**
+ * Looks up the peers' addresses. An unknown name is probably mistyped, not a node that starts later. A node that its
+ * peers cannot reach is rejected too: it would start one election after another and keep them from having a leader.
+ */
+async function checkPeersReachable(
+  peers: ReadonlyMap<NodeId, URL>,
+  { host, port }: ListenAddress,
+): Promise<void> {
+  const isLoopbackOnly = isLoopback(await resolveHost(host).catch(() => host));
+  await Promise.all(
+    Array.from(peers, async ([id, { hostname }]) => {
+      const name = hostname.replace(/^\[|\]$/g, '');
+      const address = await resolveHost(name).catch(() =>
+        throwUsageError(httpNodeWords.unknownPeer(id, name)),
+      );
+      if (isLoopbackOnly && !isLocalAddress(address))
+        throwUsageError(httpNodeWords.unreachableFromPeer(host, port, id));
+    }),
+  );
+}
+
+async function resolveHost(host: string): Promise<string> {
+  return isIP(host) === 0 ? (await lookup(host)).address : host;
+}
+
+/** `127.0.0.1:7001`, `[::1]:7001`, `localhost:7001` */
+function parseListenAddress(text: string): ListenAddress {
+  const [, v6, name = '', digits = ''] = /^(?:\[(.+)\]|([^:]+)):(\d{1,5})$/.exec(text) ?? [];
+  const host = v6 ?? name;
+  const port = Number(digits);
+  const isValidHost = v6 === undefined ? /^[\w.-]+$/.test(host) : isIP(host) === 6;
+  return isValidHost && digits !== '' && port <= 65_535
+    ? { host, port }
+    : throwUsageError(httpNodeWords.badAddress(text));
+}
+
+const parseMs = (option: string, text: string) => parseIntegerFlag(option, text, 10, 60_000);
+
+function parseElectionRange(text: string): readonly [number, number] {
+  const [, min = '', max = ''] =
+    /^(\d+)-(\d+)$/.exec(text) ?? throwUsageError(httpNodeWords.badRange(text));
+  const range = [parseMs('--election', min), parseMs('--election', max)] as const;
+  return range[0] <= range[1] ? range : throwUsageError(httpNodeWords.badRange(text));
+}
+
+function parseOrigin(text: string): string {
+  const url = URL.canParse(text) ? new URL(text) : null;
+  return url !== null && url.origin === text
+    ? text
+    : throwUsageError(httpNodeWords.badOrigin(text));
+}
+
+export function parseIntegerFlag(option: string, text: string, min: number, max: number): number {
+  const number = Number(text);
+  return /^\d+$/.test(text) && number >= min && number <= max
+    ? number
+    : throwUsageError(httpNodeWords.badNumber(option, text, min, max));
+}
+
+export function parsePageUrlFlag(text: string): URL {
+  return URL.canParse(text) ? new URL(text) : throwUsageError(httpNodeWords.badOrigin(text));
+}
+
+/** True for addresses that only this machine can reach. */
+const isLoopback = (address: string) => address === '::1' || address.startsWith('127.');
+
+/** True for addresses that mean all of this machine's interfaces. */
+export const isWildcardAddress = (address: string) => address === '0.0.0.0' || address === '::';
+
+function isLocalAddress(address: string): boolean {
+  return (
+    isLoopback(address) ||
+    isWildcardAddress(address) ||
+    listInterfaceAddresses().some((own) => own.address === address)
+  );
+}
+
+export const listInterfaceAddresses = () =>
+  Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);

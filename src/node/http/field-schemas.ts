@@ -1,0 +1,101 @@
+import * as v from 'valibot';
+import type { NodeId } from '../../core/raft/node.js';
+import { MAX_CLIENT_NAME_LENGTH } from '../../core/server/replicated-state.js';
+import { recordSchema } from '../../external/observed/rpc-schemas.js';
+import { maxPlausibleTerm } from './clock.js';
+import { httpNodeWords } from './words.js';
+
+/* Schemas for the fields of bodies. The error message of each says what the field must be. */
+
+export const integerSchema = (min: number) => {
+  const expected = httpNodeWords.integer(min);
+  return v.pipe(v.number(expected), v.safeInteger(expected), v.minValue(min, expected));
+};
+
+export const termSchema = (min: number) =>
+  v.pipe(
+    integerSchema(min),
+    v.check((value) => value <= maxPlausibleTerm(), httpNodeWords.plausibleTerm),
+  );
+
+export const booleanSchema = v.boolean(httpNodeWords.boolean);
+
+const boundedStringSchema = (maxLength: number) =>
+  v.pipe(v.string(httpNodeWords.text), v.maxLength(maxLength, httpNodeWords.shortText(maxLength)));
+
+export type NodeIdSchema = v.GenericSchema<unknown, NodeId>;
+
+export const knownNodeIdSchema = (ids: readonly NodeId[]): NodeIdSchema =>
+  v.picklist(ids, httpNodeWords.oneOf(ids));
+
+/** Names are keys of objects, and `client` stands for callers that are not nodes. */
+export const isValidNodeId = (name: unknown): name is NodeId =>
+  typeof name === 'string' && /^\w{1,16}$/.test(name) && !(name in {}) && name !== 'client';
+
+export const anyNodeIdSchema: NodeIdSchema = v.custom<NodeId>(isValidNodeId, httpNodeWords.name);
+export const nodeIdListSchema = v.array(anyNodeIdSchema, httpNodeWords.list);
+
+export function isHttpOrigin(address: string): boolean {
+  const url = address.length < 300 && URL.canParse(address) ? new URL(address) : null;
+  return url?.protocol === 'http:' && url.href === `${url.origin}/`;
+}
+
+export const addressesSchema = v.exactOptional(
+  recordSchema(v.pipe(v.string(), v.check(isHttpOrigin)), httpNodeWords.addresses),
+);
+
+export const configurationSchema = v.object(
+  {
+    voters: v.pipe(
+      v.array(nodeIdListSchema, httpNodeWords.list),
+      v.check(
+        (sets) => [1, 2].includes(sets.length) && sets.every((set) => set.length > 0),
+        httpNodeWords.voters,
+      ),
+    ),
+    learners: nodeIdListSchema,
+    addresses: addressesSchema,
+  },
+  httpNodeWords.object,
+);
+
+export const clientIdSchema = v.pipe(
+  boundedStringSchema(MAX_CLIENT_NAME_LENGTH),
+  v.regex(/\S/, httpNodeWords.client),
+);
+
+/** Limit in characters, longer than any command of the key-value store, because Raft does not interpret commands. */
+const MAX_ENTRY_CHARS = 1000;
+
+export const logEntrySchema = v.object(
+  {
+    term: integerSchema(1),
+    command: boundedStringSchema(MAX_ENTRY_CHARS),
+    session: v.exactOptional(
+      v.object({ client: clientIdSchema, sequence: integerSchema(0) }, httpNodeWords.object),
+    ),
+    configuration: v.exactOptional(configurationSchema),
+  },
+  httpNodeWords.object,
+);
+
+export const COMMAND_RESULT_FIELDS = {
+  index: integerSchema(0),
+  term: termSchema(0),
+  result: v.nullable(v.string()),
+};
+
+/** The `data` of a snapshot. */
+export const snapshotDataSchema = v.object(
+  {
+    machine: recordSchema(v.string(), httpNodeWords.machine),
+    sessions: v.optional(
+      recordSchema(
+        v.object({ sequence: integerSchema(0), ...COMMAND_RESULT_FIELDS }),
+        httpNodeWords.sessions,
+      ),
+      {},
+    ),
+  },
+  httpNodeWords.object,
+);

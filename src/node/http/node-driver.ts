@@ -1,0 +1,327 @@
+import { randomBytes, randomInt } from 'node:crypto';
+import { withCapabilities } from '../../core/raft/capabilities.js';
+import type { StepTime, RaftRequest } from '../../core/raft/messages.js';
+import { configurationOf, nextDeadline, type NodeId } from '../../core/raft/node.js';
+import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../../core/raft/rules.js';
+import type {
+  StreamEventReply,
+  StreamEvent,
+  StreamEventInput,
+  AdminInput,
+  RequestOptions,
+} from '../../core/server/event-stream.js';
+import { isSnapshotDue, stepServer } from '../../core/server/step-server.js';
+import { removeWaitingClient, startServer } from '../../core/server/server.js';
+import type { ForwardedCommand, Server, ServerInput } from '../../core/server/server.js';
+import {
+  WaitingClients,
+  forwardingFailureResponse,
+  CLIENT_TIMEOUT_MS,
+  TIMED_OUT_RESPONSE,
+  type JsonResponse,
+} from './waiting-clients.js';
+import { DeadlineTimer, epochNowMs } from './clock.js';
+import type { DataFolder } from './data-folder.js';
+import { FaultGate, type NodeFaultKind } from './fault-gate.js';
+import { rejectUnsupportedRead, planAdminRequest } from './admin-requests.js';
+import { PeerOutbox, type OutgoingRpc } from './peer-outbox.js';
+import { NodeEventBuffer } from './event-buffer.js';
+import { PeerClient } from './peer-client.js';
+import { parseClientReply, parseAdminReply } from './schemas.js';
+import type { ServedNode } from './served-node.js';
+import { createServerFromSettings, type HttpNodeSettings } from './node-settings.js';
+import {
+  encodeStepEvent,
+  encodeNodeState,
+  type ActiveFaults,
+  type PendingStep,
+} from './event-encoding.js';
+
+export type { NodeFaultKind };
+
+/** The services that a driver needs from its process. */
+export interface DriverHost {
+  /** Null if everything stays in memory. */
+  readonly disk: Pick<DataFolder, 'name' | 'saved' | 'save'> | null;
+  /** The URL at which peers reach the node; missing if it listens on several addresses. */
+  readonly address?: string | undefined;
+  readonly warn: (message: string) => void;
+  /** Called if the disk has failed. The driver has stopped by then. */
+  readonly onDiskFailure: (error: unknown) => void;
+}
+
+/**
+ * Drives a server with a real clock, real randomness and real HTTP. Steps run immediately. Their output is flushed
+ * at the end of the event loop's iteration, after the state has been saved. Commands that arrive together thus share
+ * one sync and one RPC to each peer, and RPCs are sent before the responses to waiting clients.
+ */
+export class NodeDriver implements ServedNode {
+  readonly boot = randomBytes(3).toString('hex');
+  readonly eventBuffer = new NodeEventBuffer();
+  readonly settings: HttpNodeSettings;
+  readonly extraStateFields: object;
+  #server: Server;
+  #pendingSteps: PendingStep[] = [];
+  #exchangeCount = 0;
+  #stopped = false;
+  readonly #host: DriverHost;
+  readonly #rules: Rules;
+  readonly #gate = new FaultGate();
+  readonly #peers: PeerClient;
+  readonly #outboxes = new Map<NodeId, PeerOutbox>();
+  readonly #clients = new WaitingClients();
+  readonly #deadlineTimer = new DeadlineTimer(() => this.#handleDeadline());
+
+  constructor(settings: HttpNodeSettings, host: DriverHost) {
+    const { capabilities, snapshotAfter } = settings;
+    this.extraStateFields = { capabilities, disk: host.disk?.name ?? null, snapshotAfter };
+    this.#host = host;
+    this.#rules = withCapabilities(
+      host.disk === null ? MEMORY_ONLY_RULES : FIGURE_2_RULES,
+      capabilities,
+    );
+    this.#peers = new PeerClient(settings, this.#gate, host.warn);
+    this.settings = { ...settings, peers: this.#peers.addresses };
+    const emptyServer = createServerFromSettings(settings);
+    const at = this.#timing();
+    this.#server = startServer(host.disk?.saved ?? emptyServer, at, this.#rules);
+    this.#peers.updateAddresses(this.#server.node.log.configured);
+    this.#recordStep(this.#initialInput('start'), emptyServer, at.now);
+    this.#deadlineTimer.set(nextDeadline(this.#server.node));
+  }
+
+  get server(): Server {
+    return this.#server;
+  }
+
+  get faults(): ActiveFaults {
+    return this.#gate.faults;
+  }
+
+  fullStateEvent(): StreamEvent {
+    this.#flush();
+    return {
+      seq: this.eventBuffer.lastSeq,
+      boot: this.boot,
+      node: this.settings.id,
+      at: epochNowMs(),
+      input: this.#initialInput('snapshot'),
+      sends: [],
+      answers: [],
+      facts: [],
+      state: encodeNodeState(this.#server, 1, this.faults),
+    };
+  }
+
+  /** Resolves with null if the peer is cut off and must not get a reply. */
+  async handleRpc(
+    from: NodeId,
+    request: RaftRequest,
+    exchange: string,
+  ): Promise<JsonResponse | null> {
+    if (!(await this.#gate.admits(from))) return null;
+    const observed = { kind: 'request', exchange, from, ...request } as const;
+    const { reply } = this.#runStep({ kind: 'request', ...request }, observed);
+    return reply && this.#clients.sendAfterSave({ status: 200, body: reply });
+  }
+
+  /**
+   * Handles a command from a client (`from` is `client`) or from a peer that forwards one. Resolves when its result is
+   * known or the client times out.
+   */
+  async handleCommand(
+    from: NodeId,
+    command: string,
+    exchange: string,
+    requestOptions: RequestOptions = {},
+  ): Promise<JsonResponse | null> {
+    if (!(await this.#gate.admits(from))) return null;
+    const rejection = rejectUnsupportedRead(requestOptions, this.#rules);
+    if (rejection !== null) return rejection;
+    const response = await new Promise<JsonResponse>((respond) => {
+      const call = this.#clients.add(
+        exchange,
+        respond,
+        (lateCall) => void this.#timeOutClient(lateCall),
+      );
+      const clientInput = { kind: 'command', command, ...requestOptions } as const;
+      const input = { ...clientInput, call, forwarded: from !== 'client' };
+      const { forward, taken: step } = this.#runStep(input, { ...clientInput, exchange, from });
+      if (forward !== null) void this.#forward(forward, step);
+    });
+    return this.#gate.isCut(from) ? null : response;
+  }
+
+  /** A follower forwards an admin request like a command. Resolves when its outcome is known. */
+  async handleAdminRequest(from: NodeId, adminRequest: AdminInput): Promise<JsonResponse | null> {
+    if (!(await this.#gate.admits(from))) return null;
+    const { node } = this.#server;
+    const addressOf = (id: NodeId) =>
+      configurationOf(node).addresses?.[id] ??
+      (id === node.id ? this.#host.address : this.#peers.addresses.get(id)?.origin);
+    const plan = planAdminRequest(adminRequest, {
+      node,
+      rules: this.#rules,
+      isForwarded: from !== 'client',
+      addressOf,
+    });
+    if ('status' in plan) return plan;
+    if ('input' in plan) {
+      this.#runStep(plan.input, plan.input);
+      return this.#clients.waitForResponse(() => plan.findResponse(this.#server.node));
+    }
+    const reply = parseAdminReply(
+      await this.#peers.post(this.newExchangeId(), plan, CLIENT_TIMEOUT_MS),
+    );
+    return 'failure' in reply ? forwardingFailureResponse(plan.to, reply) : reply;
+  }
+
+  /** Without a peer, the fault applies to all peers. */
+  applyFault(fault: NodeFaultKind, peer: NodeId | null): void {
+    this.#gate.apply(fault, peer === null ? [...this.settings.peers.keys()] : [peer]);
+    this.#recordStep({ kind: 'fault', fault, peer });
+    this.#deadlineTimer.set(nextDeadline(this.#server.node));
+  }
+
+  stop(): void {
+    this.#flush();
+    this.#stopped = true;
+    this.#deadlineTimer.set(Infinity);
+  }
+
+  newExchangeId(): string {
+    return `${this.settings.id}-${this.boot}-${++this.#exchangeCount}`;
+  }
+
+  // Steps
+
+  #initialInput(kind: 'start' | 'snapshot'): StreamEventInput {
+    const { capabilities } = this.settings;
+    return { kind, ...(capabilities.length > 0 && { capabilities }) };
+  }
+
+  #timing(): StepTime {
+    const { heartbeatInterval, electionTimeout: electionTimeouts } = this.settings;
+    const [min, max] = electionTimeouts;
+    const electionTimeout = randomInt(min, max + 1);
+    return { now: epochNowMs(), electionTimeout, electionTimeouts, heartbeatInterval };
+  }
+
+  #runStep(input: ServerInput, observed: StreamEventInput) {
+    const before = this.#server;
+    const at = this.#timing();
+    const result = stepServer(before, input, at, this.#rules);
+    this.#server = result.server;
+    this.#peers.updateAddresses(result.server.node.log.configured);
+    const step = this.#recordStep(observed, before, at.now, result.facts);
+    for (const { call, status, body } of result.answers) {
+      this.#respondToClient(call, { status, body }, step);
+    }
+    if (result.reply !== null && observed.kind === 'request') {
+      step.answers.push({ exchange: observed.exchange, status: 200, body: result.reply });
+    }
+    for (const send of result.sends) {
+      const outbox = this.#outboxes.get(send.to) ?? new PeerOutbox();
+      this.#outboxes.set(send.to, outbox);
+      outbox.enqueue({ send, step });
+    }
+    this.#deadlineTimer.set(nextDeadline(this.#server.node));
+    return { reply: result.reply, forward: result.forward, taken: step };
+  }
+
+  #handleDeadline(): void {
+    // A paused process handles its expired timers when it resumes.
+    if (!this.faults.paused && !this.#stopped)
+      this.#runStep({ kind: 'deadline' }, { kind: 'deadline' });
+  }
+
+  /** Readers get the event at the next flush, when it is known which of `sends` were sent. */
+  #recordStep(
+    input: StreamEventInput,
+    before = this.#server,
+    at = epochNowMs(),
+    facts: PendingStep['facts'] = [],
+  ): PendingStep {
+    const [after, faults] = [this.#server, this.faults];
+    const step = { at, input, sends: [], answers: [], facts, before: before.node, after, faults };
+    if (this.#pendingSteps.push(step) === 1) setImmediate(() => this.#flush());
+    return step;
+  }
+
+  #flush(): void {
+    if (isSnapshotDue(this.#server, this.settings.snapshotAfter)) {
+      this.#runStep({ kind: 'compact' }, { kind: 'compact' });
+    }
+    const steps = this.#pendingSteps;
+    this.#pendingSteps = [];
+    if (steps.length === 0 || this.#stopped) return;
+    try {
+      this.#host.disk?.save(this.#server);
+    } catch (error) {
+      // After a failed sync, the disk's contents are unknown, so trying again would be unsafe.
+      this.stop();
+      this.#host.onDiskFailure(error);
+      return;
+    }
+    for (const outbox of this.#outboxes.values()) {
+      for (const message of outbox.takeSendable()) void this.#send(message, outbox, steps);
+    }
+    this.#clients.flushResponses();
+    const firstSeq = this.eventBuffer.lastSeq + 1;
+    this.eventBuffer.add(steps.map((step, i) => encodeStepEvent(step, this.boot, firstSeq + i)));
+  }
+
+  #respondToClient(
+    call: number,
+    response: Omit<StreamEventReply, 'exchange'>,
+    step: PendingStep,
+  ): void {
+    const sentResponse = this.#clients.queueResponse(call, response);
+    if (sentResponse !== null) step.answers.push(sentResponse);
+  }
+
+  async #timeOutClient(call: number): Promise<void> {
+    await this.#gate.resumed;
+    const before = this.#server;
+    this.#server = removeWaitingClient(before, call);
+    const step = this.#recordStep({ kind: 'deadline' }, before);
+    this.#respondToClient(call, TIMED_OUT_RESPONSE, step);
+  }
+
+  // Calls to peers
+
+  /** The RPC is reported with the step that caused it. If that was in an earlier flush, it goes with the latest step. */
+  async #send(
+    message: OutgoingRpc,
+    outbox: PeerOutbox,
+    steps: readonly PendingStep[],
+  ): Promise<void> {
+    const { send, step } = message;
+    const exchange = this.newExchangeId();
+    (steps.includes(step) ? step : steps.at(-1))?.sends.push({ exchange, ...send });
+    const from = send.to;
+    const outcome = await this.#peers.sendRpc(exchange, send, step.at);
+    outbox.markFinished(message);
+    if ('failure' in outcome) {
+      this.#recordStep({ kind: 'failure', exchange, from, failure: outcome.failure });
+    } else {
+      const { body } = outcome;
+      this.#runStep(outcome, { kind: 'reply', exchange, from, status: 200, body });
+    }
+  }
+
+  async #forward({ call, to, ...body }: ForwardedCommand, step: PendingStep): Promise<void> {
+    const exchange = this.newExchangeId();
+    const send = { to, path: '/request', body } as const;
+    step.sends.push({ exchange, ...send });
+    const outcome = parseClientReply(await this.#peers.post(exchange, send, CLIENT_TIMEOUT_MS));
+    if ('failure' in outcome) {
+      const { failure } = outcome;
+      const step = this.#recordStep({ kind: 'failure', exchange, from: to, failure });
+      this.#respondToClient(call, forwardingFailureResponse(to, outcome), step);
+    } else {
+      const step = this.#recordStep({ kind: 'reply', exchange, from: to, ...outcome });
+      this.#respondToClient(call, outcome, step);
+    }
+  }
+}

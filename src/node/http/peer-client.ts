@@ -1,0 +1,111 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { LoggedConfiguration } from '../../core/raft/log.js';
+import type { OutgoingRequest } from '../../core/raft/messages.js';
+import type { NodeId } from '../../core/raft/node.js';
+import { postJsonWithTimeout, type HttpCallResult } from './post-json.js';
+import { CLIENT_TIMEOUT_MS } from './waiting-clients.js';
+import { epochNowMs } from './clock.js';
+import type { FaultGate } from './fault-gate.js';
+import { splitSnapshotIntoChunks } from './snapshot-chunks.js';
+import { parseRpcReply } from './schemas.js';
+import type { HttpNodeSettings } from './node-settings.js';
+import { httpNodeWords } from './words.js';
+
+export interface PeerRequest {
+  readonly to: NodeId;
+  readonly path: string;
+  readonly body: object;
+}
+
+/** Sends requests to the other nodes, and warns about those with other capabilities or an older release. */
+export class PeerClient {
+  /** From the command line and from configurations. Removed members stay, because they may still lead. */
+  readonly addresses: Map<NodeId, URL>;
+  #lastConfigured: LoggedConfiguration | null = null;
+  readonly #settings: HttpNodeSettings;
+  readonly #gate: FaultGate;
+  readonly #warn: (message: string) => void;
+  readonly #warned = new Set<string>();
+
+  constructor(settings: HttpNodeSettings, gate: FaultGate, warn: (message: string) => void) {
+    this.#settings = settings;
+    this.addresses = new Map(settings.peers);
+    this.#gate = gate;
+    this.#warn = warn;
+  }
+
+  /** Takes the addresses from a log's configurations. Later ones win. */
+  updateAddresses(configured: LoggedConfiguration | null): void {
+    if (configured === null || configured === this.#lastConfigured) return;
+    this.#lastConfigured = configured;
+    const { previous, configuration } = configured;
+    const addresses = { ...previous?.configuration.addresses, ...configuration.addresses };
+    for (const [id, address] of Object.entries(addresses)) {
+      if (id !== this.#settings.id) this.addresses.set(id, new URL(address));
+    }
+  }
+
+  /** Returns the reply as input for the node. */
+  async sendRpc(
+    exchange: string,
+    send: OutgoingRequest,
+    sentAt: number,
+  ): Promise<ReturnType<typeof parseRpcReply>> {
+    const [, timeout] = this.#settings.electionTimeout;
+    if (send.path !== '/install_snapshot') {
+      return parseRpcReply(send, sentAt, await this.post(exchange, send, timeout));
+    }
+    let reply: ReturnType<typeof parseRpcReply> = { failure: 'bad-answer' };
+    for (const body of splitSnapshotIntoChunks(send.body)) {
+      // oxlint-disable-next-line no-await-in-loop
+      const result = await this.post(exchange, { ...send, body }, timeout + CLIENT_TIMEOUT_MS);
+      reply = parseRpcReply(send, sentAt, result);
+      if ('failure' in reply || reply.body.term > body.term) break;
+    }
+    return reply;
+  }
+
+  async post(
+    exchange: string,
+    { to, path, body }: PeerRequest,
+    timeoutMs: number,
+  ): Promise<HttpCallResult> {
+    const headers = { 'X-Exchange': exchange, 'X-From': this.#settings.id, 'X-To': to };
+    const deadline = epochNowMs() + timeoutMs;
+    const address = this.addresses.get(to);
+    if (address === undefined) return { failure: 'connection-refused' };
+    const url = new URL(path, address);
+    const result = this.#gate.isCut(to)
+      ? null
+      : await postJsonWithTimeout(url, JSON.stringify(body), headers, timeoutMs);
+    await this.#gate.resumed;
+    if (result !== null && !this.#gate.isCut(to)) {
+      this.#warnIfIncompatible(to, path, result);
+      return result;
+    }
+    // Nothing passes a cut link, and the caller only notices after a timeout.
+    await delay(Math.max(0, deadline - epochNowMs()));
+    return { failure: 'timed-out' };
+  }
+
+  #warnIfIncompatible(peer: NodeId, path: string, result: HttpCallResult): void {
+    if ('failure' in result) return;
+    const { id, capabilities } = this.#settings;
+    const ownCapabilities = capabilities.join();
+    if (result.status === 404) {
+      this.#warnOnce(`${peer} ${path}`, httpNodeWords.unknownCall(peer, path));
+    } else if (result.status === 421) {
+      this.#warnOnce(`${peer} address`, httpNodeWords.wrongNodeAtAddress(peer));
+    } else if (result.status === 200 && result.capabilities !== ownCapabilities) {
+      this.#warnOnce(
+        peer,
+        httpNodeWords.capabilityMismatch(id, ownCapabilities, peer, result.capabilities),
+      );
+    }
+  }
+
+  #warnOnce(subject: string, message: string): void {
+    if (!this.#warned.has(subject)) this.#warn(message);
+    this.#warned.add(subject);
+  }
+}

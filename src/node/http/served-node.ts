@@ -1,0 +1,48 @@
+import type { RaftRequest } from '../../core/raft/messages.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { StreamEvent, AdminInput, RequestOptions } from '../../core/server/event-stream.js';
+import type { Server } from '../../core/server/server.js';
+import type { JsonResponse } from './waiting-clients.js';
+import type { NodeEventBuffer } from './event-buffer.js';
+import type { ActiveFaults } from './event-encoding.js';
+import type { NodeFaultKind } from './fault-gate.js';
+import type { HttpNodeSettings } from './node-settings.js';
+
+/** The source of `GET /events`. */
+export interface EventPublisher {
+  /** Identifies this run of the process; different after each start. */
+  readonly boot: string;
+  readonly eventBuffer: NodeEventBuffer;
+  /** The whole state, for a reader that has missed earlier events. */
+  fullStateEvent(): StreamEvent;
+}
+
+/**
+ * A node behind the routes of docs/http.md: one of ours, or an etcd member that is shown like one. A handler resolves
+ * with null if the caller must get no response.
+ */
+export interface ServedNode extends EventPublisher {
+  readonly server: Server;
+  readonly faults: ActiveFaults;
+  readonly settings: Pick<
+    HttpNodeSettings,
+    'id' | 'peers' | 'heartbeatInterval' | 'electionTimeout'
+  > &
+    Partial<HttpNodeSettings>;
+  /** Further fields of `GET /state`. */
+  readonly extraStateFields?: object;
+  /** Null if its peers use a protocol of their own. */
+  readonly handleRpc:
+    | ((from: NodeId, rpc: RaftRequest, exchange: string) => Promise<JsonResponse | null>)
+    | null;
+  handleCommand(
+    from: NodeId,
+    command: string,
+    exchange: string,
+    requestOptions?: RequestOptions,
+  ): Promise<JsonResponse | null>;
+  /** Missing if it accepts no admin requests. */
+  handleAdminRequest?(from: NodeId, request: AdminInput): Promise<JsonResponse | null>;
+  applyFault(fault: NodeFaultKind, peer: NodeId | null): void;
+  newExchangeId(): string;
+}

@@ -1,0 +1,132 @@
+import { createServer, type Server } from 'node:http';
+import { hostname } from 'node:os';
+import { getRequestListener } from '@hono/node-server';
+import type { AccessRules } from './access-control.js';
+import { createNodeRoutes } from './routes.js';
+import { DataFolder } from './data-folder.js';
+import { NodeDriver, type NodeFaultKind } from './node-driver.js';
+import {
+  UsageError,
+  withFolderErrors,
+  isWildcardAddress,
+  listInterfaceAddresses,
+  type ListenAddress,
+  type NodeCliOptions,
+} from './cli-options.js';
+import { printError } from './terminal-output.js';
+import type { ServedNode } from './served-node.js';
+import { httpNodeWords } from './words.js';
+
+/** Responses that were just sent get this long to arrive. */
+const SHUTDOWN_GRACE_MS = 50;
+
+const ALL_FAULTS: readonly NodeFaultKind[] = ['pause', 'resume', 'cut', 'heal', 'stop'];
+
+/** Limits for untrusted callers. */
+const DEFAULT_LIMITS = {
+  /** In ms. Unfinished requests are dropped after this time, because their data is kept in memory. */
+  requestTimeout: 5000,
+  connections: 500,
+};
+
+/**
+ * Starts the HTTP server, and then the node once it has the port. Returns its addresses and a function to stop it.
+ */
+export async function startHttpNode(
+  options: NodeCliOptions,
+  onExit: (exitCode: number) => void,
+  { requestTimeout, connections } = DEFAULT_LIMITS,
+): Promise<{ readonly urls: readonly string[]; readonly stop: () => void }> {
+  const { settings, listen, origins, faults, data } = options;
+  const { server, port } = await openHttpServer(listen, { requestTimeout, connections });
+  let disk: DataFolder | null = null;
+  try {
+    const lockAddress = `${listen.host}:${port}`;
+    if (data !== null)
+      disk = withFolderErrors(data, () => new DataFolder(data, settings, lockAddress, printError));
+  } catch (error) {
+    server.close();
+    throw error;
+  }
+  const onDiskFailure = (error: unknown) => {
+    printError(httpNodeWords.disk.failed(data ?? '', error));
+    onExit(1);
+  };
+  const urls = reachableUrls({ host: listen.host, port });
+  const address = isWildcardAddress(listen.host) ? undefined : urls[0];
+  const driver = new NodeDriver(settings, { disk, address, warn: printError, onDiskFailure });
+  const stop = () => {
+    driver.stop();
+    disk?.close();
+    server.close();
+    setTimeout(() => {
+      server.closeAllConnections();
+      onExit(0);
+    }, SHUTDOWN_GRACE_MS);
+  };
+  const access: AccessRules = {
+    origins,
+    hostnames: allowedHostnames(options),
+    faults: faults ? ALL_FAULTS : [],
+  };
+  serveNodeRoutes(server, driver, access, stop);
+  return { urls, stop };
+}
+
+/** Listens with limits on connections and on unfinished requests, but has no routes yet. */
+export async function openHttpServer(
+  address: ListenAddress,
+  { requestTimeout, connections } = DEFAULT_LIMITS,
+): Promise<{ readonly server: Server; readonly port: number }> {
+  const server = createServer({
+    keepAliveTimeout: 60_000,
+    requestTimeout,
+    connectionsCheckingInterval: requestTimeout / 5,
+  });
+  server.maxConnections = connections;
+  const { port } = await listenAt(server, address);
+  return { server, port };
+}
+
+export function serveNodeRoutes(
+  server: Server,
+  node: ServedNode,
+  access: AccessRules,
+  stop: () => void,
+): void {
+  const listener = getRequestListener(createNodeRoutes(node, access, stop).fetch);
+  server.on('request', (incoming, outgoing) => void listener(incoming, outgoing));
+}
+
+function listenAt(server: Server, { host, port }: ListenAddress): Promise<ListenAddress> {
+  return new Promise((resolve, reject) => {
+    server.once('error', ({ code }: NodeJS.ErrnoException) =>
+      reject(new UsageError(httpNodeWords.cannotListen(host, port, code))),
+    );
+    server.listen(port, host, () => resolve(server.address() as unknown as ListenAddress));
+  });
+}
+
+/** This machine's names, also with `.local`, and those on the command line. */
+function allowedHostnames({ settings, listen, origins }: NodeCliOptions): readonly string[] {
+  const machineName = hostname();
+  const configuredUrls = [...settings.peers.values(), ...origins.map((origin) => new URL(origin))];
+  const names = [machineName, `${machineName.replace(/\..*/, '')}.local`, listen.host];
+  return [
+    'localhost',
+    ...[...names, ...configuredUrls.map((url) => url.hostname)].map((name) => name.toLowerCase()),
+  ];
+}
+
+function reachableUrls({ host, port }: ListenAddress): readonly string[] {
+  if (!isWildcardAddress(host))
+    return [`http://${host.includes(':') ? `[${host}]` : host}:${port}`];
+  const externalAddresses = listInterfaceAddresses().filter(
+    ({ family, internal }) => family === 'IPv4' && !internal,
+  );
+  const hosts =
+    externalAddresses.length === 0
+      ? ['127.0.0.1']
+      : externalAddresses.map(({ address }) => address);
+  return hosts.map((ip) => `http://${ip}:${port}`);
+}

@@ -1,0 +1,71 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import type { StreamEvent } from '../../core/server/event-stream.js';
+import type { EventPublisher } from './served-node.js';
+
+const EVENTS_PER_WRITE = 50;
+
+const ENTRIES_PER_WRITE = 1000;
+
+/** A reader's stream. A write resolves when there is room for another one. */
+interface EventSink {
+  readonly aborted: boolean;
+  readonly write: (text: string) => Promise<unknown>;
+}
+
+/**
+ * Sends a reader every event after the `seq` in `after`. Nothing is queued for a slow reader: if its next event has left
+ * the buffer, it gets the whole state instead. So does a reader that names another `boot`, or no position.
+ */
+export async function streamNodeEvents(
+  publisher: EventPublisher,
+  sink: EventSink,
+  after: string | undefined,
+  boot = publisher.boot,
+): Promise<void> {
+  const { eventBuffer } = publisher;
+  let lastSentSeq = boot === publisher.boot && /^\d+$/.test(after ?? '') ? Number(after) : Infinity;
+  while (!sink.aborted) {
+    const events = eventBuffer.eventsAfter(lastSentSeq, EVENTS_PER_WRITE);
+    const latest = events?.at(-1);
+    // Backpressure: the next events are looked up only when the reader has taken these.
+    // oxlint-disable no-await-in-loop
+    if (events === null) {
+      lastSentSeq = await writeFullState(publisher.fullStateEvent(), sink);
+    } else if (latest === undefined) {
+      await eventBuffer.waitForNext();
+    } else {
+      lastSentSeq = latest.seq;
+      await sink.write(events.map(formatServerSentEvent).join(''));
+    }
+    // oxlint-enable no-await-in-loop
+  }
+}
+
+function formatServerSentEvent(event: StreamEvent): string {
+  return `id: ${event.seq}\ndata: ${JSON.stringify(event)}\n\n`;
+}
+
+/**
+ * Returns the event's `seq`. A long log takes several lines of data, which the reader joins; the node can
+ * do other work between them.
+ */
+async function writeFullState({ state, ...event }: StreamEvent, sink: EventSink): Promise<number> {
+  const { log, ...rest } = state;
+  const { entries, ...logRange } = log;
+  const { seq } = event;
+  const CLOSING_BRACKETS = ']}}}';
+  const withoutEntries = { ...event, state: { ...rest, log: { ...logRange, entries: [] } } };
+  let text = `id: ${seq}\ndata: ${JSON.stringify(withoutEntries).slice(0, -CLOSING_BRACKETS.length)}`;
+  for (let offset = 0; offset < entries.length && !sink.aborted; offset += ENTRIES_PER_WRITE) {
+    if (offset > 0) {
+      // oxlint-disable no-await-in-loop
+      await sink.write(`${text},\n`);
+      await yieldToEventLoop();
+      // oxlint-enable no-await-in-loop
+      text = 'data: ';
+    }
+    text += JSON.stringify(entries.slice(offset, offset + ENTRIES_PER_WRITE)).slice(1, -1);
+  }
+  await sink.write(`${text}${CLOSING_BRACKETS}\n\n`);
+  return seq;
+}

@@ -1,0 +1,59 @@
+import type { Moment } from '../../../core/history/moment.js';
+import { configurationOf, type NodeId, type RaftNode } from '../../../core/raft/node.js';
+import { nodesWithEntry } from '../../../core/raft/quorum.js';
+import { isServerRunning } from '../../../core/server/server.js';
+import { isSameNodeSet, type NodeIds } from './voter-change.js';
+
+/** A leader's count of the copies of the entry at `index` or, if that is null, a node's count of its votes. */
+export interface QuorumProgress {
+  readonly by: NodeId;
+  readonly index: number | null;
+  readonly ids: NodeIds;
+  readonly refused: NodeIds;
+}
+
+/**
+ * The first entry whose copies would commit a leader's configuration, or anything after it. It must be from the
+ * leader's own term (§5.4.2). If nothing waits, this is the last entry.
+ */
+export function indexAwaitingCommit({ log, commitIndex, currentTerm }: RaftNode): number {
+  const from = Math.max(commitIndex + 1, log.start + 1, log.configured?.index ?? 0);
+  const ownTermOffset = log.slice(from).findIndex(({ term }) => term === currentTerm);
+  return ownTermOffset < 0 ? log.length : from + ownTermOffset;
+}
+
+/** Nodes that need both sets come first, and among those a leader. */
+const priorityOf = (node: RaftNode) =>
+  2 * configurationOf(node).voters.length + Number(node.leadership !== null);
+
+/** The most important count in a set of voters; null if the set is in no leader's or candidate's configuration. */
+export function quorumProgressIn(
+  voterSet: NodeIds,
+  { world, votes }: Moment,
+): QuorumProgress | null {
+  const active = world.servers
+    .filter(isServerRunning)
+    .map(({ node }) => node)
+    .filter((node) => node.leadership ?? node.candidacy);
+  const [node] = active
+    .filter((other) =>
+      configurationOf(other).voters.some((voters) => isSameNodeSet(voters, voterSet)),
+    )
+    .toSorted((a, b) => priorityOf(b) - priorityOf(a) || b.currentTerm - a.currentTerm);
+  if (node === undefined) return null;
+  const { id: by, candidacy, currentTerm } = node;
+  if (candidacy !== null)
+    return { by, index: null, ids: candidacy.granted, refused: candidacy.refused };
+  // With two leaders in one term, their votes matter more than their entries.
+  if (
+    active.some((other) => other !== node && other.leadership && other.currentTerm === currentTerm)
+  ) {
+    const { ballots = [] } = [...votes].find(({ term }) => term === currentTerm) ?? {};
+    const countedBallots = ballots.filter(
+      ({ candidate, state }) => candidate === by && state === 'counted',
+    );
+    return { by, index: null, ids: countedBallots.map(({ voter }) => voter), refused: [] };
+  }
+  const index = indexAwaitingCommit(node);
+  return { by, index, ids: nodesWithEntry(node, index), refused: [] };
+}

@@ -1,0 +1,48 @@
+import { NO_EDITS } from '../../core/edits/with-edits.js';
+import type { NodeId, RaftNode } from '../../core/raft/node.js';
+import type { Server } from '../../core/server/server.js';
+import { advanceWorld } from '../../core/simulation/advance.js';
+import { applyUserCommand } from '../../core/simulation/apply-command.js';
+import { findServer, type World } from '../../core/simulation/world.js';
+
+/** True if correct Raft would have led to a different state of the node, so the actual step was wrong. */
+export function divergesFromCorrectRaft(before: World, after: World, node: NodeId): boolean {
+  const actual = findServer(after, node);
+  const correct = findServer(replayEventWithoutBugs(before, after), node);
+  if (actual === undefined || correct === undefined) return false;
+  return (
+    !hasSameRaftState(actual.node, correct.node) ||
+    stateMachineJson(actual) !== stateMachineJson(correct)
+  );
+}
+
+const stateMachineJson = ({ machine, sessions, node }: Server) =>
+  JSON.stringify([machine, sessions, node.log.snapshot]);
+
+/** The result of an event if every node ran correct Raft. */
+export function replayEventWithoutBugs(before: World, { event, time }: World): World {
+  const { preset, oddities } = before;
+  const withoutBugs: World = {
+    ...before,
+    preset: preset === 'memory-only' ? 'figure-2' : preset,
+    edits: NO_EDITS,
+    oddities: { ...oddities, mistakes: {} },
+  };
+  return event.kind === 'command' && event.by === 'you'
+    ? applyUserCommand(withoutBugs, { at: time, command: event.command })
+    : advanceWorld(withoutBugs);
+}
+
+/** Compares persistent state, role, votes and matchIndex. Timers can differ. */
+function hasSameRaftState(a: RaftNode, b: RaftNode): boolean {
+  return (
+    a.currentTerm === b.currentTerm &&
+    a.votedFor === b.votedFor &&
+    a.commitIndex === b.commitIndex &&
+    (a.leadership === null) === (b.leadership === null) &&
+    a.candidacy?.granted.length === b.candidacy?.granted.length &&
+    JSON.stringify(a.leadership?.matchIndex) === JSON.stringify(b.leadership?.matchIndex) &&
+    a.log.length === b.log.length &&
+    a.log.extends(b.log)
+  );
+}

@@ -1,0 +1,56 @@
+import type { EditableLineName } from '../../core/edits/editable-lines.js';
+import { EMPTY_SAFETY_STATE, checkSafety } from '../../core/safety/check-safety.js';
+import { advanceWorld } from '../../core/simulation/advance.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { createWorld, nextEventAt, type Origin } from '../../core/simulation/world.js';
+import { findDecisiveEdits } from './decisive-edits.js';
+import type { ModelMove } from './model-move.js';
+
+/** A move with its times in the simulation, in ms. */
+export interface TimedMove {
+  readonly move: ModelMove;
+  readonly from: number;
+  /** The time of its last message. */
+  readonly to: number;
+}
+
+export type MoveResultFact = Extract<Fact, { kind: 'became-leader' | 'committed' }>;
+
+export interface CounterexampleStep extends TimedMove {
+  /** Elections won and entries committed since the step before. */
+  readonly results: readonly MoveResultFact[];
+  /** The number of the event that the step is about: the violation, or else its last result, or else its last event. */
+  readonly event: number;
+  /** The edited lines that decided differently from correct Raft. */
+  readonly lines: readonly EditableLineName[];
+}
+
+/** Plays a run up to its violation, and records what each move leads to. */
+export function annotateMovesWithResults(
+  origin: Origin,
+  steps: readonly TimedMove[],
+): readonly CounterexampleStep[] {
+  let world = createWorld(origin);
+  let safety = EMPTY_SAFETY_STATE;
+  let isBroken = false;
+  return steps.map((step) => {
+    const results: MoveResultFact[] = [];
+    const lines = new Set<EditableLineName>();
+    let event: number | undefined;
+    while (!isBroken && nextEventAt(world) <= step.to) {
+      const before = world;
+      world = advanceWorld(before);
+      safety = checkSafety(safety, before, world);
+      isBroken =
+        safety.violations.length > 0 || world.event.facts.some(({ kind }) => kind === 'panicked');
+      for (const name of findDecisiveEdits(before, world)) lines.add(name);
+      for (const fact of world.event.facts) {
+        if (fact.kind !== 'became-leader' && fact.kind !== 'committed') continue;
+        results.push(fact);
+        event = world.events;
+      }
+    }
+    if (isBroken || event === undefined) event = world.events;
+    return { ...step, results, event, lines: [...lines] };
+  });
+}

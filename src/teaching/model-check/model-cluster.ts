@@ -1,0 +1,54 @@
+import type { LineEdits } from '../../core/edits/editable-lines.js';
+import { withEdits } from '../../core/edits/with-edits.js';
+import { withCapabilities, type CapabilityName } from '../../core/raft/capabilities.js';
+import { FIGURE_2_RULES, type Rules } from '../../core/raft/rules.js';
+import type { NumberRange } from '../../core/simulation/settings.js';
+import { createWorld, type Origin, type World } from '../../core/simulation/world.js';
+
+/** A cluster whose runs are searched. */
+export interface ModelCluster {
+  readonly origin: Origin;
+  /** Its world at time 0. */
+  readonly world: World;
+  readonly rules: Rules;
+  /** The same rules without the edits. */
+  readonly correct: Rules;
+}
+
+/** True if nodes that have heard from a leader lately support no candidate, so that time matters. */
+export const hasLeaderStickiness = (rules: Rules): boolean =>
+  rules.usesPreVote() || rules.ignoresCandidates();
+
+/** The minimum election timeout of a cluster with leader stickiness. A delayed call must outlast it. */
+export const STICKY_TIMEOUT_MS = 400;
+
+/** The same for every message. */
+export const MODEL_LATENCY_MS = 10;
+
+export function createModelCluster(
+  nodes: number,
+  edits: LineEdits,
+  capabilities: readonly CapabilityName[],
+): ModelCluster {
+  const correct = withCapabilities(FIGURE_2_RULES, capabilities);
+  // Long enough that elections only start when a step says so.
+  const electionTimeout: NumberRange = hasLeaderStickiness(correct)
+    ? [STICKY_TIMEOUT_MS, 20_000]
+    : [1000, 2000];
+  const voters = nodes - countSpareNodes(nodes, correct);
+  const origin: Origin = {
+    seed: 1,
+    nodes,
+    capabilities,
+    edits,
+    settings: { latency: [MODEL_LATENCY_MS, MODEL_LATENCY_MS], electionTimeout },
+    ...(voters < nodes && { members: Array.from({ length: voters }, (_, i) => `S${i + 1}`) }),
+  };
+  return { origin, world: createWorld(origin), rules: withEdits(correct, edits), correct };
+}
+
+/** The nodes that wait to be added. A small cluster that can change its voters begins by removing some. */
+function countSpareNodes(nodes: number, rules: Rules): number {
+  if (rules.changesVoters() !== null) return nodes >= 5 ? 2 : 0;
+  return rules.hasLearners() && nodes > 1 ? 1 : 0;
+}

@@ -1,0 +1,285 @@
+import type { StepTime, RaftReply, RaftRequest } from '../../core/raft/messages.js';
+import { mutableCopyOfNode, type RaftNode } from '../../core/raft/node.js';
+import type { Rules } from '../../core/raft/rules.js';
+import {
+  EMPTY_SAFETY_STATE,
+  checkSafety,
+  type SafetyProperty,
+  type SafetyState,
+} from '../../core/safety/check-safety.js';
+import { stepServer } from '../../core/server/step-server.js';
+import {
+  crashServer,
+  startServer,
+  type Server,
+  type ServerInput,
+} from '../../core/server/server.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { STICKY_TIMEOUT_MS, type ModelCluster } from './model-cluster.js';
+import { modelClientRequest, type ModelMove } from './model-move.js';
+
+/** A message in flight, with the positions of both nodes. Without a `reply`, it is the request. */
+export interface ModelMessage {
+  readonly request: RaftRequest;
+  readonly from: number;
+  readonly to: number;
+  readonly sentAt: number;
+  readonly reply: RaftReply | null;
+}
+
+/** The position of the node that the message in flight goes to. */
+export const receiverIndexOf = ({ reply, from, to }: ModelMessage): number =>
+  reply === null ? to : from;
+
+/** A cluster between two moves. Nothing is in flight, except for one delayed message. */
+export interface ModelState {
+  readonly cluster: ModelCluster;
+  readonly servers: readonly Server[];
+  readonly safety: SafetyState;
+  readonly late: ModelMessage | null;
+  /** The number of writes so far, so that each writes something else. */
+  readonly writes: number;
+  /** The time of the last move in ms. */
+  readonly now: number;
+  readonly violation: ModelViolation | null;
+}
+
+/** A broken property, or a node that crashes through its own error. */
+export type ModelViolation = SafetyProperty | 'panic';
+
+/** Also the heartbeat interval, after which a leader sends entries again. */
+const MOVE_DURATION_MS = 30;
+
+/** A move that exceeds these limits would never end. */
+const [MAX_MESSAGES, MAX_ROUND_TRIPS] = [200, 20];
+
+export const modelNodeAt = ({ servers }: ModelState, position: number): RaftNode =>
+  (servers[position] as Server).node;
+
+export function initialModelState(cluster: ModelCluster): ModelState {
+  const { servers } = cluster.world;
+  return {
+    cluster,
+    servers,
+    safety: EMPTY_SAFETY_STATE,
+    late: null,
+    writes: 0,
+    now: 0,
+    violation: null,
+  };
+}
+
+/** Plays one move, with all messages that follow from it. */
+export function applyMove(
+  state: ModelState,
+  move: ModelMove,
+  rules: Rules = state.cluster.rules,
+): ModelState {
+  return new MoveExecution(state, move, rules).run();
+}
+
+/** In the order in which they were sent. */
+export function messagesOfMove(state: ModelState, move: ModelMove): readonly ModelMessage[] {
+  const execution = new MoveExecution(state, move, state.cluster.rules);
+  execution.run();
+  return execution.messages;
+}
+
+class MoveExecution {
+  readonly messages: ModelMessage[] = [];
+  readonly #before: ModelState;
+  readonly #move: ModelMove;
+  readonly #rules: Rules;
+  readonly #servers: Server[];
+  readonly #timing: StepTime;
+  #safety: SafetyState;
+  #late: ModelMessage | null;
+  #violation: ModelViolation | null = null;
+
+  constructor(before: ModelState, move: ModelMove, rules: Rules) {
+    this.#before = before;
+    this.#move = move;
+    this.#rules = rules;
+    this.#servers = before.servers.slice();
+    this.#safety = before.safety;
+    this.#late = before.late;
+    const electionTimeouts = before.cluster.world.settings.electionTimeout;
+    this.#timing = {
+      now: before.now + (move.action.what === 'silence' ? STICKY_TIMEOUT_MS : MOVE_DURATION_MS),
+      electionTimeout: electionTimeouts[1],
+      heartbeatInterval: MOVE_DURATION_MS,
+      electionTimeouts,
+    };
+  }
+
+  run(): ModelState {
+    const { cluster, writes } = this.#before;
+    this.#startAction();
+    let i = 0;
+    for (
+      let hops = 2 * (this.#move.trips ?? MAX_ROUND_TRIPS);
+      hops > 0 && i < this.messages.length;
+      hops--
+    ) {
+      const sent = Math.min(this.messages.length, MAX_MESSAGES);
+      for (; i < sent && this.#violation === null; i++)
+        this.#deliverOrDelay(this.messages[i] as ModelMessage, i);
+    }
+    return {
+      cluster,
+      servers: this.#servers,
+      safety: this.#safety,
+      late: this.#late,
+      writes: writes + (this.#move.action.what === 'request' ? 1 : 0),
+      now: this.#timing.now,
+      violation: this.#violation,
+    };
+  }
+
+  #startAction(): void {
+    const { action, node } = this.#move;
+    switch (action.what) {
+      case 'time-out':
+      case 'silence':
+        this.#expireElectionTimer(node);
+        break;
+      case 'beat':
+        this.#serve(node, { kind: 'deadline' });
+        break;
+      case 'request':
+      case 'retry':
+      case 'read': {
+        const request = modelClientRequest(action.what, this.#before.writes, this.#rules);
+        const [call, { id }] = [this.#timing.now, this.#server(node)];
+        if (action.what === 'read')
+          this.#checkFact({ kind: 'client-asked', call, node: id, ...request });
+        this.#serve(node, { kind: 'command', call, forwarded: false, ...request });
+        break;
+      }
+      case 'transfer':
+        this.#serve(node, { kind: 'transfer', to: action.to });
+        break;
+      case 'compact':
+        this.#serve(node, { kind: 'compact', index: action.index });
+        break;
+      case 'reconfigure':
+        this.#serve(node, { kind: 'reconfigure', members: action.members });
+        break;
+      case 'restart':
+        this.#restart(node);
+        break;
+      case 'late': {
+        const { late } = this.#before;
+        this.#late = null;
+        if (late !== null) this.#deliver(late);
+        break;
+      }
+    }
+  }
+
+  #server(position: number): Server {
+    return this.#servers[position] as Server;
+  }
+
+  #expireElectionTimer(position: number): void {
+    const node = mutableCopyOfNode(this.#server(position).node);
+    node.electionTimer = { deadline: this.#timing.now, duration: 0 };
+    this.#servers[position] = { ...this.#server(position), node };
+    this.#serve(position, { kind: 'deadline' });
+  }
+
+  #restart(position: number): void {
+    this.#setServer(position, crashServer(this.#server(position), this.#rules));
+    this.#setServer(position, startServer(this.#server(position), this.#timing, this.#rules));
+    // A process that crashes loses its connections.
+    const late = this.#late;
+    if (late !== null && receiverIndexOf(late) === position) this.#late = null;
+  }
+
+  /** Drops a message whose receiver is outside the move's group. */
+  #deliverOrDelay(message: ModelMessage, messageIndex: number): void {
+    const { delay, group } = this.#move;
+    if ((group & (1 << receiverIndexOf(message))) === 0) return;
+    if (delay?.message === messageIndex) {
+      this.#late = message;
+      if (!delay.isCopy) return;
+    }
+    this.#deliver(message);
+  }
+
+  #deliver(message: ModelMessage): void {
+    const { request, from, to, sentAt, reply } = message;
+    if (reply === null) {
+      const response = this.#serve(to, {
+        kind: 'request',
+        path: request.path,
+        body: request.body,
+      } as ServerInput);
+      if (response !== null) this.messages.push({ request, from, to, sentAt, reply: response });
+    } else {
+      const { path, body } = request;
+      const callee = this.#server(to).id;
+      this.#serve(from, {
+        kind: 'reply',
+        from: callee,
+        path,
+        request: body,
+        sentAt,
+        body: reply,
+      } as ServerInput);
+    }
+  }
+
+  /** Takes a server through one input, and returns its reply. */
+  #serve(position: number, input: ServerInput): RaftReply | null {
+    let served;
+    try {
+      served = stepServer(this.#server(position), input, this.#timing, this.#rules);
+    } catch {
+      // As in the simulation, any error in a node's code crashes it.
+      this.#violation ??= 'panic';
+      return null;
+    }
+    this.#setServer(position, served.server);
+    for (const request of served.sends) {
+      const to = this.#servers.findIndex(({ id }) => id === request.to);
+      this.messages.push({ request, from: position, to, sentAt: this.#timing.now, reply: null });
+    }
+    for (const { call, body: answer } of served.answers) {
+      // The check only looks at the command of a call that it knows as a read.
+      this.#checkFact({
+        kind: 'client-answered',
+        call,
+        node: served.server.id,
+        command: 'GET x',
+        answer,
+      });
+    }
+    return served.reply;
+  }
+
+  #setServer(position: number, server: Server): void {
+    const previous = this.#server(position);
+    this.#servers[position] = server;
+    if (server !== previous) this.#checkSafety([previous], [server], []);
+  }
+
+  #checkFact(fact: Fact): void {
+    this.#checkSafety([], [], [fact]);
+  }
+
+  /** Checks every property after a change of servers, or after a fact about a client. */
+  #checkSafety(
+    previous: readonly Server[],
+    servers: readonly Server[],
+    facts: readonly Fact[],
+  ): void {
+    const { capabilities } = this.#before.cluster.world;
+    this.#safety = checkSafety(
+      this.#safety,
+      { servers: previous, time: 0, events: 0 },
+      { servers, time: 0, events: 0, capabilities, event: { facts } },
+    );
+    this.#violation ??= this.#safety.violations[0]?.property ?? null;
+  }
+}

@@ -1,0 +1,139 @@
+import { Log } from '../../core/raft/log.js';
+import { whyCannotChangeMembers } from '../../core/raft/members.js';
+import type { RaftNode } from '../../core/raft/node.js';
+import { otherVotersOf } from '../../core/raft/quorum.js';
+import type { Rules } from '../../core/raft/rules.js';
+import { hasLeaderStickiness, STICKY_TIMEOUT_MS } from './model-cluster.js';
+import type { DelayFilter } from './delayed-messages.js';
+import { isLocalAction, type ModelAction, type ModelMove } from './model-move.js';
+import { messagesOfMove, modelNodeAt, receiverIndexOf, type ModelState } from './model-state.js';
+
+/** At most one message of a run is delayed at a time. */
+export function listPossibleMoves(
+  state: ModelState,
+  canBeLate: DelayFilter | null,
+): readonly ModelMove[] {
+  const moves: ModelMove[] = [];
+  for (let node = 0; node < state.servers.length; node++) {
+    const ownBit = 1 << node;
+    const actions = listPossibleActions(state, node);
+    for (let group = ownBit; group < 1 << state.servers.length; group = (group + 1) | ownBit) {
+      for (const action of actions) {
+        if (group === ownBit ? action.what === 'beat' : isLocalAction(action)) continue;
+        moves.push({ action, node, group, delay: null });
+      }
+    }
+  }
+  return canBeLate === null
+    ? moves
+    : moves.flatMap((move) => [move, ...listFaultyVariants(state, move, canBeLate)]);
+}
+
+export function listPossibleActions(state: ModelState, position: number): readonly ModelAction[] {
+  const node = modelNodeAt(state, position);
+  const actions =
+    node.leadership === null ? timeoutActions(state, node) : leaderActions(state, node);
+  actions.push({ what: 'restart' });
+  if (state.cluster.rules.compacts()) {
+    for (const index of [node.lastApplied, node.lastApplied - 1]) {
+      if (node.log.has(index)) actions.push({ what: 'compact', index });
+    }
+  }
+  if (state.late !== null && receiverIndexOf(state.late) === position)
+    actions.push({ what: 'late' });
+  return actions;
+}
+
+/** A timer never runs out early in a sticky cluster: that would be a fast clock, which breaks even a correct lease. */
+function timeoutActions({ cluster, servers, now }: ModelState, node: RaftNode): ModelAction[] {
+  if (node.electionTimer === null) return [];
+  const hasRecentLeader = ({ leaderHeardAt }: RaftNode) =>
+    now - (leaderHeardAt ?? -Infinity) < STICKY_TIMEOUT_MS;
+  if (
+    !hasLeaderStickiness(cluster.rules) ||
+    !servers.some((server) => hasRecentLeader(server.node))
+  )
+    return [{ what: 'time-out' }];
+  return hasRecentLeader(node)
+    ? [{ what: 'silence' }]
+    : [{ what: 'time-out' }, { what: 'silence' }];
+}
+
+function leaderActions(state: ModelState, leader: RaftNode): ModelAction[] {
+  const { rules } = state.cluster;
+  const actions: ModelAction[] = [{ what: 'request' }, { what: 'beat' }];
+  if (state.writes > 0 && rules.readsByIndex()) actions.push({ what: 'read' });
+  if (state.writes > 0 && rules.hasSessions()) actions.push({ what: 'retry' });
+  if (rules.transfers()) actions.push(...transferActions(state, leader));
+  if (rules.hasLearners() || rules.changesVoters() !== null)
+    actions.push(...reconfigureActions(state, leader));
+  return actions;
+}
+
+/** The command `transfer` always goes to the latest leader. */
+function transferActions({ servers }: ModelState, leader: RaftNode): readonly ModelAction[] {
+  const isReplaced = servers.some(
+    ({ node }) => node.leadership !== null && node.currentTerm > leader.currentTerm,
+  );
+  return isReplaced ? [] : otherVotersOf(leader).map((to) => ({ what: 'transfer', to }));
+}
+
+/** Each set of voters that the leader accepts, with and without all other nodes as learners. */
+function reconfigureActions(
+  { servers, cluster: { rules } }: ModelState,
+  leader: RaftNode,
+): readonly ModelAction[] {
+  const ids = servers.map(({ id }) => id);
+  const actions: ModelAction[] = [];
+  for (let set = 1; set < 1 << ids.length; set++) {
+    const voters = ids.filter((_, i) => (set & (1 << i)) !== 0);
+    const others = rules.hasLearners() ? ids.filter((id) => !voters.includes(id)) : [];
+    for (const learners of others.length === 0 ? [[]] : [[], others]) {
+      const members = { voters, learners };
+      if (whyCannotChangeMembers(leader, members, rules) === null)
+        actions.push({ what: 'reconfigure', members });
+    }
+  }
+  return actions;
+}
+
+/** Variants of a move in which the network fails or delays a message midway. */
+export function listFaultyVariants(
+  state: ModelState,
+  move: ModelMove,
+  canBeLate: DelayFilter,
+): readonly ModelMove[] {
+  if (move.group === 1 << move.node) return [];
+  const cuts = Array.from(
+    { length: countRoundTrips(move.action, state.cluster.rules) - 1 },
+    (_, i) => ({
+      ...move,
+      trips: i + 1,
+    }),
+  );
+  return state.late === null ? [...cuts, ...delayedVariants(state, move, canBeLate)] : cuts;
+}
+
+/**
+ * With capabilities, one move can go through several phases, such as pre-vote, election and no-op. Each is a round
+ * trip.
+ */
+function countRoundTrips({ what }: ModelAction, rules: Rules): number {
+  if (what === 'reconfigure')
+    return 1 + Number(rules.hasLearners()) + Number(rules.changesVoters() === 'joint');
+  if (what !== 'time-out' && what !== 'silence') return 1;
+  return 1 + Number(rules.usesPreVote()) + Number(rules.firstEntryTerm(1, Log.empty) !== null);
+}
+
+/** Variants of a move in which one of its messages is delayed or duplicated. */
+function delayedVariants(
+  state: ModelState,
+  move: ModelMove,
+  canBeLate: DelayFilter,
+): readonly ModelMove[] {
+  return messagesOfMove(state, move).flatMap((sent, message) =>
+    (move.group & (1 << receiverIndexOf(sent))) !== 0 && canBeLate(sent)
+      ? [false, true].map((isCopy) => ({ ...move, delay: { message, isCopy } }))
+      : [],
+  );
+}

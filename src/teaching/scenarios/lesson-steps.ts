@@ -1,0 +1,134 @@
+import {
+  anyBoolean,
+  isJsonObject,
+  listOf,
+  onlyNull,
+  objectWith,
+  oneOfWords,
+  throwProblems,
+  optionalFields,
+  stringUpTo,
+  mergeValidators,
+  withDefault,
+  integerBetween,
+  type Validator,
+} from '../../core/history/validators.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-schema.js';
+import type { RunClaim } from './claim.js';
+import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.js';
+import { claimReader, SCENARIO_LIMITS } from './expectation-readers.js';
+
+/** A text, or one for each language: `{ "en": …, "zh": … }`. */
+export type LocalizedText = string | Readonly<Record<string, string>>;
+
+export const textInFirstLanguage = (localized: LocalizedText): string =>
+  typeof localized === 'string' ? localized : (Object.values(localized)[0] ?? '');
+
+/** An answer to a question, with the feedback for a learner who chooses it. */
+export interface LessonAnswer {
+  /** Identifies the answer in results when it is reworded or moved. Default: its position. */
+  readonly id?: number;
+  readonly say: LocalizedText;
+  readonly right: boolean;
+  /** Empty in a test. */
+  readonly reply: LocalizedText;
+}
+
+/** A node's log in a figure: each entry by its term, null for a gap. */
+export interface LogFigureRow {
+  readonly name: string;
+  readonly log: readonly (number | null)[];
+}
+
+/** The end of a step: a claim that becomes true, or a time in ms. */
+export type StepEndCondition = RunClaim | { readonly at: number };
+
+/**
+ * One idea of a lesson. It gives background and asks a question; after the answer and the learner's action, the run
+ * continues until the result is visible.
+ */
+export interface LessonStep {
+  /** Identifies the question in results. Default: its position among the questions. */
+  readonly id?: number;
+  /** The last visible part of the page. Later parts are still hidden. */
+  readonly shows?: PagePart;
+  readonly say?: LocalizedText;
+  /** Logs shown instead of the run's. */
+  readonly figure?: readonly LogFigureRow[];
+  /** Instead of a question: the learner presses the servers that are enough to commit a joint configuration. */
+  readonly bet?: boolean;
+  readonly ask?: LocalizedText;
+  readonly answers?: readonly LessonAnswer[];
+  /** Points for comparing an answer in the learner's own words. Replaces `answers`. */
+  readonly points?: readonly LocalizedText[];
+  /** The words on a button for the next command of the agenda, which waits for the learner. */
+  readonly do?: LocalizedText;
+  /** Default: the step ends after the learner's action. */
+  readonly until?: StepEndCondition;
+  /** A summary, shown at the end of the step. */
+  readonly seen?: LocalizedText;
+}
+
+/** Limits for a lesson: runs, steps in a run, answers or points of a question, rows of a figure. */
+const LIMITS = { parts: 9, steps: 50, answers: 4, rows: 9 } as const;
+
+/** A text with a limit in characters, or one for each language. */
+export const localizedTextReader =
+  (maxLength: number): Validator<LocalizedText> =>
+  (value, path, ctx) => {
+    if (!isJsonObject(value)) return stringUpTo(maxLength)(value, path, ctx);
+    const languages = Object.keys(value);
+    if (languages.length === 0) throwProblems({ kind: 'wrong', path, expected: 'text' });
+    return objectWith(
+      Object.fromEntries(languages.map((language) => [language, stringUpTo(maxLength)])),
+    )(value, path, ctx);
+  };
+
+const longText = localizedTextReader(SCENARIO_LIMITS.watch);
+
+const id = integerBetween(0, 999);
+
+const answer: Validator<LessonAnswer> = mergeValidators(
+  optionalFields({ id }) as Validator<Pick<LessonAnswer, 'id'>>,
+  objectWith<Omit<LessonAnswer, 'id'>>({
+    say: longText,
+    right: withDefault(false, anyBoolean),
+    reply: withDefault('', longText),
+  }),
+);
+
+const figureRow = objectWith<LogFigureRow>({
+  name: stringUpTo(SCENARIO_LIMITS.title),
+  log: listOf(SCENARIO_LIMITS.columns, (value, path, ctx) =>
+    value === null
+      ? onlyNull(value, path, ctx)
+      : integerBetween(1, RUN_FILE_LIMITS.term)(value, path, ctx),
+  ),
+});
+
+/** `nodes` is the size of the run's largest cluster. */
+export function lessonStepsReader(nodes: number): Validator<readonly LessonStep[]> {
+  const claim = claimReader(nodes);
+  const time = objectWith({ at: integerBetween(0, SCENARIO_LIMITS.time) });
+  const until: Validator<StepEndCondition> = (value, path, ctx) =>
+    isJsonObject(value) && Object.hasOwn(value, 'at')
+      ? time(value, path, ctx)
+      : claim(value, path, ctx);
+  const step = optionalFields<Required<LessonStep>>({
+    id,
+    shows: oneOfWords(PAGE_PARTS_IN_COURSE_ORDER, 'page-part'),
+    say: longText,
+    figure: listOf(LIMITS.rows, figureRow),
+    bet: anyBoolean,
+    ask: longText,
+    answers: listOf(LIMITS.answers, answer),
+    points: listOf(LIMITS.answers, longText),
+    do: longText,
+    until,
+    seen: longText,
+  }) as Validator<LessonStep>;
+  return listOf(LIMITS.steps, step);
+}
+
+export const lessonPartsReader = <T>(part: Validator<T>): Validator<readonly T[]> =>
+  listOf(LIMITS.parts, part);

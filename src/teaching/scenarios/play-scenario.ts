@@ -1,0 +1,61 @@
+import type { Moment } from '../../core/history/moment.js';
+import { runToEnd } from '../../core/util/run-to-end.js';
+import { SavedRunReplay, type ReplayDifference } from '../../core/history/saved-run-replay.js';
+import type { ScenarioDocument } from './scenario-document.js';
+import {
+  initialExpectationStatuses,
+  finalizeExpectationStatuses,
+  expectationDeadline,
+  updateExpectationStatuses,
+  type Expectation,
+  type ExpectationStatuses,
+} from './expectation.js';
+
+/** The end of a scenario: its expectations, last moment, and time in ms. */
+export interface ScenarioOutcome {
+  readonly statuses: ExpectationStatuses;
+  readonly last: Moment;
+  readonly time: number;
+  /** The first difference from the saved run. */
+  readonly difference: ReplayDifference | null;
+}
+
+/**
+ * Plays a scenario and passes on every moment. Ends after the last command and expectation, or at a later time in ms.
+ * Throws a RangeError if that takes too many events.
+ */
+export function playScenario(
+  { run: data, view, from = 0 }: ScenarioDocument,
+  expectations: readonly Expectation[],
+  onMoment: (moment: Moment) => void = () => {},
+  until = 0,
+): ScenarioOutcome {
+  const replay = SavedRunReplay.of(data);
+  const { run } = replay;
+  const { id, tip } = run.branches[view.branch] ?? run.branch(0);
+  const commandTimes = data.origin.agenda?.map(({ at }) => at) ?? [];
+  const time = Math.max(
+    until,
+    from,
+    tip.world.time,
+    ...commandTimes,
+    ...expectations.map(expectationDeadline),
+  );
+  // Observing the run can reveal that it differs.
+  runToEnd(replay.findViewMoment(view));
+  let last = run.at(id, 0);
+  let statuses = initialExpectationStatuses(expectations, last);
+  onMoment(last);
+  while (run.nextAt(id, last) <= time) {
+    const moment = run.next(id, last);
+    statuses = updateExpectationStatuses(expectations, statuses, last, moment);
+    last = moment;
+    onMoment(last);
+  }
+  return {
+    statuses: finalizeExpectationStatuses(expectations, statuses, last, time),
+    last,
+    time,
+    difference: replay.difference,
+  };
+}

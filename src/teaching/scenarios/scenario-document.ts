@@ -1,0 +1,253 @@
+import {
+  checkRunFileVersion,
+  RUN_FILE_VERSION,
+  maxClusterSizeIn,
+  runDocumentSchema,
+  toRunFileJson,
+  type RunDocument,
+} from '../../core/history/run-file.js';
+import {
+  tryValidate,
+  anyBoolean,
+  isJsonObject,
+  objectWith,
+  oneOfWords,
+  nullable,
+  optionalFields,
+  stringUpTo,
+  mergeValidators,
+  withDefault,
+  integerBetween,
+  checkInRange,
+  throwExpected,
+  type ValidationResult,
+  type Validator,
+} from '../../core/history/validators.js';
+import type { Expectation } from './expectation.js';
+import { expectationsReader, SCENARIO_LIMITS } from './expectation-readers.js';
+import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';
+import type { RecordingName } from './recordings.js';
+import {
+  lessonPartsReader,
+  lessonStepsReader,
+  localizedTextReader,
+  type LessonStep,
+  type LocalizedText,
+} from './lesson-steps.js';
+import {
+  claimNeedsVersion2,
+  stepNeedsVersion2,
+  VERSION_2_SCENARIO_NAMES,
+} from './format-versions.js';
+
+/** A run's title, description and expectations. A null field is taken from the library's scenario of this name. */
+export interface RunSubject {
+  readonly name: ScenarioName | null;
+  /** The name of a recording that comes with the page. */
+  readonly recording?: RecordingName;
+  readonly title: LocalizedText | null;
+  /** Hint for viewers. */
+  readonly watch: LocalizedText | null;
+  readonly expect: readonly Expectation[] | null;
+  /** Bookmarks, if there are any. */
+  readonly marks?: BookmarkTimes;
+  /** The lesson that uses this run. */
+  readonly lesson?: Lesson;
+  /** The task, if this is a challenge that someone has written. Its goals are the expectations. */
+  readonly challenge?: CustomChallenge;
+  /** The author's version label, which submitted results contain. */
+  readonly version?: string;
+}
+
+/** A challenge from a file. */
+export interface CustomChallenge {
+  readonly goal: LocalizedText;
+  readonly hint: LocalizedText | null;
+  /** The fewest steps known to solve it. */
+  readonly fewest: number | null;
+  /** The time in ms at which it opens. */
+  readonly from: number;
+}
+
+/** Times of a run in ms, each with a letter as in the paper's figures. */
+export type BookmarkTimes = Readonly<Record<string, number>>;
+
+/** One or more runs with steps. */
+export interface Lesson {
+  /** Identifies progress and results even if the title changes; null if the file has none. */
+  readonly name: string | null;
+  readonly parts: readonly LessonPart[];
+  /** The position of the open run. */
+  readonly part: number;
+  /** True for a test, which gives no feedback. */
+  readonly test: boolean;
+}
+
+/** A run of a lesson, before anyone has acted in it. */
+export interface LessonPart extends RunDocument {
+  readonly from: number;
+  readonly steps: readonly LessonStep[];
+  readonly expect: readonly Expectation[];
+  readonly marks: BookmarkTimes | undefined;
+}
+
+/** A run with its subject, if it has one. */
+export interface ScenarioDocument extends RunDocument {
+  readonly subject?: RunSubject;
+  /** The sender's note on the opening moment. */
+  readonly says?: string;
+  /** Earliest opening time in ms. Everything before is played first. */
+  readonly from?: number;
+}
+
+/** Reads a scenario file (docs/scenarios.md, docs/lessons.md) or a plain run file. Never throws. */
+export function parseScenario(value: unknown): ValidationResult<ScenarioDocument> {
+  return tryValidate((ctx) => {
+    checkRunFileVersion(value);
+    const readers = mergeValidators(
+      runDocumentSchema,
+      mergeValidators(runFieldsReader(maxClusterSizeIn(value)), descriptionReader),
+    );
+    const fields = readers(value, '', ctx);
+    const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
+    const { challenge: challengeFields, version, ...first } = rest;
+    const versionField = version === null ? {} : { version };
+    const { run, view, from, steps, expect, marks } = first;
+    if (steps.length > 0 || next.length > 0) {
+      const all = [toPart(first), ...next];
+      checkInRange(part, 'part', 0, all.length - 1);
+      const about = { name, title, watch, expect: null, ...versionField };
+      return documentForLesson(about, { name: lesson, parts: all, part, test });
+    }
+    const hasSubject = [name, title, watch, expect, marks ?? null].some((one) => one !== null);
+    const challenge = challengeFields && { ...challengeFields, from };
+    if (challenge !== null) {
+      if ((expect ?? []).length === 0) throwExpected('expect', 'goal');
+      if (title === null) throwExpected('title', 'text');
+    }
+    const optionalFields = {
+      ...(marks && { marks }),
+      ...(challenge && { challenge }),
+      ...versionField,
+    };
+    const subject = { name, title, watch, expect, ...optionalFields };
+    return {
+      run,
+      view,
+      ...(from > 0 && { from }),
+      ...(says !== null && { says }),
+      ...(hasSubject && { subject }),
+    };
+  });
+}
+
+/** A lesson, opened at its current run. */
+export function documentForLesson(description: RunSubject, lesson: Lesson): ScenarioDocument {
+  const { marks: _, ...subject } = description;
+  const { run, view, from, marks } = lesson.parts[lesson.part] as LessonPart;
+  return { run, view, from, subject: { ...subject, ...(marks && { marks }), lesson } };
+}
+
+export const BOOKMARK_LETTERS: readonly string[] = 'abcdefghi'.split('');
+
+const time = integerBetween(0, SCENARIO_LIMITS.time);
+
+const marksReader = optionalFields(
+  Object.fromEntries(BOOKMARK_LETTERS.map((one) => [one, time])),
+) as Validator<BookmarkTimes>;
+
+/** The fields of a scenario that depend on its number of nodes. */
+const runFieldsReader = (nodes: number) =>
+  objectWith({
+    from: withDefault(0, time),
+    expect: withDefault(null, nullable(expectationsReader(nodes))),
+    steps: withDefault([], lessonStepsReader(nodes)),
+    marks: withDefault(undefined, marksReader),
+  });
+
+type PartFields = Omit<LessonPart, 'expect'> & { readonly expect: readonly Expectation[] | null };
+
+const toPart = ({ expect, ...rest }: PartFields): LessonPart => ({ ...rest, expect: expect ?? [] });
+
+/** A later run of a lesson: a scenario without its own name. The first run has the version already. */
+const laterPartReader: Validator<LessonPart> = (value, path, ctx) => {
+  if (!isJsonObject(value)) return throwExpected(path, 'object');
+  const run = { raftarium: RUN_FILE_VERSION, ...value };
+  return toPart(
+    mergeValidators(runDocumentSchema, runFieldsReader(maxClusterSizeIn(run)))(run, path, ctx),
+  );
+};
+
+const challengeReader = objectWith<Omit<CustomChallenge, 'from'>>({
+  goal: localizedTextReader(SCENARIO_LIMITS.watch),
+  hint: withDefault(null, nullable(localizedTextReader(SCENARIO_LIMITS.watch))),
+  fewest: withDefault(null, nullable(integerBetween(0, SCENARIO_LIMITS.time))),
+});
+
+/** The descriptive fields of a scenario. */
+const descriptionReader = objectWith({
+  scenario: withDefault(null, nullable(oneOfWords(SCENARIO_NAMES, 'scenario'))),
+  lesson: withDefault(null, nullable(stringUpTo(SCENARIO_LIMITS.title))),
+  title: withDefault(null, nullable(localizedTextReader(SCENARIO_LIMITS.title))),
+  watch: withDefault(null, nullable(localizedTextReader(SCENARIO_LIMITS.watch))),
+  says: withDefault(null, nullable(stringUpTo(SCENARIO_LIMITS.says))),
+  version: withDefault(null, nullable(stringUpTo(SCENARIO_LIMITS.version))),
+  challenge: withDefault(null, nullable(challengeReader)),
+  test: withDefault(false, anyBoolean),
+  next: withDefault([], lessonPartsReader(laterPartReader)),
+  part: withDefault(0, integerBetween(0, SCENARIO_LIMITS.time)),
+});
+
+/** The inverse of `parseScenario`: JSON that people can read and write. */
+export function scenarioToJson({ run, view, subject, says }: ScenarioDocument): unknown {
+  const { name: scenario = null, lesson, marks, challenge, ...rest } = subject ?? {};
+  const all = Object.entries({ scenario, ...rest, says: says ?? null });
+  const presentFields = Object.fromEntries(all.filter(([, value]) => value !== null));
+  const isVersion2 = subject !== undefined && subjectNeedsVersion2(subject);
+  if (lesson === undefined) {
+    return {
+      ...toRunFileJson(run, view),
+      ...(isVersion2 && { raftarium: RUN_FILE_VERSION }),
+      ...presentFields,
+      ...(marks && { marks }),
+      ...(challenge && challengeToJson(challenge)),
+    };
+  }
+  const { name, parts: runs, part, test } = lesson;
+  const version = isVersion2 ? { raftarium: RUN_FILE_VERSION } : {};
+  const [first, ...next] = runs.map((one) => ({ ...partToJson(one), ...version }));
+  return {
+    ...first,
+    ...(name !== null && { lesson: name }),
+    ...presentFields,
+    ...(test && { test }),
+    ...(next.length > 0 && { next }),
+    ...(part > 0 && { part }),
+  };
+}
+
+const challengeToJson = ({ goal, hint, fewest, from }: CustomChallenge) => ({
+  challenge: { goal, ...(hint !== null && { hint }), ...(fewest !== null && { fewest }) },
+  ...(from > 0 && { from }),
+});
+
+/** True if a subject has anything that the first release does not know. */
+function subjectNeedsVersion2({ name, expect, lesson, challenge, version }: RunSubject): boolean {
+  if (challenge !== undefined || version !== undefined || VERSION_2_SCENARIO_NAMES.has(name))
+    return true;
+  if (lesson !== undefined) return lesson.name !== null || lesson.parts.some(partNeedsVersion2);
+  return (expect ?? []).some(claimNeedsVersion2);
+}
+
+const partNeedsVersion2 = ({ expect, steps }: LessonPart) =>
+  expect.some(claimNeedsVersion2) || steps.some(stepNeedsVersion2);
+
+function partToJson({ run, view, from, steps, expect, marks }: LessonPart): object {
+  return {
+    ...toRunFileJson(run, view),
+    ...(from > 0 && { from }),
+    ...(expect.length > 0 && { expect }),
+    ...(steps.length > 0 && { steps }),
+    ...(marks && { marks }),
+  };
+}

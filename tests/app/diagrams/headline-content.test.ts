@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest';
+import { classifySituation } from '../../../src/teaching/explain/cluster-situation.js';
+import type { Moment } from '../../../src/core/history/moment.js';
+import { Run } from '../../../src/core/history/run.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { formatFact, formatSituation } from '../../../src/i18n/headlines.js';
+import { zh } from '../../../src/i18n/zh/words.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import type { Fact } from '../../../src/core/simulation/facts.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
+import { factPattern, situationPattern } from '../../support/words.js';
+
+/** The headline for users who step through every event. */
+const everyEventAt = (moment: Moment) => headlineForMoment(moment, en, moment.world.event.facts);
+
+describe('The headline', () => {
+  it('always has a reason: the event’s cause or the cluster’s situation', () => {
+    const run = new Run({ seed: 1, nodes: 3 });
+    let moment = run.at(0, 0);
+    for (let event = 0; event < 200; event++) {
+      expect(everyEventAt(moment)).not.toMatchObject({ why: '' });
+      moment = run.next(0, moment);
+    }
+    const leader = findLeader(moment.world)?.node;
+    expect(everyEventAt(moment)).toMatchObject({
+      why: `${leader?.id} leads term ${leader?.currentTerm}.`,
+    });
+  });
+
+  it.each([
+    ['pre-vote', 'pre-vote-started', 'timed-out-by-hand'],
+    ['no-op', 'became-leader', 'entry-stored'],
+  ] as const)('with %s, explains %s by mentioning %s', (capability, kind, other) => {
+    const agenda = [{ at: 10, command: { do: 'time-out', node: 'S1' } as const }];
+    const run = new Run({ seed: 1, nodes: 3, capabilities: [capability], agenda });
+    let moment = run.at(0, 0);
+    while (!moment.world.event.facts.some((item) => item.kind === kind))
+      moment = run.next(0, moment);
+    const fact = moment.world.event.facts.find((item) => item.kind === other) as Fact;
+    expect(headlineForMoment(moment, en).why).toContain(formatFact(en.facts, fact).title);
+  });
+
+  it('reports a split vote together with the vote that decides it', () => {
+    const agenda = ['S1', 'S2'].map((node) => ({
+      at: 100,
+      command: { do: 'time-out', node } as const,
+    }));
+    const run = new Run({ seed: 3, nodes: 4, agenda });
+    let [moment, headline] = [run.at(0, 0), headlineForMoment(run.at(0, 0), en)];
+    while (!situationPattern('split', { term: 1, needed: 3, nodes: 4 }).test(headline.why ?? '')) {
+      moment = run.next(0, moment);
+      headline = headlineForMoment(moment, en);
+      if (moment.world.time > 250) break;
+    }
+    const decidingTitles = [factPattern('votes-for'), factPattern('voted-for-another')];
+    expect(decidingTitles.some((title) => title.test(headline.title))).toBe(true);
+  });
+
+  it.each([
+    ['English', en],
+    ['Chinese', zh],
+  ])('names all nodes that one event affected in the same way, in %s', (_, words) => {
+    const run = new Run({ seed: 1, nodes: 5 });
+    const commands: readonly SimulationCommand[] = [
+      { do: 'kill', node: 'S1' },
+      { do: 'kill', node: 'S3' },
+      { do: 'kill', node: 'S4' },
+      { do: 'weather', strength: 0 },
+    ];
+    let { tip } = run.branch(0);
+    for (const command of commands) ({ tip } = run.addAction(0, tip, { at: 10, command }));
+    const fact = tip.world.event.facts.find(({ kind }) => kind === 'restarted') as Fact;
+    const { title } = formatFact(words.facts, fact);
+    const headline = headlineForMoment(tip, words);
+    expect(headline.title).toBe(words.headline.several(title, ['S3', 'S4']));
+    expect(headline.why).toBe(formatSituation(words.facts, classifySituation(tip.world)).title);
+  });
+});

@@ -1,0 +1,199 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { Run } from '../../../src/core/history/run.js';
+import { collectTraffic } from '../../../src/teaching/explain/message-traffic.js';
+import { loadLanguage, loadedWords, type Language } from '../../../src/i18n/languages.js';
+import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
+import {
+  boxCenteredAt,
+  lineIntersectsBox,
+  boxesOverlap,
+} from '../../../src/app/diagrams/space-time/collision-map.js';
+import {
+  timerWedgeShape,
+  layOutSpaceTime,
+  pixelsPerMs,
+  type SpaceTimeLayout,
+} from '../../../src/app/diagrams/space-time/space-time-layout.js';
+import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
+import {
+  placeSpaceTimeElements,
+  type SpaceTimePlacement,
+} from '../../../src/app/diagrams/space-time/element-placement.js';
+import {
+  quantizeRenderTime,
+  windowAroundPlayhead,
+} from '../../../src/app/diagrams/space-time/visible-window.js';
+
+/** Width, height and text size of the drawing, in px. */
+const SIZES = {
+  laptop: [1366, 400, 14],
+  beside: [860, 460, 14],
+  projector: [1280, 480, 22],
+  phone: [390, 420, 14],
+  embed: [640, 250, 14],
+} as const;
+const LANGUAGES = ['en', 'zh'] as const;
+const NODES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+/** A run with a request, a crash, a restart and lost messages. */
+function runOf(nodes: number): Run {
+  const run = new Run({
+    seed: 7,
+    nodes,
+    settings: { loss: 0.1 },
+    agenda: [
+      { at: 400, command: { do: 'request', to: CURRENT_LEADER, command: 'SET x = 1' } },
+      { at: 460, command: { do: 'kill', node: 'S1' } },
+      { at: 530, command: { do: 'restart', node: 'S1' } },
+      { at: 560, command: { do: 'time-out', node: 'S1' } },
+    ],
+  });
+  let moment = run.at(0, 0);
+  while (run.nextAt(0, moment) < 1000) moment = run.next(0, moment);
+  return run;
+}
+
+const runs = new Map(NODES.map((nodes) => [nodes, runOf(nodes)]));
+
+interface Drawn {
+  readonly layout: SpaceTimeLayout;
+  readonly picture: SpaceTimePlacement;
+  readonly what: string;
+}
+
+/** Drawings for all sizes of clusters and screens, in both languages, at several times. */
+let drawings: readonly Drawn[] | undefined;
+const pictures = () => (drawings ??= [...drawAll()]);
+
+function* drawAll(): Generator<Drawn> {
+  for (const [nodes, run] of runs) {
+    const ids = Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
+    for (const [screen, [width, height, em]] of Object.entries(SIZES)) {
+      const layout = layOutSpaceTime(ids, { width, height }, em);
+      for (const language of LANGUAGES) {
+        for (const time of [180, 300, 440, 600, 820]) {
+          yield { ...draw(run, layout, language, time), what: `${nodes} ${screen} ${time}` };
+        }
+      }
+    }
+  }
+}
+
+function draw(
+  run: Run,
+  layout: SpaceTimeLayout,
+  language: Language,
+  time: number,
+): Omit<Drawn, 'what'> {
+  const window = windowAroundPlayhead(time, layout);
+  const pxPerMs = pixelsPerMs(layout, window);
+  const traffic = collectTraffic(run, run.branch(0), ...window);
+  const x = (at: number) => (at - window[0]) * pxPerMs;
+  const words = { ...loadedWords(language), spaceTime: spaceTimeWords[language] };
+  return { layout, picture: placeSpaceTimeElements(traffic, layout, x, words) };
+}
+
+const labelsOf = ({ flights, events, timers }: SpaceTimePlacement) => [
+  ...flights.flatMap(({ label }) => label ?? []),
+  ...events.flatMap(({ label }) => label ?? []),
+  ...timers,
+];
+
+beforeAll(async () => {
+  for (const language of LANGUAGES) await loadLanguage(language);
+});
+
+describe('Labels in the space-time diagram', () => {
+  it('never overlap another label, a lane or an edge', () => {
+    let labelCount = 0;
+    for (const { picture, layout, what } of pictures()) {
+      const labels = labelsOf(picture);
+      labelCount += labels.length;
+      const lanes = layout.middles.map((y) =>
+        boxCenteredAt({ x: layout.width / 2, y }, layout.width, layout.thin),
+      );
+      const misplaced = labels.filter(
+        (label, i) =>
+          label.x < 0 ||
+          label.x + label.width > layout.width ||
+          lanes.some((lane) => boxesOverlap(lane, label)) ||
+          labels.slice(i + 1).some((other) => boxesOverlap(other, label)),
+      );
+      expect({ what, wrong: misplaced }).toEqual({ what, wrong: [] });
+    }
+    expect(labelCount).toBeGreaterThan(1000);
+  });
+
+  it('of a new leader stand above its time as leader, not as candidate', () => {
+    let labelCount = 0;
+    for (const { picture, what } of pictures()) {
+      const leaders = picture.events.filter(({ event }) => event.kind === 'leader');
+      const labels = leaders.flatMap(({ x, label }) => (label === null ? [] : [{ x, label }]));
+      labelCount += labels.length;
+      const before = labels.filter(({ x, label }) => label.x + label.width / 2 < x - 1);
+      expect({ what, before }).toEqual({ what, before: [] });
+    }
+    expect(labelCount).toBeGreaterThan(50);
+  });
+
+  it('are never crossed by a message', () => {
+    for (const { picture, what } of pictures()) {
+      const lines = picture.flights.map(({ line }) => line);
+      const crossed = labelsOf(picture).filter((label) =>
+        lines.some((line) => lineIntersectsBox(line, label)),
+      );
+      expect({ what, crossed }).toEqual({ what, crossed: [] });
+    }
+  });
+});
+
+describe('The space-time diagram', () => {
+  it('draws each message once, from its sender’s lane to its receiver’s', () => {
+    for (const { picture, layout } of pictures()) {
+      const keys = picture.flights.map(({ key }) => key);
+      expect(new Set(keys).size).toBe(keys.length);
+      for (const { flight, line, arrives } of picture.flights) {
+        const [from, to] = [flight.from, flight.to].map(
+          (id) => layout.middles[layout.ids.indexOf(id)] ?? NaN,
+        ) as [number, number];
+        expect(Math.abs(line.from.y - from)).toBeLessThan(layout.pitch / 2);
+        const near = Math.abs(line.to.y - to) < layout.pitch / 2;
+        expect(near || !arrives).toBe(true);
+      }
+    }
+  });
+
+  it('keeps the last lane’s timer above the time axis', () => {
+    for (const nodes of NODES) {
+      for (const [width, height, em] of Object.values(SIZES)) {
+        const ids = Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
+        const layout = layOutSpaceTime(ids, { width, height }, em);
+        const timer = { node: `S${nodes}`, from: 0, to: 200, deadline: 400, cause: null };
+        const wedge = timerWedgeShape(timer, layout, 1000);
+        expect((wedge?.top ?? NaN) + (wedge?.heightAt(0) ?? NaN)).toBeLessThanOrEqual(
+          layout.axisTop,
+        );
+        expect(wedge?.to).toBe(200);
+      }
+    }
+  });
+});
+
+describe('The visible time window', () => {
+  it('contains the playhead, starts at 0 or later, and is short enough to read a 10 ms message', () => {
+    for (const time of [0, 10, 170, 171, 5000]) {
+      for (const width of [332, 812, 972, 2000]) {
+        const [from, to] = windowAroundPlayhead(time, { width, em: 14 });
+        expect(from).toBeGreaterThanOrEqual(0);
+        expect(from).toBeLessThanOrEqual(time);
+        expect(to).toBeGreaterThan(time + 15);
+        expect((10 * width) / (to - from)).toBeGreaterThan(24);
+      }
+    }
+  });
+
+  it('is rendered at the playhead when paused, and in steps of 20 ms while playing', () => {
+    expect(quantizeRenderTime(137.4, false)).toBe(137);
+    expect(quantizeRenderTime(137.4, true)).toBe(120);
+  });
+});

@@ -1,0 +1,313 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { enScenarios } from '../../../src/i18n/en/scenarios.js';
+import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-tracker.js';
+import { expectationsOfSubject } from '../../../src/teaching/scenarios/library.js';
+import { findLeader } from '../../../src/core/simulation/world.js';
+import { currentBookmark } from '../../../src/app/store/view-actions.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { isStepStop } from '../../../src/app/store/stepping.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import {
+  startCutTool,
+  startManualMode,
+  startPartitionTool,
+} from '../../../src/app/features/faults/fault-tools.js';
+import { loadCourseLessons } from '../../../src/app/features/lesson/syllabus.js';
+import { openMembershipChangeForm } from '../../../src/app/features/members/member-selection.js';
+import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
+import { togglePredictionMode } from '../../../src/app/features/predict/prediction-mode.js';
+import {
+  currentBookmarkCaption,
+  nextBookmarkAfter,
+} from '../../../src/app/features/presenter/bookmarks.js';
+import { openRelatedScenario } from '../../../src/app/features/scenarios/open-related-scenario.js';
+import {
+  formatPlaylistHash,
+  ALL_PLAYLIST_ITEMS,
+  parsePlaylistHash,
+} from '../../../src/app/features/presenter/playlist.js';
+import {
+  openLectureFromHash,
+  resumeLectureFromHash,
+} from '../../../src/app/features/presenter/lecture-runner.js';
+import { finalExpectationStatuses } from '../../../src/app/features/scenarios/final-statuses.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+import { lessonProgressOf } from '../../../src/app/store/app-state.js';
+
+const LINK = '#class=scenario/replication,lesson/leader,scenario/split-vote';
+
+const newPage = () => createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+const currentItem = (raftarium: Raftarium) => {
+  const { lecture, subject } = raftarium.store.getState();
+  return [lecture?.at, subject?.name ?? subject?.lesson?.name];
+};
+
+/** Presses the clicker until another item is open. */
+async function stepToAdjacentItem(raftarium: Raftarium, direction: 1 | -1): Promise<void> {
+  const before = currentItem(raftarium)[0];
+  for (let i = 0; i < 300 && currentItem(raftarium)[0] === before; i++) {
+    raftarium.stepOver(direction);
+    // oxlint-disable-next-line no-await-in-loop
+    await vi.dynamicImportSettled();
+  }
+}
+
+/** Opens a class at the third step of a lesson. */
+async function openAtLessonStep(): Promise<Raftarium> {
+  const raftarium = newPage();
+  await openLectureFromHash(raftarium, '#class=lesson/leader,lesson/write');
+  while (lessonProgressOf(raftarium.store.getState().tool)?.step !== 2) raftarium.stepOver(1);
+  return raftarium;
+}
+
+function visibleState({ store }: Raftarium) {
+  const { tool, tab, branch } = store.getState();
+  return { tool: tool?.name, taking: lessonProgressOf(tool), tab, branch: branch.id };
+}
+
+/** Opens a scenario at its summary. */
+async function openAtSummary(name: string): Promise<Raftarium> {
+  const raftarium = newPage();
+  await openLectureFromHash(raftarium, `#class=scenario/${name},scenario/replication&at=2`);
+  raftarium.stepOver(-1);
+  return raftarium;
+}
+
+const TOOLS = Object.entries({
+  startCutTool,
+  startPartitionTool,
+  startManualMode,
+  openMembershipChangeForm,
+  togglePredictionMode,
+});
+
+describe('A lecture', () => {
+  const replaceState = vi.fn<(data: unknown, unused: string, url: string) => void>();
+
+  beforeEach(() => {
+    vi.stubGlobal('document', { querySelector: () => null });
+    const location = { pathname: '/', search: '?lang=zh' };
+    vi.stubGlobal('window', { history: { replaceState }, location });
+  });
+
+  afterEach(() => {
+    vi.unstubAllGlobals();
+    replaceState.mockReset();
+  });
+
+  it('round-trips its playlist and position through its link, and reports unknown items', () => {
+    expect(parsePlaylistHash(formatPlaylistHash({ items: ALL_PLAYLIST_ITEMS, at: 3 }))).toEqual({
+      items: ALL_PLAYLIST_ITEMS,
+      at: 3,
+      unknown: [],
+    });
+    const { items, at, unknown } = parsePlaylistHash('#class=scenario/split-vote,lesson/nope&at=9');
+    expect(items).toEqual([{ scenario: 'split-vote' }]);
+    expect([at, unknown]).toEqual([0, ['lesson/nope']]);
+  });
+
+  it('opens paused in presenter mode, and steps to the next and the previous item', async () => {
+    const raftarium = newPage();
+    expect(await openLectureFromHash(raftarium, LINK)).toBe(true);
+    const { presenting, playing, tab } = raftarium.store.getState();
+    expect([presenting, playing, tab]).toEqual([true, false, 'log']);
+    expect(currentItem(raftarium)).toEqual([0, 'replication']);
+    await stepToAdjacentItem(raftarium, 1);
+    expect(currentItem(raftarium)).toEqual([1, 'leader']);
+    await stepToAdjacentItem(raftarium, 1);
+    expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
+    await stepToAdjacentItem(raftarium, -1);
+    expect(currentItem(raftarium)).toEqual([1, 'leader']);
+  });
+
+  it('returns to the moment at which it left a scenario when stepping back', async () => {
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, LINK);
+    await stepToAdjacentItem(raftarium, 1);
+    const left = raftarium.lastExitPosition()?.playhead.moment.world;
+    await stepToAdjacentItem(raftarium, -1);
+    expect(raftarium.playhead().moment.world).toEqual(left);
+  });
+
+  it('shows the title slide after skipping to an item, and the closing slide after the last item', async () => {
+    const raftarium = newPage();
+    const state = () => raftarium.store.getState();
+    const slide = () => state().lecture?.slideAt(state());
+    await openLectureFromHash(raftarium, LINK);
+    state().lecture?.openItem(2);
+    expect([...currentItem(raftarium), slide()]).toEqual([2, 'split-vote', 'title']);
+    raftarium.stepOver(1);
+    expect(slide()).toBeNull();
+    for (let i = 0; i < 60; i++) raftarium.stepOver(1);
+    expect(slide()).toBe('end');
+    const { moment } = state();
+    raftarium.stepOver(-1);
+    expect(slide()).toBe('point');
+    expect(state().moment.world).toEqual(moment.world);
+  });
+
+  it('shows a scenario’s summary one step after the last event that matters', async () => {
+    const raftarium = newPage();
+    const state = () => raftarium.store.getState();
+    await openLectureFromHash(raftarium, '#class=scenario/with-pre-vote,scenario/leader-crash');
+    for (let i = 0; i < 100 && state().lecture?.slideAt(state()) !== 'point'; i++) {
+      expect(i === 0 || state().moment.world.event.facts.some(isStepStop)).toBe(true);
+      raftarium.stepOver(1);
+    }
+    expect([...currentItem(raftarium), raftarium.playhead().time]).toEqual([
+      0,
+      'with-pre-vote',
+      2000,
+    ]);
+    raftarium.stepOver(1);
+    expect(currentItem(raftarium)).toEqual([1, 'leader-crash']);
+  });
+
+  it('never skips a step of a lesson, whether its run is playing or paused', async () => {
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, '#class=lesson/leader,lesson/write');
+    const steps = new Set<number | undefined>();
+    for (let i = 0; i < 999 && currentItem(raftarium)[0] === 0; i++) {
+      steps.add(lessonProgressOf(raftarium.store.getState().tool)?.step);
+      if (i % 3 === 0) raftarium.pause();
+      raftarium.stepOver(1);
+      // oxlint-disable-next-line no-await-in-loop
+      await vi.dynamicImportSettled();
+    }
+    expect([...steps]).toEqual(Array.from({ length: 12 }, (_, i) => i));
+    expect(currentItem(raftarium)).toEqual([1, 'write']);
+  });
+
+  it.each(['lesson/write', 'scenario/figure-8'])(
+    'stays on its first item, %s, when stepping back',
+    async (item) => {
+      const raftarium = newPage();
+      await openLectureFromHash(raftarium, `#class=${item},lesson/leader`);
+      const { subject } = raftarium.store.getState();
+      raftarium.stepOver(-1);
+      await loadCourseLessons();
+      await vi.dynamicImportSettled();
+      expect(raftarium.store.getState().subject).toBe(subject);
+    },
+  );
+
+  it('hides a bookmark’s caption once the lecturer acts at that bookmark', async () => {
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, '#class=scenario/figure-8');
+    raftarium.seekBy(raftarium.store.getState().subject!.marks!['c']! - raftarium.playhead().time);
+    expect(currentBookmark(raftarium.store.getState())).toBe('c');
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    expect(currentBookmark(raftarium.store.getState())).toBeNull();
+  });
+
+  it.each(TOOLS)('returns to the same lesson step after using %s', async (_, startTool) => {
+    const raftarium = await openAtLessonStep();
+    const before = visibleState(raftarium);
+    startTool(raftarium);
+    handleEscapeKey(raftarium);
+    expect(visibleState(raftarium)).toEqual(before);
+    startTool(raftarium);
+    raftarium.dispatch({ do: 'kill', node: 'S2' });
+    raftarium.stepOver(1);
+    raftarium.endDetour();
+    expect(visibleState(raftarium)).toEqual(before);
+  });
+
+  it.each(TOOLS.slice(0, -1))(
+    'continues a lesson unchanged when stepping after %s',
+    async (_, startTool) => {
+      const [raftarium, control] = [await openAtLessonStep(), await openAtLessonStep()];
+      startTool(raftarium);
+      for (const one of [raftarium, control]) {
+        one.pause();
+        one.stepOver(1);
+      }
+      expect(visibleState(raftarium)).toEqual(visibleState(control));
+    },
+  );
+
+  it.each(TOOLS.slice(0, 2))('ends the tool at the next step after %s', async (_, startTool) => {
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, '#class=scenario/figure-8');
+    startTool(raftarium);
+    raftarium.dispatch({ do: 'kill', node: 'S2' });
+    raftarium.stepOver(1);
+    expect(raftarium.store.getState().tool).toBeNull();
+  });
+
+  it('gives the presenter the current bookmark’s caption and the next bookmark, and pauses there', async () => {
+    const raftarium = newPage();
+    const state = () => raftarium.store.getState();
+    await openLectureFromHash(raftarium, '#class=scenario/figure-8');
+    while (currentBookmark(state()) === null) raftarium.stepOver(1);
+    expect(currentBookmarkCaption(state(), enScenarios)).toMatch(/^\(a\) S1/);
+    expect(nextBookmarkAfter(state(), raftarium.playhead().time)).toBe('b');
+    raftarium.play();
+    for (let i = 0; i < 9999 && state().playing; i++) raftarium.tick(100, 100 * i);
+    expect(currentBookmark(state())).toBe('b');
+  });
+
+  it('moves to a related scenario’s item only when that item is adjacent', async () => {
+    const raftarium = newPage();
+    await openLectureFromHash(
+      raftarium,
+      '#class=scenario/without-pre-vote,scenario/with-pre-vote,lesson/write,scenario/figure-8',
+    );
+    openRelatedScenario(raftarium, 'with-pre-vote', false);
+    expect(currentItem(raftarium)).toEqual([1, 'with-pre-vote']);
+    openRelatedScenario(raftarium, 'figure-8', false);
+    expect(currentItem(raftarium)).toEqual([1, 'figure-8']);
+  });
+
+  it.each(['figure-8', 'with-pre-vote'])(
+    'meets all expectations at the summary of %s',
+    async (name) => {
+      const raftarium = await openAtSummary(name);
+      const { subject, moment } = raftarium.store.getState();
+      const [run, all] = [raftarium.run(), expectationsOfSubject(subject!)];
+      const soFar = new ExpectationTracker(run, all).at(0, moment.world.events);
+      expect(
+        finalExpectationStatuses(run, 0, moment, all, soFar).filter(({ is }) => is !== 'met'),
+      ).toEqual([]);
+    },
+  );
+
+  it.each([
+    ['figure-8', 'S5', /S5 is elected and overwrites SET x = 2/],
+    ['even-split', 'S4', /Once the network heals, S4 is elected/],
+    ['deaf-follower', 'S1', /Once S1 can hear again, it is elected/],
+    ['deaf-leader', 'S3', /until the links are back/],
+  ] as const)(
+    'shows a summary of %s that matches the final state of the run',
+    async (name, leader, ending) => {
+      const { world } = (await openAtSummary(name)).playhead().moment;
+      expect([findLeader(world)?.id, world.cuts]).toEqual([leader, []]);
+      expect(enScenarios.descriptions[name].watch).toMatch(ending);
+    },
+  );
+
+  it('resumes at the same item after a reload, and keeps the URL’s options', async () => {
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, `${LINK}&at=2`);
+    const reloaded = newPage();
+    reloaded.setPresenting(true);
+    const address = new URL(replaceState.mock.lastCall?.[2] ?? '', 'https://raftarium.example/');
+    resumeLectureFromHash(reloaded, address.hash);
+    // With the options of its link.
+    expect(address.search).toBe('?lang=zh');
+    expect(reloaded.store.getState().lecture?.at).toBe(1);
+  });
+
+  it('reports a misspelled item in its link, and opens the other items', async () => {
+    const raftarium = newPage();
+    await openLectureFromHash(raftarium, '#class=scenario/split-voet,lesson/leader');
+    expect(raftarium.store.getState().problems).toEqual([
+      { kind: 'unknown', path: '"scenario/split-voet"', nearest: 'scenario/split-vote' },
+    ]);
+    expect(currentItem(raftarium)).toEqual([0, 'leader']);
+  });
+
+  it('does not open when its link has no items', async () => {
+    expect(await openLectureFromHash(newPage(), '#class=')).toBe(false);
+  });
+});

@@ -1,0 +1,207 @@
+import { readFileSync } from 'node:fs';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import {
+  parseScenario,
+  type RunSubject,
+} from '../../../src/teaching/scenarios/scenario-document.js';
+import { LESSON_NAMES, COURSE_TEST_LOADERS } from '../../../src/teaching/scenarios/lessons.js';
+import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
+import type { LocalizedText } from '../../../src/teaching/scenarios/lesson-steps.js';
+import {
+  parseResultLine,
+  scoreLessonResult,
+  formatResultLine,
+} from '../../../src/formats/lesson-result.js';
+import { findResultLines } from '../../../src/formats/find-result-lines.js';
+
+/** Data from the first release: a learner's storage after three lessons, and the submitted lines. */
+const saved = JSON.parse(
+  readFileSync('tests/app/features/first-release-progress.json', 'utf8'),
+) as {
+  readonly storage: string;
+  readonly lines: readonly string[];
+};
+
+const LESSONS = LESSON_NAMES.map((name) => [name, `lessons/${name}`] as const);
+const TESTS = Object.keys(COURSE_TEST_LOADERS).map((name) => [name, `tests/${name}`] as const);
+
+function readLesson(path: string): RunSubject {
+  const read = parseScenario(
+    JSON.parse(readFileSync(`src/teaching/scenarios/${path}.json`, 'utf8')),
+  );
+  if (!read.ok) throw new Error(path);
+  return read.value.subject!;
+}
+
+/** The same lesson with another title, a new question at its beginning, and all answers in reverse order. */
+function reworked(subject: RunSubject): RunSubject {
+  const lesson = subject.lesson!;
+  const added = { id: 99, ask: 'New?', answers: [{ say: 'Yes', right: true, reply: '' }] };
+  const parts = lesson.parts.map((part, i) => ({
+    ...part,
+    steps: [
+      ...(i === 0 ? [added] : []),
+      ...part.steps.map((step) =>
+        step.answers === undefined ? step : { ...step, answers: step.answers.toReversed() },
+      ),
+    ],
+  }));
+  return { ...subject, title: 'Another title', lesson: { ...lesson, parts } };
+}
+
+const english = (wording: LocalizedText) => (typeof wording === 'string' ? wording : wording.en!);
+
+/** The progress known to a new page with this storage. */
+async function loadPageWith(storage: string) {
+  vi.resetModules();
+  const items = new Map([['raftarium.lessons', storage]]);
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, value: string) => void items.set(key, value),
+  });
+  const progress = await import('../../../src/app/features/lesson/progress-storage.js');
+  const checking = await import('../../../src/app/features/lesson/result-analysis.js');
+  return { ...progress, ...checking, stored: () => items.get('raftarium.lessons') ?? '' };
+}
+
+beforeEach(() => void vi.unstubAllGlobals());
+
+describe('A built-in lesson or test', () => {
+  it.each([...LESSONS, ...TESTS])(
+    'has a stable name, and explicit unique ids for its questions and answers: %s',
+    (name, path) => {
+      const file = readFileSync(`src/teaching/scenarios/${path}.json`, 'utf8');
+      const { lesson } = readLesson(path);
+      expect(lesson!.name).toBe(name);
+      const questions = listLessonQuestions(lesson!);
+      for (const all of [questions, ...questions.map(({ answers }) => answers)]) {
+        expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
+      }
+      // Each is in the file, because a position could change.
+      const count = questions.reduce((sum, { answers }) => sum + answers.length, questions.length);
+      expect(file.match(/"id": \d+/g)).toHaveLength(count);
+    },
+  );
+});
+
+describe('Progress saved by the first release', () => {
+  const [majority, leader, test] = ['lessons/majority', 'lessons/leader', 'tests/test-a'].map(
+    readLesson,
+  ) as [RunSubject, RunSubject, RunSubject];
+
+  it.each([
+    ['unchanged', (subject: RunSubject) => subject],
+    ['reworked', reworked],
+  ])('is loaded for a lesson that is %s', async (_, revised) => {
+    const page = await loadPageWith(saved.storage);
+    expect(page.hasStartedAnyLesson()).toBe(true);
+    const savedAnswers = (subject: RunSubject) =>
+      page
+        .questionsWithSavedAnswers(revised(subject))
+        .flatMap(({ id, said }) => (id === 99 ? [] : [said]));
+    expect(savedAnswers(majority)).toEqual([1, 0, 2, 1, 0]);
+    expect(savedAnswers(leader)).toEqual([2, 1, 0, 0, 0, ...Array<undefined>(5)]);
+    expect(savedAnswers(test)).toEqual([1, 0, 2, 0, 0, 1, 2, 0, 0, 2, 1, 0, 0, 1]);
+    const done = [majority, leader, test].map(
+      (subject) => page.loadLessonProgress(revised(subject)).done,
+    );
+    expect(done).toEqual([true, false, true]);
+  });
+
+  it('is merged with new answers, also after a reload', async () => {
+    const page = await loadPageWith(saved.storage);
+    const moved = reworked(leader);
+    const [open] = page
+      .questionsWithSavedAnswers(moved)
+      .filter(({ id, said }) => id !== 99 && said === undefined);
+    // The answer that is now first was the last one.
+    page.saveLessonAnswer(moved, open!.step, 0);
+    const again = await loadPageWith(page.stored());
+    const said = again.questionsWithSavedAnswers(leader).find(({ id }) => id === open!.id);
+    expect(said?.said).toBe(said!.answers.length - 1);
+    expect(again.questionsWithSavedAnswers(leader)[0]?.said).toBe(2);
+  });
+
+  it('shows the teacher the answers that were given, even after the lesson was revised', async () => {
+    const page = await loadPageWith('{}');
+    expect(findResultLines(saved.lines.join('\n')).map(({ line }) => line)).toEqual(saved.lines);
+    const results = saved.lines.map((line) => parseResultLine(line)!);
+    expect(results.map(scoreLessonResult)).toEqual([
+      { right: 1, questions: 5 },
+      { right: 3, questions: 10 },
+      { right: 10, questions: 14 },
+    ]);
+    const revised = [majority, leader, test].map(reworked);
+    for (const [i, result] of results.entries()) {
+      const before = [majority, leader, test][i]!.lesson!;
+      const subject = page.findLessonOfResult(result, revised);
+      expect(subject).toBe(revised[i]);
+      const told = page.describeAnswers(result, subject, english, {
+        question: String,
+        answer: String,
+      });
+      const answered = listLessonQuestions(before).flatMap(({ answers }, id) => {
+        const said = result.first[id];
+        return said == null ? [] : [english(answers[said]!.say)];
+      });
+      expect(told.flatMap(({ answer }) => answer ?? [])).toEqual(answered);
+    }
+    // A challenge may have the name of a lesson.
+    const challenge = { ...results[0]!, about: 'majority', run: 'x' };
+    expect(
+      page.findLessonOfResult(parseResultLine(formatResultLine(challenge))!, revised),
+    ).toBeUndefined();
+  });
+});
+
+describe('A learner who goes back', () => {
+  it('keeps the furthest step reached and the free-text answers', async () => {
+    const { saveCurrentStep, saveFreeTextAnswer, furthestStepReached, loadLessonProgress } =
+      await loadPageWith('{}');
+    const subject = readLesson(`lessons/${LESSON_NAMES[1]}`);
+    saveCurrentStep(subject, 6);
+    saveFreeTextAnswer(subject, 6, 'Two majorities overlap.');
+    saveCurrentStep(subject, 1);
+    expect([loadLessonProgress(subject).step, furthestStepReached(subject)]).toEqual([1, 6]);
+    expect(loadLessonProgress(subject).wrote).toEqual({ 6: 'Two majorities overlap.' });
+  });
+});
+
+describe('A learner who starts over', () => {
+  it('submits the number of restarts, also after a reload', async () => {
+    const subject = readLesson('lessons/majority');
+    const { step } = listLessonQuestions(subject.lesson!)[0]!;
+    async function submitted() {
+      const { buildLessonResult } =
+        await import('../../../src/app/features/lesson/submit-result.js');
+      return parseResultLine(
+        formatResultLine({
+          ...buildLessonResult(subject, english),
+          who: 'Ada',
+          word: '',
+          run: null,
+        }),
+      );
+    }
+    const page = await loadPageWith('{}');
+    // Without answers, there is nothing to clear.
+    page.resetLessonProgress(subject);
+    page.saveLessonAnswer(subject, step, 0);
+    expect(await submitted()).not.toHaveProperty('restarts');
+    page.resetLessonProgress(subject);
+    page.saveLessonAnswer(subject, step, 1);
+    expect(await submitted()).toHaveProperty('restarts', 1);
+    (await loadPageWith(page.stored())).resetLessonProgress(subject);
+    expect(await submitted()).toHaveProperty('restarts', 2);
+  });
+});
+
+it('Progress is reported as unsaved when the browser refuses to store it', async () => {
+  const { saveCurrentStep, isProgressSaved } = await loadPageWith('{}');
+  const subject = readLesson('lessons/majority');
+  saveCurrentStep(subject, 0);
+  expect(isProgressSaved()).toBe(true);
+  vi.stubGlobal('localStorage', undefined);
+  saveCurrentStep(subject, 1);
+  expect(isProgressSaved()).toBe(false);
+});

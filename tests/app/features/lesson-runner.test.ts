@@ -1,0 +1,260 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import {
+  parseScenario,
+  type ScenarioDocument,
+  type RunSubject,
+} from '../../../src/teaching/scenarios/scenario-document.js';
+import { validateLessonStep } from '../../../src/teaching/scenarios/validate-lesson.js';
+import { LESSON_NAMES } from '../../../src/teaching/scenarios/lessons.js';
+import { toRunDocument } from '../../../src/app/store/run-document.js';
+import { parseRunFile, formatRunFile } from '../../../src/formats/run-file.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import {
+  locateLessonStep,
+  countLessonSteps,
+} from '../../../src/app/features/lesson/step-lookup.js';
+import {
+  stepsFromUserActions,
+  setLessonSteps,
+  currentPartSteps,
+  updateRunDescription,
+  withBookmark,
+} from '../../../src/app/features/lesson/lesson-editing.js';
+import { ignoreDoubleClick } from '../../../src/app/features/lesson/ignore-double-click.js';
+import {
+  resetLessonProgress,
+  loadLessonProgress,
+  saveCurrentStep,
+} from '../../../src/app/features/lesson/progress-storage.js';
+import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
+import reasons from '../../../src/teaching/scenarios/reasons.json';
+import {
+  loadCourseLessons,
+  findDueTest,
+  isLessonFinished,
+} from '../../../src/app/features/lesson/syllabus.js';
+import {
+  performLessonAction,
+  answerLessonQuestion,
+  returnToLessonRun,
+  activeLessonStep,
+  openLessonStep,
+} from '../../../src/app/features/lesson/lesson-runner.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+
+function readLesson(name: string): RunSubject {
+  const read = parseScenario(
+    JSON.parse(readFileSync(`src/teaching/scenarios/lessons/${name}.json`, 'utf8')),
+  );
+  if (!read.ok) throw new Error(name);
+  return read.value.subject!;
+}
+
+/** A learner at a step of a lesson. */
+function startLesson(name = 'majority', step = 0): { raftarium: Raftarium; subject: RunSubject } {
+  const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+  const subject = readLesson(name);
+  openLessonStep(raftarium, subject, step);
+  playUntilStopped(raftarium);
+  return { raftarium, subject };
+}
+
+/** Plays frame by frame until the run stops. Returns the elapsed real time in ms. */
+function playUntilStopped(raftarium: Raftarium): number {
+  let elapsed = 0;
+  while (raftarium.store.getState().playing && elapsed < 60_000)
+    raftarium.tick(16, (elapsed += 16));
+  return elapsed;
+}
+
+const activeStep = (raftarium: Raftarium) => activeLessonStep(raftarium.store.getState())!;
+const worldOf = (raftarium: Raftarium) => raftarium.store.getState().moment.world;
+
+describe('A lesson', () => {
+  it.each(LESSON_NAMES)(
+    'can be completed with only answers and actions, and never plays for 12 seconds without stopping: %s',
+    (name) => {
+      const { raftarium, subject } = startLesson(name);
+      const steps = countLessonSteps(subject.lesson!);
+      const taken: number[] = [];
+      for (let presses = 0; presses < 4 * steps; presses++) {
+        const { phase, taking: now } = activeStep(raftarium);
+        if (phase === 'over') {
+          taken.push(now.step);
+          if (now.step === steps - 1) break;
+        }
+        if (phase === 'asks') answerLessonQuestion(raftarium, 0);
+        else if (phase === 'acts') performLessonAction(raftarium);
+        // A violation stops the run. Play then continues, as it does between steps.
+        else raftarium.play();
+        expect(playUntilStopped(raftarium)).toBeLessThan(12_000);
+      }
+      expect(taken).toEqual(Array.from({ length: steps }, (_, i) => i));
+    },
+  );
+
+  it('waits for the requested action, and accepts an equivalent command', () => {
+    const { raftarium } = startLesson();
+    expect(activeStep(raftarium).phase).toBe('acts');
+    expect(worldOf(raftarium).events + 1).toBe(activeStep(raftarium).range.acts);
+    // The step says "to S1". A request to the leader is equivalent, since S1 leads.
+    raftarium.sendClientRequest('SET x = 1');
+    playUntilStopped(raftarium);
+    expect(activeStep(raftarium).phase).toBe('over');
+    expect(raftarium.run().branches).toHaveLength(1);
+  });
+
+  it('can be stepped through to its end, and back, with the clicker alone', () => {
+    const { raftarium, subject } = startLesson();
+    const steps = countLessonSteps(subject.lesson!);
+    const seen = new Set<string>();
+    for (let presses = 0; presses < 4 * steps; presses++) {
+      const { phase, taking: now } = activeStep(raftarium);
+      seen.add(`${now.step} ${phase}`);
+      raftarium.stepOver(1);
+    }
+    expect(seen).toContain('2 asks');
+    expect(seen).toContain(`${steps - 1} over`);
+    // First back to the question, and only then to the previous step.
+    raftarium.stepOver(-1);
+    expect(activeStep(raftarium)).toMatchObject({ phase: 'asks', taking: { step: steps - 1 } });
+    raftarium.stepOver(-1);
+    expect(activeStep(raftarium).taking.step).toBe(steps - 2);
+  });
+
+  it('steps on to the next lesson, back to the previous one, and from the last one to the list', async () => {
+    const titleNow = () => raftarium.store.getState().subject?.title;
+    await loadCourseLessons();
+    const [first, second, last] = ['one-two', 'majority', 'own-term'].map(readLesson);
+    const { raftarium } = startLesson('one-two', countLessonSteps(first!.lesson!) - 1);
+    raftarium.stepOver(1);
+    raftarium.stepOver(1);
+    await expect.poll(titleNow).toEqual(second!.title);
+    expect(activeStep(raftarium).taking.step).toBe(0);
+    playUntilStopped(raftarium);
+    raftarium.stepOver(-1);
+    await expect.poll(titleNow).toEqual(first!.title);
+    expect(activeStep(raftarium).taking.step).toBe(countLessonSteps(first!.lesson!) - 1);
+    openLessonStep(raftarium, last!, countLessonSteps(last!.lesson!) - 1);
+    raftarium.stepOver(1);
+    raftarium.stepOver(1);
+    await expect.poll(() => raftarium.store.getState().sheet).toBe('lessons');
+  });
+
+  it('starts a detour when the learner does something else, and returns to the same moment', () => {
+    const { raftarium } = startLesson();
+    const left = worldOf(raftarium);
+    raftarium.dispatch({ do: 'kill', node: 'S1' });
+    expect(activeStep(raftarium).phase).toBe('away');
+    raftarium.play();
+    for (let now = 0; now < 5000; now += 16) raftarium.tick(16, now);
+    expect(worldOf(raftarium).time).toBeGreaterThan(left.time);
+    expect(toRunDocument(raftarium).subject).toBeUndefined();
+    returnToLessonRun(raftarium);
+    playUntilStopped(raftarium);
+    expect(worldOf(raftarium)).toEqual(left);
+    expect(activeStep(raftarium).phase).toBe('acts');
+    expect(toRunDocument(raftarium).subject?.lesson).toBeDefined();
+  });
+
+  it('waits at a question, accepts a number key as the answer, and asks again when the step is reopened', () => {
+    const { raftarium, subject } = startLesson('majority', 2);
+    expect(activeStep(raftarium).phase).toBe('asks');
+    const { tool } = raftarium.store.getState();
+    expect(tool?.actionForDigit?.(3)).toBeNull();
+    tool?.actionForDigit?.(2)?.();
+    expect(activeStep(raftarium).taking.said).toEqual({ 2: 1 });
+    // A learner who goes back is asked again.
+    openLessonStep(raftarium, subject, 2);
+    expect(activeStep(raftarium).phase).toBe('asks');
+  });
+});
+
+const finish = (subject: RunSubject) =>
+  saveCurrentStep(subject, countLessonSteps(subject.lesson!) - 1);
+
+describe('A course test', () => {
+  it('is due only when all lessons are finished, and is then one that was not taken yet', () => {
+    const all = ['one-two', 'majority'].map(readLesson);
+    const courseTests = ['../tests/test-a', '../tests/test-b'].map(readLesson);
+    for (const subject of [...all, ...courseTests]) resetLessonProgress(subject);
+    expect(findDueTest(all, courseTests)).toBeUndefined();
+    finish(courseTests[0]!);
+    expect(findDueTest(all, courseTests)).toBeUndefined();
+    finish(all[0]!);
+    expect(findDueTest(all, courseTests)).toBeUndefined();
+    finish(all[1]!);
+    expect(findDueTest(all, courseTests)).toBe(courseTests[1]);
+    for (const subject of [...all, ...courseTests]) resetLessonProgress(subject);
+  });
+
+  it('has an explanation and a related lesson for every question', () => {
+    for (const courseTest of ['../tests/test-a', '../tests/test-b'].map(readLesson)) {
+      const asked = listLessonQuestions(courseTest.lesson!).map(({ id }) => id);
+      expect(reasons.map(({ question }) => question)).toEqual(asked);
+    }
+    for (const { lesson } of reasons) expect(LESSON_NAMES).toContain(lesson);
+  });
+
+  it('counts a double click as one answer', () => {
+    const done: number[] = [];
+    for (const detail of [1, 2]) ignoreDoubleClick(() => done.push(detail))({ detail });
+    expect(done).toEqual([1]);
+  });
+
+  it('allows changing an answer until the last question is answered', () => {
+    const { raftarium, subject } = startLesson('../tests/test-a');
+    const last = countLessonSteps(subject.lesson!) - 1;
+    answerLessonQuestion(raftarium, 0);
+    raftarium.stepOver(-1);
+    expect(activeStep(raftarium)).toMatchObject({ phase: 'asks', taking: { step: 0 } });
+    for (let step = 0; step <= last; step++) answerLessonQuestion(raftarium, 1);
+    expect(loadLessonProgress(subject).answers[0]).toBe(1);
+    raftarium.stepOver(-1);
+    expect(activeStep(raftarium)).toMatchObject({ phase: 'over', taking: { step: last } });
+    openLessonStep(raftarium, subject, 0);
+    answerLessonQuestion(raftarium, 0);
+    expect(loadLessonProgress(subject).answers[0]).toBe(1);
+    expect(isLessonFinished(subject)).toBe(true);
+  });
+});
+
+describe('A lesson made from a run', () => {
+  it('has a step for each action, and can be saved, taken and edited again', () => {
+    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    raftarium.seekBy(300);
+    raftarium.sendClientRequest('SET x = 5');
+    raftarium.seekBy(150);
+    raftarium.dispatch({ do: 'kill', node: 'S3' });
+    raftarium.seekBy(400);
+    updateRunDescription(raftarium, { title: 'Mine', marks: withBookmark(undefined, 449) });
+    setLessonSteps(
+      raftarium,
+      stepsFromUserActions(raftarium, (command) => command.do),
+    );
+    const { ok, value } = parseRunFile(formatRunFile(toRunDocument(raftarium)), 0) as {
+      ok: true;
+      value: ScenarioDocument;
+    };
+    expect(ok).toBe(true);
+    const subject = value.subject!;
+    expect(subject).toMatchObject({ title: 'Mine', marks: { a: 449 } });
+    expect(currentPartSteps(subject).map((step) => step.do)).toEqual(['request', 'kill']);
+    const places = [0, 1].map((i) => locateLessonStep(subject.lesson!, i)!);
+    expect(places.map(({ step, range }) => validateLessonStep(step, range))).toEqual([[], []]);
+
+    const other = createRaftarium({ seed: 2 }, returningVisitorPreferences);
+    openLessonStep(other, subject, 1);
+    playUntilStopped(other);
+    expect(activeStep(other).phase).toBe('acts');
+    performLessonAction(other);
+    playUntilStopped(other);
+    expect(worldOf(other).servers.map(({ status }) => status)).toEqual(['up', 'up', 'down']);
+    updateRunDescription(other, { title: 'Ours' });
+    expect(toRunDocument(other).subject).toMatchObject({ title: 'Ours', lesson: { parts: [{}] } });
+    setLessonSteps(other, []);
+    expect(toRunDocument(other).subject?.lesson).toBeUndefined();
+  });
+});

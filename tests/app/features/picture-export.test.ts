@@ -1,0 +1,85 @@
+import { describe, expect, test } from 'vitest';
+import { clipRangeAround, clipFrameTimes } from '../../../src/app/features/export/clip-timing.js';
+import type {
+  StyledTextRun,
+  DrawablePath,
+  DrawableTextLine,
+} from '../../../src/app/features/export/drawable.js';
+import { formatSvg } from '../../../src/app/features/export/format-svg.js';
+
+const ink = { color: '#14171b', opacity: 1 };
+const shape: DrawablePath = {
+  kind: 'shape',
+  path: 'M0.123456,0h10v10Z',
+  matrix: [1, 0, 0, 1, 20, 30],
+  fill: ink,
+  stroke: null,
+  width: 0,
+  dashes: [],
+  join: 'miter',
+  clip: null,
+};
+const textRun: StyledTextRun = {
+  text: 'a < b & "c"',
+  x: 5,
+  end: 50,
+  family: "'Inter', sans-serif",
+  size: 20,
+  weight: 400,
+  spacing: 0,
+  paint: ink,
+};
+const textLine: DrawableTextLine = {
+  kind: 'writing',
+  x: 5,
+  y: 40,
+  anchor: 'start',
+  runs: [textRun],
+  clip: null,
+};
+const page = { width: 100, height: 50, title: 'S1 & S2' };
+
+describe('SVG export', () => {
+  test('escapes XML and control characters in text', () => {
+    const svg = formatSvg([textLine], page);
+    expect(svg).toContain('>a &lt; b &amp; &quot;c&quot;</text>');
+    expect(svg).toContain('<title>S1 &amp; S2</title>');
+    // XML allows no control characters, not even escaped ones.
+    expect(formatSvg([textLine], { ...page, title: 'S1\u001B[2J' })).toContain(
+      '<title>S1␛[2J</title>',
+    );
+  });
+
+  test('writes a line with mixed styles as one text element', () => {
+    const runs = [textRun, { ...textRun, text: ' ms', weight: 700 }];
+    const svg = formatSvg([{ ...textLine, runs }], page);
+    expect(svg.match(/<text /g)).toHaveLength(1);
+    expect(svg).toContain('font-weight="700" fill="#14171b"> ms</tspan></text>');
+  });
+
+  test('shares one clipPath between shapes with the same clip', () => {
+    const clip = [0, 0, 10, 10] as const;
+    const svg = formatSvg([shape, { ...shape, clip }, { ...shape, clip }], page);
+    expect(svg.match(/<clipPath /g)).toHaveLength(1);
+    expect(svg.match(/clip-path="url\(#clip-0\)"/g)).toHaveLength(2);
+  });
+
+  test('rounds coordinates to hundredths, and writes the transform as a matrix', () => {
+    const svg = formatSvg([shape], page);
+    expect(svg).toContain('d="M0.12,0h10v10Z" transform="matrix(1 0 0 1 20 30)"');
+  });
+});
+
+test('A clip’s frame times run from the start to the end of its range, spaced by its speed', () => {
+  // 100 ms at 1/50 take 5 s.
+  const times = clipFrameTimes({ from: 200, to: 300, speed: 1 / 50 }, 20);
+  expect(times).toHaveLength(5 * 20 + 1);
+  expect([times[0], times[1], times.at(-1)]).toEqual([200, 201, 300]);
+});
+
+test('The default clip range is centred on the playhead, stays within the run, and lasts at most ten seconds', () => {
+  expect(clipRangeAround(5000, 9000, 1 / 50)).toEqual([4900, 5100]);
+  expect(clipRangeAround(50, 9000, 1 / 50)).toEqual([0, 200]);
+  expect(clipRangeAround(9000, 9000, 1 / 50)).toEqual([8800, 9000]);
+  expect(clipRangeAround(60, 100, 1)).toEqual([0, 100]);
+});

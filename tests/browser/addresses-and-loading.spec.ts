@@ -1,0 +1,144 @@
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
+import { lessonTitle, words } from '../support/words.js';
+import { expect, test as base } from './support/fixtures.js';
+
+/** These tests cause failed requests, which the browser logs. Only uncaught errors fail them. */
+const test = base.extend<{ quietConsole: void }>({
+  quietConsole: async ({ page }, provide) => {
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+    await provide();
+    expect(errors, 'uncaught errors').toEqual([]);
+  },
+});
+
+/** A short link to 1,000,000 events of nine nodes with thousands of messages in flight, which take minutes to play. */
+const VERY_LONG_RUN = 'HcexCcAwAAPBXVw_QSK48BpphTYw6bJ_wNddjMni_fYmFvEUt1RiXHTNlmQ8gynhM-sgbfsD';
+
+test('The page stays responsive while a very long run opens, and Stop keeps the previous run', async ({
+  app,
+  page,
+}) => {
+  await page.goto(`/#run=${VERY_LONG_RUN}`);
+  const progressBar = page.getByRole('progressbar', {
+    name: textPattern(words.fileProblems.opening(ANY_VALUE)),
+  });
+  await expect(progressBar).toBeVisible();
+  await page.getByRole('button', { name: words.fileProblems.stop, exact: true }).click();
+  await expect(progressBar).toHaveCount(0);
+  await expect(app.nodes()).toHaveCount(3);
+  await expect(app.pauseButton).toBeVisible();
+});
+
+test('A part that fails to load shows an error, and the run survives the retry', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun(7);
+  await app.advance(300);
+  await page.route('**/*', (route) => route.abort());
+  await page.keyboard.press('m');
+  const missing = page.getByRole('alert').filter({ hasText: words.page.missing.part });
+  await expect(missing).toBeInViewport();
+  await app.advance(100);
+  expect(await app.time()).toBe(400);
+
+  const again = page.getByRole('button', { name: words.page.missing.again });
+  await again.click();
+  await expect(page.getByRole('alert')).toContainText(words.page.missing.away);
+  await page.unroute('**/*');
+  const opened = page.waitForEvent('load');
+  await again.click();
+  await opened;
+  await page.waitForFunction(() => 'raftarium' in window);
+  expect(await app.seed()).toBe(7);
+  expect(await app.time()).toBe(400);
+  await page.keyboard.press('m');
+  await expect(page.getByRole('dialog', { name: words.page.top.lab })).toBeVisible();
+});
+
+test('A link to remote nodes connects only after the user agrees', async ({ page }) => {
+  const requestedUrls: string[] = [];
+  await page.route('http://node.example:7001/**', (route) => {
+    requestedUrls.push(route.request().url());
+    return route.abort();
+  });
+  await page.goto('/?play=no#attach=http://node.example:7001');
+  const dialog = page.getByRole('dialog', { name: words.attached.dialog.title });
+  await expect(dialog.getByRole('status')).toContainText(words.attached.dialog.asks);
+  expect(requestedUrls).toEqual([]);
+  await dialog.getByRole('button', { name: words.attached.dialog.attach, exact: true }).click();
+  await expect(dialog.getByRole('status')).toContainText(
+    textPattern(words.attached.problems['nobody-answers'](ANY_VALUE)),
+  );
+  // A node that does not answer is asked once more.
+  expect([...new Set(requestedUrls)]).toEqual(['http://node.example:7001/state?limit=0']);
+});
+
+test('The page’s security policy blocks an inline script that is added later', async ({
+  app,
+  page,
+}) => {
+  await app.open();
+  const ran = await page.evaluate(() => {
+    const script = document.createElement('script');
+    script.textContent = 'window.stranger = true';
+    document.body.append(script);
+    return 'stranger' in window;
+  });
+  expect(ran).toBe(false);
+});
+
+test('The address bar names the open scenario, and a reload keeps the position', async ({
+  app,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/scenario/figure-8/');
+  await expect(page).toHaveTitle('Figure 8 · Raftarium');
+  await expect(app.nodes()).toHaveCount(5);
+  await app.openScenario(words.scenarios.descriptions['split-vote'].title);
+  await expect(page).toHaveURL('/scenario/split-vote/');
+  await app.advance(20);
+  const time = await app.time();
+  // A reload returns to the same position, not to the beginning.
+  await page.reload();
+  await expect(app.nodes()).toHaveCount(4);
+  expect(await app.time()).toBe(time);
+  await page.keyboard.press('Shift+N');
+  await expect(page).toHaveURL('/');
+
+  await app.openScenario(words.scenarios.recorded.descriptions['real-etcd'].title);
+  await expect(page).toHaveURL('/scenario/real-etcd/');
+  await page.reload();
+  await expect(app.panel).toContainText(words.traceReport.watch['real-etcd']);
+});
+
+test('A misspelled scenario address opens the list, and suggests the nearest name', async ({
+  app,
+  page,
+}) => {
+  await page.goto('/scenario/figur-8/');
+  await expect(page.getByRole('alert')).toContainText('"figure-8"');
+  await expect(
+    app
+      .sheet()
+      .getByRole('button', {
+        name: new RegExp(`^${words.scenarios.descriptions['figure-8'].title}`),
+      })
+      .first(),
+  ).toBeVisible();
+});
+
+test('A misspelled lesson address suggests the nearest name, and keeps the previous lesson open', async ({
+  page,
+}) => {
+  await page.goto('/lesson/majority/');
+  const lesson = page.getByRole('region', { name: lessonTitle('majority') });
+  await expect(lesson).toBeVisible();
+  // Only then does the page save its state when it is left.
+  await page.waitForFunction(() => 'raftarium' in window);
+  await page.goto('/lesson/majorty/');
+  await expect(page.getByRole('alert')).toContainText('"majority"');
+  await expect(lesson).toBeVisible();
+});

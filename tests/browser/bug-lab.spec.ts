@@ -1,0 +1,338 @@
+import type { Locator, Page } from '@playwright/test';
+import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';
+import { capitalizeName } from '../../src/app/ui/formatting.js';
+import { languages } from '../support/languages.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
+import { factPattern, words } from '../support/words.js';
+import { firstUnlessSoak } from './support/soak.js';
+import { logCellName, nodeName } from './support/accessible-names.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
+import { expectNoAxeViolations } from './support/axe.js';
+import { expect, test } from './support/fixtures.js';
+
+const lab = (page: Page) => page.getByRole('dialog', { name: words.page.top.lab });
+const card = (page: Page, bug: string) => lab(page).getByRole('region', { name: bug });
+const proof = (page: Page) => page.getByRole('region', { name: words.violationProof.title });
+/** The name of a bug in the list. */
+const bugTitle = (bug: BugName) => capitalizeName(words.page.bugNames[bug]);
+/** The name of the active bug, in red. */
+const bugBadge = (page: Page) => page.locator('.mistake-mark');
+
+async function chooseBug(page: Page, bug: string): Promise<Locator> {
+  await page.keyboard.press('m');
+  await lab(page).getByRole('button', { name: bug, exact: true }).click();
+  return card(page, bug);
+}
+
+/** Opens the run of a bug and plays it until a property breaks. */
+async function playUntilViolation(app: RaftariumPage, bug: string): Promise<void> {
+  const { page } = app;
+  const bugCard = await chooseBug(page, bug);
+  await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
+  await expect(lab(page)).toHaveCount(0);
+  for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
+  await expect(app.headlineRegion).toContainText(words.page.safety.violatedAt(''));
+}
+
+test('The lab opens with M or from the menu, lists every bug under its heading, and closes with Escape', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await page.keyboard.press('m');
+  const list = lab(page).getByRole('navigation', { name: words.bugLab.list });
+  await expect(list.getByRole('button')).toHaveCount(Object.keys(BUG_EDITS).length);
+  const first = list.getByRole('region', { name: words.bugLab.groups.first });
+  await expect(first.getByRole('button')).toHaveText([
+    bugTitle('one-timer'),
+    bugTitle('log-from-zero'),
+    bugTitle('reply-term-ignored'),
+    bugTitle('reply-success-ignored'),
+    bugTitle('no-bounds-check'),
+  ]);
+  await page.keyboard.press('Escape');
+  await expect(lab(page)).toHaveCount(0);
+  await page.getByRole('button', { name: words.page.top.menu }).click();
+  await page.getByRole('button', { name: words.page.top.lab }).click();
+  await expect(lab(page)).toBeVisible();
+});
+
+test('The card of a liveness bug shows measurements with and without the bug', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await page.keyboard.press('m');
+  const name = bugTitle('heartbeats-do-not-count');
+  await lab(page).getByRole('button', { name, exact: true }).click();
+  const bugCard = card(page, name);
+  await expect(bugCard).toContainText(words.bugLab.metrics.title);
+  const row = bugCard.getByRole('row', { name: words.bugLab.metrics.names.elections });
+  const [wrong, right] = await row.getByRole('cell').allInnerTexts();
+  expect(Number(wrong)).toBeGreaterThan(40);
+  expect(right).toBe('0');
+  await page.keyboard.press('Escape');
+  await expect(lab(page)).toHaveCount(0);
+});
+
+test('A bug can be put into one node of the user’s run, is shown in red at the top, and can be removed', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  const { leader } = await app.stepUntilLeader();
+  const bugCard = await chooseBug(page, bugTitle('log-from-zero'));
+  await bugCard.getByRole('combobox', { name: words.bugLab.where }).selectOption(leader);
+  await bugCard.getByRole('button', { name: words.bugLab.addToRun }).click();
+  await expect(bugBadge(page)).toHaveText(textPattern(bugTitle('log-from-zero')));
+  await expect(bugBadge(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
+  await app.openTab('events');
+  await expect(app.feed).toContainText(factPattern('mistake-in', { node: leader }));
+
+  // Confirmations are one too low, so the entry is stored everywhere but never committed.
+  await app.sendCommand('SET x = 5');
+  await app.advance(400);
+  await expect(app.entries('S1')).toHaveAccessibleName(
+    textPattern(logCellName(ANY_VALUE, ANY_VALUE, ANY_VALUE, 'stored')),
+  );
+  await expect(app.entries('S2')).toHaveAccessibleName(
+    textPattern(logCellName(ANY_VALUE, ANY_VALUE, ANY_VALUE, 'stored')),
+  );
+
+  await page.keyboard.press('m');
+  await expect(lab(page)).toContainText(words.bugLab.on(leader));
+  await lab(page).getByRole('button', { name: words.bugLab.removeFromRun }).click();
+  await expect(bugBadge(page)).toHaveCount(0);
+  await app.advance(400);
+  await expect(app.entries(leader)).toHaveAccessibleName(
+    textPattern(logCellName(ANY_VALUE, ANY_VALUE, ANY_VALUE, 'committed')),
+  );
+});
+
+test('A node whose code throws goes down with its error, and the others keep running', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  const bugCard = await chooseBug(page, bugTitle('no-bounds-check'));
+  await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
+  await app.pauseButton.click();
+  await page.evaluate('raftarium.seek(0)');
+  await app.advance(400);
+  await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
+  await app.openTab('events');
+  await expect(app.feed).toContainText(factPattern('panicked', { node: 'S3' }));
+  await app.selectNode('S3');
+  await expect(app.panel).toContainText(words.inspector.panic);
+  await expect(app.panel).toContainText('no position 1 in a sequence of 0');
+  await expect(app.node('S1')).toHaveAccessibleName(textPattern(nodeName('S1', 'leader')));
+});
+
+test('A violation shows its proof, and does not recur when the run is repeated without the bug', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+
+  await test.step('A violation stops the run and shows its proof: evidence, the two majorities, and the lines', async () => {
+    const bugCard = await chooseBug(page, bugTitle('vote-forgotten'));
+    await expect(bugCard).toContainText(
+      `${words.bugLab.breaks} ${words.page.safety.properties['election-safety']}`,
+    );
+    // Each line also has a visible label.
+    for (const [which, code] of [
+      ['wrong', 'null'],
+      ['right', 'votedFor'],
+    ] as const) {
+      const line = bugCard.getByRole('listitem').filter({ hasText: new RegExp(`^${which}`) });
+      await expect(line).toContainText(code);
+      const label = await line.getByText(which).boundingBox();
+      expect(label?.width).toBeGreaterThan(20);
+    }
+    await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
+
+    // It starts and stops by itself, at a higher speed than for viewers.
+    for (let i = 0; i < 4; i++) await page.keyboard.press('+');
+    await expect(app.headline).toHaveText(
+      factPattern('two-leaders', { a: 'S1', b: 'S2', term: 1 }),
+    );
+    await expect(app.headlineRegion).toContainText(
+      words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+    );
+    await expect(app.headlineRegion).toContainText('§5.2, Figure 3');
+    await expect(app.playButton).toBeVisible();
+    // Nothing covers the flag on the timeline that marks the stop.
+    await expect(page.locator('.playhead .veil')).toHaveAttribute('points', '');
+    expect(await app.time()).toBe(90);
+    await expect(bugBadge(page)).toHaveText(bugTitle('vote-forgotten'));
+    await app.headlineRegion.getByRole('button', { name: words.page.headline.ask }).click();
+
+    const lines = proof(page)
+      .getByRole('listitem')
+      .filter({ has: page.getByRole('button') });
+    const wrong = words.violationProof.wrongStep;
+    await expect(lines).toHaveText([
+      /^0\D/,
+      /^30\D*S3.*S1/,
+      /^40\D*S1.*2.*3/,
+      new RegExp(`^45\\s*${wrong}.*S3`),
+      new RegExp(`^60\\s*${wrong}.*S3.*null`),
+      new RegExp(`^80\\s*${wrong}.*S3.*S2`),
+      new RegExp(
+        `^90\\s*S2.*2.*3.*${words.page.safety.violatedAt(words.page.safety.properties['election-safety'])}`,
+      ),
+    ]);
+    await expect(proof(page)).toContainText(
+      words.violationProof.why('election-safety', { kind: 'voted-twice', nodes: ['S3'] }, 3).text,
+    );
+    const majorities = app.cluster.getByRole('img', {
+      name: new RegExp(
+        `${words.violationProof.majority('S1')}.*${words.violationProof.inBoth(['S3'])}`,
+      ),
+    });
+    await expect(majorities).toHaveCount(1);
+    await expect(app.votes).toContainText(words.log.votes.rivals);
+
+    // Each line is a link to its moment, and the proof stays until the user returns.
+    await lines.filter({ hasText: /^45\D/ }).getByRole('button').click();
+    expect(await app.time()).toBe(45);
+    await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
+    await expect(majorities).toHaveCount(0);
+    await expect(app.log).toContainText(words.page.safety.hold(5));
+    await proof(page)
+      .getByRole('button', { name: words.violationProof.goTo('90') })
+      .click();
+    await expect(majorities).toHaveCount(1);
+  });
+
+  await test.step('The bug is fixed: the same commands run beside the broken run, and nothing breaks', async () => {
+    await expect(app.headlineRegion).toContainText(words.page.safety.violatedAt(''));
+    await app.headlineRegion.getByRole('button', { name: words.violationProof.rerunFixed }).click();
+
+    await expect(app.headlineRegion).not.toContainText(words.page.safety.violatedAt(''));
+    await app.openTab('causes');
+    const verdict = page.getByRole('status').filter({ hasText: words.violationProof.rerun.title });
+    await expect(verdict).toContainText(words.violationProof.rerun.holds('90'));
+    await expect(verdict).toContainText(words.violationProof.rerun.instead('80'));
+    expect(await app.time()).toBe(90);
+    await expect(app.log).toContainText(words.page.safety.hold(5));
+    await expect(bugBadge(page)).toHaveCount(0);
+    await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'candidate', 1));
+
+    await verdict.getByRole('button', { name: words.violationProof.rerun.compare }).click();
+    const compared = page.getByRole('dialog', { name: words.branches.compare.title });
+    await expect(compared.getByRole('columnheader')).toHaveText([
+      words.branches.compare.at('90'),
+      words.violationProof.rerun.branch(words.page.bugNames['vote-forgotten']),
+      words.page.branches.first,
+    ]);
+    await expect(
+      compared.getByRole('row', { name: `S2 ${words.branches.compare.role}` }),
+    ).toContainText(words.branches.compare.roleIn(words.page.roles.leader, 1));
+    await page.keyboard.press('Escape');
+
+    await verdict.getByRole('button', { name: words.violationProof.rerun.back }).click();
+    await expect(app.headlineRegion).toContainText(
+      words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+    );
+  });
+});
+
+test('The bug of Figure 8 violates Leader Completeness, and the log marks the conflicting entries', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await playUntilViolation(app, bugTitle('commits-old-terms'));
+  await expect(app.headlineRegion).toContainText(
+    words.page.safety.violatedAt(words.page.safety.properties['leader-completeness']),
+  );
+  await expect(app.logRow('S2')).toContainText('t1 ≠ t2');
+  await expect(app.logRow('S3')).not.toContainText('≠');
+  await app.openTab('causes');
+  await expect(proof(page)).toContainText(/S1.*x=1 t1.*2.*3/);
+  await expect(proof(page)).toContainText(
+    words.violationProof.why('leader-completeness', { kind: 'old-term', node: 'S1' }, 3).text,
+  );
+});
+
+test('A violation by memory-only nodes does not recur when the run is repeated with disks', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await page.evaluate(`
+    raftarium.dispatch({ do: 'cluster', nodes: 3, preset: 'memory-only' });
+    raftarium.dispatch({ do: 'configure', settings: { latency: [10, 10] } });
+    const acts = [
+      [20, { do: 'cut', from: 'S1', to: 'S2', both: true }],
+      [0, { do: 'time-out', node: 'S1' }],
+      [25, { do: 'kill', node: 'S3' }],
+      [15, { do: 'restart', node: 'S3' }],
+      [10, { do: 'time-out', node: 'S2' }],
+    ];
+    for (const [ms, command] of acts) {
+      if (ms > 0) raftarium.advance(ms);
+      raftarium.dispatch(command);
+    }
+    raftarium.advance(40);
+  `);
+  await expect(app.headlineRegion).toContainText(
+    words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+  );
+  await app.headlineRegion.getByRole('button', { name: words.violationProof.rerunFixed }).click();
+  await expect(app.headlineRegion).not.toContainText(words.page.safety.violatedAt(''));
+  await app.openTab('causes');
+  const verdict = page.getByRole('status').filter({ hasText: words.violationProof.rerun.title });
+  await expect(verdict).toContainText(
+    factPattern('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),
+  );
+  expect(await page.evaluate('raftarium.world().preset')).toBe('figure-2');
+  await verdict.getByRole('button', { name: words.violationProof.rerun.back }).click();
+  await expect(app.headlineRegion).toContainText(
+    words.page.safety.violatedAt(words.page.safety.properties['election-safety']),
+  );
+});
+
+const VARIANTS = [
+  { viewport: { width: 1280, height: 720 }, locale: 'zh-CN' },
+  { viewport: { width: 390, height: 844 }, locale: 'en' },
+] as const;
+
+for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
+  test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
+    const isPhone = viewport.width < 768;
+    test.use({ viewport, locale, contextOptions: { reducedMotion: 'reduce' } });
+
+    test('the lab, the proof and the rerun pass axe, and fit the window', async ({ app, page }) => {
+      await app.open();
+      await page.evaluate('raftarium.pause()');
+      await page.keyboard.press('m');
+      const dialog = page.getByRole('dialog');
+      if (isPhone) await dialog.getByRole('combobox').first().selectOption('vote-forgotten');
+      else
+        await dialog
+          .getByRole('button', {
+            name: capitalizeName(
+              (locale === 'en' ? languages.en : languages.zh).bugNames['vote-forgotten'],
+            ),
+          })
+          .click();
+      await expectNoAxeViolations(page, 'the lab', 'dialog');
+      await dialog.locator('.choices .primary').click();
+      await app.advance(200);
+      await page.locator('.by-broken').waitFor();
+      await page.keyboard.press('w');
+      await page.locator('.verdict').waitFor();
+      await expectNoAxeViolations(page, 'the proof');
+      const box = await page.evaluate(() => [
+        document.documentElement.scrollWidth - innerWidth,
+        document.documentElement.scrollHeight - innerHeight,
+      ]);
+      expect(box).toEqual([0, 0]);
+      await page.locator('.sentence .primary').first().click();
+      await expect(page.locator('.by-broken')).toHaveCount(0);
+      await expectNoAxeViolations(page, 'the rerun');
+    });
+  });
+}

@@ -1,0 +1,76 @@
+import { expect } from '@playwright/test';
+import { factPattern } from '../support/words.js';
+import { clientReplyText, nodeName } from './support/accessible-names.js';
+import { visibleOutlineFraction } from './support/glyph-outline.js';
+import { findStageOverlaps } from './support/stage-overlap.js';
+import { test, type Visitor } from './support/cross-browser-fixtures.js';
+import { findUnreadableText } from './support/unreadable-text.js';
+
+/** In order, because the browser starts only once. */
+test.describe.configure({ mode: 'default' });
+
+const LAPTOP = { width: 1366, height: 625 };
+const PHONE = { width: 390, height: 664 };
+
+test('A leader is elected, commits a request, crashes and is replaced', async ({ visit }) => {
+  const visitor = await visit(LAPTOP);
+  await visitor.press('ArrowRight');
+  await visitor.expectText('h1', factPattern('starts-election', { node: 'S3', term: 1 }));
+  await visitor.expectText('[data-node=S3]', nodeName('S3', 'candidate', 1));
+  await visitor.stepUntilHeadline(
+    factPattern('votes-for', { node: 'S1', candidate: 'S3', term: 1 }),
+  );
+  // WebKit once drew the marker at the end of a dotted line with dots.
+  await expect.poll(() => visibleOutlineFraction(visitor.page)).toBe(1);
+  await visitor.stepUntilHeadline(
+    factPattern('wins', { node: 'S3', term: 1, votes: 2, clusterSize: 3 }),
+  );
+  await visitor.expectText('[data-node=S3]', nodeName('S3', 'leader', 1));
+  await expectReadableLayout(visitor);
+
+  await visitor.click('[aria-label="Client’s command"]');
+  for (const key of ['x', '=', '7', 'Enter']) await visitor.press(key);
+  await visitor.expectText(
+    'h1',
+    factPattern('stores-command', { node: 'S3', command: 'x=7', index: 1 }),
+  );
+  await visitor.stepUntilHeadline(
+    factPattern('commits', { node: 'S3', to: 1, copies: 2, clusterSize: 3 }),
+  );
+  await visitor.expectText('.headline', clientReplyText(1, '7'));
+  await expectReadableLayout(visitor);
+
+  await visitor.click('[data-node=S3] .disc');
+  await visitor.press('k');
+  await visitor.expectText('h1', factPattern('you-crashed', { node: 'S3' }));
+  await visitor.expectText('[data-node=S3]', nodeName('S3', 'down', 1));
+  await visitor.stepUntilHeadline(factPattern('wins'));
+  await expectReadableLayout(visitor);
+});
+
+test('Presenter mode enlarges the text, and nothing overlaps', async ({ visit }) => {
+  const visitor = await visit(LAPTOP);
+  const size = () =>
+    visitor.page.evaluate(() =>
+      parseFloat(getComputedStyle(document.querySelector('h1')!).fontSize),
+    );
+  const before = await size();
+  await visitor.press('p');
+  await expect.poll(size).toBeGreaterThan(1.2 * before);
+  await visitor.stepUntilHeadline(factPattern('wins', { node: 'S3', term: 1 }));
+  await expectReadableLayout(visitor);
+});
+
+test('Nothing overlaps or is cut off on a phone', async ({ visit }) => {
+  const visitor = await visit(PHONE);
+  await visitor.stepUntilHeadline(
+    factPattern('stores-command', { node: 'S3', command: 'x=1', index: 1 }),
+  );
+  await expectReadableLayout(visitor);
+});
+
+/** Checks that no text is cut off or overlaps anything. */
+async function expectReadableLayout({ page }: Visitor): Promise<void> {
+  await expect.poll(() => findStageOverlaps(page)).toEqual([]);
+  await expect.poll(() => findUnreadableText(page)).toEqual([]);
+}

@@ -1,0 +1,174 @@
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Frame, Page } from '@playwright/test';
+import { factPattern, words } from '../support/words.js';
+import { expect, test as base } from './support/fixtures.js';
+
+/** The example page in docs/embed.md, whose frames come from `https://raftarium.example/`. */
+const EXAMPLE =
+  /```html\n(?<page><!doctype html>[\s\S]*?)```/.exec(readFileSync('docs/embed.md', 'utf8'))
+    ?.groups?.['page'] ?? '';
+
+/** Pages with another origin than the frames in them. */
+const test = base.extend<{ serve: (html: string) => Promise<string> }>({
+  serve: async ({ baseURL }, provide) => {
+    let page = '';
+    const server = createServer(({ url }, response) => {
+      response.writeHead(url === '/' ? 200 : 204, { 'content-type': 'text/html; charset=utf-8' });
+      response.end(url === '/' ? page : undefined);
+    });
+    await new Promise<void>((done) => {
+      server.listen(0, '127.0.0.1', done);
+    });
+    await provide((html) => {
+      page = html.replaceAll('https://raftarium.example', baseURL ?? '');
+      return Promise.resolve(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+    });
+    server.close();
+  },
+});
+
+const waitForRun = (one: Page | Frame) => one.waitForFunction(() => 'raftarium' in window);
+
+const timeIn = (frame: Frame): Promise<number> => frame.evaluate('raftarium.world().time');
+
+test('The example in docs/embed.md controls a frame from another origin, and receives its replies', async ({
+  page,
+  serve,
+}) => {
+  await page.goto(await serve(EXAMPLE));
+  const lastReply = page.locator('#heard');
+  const frame = page.frameLocator('#raft');
+  // It is paused, and has a link to the full page.
+  await expect(lastReply).toHaveText(/^\d+ ms: /);
+  await expect(
+    frame.getByRole('button', { name: words.page.playback.play, exact: true }),
+  ).toBeVisible();
+  await expect(frame.getByRole('link', { name: words.page.top.wholePage })).toBeInViewport();
+  for (const part of [words.page.stage.label, words.page.log.title, words.page.headline.label])
+    await expect(frame.getByRole('region', { name: part })).toBeInViewport();
+
+  await page.getByRole('button', { name: 'To 250 ms' }).click();
+  await expect(frame.getByRole('timer')).toContainText('250 ms');
+  await page.getByRole('button', { name: 'Crash S1' }).click();
+  await expect(lastReply).toHaveText(factPattern('you-crashed', { node: 'S1' }));
+  await page.getByRole('button', { name: 'Crash S1' }).click();
+  await expect(lastReply).toHaveText(factPattern('node-down', { node: 'S1' }));
+  await page.evaluate(`ask('dispatch', { do: 'kil', node: 'S1' })`);
+  await expect(lastReply).toContainText('kil');
+  await page.evaluate(`ask('prefer', { theme: 'dark' })`);
+  await expect(lastReply).toHaveText(
+    'Unknown call. Known calls: play, pause, advance, seek, dispatch.',
+  );
+
+  // After a click in the frame, the keys of a clicker still reach the slides around it.
+  await page.evaluate(`addEventListener('keydown', ({ key }) => (document.title = key))`);
+  await frame.getByRole('button', { name: words.page.playback.step }).click();
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveTitle('PageDown');
+  // After typing, the first one returns the focus.
+  await page.evaluate(`document.title = ''`);
+  await frame.getByRole('textbox', { name: words.page.client.command }).click();
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveTitle('PageDown');
+
+  await page.getByRole('button', { name: words.page.playback.play, exact: true }).click();
+  await expect(
+    frame.getByRole('button', { name: words.page.playback.pause, exact: true }),
+  ).toBeVisible();
+  // The message that reveal.js sends when a slide is left.
+  await page.evaluate(`raft.postMessage('slide:stop', '*')`);
+  await expect(
+    frame.getByRole('button', { name: words.page.playback.play, exact: true }),
+  ).toBeVisible();
+
+  const [fullPage] = await Promise.all([
+    page.context().waitForEvent('page'),
+    frame.getByRole('link', { name: words.page.top.wholePage }).click(),
+  ]);
+  await waitForRun(fullPage);
+  expect(await fullPage.evaluate('raftarium.world().servers[0].status')).toBe('down');
+});
+
+test('Three frames on one page run independently, each with the options in its address', async ({
+  page,
+  serve,
+}) => {
+  const addresses = ['?play=yes&speed=1', 'scenario/figure-8/?lang=zh&theme=dark', '?parts=log'];
+  const url = await serve(
+    addresses
+      .map(
+        (one) =>
+          `<iframe src="https://raftarium.example/${one}" width="480" height="360"></iframe>`,
+      )
+      .join(''),
+  );
+  await page.goto(url);
+  const frames = page.frames().slice(1);
+  await Promise.all(frames.map((frame) => waitForRun(frame)));
+  const [playingFrame, pausedFrame, logFrame] = frames as [Frame, Frame, Frame];
+  await expect.poll(() => timeIn(playingFrame)).toBeGreaterThan(100);
+  await playingFrame.evaluate('raftarium.pause()');
+  expect(await timeIn(logFrame)).toBe(0);
+
+  await expect(pausedFrame.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  await expect(pausedFrame.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(pausedFrame.locator('.stage .node')).toHaveCount(5);
+  await expect(logFrame.locator('.stage')).toBeHidden();
+  await expect(logFrame.getByRole('region', { name: words.page.log.title })).toBeInViewport();
+});
+
+test('A frame on the same origin neither restores the last run nor writes to storage', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await app.advance(400);
+  // Another page with a frame.
+  await page.route('**/course.html', (route) =>
+    route.fulfill({ contentType: 'text/html', body: '<iframe src="/" width="800" height="580">' }),
+  );
+  await page.goto('/course.html');
+  const readStorage = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  const before = await readStorage();
+  expect(before).toContain('raftarium.run');
+  const frame = page.frames()[1] as Frame;
+  await waitForRun(frame);
+  expect(await timeIn(frame)).toBe(0);
+  await frame.getByRole('button', { name: words.page.top.menu }).click();
+  await frame.getByRole('button', { name: words.page.top.themes.dark }).click();
+  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await page.evaluate(() => document.querySelector('iframe')?.remove());
+  expect(await readStorage()).toBe(before);
+});
+
+test('A page limited to some parts has no panel beside them, however wide it is', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1600, height: 900 });
+  await page.goto('/scenario/figure-8/?parts=stage,log');
+  await expect(page.locator('.log')).toBeVisible();
+  await expect(page.locator('.panel')).toHaveCount(0);
+  // Horizontal scrolling through time must not leave the page.
+  await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none');
+});
+
+test('An embedded lesson leaves the focus and the scroll position to the page around it', async ({
+  page,
+  serve,
+}) => {
+  await page.goto(
+    await serve(
+      '<!doctype html><input autofocus><p style="height: 2000px"></p><iframe src="https://raftarium.example/lesson/still-true/" width="760" height="551"></iframe>',
+    ),
+  );
+  const frame = page.frameLocator('iframe');
+  await expect(frame.locator('.lesson-card')).toBeVisible();
+  await expect(page.locator('input')).toBeFocused();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+  expect(
+    await frame.locator('main').evaluate((main) => main.scrollHeight - main.clientHeight),
+  ).toBe(0);
+});

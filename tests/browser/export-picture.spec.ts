@@ -1,0 +1,95 @@
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { words } from '../support/words.js';
+import { expect, test } from './support/fixtures.js';
+
+test('A saved picture crosses out a duplicate entry without covering it', async ({ app, page }) => {
+  await app.open('/scenario/with-sessions/?play=no');
+  await app.advance(2000);
+  const duplicates = page.locator('.cell.skipped');
+  await expect(duplicates.first()).toBeVisible();
+  await page.getByRole('button', { name: words.page.share.title }).click();
+  const svg = (await downloadWith(page, words.export.svg)).toString();
+  // Each line is an outline with four corners.
+  expect(svg.match(/d="M([\d.]+,){7}[\d.]+Z"/g)).toHaveLength(await duplicates.count());
+  await page.keyboard.press('Escape');
+  await expect(app.sheet()).toBeHidden();
+});
+
+test('A saved picture is plain SVG, has all the text of its moment, and nothing outside its edges', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun(7);
+  // An election is in progress.
+  await page.keyboard.press('e');
+  await app.advance(15);
+  const names = await app
+    .nodes()
+    .evaluateAll((nodes) =>
+      nodes.flatMap((node) =>
+        Array.from(node.querySelectorAll('text'), (text) => text.textContent),
+      ),
+    );
+  const headline = await app.headline.textContent();
+  await page.getByRole('button', { name: words.page.share.title }).click();
+  const svg = (await downloadWith(page, words.export.svg)).toString();
+  expect(svg).not.toMatch(/var\(|foreignObject|class=|NaN|undefined/);
+
+  // Opened separately, where the page's security policy does not apply.
+  await page.route('/picture.svg', (route) =>
+    route.fulfill({ body: svg, contentType: 'image/svg+xml' }),
+  );
+  await page.goto('/picture.svg');
+  const { texts, outside } = await page.evaluate(() => {
+    const picture = document.querySelector('svg') as SVGSVGElement;
+    const bounds = picture.getBoundingClientRect();
+    const all = Array.from(picture.querySelectorAll('text, path'));
+    return {
+      texts: Array.from(picture.querySelectorAll('text'), (text) => text.textContent).join('\n'),
+      outside: all.filter((one) => {
+        const box = one.getBoundingClientRect();
+        const isWithin =
+          box.left >= bounds.left - 1 &&
+          box.right <= bounds.right + 1 &&
+          box.top >= bounds.top - 1 &&
+          box.bottom <= bounds.bottom + 1;
+        return !isWithin && one.closest('[clip-path]') === null;
+      }).length,
+    };
+  });
+  expect(names.length).toBeGreaterThan(5);
+  for (const name of [headline, ...names]) expect(texts).toContain(name);
+  expect(outside).toBe(0);
+});
+
+test('A saved clip is identical on a slower machine', async ({ app, page }) => {
+  await app.openEmptyRun(7);
+  await app.advance(30);
+  await page.getByRole('button', { name: words.page.share.title }).click();
+  await page
+    .getByRole('combobox', { name: words.export.subject })
+    .selectOption(words.page.settings.nodes);
+  await page.getByText(words.export.clip.title, { exact: true }).click();
+  await page.getByRole('combobox', { name: words.page.playback.speed }).selectOption('1/20×');
+  const clip = await downloadWith(page, words.export.clip.make);
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 3 });
+  expect((await downloadWith(page, words.export.clip.make)).equals(clip)).toBe(true);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+  // 30 ms at 1/20 are 0.6 s with 20 frames per second, plus the first frame.
+  const frameCount = await page.evaluate(async (base64) => {
+    const data = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
+    const decoder = new ImageDecoder({ data, type: 'image/gif' });
+    await Promise.all([decoder.completed, decoder.tracks.ready]);
+    return decoder.tracks.selectedTrack?.frameCount;
+  }, clip.toString('base64'));
+  expect(frameCount).toBe(13);
+});
+
+/** The file that a button downloads. */
+async function downloadWith(page: Page, button: string): Promise<Buffer> {
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: button }).click();
+  return readFile(await (await download).path());
+}

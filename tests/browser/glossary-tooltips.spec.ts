@@ -1,0 +1,126 @@
+import type { Locator, Page } from '@playwright/test';
+import { words } from '../support/words.js';
+import { expect, test } from './support/fixtures.js';
+
+test.describe('The tooltip of a Raft term', () => {
+  test('stays while the pointer is on the term or the tooltip, and closes with Escape', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    await app.openTab('node');
+    const name = termButton(app.panel, 'votedFor');
+    await name.hover();
+    const tooltip = page.getByRole('tooltip');
+    await expect(tooltip).toHaveText(/Figure 2, §5\.2$/);
+    await expect(tooltip).toBeInViewport({ ratio: 1 });
+    await tooltip.hover();
+    await expect(tooltip).toBeVisible();
+    await app.headline.hover();
+    await expect(tooltip).toHaveCount(0);
+    await name.hover();
+    await expect(tooltip).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(tooltip).toHaveCount(0);
+  });
+
+  test('exists for every field of a message’s JSON', async ({ app, page }) => {
+    await app.openPaused();
+    await app.step();
+    await app.messages().first().focus();
+    await page.keyboard.press('Enter');
+    for (const name of ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm']) {
+      // An explanation stays while the pointer is on it, and can cover the next name.
+      await app.headline.hover();
+      await expect(page.getByRole('tooltip')).toHaveCount(0);
+      await termButton(app.panel, `"${name}"`).hover();
+      await expect(page.getByRole('tooltip')).toHaveText(/Figure 2, §5/);
+    }
+    await page.keyboard.press('Escape');
+    await app.headline.hover();
+    await expect(page.getByRole('tooltip')).toHaveCount(0);
+  });
+
+  test('is fully visible in the log and in the panel', async ({ app, page }) => {
+    await app.openPaused();
+    await app.advance(900);
+    await app.openTab('node');
+    for (const [region, name] of [
+      [app.log, new RegExp(`^${words.page.log.committed}`)],
+      [app.panel, 'currentTerm'],
+    ] as const) {
+      await termButton(region, name).hover();
+      const tooltip = page.getByRole('tooltip');
+      await expect(tooltip).toBeInViewport({ ratio: 1 });
+      await app.headline.hover();
+      await expect(tooltip).toHaveCount(0);
+    }
+  });
+
+  test('is the accessible description of the focused control', async ({ app, page }) => {
+    await app.openPaused();
+    await app.openTab('node');
+    for (const [region, name, description] of [
+      [app.panel, 'currentTerm', /Figure 2, §5\.1$/],
+      [app.panel, 'nextIndex[]', /Figure 2, §5\.3$/],
+      [app.panel, words.inspector.election, /§5\.2$/],
+      [app.panel, words.inspector.heartbeat, /§5\.2$/],
+      [app.panel, words.inspector.machine, /§2$/],
+    ] as const) {
+      const control = termButton(region, name);
+      await app.stepButton.focus();
+      await focusByKey(control);
+      await expect(control).toHaveAccessibleDescription(description);
+    }
+    await app.openSetup();
+    await focusByKey(app.sheet().getByRole('button', { pressed: true }));
+    await expect(page.getByRole('tooltip')).toContainText('currentTerm');
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('tooltip')).toHaveCount(0);
+  });
+
+  test('appears above the help dialog', async ({ app, page }) => {
+    await app.openPaused();
+    await page.keyboard.press('?');
+    await termButton(app.help, new RegExp(`^${words.page.log.committed}`)).hover();
+    await expect(page.getByRole('tooltip')).toBeVisible();
+    await expect(app.help.getByRole('tooltip')).toHaveCount(1);
+    await page.keyboard.press('Escape');
+    await expect(app.help).toBeHidden();
+  });
+
+  test('is in Chinese on a Chinese page', async ({ app, page }) => {
+    await app.openPaused();
+    await app.openTab('node');
+    await app.switchLanguage('中文');
+    await page.getByRole('button', { name: 'votedFor' }).hover();
+    await expect(page.getByRole('tooltip')).toHaveText(/图 2，§5\.2$/);
+  });
+
+  test.describe('On a phone', () => {
+    test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+    test('appears on a tap, until something else is tapped', async ({ app, page }) => {
+      await app.openPaused();
+      await page.getByRole('tab', { name: words.page.tabs.node }).tap();
+      await termButton(app.panel, 'currentTerm').tap();
+      await expect(page.getByRole('tooltip')).toContainText('§5.1');
+      await termButton(app.panel, 'votedFor').tap();
+      await expect(page.getByRole('tooltip')).toContainText('§5.2');
+      await app.headline.tap();
+      await expect(page.getByRole('tooltip')).toHaveCount(0);
+    });
+  });
+});
+
+function termButton(region: Locator | Page, name: string | RegExp): Locator {
+  return region.getByRole('button', { name, exact: true });
+}
+
+/** Like the Tab key, because a focus set by a script is not visible. */
+async function focusByKey(control: Locator): Promise<void> {
+  await control.focus();
+  await control.page().keyboard.press('Shift+Tab');
+  await control.page().keyboard.press('Tab');
+  await expect(control).toBeFocused();
+}

@@ -1,0 +1,250 @@
+import { zhPseudocode } from '../../src/i18n/zh/pseudocode.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
+import { factPattern, words } from '../support/words.js';
+import { expectNoAxeViolations } from './support/axe.js';
+import { expect, test } from './support/fixtures.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
+
+/** Selects the first message in flight with this label. */
+async function selectMessage(app: RaftariumPage, label: RegExp): Promise<void> {
+  await app.page.getByRole('button', { name: label }).first().dispatchEvent('click');
+  await expect(app.panel).toContainText('POST /');
+}
+
+/** The end of an empty log. */
+const EMPTY_LOG_END = { index: 0, term: 0 };
+
+test.describe('The message inspector', () => {
+  test('copies a request as a curl command', async ({ app, page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await app.openEmptyRun();
+    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
+    await selectMessage(app, /POST \/request_vote/);
+    await page.getByRole('button', { name: words.messageDetails.curl }).click();
+    await expect(app.panel.getByRole('status')).toHaveText(words.messageDetails.copied);
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    expect(copied).toMatch(
+      /^curl -X POST http:\/\/S\d\/request_vote -H 'content-type: application\/json' -d '\{"term":1,.*\}'$/,
+    );
+  });
+
+  test('follows a vote from the request to the count, and reveals nothing early', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
+    await selectMessage(app, /POST \/request_vote/);
+    const [, from = '', to = ''] = /(S\d) → (S\d)/.exec(await app.panel.innerText()) ?? [];
+    await expect(app.panel).toContainText(words.messageDetails.underWay(to));
+    await expect(app.panel).not.toContainText(words.messageDetails.receiver('RequestVote'));
+
+    await app.stepUntil(
+      'headline',
+      factPattern('votes-for', { node: to, candidate: from, term: 1 }),
+    );
+    await expect(app.panel).toContainText(
+      factPattern('votes-for', { node: to, candidate: from, term: 1 }),
+    );
+    const checks = app.panel.getByRole('list').getByRole('listitem');
+    await expect(checks).toHaveText([
+      '1term ≥ currentTerm: 1 ≥ 0',
+      `2${words.messageDetails.check({ rule: 'request-vote-2', asks: 'vote', candidate: from, votedFor: null, holds: true })}`,
+      textPattern(
+        words.messageDetails.check({
+          rule: 'request-vote-2',
+          asks: 'log',
+          last: EMPTY_LOG_END,
+          own: null,
+          holds: true,
+        }),
+      ),
+    ]);
+    await expect(checks.getByRole('img', { name: words.messageDetails.holds })).toHaveCount(3);
+    await expect(app.panel).toContainText(
+      `${words.messageDetails.next} ${words.messageDetails.expected({ says: 'vote', term: 1 }, from, to)}`,
+    );
+    await expectNoAxeViolations(page, 'panel', '.panel');
+
+    await app.advance(40);
+    await expect(app.panel).toContainText(words.messageDetails.after);
+    await app.seek(1);
+    await expect(app.panel).toContainText(words.messageDetails.notSent);
+    await expect(app.panel).not.toContainText('200 OK');
+  });
+
+  test('distinguishes a request that arrived from its lost reply', async ({ app }) => {
+    await app.openEmptyRun();
+    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
+    await selectMessage(app, /POST \/request_vote/);
+    await app.stepUntil('headline', factPattern('votes-for'));
+    await app.advance(6);
+    await app.actions.getByRole('button', { name: words.page.actions.names.drop }).click();
+    await expect(app.panel).toContainText(
+      textPattern(words.messageDetails.expected({ says: 'nothing' }, ANY_VALUE, ANY_VALUE)),
+    );
+    await app.advance(40);
+    await expect(app.panel).toContainText(
+      textPattern(words.messageDetails.sent(ANY_VALUE, ANY_VALUE, true)),
+    );
+    await expect(app.panel).toContainText(textPattern(words.messageDetails.sentLost(ANY_VALUE)));
+    await expect(app.panel).toContainText(factPattern('message-lost'));
+  });
+
+  test('shows what changed since the previous message, and why a vote is rejected', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    const { leader, followers } = await app.stepUntilLeader();
+    await app.advance(100);
+    const [follower] = followers;
+    await page.evaluate(`raftarium.dispatch({ do: 'kill', node: '${follower}' })`);
+    await app.sendCommand('SET x = 5');
+    await selectMessage(app, new RegExp(`${leader} → ${follower}: POST /append_entries, x=5`));
+    await expect(app.panel).toContainText(words.messageDetails.differs(['entries [0] → [1]']));
+
+    await app.advance(60);
+    await page.evaluate(`raftarium.dispatch({ do: 'restart', node: '${follower}' })`);
+    await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: '${follower}' })`);
+    await selectMessage(app, new RegExp(`${follower} → ${leader}: POST /request_vote`));
+    await app.advance(40);
+    await expect(app.panel).toContainText(
+      factPattern('log-behind', { node: leader, candidate: follower }),
+    );
+    const last = app.panel.getByRole('list').getByRole('listitem').last();
+    await expect(last).toHaveText(
+      `2${words.messageDetails.check({ rule: 'request-vote-2', asks: 'log', last: EMPTY_LOG_END, own: { index: 1, term: 1 }, holds: false })}`,
+    );
+    await expect(last.getByRole('img', { name: words.messageDetails.fails })).toBeVisible();
+    await expectNoAxeViolations(page, 'panel', '.panel');
+  });
+});
+
+test.describe('The code panel', () => {
+  test('is reached with the arrow keys in the tab list, which do not step the run', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    const state = page.getByRole('tab', { name: words.page.tabs.node });
+    const code = page.getByRole('tab', { name: words.page.tabs.code });
+    await app.openTab('node');
+    // After a click, the arrow keys of a clicker would step the run.
+    await page.keyboard.press('Tab');
+    await state.focus();
+    await page.keyboard.press('ArrowLeft');
+    await expect(code).toBeFocused();
+    await expect(code).toHaveAttribute('aria-selected', 'true');
+    await expect(state).toHaveAttribute('tabindex', '-1');
+    await expect(page.getByRole('tabpanel', { name: words.page.tabs.code })).toContainText(
+      'on election timeout:',
+    );
+    expect(await app.time()).toBe(0);
+    await page.keyboard.press('ArrowRight');
+    await expect(state).toBeFocused();
+    await page.keyboard.press('ArrowRight');
+    await expect(page.getByRole('tab', { name: words.page.tabs.causes })).toBeFocused();
+  });
+
+  test('marks the lines that ran in the current event, with their values', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.openTab('code');
+    await expect(app.panel.locator('.code-now')).toHaveText(words.pseudocode.nothing);
+    await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
+    const ran = app.panel.locator('mark');
+    await expect(ran.first()).toHaveText(
+      new RegExp(`^${words.pseudocode.ran}: convert to candidate\\d+ ms$`),
+    );
+    await expect(app.panel.locator('.code-now')).toHaveText(
+      textPattern(words.pseudocode.at(ANY_VALUE, [words.pseudocode.procedures.election.name])),
+    );
+
+    const { leader } = await app.stepUntilLeader();
+    await expect(app.panel.locator('.code-now')).toHaveText(
+      words.pseudocode.at(leader, [
+        words.pseudocode.procedures['vote-reply'].name,
+        words.pseudocode.procedures.leader.name,
+      ]),
+    );
+    await expect(ran.filter({ hasText: 'if votes ≥ majority: become leader' })).toContainText(
+      '2 ≥ 2',
+    );
+    await expect(ran.first()).toBeInViewport();
+    await expectNoAxeViolations(page, 'panel', '.panel');
+  });
+
+  test.describe('In Chinese', () => {
+    test.use({ locale: 'zh-CN', contextOptions: { reducedMotion: 'reduce' } });
+
+    test('has its own tab on a phone', async ({ page }) => {
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.emulateMedia({ colorScheme: 'dark' });
+      await page.goto('/');
+      await page.getByRole('tab', { name: '节点' }).click();
+      await page.getByRole('tab', { name: '代码' }).click();
+      await page.waitForFunction(() => 'raftarium' in window);
+      await page.evaluate('raftarium.advance(400)');
+      await expect(page.getByText(zhPseudocode.procedures.election.why)).toBeAttached();
+      await expect(page.getByText('on election timeout:')).toBeAttached();
+      await expectNoAxeViolations(page, 'panel', '.panel');
+    });
+  });
+});
+
+test.describe('The feed', () => {
+  test('shows older lines when its button is pressed', async ({ app, page }) => {
+    await app.openEmptyRun();
+    const lines = app.feed.getByRole('listitem');
+    await app.stepUntilLeader();
+    await page.evaluate(`(async () => {
+        for (let i = 0; i < 30; i++) {
+          raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = ' + i });
+          await raftarium.advance(60);
+        }
+      })()`);
+    await app.openTab('events');
+    await expect(lines).toHaveCount(60);
+    await app.feed.getByRole('button', { name: words.feed.older }).click();
+    await expect(lines).toHaveCount(120);
+    await expectNoAxeViolations(page, 'feed', '.feed');
+  });
+
+  test('filters by node and topic, and keeps the filter in the phone layout', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    const lines = app.feed.getByRole('listitem');
+    const { leader } = await app.stepUntilLeader();
+    await app.sendCommand('SET x = 5');
+    await app.advance(200);
+    await page.evaluate("raftarium.dispatch({ do: 'cut', from: 'S1', to: 'S2' })");
+    await app.openTab('events');
+    const topic = page.getByRole('combobox', { name: words.feed.topic });
+    const node = page.getByRole('combobox', { name: words.feed.node });
+
+    await topic.selectOption(words.feed.topics.elections);
+    await expect(lines.first()).toContainText(factPattern('follows'));
+    await expect(lines.filter({ hasText: factPattern('stores-command') })).toHaveCount(0);
+    await topic.selectOption(words.feed.topics.faults);
+    await expect(lines).toHaveCount(1);
+    await expect(lines).toContainText(factPattern('you-cut-link', { link: 'S1 → S2' }));
+    await node.selectOption('S3');
+    await expect(lines).toHaveCount(0);
+    await expect(app.feed).toContainText(textPattern(words.feed.none(ANY_VALUE)));
+    await expectNoAxeViolations(page, 'feed', '.feed');
+
+    await node.selectOption(leader);
+    await topic.selectOption(words.page.tabs.log);
+    await expect(lines.first()).toContainText(factPattern('commits', { node: leader, to: 1 }));
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole('tab', { name: words.page.tabs.events }).click();
+    await expect(topic).toHaveValue('log');
+    await expect(lines.first()).toContainText(factPattern('commits', { node: leader, to: 1 }));
+    await expectNoAxeViolations(page, 'feed', '.feed');
+  });
+});

@@ -1,0 +1,117 @@
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
+import { words } from '../support/words.js';
+import { expect, test } from './support/fixtures.js';
+
+const LESSON = {
+  raftarium: 1,
+  title: 'Own lesson',
+  version: 'first',
+  seed: 1,
+  steps: [
+    {
+      ask: 'How many leaders has a term?',
+      answers: [
+        { say: 'At most one', right: true, reply: 'Yes.' },
+        { say: 'Two', reply: 'No.' },
+      ],
+    },
+    { ask: 'Why?', points: ['Each node has one vote.'] },
+  ],
+};
+
+test('Students submit the result of a teacher’s lesson, and the teacher reads all of them from e-mails', async ({
+  app,
+  page,
+  baseURL,
+}) => {
+  await page.route(
+    ({ pathname }) => pathname === '/own.json',
+    (route) => route.fulfill({ json: LESSON }),
+  );
+  const { submit, check } = words.lesson;
+  const lines: string[] = [];
+  for (const [student, choice] of [
+    ['Ann', 'At most one'],
+    ['Bob', 'Two'],
+  ] as const) {
+    await app.open(`/?lesson=${baseURL}/own.json`);
+    const lesson = page.locator('.lesson-card');
+    await lesson.getByRole('button', { name: choice }).click();
+    await lesson.locator('.primary').press('Enter');
+    await lesson.locator('textarea').fill(`${student} counts votes`);
+    if (student === 'Ann') await page.reload();
+    await lesson.getByRole('button', { name: words.lesson.compare }).press('Enter');
+    // A teacher's lesson opens the form for submitting by itself.
+    await lesson.getByLabel(submit.who).fill(student);
+    lines.push(await lesson.getByLabel(submit.line).inputValue());
+    await page.evaluate(() => localStorage.clear());
+  }
+  // Only the name matters in the line that will be damaged.
+  await page.getByLabel(submit.who).fill('Cleo');
+  lines.push(await page.getByLabel(submit.line).inputValue());
+  // In a small window, a sheet takes the place of the step, not of the cluster.
+  const size = page.viewportSize()!;
+  await page.setViewportSize({ width: 800, height: 580 });
+  await app.open(`/?lesson=${baseURL}/own.json`);
+  await page.locator('.to-menu:visible').first().click();
+  expect((await app.sheet().boundingBox())!.x).toBeGreaterThan(400);
+  await page.setViewportSize(size);
+  const [ann = '', bob = '', cleo = ''] = lines;
+  const softBreaks = ann.replaceAll(/.{70}/g, '$&=\n');
+
+  await page.locator('.to-lessons:visible').first().click();
+  const results = page.locator('.check-results');
+  await results.getByText(check.title).click();
+  await results.getByRole('textbox').fill(`Hello!\n${softBreaks}\n\n> ${bob}\n${cleo.slice(10)}`);
+  await expect(results.getByRole('row').filter({ hasText: 'Ann' }).first()).toContainText('1/1');
+  await expect(results.getByRole('row').filter({ hasText: 'Bob' }).first()).toContainText('0/1');
+  await expect(results.getByRole('columnheader', { name: check.columns[1]! })).toHaveCount(0);
+  await expect(results).toContainText(textPattern(check.damaged(ANY_VALUE, 'Cleo', ANY_VALUE)));
+  await expect(results).toContainText('Bob counts votes');
+  await expect(results.getByRole('columnheader').last()).toBeInViewport({ ratio: 1 });
+});
+
+test('A challenge can be submitted while its run plays on, even without a clipboard', async ({
+  app,
+  page,
+  baseURL,
+}) => {
+  const json = {
+    raftarium: 2,
+    title: 'Own challenge',
+    version: '1',
+    seed: 1,
+    from: 260,
+    challenge: { goal: 'Make S1 the leader.' },
+    expect: [{ next: true, leader: 'S1' }],
+  };
+  await page.route(
+    ({ pathname }) => pathname === '/own.json',
+    (route) => route.fulfill({ json }),
+  );
+  await app.open(`/?speed=1&lesson=${baseURL}/own.json`);
+  // The actions cover the challenge until it is solved.
+  await page.locator('.to-act:visible').first().click();
+  await expect(app.sheet()).toBeVisible();
+  await page.evaluate("raftarium.dispatch({ do: 'time-out', node: 'S1' }); raftarium.play()");
+  const { submit } = words.lesson;
+  await page.getByLabel(submit.who).fill('Ann');
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = () => Promise.reject(new Error('not allowed'));
+  });
+  await page.getByRole('button', { name: submit.copy }).press('Enter');
+  await expect(page.getByRole('alert')).toHaveText(words.share.byHand);
+  await expect(page.getByLabel(submit.line)).toBeFocused();
+  const line = await page.getByLabel(submit.line).inputValue();
+  await page.evaluate('raftarium.pause()');
+  await page.locator('.to-lessons').press('Enter');
+  await page.getByText(words.lesson.check.title).press('Enter');
+  await page.getByLabel(words.lesson.check.lines).fill(line);
+  await expect(
+    app.sheet().getByRole('cell', { name: words.lesson.check.steps(1), exact: true }),
+  ).toBeVisible();
+  // S3 already leads when the challenge opens.
+  json.expect = [{ next: true, leader: 'S3' }];
+  await app.open(`/?lesson=${baseURL}/own.json`);
+  await expect(page.getByText(words.lesson.tooEasy)).toBeVisible();
+});

@@ -1,0 +1,255 @@
+import type { Page } from '@playwright/test';
+import { lessonActionLabel, greetingPattern, lessonTitle, words } from '../support/words.js';
+import { expectNoAxeViolations } from './support/axe.js';
+import { boundingBoxOf } from './support/bounding-box.js';
+import { firstUnlessSoak } from './support/soak.js';
+import { switchLesson } from './support/switch-lesson.js';
+import { expect, test } from './support/fixtures.js';
+
+/** The headline at time 0, without a greeting. */
+const START_HEADLINE = 'Three nodes, no leader yet.';
+
+const VARIANTS = [
+  { viewport: { width: 390, height: 664 }, locale: 'zh-CN' },
+  { viewport: { width: 1440, height: 900 }, locale: 'en' },
+  { viewport: { width: 800, height: 580 }, locale: 'zh-CN' },
+] as const;
+
+for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
+  test.describe(`On ${viewport.width} × ${viewport.height}, ${locale}`, () => {
+    test.use({ viewport, locale });
+
+    test('a lesson’s question and buttons are fully visible, and pass axe', async ({ page }) => {
+      const lesson = page.locator('.lesson-card');
+      await page.goto('/#lesson=one-two');
+      for (const press of ['act', 'next', 'act', 'next']) {
+        await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+        await lesson.locator('.primary').click();
+        await expect(lesson.locator('.seen')).toHaveCount(press === 'act' ? 1 : 0);
+      }
+      await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
+      await expectNoAxeViolations(page, 'a question');
+      expect(await pageOverflow(page)).toEqual([0, 0]);
+      await switchLesson(page, 'five-logs');
+      await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
+      await expect(lesson.locator('.answers')).toBeInViewport({ ratio: 1 });
+      await lesson.locator('.answers button').first().click();
+      await expect(lesson.locator('.told .right')).toBeVisible();
+      await expect(lesson.locator('.figure td').first()).toHaveText('t1');
+      if (viewport.width < 400) await expect(page.locator('.stage')).toBeHidden();
+      await expect(lesson.locator('.figure')).toBeInViewport({ ratio: 1 });
+      // Stage, step and logs each have their own place.
+      await switchLesson(page, 'own-term');
+      await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+      expect((await boundingBoxOf(page.locator('.stage'))).width).toBeGreaterThan(
+        viewport.width / 3,
+      );
+      await expect(page.locator('.log')).toBeVisible();
+    });
+
+    test('the result of an answer is fully visible, and so is the next button', async ({
+      page,
+    }) => {
+      const lesson = page.locator('.lesson-card');
+      await page.goto('/#lesson=write');
+      await lesson.locator('.primary').click();
+      for (const step of [2, 3]) {
+        await lesson.locator(':has(.seen) ~ footer .primary').click();
+        await expect(lesson.locator('header')).toContainText(` ${step} `);
+        await expect(lesson.locator('header')).toBeInViewport({ ratio: 1 });
+        await lesson.locator('.answers button').last().click();
+        await expect(lesson.locator('.seen')).toBeInViewport({ ratio: 1 });
+        if (viewport.width < 400)
+          await expect(lesson.locator('header > button')).toBeInViewport({ ratio: 1 });
+        await expect(lesson.locator('.primary')).toBeInViewport({ ratio: 1 });
+      }
+    });
+  });
+}
+
+test('The space bar leads through a lesson, but waits for each answer', async ({ page }) => {
+  const lesson = page.locator('.lesson-card');
+  await page.goto('/lesson/write/');
+  for (const [step, stops] of [
+    [1, ['.primary', '.seen']],
+    [2, ['.answers', '.seen']],
+    [3, ['.answers', '.seen']],
+    [4, ['.answers']],
+  ] as const) {
+    for (const stop of stops) {
+      await expect(lesson.locator(stop)).toBeVisible();
+      await expect(lesson.locator('header')).toContainText(`step ${step} of`);
+      await page.keyboard.press('Space');
+      if (stop !== '.answers') continue;
+      await expect(lesson.locator(stop)).toBeVisible();
+      await page.keyboard.press('1');
+    }
+  }
+});
+
+test('Time runs during a detour from a lesson, and the lesson resumes where it was left', async ({
+  app,
+  page,
+}) => {
+  await app.open('/lesson/leader-dies/');
+  await page.getByRole('button', { name: words.page.actions.crashLeader('S1') }).click();
+  await expect(page.getByRole('button', { name: words.page.playback.pause })).toBeVisible();
+  await page.getByRole('button', { name: words.lesson.comeBack }).click();
+  await expect(page.getByRole('button', { name: words.page.playback.play })).toBeVisible();
+  await expect(page.locator('.lesson-card .primary')).toHaveText('Ask S1 to write x = 2');
+});
+
+test('A quiz ends with the wrong answers, the right ones, and a link to the lesson for each', async ({
+  app,
+  page,
+}) => {
+  const lesson = page.locator('.lesson-card');
+  await app.open('/#lesson=test-a');
+  for (let question = 1; question <= 14; question++) {
+    await expect(lesson.locator('header')).toContainText(`step ${question} of 14`);
+    await lesson.locator('.answers button').first().click();
+  }
+  const wrong = lesson.locator('.mistaken > li');
+  await expect(wrong.first()).toBeVisible();
+  await expect(lesson).toContainText(words.lesson.score(14 - (await wrong.count()), 14, true));
+  await expect(wrong.first().locator('.right')).toHaveCount(1);
+  await wrong.first().getByRole('button').click();
+  await expect(lesson).toHaveAccessibleName(lessonTitle('five-logs'));
+});
+
+test.describe('A newcomer', () => {
+  test('sees a greeting that says what Raft is for and what is happening, until the first action', async ({
+    app,
+    page,
+  }) => {
+    await app.open('/');
+    await expect(app.headline).toHaveText(words.page.greeting.title);
+    await expect(app.headlineRegion).toContainText(
+      greetingPattern('leads-all-have', { leader: 'S3' }),
+    );
+    await expect(
+      page.getByRole('banner').getByRole('button', { name: /^Scenarios/ }),
+    ).toBeVisible();
+    await app.actions.getByRole('button', { name: words.page.actions.crashLeader('S3') }).click();
+    await expect(app.node('S3')).toHaveAccessibleName(/Down/);
+    await expect(app.headline).not.toHaveText(words.page.greeting.title);
+  });
+
+  test('finds every shape in the help: each kind of message, role, cell, ballot, lane and mark', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    await page.keyboard.press('?');
+    const { help } = app;
+    for (const kind of [
+      words.help.legend.messages.vote,
+      words.help.legend.messages.denied,
+      words.help.legend.messages.heartbeat,
+      words.help.legend.messages.entry,
+      words.help.legend.messages.stored,
+      words.help.legend.messages.lost,
+      words.help.legend.messages.cut,
+    ]) {
+      await expect(
+        help.getByRole('listitem').filter({ hasText: new RegExp(`${kind}$`) }),
+      ).not.toHaveCount(0);
+    }
+    for (const role of ['leader', 'candidate', 'follower', 'down']) {
+      await expect(help.locator(`.node.${role}`)).not.toHaveCount(0);
+    }
+    for (const cell of ['committed', 'stored', 'kept']) {
+      await expect(help.locator(`.cell.${cell}`)).not.toHaveCount(0);
+    }
+    await expect(help.locator('.slip')).toHaveCount(4);
+    // Four lanes and six marks, none of them blank.
+    const drawn = await help.locator('canvas').evaluateAll((swatches) =>
+      swatches.map((swatch) => {
+        const { width, height } = swatch as HTMLCanvasElement;
+        const context = new OffscreenCanvas(width, height).getContext('2d');
+        context?.drawImage(swatch as HTMLCanvasElement, 0, 0);
+        return context?.getImageData(0, 0, width, height).data.some((value) => value > 0);
+      }),
+    );
+    expect(drawn).toEqual(Array.from({ length: 10 }, () => true));
+  });
+
+  test('is not greeted if the address says how the run opens', async ({ app }) => {
+    await app.openPaused();
+    await expect(app.headline).toHaveText(START_HEADLINE);
+  });
+
+  test('can press a control before the scripts have loaded', async ({ app, page }) => {
+    let isHeld = true;
+    await page.route('**/assets/index-*.js', async (route) => {
+      await expect.poll(() => isHeld).toBe(false);
+      await route.continue();
+    });
+    await page.goto('/', { waitUntil: 'commit' });
+    await expect(app.headline).toHaveText(words.page.greeting.title);
+    await app.pauseButton.click();
+    isHeld = false;
+    await expect(app.playButton).toBeVisible();
+    await expect(app.nodes()).toHaveCount(3);
+  });
+
+  test('is neither greeted nor invited in a frame', async ({ page }) => {
+    await page.route('**/around.html', (route) =>
+      route.fulfill({
+        contentType: 'text/html',
+        body: '<iframe src="/" width="1300" height="800"></iframe>',
+      }),
+    );
+    await page.goto('/around.html');
+    const frame = page.frameLocator('iframe');
+    await expect(frame.getByRole('heading', { level: 1 })).toHaveText(START_HEADLINE);
+    await expect(frame.getByRole('button', { name: /^Scenarios/ })).toHaveCount(0);
+    await frame.getByRole('button', { name: words.page.playback.step }).waitFor();
+    await waitUntilIdle(page);
+    await expect(frame.getByRole('region', { name: words.help.invitation.label })).toHaveCount(0);
+  });
+});
+
+test.describe('The invitation', () => {
+  test('leads to the first lesson, which continues after a reload', async ({ app, page }) => {
+    await app.openPaused();
+    await page.getByRole('button', { name: words.help.invitation.take }).click();
+    const lesson = page.getByRole('region', { name: lessonTitle('one-two') });
+    await lesson.getByRole('button', { name: lessonActionLabel('one-two', 1) }).click();
+    await lesson.getByRole('button', { name: words.lesson.next }).click();
+    await expect(lesson).toContainText(words.lesson.step(2, 13));
+    await page.reload();
+    await expect(lesson).toContainText(words.lesson.step(2, 13));
+  });
+
+  test('appears on the first visit, and never again once declined', async ({ app, page }) => {
+    await app.openPaused();
+
+    const invitation = page.getByRole('region', { name: words.help.invitation.label });
+    await expect(invitation).toBeVisible();
+    await invitation.getByRole('button', { name: words.help.invitation.decline }).click();
+    await expect(invitation).toHaveCount(0);
+    await page.reload();
+    await app.stepButton.waitFor();
+    await waitUntilIdle(page);
+    await expect(invitation).toHaveCount(0);
+  });
+});
+
+/** Resolves when everything that waits for an idle page has loaded. */
+async function waitUntilIdle(page: Page): Promise<void> {
+  await page.waitForLoadState('networkidle');
+  await page.evaluate(
+    () =>
+      new Promise<void>((done) => {
+        requestIdleCallback(() => requestAnimationFrame(() => done()));
+      }),
+  );
+}
+
+function pageOverflow(page: Page): Promise<readonly number[]> {
+  return page.evaluate(() => [
+    document.documentElement.scrollWidth - innerWidth,
+    document.documentElement.scrollHeight - innerHeight,
+  ]);
+}

@@ -1,0 +1,116 @@
+import { factPattern, situationPattern, words } from '../support/words.js';
+import {
+  clientReplyText,
+  singleIndexPhrase,
+  logCellName,
+  nodeName,
+} from './support/accessible-names.js';
+import { expect, test } from './support/fixtures.js';
+
+test('A leader that is killed is replaced in a higher term, and catches up once it is back', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  const { leader: oldLeader } = await app.stepUntilLeader();
+  await app.stepUntilQuiet();
+  await app.sendCommand('SET x = 5');
+  await app.stepUntil('sentence', /200/);
+
+  // Killed with the keyboard.
+  await app.node(oldLeader).click();
+  await expect(app.node(oldLeader)).toHaveAttribute('aria-pressed', 'true');
+  await page.keyboard.press('k');
+  await expect(app.headline).toHaveText(factPattern('you-crashed', { node: oldLeader }));
+  await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'down', 1));
+  await expect(app.entry(oldLeader, logCellName(1, 'SET x = 5', 1, 'kept'))).toBeVisible();
+  await expect(app.panel).toContainText(words.inspector.offDown);
+
+  // A request to it is rejected with a reason.
+  await app.sendCommand('SET x = 6');
+  await expect(page.getByRole('alert')).toHaveText(words.page.client.down(oldLeader));
+  await app.commandField.blur();
+  await page.keyboard.press('Escape');
+  await expect(app.sendButton).toBeDisabled();
+
+  // Another leader in a higher term has the committed entry and accepts more.
+  const { leader, term } = await app.stepUntilLeader();
+  expect(leader).not.toBe(oldLeader);
+  expect(term).toBeGreaterThan(1);
+  await app.openTab('votes');
+  await expect(app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) })).toContainText(
+    words.log.votes.won(leader),
+  );
+  await app.sendCommand('SET x = 7');
+  await app.stepUntil('sentence', clientReplyText(2, '7'));
+
+  // It returns as a follower with its old log.
+  await app.selectNode(oldLeader);
+  await page.keyboard.press('u');
+  await expect(app.headline).toHaveText(factPattern('you-restarted', { node: oldLeader }));
+  await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'follower', 1));
+  await expect(app.entries(oldLeader)).toHaveCount(1);
+  await app.stepUntil('headline', factPattern('learns-commit', { node: oldLeader }));
+  await app.openTab('events');
+  await expect(app.feed).toContainText(
+    factPattern('stores', { node: oldLeader, range: singleIndexPhrase(2) }),
+  );
+  await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'follower', term));
+  await expect(app.entry(oldLeader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+  await expect(app.entry(oldLeader, logCellName(2, 'SET x = 7', term, 'committed'))).toBeVisible();
+});
+
+test('Buttons crash a node, restart it, and expire its election timer', async ({ app, page }) => {
+  await app.openEmptyRun();
+  const { leader: oldLeader } = await app.stepUntilLeader();
+  await app.node(oldLeader).click();
+  await expect(
+    app.actions.getByRole('button', { name: words.page.actions.names.timeOut }),
+  ).toHaveCount(0);
+  await app.actions.getByRole('button', { name: words.page.actions.names.crash }).click();
+  await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'down', 1));
+
+  const { leader } = await app.stepUntilLeader();
+  expect(leader).not.toBe(oldLeader);
+  await app.actions.getByRole('button', { name: words.page.actions.names.restart }).click();
+  await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'follower', 1));
+
+  // Actions that fit the moment are offered without a selection. A double click does not press the button that appears
+  // next.
+  await page.keyboard.press('Escape');
+  await app.actions
+    .getByRole('button', { name: words.page.actions.crashLeader(leader) })
+    .dblclick();
+  await expect(app.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, Down`));
+  await app.node(oldLeader).click();
+  await app.panel.getByRole('button', { name: words.page.actions.names.timeOut }).click();
+  await expect(app.node(oldLeader)).toHaveAccessibleName(new RegExp(`^${oldLeader}, Candidate`));
+  // The headline gives the user's action as the reason, not the missing leader.
+  const headline = page.locator('.headline');
+  await expect(headline).toHaveText(factPattern('starts-election', { node: oldLeader, term: 2 }));
+  await expect(headline).toHaveText(factPattern('you-expired-timer', { node: oldLeader }));
+});
+
+test('A request times out when a majority is down, and the headline says why', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  expect(await app.time()).toBe(0);
+  const { followers } = await app.stepUntilLeader();
+  for (const id of followers) {
+    await app.selectNode(id);
+    await page.keyboard.press('k');
+  }
+  await page.keyboard.press('Escape');
+  await app.sendCommand('SET x = 5');
+  await app.commandField.blur();
+  // During playback, the headline describes the situation if nothing has just happened.
+  for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
+  await app.playButton.click();
+  await page.getByRole('heading', { name: situationPattern('no-majority') }).waitFor();
+  await app.step();
+  await app.stepUntil('headline', factPattern('client-gives-up'));
+  await app.openTab('events');
+  await expect(app.feed).toContainText(factPattern('cannot-be-delivered'));
+});

@@ -1,0 +1,225 @@
+import type { Page } from '@playwright/test';
+import { SCENARIOS_BY_TOPIC } from '../../src/teaching/scenarios/scenario-names.js';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
+import { factPattern, situationPattern, words } from '../support/words.js';
+import { nodeName } from './support/accessible-names.js';
+import { boundingBoxOf } from './support/bounding-box.js';
+import { expect, test } from './support/fixtures.js';
+import { WINDOW_SIZES } from './support/window-sizes.js';
+
+for (const locale of ['en', 'zh-CN']) {
+  test.describe(`In ${locale}`, () => {
+    test.use({ locale, contextOptions: { reducedMotion: 'reduce' } });
+
+    test('at every window size, no regions overlap, no control leaves its region, and no text is smaller than 12 px', async ({
+      app,
+      page,
+    }) => {
+      await app.open();
+      await app.advance(652);
+      await page.keyboard.press('1');
+      for (const [width, height] of WINDOW_SIZES) {
+        await page.setViewportSize({ width, height });
+        await app.waitForFrame();
+        expect.soft(await findMisplacedRegions(page), `${width} × ${height}`).toEqual([]);
+        expect
+          .soft(await smallestFontSize(page), `${width} × ${height}`)
+          .toBeGreaterThanOrEqual(12);
+      }
+    });
+  });
+}
+
+test('Every sheet fits beside the stage and the log', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1366, height: 625 });
+  await app.openPaused();
+  const sheet = page.locator('.sheet');
+  // Only the setup takes the place of the log, for its list of capabilities.
+  await page.getByRole('button', { name: '3 nodes', exact: true }).click();
+  await expect(sheet.locator('.capabilities')).toBeVisible();
+  await expect(app.node('S1')).toBeVisible();
+  expect(await sheet.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  for (const name of [
+    `Scenarios ${Object.values(SCENARIOS_BY_TOPIC).flat().length}`,
+    'Share',
+    'More',
+    'Lessons',
+    words.lesson.make.open,
+  ]) {
+    await page.getByRole('button', { name, exact: true }).click();
+    await expect(sheet).toBeVisible();
+    await expect(app.log, name).toBeVisible();
+    await expect(app.node('S1')).toBeVisible();
+  }
+  await sheet.getByRole('button', { name: words.lesson.make.begin }).click();
+  await sheet.getByRole('radio').first().waitFor();
+  expect(await sheet.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+});
+
+test('Presenter mode shows the same page, large enough for the back row, and can be left again', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.openPaused();
+  await app.advance(652);
+  const time = await app.time();
+  await page.keyboard.press('p');
+  await expect(page.getByRole('banner')).toBeHidden();
+  await expect(app.log).toBeInViewport();
+  expect(Math.round(await smallestFontSize(page))).toBeGreaterThanOrEqual(19);
+  expect(await findMisplacedRegions(page)).toEqual([]);
+  await page.keyboard.press('w');
+  await expect(app.panel.getByRole('button', { name: words.causes.previous })).toBeVisible();
+  expect(Math.round(await smallestFontSize(page, '.panel'))).toBeGreaterThanOrEqual(19);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: words.page.playback.act, exact: true }).click();
+  await app
+    .sheet()
+    .getByRole('button', { name: textPattern(words.page.actions.crashLeader(ANY_VALUE)) })
+    .click();
+  await expect(app.headline).toHaveText(factPattern('you-crashed'));
+  // The first closes the sheet, the second ends the detour, and the third must not leave presenter mode.
+  for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: words.presenter.stopPresenting }).click();
+  await expect(
+    page
+      .getByRole('banner')
+      .getByRole('button', { name: words.page.top.presentWord, pressed: false }),
+  ).toBeVisible();
+  expect(await app.time()).toBe(time);
+});
+
+test.describe('On a touch screen', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('controls are 44 px high in every tab and sheet, and a request and a crash work by touch', async ({
+    app,
+    page,
+  }) => {
+    await app.openPaused();
+    await app.advance(652);
+    // Large controls leave room for a line of text with the terms.
+    expect((await boundingBoxOf(page.locator('.timeline'))).height).toBeGreaterThan(18);
+    expect.soft(await findShortControls(page), 'the log').toEqual([]);
+    for (const tab of await page.getByRole('tab').all()) {
+      await tab.tap();
+      expect.soft(await findShortControls(page), await tab.innerText()).toEqual([]);
+    }
+    await page.getByRole('tab', { name: words.page.tabs.log }).tap();
+    for (const sheet of ['.to-scenarios', '.to-act', '.to-time', '.to-menu']) {
+      await page.locator(`${sheet}:visible`).first().tap();
+      await app.sheet().waitFor();
+      expect.soft(await findShortControls(page), sheet).toEqual([]);
+    }
+    await page.locator('.to-act:visible').first().tap();
+    await app.sheet().getByRole('textbox').fill('SET x = 5');
+    await app.sheet().getByRole('button', { name: words.page.client.send }).tap();
+    await expect(app.headline).toHaveText(factPattern('stores-command', { command: 'x=5' }));
+    await app.sheet().getByRole('button', { name: words.page.sheets.close }).tap();
+    await app.node('S1').locator('.disc').tap();
+    await app.panel.getByRole('button', { name: words.page.actions.names.crash }).tap();
+    await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 1));
+  });
+});
+
+test('A screen reader gets one sentence for each step, forward or back, and hears how an election ends', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await app.openScenario(words.scenarios.descriptions['split-vote'].title);
+  await page.evaluate('raftarium.pause()');
+  await app.seek(0);
+  const liveRegion = page.getByRole('status').first();
+  const announcements = new Set<string>();
+  for (let step = 0; step < 16; step++) {
+    await app.step();
+    await expect(liveRegion).toContainText(await app.headline.innerText());
+    const sentence = await liveRegion.innerText();
+    // The first step can come soon enough to be announced together with the scenario's name.
+    expect(sentence).toMatch(step === 0 ? /\d+ ms: / : /^\d+ ms: /);
+    announcements.add(sentence);
+  }
+  expect([...announcements].join(' ')).toMatch(
+    situationPattern('split', { term: 1, needed: 3, nodes: 4 }),
+  );
+  const last = await liveRegion.innerText();
+  for (let back = 0; back < 3; back++) await page.keyboard.press('ArrowLeft');
+  await expect(liveRegion).not.toHaveText(last);
+  // The last step must have been announced, or it would share an announcement with the next key.
+  await app.waitForFrame();
+  await expect(liveRegion).toContainText(await app.headline.innerText());
+  await page.keyboard.press('2');
+  await expect(liveRegion).toHaveText(/^S2, /);
+});
+
+/** Regions that overlap or leave the window, and controls that leave their region. */
+function findMisplacedRegions(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const names = '.bar .sentence .stage .acts .tabs .log .panel .transport'.split(' ');
+    const regions = names.flatMap((name) => {
+      const one = document.querySelector(`.page ${name}`);
+      return one?.checkVisibility({ visibilityProperty: true })
+        ? [{ name, one, box: one.getBoundingClientRect() }]
+        : [];
+    });
+    const found: string[] = [];
+    const playbackBar = document.querySelector('.transport')!.getBoundingClientRect();
+    if (document.documentElement.scrollWidth > innerWidth) found.push('wider than the window');
+    if (playbackBar.bottom > innerHeight + 0.5) found.push('the foot is out of the window');
+    for (const [i, a] of regions.entries()) {
+      for (const b of regions.slice(i + 1)) {
+        // Scrolled content passes behind the controls at the bottom.
+        if (b.name === '.transport') continue;
+        const overlapX = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+        const overlapY = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
+        if (overlapX > 1 && overlapY > 1) found.push(`${a.name} on ${b.name}`);
+      }
+      if (!['.bar', '.acts', '.transport'].includes(a.name)) continue;
+      for (const control of a.one.querySelectorAll('button:not(.skip), input')) {
+        const { left, right, top, bottom } = control.getBoundingClientRect();
+        const out = left < a.box.left - 1 || right > a.box.right + 1;
+        const isVisible = control.checkVisibility({ visibilityProperty: true });
+        if (isVisible && (out || top < a.box.top - 1 || bottom > a.box.bottom + 1))
+          found.push(`${control.ariaLabel ?? control.textContent} out of ${a.name}`);
+      }
+    }
+    return found;
+  });
+}
+
+/** The smallest visible text on the page or in a part of it, in px. */
+function smallestFontSize(page: Page, part = 'body'): Promise<number> {
+  return page.evaluate((within) => {
+    const texts = document.createTreeWalker(document.querySelector(within)!, NodeFilter.SHOW_TEXT);
+    let smallest = Infinity;
+    for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
+      const parent = text.parentElement;
+      if (
+        parent === null ||
+        text.textContent?.trim() === '' ||
+        parent.closest('.in-words, script, style')
+      )
+        continue;
+      if (parent.checkVisibility({ visibilityProperty: true }))
+        smallest = Math.min(smallest, parseFloat(getComputedStyle(parent).fontSize));
+    }
+    return Math.round(smallest * 100) / 100;
+  }, part);
+}
+
+/** Visible controls that are too small for a fingertip: less than 44 px high. */
+function findShortControls(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('button, select, summary, input, [role="tab"]')].flatMap(
+      (control) => {
+        if (!control.checkVisibility({ visibilityProperty: true })) return [];
+        // Glossary terms are text, the clock is a single button, and the grabber is as wide as the page.
+        if (control.matches('.explained, .ask, .skip, .clock *, .grabber')) return [];
+        const { height } = (control.closest('label') ?? control).getBoundingClientRect();
+        return height < 43.5 ? [`${control.ariaLabel ?? control.textContent}: ${height}`] : [];
+      },
+    ),
+  );
+}

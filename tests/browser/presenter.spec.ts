@@ -1,0 +1,135 @@
+import { enUncommittedEntry } from '../../src/i18n/en/uncommitted-entry.js';
+import { formatPhrase, phrase } from '../../src/i18n/phrases.js';
+import { factPattern, words } from '../support/words.js';
+import { countTextSizeReads } from './support/text-size-reads.js';
+import { logCellName } from './support/accessible-names.js';
+import { expect, test } from './support/fixtures.js';
+
+test('A clicker’s keys step forward, step back and blank the screen, whichever control was clicked last', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await app.stepUntilLeader();
+  const directionOfKey = async (key: string) => {
+    const before = await app.time();
+    await page.keyboard.press(key);
+    return Math.sign((await app.time()) - before);
+  };
+  const places = {
+    timeline: () => page.locator('.scrubber').click({ position: { x: 200, y: 10 } }),
+    'text field': () => app.commandField.click(),
+    list: async () => {
+      await page.getByRole('button', { name: words.page.top.nodes(3) }).click();
+      await page.locator('.sheet select').first().click();
+      await page.keyboard.press('Enter');
+    },
+  };
+  for (const [place, click] of Object.entries(places)) {
+    await click();
+    expect(await directionOfKey('PageUp'), `back from the ${place}`).toBe(-1);
+    await page.keyboard.press('Escape');
+    await click();
+    expect(await directionOfKey('PageDown'), `forward from the ${place}`).toBe(1);
+    await page.keyboard.press('Escape');
+  }
+  await app.commandField.click();
+  await page.keyboard.press('Escape');
+  for (const key of ['b', '.']) {
+    await page.keyboard.press(key);
+    const black = page.getByRole('dialog', { name: words.presenter.black });
+    await expect(black).toBeVisible();
+    expect(await directionOfKey('PageDown')).toBe(0);
+    await expect(black).toHaveCount(0);
+  }
+});
+
+test('The presenter’s window has the controls, and the projector shows only the run', async ({
+  app,
+  page,
+}) => {
+  await app.open('/scenario/replication/?present=yes&play=no');
+  await page.getByRole('button', { name: words.page.top.menu }).last().click();
+  const [presenterWindow] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.getByRole('button', { name: words.page.top.presenterWindow }).click(),
+  ]);
+  const forward = { name: words.page.playback.step };
+  await presenterWindow.getByRole('button', forward).click();
+  await expect(presenterWindow.getByRole('heading', { level: 1 })).toHaveText(
+    await app.headline.innerText(),
+  );
+  await expect(page.getByRole('button', forward)).toHaveCount(0);
+  const before = await app.headline.innerText();
+  await presenterWindow.keyboard.press('PageDown');
+  await expect(app.headline).not.toHaveText(before);
+
+  // The text size in this window follows the window's own size.
+  const countReads = await countTextSizeReads(page);
+  await presenterWindow.setViewportSize({ width: 1700, height: 900 });
+  await expect.poll(countReads).toBeGreaterThan(0);
+
+  // A command starts a detour, and the field gives up the focus so that the clicker works.
+  const headlineBeforeDetour = await app.headline.innerText();
+  await presenterWindow.getByRole('textbox', { name: words.page.client.command }).fill('SET z = 1');
+  await presenterWindow.keyboard.press('Enter');
+  await presenterWindow.keyboard.press('b');
+  await presenterWindow.getByText(words.presenter.black).click();
+  // The presenter's window and its button to end the detour survive a reload.
+  await page.reload();
+  await presenterWindow.getByRole('button', { name: words.presenter.detour.toRun }).click();
+  await expect(app.headline).toHaveText(headlineBeforeDetour);
+  await presenterWindow.getByRole('button', { name: words.page.sheets.run }).click();
+  await presenterWindow
+    .getByRole('combobox', { name: words.page.settings.nodes })
+    .selectOption('4');
+  await expect(app.nodes()).toHaveCount(4);
+  await expect(app.sheet()).toHaveCount(0);
+  await presenterWindow.close();
+  await expect(page.getByRole('button', forward)).toBeVisible();
+});
+
+test('In class, a detour from a lesson stays paused, shows its headline, and survives a reload', async ({
+  app,
+  page,
+}) => {
+  await app.open('/#class=lesson/five-logs');
+  const card = page.locator('.lesson-card');
+  const question = await card.locator('.ask').innerText();
+  await page.evaluate("raftarium.dispatch({ do: 'kill', node: 'S2' })");
+  await expect(card).toContainText(factPattern('you-crashed'));
+  await page.reload();
+  await expect(card).toContainText(factPattern('you-crashed'));
+  await expect(app.playButton).toBeVisible();
+  await card.getByRole('button', { name: words.lesson.comeBack }).click();
+  await expect(card.locator('.ask')).toHaveText(question);
+  await page.keyboard.press('PageDown');
+  await expect(card.locator('.told')).toBeVisible();
+  expect(await card.textContent()).not.toContain(words.lesson.skipped);
+});
+
+/** The headline about an entry of x = 1. */
+const uncommittedHeadline = (text: string) =>
+  formatPhrase(enUncommittedEntry, phrase(text, { command: 'x=1' }));
+
+test('Clicking an uncommitted entry says why it is not committed yet', async ({ app }) => {
+  await app.open('/scenario/unanswered/?present=yes&play=no');
+  const entry = app.entry('S2', logCellName(1, 'SET x = 1', 1, 'stored'));
+  for (const [time, text] of [
+    [450, 'uncommitted'],
+    [900, 'withheld'],
+  ] as const) {
+    await app.seek(time);
+    await entry.click();
+    await expect(app.headline).toHaveText(uncommittedHeadline(text));
+    // The logs stay in view.
+    await expect(entry).toBeInViewport();
+  }
+  await app.page.keyboard.press('PageDown');
+  await expect(app.headline).not.toHaveText(uncommittedHeadline('withheld'));
+  // Its causes cover the logs until Escape.
+  await app.page.keyboard.press('w');
+  await expect(entry).toBeHidden();
+  await app.page.keyboard.press('Escape');
+  await expect(entry).toBeVisible();
+});

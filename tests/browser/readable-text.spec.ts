@@ -1,0 +1,80 @@
+import { expect, test } from './support/fixtures.js';
+import { findUnreadableText } from './support/unreadable-text.js';
+
+/** A time with seven digits, in ms. */
+const SEVEN_DIGIT_TIME_MS = 1_100_000;
+
+for (const [where, address, width, height] of [
+  ['On a projector', '/?present=yes', 1280, 720],
+  ['On a phone', '/?play=no', 360, 640],
+] as const) {
+  test.describe(where, () => {
+    test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
+
+    test('no text is cut off or overlaps, in a long run or in a dialog', async ({ app, page }) => {
+      await app.open(address);
+      await app.seek(SEVEN_DIGIT_TIME_MS);
+      await app.waitForFrame();
+      expect(await app.time()).toBe(SEVEN_DIGIT_TIME_MS);
+      expect.soft(await findUnreadableText(page), 'the page').toEqual([]);
+      for (const key of ['?', 'm']) {
+        await page.keyboard.press(key);
+        const dialog = page.locator('dialog[open]');
+        await expect(dialog.locator('svg').first()).toBeVisible();
+        expect.soft(await findUnreadableText(page, 'dialog[open]'), `after ${key}`).toEqual([]);
+        await page.keyboard.press('Escape');
+        await expect(dialog).toBeHidden();
+      }
+    });
+  });
+}
+
+test('Every waiting client is drawn or counted, at every window size', async ({ app, page }) => {
+  await app.openPaused();
+  await app.seek(2000);
+  for (let x = 1; x <= 6; x++)
+    await page.evaluate(
+      `raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = ${x}' })`,
+    );
+  for (const [width, height] of [
+    [1440, 789],
+    [800, 580],
+    [390, 664],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    const client = page.locator('.stage .client');
+    await expect
+      .poll(async () => {
+        const drawn = await client.locator('.person').count();
+        // The bubble is the first client's, even if there is no room for a figure.
+        return Math.max(1, drawn) + Number(await client.locator('.others').textContent());
+      }, `${width} × ${height}`)
+      .toBe(6);
+  }
+});
+
+test('The page prints on one sheet of the window’s size', async ({ app, page }) => {
+  await app.openPaused();
+  const { width, height } = page.viewportSize()!;
+  const print = async () => {
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
+    return Array.from(pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g), ([, ...sides]) =>
+      // A PDF has 72 points per inch, and a browser 96 px.
+      sides.map((side) => Math.round((Number(side) * 96) / 72)),
+    );
+  };
+  await expect.poll(print).toEqual([[width, height]]);
+});
+
+test('All of the help can be read on a projector', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.open('/?present=yes');
+  await page.keyboard.press('?');
+  const legend = page.locator('dialog[open] .legend');
+  await expect(legend.locator('svg').first()).toBeVisible();
+  for (const section of await legend.locator('section').all()) {
+    // Text that is scrolled out of view is not checked.
+    await section.evaluate((one) => one.scrollIntoView({ block: 'center' }));
+    expect.soft(await findUnreadableText(page, 'dialog[open] .legend')).toEqual([]);
+  }
+});

@@ -1,0 +1,79 @@
+import { expect, test as base, type ViewportSize } from '@playwright/test';
+import {
+  launchOtherBrowser,
+  type DrivenBrowser,
+  type DrivenPage,
+  type OtherBrowser,
+} from './webdriver-client.js';
+
+/** A visitor's page in any browser. */
+export class Visitor {
+  readonly page: DrivenPage;
+
+  constructor(page: DrivenPage) {
+    this.page = page;
+  }
+
+  press(key: string): Promise<void> {
+    return this.page.keyboard.press(key);
+  }
+
+  async click(selector: string): Promise<void> {
+    const [x, y] = await this.page.evaluate((query) => {
+      const box = document.querySelector(query)!.getBoundingClientRect();
+      return [box.x + box.width / 2, box.y + box.height / 2] as const;
+    }, selector);
+    await this.page.mouse.click(x, y);
+  }
+
+  /** The name or text of an element. */
+  textOf(selector: string): Promise<string> {
+    return this.page.evaluate((query) => {
+      const element = document.querySelector(query);
+      return element?.getAttribute('aria-label') ?? element?.textContent ?? '';
+    }, selector);
+  }
+
+  async expectText(selector: string, text: RegExp | string): Promise<void> {
+    await expect.poll(() => this.textOf(selector), FAST_POLLING).toMatch(text);
+  }
+
+  /** Steps with the button until the headline has this text. */
+  async stepUntilHeadline(headline: RegExp): Promise<void> {
+    for (let now = ''; !headline.test(now); now = await this.textOf('h1')) {
+      const before = await this.textOf('h1');
+      await this.click('[aria-label="One event forward"]');
+      await expect.poll(() => this.textOf('h1'), FAST_POLLING).not.toBe(before);
+    }
+  }
+}
+
+const FAST_POLLING = { intervals: [10, 20, 50, 100] };
+
+/** Tests that run in the project's engine: Chromium's, or another one. */
+export const test = base.extend<
+  { visit: (window: ViewportSize) => Promise<Visitor> },
+  { other: OtherBrowser | null; anyBrowser: DrivenBrowser }
+>({
+  other: [null, { option: true, scope: 'worker' }],
+  anyBrowser: [
+    async ({ other, playwright, launchOptions }, provide, { project }) => {
+      const browser = await (other === null
+        ? playwright.chromium.launch(launchOptions)
+        : launchOtherBrowser(other, project.outputDir));
+      await provide(browser);
+      await browser.close();
+    },
+    { scope: 'worker' },
+  ],
+  /** Opens the page in a new window, with the run at its beginning. */
+  visit: async ({ anyBrowser, baseURL }, provide) => {
+    await provide(async (viewport) => {
+      const page = await anyBrowser.newPage({ viewport });
+      await page.goto(`${baseURL}/?play=no`);
+      const visitor = new Visitor(page);
+      await visitor.expectText('h1', 'Three nodes, no leader yet.');
+      return visitor;
+    });
+  },
+});

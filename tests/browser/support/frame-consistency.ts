@@ -1,0 +1,187 @@
+import type { Moment } from '../../../src/core/history/moment.js';
+import { mostImportantFact } from '../../../src/core/history/fact-priority.js';
+import type { Run } from '../../../src/core/history/run.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { formatFact } from '../../../src/i18n/headlines.js';
+import { roleOrStatusOf, type Server } from '../../../src/core/server/server.js';
+import type { Fact } from '../../../src/core/simulation/facts.js';
+import {
+  differOnlyInAnimatedParts,
+  REDRAW_INTERVAL_MS,
+} from '../../../src/app/store/redraw-throttle.js';
+import { quietPeriodSpeed } from '../../../src/app/store/playback-speeds.js';
+import { formatMs, nodeAriaLabel } from '../../../src/app/ui/formatting.js';
+import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
+import {
+  remainingTimerMs,
+  displayedTimerOf,
+} from '../../../src/app/diagrams/stage/timer-display.js';
+
+/** The text of one frame: what each part of the page says. */
+export interface FrameText {
+  readonly clock: string;
+  readonly headline: string;
+  readonly nodes: readonly string[];
+  /** For each node: the kind of its countdown with the remaining ms, or `none`. */
+  readonly countdowns: readonly string[];
+  readonly logs: readonly string[];
+  /** The time of the newest line in the list of events. */
+  readonly newest: string;
+}
+
+declare global {
+  interface Window {
+    drawnFrames: FrameText[];
+  }
+}
+
+/** Runs in the page: adds every frame to `window.drawnFrames` after the page has drawn it. */
+export function recordFrames(): void {
+  // The page can only call functions that are defined here.
+  /* oxlint-disable unicorn/consistent-function-scoping */
+  const all = (selector: string) => [...document.querySelectorAll(selector)];
+  const textOf = (selector: string) => document.querySelector(selector)?.textContent ?? '';
+  const namesOf = (selector: string) => all(selector).map((one) => one.ariaLabel ?? '');
+  const transformOf = (one: Element) => one.getAttribute('transform');
+  /* oxlint-enable unicorn/consistent-function-scoping */
+  const recordFrame = () => {
+    const countdowns = new Map(all('.countdown').map((one) => [transformOf(one), one]));
+    window.drawnFrames.push({
+      clock: textOf('[role="timer"] b'),
+      headline: textOf('h1'),
+      nodes: namesOf('.stage [data-node]'),
+      countdowns: all('.stage [data-node] > g').map((disc) => {
+        const one = countdowns.get(transformOf(disc));
+        if (one === undefined) return 'none';
+        const kind = one.querySelector('.arc') === null ? 'beads' : 'arc';
+        return `${kind} ${one.querySelector('.ms')?.textContent}`;
+      }),
+      logs: namesOf('.log-row'),
+      newest: textOf('.feed-lines time'),
+    });
+    // The page has asked for the next frame already, so it draws first.
+    requestAnimationFrame(recordFrame);
+  };
+  window.drawnFrames = [];
+  requestAnimationFrame(recordFrame);
+}
+
+/**
+ * Finds the parts of a frame that do not belong to the moment at its clock. Timers run and heartbeats arrive while
+ * everything else stays the same, so the headline and the countdowns may be up to a redraw older or newer.
+ */
+export function findFrameMismatches(
+  run: Run,
+  branch: number,
+  frame: FrameText,
+  speed: number,
+): readonly string[] {
+  const time = Number(frame.clock.replaceAll(',', ''));
+  let moment = run.atTime(branch, time);
+  while (run.nextAt(branch, moment) <= time) moment = run.next(branch, moment);
+  let mismatches = mismatchesAt(moment, run, branch, frame, speed);
+  // A frame that takes too long can end between two events of the same time.
+  while (mismatches.length > 0 && moment.world.time === time && moment.world.events > 0) {
+    moment = run.at(branch, moment.world.events - 1);
+    const others = mismatchesAt(moment, run, branch, frame, speed);
+    if (others.length < mismatches.length) mismatches = others;
+  }
+  return mismatches;
+}
+
+function mismatchesAt(
+  moment: Moment,
+  run: Run,
+  branch: number,
+  frame: FrameText,
+  speed: number,
+): readonly string[] {
+  const time = Number(frame.clock.replaceAll(',', ''));
+  const margin = (REDRAW_INTERVAL_MS + FRAME_MS) * quietPeriodSpeed(speed);
+  const later = [moment, ...similarMomentsAfter(run, branch, moment, time + margin)];
+  const around = [...similarMomentsBefore(run, branch, moment, time - margin), ...later];
+  const mismatches: string[] = [];
+  const check = (part: string, shown = '', expected: readonly string[]) => {
+    if (!expected.includes(shown))
+      mismatches.push(
+        `at ${frame.clock} ms: ${part} “${shown}” instead of “${expected.join('” or “')}”`,
+      );
+  };
+  for (const [i, server] of moment.world.servers.entries()) {
+    const { id, node } = server;
+    const role = en.roles[roleOrStatusOf(server)];
+    check('disc', frame.nodes[i], [nodeAriaLabel(server, en)]);
+    check('log', frame.logs[i], [en.log.row(id, role, node.log.length, node.commitIndex)]);
+    const possible = later.flatMap((one, at) => {
+      const until = Math.min(time + margin, later[at + 1]?.world.time ?? Infinity);
+      return possibleCountdowns(one, i, Math.max(time, one.world.time), until);
+    });
+    check('countdown', frame.countdowns[i], possible);
+  }
+  const newestLine = moment.feed.last();
+  check('newest event', frame.newest, [newestLine === undefined ? '' : formatMs(newestLine.at)]);
+  const expected = around.map((one) => headlineForMoment(one, en).title);
+  if (!isRecentHeadline(frame.headline, run, branch, moment))
+    check('headline', frame.headline, expected);
+  return mismatches;
+}
+
+/** A headline stays until it can be read. After this much simulated time, it has been replaced at any speed. */
+const MAX_HEADLINE_AGE_MS = 3000;
+
+/** True if a headline is about a recent event, or about the situation after one. */
+function isRecentHeadline(headline: string, run: Run, branch: number, moment: Moment): boolean {
+  const { feed, world } = moment;
+  const recent = new Map<number, Fact[]>();
+  for (let i = feed.length; i > 0 && feed.at(i).at >= world.time - MAX_HEADLINE_AGE_MS; i--) {
+    const { event, fact } = feed.at(i);
+    recent.set(event, [fact, ...(recent.get(event) ?? [])]);
+  }
+  return (
+    [...recent.values()].some(
+      (facts) => formatFact(en.facts, mostImportantFact(facts)!).title === headline,
+    ) || [...recent.keys()].some((event) => situationAfter(run, branch, event) === headline)
+  );
+}
+
+const situationCache = new Map<number, string>();
+
+/** Cached, because going to a moment replays the events before it. */
+function situationAfter(run: Run, branch: number, event: number): string {
+  const title = situationCache.get(event) ?? headlineForMoment(run.at(branch, event), en, []).title;
+  situationCache.set(event, title);
+  return title;
+}
+
+/** Real time. */
+const FRAME_MS = 17;
+
+/** The texts that a node's countdown can show between two times. */
+function possibleCountdowns({ world }: Moment, i: number, from: number, to: number): string[] {
+  const { node, status } = world.servers[i] as Server;
+  const timer = status === 'up' ? displayedTimerOf(node) : null;
+  if (timer === null) return ['none'];
+  const [maxMs, minMs] = [remainingTimerMs(timer, from), remainingTimerMs(timer, to)];
+  const kind = node.leadership === null ? 'arc' : 'beads';
+  return Array.from({ length: maxMs - minMs + 1 }, (_, less) => `${kind} ${maxMs - less}`);
+}
+
+/** The moments after one, up to a time, that differ from it only in motion. */
+function similarMomentsAfter(run: Run, branch: number, from: Moment, time: number): Moment[] {
+  const moments: Moment[] = [];
+  for (let one = from; run.nextAt(branch, one) <= time; moments.push(one)) {
+    one = run.next(branch, one);
+    if (!differOnlyInAnimatedParts(from, one)) break;
+  }
+  return moments;
+}
+
+/** The moments before one, back to a time, that differ from it only in motion. */
+function similarMomentsBefore(run: Run, branch: number, from: Moment, time: number): Moment[] {
+  const moments: Moment[] = [];
+  for (let one = from; one.world.events > 0 && one.world.time >= time; moments.push(one)) {
+    one = run.at(branch, one.world.events - 1);
+    if (!differOnlyInAnimatedParts(from, one)) break;
+  }
+  return moments;
+}

@@ -1,0 +1,317 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { enClients } from '../../../src/i18n/en/clients.js';
+import { enLog } from '../../../src/i18n/en/log.js';
+import { ANY_VALUE, textPattern } from '../../support/text-pattern.js';
+import { factPattern, words } from '../../support/words.js';
+
+/** An address that keeps the run paused at its start. */
+const PAUSED_AT_START = '/?play=no';
+
+/** More events than any test needs. */
+const MAX_STEPS = 400;
+
+/** Regions whose text a test can wait for. Only the first match is read. */
+const TEXT_SELECTORS = {
+  headline: 'h1',
+  sentence: '.sentence',
+  clients: '.stage .in-words',
+  cluster: '.stage',
+} as const;
+
+type TextRegion = keyof typeof TEXT_SELECTORS;
+
+/** The page as a visitor uses it. Elements are found by role, name or text. */
+export class RaftariumPage {
+  readonly page: Page;
+  readonly headline: Locator;
+  /** The headline with its explanation, or anything that replaces it. */
+  readonly headlineRegion: Locator;
+  readonly clock: Locator;
+  /** Opens the sheet with the speed, the jumps and the branches. */
+  readonly speedButton: Locator;
+  readonly playButton: Locator;
+  readonly pauseButton: Locator;
+  readonly stepButton: Locator;
+  readonly cluster: Locator;
+  /** The details, one tab at a time. */
+  readonly panel: Locator;
+  readonly log: Locator;
+  readonly votes: Locator;
+  readonly feed: Locator;
+  readonly actions: Locator;
+  readonly commandField: Locator;
+  readonly sendButton: Locator;
+  /** The clients on the stage, as text. */
+  readonly clients: Locator;
+  readonly help: Locator;
+
+  constructor(page: Page) {
+    const { actions, client, headline, help, log, stage, playback } = words.page;
+    this.page = page;
+    this.headline = page.getByRole('heading', { level: 1 });
+    this.headlineRegion = page.getByRole('region', { name: headline.label });
+    this.clock = page.getByRole('timer', { name: playback.time });
+    this.speedButton = page.getByRole('button', { name: new RegExp(`^${playback.speed} `) });
+    this.playButton = page.getByRole('button', { name: playback.play, exact: true });
+    this.pauseButton = page.getByRole('button', { name: playback.pause, exact: true });
+    this.stepButton = page.getByRole('button', { name: playback.step });
+    this.cluster = page.getByRole('region', { name: stage.label });
+    this.panel = page.getByRole('tabpanel');
+    this.log = page.getByRole('region', { name: log.title });
+    // In the space that the log leaves, or behind a tab.
+    this.votes = page.getByRole('region', { name: enLog.votes.title }).last();
+    this.feed = page.getByRole('log', { name: words.feed.title });
+    this.actions = page.getByRole('region', { name: actions.title });
+    this.commandField = this.actions.getByRole('textbox', { name: client.command });
+    this.sendButton = this.actions.getByRole('button', { name: client.send, exact: true });
+    this.clients = this.cluster.getByRole('listitem').filter({
+      hasText: textPattern(enClients.inWords(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE)),
+    });
+    this.help = page.getByRole('dialog', { name: help.title });
+  }
+
+  /** Opens the page with its run paused at the start; `/` opens it as for newcomers. */
+  async open(address = PAUSED_AT_START): Promise<void> {
+    await this.page.goto(address);
+    await this.page.waitForFunction(
+      () => 'raftarium' in window && document.querySelector('h1') !== null,
+    );
+  }
+
+  /** Opens the page at time 0, paused. */
+  async openPaused(): Promise<void> {
+    await this.open();
+    await expect(this.playButton).toBeVisible();
+    // The stage's text is fetched after the first paint.
+    await this.page.waitForFunction(
+      (place) => document.querySelector(place),
+      TEXT_SELECTORS.clients,
+    );
+  }
+
+  /** Opens the page, paused, and starts another run without scripted requests. */
+  async openEmptyRun(seed = 1): Promise<void> {
+    await this.openPaused();
+    await this.startNewRun(seed);
+  }
+
+  /** Starts a run with a known seed, which normally comes from `Math.random`. */
+  async startNewRun(seed: number): Promise<void> {
+    await this.setNextSeed(seed);
+    await this.page.keyboard.press('Shift+N');
+    expect(await this.seed()).toBe(seed);
+  }
+
+  /** The seed of the run, from the console, which loads a little later than the page. */
+  async seed(): Promise<number> {
+    await this.page.waitForFunction(() => 'raftarium' in window);
+    return this.page.evaluate('raftarium.world().seed');
+  }
+
+  /** Sets the seed of all future runs. */
+  async setNextSeed(seed: number): Promise<void> {
+    await this.page.evaluate(
+      (random) => {
+        Math.random = () => random;
+      },
+      (seed + 0.5) / 1_000_000,
+    );
+  }
+
+  node(id: string): Locator {
+    return this.cluster.getByRole('button', { name: new RegExp(`^${id}, `) });
+  }
+
+  nodes(): Locator {
+    return this.cluster.getByRole('button', { name: /^S\d, / });
+  }
+
+  /** The shapes of the messages in flight. */
+  messages(): Locator {
+    return this.cluster.getByRole('button', { name: / → / });
+  }
+
+  /** The messages in flight as text. */
+  inFlight(): Locator {
+    return this.cluster.getByRole('listitem').filter({ hasText: /^S\d \S+ S\d: / });
+  }
+
+  logRow(id: string): Locator {
+    return this.log.getByRole('listitem', { name: new RegExp(`^${id}, `) });
+  }
+
+  /** The entries of a node's log as text: `index 1: SET x = 5, term 1, stored`. */
+  entries(id: string): Locator {
+    return this.logRow(id).getByRole('button', {
+      name: textPattern(
+        words.page.log.cellOf(
+          ANY_VALUE,
+          words.page.log.cell(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE),
+        ),
+      ),
+    });
+  }
+
+  entry(id: string, sentence: string): Locator {
+    return this.logRow(id).getByRole('button', {
+      name: words.page.log.cellOf(id, sentence),
+      exact: true,
+    });
+  }
+
+  /** A field of a node, such as `currentTerm`, with its value. */
+  nodeField(name: string): Locator {
+    return this.panel.getByRole('paragraph').filter({ hasText: name });
+  }
+
+  async time(): Promise<number> {
+    await this.waitForFrame();
+    const text = await this.clock.getByText('ms').innerText();
+    return Number(text.replace(/[^\d]/g, ''));
+  }
+
+  /** Resolves when the next frame has been drawn. */
+  async waitForFrame(): Promise<void> {
+    await this.page.evaluate(
+      () =>
+        new Promise<void>((done) => {
+          requestAnimationFrame(() => requestAnimationFrame(() => done()));
+        }),
+    );
+  }
+
+  /** Advances by a time in ms through the console, without drawing what happens in between. */
+  async advance(ms: number): Promise<void> {
+    await this.page.evaluate(`raftarium.advance(${ms})`);
+  }
+
+  /** Goes to a time through the console. */
+  async seek(ms: number): Promise<void> {
+    await this.page.evaluate(`raftarium.seek(${ms})`);
+  }
+
+  async step(): Promise<void> {
+    await this.page.keyboard.press('ArrowRight');
+  }
+
+  /** The open sheet. */
+  sheet(): Locator {
+    return this.page.locator('.sheet');
+  }
+
+  async openSetup(): Promise<Locator> {
+    const button = this.page.locator('.to-run:visible');
+    // On narrow pages, it is in the menu.
+    if ((await button.count()) === 0) await this.page.locator('.to-menu:visible').click();
+    await button.click();
+    return this.sheet();
+  }
+
+  async openScenarioList(): Promise<Locator> {
+    await this.page.locator('.to-scenarios:visible').click();
+    return this.sheet();
+  }
+
+  async openScenario(title: string): Promise<void> {
+    const sheet = await this.openScenarioList();
+    await sheet.getByRole('button', { name: new RegExp(`^${title}`) }).click();
+    await expect(sheet).toBeHidden();
+  }
+
+  async changeSetting(setting: string, value: string): Promise<void> {
+    const sheet = await this.openSetup();
+    await sheet.getByRole('combobox', { name: setting }).selectOption(value);
+    await this.page.keyboard.press('Escape');
+    await this.page.keyboard.press('Escape');
+    await expect(sheet).toBeHidden();
+  }
+
+  /** Changes the language in the menu. */
+  async switchLanguage(language: 'English' | '中文'): Promise<void> {
+    await this.page.locator('.to-menu:visible').click();
+    const button = this.page.getByRole('button', { name: language, exact: true });
+    await button.waitFor();
+    // The page redirects a click within 300 ms of a layout change to the control that was there before.
+    await this.page.waitForTimeout(400);
+    await button.click();
+    // The language changes when its text has been fetched.
+    await expect(this.page.locator('html')).toHaveAttribute(
+      'lang',
+      language === 'English' ? 'en' : 'zh-CN',
+    );
+    await this.page.keyboard.press('Escape');
+  }
+
+  /** Opens a tab of the panel. */
+  async openTab(tab: keyof typeof words.page.tabs): Promise<void> {
+    if ((await this.page.getByRole('tab').count()) === 0) await this.page.keyboard.press('i');
+    await this.page.getByRole('tab', { name: words.page.tabs[tab], exact: true }).click();
+  }
+
+  /** Steps through this number of events with the key. */
+  async stepThrough(steps: number): Promise<void> {
+    await this.page.evaluate((count) => {
+      for (let i = 0; i < count; i++) {
+        document.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }));
+      }
+    }, steps);
+  }
+
+  /**
+   * Clicks the step button until a region of the page shows the text, and returns the nodes it then names. It runs
+   * inside the page: hundreds of separate clicks from the test would be slow.
+   */
+  async stepUntil(region: TextRegion, text: RegExp | string): Promise<readonly string[]> {
+    const match = await this.stepButton.evaluate(
+      async (button: HTMLElement, { selector, pattern, most }) => {
+        const expected = new RegExp(pattern);
+        for (let steps = 0; steps < most; steps++) {
+          button.click();
+          // The page has been rendered by then.
+          await new Promise((done) => {
+            setTimeout(done);
+          });
+          const found = expected.exec(document.querySelector(selector)?.textContent ?? '');
+          if (found !== null) return found[0].match(/S\d/g) ?? [];
+        }
+        return null;
+      },
+      {
+        selector: TEXT_SELECTORS[region],
+        pattern: (typeof text === 'string' ? textPattern(text) : text).source,
+        most: MAX_STEPS,
+      },
+    );
+    if (match === null)
+      throw new Error(`${MAX_STEPS} events, and the ${region} never read ${text}`);
+    return match;
+  }
+
+  /** Steps until a node is elected; returns its name and term. */
+  async stepUntilLeader(): Promise<{ leader: string; term: number; followers: string[] }> {
+    const [leader = ''] = await this.stepUntil('headline', factPattern('wins'));
+    const term = await this.page.evaluate<number>(
+      `raftarium.world().servers.find(({ id }) => id === '${leader}').node.currentTerm`,
+    );
+    const ids = await this.nodes().evaluateAll((nodes) =>
+      nodes.map((node) => node.getAttribute('data-node') ?? ''),
+    );
+    return { leader, term, followers: ids.filter((id) => id !== leader) };
+  }
+
+  /** Steps until no message is in flight. */
+  async stepUntilQuiet(): Promise<void> {
+    await this.stepUntil('cluster', words.page.stage.noMessages);
+  }
+
+  async sendCommand(command: string): Promise<void> {
+    await this.commandField.fill(command);
+    await this.sendButton.click();
+  }
+
+  async selectNode(id: string): Promise<void> {
+    await this.page.keyboard.press(id.slice(1));
+    await this.openTab('node');
+    await expect(this.panel.getByRole('heading', { level: 2 })).toContainText(id);
+  }
+}

@@ -1,0 +1,292 @@
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
+import { factPattern, words } from '../support/words.js';
+import { expect, test } from './support/fixtures.js';
+
+test.describe('Time travel', () => {
+  test('Stepping back and forward returns to the same headline and time', async ({ app, page }) => {
+    await app.openEmptyRun();
+    await app.stepUntilLeader();
+    const sentence = await app.headline.innerText();
+    const time = await app.time();
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ArrowLeft');
+    await expect(app.headline).not.toHaveText(sentence);
+    await page.getByRole('button', { name: words.page.playback.back }).click();
+    for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
+    await expect(app.headline).toHaveText(sentence);
+    expect(await app.time()).toBe(time);
+    await page.keyboard.press('Shift+ArrowLeft');
+    expect(await app.time()).toBe(time - 10);
+    await page.keyboard.press('Home');
+    expect(await app.time()).toBe(0);
+    await expect(page.getByRole('button', { name: words.page.playback.back })).toBeDisabled();
+    await page.keyboard.press('End');
+    await expect(app.headline).toHaveText(sentence);
+  });
+
+  test('Keys and buttons jump to elections, commits and the user’s actions', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.stepUntilLeader();
+    await app.stepUntilQuiet();
+    await app.sendCommand('SET x = 5');
+    await app.stepUntil('sentence', /200/);
+    await page.keyboard.press('Shift+E');
+    await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
+    await page.keyboard.press('c');
+    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
+    await page.keyboard.press('Shift+A');
+    await app.openTab('events');
+    await expect(app.feed.getByRole('button').first()).toContainText(
+      factPattern('stores-command', { command: 'x=5', index: 1 }),
+    );
+    await app.speedButton.click();
+    await page.getByRole('button', { name: words.playback.commit.next }).click();
+    await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
+    await expect(page.getByRole('button', { name: words.playback.election.next })).toBeDisabled();
+    await page.keyboard.press('Escape');
+    await expect(app.sheet()).toBeHidden();
+  });
+
+  test('Clicking a line of the feed seeks to its event', async ({ app }) => {
+    await app.openEmptyRun();
+    await app.stepUntilLeader();
+    await app.openTab('events');
+    await app.advance(500);
+    const line = app.feed.getByRole('button', { name: factPattern('wins', { term: 1 }) });
+    await line.click();
+    await expect(app.headline).toHaveText(factPattern('wins', { term: 1 }));
+    await expect(app.feed.getByRole('button').first()).toContainText(
+      factPattern('wins', { term: 1 }),
+    );
+  });
+
+  test('The timeline works as a slider that can be dragged, zoomed, and read by a screen reader', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.advance(900);
+    const slider = page.getByRole('slider', { name: words.page.playback.timeline });
+    const box = await slider.boundingBox();
+    if (box === null) throw new Error('no timeline');
+    const xOfTime = (ms: number) => box.x + 9 + ((box.width - 23) * ms) / 1000;
+    await page.mouse.move(xOfTime(700), box.y + 10);
+    await page.mouse.down();
+    await page.mouse.move(xOfTime(300), box.y + 10, { steps: 8 });
+    await page.mouse.up();
+    expect(Math.abs((await app.time()) - 300)).toBeLessThan(30);
+    await expect(slider).toHaveAttribute(
+      'aria-valuetext',
+      textPattern(words.page.playback.timelineLabel(ANY_VALUE, 1, ANY_VALUE)),
+    );
+    for (let turn = 0; turn < 6; turn++) await page.mouse.wheel(0, -100);
+    // A zoomed timeline follows the playhead, not the mouse.
+    const playhead = page.locator('.playhead polygon:not(.veil)');
+    await page.mouse.move(box.x + 60, box.y + 10);
+    for (const ms of [40, 640, 300]) {
+      await app.seek(ms);
+      await app.waitForFrame();
+      await expect(playhead).toHaveAttribute('points', /\d/);
+    }
+    // It also follows if its layout changes before the next frame.
+    for (const [ms, factor] of [
+      [800, 1.1],
+      [300, 1],
+    ]) {
+      await page.evaluate(
+        `raftarium.seek(${ms}); document.documentElement.style.setProperty('--text', ${factor})`,
+      );
+      await app.waitForFrame();
+      await expect(playhead).toHaveAttribute('points', /\d/);
+    }
+    const showAllButton = page.getByRole('button', { name: words.playback.whole });
+    await app.speedButton.click();
+    await showAllButton.click();
+    await expect(showAllButton).toHaveCount(0);
+    await slider.focus();
+    await page.keyboard.press('Shift+ArrowRight');
+    expect(Math.abs((await app.time()) - 310)).toBeLessThan(15);
+
+    // Pulling it up opens the large view.
+    await page.mouse.move(xOfTime(300), box.y + 10);
+    await page.mouse.down();
+    await page.mouse.move(xOfTime(300), box.y - 100, { steps: 4 });
+    await page.mouse.up();
+    await expect(page.getByRole('region', { name: words.spaceTime.label })).toBeVisible();
+    await page.getByRole('button', { name: words.spaceTime.close }).click();
+    await expect(app.cluster).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(app.sheet()).toBeHidden();
+  });
+
+  test('Acting in the past starts a branch, which can be named, compared, deleted and restored', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    const { leader } = await app.stepUntilLeader();
+    await app.advance(600);
+    await app.seek(300);
+    await app.selectNode(leader);
+    await page.keyboard.press('k');
+    await app.advance(500);
+    await app.speedButton.click();
+    const names = page.getByRole('textbox', { name: words.branches.name });
+    await expect(names).toHaveCount(2);
+    await names.nth(1).fill('The leader dies');
+    await names.nth(1).press('Enter');
+
+    await page
+      .getByRole('button', { name: words.branches.compareWith(words.page.branches.first) })
+      .click();
+    const dialog = page.getByRole('dialog', { name: words.branches.compare.title });
+    await expect(dialog).toContainText(
+      textPattern(words.branches.compare.parting('300', ANY_VALUE)),
+    );
+    await expect(dialog.getByRole('row', { name: new RegExp(`^${leader} role Down`) })).toHaveClass(
+      'different',
+    );
+    await page.keyboard.press('Escape');
+
+    await page
+      .getByRole('button', { name: words.branches.goTo(words.page.branches.first) })
+      .click();
+    await expect(app.node(leader)).toHaveAccessibleName(textPattern(words.page.roles.leader));
+    await page.getByRole('button', { name: words.branches.remove('The leader dies') }).click();
+    await expect(names).toHaveCount(1);
+    await page.getByRole('button', { name: words.branches.restore }).click();
+    await expect(names.nth(1)).toHaveValue('The leader dies');
+  });
+});
+
+const timeOn = (page: Page) => page.evaluate<number>('raftarium.world().time');
+
+test.describe('Sharing and saving', () => {
+  test('A link opens at the same moment in another tab, with the sender’s note as plain text', async ({
+    app,
+    page,
+    context,
+  }) => {
+    await app.openEmptyRun();
+    const otherTab = await context.newPage();
+    await app.stepUntilLeader();
+    await app.stepUntilQuiet();
+    await app.sendCommand('SET x = 5');
+    await app.stepUntil('sentence', /200/);
+    const sentence = await app.headline.innerText();
+    const time = await app.time();
+    await page.getByRole('button', { name: words.page.share.title }).click();
+    const field = page.getByRole('textbox', { name: words.share.link });
+    const link = await field.inputValue();
+    expect(link.length).toBeLessThan(300);
+
+    await otherTab.goto(link);
+    await expect(otherTab.getByRole('heading', { level: 1 })).toHaveText(sentence);
+    await expect(otherTab.getByRole('timer')).toContainText(`${time}`);
+    await expect(
+      otherTab.getByRole('button', { name: words.page.playback.play, exact: true }),
+    ).toBeVisible();
+    expect(otherTab.url()).not.toContain('#');
+
+    // The sender's note is shown as plain text until the run continues.
+    const note = page.getByRole('textbox', { name: words.share.yourNote });
+    await note.fill('Here it is <b>committed</b>.');
+    await expect(field).not.toHaveValue(link);
+    await otherTab.goto(await field.inputValue());
+    const sentenceThere = otherTab.getByRole('region', { name: words.page.headline.label });
+    await expect(sentenceThere).toContainText(
+      `${words.share.sendersNote} Here it is <b>committed</b>.`,
+    );
+    await otherTab.keyboard.press('ArrowRight');
+    await expect(otherTab.getByRole('heading', { level: 1 })).toBeVisible();
+    await otherTab.keyboard.press('ArrowLeft');
+    await expect(sentenceThere).toContainText('committed</b>');
+    await page.getByRole('button', { name: words.page.share.title }).click();
+    await expect(app.sheet()).toBeHidden();
+  });
+
+  test('A link leads to where the run is when it is copied, not where it was when the sheet opened', async ({
+    app,
+    page,
+    context,
+  }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await app.openEmptyRun(2);
+    const otherTab = await context.newPage();
+    await page.getByRole('button', { name: words.page.share.title }).click();
+    const link = page.getByRole('textbox', { name: words.share.link });
+    const early = await link.inputValue();
+    await page.evaluate('raftarium.advance(400)');
+    await expect(link).not.toHaveValue(early);
+
+    await page.evaluate('raftarium.play()');
+    await expect.poll(() => timeOn(page)).toBeGreaterThan(410);
+    const before = await timeOn(page);
+    await page.getByRole('button', { name: words.share.copy }).click();
+    await expect(page.getByRole('status').filter({ hasText: words.share.copied })).toBeVisible();
+    await page.evaluate('raftarium.pause()');
+    await otherTab.goto(await page.evaluate(() => navigator.clipboard.readText()));
+    await otherTab.waitForFunction(() => 'raftarium' in window);
+    await expect.poll(() => otherTab.evaluate('raftarium.world().seed')).toBe(2);
+    expect(await timeOn(otherTab)).toBeGreaterThanOrEqual(before);
+    await otherTab.close();
+    await page.keyboard.press('Escape');
+    await expect(app.sheet()).toBeHidden();
+  });
+
+  test('A run is saved to a file and opened again, and an invalid file leaves the run unchanged', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun(7);
+    await app.stepUntilLeader();
+    const sentence = await app.headline.innerText();
+    await page.getByRole('button', { name: words.page.share.title }).click();
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: words.share.save }).click();
+    const file = await download;
+    expect(file.suggestedFilename()).toBe('raftarium-7.json');
+    const buffer = await readFile(await file.path());
+    await page.keyboard.press('Escape');
+
+    await app.startNewRun(8);
+    await page.getByRole('button', { name: words.page.share.title }).click();
+    const open = page.getByLabel(words.share.open);
+    await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
+    await expect(app.headline).toHaveText(sentence);
+    expect(await app.seed()).toBe(7);
+    await expect(open).toBeHidden();
+
+    await page.getByRole('button', { name: words.page.share.title }).click();
+    const broken = Buffer.from(buffer.toString().replace('"seed": 7', '"seed": "seven"'));
+    await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer: broken });
+    await expect(page.getByRole('alert')).toContainText('seed');
+    await expect(open).toBeHidden();
+    await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
+    await expect(app.headline).toHaveText(sentence);
+  });
+
+  test('A broken link says what is wrong, and the page keeps running', async ({ app, page }) => {
+    await page.goto('/#run=nonsense');
+    await expect(page.getByRole('alert')).toContainText(words.fileProblems.title);
+    await expect(app.pauseButton).toBeVisible();
+    await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  });
+
+  test('The last run survives a reload of the tab', async ({ app, page }) => {
+    await app.openEmptyRun(7);
+    await app.stepUntilLeader();
+    const sentence = await app.headline.innerText();
+    const time = await app.time();
+    await page.reload();
+    await expect(app.headline).toHaveText(sentence);
+    expect(await app.time()).toBe(time);
+    expect(await app.seed()).toBe(7);
+  });
+});

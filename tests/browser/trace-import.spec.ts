@@ -1,0 +1,89 @@
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
+import { words } from '../support/words.js';
+import { expectNoAxeViolations } from './support/axe.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
+import { expect, test } from './support/fixtures.js';
+
+const SAMPLE = 'tests/external/judge/samples/always-truncates.ndjson';
+
+/** Drops files on the page, or pastes text outside of fields. */
+async function dropOrPaste(
+  page: Page,
+  by: 'drop' | 'paste',
+  files: readonly (readonly [name: string, text: string])[],
+): Promise<void> {
+  await page.evaluate(
+    ([how, namedTexts]) => {
+      const transfer = new DataTransfer();
+      for (const [name, text] of namedTexts) {
+        if (how === 'drop') transfer.items.add(new File([text], name));
+        else transfer.setData('text/plain', text);
+      }
+      const eventInit = { bubbles: true, cancelable: true };
+      document.body.dispatchEvent(
+        how === 'drop'
+          ? new DragEvent('drop', { ...eventInit, dataTransfer: transfer })
+          : new ClipboardEvent('paste', { ...eventInit, clipboardData: transfer }),
+      );
+    },
+    [by, files] as const,
+  );
+}
+
+/** The code that accepts files loads when the page is idle. */
+async function openReadyForFiles(app: RaftariumPage): Promise<void> {
+  await app.openPaused();
+  await app.page.waitForLoadState('networkidle');
+}
+
+test('A pasted trace opens, and stays open when a dropped file is rejected', async ({
+  app,
+  page,
+}) => {
+  await openReadyForFiles(app);
+  await dropOrPaste(page, 'paste', [['', '{"node":1,"ev":"start"}\n{"node":1,"ev":"timeo']]);
+  await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
+
+  await dropOrPaste(page, 'drop', [['notes.txt', 'Remember the milk.']]);
+  await expect(page.getByRole('alert')).toContainText(
+    words.fileProblems.noTrace('notes.txt', words.fileProblems.unreadable.unknown),
+  );
+  await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
+  await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
+  await page.keyboard.press('i');
+  await expect(page.getByRole('tab')).toHaveCount(0);
+});
+
+test('A dropped trace shows its first wrong step, and what should have happened', async ({
+  app,
+  page,
+}) => {
+  await openReadyForFiles(app);
+  await dropOrPaste(page, 'drop', [['run.ndjson', await readFile(SAMPLE, 'utf8')]]);
+
+  const wrong = { kind: 'entries-lost', from: 1, to: 2 } as const;
+  const [deletes = ''] = words.judge.findings[wrong.kind](wrong, 'S0', String).split('. ');
+  const first = app.panel.getByRole('button', { name: /^S0 / }).first();
+  await expect(first).toContainText(`${words.feed.rules['append-entries-3']}, §5.3`);
+  await expect(first).toContainText(/\b52\b/);
+  await expect(first).toHaveAttribute('aria-current', 'step');
+  // The finding replaces the headline, with the server, the deciding values and the rule.
+  await expect(app.headline).toContainText(deletes);
+  await expect(page.locator('.headline')).toContainText(
+    `${words.feed.rules['append-entries-3']}, §5.3`,
+  );
+  await expect(app.panel).toContainText(words.page.safety.properties['leader-completeness']);
+  await expectNoAxeViolations(page, 'the verdict');
+
+  await app.panel.getByRole('button', { name: words.traceReport.verdict.right }).click();
+  await expect(app.headline).not.toContainText(deletes);
+  await expect(app.panel).toContainText(textPattern(words.violationProof.rerun.not(ANY_VALUE)));
+
+  await page.reload();
+  await expect(app.panel).toContainText(textPattern(words.violationProof.rerun.not(ANY_VALUE)));
+  await app.panel.getByRole('button', { name: words.violationProof.rerun.back }).click();
+  await expect(app.headline).toContainText(deletes);
+  await expect(first).toHaveAttribute('aria-current', 'step');
+});

@@ -1,0 +1,170 @@
+import { describe, expect, it } from 'vitest';
+import { parseScenario, scenarioToJson } from '../../src/teaching/scenarios/scenario-document.js';
+import { loadScenario } from '../../src/teaching/scenarios/library.js';
+import { encodeRunLink } from '../../src/formats/run-link.js';
+import {
+  parseResultLine,
+  replaySolution,
+  countSolutionSteps,
+  formatResultLine,
+  type LessonResult,
+} from '../../src/formats/lesson-result.js';
+import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { toRunDocument, openRunDocument } from '../../src/app/store/run-document.js';
+import { createRaftarium } from '../../src/app/store/store.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { CHALLENGE_SOLUTIONS } from '../support/challenge-solutions.js';
+
+const result: LessonResult = {
+  about: 'More than half',
+  who: '王小明',
+  word: 'cs101',
+  first: [1, null, 0],
+  right: [1, 2, 0],
+  minutes: 7,
+  run: null,
+};
+
+const NAME = 'two-leaders';
+
+/** The result of someone who solved the challenge or left out the last step, optionally with another seed. */
+async function submitChallenge({
+  isDone = true,
+  seed = null as number | null,
+}): Promise<LessonResult> {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  const { subject: _, ...task } = loadScenario(NAME);
+  const origin = { ...task.run.origin, ...(seed !== null && { seed }) };
+  const subject = { name: NAME, title: null, watch: null, expect: [] } as const;
+  openRunDocument(raftarium, { ...task, run: { ...task.run, origin }, subject });
+  const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
+  for (const [at, command] of isDone ? steps : steps.slice(0, -1)) {
+    raftarium.seekBy(Math.max(0, at - raftarium.playhead().time));
+    raftarium.dispatch(command);
+  }
+  raftarium.seekBy(by - raftarium.playhead().time);
+  return { ...result, about: NAME, run: await encodeRunLink(toRunDocument(raftarium)) };
+}
+
+describe('A result', () => {
+  it('is restored from its line, and rejected when the line is changed or cut off', () => {
+    const line = formatResultLine(result);
+    expect(line).toMatch(/^[\w.-]{60,200}$/);
+    expect(parseResultLine(` ${line}\n`)).toEqual(result);
+    for (let i = 0; i < line.length; i++) {
+      const other = line[i] === 'A' ? 'B' : 'A';
+      expect(parseResultLine(line.slice(0, i) + other + line.slice(i + 1))).toBeNull();
+      expect(parseResultLine(line.slice(0, i))).toBeNull();
+    }
+  });
+
+  it('is found once in an e-mail that wraps, quotes or repeats it', () => {
+    const [one, two] = [formatResultLine(result), formatResultLine({ ...result, who: 'Bo' })];
+    const wrapped = one.replaceAll(/(.{40})/g, '$1\n> ');
+    const mail = `Dear Ms Lang,\n\nhere it is: ${wrapped}\nRegards, Ada\n\n${two} ${two}`;
+    expect(findResultLines(mail).map(({ line }) => line)).toEqual([one, two]);
+  });
+
+  it('keeps its optional time, version and answer texts', () => {
+    const own = {
+      ...result,
+      at: 1_800_000_000,
+      version: '2',
+      told: [['Who?', 'S1'], null],
+    } as const;
+    expect(parseResultLine(formatResultLine(own))).toEqual(own);
+    expect(parseResultLine(formatResultLine({ ...result, at: 5 }))).toEqual({ ...result, at: 5 });
+  });
+
+  it('is found despite soft line breaks, and when two lines run together', () => {
+    const [one, two] = [formatResultLine(result), formatResultLine({ ...result, who: 'Bo' })];
+    const text = `${one.replaceAll(/(.{70})/g, '$1=\r\n')}\n${one.slice(0, 50)}${two}`;
+    const intact = findResultLines(text).filter((found) => found.result !== null);
+    expect(intact.map(({ line }) => line)).toEqual([one, two]);
+  });
+
+  it('is reported with its line number and student when it is damaged', () => {
+    const names = ['Ann Lee', '王小明', 'Zoë'];
+    const lines = names.map((who) => formatResultLine({ ...result, who, at: 1_800_000_000 }));
+    const damage: readonly ((line: string) => string)[] = [
+      (line) => line.slice(6),
+      (line) => line.slice(7),
+      (line) => line.slice(0, -9),
+      (line) => line.slice(0, 70) + line.slice(73),
+    ];
+    for (const [i, who] of names.entries()) {
+      for (const change of damage) {
+        const text = lines.map((line, j) => (i === j ? change(line) : line)).join('\n');
+        const found = findResultLines(text);
+        expect(found).toHaveLength(3);
+        expect(found[i]).toMatchObject({ at: i + 1, result: null, who });
+        expect(found.filter((one) => one.result !== null)).toHaveLength(2);
+      }
+    }
+    for (const [first, second] of damage.flatMap((a) => damage.map((b) => [a, b] as const))) {
+      const neighbours = [first(lines[0]!), second(lines[1]!), first(lines[2]!)];
+      expect(findResultLines(neighbours.join('\n')).map(({ who }) => who)).toEqual(names);
+    }
+    const wrapped = lines.map((line) => line.slice(6).replaceAll(/.{50}/g, '$&\n> '));
+    expect(findResultLines(wrapped.join('\n\n')).map(({ at }) => at)).toHaveLength(3);
+  });
+
+  it('is not found in a web address or another long word', () => {
+    const address =
+      'https://moodle.example/mod/assign/view.php?id=4711&sesskey=a8Fk2LmQ0zX7tYb3RvN1';
+    expect(findResultLines(`Dear all,\n${address}\n${'long'.repeat(12)}`)).toEqual([]);
+  });
+
+  it('of a challenge counts only if replaying its run reaches the goal', async () => {
+    expect(await countSolutionSteps(await submitChallenge({}))).toBe(
+      CHALLENGE_SOLUTIONS[NAME].steps.length,
+    );
+    // The run's own expectations and the author of the line don't matter.
+    expect(await countSolutionSteps(await submitChallenge({ isDone: false }))).toBeNull();
+    expect(await countSolutionSteps(await submitChallenge({ seed: 2 }))).toBeNull();
+    expect(
+      await countSolutionSteps({ ...(await submitChallenge({})), about: 'term-ten' }),
+    ).toBeNull();
+    expect(await countSolutionSteps(result)).toBeNull();
+  });
+
+  it('of a challenge from a file counts only if its run reaches the goal', async () => {
+    const task = loadScenario(NAME);
+    const read = parseScenario({
+      ...(scenarioToJson({
+        ...task,
+        subject: { ...task.subject!, name: null, title: 'Two at once' },
+      }) as object),
+      raftarium: 2,
+      challenge: { goal: 'Get two leaders at the same time.' },
+      from: task.from,
+    });
+    if (!read.ok) throw new Error(JSON.stringify(read.problems));
+    expect(parseScenario(scenarioToJson(read.value))).toEqual(read);
+    const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    expect(openRunDocument(raftarium, read.value)).toEqual([]);
+    const submit = async () => ({
+      ...result,
+      about: 'Two at once',
+      run: await encodeRunLink(toRunDocument(raftarium)),
+    });
+    expect(await replaySolution(await submit())).toMatchObject({ steps: null });
+    const { steps, by } = CHALLENGE_SOLUTIONS[NAME];
+    for (const [at, command] of steps) {
+      raftarium.seekBy(Math.max(0, at - raftarium.playhead().time));
+      raftarium.dispatch(command);
+    }
+    raftarium.seekBy(by - raftarium.playhead().time);
+    const solved = await submit();
+    expect(await replaySolution(solved)).toMatchObject({ steps: steps.length });
+    expect(await replaySolution({ ...solved, about: 'Another one' })).toBeNull();
+  });
+});
+
+it('A challenge from a file needs a title and a goal', () => {
+  const file = { raftarium: 2, seed: 1, title: 'Own', challenge: { goal: 'Do it.' } };
+  expect(parseScenario(file)).toMatchObject({ problems: [{ path: 'expect', expected: 'goal' }] });
+  const expectations = [{ next: true, leader: 'any', term: 3 }];
+  const { title: _, ...untitled } = { ...file, expect: expectations };
+  expect(parseScenario(untitled)).toMatchObject({ problems: [{ path: 'title' }] });
+});

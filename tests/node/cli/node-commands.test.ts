@@ -1,0 +1,234 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { describe, expect, it } from 'vitest';
+import { pollUntil } from '../../../src/node/http/local-cluster.js';
+import { createNodeClient, reserveEndpoints, buildCli } from '../../support/real-processes.js';
+import { createTempFolder } from '../http/in-process-cluster.js';
+import { httpNodeWords } from '../../../src/node/http/words.js';
+
+interface ExitResult {
+  readonly code: number | null;
+  readonly out: string;
+  readonly err: string;
+}
+
+/** A running program with its output so far. */
+async function start(args: readonly string[]) {
+  const child = spawn(process.execPath, args, {
+    env: { ...process.env, TMPDIR: createTempFolder() },
+  });
+  const output = { out: '', err: '' };
+  child.stdout.on('data', (chunk: Buffer) => (output.out += String(chunk)));
+  child.stderr.on('data', (chunk: Buffer) => (output.err += String(chunk)));
+  const exited = once(child, 'close').then(([code]): ExitResult => ({
+    code: code as number | null,
+    ...output,
+  }));
+  return { child, said: output, ended: exited };
+}
+
+const run = async (name: 'node' | 'cluster' | 'demo', ...args: readonly string[]) =>
+  (await start([await buildCli(), name, ...args])).ended;
+
+const waitUntilDown = (url: string) =>
+  pollUntil(`${url} to be gone`, async () => {
+    try {
+      await fetch(`${url}/state`);
+      return null;
+    } catch {
+      return true;
+    }
+  });
+
+describe('raftarium node', () => {
+  it('prints one sentence and exits with 1 when an option is invalid', async () => {
+    const { code, out, err } = await run('node', '--id', 'S1', '--peers', 'S2');
+    expect([code, out]).toEqual([1, '']);
+    expect(err).toBe(`${httpNodeWords.badPeer('S2')}\n`);
+  });
+
+  it('prints an error and exits with 1 when --listen is not an address of this machine', async () => {
+    const { code, err } = await run('node', '--id', 'S1', '--listen', '192.0.2.1:7001');
+    expect([code, err]).toEqual([
+      1,
+      `${httpNodeWords.cannotListen('192.0.2.1', 7001, 'EADDRNOTAVAIL')}\n`,
+    ]);
+  });
+
+  it('prints an error and exits with 1 when its port is in use', async () => {
+    const [endpoint] = await reserveEndpoints(1);
+    const { port, host } = new URL(endpoint?.url as string);
+    const server = createServer().listen(Number(port), '127.0.0.1');
+    await once(server, 'listening');
+    const { code, err } = await run('node', '--id', 'S1', '--listen', host);
+    server.close();
+    expect([code, err]).toEqual([
+      1,
+      `${httpNodeWords.cannotListen('127.0.0.1', Number(port), 'EADDRINUSE')}\n`,
+    ]);
+  });
+
+  it('prints its options for --help when run from a checkout', async () => {
+    const { code, out } = await start([
+      'scripts/program.mjs',
+      'src/node/cli/main.ts',
+      'node',
+      '--help',
+    ]).then(({ ended: exited }) => exited);
+    expect(code).toBe(0);
+    for (const option of ['--id', '--listen', '--peers', '--cors', '--allow-faults']) {
+      expect(out).toContain(option);
+    }
+  });
+
+  it('serves requests as a cluster of one, and exits with 0 on Ctrl-C', async () => {
+    const [endpoint] = await reserveEndpoints(1);
+    const { url } = endpoint as { url: string };
+    const file = await buildCli();
+    const {
+      child,
+      said: output,
+      ended: exited,
+    } = await start([file, 'node', '--id', 'A', '--listen', new URL(url).host]);
+    await pollUntil('the node to listen', () =>
+      output.out === `${httpNodeWords.listening('A', [url], [])}\n` ? true : null,
+    );
+    await pollUntil('its answer', async () => {
+      const body = JSON.stringify({ command: 'SET x = 1' });
+      return (await fetch(`${url}/request`, { method: 'POST', body })).status === 200 ? true : null;
+    });
+    child.kill('SIGINT');
+    expect(await exited).toMatchObject({ code: 0, err: '' });
+  });
+
+  it('exits with 0 on POST /fault/stop when faults are allowed', async () => {
+    const [endpoint] = await reserveEndpoints(1);
+    const { url } = endpoint as { url: string };
+    const args = ['--id', 'A', '--listen', new URL(url).host, '--allow-faults'];
+    const { said: output, ended: exited } = await start([await buildCli(), 'node', ...args]);
+    await pollUntil('the node to listen', () => (output.out === '' ? null : true));
+    const response = await fetch(`${url}/fault/stop`, { method: 'POST' });
+    expect(response.status).toBe(200);
+    expect(await exited).toMatchObject({ code: 0, err: '' });
+  });
+});
+
+describe('raftarium cluster', () => {
+  it('starts three nodes, prints their URLs and the link, and stops them on Ctrl-C', async () => {
+    const endpoints = await reserveEndpoints(3);
+    const urls = endpoints.map(({ url }) => url);
+    const port = new URL(urls[0] as string).port;
+    const {
+      child,
+      said: output,
+      ended: exited,
+    } = await start([await buildCli(), 'cluster', '--port', port]);
+    const link = `http://localhost:5173/#attach=${urls.join(',')}`;
+    await pollUntil('the link', () => (output.out.includes(link) ? true : null));
+    for (const { id, url } of endpoints) expect(output.out).toContain(`${id}  ${url}\n`);
+    const headers = { Origin: 'http://localhost:5173' };
+    const response = await fetch(`${urls[0]}/state`, { headers });
+    expect(response.headers.get('access-control-allow-origin')).toBe('http://localhost:5173');
+    expect(await response.json()).toMatchObject({ id: 'S1', allowsFaults: true });
+    child.kill('SIGINT');
+    expect(await exited).toMatchObject({ code: 0, err: '' });
+    await Promise.all(urls.map(waitUntilDown));
+  });
+
+  it('kills a node when its name is typed, and restarts it when it is typed again', async () => {
+    const endpoints = await reserveEndpoints(3);
+    const { url } = endpoints[1] as { url: string };
+    const port = new URL(endpoints[0]?.url as string).port;
+    const {
+      child,
+      said: output,
+      ended: exited,
+    } = await start([await buildCli(), 'cluster', '--port', port]);
+    await pollUntil('the link', () => (output.out.includes('#attach=') ? true : null));
+    const bootOf = async () =>
+      ((await (await fetch(`${url}/state`)).json()) as { boot: string }).boot;
+    const before = await bootOf();
+    child.stdin.write('S2\n');
+    await pollUntil('S2 to end', () =>
+      output.out.includes(httpNodeWords.nodeStopped('S2')) ? true : null,
+    );
+    child.stdin.write('s2\n');
+    const after = await pollUntil('S2 to run', () => bootOf().catch(() => null));
+    expect(after).not.toBe(before);
+    child.stdin.write('S9\n');
+    await pollUntil('an answer', () =>
+      output.out.includes(httpNodeWords.whichNode(['S1', 'S2', 'S3'])) ? true : null,
+    );
+    child.kill('SIGTERM');
+    expect((await exited).code).toBe(0);
+  });
+
+  it('restores a cluster’s data and options when given its folder', async () => {
+    const [endpoint] = await reserveEndpoints(1);
+    const node = createNodeClient(endpoint?.url as string);
+    const serve = async (command: string, ...args: string[]) => {
+      const {
+        child,
+        said: output,
+        ended: exited,
+      } = await start([await buildCli(), 'cluster', ...args]);
+      const folder = await pollUntil(
+        'the folder',
+        () => /data is in (.*)\n/.exec(output.out)?.[1] ?? null,
+      );
+      await pollUntil('a leader', async () => (await node.state()).leaderId);
+      const { body } = await node.post('/request', { command });
+      child.kill('SIGINT');
+      await exited;
+      return { folder, body };
+    };
+    const options = ['--nodes=1', `--port=${new URL(node.url).port}`, '--election=10-10'];
+    const { folder } = await serve('SET x = 1', ...options);
+    expect(await serve('GET x', '--data', folder)).toMatchObject({ folder, body: { result: '1' } });
+    const { err } = await run('cluster', '--data', folder, '--nodes', '3');
+    expect(err).toBe(`${httpNodeWords.disk.otherSize('1')}\n`);
+  });
+
+  it('leaves no node running when it is killed', async () => {
+    const endpoints = await reserveEndpoints(3);
+    const port = new URL(endpoints[0]?.url as string).port;
+    const { child, said: output } = await start([await buildCli(), 'cluster', '--port', port]);
+    await pollUntil('the link', () => (output.out.includes('#attach=') ? true : null));
+    child.kill('SIGKILL');
+    const gone = await Promise.all(endpoints.map(({ url }) => waitUntilDown(url)));
+    expect(gone).toEqual([true, true, true]);
+  });
+
+  it('names the port, stops the other nodes and exits with 1 when a port is in use', async () => {
+    const endpoints = await reserveEndpoints(3);
+    const ports = endpoints.map(({ url }) => new URL(url).port);
+    const server = createServer().listen(Number(ports[1]), '127.0.0.1');
+    await once(server, 'listening');
+    const { code, err } = await run('cluster', '--port', ports[0] as string);
+    server.close();
+    expect([code, err]).toEqual([
+      1,
+      `${httpNodeWords.cannotListen('127.0.0.1', Number(ports[1]), 'EADDRINUSE')}\n`,
+    ]);
+    await waitUntilDown(endpoints[0]?.url as string);
+  });
+
+  it.each([
+    [['--nodes', '10'], httpNodeWords.badNumber('--nodes', '10', 1, 9)],
+    [['--election', 'never'], httpNodeWords.badRange('never')],
+    [['--page', 'here'], httpNodeWords.badOrigin('here')],
+  ])('prints one sentence and exits with 1 when given %j', async (args, message) => {
+    const { code, err } = await run('cluster', ...args);
+    expect([code, err]).toEqual([1, expect.stringContaining(message)]);
+    expect(err.trimEnd().split('\n')).toHaveLength(1);
+  });
+});
+
+describe('raftarium demo', () => {
+  it('passes all five steps: election, replication, crash, new request and restart', async () => {
+    const { code, out, err } = await run('demo', '--election', '1000-2000');
+    expect([code, err]).toEqual([0, '']);
+    expect(out.match(/✓/g)).toHaveLength(5);
+  });
+});

@@ -1,0 +1,140 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { EtcdMemberTracker } from '../../../src/node/etcd/member-tracker.js';
+import { EtcdMemberDisk } from '../../../src/node/etcd/member-disk.js';
+import type { EtcdMessage } from '../../../src/node/etcd/messages.js';
+import { EtcdRoster } from '../../../src/node/etcd/roster.js';
+import { EtcdClusterObserver } from '../../../src/node/etcd/cluster-observer.js';
+import { replicationPhrases } from '../../../src/i18n/describe/replication.js';
+import { configurationOf } from '../../../src/core/raft/node.js';
+import {
+  confChangeRecord,
+  identityRecord,
+  putRecord,
+  stateRecord,
+  writeWal,
+  type EncodedWalRecord,
+} from './wal-writer.js';
+
+const IDS = ['S1', 'S2', 'S3'];
+const INITIAL_RECORDS = [
+  ...[1, 2, 3].map((n) => confChangeRecord(n, 1, n, true)),
+  stateRecord(1, 3),
+];
+/** Entry 4 removes the leader, S1. */
+const REMOVAL = [confChangeRecord(4, 2, 1, false), stateRecord(2, 3)];
+
+describe('The observer of an etcd cluster', () => {
+  let folder: string;
+  let observer: EtcdClusterObserver;
+  const trackerOf = (id: string) => observer.trackers.get(id) as EtcdMemberTracker;
+  const save = (id: string, ...records: readonly EncodedWalRecord[]) =>
+    writeWal(join(folder, id), [
+      identityRecord(IDS.indexOf(id) + 1),
+      ...INITIAL_RECORDS,
+      ...REMOVAL,
+      ...records,
+    ]);
+
+  beforeEach(() => {
+    vi.useFakeTimers();
+    folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
+    observer = new EtcdClusterObserver(IDS);
+    const roster = new EtcdRoster(Object.fromEntries(IDS.map((id) => [id, { url: id }])));
+    for (const id of IDS) {
+      const disk = new EtcdMemberDisk(join(folder, id), roster, () => []);
+      observer.trackers.set(
+        id,
+        new EtcdMemberTracker(id, disk, { heartbeatInterval: 100, electionTimeout: 1000 }),
+      );
+      save(id);
+      trackerOf(id).markStarting();
+      observer.pollDisk(trackerOf(id));
+    }
+  });
+  afterEach(() => {
+    vi.useRealTimers();
+    for (const { disk } of observer.trackers.values()) disk.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  function deliver(overrides: Partial<EtcdMessage>): void {
+    const defaults = { type: 'App', from: 'S1', to: 'S2', term: 2, logTerm: 2, index: 4 } as const;
+    const message = {
+      ...defaults,
+      entries: 0,
+      commit: 3,
+      reject: false,
+      rejectHint: 0,
+      ...overrides,
+    };
+    expect(observer.onSend(message, 0)).toBe(true);
+    observer.onDeliver(message);
+  }
+
+  /** The facts of S2 after some time. */
+  function factsAfter(time: number) {
+    for (let waited = 0; waited < time; waited += 20) {
+      vi.advanceTimersByTime(20);
+      for (const id of IDS) observer.pollDisk(trackerOf(id));
+    }
+    return (
+      trackerOf('S2')
+        .past.eventsAfter(0, Infinity)
+        ?.flatMap(({ facts }) => facts) ?? []
+    );
+  }
+
+  it('reports a removed leader’s last commit, although the reply is never seen', () => {
+    deliver({ commit: 4 });
+    expect(factsAfter(200).map(({ kind }) => kind)).toContain('commit-learned');
+    expect(configurationOf(trackerOf('S2').node).voters).toEqual([['S2', 'S3']]);
+  });
+
+  it('reports the last entry from a stopped leader if the follower has saved it', () => {
+    save('S1', putRecord(5, 2, 'a'), putRecord(6, 2, 'b'));
+    deliver({ entries: 1 });
+    deliver({ index: 5, entries: 1 });
+    observer.onExit(trackerOf('S1'), true);
+    save('S2', putRecord(5, 2, 'a'));
+    const stored = factsAfter(1000).filter(({ kind }) => kind === 'append-accepted');
+    expect(stored).toMatchObject([{ from: 5, stored: 1 }]);
+  });
+
+  it('keeps a round of heartbeats together if it was held up between them', () => {
+    deliver({ type: 'Heartbeat' });
+    // After the hold-up, the timers fire first, and then the sockets are read.
+    setTimeout(() => deliver({ type: 'Heartbeat', to: 'S3' }), 30);
+    vi.advanceTimersByTime(100);
+    const steps = trackerOf('S1').past.eventsAfter(0, Infinity) ?? [];
+    const rounds = steps.filter(({ sends }) => sends.length > 0);
+    expect(rounds.map(({ sends }) => sends.map(({ to }) => to))).toEqual([['S2', 'S3']]);
+  });
+
+  it('lets a leader step down before it supports a rival, even if its log line is late', () => {
+    deliver({ type: 'Heartbeat', from: 'S2', to: 'S3' });
+    expect(trackerOf('S2').node.leadership).not.toBeNull();
+    deliver({ type: 'PreVote', from: 'S3', to: 'S2', term: 3 });
+    deliver({ type: 'PreVoteResp', from: 'S2', to: 'S3', term: 3 });
+    const kinds = factsAfter(100).map(({ kind }) => kind);
+    expect(kinds.slice(-2)).toEqual(['stepped-down', 'pre-vote-granted']);
+  });
+
+  it('reports no request from a running leader until its reply is seen', () => {
+    deliver({});
+    expect(factsAfter(1000)).toEqual([]);
+  });
+
+  it('says that logs were compared for an empty AppendEntries, but not for a heartbeat', () => {
+    for (const type of ['Heartbeat', 'App'] as const) {
+      deliver({ type });
+      deliver({ type: `${type}Resp`, from: 'S2', to: 'S1' });
+    }
+    const reasons = factsAfter(100).flatMap((fact) =>
+      fact.kind === 'append-accepted' ? replicationPhrases[fact.kind](fact)[1]?.text : [],
+    );
+    expect(reasons).toEqual([undefined, 'entry-before-matches']);
+  });
+});

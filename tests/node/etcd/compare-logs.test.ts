@@ -1,0 +1,105 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { judgeEtcdDataFolders } from '../../../src/node/cli/judge-etcd-data.js';
+import { enSavedLogs as words } from '../../../src/i18n/en/saved-logs.js';
+import {
+  identityRecord,
+  putRecord,
+  snapshotRecord,
+  stateRecord,
+  writeWal,
+  type EncodedWalRecord,
+} from './wal-writer.js';
+
+const root = mkdtempSync(join(tmpdir(), 'raftarium-logs-'));
+afterAll(() => rmSync(root, { recursive: true }));
+const [A, B] = [join(root, 'a'), join(root, 'b')];
+
+function compareWals(a: readonly EncodedWalRecord[], b: readonly EncodedWalRecord[], options = {}) {
+  writeWal(A, [identityRecord(1), ...a]);
+  writeWal(B, [identityRecord(2), ...b]);
+  return judgeEtcdDataFolders([A, B], 'en', options);
+}
+
+const first = putRecord(1, 1, 'one');
+const leaderRecords = [first, putRecord(2, 3, 'secret'), stateRecord(3, 2)];
+
+describe('data directories of etcd', () => {
+  it('agree when one is only behind', () => {
+    const { lines, isConsistent } = compareWals(leaderRecords, [first]);
+    expect([isConsistent, ...lines.slice(2)]).toEqual([
+      true,
+      words.agree(1, 1),
+      words.lacks(B, 2, 2),
+    ]);
+  });
+
+  it('are not broken when a cut-off leader has a longer log', () => {
+    const { lines, isConsistent } = compareWals(leaderRecords, [
+      first,
+      putRecord(2, 2, 'a'),
+      putRecord(3, 2, 'b'),
+      stateRecord(2, 1),
+    ]);
+    expect([isConsistent, ...lines.slice(3)]).toEqual([
+      true,
+      words.repairable,
+      words.lacks(B, 2, 2),
+    ]);
+  });
+
+  it.each([
+    ['both committed', [first, putRecord(2, 2, 'a'), stateRecord(2, 2)]],
+    ['from one term', [first, putRecord(2, 3, 'a')]],
+  ])('are broken if different entries are %s', (_, other) => {
+    const { lines, isConsistent } = compareWals(leaderRecords, other);
+    expect([isConsistent, lines[3]]).toEqual([false, words.broken]);
+  });
+
+  it.each([false, true])('reveal no values without --values (JSON: %s)', (json) => {
+    const outputFor = (value: string, values: boolean) =>
+      compareWals(leaderRecords, [first, putRecord(2, 2, value)], { json, values }).lines.join();
+    expect(outputFor('a', false)).toBe(outputFor('b', false));
+    expect(outputFor('a', true)).toContain('SET x = secret');
+  });
+
+  it('are compared without entries that were overwritten or replaced by a snapshot', () => {
+    const stale = [first, putRecord(2, 2, 'a'), putRecord(3, 2, 'b')];
+    expect(compareWals(leaderRecords, [...stale, ...leaderRecords.slice(1)]).lines.at(-1)).toBe(
+      words.agree(1, 2),
+    );
+    expect(compareWals(leaderRecords, [...stale, snapshotRecord(2, 3)]).lines.at(-1)).toBe(
+      words.apart,
+    );
+    expect(compareWals(leaderRecords, [...leaderRecords, snapshotRecord(2, 3)]).lines.at(-1)).toBe(
+      words.agree(1, 2),
+    );
+  });
+
+  it('can begin at any index', () => {
+    const late = [putRecord(1e10, 7, 'a'), putRecord(1e10 + 1, 7, 'b')];
+    expect(compareWals(late, late.slice(1)).lines.at(-1)).toBe(words.agree(1e10 + 1, 1e10 + 1));
+  });
+
+  it('are rejected when they belong to different clusters', () => {
+    const { lines, isConsistent } = compareWals(leaderRecords, [
+      identityRecord(2, 9),
+      ...leaderRecords,
+    ]);
+    expect([isConsistent, lines.at(-1)]).toEqual([false, words.otherClusters]);
+  });
+
+  it('are never misread if a byte is damaged', () => {
+    const whole = compareWals(leaderRecords, leaderRecords).lines.join();
+    const file = writeWal(B, [identityRecord(2), ...leaderRecords]);
+    const bytes = readFileSync(file);
+    for (const [i, byte] of bytes.entries()) {
+      writeFileSync(file, bytes.with(i, byte ^ 255));
+      const { lines, isConsistent } = judgeEtcdDataFolders([A, B], 'en', {});
+      const isReported = lines.join() === whole || lines.includes(words.damaged(B));
+      expect([i, isConsistent, isReported]).toEqual([i, true, true]);
+    }
+  });
+});

@@ -1,0 +1,215 @@
+import { EtcdCluster, type EtcdClusterOptions } from '../../../src/node/etcd/cluster.js';
+import { callEtcdGateway } from '../../../src/node/etcd/gateway-client.js';
+import type { EtcdMember } from '../../../src/node/etcd/member.js';
+import {
+  findFreeAddresses,
+  prepareEtcdDataFolder,
+  type EtcdDataFolder,
+} from '../../../src/node/etcd/data-folder.js';
+import { findEtcd, type EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
+import { epochNowMs as clock } from '../../../src/node/http/clock.js';
+import { MIN_DISPLAY_DELAY_MS } from '../../../src/external/live/display-delay.js';
+import { LiveRun } from '../../../src/external/live/live-run.js';
+import { parseStepEvent } from '../../../src/external/live/parse-events.js';
+import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
+import { DEFAULT_SETTINGS } from '../../../src/core/simulation/settings.js';
+import { findServer } from '../../../src/core/simulation/world.js';
+import { judgeTexts } from '../../support/traces.js';
+
+/** Null if it is not installed. `ETCD=PATH` names another one. */
+export async function installedEtcd(): Promise<EtcdBinary | null> {
+  const program = await findEtcd(process.env['ETCD'] ?? null).catch(() => null);
+  if (!program) console.log('Tests with a real etcd are skipped, because etcd is not installed.');
+  return program;
+}
+
+/** Interval between updates in ms, as on the page. */
+const POLL_INTERVAL_MS = 50;
+/** Time in ms between two updates that shows that the program stood still. */
+const STALL_THRESHOLD_MS = 500;
+
+export const SETTINGS = {
+  ...DEFAULT_SETTINGS,
+  heartbeatInterval: 100,
+  electionTimeout: [1000, 2000],
+} as const;
+
+/** The parts of etcd's own reports that the page shows too. */
+interface EtcdReport {
+  readonly leader?: string;
+  readonly raftTerm?: string;
+  readonly raftAppliedIndex?: string;
+  readonly members?: readonly { readonly name: string; readonly isLearner?: true }[];
+  readonly kvs?: readonly { readonly key: string; readonly value: string }[];
+}
+
+const fromBase64 = (text: string) => Buffer.from(text, 'base64').toString();
+
+/** Real etcd members, with the run that an attached page would show. */
+export class LiveEtcdCluster {
+  readonly cluster: EtcdCluster;
+  readonly run: LiveRun;
+  /** The output of all `GET /events`. */
+  readonly saved: string[] = [];
+  readonly place: EtcdDataFolder;
+  /** The requests in the run that were heartbeats on the wire. */
+  readonly heartbeats = new WeakSet<object>();
+  readonly #stalls: (readonly [from: number, to: number])[] = [];
+  #listenedAt = performance.now();
+  /** This program's time at the run's time 0. The run is at least the display delay behind. */
+  #origin = Infinity;
+  /** The heartbeats' senders, receivers, times of arrival and indexes. Two messages can arrive at the same time. */
+  readonly #beats = new Set<string>();
+  /** Events that a page cannot read. */
+  readonly #unread: string[] = [];
+  readonly #timer = setInterval(() => this.#poll(), POLL_INTERVAL_MS);
+  readonly #seen = new Map<EtcdMember, number>();
+  /** Time in ms for which this program stands still after the next heartbeat. */
+  #stall = 0;
+
+  private constructor(cluster: EtcdCluster, place: EtcdDataFolder) {
+    this.cluster = cluster;
+    this.place = place;
+    const { observer } = cluster;
+    const leaves = observer.onSend.bind(observer);
+    observer.onSend = (message, arrives) => {
+      const { type, from, to, commit } = message;
+      const hasLeft = leaves(message, arrives);
+      if (type === 'Heartbeat') {
+        this.#beats.add([from, to, arrives, commit].join());
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, this.#stall);
+        this.#stall = 0;
+      }
+      return hasLeft;
+    };
+    const ids = cluster.members.map(({ tracker }) => tracker.id);
+    this.run = new LiveRun(ids, SETTINGS, Infinity, 'figure-2');
+  }
+
+  static async start(
+    program: EtcdBinary,
+    nodes: number,
+    options: Partial<EtcdClusterOptions> = {},
+  ): Promise<LiveEtcdCluster> {
+    const place = options.place ?? (await prepareEtcdDataFolder(null, nodes));
+    const timing = { heartbeatInterval: 100, electionTimeout: 1000 };
+    const defaults = { timing, latency: [12, 18], snapshotCount: null, origins: [] } as const;
+    const all = { program, place, print: () => undefined, ...defaults, ...options };
+    return new LiveEtcdCluster(await EtcdCluster.start(all), place);
+  }
+
+  /** The periods of the run, in ms, in which this program stood still and saw no message. */
+  get stalls(): readonly (readonly [from: number, to: number])[] {
+    return this.#stalls.map(([from, to]) => [from - this.#origin, to - this.#origin]);
+  }
+
+  member(id: NodeId): EtcdMember {
+    return this.cluster.members.find(({ tracker }) => tracker.id === id) as EtcdMember;
+  }
+
+  send(id: NodeId, command: string): ReturnType<EtcdMember['handleCommand']> {
+    return this.member(id).handleCommand('client', command, this.member(id).newExchangeId());
+  }
+
+  /** Blocks this program between two heartbeats of one round, as a busy machine does. etcd keeps running. */
+  stall(ms: number): void {
+    this.#stall = ms;
+  }
+
+  /** Does what `etcdctl member add` does. Returns false if etcd refuses. */
+  async add(via: NodeId, isLearner: boolean, url?: string): Promise<boolean> {
+    const body = { peerURLs: url === undefined ? await findFreeAddresses(1) : [url], isLearner };
+    const reply = await callEtcdGateway(
+      this.member(via).client,
+      ['cluster/member/add', body],
+      5000,
+    );
+    return reply !== null && reply.code === undefined;
+  }
+
+  /** Differences between the page and what the running members report. */
+  async disagreements(): Promise<readonly string[]> {
+    const running = this.cluster.members.filter(({ isRunning }) => isRunning);
+    return (await Promise.all(running.map((member) => this.#disagreement(member)))).flat();
+  }
+
+  async #disagreement({ client, tracker: { id, disk } }: EtcdMember): Promise<readonly string[]> {
+    const report = async (path: string, body = {}) =>
+      ((await callEtcdGateway(client, [path, body], 5000)) ?? {}) as EtcdReport;
+    const { leader = 0, raftTerm, raftAppliedIndex } = await report('maintenance/status');
+    const { kvs = [] } = await report('kv/range', {
+      key: 'AA==',
+      range_end: 'AA==',
+      serializable: true,
+    });
+    // A learner does not list the members.
+    const { members } = await report('cluster/member/list');
+    const server = findServer(this.run.tip.world, id);
+    if (server === undefined) return [`${id} is not shown`];
+    const { node, machine } = server;
+    const { voters, learners } = configurationOf(node);
+    const real = [
+      [raftTerm, raftAppliedIndex, BigInt(leader).toString(16) === disk.member],
+      kvs.map(({ key, value }) => `${fromBase64(key)}=${fromBase64(value)}`).toSorted(),
+      members?.map(({ name, isLearner }) => (isLearner ? `(${name})` : name)).toSorted(),
+    ].join(' ');
+    const shown = [
+      [node.currentTerm, node.lastApplied, node.leadership !== null],
+      Object.entries(machine)
+        .map((pair) => pair.join('='))
+        .toSorted(),
+      members && [...voters.flat(), ...learners.map((name) => `(${name})`)].toSorted(),
+    ].join(' ');
+    return shown === real ? [] : [`${id} is shown as ${shown}, etcd says ${real}`];
+  }
+
+  /** All violations and findings that are reported for etcd, and all events that cannot be parsed. */
+  falseAlarms(): readonly string[] {
+    return [
+      ...this.run.tip.safety.violations.map((violation) => JSON.stringify(violation)),
+      ...this.#unread,
+      ...this.saved.filter((event) => event.includes('"despite"')),
+      ...judgeTexts(this.saved.join('')).findings.map(
+        ({ divergence, step }) => `${divergence.kind}, line ${step.place.line}`,
+      ),
+    ];
+  }
+
+  async end(): Promise<void> {
+    clearInterval(this.#timer);
+    await this.cluster.end();
+    this.place.cleanUp();
+  }
+
+  #poll(): void {
+    const now = performance.now();
+    if (now > this.#listenedAt + STALL_THRESHOLD_MS) this.#stalls.push([this.#listenedAt, now]);
+    this.#listenedAt = now;
+    for (const member of this.cluster.members) {
+      const { id, capabilities = [] } = member.settings;
+      const seen = this.#seen.get(member) ?? 0;
+      if (findServer(this.run.tip.world, id) === undefined) this.run.addNode(id);
+      if (seen === 0)
+        this.run.recordConnection(id, { boot: member.boot, now: clock(), capabilities }, now);
+      const observations = member.eventBuffer.eventsAfter(seen, Infinity) ?? [
+        member.fullStateEvent(),
+      ];
+      for (const observation of observations) {
+        const data = JSON.stringify(observation);
+        const step = parseStepEvent(data);
+        this.saved.push(`data: ${data}\n\n`);
+        if (step?.facts.length !== observation.facts.length) this.#unread.push(data);
+        for (const { to, arrives, path, body } of step?.sends ?? []) {
+          if (path !== '/append_entries' || body.entries.length > 0) continue;
+          if (this.#beats.delete([id, to, arrives, body.prevLogIndex].join()))
+            this.heartbeats.add(body);
+        }
+        if (step !== null) this.run.enqueue({ kind: 'step', step }, now);
+      }
+      this.#seen.set(member, observations.at(-1)?.seq ?? seen);
+    }
+    this.run.processEvents(now);
+    if (this.run.liveEdge > 0)
+      this.#origin = Math.min(this.#origin, now - MIN_DISPLAY_DELAY_MS - this.run.liveEdge);
+  }
+}

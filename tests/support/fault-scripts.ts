@@ -1,0 +1,242 @@
+import * as fc from 'fast-check';
+import { membersOf } from '../../src/core/raft/configuration.js';
+import { configurationOf } from '../../src/core/raft/node.js';
+import type { Server } from '../../src/core/server/server.js';
+import { CURRENT_LEADER, type SimulationCommand } from '../../src/core/simulation/command.js';
+import { CALL_TIMEOUT_MS, isInFlight } from '../../src/core/simulation/exchange.js';
+import { DEFAULT_SETTINGS, type NumberRange } from '../../src/core/simulation/settings.js';
+import { findLeader, type World } from '../../src/core/simulation/world.js';
+import { TestRun } from './test-run.js';
+
+/** A fault or command. Nodes and messages are numbers, modulo the number available. */
+type Fault =
+  | {
+      readonly do: 'kill' | 'restart' | 'freeze' | 'thaw' | 'time-out' | 'beat' | 'isolate' | 'ask';
+      readonly node: number;
+    }
+  | { readonly do: 'clock'; readonly node: number; readonly rate: number }
+  | {
+      readonly do: 'cut' | 'heal';
+      readonly from: number;
+      readonly to: number;
+      readonly both: boolean;
+    }
+  | {
+      readonly do: 'link';
+      readonly from: number;
+      readonly to: number;
+      readonly latency: NumberRange | null;
+      readonly loss: number | null;
+    }
+  | { readonly do: 'partition'; readonly group: number }
+  | { readonly do: 'drop' | 'duplicate' | 'deliver'; readonly message: number }
+  | { readonly do: 'delay'; readonly message: number; readonly by: number }
+  | { readonly do: 'lose'; readonly share: number }
+  | { readonly do: 'slow'; readonly latency: NumberRange }
+  | { readonly do: 'stream'; readonly every: number | null }
+  | { readonly do: 'weather'; readonly strength: number }
+  | {
+      readonly do: 'ask-leader' | 'kill-leader' | 'freeze-leader' | 'heal-all' | 'meet' | 'spread';
+    };
+
+/** Faults for a cluster, each with the time in ms since the previous one. */
+export interface FaultScript {
+  readonly seed: number;
+  readonly nodes: 3 | 5;
+  readonly blows: readonly (readonly [after: number, blow: Fault])[];
+}
+
+const node = fc.nat(4);
+const message = fc.nat(30);
+const constant = fc.constant;
+const latency = fc.constantFrom([1, 5] as const, [10, 25] as const, [1, 200] as const);
+
+/** Everything that Raft must survive, which excludes lost disks and bugs. */
+const arbitraryFault: fc.Arbitrary<Fault> = fc.oneof(
+  { weight: 4, arbitrary: fc.record({ do: constant('ask-leader' as const) }) },
+  { weight: 2, arbitrary: fc.record({ do: constant('kill-leader' as const) }) },
+  { weight: 3, arbitrary: fc.record({ do: constant('restart' as const), node }) },
+  { weight: 2, arbitrary: fc.record({ do: constant('thaw' as const), node }) },
+  fc.record({ do: fc.constantFrom('heal-all', 'freeze-leader', 'meet', 'spread') }),
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      do: fc.constantFrom('kill', 'freeze', 'time-out', 'beat', 'isolate', 'ask'),
+      node,
+    }),
+  },
+  fc.record({ do: constant('clock' as const), node, rate: fc.constantFrom(0.25, 0.5, 1, 2, 4) }),
+  fc.record({ do: fc.constantFrom('cut', 'heal'), from: node, to: node, both: fc.boolean() }),
+  fc.record({
+    do: constant('link' as const),
+    from: node,
+    to: node,
+    latency: fc.oneof(constant(null), latency),
+    loss: fc.constantFrom(null, 0, 0.5),
+  }),
+  fc.record({ do: constant('partition' as const), group: fc.nat(31) }),
+  {
+    weight: 2,
+    arbitrary: fc.record({ do: fc.constantFrom('drop', 'duplicate', 'deliver'), message }),
+  },
+  fc.record({ do: constant('delay' as const), message, by: fc.nat(900) }),
+  fc.record({ do: constant('lose' as const), share: fc.constantFrom(0, 0.05, 0.3) }),
+  fc.record({ do: constant('slow' as const), latency }),
+  fc.record({ do: constant('stream' as const), every: fc.constantFrom(null, 40, 200) }),
+  fc.record({ do: constant('weather' as const), strength: fc.constantFrom(0, 0.2, 1) }),
+);
+
+/** Faults follow each other quickly, or leave time for an election. */
+const pause = fc.oneof(fc.nat(20), fc.integer({ min: 20, max: 500 }));
+
+export const arbitraryFaultScript: fc.Arbitrary<FaultScript> = fc.record({
+  seed: fc.nat(),
+  nodes: fc.constantFrom(3, 5),
+  blows: fc.array(fc.tuple(pause, arbitraryFault), { maxLength: 60, size: 'max' }),
+});
+
+export function injectFault(run: TestRun, fault: Fault, value: number): void {
+  const command = commandOf(run, fault, value);
+  if (command !== null) run.do(command);
+}
+
+/** The command for a fault in this run; null if it has no target. */
+function commandOf({ world }: TestRun, fault: Fault, value: number): SimulationCommand | null {
+  const { servers, exchanges } = world;
+  const id = (index: number) => `S${(index % servers.length) + 1}`;
+  const leader = findLeader(world)?.id;
+  switch (fault.do) {
+    case 'ask-leader':
+      return { do: 'request', to: CURRENT_LEADER, command: `SET x = ${value}` };
+    case 'ask':
+      return { do: 'request', to: id(fault.node), command: `SET y = ${value}` };
+    case 'kill-leader':
+      return leader === undefined ? null : { do: 'kill', node: leader };
+    case 'freeze-leader':
+      return leader === undefined ? null : { do: 'freeze', node: leader };
+    case 'kill':
+    case 'restart':
+    case 'freeze':
+    case 'thaw':
+    case 'time-out':
+    case 'beat':
+      return { do: fault.do, node: id(fault.node) };
+    case 'clock':
+      return { do: 'clock', node: id(fault.node), rate: fault.rate };
+    case 'isolate':
+      return { do: 'partition', groups: [[id(fault.node)]] };
+    case 'partition':
+      return {
+        do: 'partition',
+        groups: [
+          servers.flatMap((server, i) => (((fault.group >> i) & 1) === 1 ? [server.id] : [])),
+        ],
+      };
+    case 'cut':
+    case 'heal':
+    case 'link':
+      return { ...fault, from: id(fault.from), to: id(fault.to) };
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+    case 'deliver': {
+      const flying = exchanges.filter(isInFlight);
+      const exchange = flying[fault.message % flying.length]?.id;
+      if (exchange === undefined) return null;
+      return fault.do === 'delay'
+        ? { do: 'delay', exchange, by: fault.by }
+        : { do: fault.do, exchange };
+    }
+    case 'lose':
+      return { do: 'configure', settings: { loss: fault.share } };
+    case 'slow':
+      return { do: 'configure', settings: { latency: fault.latency } };
+    case 'stream':
+      return { do: 'stream', to: CURRENT_LEADER, every: fault.every };
+    case 'weather':
+      return fault;
+    case 'heal-all':
+    case 'meet':
+    case 'spread':
+      return { do: fault.do };
+  }
+}
+
+/** Carries out a script. An `InvariantChecker` checks every event, and throws if something breaks. */
+export function playFaultScript(
+  { seed, nodes, blows }: FaultScript,
+  run = new TestRun({ seed, nodes }),
+): TestRun {
+  blows.forEach(([after, fault], i) => injectFault(run.pass(after), fault, i));
+  return run.pass(500);
+}
+
+/** Removes all faults: links work and are alike, processes run, and clocks agree. */
+function removeAllFaults(run: TestRun): void {
+  const { servers, oddities } = run.world;
+  run.do({ do: 'weather', strength: 0 });
+  run.do({ do: 'stream', to: CURRENT_LEADER, every: null });
+  run.do({ do: 'configure', settings: DEFAULT_SETTINGS });
+  for (const { id } of servers) run.do({ do: 'clock', node: id, rate: 1 });
+  for (const link of Object.keys(oddities.links)) {
+    const [from = '', to = ''] = link.split('>');
+    run.do({ do: 'link', from, to, latency: null, loss: null });
+  }
+}
+
+/** True if a run recovers from its faults: a request is soon answered, and all logs and state machines are equal. */
+export function recoversFromFaults(run: TestRun): boolean {
+  removeAllFaults(run);
+  run.pass(1500);
+  if (run.factsOfKind('configured').length > 0)
+    for (let i = 0; i < 100; i++) stopRemoved(run.pass(50));
+  const isAnswered = () =>
+    run
+      .factsOfKind('client-answered')
+      .some(({ command, answer }) => command === FINAL_COMMAND && 'index' in answer);
+  for (let tries = 0; tries < 5 && !isAnswered(); tries++) {
+    run.untilLeader(2000).do({ do: 'request', to: CURRENT_LEADER, command: FINAL_COMMAND });
+    stopRemoved(run.pass(CALL_TIMEOUT_MS));
+  }
+  run.pass(2000);
+  const leader = run.server(run.untilLeader().leader);
+  const members = membersOf(configurationOf(leader.node)).map((id) => run.server(id));
+  const from = 1 + Math.max(...members.map(({ node }) => node.log.start));
+  const stateOf = ({ node: { log }, machine, sessions }: Server, committed: number) =>
+    JSON.stringify([log.slice(from), committed, machine, sessions]);
+  const expected = stateOf(leader, leader.node.log.length);
+  return (
+    isAnswered() && members.every((server) => stateOf(server, server.node.commitIndex) === expected)
+  );
+}
+
+/** Runs only the leader's members, as an operator would. Removed servers can depose every leader (D§4.2.3). */
+function stopRemoved(run: TestRun): void {
+  const { node } = findLeader(run.world) ?? {};
+  if (node === undefined) return;
+  // A leader that removes itself is needed until that is committed (D§4.2.2).
+  const members = [node.id, ...membersOf(configurationOf(node))];
+  for (const { id, status } of run.world.servers) {
+    if (status === 'up' && !members.includes(id)) run.do({ do: 'kill', node: id });
+    if (status === 'down' && members.includes(id)) run.do({ do: 'restart', node: id });
+  }
+}
+
+/** A request that no random run makes. */
+const FINAL_COMMAND = 'SET z = 1';
+
+/** A run that collects all its worlds. */
+export class WorldCollectingRun extends TestRun {
+  readonly worlds: World[] = [this.world];
+
+  override next(): void {
+    super.next();
+    this.worlds.push(this.world);
+  }
+
+  override do(command: Parameters<TestRun['do']>[0]): ReturnType<TestRun['do']> {
+    const facts = super.do(command);
+    this.worlds.push(this.world);
+    return facts;
+  }
+}

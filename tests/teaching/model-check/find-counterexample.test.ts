@@ -1,0 +1,231 @@
+import { describe, expect, it } from 'vitest';
+import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
+import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
+import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
+import { runToEnd } from '../../../src/core/util/run-to-end.js';
+import {
+  ETCD_CAPABILITIES,
+  CAPABILITY_NAMES,
+  withRequiredCapabilities,
+} from '../../../src/core/raft/capabilities.js';
+import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
+import { measureEditCost } from '../../../src/teaching/model-check/edit-cost.js';
+import { createDelayFilter } from '../../../src/teaching/model-check/delayed-messages.js';
+import { isLocalAction, type ModelMove } from '../../../src/teaching/model-check/model-move.js';
+import {
+  confirmInSimulation,
+  type Counterexample,
+} from '../../../src/teaching/model-check/confirm-in-simulation.js';
+import { RandomSearch } from '../../../src/teaching/model-check/random-search.js';
+import { shrinkCounterexample } from '../../../src/teaching/model-check/shrink-counterexample.js';
+import {
+  searchForCounterexample,
+  type ModelCheckQuery,
+  type ModelCheckResult,
+} from '../../../src/teaching/model-check/find-counterexample.js';
+import { advanceWorld } from '../../../src/core/simulation/advance.js';
+import {
+  createWorld,
+  linkName,
+  nextEventAt,
+  findServer,
+} from '../../../src/core/simulation/world.js';
+import { SEED } from '../../support/seed.js';
+
+/* Whole searches with all sizes take minutes: see soak.ts. */
+
+function search(
+  query: Partial<ModelCheckQuery>,
+  isEnough: (found: ModelCheckResult) => boolean = () => false,
+): ModelCheckResult {
+  const work = searchForCounterexample({ edits: {}, capabilities: [], nodes: [3], ...query });
+  for (;;) {
+    const { done, value } = work.next();
+    if (done === true || isEnough(value)) return value;
+  }
+}
+
+/** Checks that the edit causes the violation, and that each step matches its description. */
+function expectValidCounterexample(broken: Counterexample | null): void {
+  if (broken === null) throw new Error('nothing was found');
+  expect(violationIn(broken)).toBe(broken.violation);
+  expect(violationIn({ ...broken, origin: { ...broken.origin, edits: {} } })).toBeUndefined();
+  expect(broken.steps.flatMap(({ lines }) => lines)).not.toEqual([]);
+  expectEvents(broken);
+  let world = createWorld(broken.origin);
+  for (const { move, from, to, results } of broken.steps) {
+    while (nextEventAt(world) <= from) world = advanceWorld(world);
+    const { servers, cuts } = world;
+    const reached = servers.reduce(
+      (bits, { id }, i) => bits + (cuts.includes(linkName(`S${move.node + 1}`, id)) ? 0 : 2 ** i),
+      0,
+    );
+    expect(isLocalAction(move.action) || reached === move.group).toBe(true);
+    while (nextEventAt(world) <= to) world = advanceWorld(world);
+    for (const fact of results) {
+      const { commitIndex = 0, currentTerm = 0 } = findServer(world, fact.node)?.node ?? {};
+      expect(fact.kind === 'committed' ? commitIndex >= fact.to : currentTerm >= fact.term).toBe(
+        true,
+      );
+    }
+  }
+}
+
+/** Each step leads to the last result that it names, and the last step to the violation. */
+function expectEvents({ origin, steps }: Counterexample): void {
+  let moment = createFirstMoment(origin);
+  for (const [i, { event, results }] of steps.entries()) {
+    while (moment.world.events < event) moment = nextMoment(moment);
+    const { facts } = moment.world.event;
+    const isViolation =
+      moment.safety.violations[0]?.event === event || facts.some(({ kind }) => kind === 'panicked');
+    expect(isViolation).toBe(i === steps.length - 1);
+    expect(facts).toEqual(expect.arrayContaining(isViolation ? [] : results.slice(-1)));
+  }
+}
+
+/** The property that a run violates in the simulation, or `panic`. */
+function violationIn({ origin, steps }: Counterexample): string | undefined {
+  let moment = createFirstMoment(origin);
+  const end = steps.at(-1)?.to ?? 0;
+  const panics = () => moment.world.event.facts.some(({ kind }) => kind === 'panicked');
+  while (moment.safety.violations.length === 0 && !panics() && moment.world.time <= end) {
+    moment = nextMoment(moment);
+  }
+  return panics() ? 'panic' : moment.safety.violations[0]?.property;
+}
+
+/** For each bug that can cause a violation: the length of the shortest counterexample, and the cluster size. */
+const SHORTEST_COUNTEREXAMPLES: Partial<Record<BugName, readonly [steps: number, nodes?: number]>> =
+  {
+    'votes-for-anyone': [2],
+    'half-is-majority': [2],
+    'candidate-keeps-term': [2],
+    'vote-forgotten': [3],
+    'term-forgotten': [3],
+    'no-up-to-date-check': [3],
+    'no-bounds-check': [3],
+    'commits-blindly': [3],
+    'votes-counted-twice': [3, 5],
+    'later-term-wins': [4, 4],
+    'log-forgotten': [4],
+    'heartbeats-unchecked': [4],
+    'late-votes-counted': [4],
+    'always-truncates': [4],
+    'match-is-last-index': [4],
+    'appends-blindly': [4],
+    'longer-log-wins': [5],
+    'log-cut-on-stepping-down': [5],
+    'tail-kept': [5],
+    'commits-own-tail': [5],
+    'reply-success-ignored': [5],
+    'commits-old-terms': [6],
+  };
+
+/** Bugs for which any run will do, with the size of their cluster. */
+const CLUSTER_SIZE_BY_BUG: Partial<Record<BugName, number>> = {
+  'match-not-reset': 5,
+  'pre-vote-is-vote': 3,
+  'leader-counts-late-answers': 3,
+  'sessions-not-in-snapshot': 3,
+  'no-joint': 3,
+};
+
+describe('The search for a counterexample', { timeout: 120_000 }, () => {
+  it.each(Object.entries(SHORTEST_COUNTEREXAMPLES))(
+    'finds the shortest one with %s',
+    (name, [steps, nodes = 3]) => {
+      const { broken } = search(
+        { edits: BUG_EDITS[name as BugName], nodes: [nodes] },
+        (found) => (found.broken?.steps.length ?? Infinity) <= steps,
+      );
+      expect(broken?.steps).toHaveLength(steps);
+      expectValidCounterexample(broken);
+    },
+  );
+
+  it.each(Object.entries(CLUSTER_SIZE_BY_BUG) as [BugName, number][])(
+    'finds a counterexample with %s',
+    (name, nodes) => {
+      const { capabilities = [] } = BUG_REPROS[name];
+      const { broken } = search(
+        { edits: BUG_EDITS[name], capabilities, nodes: [nodes] },
+        (found) => found.broken !== null,
+      );
+      expect(broken).not.toBeNull();
+      expectValidCounterexample(broken);
+    },
+  );
+
+  it('shortens and plays a run in which a lease outlives a transfer', () => {
+    const edits = BUG_EDITS['lease-outlives-transfer'];
+    const cluster = createModelCluster(
+      3,
+      edits,
+      withRequiredCapabilities(['lease-reads', 'transfer']),
+    );
+    const moves: readonly ModelMove[] = [
+      { action: { what: 'time-out' }, node: 0, group: 0b011, delay: null },
+      { action: { what: 'beat' }, node: 0, group: 0b011, delay: null },
+      {
+        action: { what: 'transfer', to: 'S2' },
+        node: 0,
+        group: 0b011,
+        delay: { message: 0, isCopy: false },
+      },
+      { action: { what: 'late' }, node: 1, group: 0b110, delay: null },
+      { action: { what: 'request' }, node: 1, group: 0b110, delay: null },
+      { action: { what: 'read' }, node: 0, group: 0b001, delay: null },
+    ];
+    const needed = runToEnd(shrinkCounterexample(cluster, moves));
+    expect(needed).toEqual(moves.toSpliced(1, 1));
+    expectValidCounterexample(runToEnd(confirmInSimulation(cluster, needed)));
+  });
+
+  it('names the edited line at the step in which it changes the result', () => {
+    const { broken } = search({ edits: { 'disk-vote': 'null', stale: 'currentTerm > term' } });
+    expect(broken?.steps.map(({ move, lines }) => [move.action.what, ...lines])).toEqual([
+      ['time-out'],
+      ['restart', 'disk-vote'],
+      ['time-out'],
+    ]);
+  });
+
+  it('finds nothing in Figure 2, and says how far it went', () => {
+    expect(search({}, ({ searched }) => searched.steps === 5)).toEqual({
+      broken: null,
+      searched: { nodes: [3], steps: 5, randomRuns: 500 },
+    });
+  });
+
+  const lists = [
+    ['lease-reads'] as const,
+    ETCD_CAPABILITIES,
+    CAPABILITY_NAMES.filter((name) => name !== 'joint-consensus'),
+  ];
+
+  it.each(lists.map((names) => [withRequiredCapabilities(names)]))(
+    'raises no false alarm with %j',
+    (capabilities) => {
+      const random = new RandomSearch(
+        createModelCluster(3, {}, capabilities),
+        createDelayFilter([], capabilities),
+        SEED,
+      );
+      for (let i = 0; i < 500; i++) expect(random.next()).toBeNull();
+    },
+  );
+
+  it('finds a bug that needs four nodes only when clusters of four are searched', () => {
+    const edits = { majority: '⌊(n + 1) / 2⌋' };
+    expect(search({ edits }, ({ searched }) => searched.steps === 4).broken).toBeNull();
+    expect(search({ edits, nodes: [3, 4] }).broken?.origin.nodes).toBe(4);
+  });
+});
+
+it('the cost of an edit includes elections that nobody wins', () => {
+  const { figure2, edited } = runToEnd(
+    measureEditCost({ edits: { vote: 'false' }, capabilities: [], nodes: [3] }),
+  );
+  expect(edited.elections).toBeGreaterThan(5 * figure2.elections);
+});

@@ -1,0 +1,158 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, describe, expect, it } from 'vitest';
+import { runScenarioCommand } from '../../../src/node/cli/scenario.js';
+import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
+import { words } from '../../support/words.js';
+
+const { wrong, expected, noJson } = words.fileProblems;
+
+const page = readFileSync('docs/scenarios.md', 'utf8');
+const [example = '', printed = ''] = [...page.matchAll(/```json\n([\s\S]*?)```/g)].map(
+  ([, text]) => text ?? '',
+);
+
+const folder = mkdtempSync(join(tmpdir(), 'raftarium-scenario-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** Writes a file and returns its name. */
+function file(content: unknown, name = 'leader-crash.json'): string {
+  const path = join(folder, name);
+  writeFileSync(path, typeof content === 'string' ? content : JSON.stringify(content));
+  return path;
+}
+
+/** The program's output and exit code. */
+async function run(...args: string[]) {
+  const lines: string[] = [];
+  const errors: string[] = [];
+  const code = await runScenarioCommand(args, {
+    out: (line) => lines.push(line),
+    err: (line) => errors.push(line),
+  });
+  return { code, lines, errors };
+}
+
+/** The same through npm, in a separate process. */
+const npm = (...args: string[]) =>
+  promisify(execFile)('npm', ['run', '-s', 'scenario', '--', ...args]);
+
+const parsed = (lines: readonly string[]) =>
+  lines.map((line) => JSON.parse(line) as Record<string, unknown>);
+
+describe('npm run scenario', () => {
+  it('plays the documented example, and prints what is documented', async () => {
+    const { code, lines, errors } = await run(file(example));
+    expect(code).toBe(0);
+    expect(errors[0]).toMatch(/: 4 of 4 expectations met, in \d+ events up to 1000 ms\.$/);
+    expect(lines).toEqual(expect.arrayContaining(printed.trim().split('\n')));
+  });
+
+  it('prints every event in order, then every expectation, one per line', async () => {
+    const lines = parsed((await run('leader-crash')).lines);
+    const events = lines.filter((line) => 'kind' in line);
+    expect(events.map(({ event }) => event)).toEqual(events.map((_, i) => i));
+    const times = events.map(({ at }) => at as number);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+    const kinds = new Set(events.map(({ kind }) => kind));
+    expect(kinds).toEqual(new Set(['start', 'timer', 'message', 'command']));
+    const outcomes = lines.slice(events.length);
+    expect(outcomes).toHaveLength(5);
+    expect(outcomes.every(({ outcome }) => outcome === 'met')).toBe(true);
+    expect(lines.find(({ kind }) => kind === 'message')).toMatchObject({
+      message: { from: 'S3', path: '/request_vote', leg: 'request' },
+    });
+    expect(lines.findLast(({ kind }) => kind === 'command')).toMatchObject({
+      by: 'script',
+      command: { do: 'restart', node: 'S3' },
+    });
+  });
+
+  it('exits with 1 and names the expectation when one is missed', async () => {
+    const expectation = { at: 100, leader: 'S1' };
+    const { code, lines, errors } = await run(
+      file({ raftarium: 1, seed: 1, expect: [expectation] }),
+    );
+    expect(code).toBe(1);
+    expect(parsed(lines).at(-1)).toMatchObject({ expect: expectation, outcome: 'missed' });
+    expect(errors[0]).toMatch(/: 0 of 1 expectation met/);
+  });
+
+  it('plays up to the time given by --until', async () => {
+    const until = await run(file({ raftarium: 1, seed: 1 }), '--until', '1500');
+    expect(until.code).toBe(0);
+    expect(parsed(until.lines).at(-1)?.['at']).toBeGreaterThan(1400);
+    expect((await run(file({ raftarium: 1, seed: 1 }))).lines).toHaveLength(1);
+  });
+
+  it('reports every problem in a file with its path', async () => {
+    const path = file({
+      raftarium: 1,
+      seed: 1,
+      agenda: [{ at: 1, do: 'kill', node: 'S4' }],
+      expect: [{ by: 900, leader: 'S2', term: 'two' }, { committed: 'SET x = 5' }],
+    });
+    const { code, lines, errors } = await run(path);
+    expect([code, lines]).toEqual([2, []]);
+    expect(errors).toEqual([
+      `${path}: ${wrong('agenda[0].node', expected.node)}`,
+      `${path}: ${wrong('expect[0].term', expected.amount)}`,
+      `${path}: ${wrong('expect[1]', expected.when)}`,
+    ]);
+  });
+
+  it('reports the line and column of a JSON error', async () => {
+    const path = file('{\n  "raftarium": 1\n  "seed": 1\n}\n');
+    expect(await run(path)).toMatchObject({
+      code: 2,
+      errors: [`${path}: ${noJson(3, 3, 'missing-comma')}`],
+    });
+  });
+
+  it.each([
+    [['nowhere.json'], /^nowhere\.json: there is no file or scenario with this name/],
+    [[], /^Which scenario\?/],
+    [['figure-7', 'figure-8'], /^Which scenario\?/],
+    [['figure-7', '--until', 'noon'], /^--until must be a whole number of ms, at most 600000\.$/],
+    [['--fast'], /--fast/],
+  ])('exits with 2 and explains the invalid arguments %j', async (args, sentence) => {
+    const { code, lines, errors } = await run(...args);
+    expect([code, lines]).toEqual([2, []]);
+    expect(errors.join('\n')).toMatch(sentence);
+  });
+
+  it('says where a run differs from what was saved', async () => {
+    const actions = [{ after: 0, at: 0, do: 'kill', node: 'S1' }];
+    const { code, errors } = await run(
+      file({ raftarium: 1, seed: 1, cluster: { nodes: 1 }, branches: [{ events: 900, actions }] }),
+    );
+    expect(code).toBe(0);
+    expect(errors[0]).toContain(words.fileProblems.differs('0', '1', '900'));
+  });
+
+  it('lists the fields that it has ignored', async () => {
+    const { code, errors } = await run(
+      file({ raftarium: 1, seed: 1, agendas: [], cluster: { colour: 'red' } }),
+    );
+    expect(code).toBe(0);
+    expect(errors[0]).toContain('cluster.colour, agendas (did you mean "agenda"?).');
+  });
+
+  it('prints help with --help', async () => {
+    expect(await run('--help')).toMatchObject({ code: 0, errors: [] });
+  });
+
+  it('lists the library with --list', async () => {
+    expect((await run('--list')).lines.join('\n').split('\n')).toEqual([...SCENARIO_NAMES]);
+  });
+
+  it('gives the same output and exit codes through npm', async () => {
+    const { stdout, stderr } = await npm(file(example));
+    expect(stdout.trim().split('\n')).toEqual((await run(file(example))).lines);
+    expect(stderr).toMatch(/4 of 4 expectations met/);
+    await expect(npm('nowhere.json')).rejects.toMatchObject({ code: 2 });
+  }, 120_000);
+});

@@ -1,0 +1,310 @@
+import type { LineEdits } from '../../src/core/edits/editable-lines.js';
+import type { Entry } from '../../src/core/raft/node.js';
+import type { DiskContents } from '../../src/core/server/server.js';
+import {
+  ELECT_S1,
+  originOfRepro,
+  type ReproCommand,
+  type BugRepro,
+} from '../../src/teaching/bug-lab/repro-builders.js';
+import type { BugName } from '../../src/core/edits/bugs.js';
+import type { Origin } from '../../src/core/simulation/world.js';
+
+const log = (...terms: readonly number[]): readonly Entry[] =>
+  terms.map((term, i) => ({ term, command: `SET x = ${i + 1}` }));
+
+const disk = (votedFor: string | null, ...terms: readonly number[]): DiskContents => ({
+  currentTerm: 3,
+  votedFor,
+  log: log(...terms),
+});
+
+/** Every way to lose data from a disk: a bug, a crash before the data was saved, and both. */
+const losses: readonly (readonly [DiskContents, BugName, number])[] = [
+  [disk(null), 'term-forgotten', 0],
+  [disk(null, 1, 1), 'term-forgotten', 1],
+  [disk(null, 1, 1, 1), 'term-forgotten', 2],
+  [disk('S1', 1, 1), 'term-forgotten', 1],
+  [disk('S1', 1, 1, 1), 'term-forgotten', 2],
+  [disk('S1', 1, 1), 'vote-forgotten', 1],
+  [disk('S1', 1, 1, 1), 'vote-forgotten', 2],
+  [disk('S1', 1), 'vote-forgotten', 1],
+  [disk(null, 1), 'term-forgotten', 1],
+];
+
+const lostDisks: BugRepro = {
+  breaks: 'panic',
+  nodes: losses.length,
+  disks: losses.map(([initial]) => initial),
+  agenda: losses.flatMap(([, bug, loses], i) => {
+    const node = `S${i + 1}`;
+    return [
+      { at: 1, do: 'mistake', mistake: bug, node } as const,
+      { at: 2, do: 'kill', node, loses } as const,
+    ];
+  }),
+};
+
+/** S1's log is longer, but S2's is more up to date. A bug that compares only lengths makes S1 refuse it. */
+const betterLogRefused: BugRepro = {
+  breaks: 'leader-completeness',
+  disks: [disk(null, 1, 1, 1), disk(null, 1, 2), disk(null, 1)],
+  agenda: [{ at: 5, do: 'time-out', node: 'S2' }],
+};
+
+/** Two entries of S2 conflict with the leader's, and two more follow them. */
+const longTail: BugRepro = {
+  breaks: 'log-matching',
+  disks: [disk(null, 1, 2, 2), disk(null, 1, 1, 1, 1, 1), disk(null, 1)],
+  agenda: [{ at: 5, do: 'time-out', node: 'S1' }],
+};
+
+/** S2 still follows S1, which now follows S3, and forwards a command to it. */
+const oldLeaderAsked: BugRepro = {
+  breaks: 'panic',
+  agenda: [
+    { at: 5, do: 'time-out', node: 'S1' },
+    { at: 60, do: 'partition', groups: [['S1', 'S3'], ['S2']] },
+    { at: 70, do: 'time-out', node: 'S3' },
+    { at: 102, do: 'heal-all' },
+    { at: 103, do: 'request', to: 'S2', command: 'SET x = 1' },
+  ],
+};
+
+/** S2 votes, restarts without its term, and votes for itself in the same one. */
+const votedForItselfToo: BugRepro = {
+  breaks: 'election-safety',
+  agenda: [
+    { at: 0, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
+    { at: 5, do: 'time-out', node: 'S3' },
+    { at: 60, do: 'kill', node: 'S2' },
+    { at: 65, do: 'partition', groups: [['S3'], ['S1', 'S2']] },
+    { at: 70, do: 'restart', node: 'S2' },
+    { at: 75, do: 'time-out', node: 'S2' },
+  ],
+};
+
+/** S3 commits, answers the client and crashes before the others learn of the commit. */
+const commitNotAnnounced: BugRepro = {
+  breaks: 'leader-completeness',
+  agenda: [
+    { at: 5, do: 'time-out', node: 'S3' },
+    { at: 60, do: 'request', to: 'S3', command: 'SET x = 1' },
+    { at: 111, do: 'kill', node: 'S3' },
+    { at: 112, do: 'time-out', node: 'S1' },
+  ],
+};
+
+/** Half of the nodes elect a leader and commit. */
+const halfCommits: BugRepro = {
+  breaks: 'state-machine-safety',
+  nodes: 4,
+  agenda: [
+    { at: 5, do: 'partition', groups: [['S1', 'S3']] },
+    { at: 6, do: 'time-out', node: 'S1' },
+    { at: 60, do: 'request', to: 'S1', command: 'SET x = 1' },
+  ],
+};
+
+/** S2 has ten entries that conflict with the leader's. */
+const manyConflicts: BugRepro = {
+  breaks: 'panic',
+  disks: [disk(null, 1, 3), disk(null, 1, ...Array<number>(10).fill(2)), disk(null, 1, 3)],
+  agenda: [{ at: 5, do: 'time-out', node: 'S1' }],
+};
+
+/** Clusters of every kind replace one another. */
+const manyClusters: BugRepro = {
+  breaks: 'panic',
+  agenda: ([1, 3] as const).flatMap((nodes) =>
+    (['figure-2', 'memory-only'] as const).map((preset, i) => ({
+      at: 10 * nodes + i,
+      do: 'cluster' as const,
+      nodes,
+      preset,
+    })),
+  ),
+};
+
+const write = (at: number): ReproCommand => ({
+  at,
+  do: 'request',
+  to: 'leader',
+  command: `SET x = ${at}`,
+});
+const slow = (at: number, to: string, ms: number): ReproCommand => ({
+  at,
+  do: 'link',
+  from: 'S1',
+  to,
+  latency: [ms, ms],
+  loss: null,
+});
+
+/** A run in which S1 leads from 40 ms on. */
+const ledByS1 = (run: Omit<BugRepro, 'breaks'>, ...agenda: readonly ReproCommand[]): Origin =>
+  originOfRepro(null, { breaks: 'panic', ...run, agenda: [ELECT_S1, ...agenda] });
+
+/** S3 has entries after the index of S1's snapshot, and is sent that snapshot. */
+const longerLog = (own: DiskContents, edits: LineEdits) =>
+  ledByS1(
+    { capabilities: ['snapshots'], disks: [disk(null, 2, 2, 3), disk(null, 2, 2, 3), own] },
+    { at: 30, do: 'edit', edits: { 'next-index': '1', ...edits } },
+    slow(35, 'S3', 40),
+    write(45),
+    { at: 75, do: 'compact', node: 'S1', index: 2 },
+  );
+
+const change = (at: number, voters: string, learners: readonly string[] = []): ReproCommand => ({
+  at,
+  do: 'reconfigure',
+  voters: voters.split(' '),
+  learners,
+});
+
+/** S3 lacks an entry, and S1's snapshot is on its way to it from 110 to 610 ms. */
+const lateSnapshot = (...agenda: readonly ReproCommand[]) =>
+  ledByS1(
+    { capabilities: ['snapshots'], settings: { snapshotAfter: 1 } },
+    { at: 51, do: 'cut', from: 'S1', to: 'S3' },
+    write(60),
+    { at: 85, do: 'heal-all' },
+    { at: 90, do: 'beat', node: 'S1' },
+    slow(105, 'S3', 500),
+    slow(115, 'S3', 10),
+    ...agenda,
+    write(620),
+  );
+
+/** Rare situations, each in a run of its own. */
+export const RARE_RUNS: Readonly<Record<string, Origin>> = {
+  'lost disks': originOfRepro(null, lostDisks),
+  'better log refused': originOfRepro('longer-log-wins', betterLogRefused),
+  'long tail': originOfRepro('tail-kept', longTail),
+  'voted for itself, too': originOfRepro('term-forgotten', votedForItselfToo),
+  'commit not announced': originOfRepro(null, commitNotAnnounced),
+  'many conflicts': { ...originOfRepro(null, manyConflicts), capabilities: ['fast-backup'] },
+  'half commits': originOfRepro('half-is-majority', halfCommits),
+  'many clusters': originOfRepro(null, manyClusters),
+  'newer entries kept': longerLog(disk(null, 2, 2, 2), {}),
+  'newer entries deleted': longerLog(disk(null, 2, 2, 2), { 'keeps-entries': 'false' }),
+  'conflict kept': longerLog(disk(null, 1, 1, 1), { 'keeps-entries': 'true' }),
+  'snapshot ignored': longerLog(disk(null), { 'old-snapshot': 'true' }),
+  'edits undone': ledByS1(
+    {},
+    { at: 20, do: 'time-out', node: 'S1' },
+    { at: 21, do: 'edit', edits: { vote: '(' } },
+    { at: 22, do: 'edit', edits: {} },
+  ),
+  'pre-vote in the same term': originOfRepro('candidate-keeps-term', {
+    breaks: 'panic',
+    capabilities: ['pre-vote'],
+    agenda: [ELECT_S1],
+  }),
+  'snapshot too late': lateSnapshot(),
+  'snapshot of an old term': lateSnapshot({ at: 200, do: 'time-out', node: 'S2' }),
+  'snapshot after a restart': lateSnapshot(
+    { at: 200, do: 'kill', node: 'S3' },
+    { at: 605, do: 'restart', node: 'S3' },
+  ),
+  'entries too late': ledByS1(
+    { capabilities: ['snapshots'], settings: { snapshotAfter: 1 } },
+    slow(59, 'S3', 450),
+    write(60),
+    slow(61, 'S3', 10),
+    write(520),
+  ),
+  'old number': ledByS1(
+    { capabilities: ['sessions'] },
+    ...[2, 1].map((sequence): ReproCommand => ({
+      at: 60,
+      do: 'request',
+      to: 'S1',
+      command: 'ADD x 1',
+      client: 'C1',
+      sequence,
+    })),
+  ),
+  'learner removed': ledByS1(
+    { members: ['S1'], capabilities: ['learners'] },
+    change(30, 'S1', ['S2']),
+    change(60, 'S1'),
+    change(70, 'S1'),
+    change(80, 'S2'),
+    change(90, 'S1', ['S1']),
+  ),
+  'changes refused': ledByS1(
+    { capabilities: ['transfer', 'single-server'] },
+    change(41, 'S1 S2'),
+    change(65, 'S1 S2', ['S3']),
+    { at: 70, do: 'transfer', to: 'S2' },
+    change(71, 'S1 S2'),
+  ),
+  'new voters say no': ledByS1(
+    { nodes: 5, members: ['S1', 'S2', 'S3'], capabilities: ['joint-consensus'] },
+    change(70, 'S4 S5'),
+    { at: 81, do: 'kill', node: 'S1' },
+    { at: 90, do: 'time-out', node: 'S2' },
+    { at: 90, do: 'time-out', node: 'S4' },
+  ),
+  'pre-vote of five': ledByS1({ nodes: 5, capabilities: ['pre-vote'] }),
+  'vote heard twice': ledByS1(
+    { nodes: 5 },
+    ...['S3', 'S4', 'S5'].map((node): ReproCommand => ({ at: 21, do: 'kill', node })),
+    { at: 22, do: 'beat', node: 'S1' },
+  ),
+  'one candidate left': ledByS1(
+    {},
+    { at: 20, do: 'time-out', node: 'S2' },
+    { at: 20, do: 'time-out', node: 'S3' },
+    { at: 21, do: 'kill', node: 'S2' },
+    { at: 22, do: 'restart', node: 'S2' },
+    { at: 23, do: 'kill', node: 'S3' },
+  ),
+  'late transfer': ledByS1(
+    { capabilities: ['transfer'] },
+    { at: 70, do: 'transfer', to: 'S2' },
+    { at: 71, do: 'time-out', node: 'S2' },
+  ),
+  'transfer to a learner': ledByS1(
+    { capabilities: ['transfer', 'learners', 'single-server'] },
+    slow(69, 'S2', 500),
+    { at: 70, do: 'transfer', to: 'S2' },
+    slow(71, 'S2', 10),
+    { at: 400, do: 'reconfigure', voters: ['S1', 'S3'], learners: ['S2'] },
+  ),
+  'silent learner': ledByS1(
+    { nodes: 2, members: ['S1'], capabilities: ['learners', 'single-server'] },
+    { at: 30, do: 'kill', node: 'S2' },
+    { at: 40, do: 'reconfigure', voters: ['S1', 'S2'] },
+    write(3000),
+  ),
+  'slow learner': ledByS1(
+    { nodes: 2, members: ['S1'], capabilities: ['learners', 'single-server'] },
+    slow(30, 'S2', 400),
+    { at: 35, do: 'stream', to: 'leader', every: 50 },
+    { at: 40, do: 'reconfigure', voters: ['S1', 'S2'] },
+    write(8000),
+  ),
+  'joining undone': ledByS1(
+    { nodes: 4, members: ['S1', 'S2', 'S3'], capabilities: ['learners'] },
+    { at: 30, do: 'mistake', mistake: 'always-truncates', node: 'S4' },
+    slow(79, 'S4', 1),
+    { at: 80, do: 'reconfigure', voters: ['S1', 'S2', 'S3'], learners: ['S4'] },
+    { at: 80, do: 'beat', node: 'S1' },
+  ),
+  'read before the first commit': ledByS1(
+    { nodes: 2, capabilities: ['no-op', 'read-index'] },
+    { at: 30, do: 'kill', node: 'S2' },
+    { at: 40, do: 'request', to: 'S1', command: 'GET x', read: 'index' },
+  ),
+  'snapshot in memory': {
+    ...ledByS1({ nodes: 1, capabilities: ['snapshots'] }, write(30), {
+      at: 40,
+      do: 'compact',
+      node: 'S1',
+    }),
+    preset: 'memory-only',
+  },
+  'old leader asked': originOfRepro(null, oldLeaderAsked),
+};

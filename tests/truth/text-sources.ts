@@ -1,0 +1,175 @@
+import { latestWriteStatus } from '../../src/teaching/explain/latest-write.js';
+import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/figure-2.js';
+import { markLineForFacts } from '../../src/teaching/explain/pseudocode.js';
+import { findCapabilityDecision } from '../../src/teaching/explain/capability-predictions.js';
+import { expectedReplyOutcome } from '../../src/teaching/explain/reply-outcome.js';
+import { classifySituation } from '../../src/teaching/explain/cluster-situation.js';
+import { listRpcRuleChecks } from '../../src/teaching/explain/rpc-decision.js';
+import { explainUncommittedEntry } from '../../src/teaching/explain/uncommitted-reason.js';
+import { enPseudocode } from '../../src/i18n/en/pseudocode.js';
+import { enHeadlines } from '../../src/i18n/en/headlines.js';
+import { en } from '../../src/i18n/en/words.js';
+import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
+import { rpcCheckPhrase, expectedReplyPhrase } from '../../src/i18n/describe/message-details.js';
+import { enUncommittedEntry } from '../../src/i18n/en/uncommitted-entry.js';
+import { uncommittedEntryPhrases } from '../../src/i18n/describe/uncommitted-entry.js';
+import { factPhrases, situationPhrases } from '../../src/i18n/headlines.js';
+import type { Phrase, TextTable } from '../../src/i18n/phrases.js';
+import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
+import type { Claim } from './claims.js';
+import { pseudocodeClaims } from './pseudocode.js';
+import { capabilityPseudocodeClaims } from './capability-pseudocode.js';
+import { clientClaims } from './events/clients.js';
+import { leadershipClaims } from './events/leadership.js';
+import { runSettingClaims } from './events/run-settings.js';
+import { electionClaims } from './events/elections.js';
+import { membershipClaims } from './events/members.js';
+import { networkClaims } from './events/network.js';
+import { processClaims } from './events/processes.js';
+import { replicationClaims } from './events/replication.js';
+import { snapshotClaims } from './events/snapshots.js';
+import { rpcCheckClaims, expectedReplyClaims } from './message-details.js';
+import { greetingClaims } from './greeting.js';
+import { inspectorTexts, inspectorClaims } from './inspector.js';
+import { predictionClaims } from './predictions.js';
+import { refutationClaims, wrongAnswers } from './refutations.js';
+import type { Scene } from './scene.js';
+import { copyCountClaims, capabilitySituationClaims } from './capability-situations.js';
+import { situationClaims } from './situations.js';
+import { hasCommitted, uncommittedEntryClaims } from './uncommitted.js';
+
+/** A part of the page with text about events, and its claims. */
+export interface TextSource {
+  readonly name: string;
+  readonly claims: readonly Claim[];
+  /** The wording for texts that are identified by keys. */
+  readonly texts?: TextTable;
+  readonly textsOf: (scene: Scene) => readonly (string | readonly Phrase[])[];
+}
+
+/** The page's own description of a request's result, at its arrival. */
+const arrivalIn = ({ input, after }: Scene) => {
+  if (input?.leg !== 'request') return null;
+  const { leg: _, ...exchange } = input;
+  return {
+    exchange,
+    now: after.exchanges.find(({ id }) => id === input.id),
+    facts: after.event.facts,
+  };
+};
+
+const LINES = PSEUDOCODE_PROCEDURES.flatMap(({ id, lines }) => lines.map((line) => ({ id, line })));
+const linesOf = Object.fromEntries(
+  Object.keys(PAPER_SECTION_BY_RULE).map((rule) => [
+    rule,
+    LINES.filter(({ line }) => line.rules.some((one) => one === rule)),
+  ]),
+);
+
+export const TEXT_SOURCES: readonly TextSource[] = [
+  {
+    name: 'facts',
+    claims: [
+      ...electionClaims,
+      ...replicationClaims,
+      ...processClaims,
+      ...networkClaims,
+      ...clientClaims,
+      ...runSettingClaims,
+      ...leadershipClaims,
+      ...snapshotClaims,
+      ...membershipClaims,
+    ],
+    texts: enHeadlines,
+    textsOf: ({ after }) => after.event.facts.map(factPhrases),
+  },
+  {
+    name: 'situations',
+    claims: [...situationClaims, ...capabilitySituationClaims],
+    texts: enHeadlines,
+    textsOf: ({ after, history }) => [
+      situationPhrases(
+        classifySituation(after, (index, { term }) => history.hasCommitted(index, term)),
+      ),
+    ],
+  },
+  {
+    name: 'an uncommitted entry',
+    claims: [...uncommittedEntryClaims, ...copyCountClaims],
+    texts: enUncommittedEntry,
+    textsOf: (scene) =>
+      scene.after.servers.flatMap(({ id, node }) =>
+        [...new Set([node.commitIndex + 1, node.log.length])].flatMap((index) => {
+          const why = explainUncommittedEntry(scene.after, id, index, (at, { term }) =>
+            hasCommitted(scene, at, term),
+          );
+          return why === null ? [] : [uncommittedEntryPhrases(why)];
+        }),
+      ),
+  },
+  {
+    name: 'the cluster in the greeting',
+    claims: greetingClaims,
+    texts: en.greeting.now,
+    textsOf({ after }) {
+      const write = latestWriteStatus(after);
+      if (write === null) return [];
+      return [greetingPhrases(write)];
+    },
+  },
+  {
+    name: 'the rules that decided a request',
+    claims: rpcCheckClaims,
+    textsOf(scene) {
+      const arrival = arrivalIn(scene);
+      if (arrival === null) return [];
+      return listRpcRuleChecks(arrival.exchange, arrival.facts).map((check) => {
+        const { text, values } = rpcCheckPhrase(check);
+        return [{ text, values: { ...values, holds: check.holds } }];
+      });
+    },
+  },
+  {
+    name: 'a reply that has not arrived yet',
+    claims: expectedReplyClaims,
+    textsOf(scene) {
+      const arrival = arrivalIn(scene);
+      if (arrival?.now === undefined) return [];
+      const { from, to } = arrival.exchange;
+      return [[expectedReplyPhrase(expectedReplyOutcome(arrival.now, arrival.facts), from, to)]];
+    },
+  },
+  {
+    name: 'the right answer to a question',
+    claims: predictionClaims,
+    textsOf({ before, after }) {
+      const decided = findCapabilityDecision(before, after);
+      return decided === null
+        ? []
+        : [[{ text: decided.decision, values: { ...decided.given, outcome: decided.outcome } }]];
+    },
+  },
+  { name: 'a wrong answer to a question', claims: refutationClaims, textsOf: wrongAnswers },
+  {
+    name: 'a node’s capabilities in the inspector',
+    claims: inspectorClaims,
+    textsOf: inspectorTexts,
+  },
+  {
+    name: 'the executed lines of pseudocode',
+    claims: [...pseudocodeClaims, ...capabilityPseudocodeClaims],
+    textsOf: ({ after }) =>
+      [
+        ...new Set(
+          after.event.facts.flatMap((fact) => ('rule' in fact ? (linesOf[fact.rule] ?? []) : [])),
+        ),
+      ].flatMap(({ id, line }) => {
+        const mark = markLineForFacts(line, after.event.facts);
+        if (mark === null) return [];
+        const lineText = mark.asWritten ? line.text : `${line.text} ${enPseudocode.otherwise}`;
+        return mark.values
+          .split('; ')
+          .map((values) => `${id}: ${lineText}${values === '' ? '' : ` [${values}]`}`);
+      }),
+  },
+];
