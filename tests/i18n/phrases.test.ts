@@ -62,11 +62,9 @@ describe('A phrase', () => {
       // @ts-expect-error No phrase provides {term}.
       leads: '{node} leads term {term}.',
     });
+    const texts = { leads: '{node} leads.', follows: '' } as const;
     // @ts-expect-error No phrase uses `follows`.
-    defineEnglishTexts<Phrase<'leads', { node: string }>>()({
-      leads: '{node} leads.',
-      follows: '',
-    });
+    defineEnglishTexts<Phrase<'leads', { node: string }>>()(texts);
     expect.assertions(0);
   });
 });

@@ -83,10 +83,10 @@ export function tallyQuorum(
   ids: readonly NodeId[],
 ): QuorumTally & { readonly joint: JointTallyFields } {
   const [first = [], second] = voterSetsOf(node);
-  const { count, needed, size } = tallyIn(second ?? first, ids);
+  const { count, needed, size } = tallyVoterSet(second ?? first, ids);
   if (hasFixedMembers(node)) return { count, needed, size, joint: {} };
   const joint: JointTallyFields =
-    second === undefined ? { ofVoters: true } : { ofVoters: true, old: tallyIn(first, ids) };
+    second === undefined ? { ofVoters: true } : { ofVoters: true, old: tallyVoterSet(first, ids) };
   return { count, needed, size, joint };
 }
 

@@ -85,7 +85,7 @@ function completeStep(
   } else if (node.lastApplied !== server.node.lastApplied) {
     applyCommittedEntries(result, server.node.lastApplied, rules);
   }
-  if (reads.length > 0) answerReads(result, reads);
+  if (reads.length > 0) replyToReads(result, reads);
   if (
     waiting.length > 0 &&
     node.leadership === null &&

@@ -94,7 +94,7 @@ function loseMessagesOn(draft: WorldDraft, names: readonly string[]): void {
   draft.exchanges = draft.exchanges.map((exchange) => {
     const { phase, from, to } = exchange;
     const link = phase === 'reply' ? linkName(to, from) : linkName(from, to);
-    return isFlying(exchange) && names.includes(link) ? { ...exchange, lost: 'cut' } : exchange;
+    return isInFlight(exchange) && names.includes(link) ? { ...exchange, lost: 'cut' } : exchange;
   });
 }
 

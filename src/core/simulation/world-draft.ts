@@ -101,7 +101,7 @@ export class WorldDraft {
       return null;
     }
     this.setServer(index, result.server);
-    this.facts = this.facts.concat(served.facts);
+    this.facts = this.facts.concat(result.facts);
     for (const send of result.sends) this.send(server.id, send, null);
     for (const { call, status, body } of result.answers) {
       this.replyToCall(call, { status, body, failure: null });

@@ -227,7 +227,7 @@ export function nextEventAt(world: World): number {
     world.weather?.next ?? Infinity,
     exchange === undefined ? Infinity : exchangeDueAt(exchange),
   );
-  for (const server of world.servers) next = Math.min(next, deadlineOf(server));
+  for (const server of world.servers) next = Math.min(next, serverDeadline(server));
   // Events that became due while a process was frozen happen when it resumes.
   return Math.max(world.time, next);
 }

@@ -51,15 +51,18 @@ function dropAndRerun(mistake: BugName, isTarget: (exchange: Exchange) => boolea
 }
 
 describe('a rerun with correct Raft', () => {
-  it.each(allBugs)('has no violation and leaves the original branch alone, for the bug %s', (name) => {
-    const { run, moment } = playBugRepro(name);
-    const before = run.branch(0);
-    const corrected = rerunToEnd(run, 0, moment)!;
-    expect(corrected.tip.safety.violations).toEqual([]);
-    expect(corrected).toMatchObject({ parent: 0, fork: 0 });
-    expect(run.branch(0)).toEqual(before);
-    expect(activeBugsAt(corrected.tip)).toEqual([]);
-  });
+  it.each(allBugs)(
+    'has no violation and leaves the original branch alone, for the bug %s',
+    (name) => {
+      const { run, moment } = playBugRepro(name);
+      const before = run.branch(0);
+      const corrected = rerunToEnd(run, 0, moment)!;
+      expect(corrected.tip.safety.violations).toEqual([]);
+      expect(corrected).toMatchObject({ parent: 0, fork: 0 });
+      expect(run.branch(0)).toEqual(before);
+      expect(activeBugsAt(corrected.tip)).toEqual([]);
+    },
+  );
 
   it.each(['at the start', 'during the run'])('restores lines that were edited %s', (when) => {
     const { agenda: [, ...commands] = [], ...origin } = originOfRepro(

@@ -430,10 +430,10 @@ describe('A client’s command', () => {
       const request = { at: 1, do: 'request', command };
       expect(problemIn(withRequest(command))).toEqual(wrongType(actionPath('command'), 'command'));
       expect(problemIn({ raftarium: 1, seed: 1, agenda: [request] })).toEqual(
-        wrong('agenda[0].command', 'command'),
+        wrongType('agenda[0].command', 'command'),
       );
       expect(problemIn(withCluster({ disks: [{ log: [{ term: 1, command }] }] }))).toEqual(
-        wrong('cluster.disks[0].log[0].command', 'command'),
+        wrongType('cluster.disks[0].log[0].command', 'command'),
       );
     },
   );

@@ -46,7 +46,7 @@ describe('ADD', () => {
     [{ x: 'anna' }, 'ADD x 1', null],
     [{ x: '1' }, 'ADD x 0.5', null],
   ])('turns %j with %s into %s', (before, command, result) => {
-    expect(applyCommand(before, command)).toEqual({
+    expect(applyKvCommand(before, command)).toEqual({
       machine: result === null ? before : { x: result },
       result,
     });

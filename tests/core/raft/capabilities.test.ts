@@ -39,7 +39,7 @@ describe('capabilities', () => {
   });
 
   it('cannot include both ways to change the voters', () => {
-    expect(() => createWorld({ seed: 1, capabilities: CAPABILITIES })).toThrow(RangeError);
+    expect(() => createWorld({ seed: 1, capabilities: CAPABILITY_NAMES })).toThrow(RangeError);
   });
 
   it('are completed with their dependencies, in a fixed order', () => {
