@@ -96,7 +96,7 @@ export interface RandomFaults {
   readonly next: number;
 }
 
-export const NO_OVERRIDES: WorldOverrides = { links: {}, clocks: {}, mistakes: {} };
+const NO_OVERRIDES: WorldOverrides = { links: {}, clocks: {}, mistakes: {} };
 
 /** The initial content of a node's disk. `committed` counts the entries that were committed before the run began. */
 export interface InitialDisk extends Omit<DiskContents, 'snapshot'> {

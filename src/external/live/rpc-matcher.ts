@@ -1,8 +1,4 @@
-import type {
-  ObservedCall,
-  ObservedRequest,
-  ObservedReply as ObservedReply,
-} from '../observed/open-exchanges.js';
+import type { ObservedCall, ObservedRequest, ObservedReply } from '../observed/open-exchanges.js';
 import type { ObservedInput, ObservedTraffic } from '../observed/observed-event.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type {

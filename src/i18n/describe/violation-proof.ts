@@ -125,11 +125,7 @@ export const isDescribedByFact = (
 export const proofStepPhrases = (step: EvidenceStep): readonly Phrase[] =>
   isDescribedByFact(step)
     ? factPhrases(step.fact).slice(0, 1)
-    : (
-        byStepKind[step.kind as keyof typeof byStepKind] as (
-          step: EvidenceStep,
-        ) => readonly Phrase[]
-      )(step);
+    : (byStepKind[step.kind] as (step: EvidenceStep) => readonly Phrase[])(step);
 export const safetyArgumentPhrases: (
   property: SafetyProperty,
   gap: ProofGap,

@@ -156,7 +156,7 @@ describe('a cluster with snapshots', () => {
   });
 
   it('saves the state at the chosen index, and restarts from it', () => {
-    const run = (cluster(0), 5).pass(200);
+    const run = commitAdds(cluster(0), 5).pass(200);
     run.do({ do: 'compact', node: 'S2', index: 3 });
     expect(stateInSnapshot(run.node('S2').log.snapshot).machine).toEqual({ x: '3' });
     run.do({ do: 'kill', node: 'S2' });
