@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const pages = [
@@ -10,13 +10,18 @@ const pages = [
   ),
 ];
 
-const sources = new Set([
+const sources = [
   ...['src', 'tests', 'scripts', 'bench'].flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => basename(file)),
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
   ),
+  ...readdirSync('.'),
   // A file in the reader's own project
   'recorder.ts',
-]);
+].map((path) => `/${path.replaceAll(sep, '/')}`);
+
+/** True if a source file's path ends with this name or partial path, such as `zh/lesson.ts`. */
+const isSourceFile = (ending: string): boolean =>
+  sources.some((path) => path.endsWith(`/${ending}`));
 
 /** The address that GitHub gives to a heading. */
 const anchorOf = (heading: string) =>
@@ -36,10 +41,10 @@ describe.each(pages)('%s', (page) => {
 
   it('names only files that exist', () => {
     const paths = [...text.matchAll(/`((?:src|tests|scripts|bench|docs)\/[\w./-]+)`/g)];
-    const names = [...text.matchAll(/`([\w-]+\.(?:tsx?|mjs|css))`/g)];
+    const names = [...text.matchAll(/`(\w[\w./-]*\.(?:tsx?|mjs|css))`/g)];
     const missing = [
       ...paths.filter(([, path = '']) => !path.includes('NAME') && !existsSync(path)),
-      ...names.filter(([, name = '']) => !sources.has(name)),
+      ...names.filter(([, name = '']) => !name.includes('NAME') && !isSourceFile(name)),
     ];
     expect(missing.map(([named]) => named)).toEqual([]);
   });

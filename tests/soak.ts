@@ -34,7 +34,7 @@ import {
 
 /*
  * `npm run soak`: plays any number of random runs with all faults that Raft must survive, and checks every safety
- * property and every invariant of `support/invariants.ts`.
+ * property and every invariant of `support/invariant-checker.ts`.
  */
 
 const HELP = `Plays random runs of 3 and 5 nodes with all faults that Raft must survive, and checks every event.

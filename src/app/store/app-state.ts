@@ -86,7 +86,7 @@ export interface PredictionState {
   readonly correctCount: number;
   /**
    * Questions answered correctly for one node, which are not repeated for the others in this run. The keys come from
-   * `sameQuestion`.
+   * `questionKey`.
    */
   readonly masteredQuestions: readonly string[];
   readonly run: Run | null;

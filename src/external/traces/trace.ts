@@ -43,7 +43,7 @@ export interface RecordedState {
   readonly lastApplied: number | undefined;
   readonly nextIndex: IndexByNode | undefined;
   readonly matchIndex: IndexByNode | undefined;
-  /** The end of its election timer, in ms of `Step.at`. */
+  /** The end of its election timer, in ms of `TraceStep.at`. */
   readonly deadline: number | undefined;
 }
 

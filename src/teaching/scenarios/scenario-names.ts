@@ -1,6 +1,6 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 
-/** Repeats `CAPABILITIES`, whose module would bring their code into the page's first download. */
+/** Repeats `CAPABILITY_NAMES`, whose module would bring their code into the page's first download. */
 const COMPARED_CAPABILITIES: readonly CapabilityName[] = [
   'no-op',
   'fast-backup',

@@ -30,7 +30,7 @@ export function PlaybackOptionsSheet() {
   );
 }
 
-/** The slider's positions are the indexes of `SPEEDS`, from 1/1000 to 20. */
+/** The slider's positions are the indexes of `PLAYBACK_SPEEDS`, from 1/1000 to 20. */
 function SpeedSlider() {
   const words = useWords().playback;
   const { raftarium } = useApp();
