@@ -20,7 +20,6 @@ import { hasRunToOpen } from './app/features/share/page-urls.js';
 import { finishSetupWhenIdle } from './app/shell/idle-setup.js';
 import { installKeyboardShortcuts } from './app/shell/keyboard-listeners.js';
 import { Page } from './app/shell/page.js';
-import { hasSidePanel } from './app/ui/side-panel.js';
 import {
   savePresenterMode,
   wasPresentingBeforeReload,
@@ -40,7 +39,6 @@ async function startApp(): Promise<void> {
   const preferences = { ...readPreferences(), ...urlOptions.preferences };
   await loadLanguage(preferences.language);
   const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, preferences, !isEmbedded());
-  if (preferences.details && hasSidePanel()) raftarium.selectTab('state');
 
   if (!isEmbedded()) {
     raftarium.store.subscribe((state, before) => {
@@ -66,7 +64,7 @@ async function startApp(): Promise<void> {
   const runOpened = openSavedRun(raftarium).then((hasOpenedRun) => {
     // With `?parts=`, the panel stays closed unless a lesson needs it.
     const isLesson = raftarium.store.getState().subject?.lesson !== undefined;
-    if (urlOptions.hiddenParts.length > 0 && !isLesson) raftarium.selectTab('log');
+    if (urlOptions.hiddenParts.length > 0 && !isLesson) raftarium.selectTab('story');
     return hasOpenedRun;
   });
   await waitForRunOrProgress(runOpened, raftarium);

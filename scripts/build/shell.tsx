@@ -5,7 +5,7 @@ import { createRaftarium } from '../../src/app/store/store.js';
 import { ActionBar } from '../../src/app/features/actions/action-bar.js';
 import { createAnnouncer } from '../../src/app/ui/screen-reader-announcer.js';
 import { AppProvider } from '../../src/app/ui/app-context.js';
-import { TopBar, FooterMenu } from '../../src/app/shell/top-bar.js';
+import { TopBar } from '../../src/app/shell/top-bar.js';
 import { HeadlineBar } from '../../src/app/diagrams/headline/headline-bar.js';
 import { PlaybackBar } from '../../src/app/features/playback/playback-bar.js';
 
@@ -59,10 +59,8 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
               <ActionBar />
             </>
           )}
+          <PlaybackBar />
         </main>
-        <PlaybackBar>
-          <FooterMenu />
-        </PlaybackBar>
       </div>
     </AppProvider>,
   );

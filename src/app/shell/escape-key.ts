@@ -8,8 +8,8 @@ import type { Raftarium } from '../store/store.js';
 export function handleEscapeKey(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const { selection, tool, causalChain, viewpoint, sheet } = state;
-  if (sheet !== null || state.dialog !== null) {
-    raftarium.setDialog(null);
+  if (sheet !== null) {
+    raftarium.toggleSheet(null);
     return;
   }
   // Predictions and lessons are modes that Escape does not end, except for a prediction that suspends a lesson.

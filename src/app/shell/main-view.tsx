@@ -1,16 +1,28 @@
-import { Suspense } from 'react';
-import { useAppState } from '../ui/app-context.js';
-import { Stage } from '../diagrams/stage/stage.js';
+import { Suspense, useId } from 'react';
 import { SpaceTimeDiagram } from '../diagrams/space-time/lazy.js';
-import { StateMachineView } from '../features/state-machine/lazy.js';
+import { Stage } from '../diagrams/stage/stage.js';
+import { useApp, useAppState, useWords } from '../ui/app-context.js';
+import { TabList } from '../ui/tab-list.js';
 
-/** The run as a cluster, as a space-time diagram, or as logs beside their values. */
+const VIEWS = ['cluster', 'space-time'] as const;
+
+/** The left column's picture of the run: the cluster, or the space-time diagram. */
 export function MainView() {
+  const words = useWords().view;
+  const { raftarium } = useApp();
+  const id = useId();
   const view = useAppState((state) => state.view);
-  if (view === 'cluster') return <Stage />;
   return (
-    <Suspense fallback={<div className="stage" />}>
-      {view === 'fold' ? <StateMachineView /> : <SpaceTimeDiagram />}
-    </Suspense>
+    <div className="main-view">
+      <TabList
+        label={words.title}
+        id={id}
+        controls={undefined}
+        tabs={VIEWS.map((name) => [name, words.names[name]])}
+        selected={view}
+        onSelect={(name) => raftarium.showView(name)}
+      />
+      <Suspense>{view === 'cluster' ? <Stage /> : <SpaceTimeDiagram />}</Suspense>
+    </div>
   );
 }

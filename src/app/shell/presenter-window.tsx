@@ -8,7 +8,7 @@ import { AppProvider, useApp, useWords, useAppState, useCatalogWords } from '../
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { ScenarioTitle } from '../features/scenarios/index.js';
 import { useScenarioWords } from '../features/scenarios/words.js';
-import { ActionsSheet } from './sheets/actions-sheet.js';
+import { MoreActions } from '../features/actions/more-actions.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { PlaybackBar } from '../features/playback/playback-bar.js';
@@ -32,7 +32,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
   const { raftarium, ...app } = useApp();
   const words = useCatalogWords(presenterWords);
   const { theme, language, text } = useAppState((state) => state.preferences);
-  const { sheets, top } = useWords();
+  const { sheets } = useWords();
   const sheet = useAppState((state) => state.sheet);
   const [container, setContainer] = useState<HTMLElement | null>(null);
   const { document: popupDocument } = popup;
@@ -92,7 +92,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
             {sheet === null ? (
               <section className="sheet" aria-label={words.presenterWindow.actions}>
                 <h2>{words.presenterWindow.actions}</h2>
-                <ActionsSheet />
+                <MoreActions />
               </section>
             ) : (
               <SheetFrame key={sheet} sheet={sheet} />
@@ -100,8 +100,8 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
           </Suspense>
         </main>
         <PlaybackBar>
-          <SheetToggleButton sheet="run">{sheets.run}</SheetToggleButton>
-          <SheetToggleButton sheet="menu">{top.menu}</SheetToggleButton>
+          <SheetToggleButton sheet="setup">{sheets.setup}</SheetToggleButton>
+          <SheetToggleButton sheet="scenarios">{sheets.scenarios}</SheetToggleButton>
         </PlaybackBar>
       </AppProvider>,
       container,

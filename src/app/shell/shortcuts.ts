@@ -2,7 +2,6 @@ import { findServer } from '../../core/simulation/world.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/faults/toggle-link.js';
 import { playbackActionOf, type Player } from '../features/playback/player.js';
-import { toggleDetailsPanel } from '../ui/side-panel.js';
 import { startRunWithNewSeed } from '../features/settings/new-run.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
@@ -66,7 +65,7 @@ export function shortcutActionFor(
     case '-':
       return () => raftarium.stepSpeed(-1);
     case 'r':
-      return () => submitClientRequest(raftarium);
+      return submitClientRequest;
     case 'k':
       return withSelectedNode((node) => raftarium.dispatch({ do: 'kill', node }));
     case 'u':
@@ -98,13 +97,13 @@ export function shortcutActionFor(
       return () =>
         void loadPredict().then((predicting) => predicting.togglePredictionMode(raftarium));
     case 'i':
-      return () => toggleDetailsPanel(raftarium);
+      return () => raftarium.selectTab('inspect');
     case 'p':
       return () => raftarium.setPresenting(!presenting);
     case 'm':
-      return liveSource === null ? () => raftarium.setDialog('lab') : null;
+      return liveSource === null ? () => raftarium.toggleSheet('break-it') : null;
     case '?':
-      return () => raftarium.setDialog('help');
+      return () => raftarium.toggleSheet('help');
     case 'escape':
       return () => handleEscapeKey(raftarium);
     default:
@@ -136,8 +135,7 @@ function digitAction(raftarium: Raftarium, digit: number): (() => void) | null {
 }
 
 /** Submits the command field or, if the selected element has none, opens all actions. */
-function submitClientRequest(raftarium: Raftarium): void {
+function submitClientRequest(): void {
   const form = document.querySelector<HTMLFormElement>('.acts .client-form');
-  if (form === null) raftarium.toggleSheet('act');
-  else form.requestSubmit();
+  form?.requestSubmit();
 }

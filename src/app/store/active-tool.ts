@@ -7,13 +7,13 @@ export function setActiveTool(
   { store: { getState, setState: set } }: RunCursor,
   tool: Tool | null,
 ): void {
-  const { tool: current, baseTab } = getState();
+  const { tool: current } = getState();
   const baseTool = lessonToolOf(current);
   if (baseTool === undefined || tool?.name === 'lesson') set({ tool });
   else if (tool !== null) {
     const { stopAt, onCommand } = baseTool;
     set({ tool: { stopAt, onCommand, ...tool, suspendedLesson: baseTool } });
-  } else set({ tool: baseTool, ...(baseTab === 'tool' && { tab: 'subject', baseTab: 'subject' }) });
+  } else set({ tool: baseTool });
 }
 
 /**

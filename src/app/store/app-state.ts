@@ -106,28 +106,18 @@ export interface NodeViewpoint {
   readonly computeView: NodeViewGetter;
 }
 
-/** The open tab. With `log`, the panel is closed, since it can take the log's place. */
-export type PanelTab =
-  | 'log'
-  | 'subject'
-  | 'tool'
-  | 'state'
-  | 'causes'
-  | 'votes'
-  | 'events'
-  | 'code';
+export type PanelTab = 'story' | 'inspect' | 'votes' | 'rules';
 
-/** The open sheet with settings or actions. It replaces the panel or the log. */
+/** A sheet fills the page below the top bar, and pauses the run. */
 export type SheetName =
-  | 'scenarios'
   | 'lessons'
   | 'make'
-  | 'run'
-  | 'share'
-  | 'act'
-  | 'time'
-  | 'menu'
-  | 'class';
+  | 'class'
+  | 'scenarios'
+  | 'break-it'
+  | 'challenges'
+  | 'setup'
+  | 'help';
 
 /** A sequence of lessons and scenarios that a lecturer presents. */
 export interface Lecture {
@@ -146,12 +136,12 @@ export interface Lecture {
   readonly slideAt: (state: AppState) => 'title' | 'point' | 'end' | null;
 }
 
-export type DialogName = 'help' | 'lab' | 'challenges';
-
 /** In simulated ms. */
 export type TimeWindow = readonly [from: number, to: number];
 
-export type MainViewName = 'cluster' | 'space-time' | 'fold';
+export type MainViewName = 'cluster' | 'space-time';
+
+export type LogViewName = 'logs' | 'values';
 
 /** A note that the sender of a link attached to one moment of a branch. */
 export interface SenderNote {
@@ -194,8 +184,8 @@ export interface AppState {
   readonly branches: readonly Branch[];
   /** The visible part of the timeline in ms; null for the whole run. */
   readonly timeWindow: TimeWindow | null;
-  /** The cluster, the space-time diagram, or the logs beside their values. */
   readonly view: MainViewName;
+  readonly logView: LogViewName;
   readonly playing: boolean;
   /** The visitor's first action ends the greeting. */
   readonly showsGreeting: boolean;
@@ -213,9 +203,8 @@ export interface AppState {
    */
   readonly baseTab: PanelTab;
   readonly sheet: SheetName | null;
-  /** True if the open panel or sheet also covers the cluster, on a narrow page. */
+  /** On a narrow page, the panel is one line until it is expanded. */
   readonly isPanelExpanded: boolean;
-  readonly dialog: DialogName | null;
   readonly presenting: boolean;
   /** The lecturer's second window, with controls and notes. */
   readonly presenterWindow: WindowProxy | null;
@@ -245,17 +234,9 @@ export interface AppState {
 
 const TOOLS_WITH_TAB = ['by-hand', 'predict', 'members'] as const;
 
-/** The active tool's name, if that tool has a tab in the panel. */
+/** The active tool's name, if that tool offers choices in the panel. */
 export function activeToolTab({ tool }: AppState): (typeof TOOLS_WITH_TAB)[number] | null {
   return TOOLS_WITH_TAB.find((name) => name === tool?.name) ?? null;
-}
-
-/** The visible tab. It falls back to the log if its content is gone. */
-export function visiblePanelTab(state: AppState): PanelTab {
-  const { tab, subject } = state;
-  const isGone =
-    (tab === 'tool' && activeToolTab(state) === null) || (tab === 'subject' && subject === null);
-  return isGone ? 'log' : tab;
 }
 
 /** The tool of the current lesson, also while another tool takes its place. */

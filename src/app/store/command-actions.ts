@@ -15,7 +15,7 @@ export function createCommandActions(cursor: RunCursor) {
     dispatch(command: SimulationCommand): void {
       const { liveSource, tool, sheet, tab } = get();
       // The cluster must be visible to show the command's effect.
-      if (sheet === null ? tab === 'state' : sheet === 'act') set({ isPanelExpanded: false });
+      if (sheet === null && tab === 'inspect') set({ isPanelExpanded: false });
       if (liveSource !== null) {
         liveSource.dispatch(command);
         return;

@@ -81,7 +81,7 @@ function showRecordedRun(
   const moment = run.at(0, (step && run.eventNumberOf(step)) ?? 0);
   const subject = { name: null, title: run.report.files.join(', '), watch: null, expect: null };
   raftarium.openRun(run, 0, { moment, time: moment.world.time }, subject);
-  raftarium.selectTab('subject');
+  raftarium.selectTab('story');
   void replayRest(raftarium, run);
   return [];
 }

@@ -7,7 +7,7 @@ import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
 import type { Preferences } from './preferences.js';
 import type {
-  DialogName,
+  LogViewName,
   Lecture,
   NodeViewpoint,
   LoadProgress,
@@ -70,6 +70,10 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ view, timeWindow: before === 'space-time' && view !== before ? null : timeWindow });
     },
 
+    showLogView(logView: LogViewName): void {
+      set({ logView });
+    },
+
     /** Shows why something could not be opened. An empty list clears the message. */
     showProblems(problems: readonly ValidationProblem[]): void {
       set({ problems });
@@ -112,19 +116,17 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       this.select(selection);
       const isFirstPress =
         selection.kind === 'node' && !(before?.kind === 'node' && before.id === selection.id);
-      if (isFirstPress && tab === 'subject' && subject !== null && hasChallengeGoal(subject))
-        return;
-      this.openTemporaryTab('state');
+      if (isFirstPress && tab === 'story' && subject !== null && hasChallengeGoal(subject)) return;
+      this.openTemporaryTab('inspect');
     },
 
     /** Opens a tab but keeps `baseTab`, to return to later. */
     openTemporaryTab(tab: PanelTab): void {
-      set({ tab, sheet: null, isPanelExpanded: false });
+      set({ tab, sheet: null });
     },
 
-    /** Opens a tab of the panel. The log tab closes the panel. */
     selectTab(tab: PanelTab): void {
-      set({ tab, baseTab: tab, sheet: null, isPanelExpanded: false });
+      set({ tab, baseTab: tab, sheet: null });
     },
 
     /** Opens a sheet, or closes it if it is open already. Null closes any sheet. */
@@ -132,13 +134,8 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ sheet: get().sheet === sheet ? null : sheet, isPanelExpanded: false });
     },
 
-    /** Expands the open panel or sheet over the cluster. The next one opens small again. */
     setPanelExpanded(isPanelExpanded: boolean): void {
       set({ isPanelExpanded });
-    },
-
-    setDialog(dialog: DialogName | null): void {
-      set({ dialog, sheet: null });
     },
 
     /** Turns presenter mode on or off: large text, the cluster with the log or the lesson, and no selection. */
@@ -150,7 +147,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
         return;
       }
       set({ selection: null });
-      this.selectTab(get().subject?.lesson === undefined ? 'log' : 'subject');
+      this.selectTab('story');
     },
 
     /** Null once the window is closed. */

@@ -81,7 +81,7 @@ export function partsHiddenByLesson({ subject, tool, tab }: AppState): readonly 
   const taking = lessonProgressOf(tool);
   if (subject?.lesson === undefined || taking === undefined) return [];
   const parts = hiddenPagePartsAt(subject.lesson, taking.step);
-  const isOpen = tab !== 'subject' && parts.includes(tab === 'log' ? 'log' : 'details');
+  const isOpen = tab !== 'story' && parts.includes('details');
   return isOpen ? [] : parts;
 }
 

@@ -34,6 +34,8 @@ export const en = {
   },
 
   top: {
+    exit: 'Exit',
+    appearance: 'Language and appearance',
     lab: 'Bug lab',
     bugCount: (count: number) => `${count} bugs`,
     edited: (count: number) => (count === 1 ? '1 line changed' : `${count} lines changed`),
@@ -110,8 +112,11 @@ export const en = {
   },
 
   view: {
-    names: { cluster: 'Cluster', 'space-time': 'Space-time', fold: 'Log and values' },
+    title: 'Views of the run',
+    names: { cluster: 'Cluster', 'space-time': 'Space-time' },
   },
+
+  logView: { title: 'Logs or values', names: { logs: 'Logs', values: 'Values' } },
 
   /** The introduction for newcomers: what Raft is for, and what the cluster is doing. */
   greeting: {
@@ -223,6 +228,9 @@ export const en = {
 
   /** The panel's tabs. */
   tabs: {
+    story: 'Story',
+    inspect: 'Inspect',
+    rules: 'Rules',
     title: 'Details',
     log: 'Log',
     lesson: 'Lesson',
@@ -266,6 +274,10 @@ export const en = {
   },
 
   sheets: {
+    'break-it': 'Break it',
+    challenges: 'Challenges',
+    setup: 'Setup',
+    help: 'Help',
     scenarios: 'Scenarios',
     lessons: 'Lessons',
     make: 'Make a lesson',

@@ -35,6 +35,8 @@ export const zh: Words = {
   },
 
   top: {
+    exit: '退出',
+    appearance: '语言与外观',
     lab: '错误实验室',
     bugCount: (count) => `${count} 个错误`,
     edited: (count) => `改动了 ${count} 行`,
@@ -109,8 +111,11 @@ export const zh: Words = {
   },
 
   view: {
-    names: { cluster: '集群', 'space-time': '时空图', fold: '日志与键值' },
+    title: '运行的视图',
+    names: { cluster: '集群', 'space-time': '时空图' },
   },
+
+  logView: { title: '日志或数据', names: { logs: '日志', values: '数据' } },
 
   greeting: {
     title: 'Raft 让多台服务器保存同样的数据，一台宕机也没关系',
@@ -215,6 +220,9 @@ export const zh: Words = {
   },
 
   tabs: {
+    story: '经过',
+    inspect: '查看',
+    rules: '规则',
     title: '详情',
     log: '日志',
     lesson: '本课',
@@ -257,6 +265,10 @@ export const zh: Words = {
   },
 
   sheets: {
+    'break-it': '改坏它',
+    challenges: '挑战',
+    setup: '设置',
+    help: '帮助',
     scenarios: '场景',
     lessons: '课程',
     make: '制作课程',

@@ -162,8 +162,8 @@ describe('The screen reader', () => {
     const changes: readonly (readonly [() => void, string])[] = [
       [() => raftarium.setSpeed(1), aloud.speed('1')],
       [() => raftarium.showView('space-time'), `${view.names['space-time']}.`],
-      [() => raftarium.selectTab('state'), aloud.state(top.details, true)],
-      [() => raftarium.selectTab('log'), aloud.state(top.details, false)],
+      [() => raftarium.selectTab('inspect'), aloud.state(top.details, true)],
+      [() => raftarium.selectTab('story'), aloud.state(top.details, false)],
       [() => raftarium.setPresenting(true), aloud.state(top.present, true)],
       [
         () => raftarium.updatePreferences({ skipQuiet: false }),

@@ -11,9 +11,9 @@ it('A challenge’s card comes to the front every time it is solved', () => {
   openRunDocument(raftarium, challenge);
   showChallengeCardWhenSolved(raftarium, challenge.subject!);
   for (let attempt = 0; attempt < 3; attempt++) {
-    raftarium.toggleSheet('act');
+    raftarium.toggleSheet('setup');
     raftarium.dispatch({ do: 'time-out', node: 'S2' });
-    expect(raftarium.store.getState().sheet).toBe('act');
+    expect(raftarium.store.getState().sheet).toBe('setup');
     raftarium.seekBy(100);
     expect(raftarium.store.getState()).toMatchObject({ sheet: null, tab: 'subject' });
     openRunDocument(raftarium, challenge);

@@ -251,10 +251,10 @@ describe('Changing the view', () => {
   it('shrinks an expanded panel when a sheet or tab opens or a command runs', () => {
     const raftarium = createStore();
     for (const next of [
-      () => raftarium.toggleSheet('act'),
+      () => raftarium.toggleSheet('setup'),
       () => raftarium.dispatch({ do: 'kill', node: 'S1' }),
       () => raftarium.inspect({ kind: 'node', id: 'S1' }),
-      () => raftarium.selectTab('code'),
+      () => raftarium.selectTab('rules'),
     ]) {
       raftarium.setPanelExpanded(true);
       next();

@@ -22,7 +22,7 @@ export function ActiveBugBadge() {
       type="button"
       className="mistake-mark"
       title={fullText}
-      onClick={() => (isEdited ? raftarium.selectTab('code') : raftarium.setDialog('lab'))}
+      onClick={() => (isEdited ? raftarium.selectTab('rules') : raftarium.toggleSheet('break-it'))}
     >
       {names.length < 2 ? fullText : words.top.bugCount(names.length)}
     </button>

@@ -9,12 +9,7 @@ import type { Fact } from '../../../core/simulation/facts.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
 import { isOnDetour } from '../../store/detour.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
-import {
-  predictionOf,
-  activeToolTab,
-  visiblePanelTab,
-  type AppState,
-} from '../../store/app-state.js';
+import { predictionOf, activeToolTab, type AppState } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { partsHiddenByLesson } from '../../ui/app-context.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
@@ -88,7 +83,7 @@ export function describeSelectionChange(
   }
 }
 
-const isPanelOpen = (state: AppState) => visiblePanelTab(state) !== 'log';
+const isPanelOpen = (state: AppState) => state.isPanelExpanded;
 
 /** Only for shortcuts, because a control announces its own state. */
 export function describeShortcutEffects(

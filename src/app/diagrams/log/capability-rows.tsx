@@ -31,7 +31,7 @@ export function CapabilityLogRows({ world, cell, hiddenColumns, renderRow }: Pro
     const { start, snapshot } = node.log;
     function openStateMachineView(): void {
       raftarium.select({ kind: 'node', id });
-      raftarium.showView('fold');
+      raftarium.showLogView('values');
     }
     return renderRow(server, {
       appearanceOf: entryAppearancesOf(server, moment, words),

@@ -12,12 +12,9 @@ import { factTrait, type NodeEntryRange } from '../../../core/history/fact-trait
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import type { Server } from '../../../core/server/server.js';
 import { findLeader, findServer, type World } from '../../../core/simulation/world.js';
-import { visiblePanelTab } from '../../store/app-state.js';
 import { useWords, useAppState, useWorldIgnoringTimers, useIsLive } from '../../ui/app-context.js';
 import { useTextSize } from '../../ui/use-text-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
-import { RenderWhenIdle } from '../../ui/render-when-idle.js';
-import { RecentEventsList, VotesByTerm } from '../../features/feed/lazy.js';
 import { ConflictingEntryMark } from '../../features/bug-lab/lazy.js';
 import { findViolationAt } from '../../ui/violation-at.js';
 import { useNodeView } from '../../ui/use-node-view.js';
@@ -25,18 +22,15 @@ import { focusAdjacentCell } from './arrow-key-navigation.js';
 import { LogIndexAxis } from './index-axis.js';
 import { LogLegend } from './log-legend.js';
 import {
-  INVITATION_HEIGHTS_EM,
   logLayoutCssVariables,
   layOutLog,
   logScrollLeftFor,
   measureLogs,
   LEADER_NOTE_WIDTH_EM,
-  countQuestionsFittingBelow,
 } from './log-layout.js';
 import { LogRow, type LogRowExtras } from './log-row.js';
 import { NodeViewLogRow } from '../../features/node-knowledge/lazy.js';
 import { CapabilityLogRows } from './capability-rows.js';
-import { MembershipChangeSteps } from '../../features/members/lazy.js';
 
 /** Number of extra columns drawn on each side, so scrolling shows no gaps. */
 const OVERSCAN_COLUMNS = 2;
@@ -45,12 +39,7 @@ const OVERSCAN_COLUMNS = 2;
  * The logs of all nodes on one axis of indexes. Only the visible columns are drawn. `renderBelow` fills the room below
  * the logs. If more is left, it shows the votes and the latest events, unless one node's view is shown.
  */
-export function LogPanel({
-  renderBelow = null,
-}: {
-  /** The content below the logs, for the available number of questions. */
-  readonly renderBelow?: ((room: WelcomeRowCount) => ReactNode) | null;
-}) {
+export function LogPanel() {
   const words = useWords();
   const world = useWorldIgnoringTimers();
   const textSize = useTextSize();
@@ -64,11 +53,6 @@ export function LogPanel({
   // A lesson can mention any entry.
   const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
   const minVisible = isLesson ? entries + 1 : lengths.minVisible;
-  const room =
-    renderBelow === null
-      ? null
-      : countQuestionsFittingBelow(size.height / textSize, servers.length);
-  const belowHeight = room === null ? 0 : INVITATION_HEIGHTS_EM[room] * textSize;
   const hasMembers = !servers.every(({ node }) => hasFixedMembers(node));
   const hasNote = servers.some(
     ({ node }) => node.log.configured ?? node.leadership?.beyond?.transfer,
@@ -79,17 +63,17 @@ export function LogPanel({
     hasMembers ||
     servers.some(({ node }) => node.log.snapshot);
   const layout = useMemo(() => {
-    const left = { ...size, height: size.height - belowHeight };
+    const left = { ...size, height: size.height };
     return layOutLog(left, textSize, {
       nodes: servers.length,
       entries,
       minVisible,
-      isPlain: belowHeight > 0,
+      isPlain: false,
       hasNote,
       hasMembers,
     });
-  }, [entries, hasMembers, hasNote, servers.length, size, belowHeight, textSize, minVisible]);
-  const { name, ends, column, marks, rest } = layout;
+  }, [entries, hasMembers, hasNote, servers.length, size, textSize, minVisible]);
+  const { name, ends, column, marks } = layout;
   // The "next" mark can be one column after the last entry.
   const extraColumns =
     hasNote && column > 0
@@ -174,51 +158,7 @@ export function LogPanel({
         </div>
       </div>
       {layout.key && <LogLegend empty={entries === 0} />}
-      {renderBelow !== null && room !== null && (
-        <div className="log-below" style={{ height: belowHeight }}>
-          {renderBelow(room)}
-        </div>
-      )}
-      {rest > 0 && nodeView === null && (
-        <div className="log-rest">
-          <RenderWhenIdle>
-            {hasMembers ? (
-              <MembershipChangeSteps room={rest / textSize}>
-                <VotesAndRecentEvents room={rest / textSize} />
-              </MembershipChangeSteps>
-            ) : (
-              <VotesAndRecentEvents room={rest / textSize} />
-            )}
-          </RenderWhenIdle>
-        </div>
-      )}
     </section>
-  );
-}
-
-/* In em: height of both headings, of a term, and the minimum height for showing the votes and the latest events. */
-const HEADINGS_EM = 2.8;
-const TERM_ROW_EM = 2.4;
-const MIN_RECENT_EVENTS_EM = 5;
-
-/**
- * The votes of the newest terms and the latest events, within a height in em. Content that the panel already shows
- * is left out.
- */
-function VotesAndRecentEvents({ room }: { readonly room: number }) {
-  const tab = useAppState(visiblePanelTab);
-  const votes = useAppState(({ moment }) => moment.votes.length);
-  // Where members can change, a term has a line for each candidate.
-  const height = useAppState(({ moment }) =>
-    moment.votes.last()?.voters ? 2 * TERM_ROW_EM : TERM_ROW_EM,
-  );
-  const terms = tab === 'votes' ? 0 : Math.min(votes, 3, Math.floor((room - HEADINGS_EM) / height));
-  const remaining = terms > 0 ? room - HEADINGS_EM - terms * height : room;
-  return (
-    <>
-      {terms > 0 && <VotesByTerm maxTerms={terms} />}
-      {remaining >= MIN_RECENT_EVENTS_EM && tab !== 'events' && <RecentEventsList />}
-    </>
   );
 }
 
@@ -271,6 +211,3 @@ function selectedLeader(
   if (selection?.kind !== 'node') return null;
   return servers.find(({ id, node }) => id === selection.id && node.leadership !== null) ?? null;
 }
-
-/** The content that fits: the question for learners, also the one for lecturers, or both with three scenarios. */
-export type WelcomeRowCount = 1 | 2 | 3;

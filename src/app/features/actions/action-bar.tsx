@@ -2,7 +2,8 @@ import { ChevronDown } from 'lucide-react';
 import type { DiagramSelection } from '../../store/app-state.js';
 import { useWords, useAppState } from '../../ui/app-context.js';
 import { ClientForm } from '../client/client-form.js';
-import { SheetToggleButton } from '../../ui/sheet-button.js';
+import { MenuButton } from '../../ui/menu.js';
+import { MoreActions } from './more-actions.js';
 import { ActionButtons } from './action-buttons.js';
 import { actionableSelection } from './available-actions.js';
 import { useSingleLineRowRef } from './use-single-line-row.js';
@@ -21,9 +22,16 @@ export function ActionBar() {
         )}
         <ActionButtons selection={selection} />
       </div>
-      <SheetToggleButton sheet="act">
-        {words.more} <ChevronDown size="1.1em" aria-hidden="true" />
-      </SheetToggleButton>
+      <MenuButton
+        label={words.more}
+        button={
+          <>
+            {words.more} <ChevronDown size="1.1em" aria-hidden="true" />
+          </>
+        }
+      >
+        {() => <MoreActions />}
+      </MenuButton>
     </section>
   );
 }

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { activeBugsAt } from '../../../core/history/corrected-rerun.js';
 import { BEGINNER_BUG_NAMES, type BugName } from '../../../core/edits/bugs.js';
 import { BUG_GROUPS, type BugGroupName } from '../../../teaching/bug-lab/repros.js';
-import { useWords, useAppState } from '../../ui/app-context.js';
+import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { ModalDialog } from '../../ui/dialog.js';
 import { capitalizeName } from '../../ui/formatting.js';
 import { BugCard } from './bug-card.js';
@@ -12,7 +12,9 @@ import './bug-lab-dialog.css';
 const bugGroups = Object.entries(BUG_GROUPS) as readonly [BugGroupName, readonly BugName[]][];
 
 /** The bug lab: for each bug a description, its effect, and a run that shows it. */
-export function BugLabDialog({ onClose }: { readonly onClose: () => void }) {
+export function BugLabDialog() {
+  const { raftarium: app } = useApp();
+  const onClose = () => app.toggleSheet(null);
   const words = useBugLabWords();
   const { help } = useWords();
   const moment = useAppState((state) => state.moment);

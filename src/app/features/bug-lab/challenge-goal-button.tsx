@@ -18,7 +18,7 @@ export function ChallengeGoalButton({ children }: { readonly children: ReactNode
     <button
       type="button"
       className="primary"
-      onClick={() => (isSolved ? raftarium.selectTab('subject') : raftarium.play())}
+      onClick={() => (isSolved ? raftarium.selectTab('story') : raftarium.play())}
     >
       {isSolved ? card.toResult : card.playOn}
     </button>

@@ -25,7 +25,7 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
     if (!isRecorded) return;
     // In a recorded run, the first difference is the wrong step, which has its own tab.
     raftarium.seekEvent(fork + 1);
-    raftarium.selectTab('subject');
+    raftarium.selectTab('story');
   }
 
   function playFromFork(): void {

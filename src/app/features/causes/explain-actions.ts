@@ -14,7 +14,6 @@ import { wasEverCommitted } from '../../../core/safety/check-safety.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { AppState } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import { hasSidePanel } from '../../ui/side-panel.js';
 import { pausedCaptionFacts } from '../../diagrams/headline/caption-pacing.js';
 import { notableFactsOf } from '../../diagrams/headline/headline-content.js';
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
@@ -39,8 +38,8 @@ export function explainEntry(raftarium: Raftarium, node: NodeId, index: number):
   raftarium.highlightCauses(
     traceEntryCauses(raftarium.runSource(), raftarium.branch().id, moment, node, index),
   );
-  const state = raftarium.store.getState();
-  if (hasSidePanel() || uncommittedReasonAt(state) === null) raftarium.openTemporaryTab('causes');
+
+  raftarium.openTemporaryTab('inspect');
 }
 
 /** Why the entry that the user asked about is not committed; null if it is, if this is unknown, or after a step. */
@@ -71,7 +70,7 @@ export function explainCurrentEvent(raftarium: Raftarium): void {
   const event =
     headlineFact === null ? lastEvent : (findEventOfFact(moment, headlineFact) ?? lastEvent);
   explainEvent(raftarium, hasHeadline ? moment.world.events : event, headlineFact?.kind);
-  raftarium.openTemporaryTab('causes');
+  raftarium.openTemporaryTab('inspect');
 }
 
 /** Opens the explanation. If it is open already, moves to the previous or next cause. */

@@ -16,13 +16,13 @@ export function UncommittedEntryHeadline() {
     uncommittedReasonAt,
     (before, now) => JSON.stringify(before) === JSON.stringify(now),
   );
-  const isOpen = useAppState((state) => state.tab === 'causes');
+  const isOpen = useAppState((state) => state.tab === 'inspect');
   const isUnknown = useUnrecordedFields().size > 0;
   if (entry === null || isUnknown) return <CurrentEventHeadline />;
   return (
     <HeadlineText {...formatHeadline(texts, uncommittedEntryPhrases(entry))} isAnnounced>
       {!isOpen && (
-        <button type="button" className="ask" onClick={() => raftarium.openTemporaryTab('causes')}>
+        <button type="button" className="ask" onClick={() => raftarium.openTemporaryTab('inspect')}>
           {words.stored}
         </button>
       )}

@@ -14,7 +14,7 @@ export function OpenFullPageLink() {
     const link = await createRunLink(toRunDocument(raftarium));
     const tab = window.open(link ?? pageBaseUrl(), '_blank');
     // A sandbox can forbid new tabs. The sheet has the same link, to be copied.
-    if (tab === null) raftarium.toggleSheet('share');
+    if (tab === null) document.querySelector<HTMLElement>('.to-share')?.click();
     else if (window.origin !== 'null') tab.opener = null;
   }
   return (

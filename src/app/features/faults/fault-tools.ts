@@ -45,7 +45,7 @@ export function toggleManualMode(raftarium: Raftarium): void {
 
 /** In manual mode, nothing happens by itself: pressing a message delivers it, and pressing a node fires its timer. */
 export function startManualMode(raftarium: Raftarium): void {
-  raftarium.selectTab('tool');
+  raftarium.selectTab('story');
   startTool(raftarium, {
     name: 'by-hand',
     onNodePress(id) {

@@ -9,7 +9,9 @@ import '../../ui/check.css';
 import './help-dialog.css';
 
 /** Explains the page and its keyboard shortcuts. */
-export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
+export function HelpDialog() {
+  const { raftarium: app } = useApp();
+  const onClose = () => app.toggleSheet(null);
   const { raftarium } = useApp();
   const { help } = useWords();
   const words = useCatalogWords(helpWords);

@@ -3,8 +3,4 @@ import { lazyComponent } from '../../ui/lazy-component.js';
 const loadHelp = () => import('./index.js');
 
 export const GlossaryTooltip = lazyComponent(async () => (await loadHelp()).GlossaryTooltip, null);
-export const NewcomerInvitation = lazyComponent(
-  async () => (await loadHelp()).NewcomerInvitation,
-  null,
-);
 export const HelpDialog = lazyComponent(async () => (await loadHelp()).HelpDialog);

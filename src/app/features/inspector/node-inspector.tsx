@@ -17,7 +17,6 @@ import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.j
 import { GlossaryTerm } from '../../ui/glossary-term.js';
 import { TEXT_UPDATE_INTERVAL_MS, insertTextNode, skipUnchanged } from '../../ui/frame-loop.js';
 import { RoleIcon } from '../../ui/icons.js';
-import { SheetToggleButton } from '../../ui/sheet-button.js';
 import {
   HEARTBEAT_BEAD_COUNT,
   countFilledBeads,
@@ -123,7 +122,6 @@ function NodeHeader({ server }: { readonly server: Server }) {
       </h2>
       <div className="actions">
         <ActionButtons selection={{ kind: 'node', id: server.id }} />
-        <SheetToggleButton sheet="act">{words.actions.more}</SheetToggleButton>
       </div>
     </header>
   );

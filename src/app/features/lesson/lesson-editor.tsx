@@ -114,7 +114,7 @@ export function LessonEditorSheet() {
             </button>
           </>
         )}
-        <button type="button" onClick={() => raftarium.toggleSheet('share')}>
+        <button type="button" onClick={() => raftarium.toggleSheet(null)}>
           {words.share}
         </button>
       </p>

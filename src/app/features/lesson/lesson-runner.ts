@@ -84,7 +84,7 @@ export function openLessonStep(raftarium: Raftarium, subject: RunSubject, step: 
   const { [step]: _, ...said } = progress?.said ?? {};
   setLessonTool(raftarium, { step, path, said });
   saveCurrentStep(subject, step);
-  raftarium.selectTab('subject');
+  raftarium.selectTab('story');
   playIfStepNeedsIt(raftarium);
 }
 
@@ -102,7 +102,7 @@ export function resumeLessonOnDetour(
     ...documentForLesson(subject, { ...lesson, part: located.part }).subject,
   });
   setLessonTool(raftarium, progress);
-  raftarium.selectTab('subject');
+  raftarium.selectTab('story');
 }
 
 /** `answerIndex` counts from 0. Null reveals the correct answer. */
@@ -137,19 +137,19 @@ export function returnToLessonRun(raftarium: Raftarium): void {
   const { path } = current.taking;
   const { world } = raftarium.run().lastSharedMoment(path, raftarium.branch().id);
   seekOnBranch(raftarium, path, world.events);
-  raftarium.selectTab('subject');
+  raftarium.selectTab('story');
   playIfStepNeedsIt(raftarium);
 }
 
 /** True if another tab, a sheet or a node's view hides the lesson, so that the learner would miss a step. */
 function isLessonHidden({ store }: Raftarium): boolean {
   const { tab, sheet, viewpoint, presenterWindow } = store.getState();
-  return tab !== 'subject' || (sheet !== null && presenterWindow === null) || viewpoint !== null;
+  return tab !== 'story' || (sheet !== null && presenterWindow === null) || viewpoint !== null;
 }
 
 /** Shows the lesson again, with the whole cluster. */
 function revealLesson(raftarium: Raftarium): void {
-  raftarium.selectTab('subject');
+  raftarium.selectTab('story');
   raftarium.setViewpoint(null);
 }
 
@@ -284,7 +284,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       return true;
     },
     onDetourEnd() {
-      raftarium.selectTab('subject');
+      raftarium.selectTab('story');
       playIfStepNeedsIt(raftarium);
     },
   };

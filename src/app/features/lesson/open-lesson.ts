@@ -43,7 +43,7 @@ export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
 export function leaveLesson(raftarium: Raftarium): void {
   if (raftarium.store.getState().previousRun === null) raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
   else raftarium.returnToPreviousRun();
-  raftarium.selectTab('log');
+  raftarium.selectTab('story');
 }
 
 /** For an unknown name, shows an error and returns false. */

@@ -24,7 +24,7 @@ export function MembershipActionButtons({
   const choice = useMemberSelection();
   // The quiz can interrupt the user's own change.
   const isBusy = isInLesson || (choice !== null && !(choice.kind === 'wish' && question));
-  const isInSheet = useAppState(({ sheet }) => sheet === 'act');
+  const isInSheet = useAppState(({ sheet }) => sheet !== null);
   if (
     isBusy ||
     (selectedNode !== null && isInSheet) ||

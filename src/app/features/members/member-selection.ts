@@ -138,7 +138,7 @@ function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void 
     },
   });
   setMemberSelection(raftarium, initial);
-  raftarium.selectTab('tool');
+  raftarium.selectTab('story');
   const ownTool = store.getState().tool;
   const unsubscribe = store.subscribe(({ tool, moment: { world, safety } }, before) => {
     const isSameCluster =
@@ -150,7 +150,8 @@ function startMembersTool(raftarium: Raftarium, initial: MemberSelection): void 
     unsubscribe();
     setMemberSelection(raftarium, null);
     if (tool === ownTool) raftarium.setTool(null);
-    if (store.getState().tool === null && store.getState().tab === 'tool') raftarium.selectTab(tab);
+    if (store.getState().tool === null && store.getState().tab === 'story')
+      raftarium.selectTab(tab);
   });
 }
 

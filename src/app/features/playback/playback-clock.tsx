@@ -3,7 +3,8 @@ import { formatSpeed, quietPeriodSpeed } from '../../store/playback-speeds.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { TEXT_UPDATE_INTERVAL_MS, insertTextNode, skipUnchanged } from '../../ui/frame-loop.js';
 import { formatMs } from '../../ui/formatting.js';
-import { SheetToggleButton } from '../../ui/sheet-button.js';
+import { MenuButton } from '../../ui/menu.js';
+import { PlaybackOptionsSheet } from './playback-options-sheet.js';
 
 /** The exact time and the speed. Clicking them opens the playback options. */
 export function PlaybackClock() {
@@ -17,9 +18,16 @@ export function PlaybackClock() {
   return (
     <div className="clock">
       <CurrentTime />
-      <SheetToggleButton sheet="time">
-        <span className="in-words">{words.speed}</span> {describeSpeed(formatSpeed(speed))}
-      </SheetToggleButton>
+      <MenuButton
+        label={words.speed}
+        button={
+          <>
+            <span className="in-words">{words.speed}</span> {describeSpeed(formatSpeed(speed))}
+          </>
+        }
+      >
+        {() => <PlaybackOptionsSheet />}
+      </MenuButton>
     </div>
   );
 }

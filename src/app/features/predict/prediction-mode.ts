@@ -22,7 +22,7 @@ export function togglePredictionMode(raftarium: Raftarium): void {
   } else {
     raftarium.setTool(createPredictionTool(raftarium, INITIAL_STATE));
     // The panel can still show something else, such as a challenge.
-    raftarium.selectTab('tool');
+    raftarium.selectTab('story');
     raftarium.play();
   }
 }
@@ -122,7 +122,7 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
         return null;
       }
       setPending({ question, moment, answer: null });
-      raftarium.selectTab('tool');
+      raftarium.selectTab('story');
       return 'before';
     },
   };

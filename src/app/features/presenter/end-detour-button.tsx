@@ -1,6 +1,5 @@
 import { Undo2 } from 'lucide-react';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
-import { visiblePanelTab } from '../../store/app-state.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import '../../ui/kbd.css';
@@ -15,8 +14,8 @@ export function EndDetourButton({ isAlone = false }: { readonly isAlone?: boolea
   const { raftarium } = useApp();
   const detourStart = useAppState((state) => state.detourStart);
   const isLesson = useAppState(({ subject }) => subject?.lesson !== undefined);
-  const tab = useAppState(visiblePanelTab);
-  if (detourStart === null || (isLesson && tab === 'subject' && !isAlone)) return null;
+  const tab = useAppState((state) => state.tab);
+  if (detourStart === null || (isLesson && tab === 'story' && !isAlone)) return null;
   return (
     <button
       type="button"

@@ -107,7 +107,7 @@ async function openItem(
     openLessonStep(raftarium, subject, direction === 1 ? 0 : last);
   } else {
     openScenario(raftarium, item.scenario, false);
-    raftarium.selectTab('log');
+    raftarium.selectTab('story');
   }
   (direction === 1 ? setLecturePosition : showSummary)(raftarium, items, at);
   // A hash alone would lose the options before it, because the page has a base address.

@@ -91,7 +91,7 @@ export function CustomChallengeCard({
     raftarium.showProblems(
       openRunDocument(raftarium, { run, view: RUN_FILE_DEFAULTS.view, from, subject }),
     );
-    raftarium.selectTab('subject');
+    raftarium.selectTab('story');
   };
   const task = {
     name: textInFirstLanguage(subject.title ?? ''),
@@ -159,7 +159,7 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
         <button type="button" onClick={begin}>
           {card.again}
         </button>
-        <button type="button" onClick={() => raftarium.setDialog('challenges')}>
+        <button type="button" onClick={() => raftarium.toggleSheet('challenges')}>
           {card.others}
         </button>
       </div>

@@ -11,7 +11,9 @@ import { openScenario } from './open-scenario.js';
 import { useScenarioWords } from './words.js';
 
 /** The list of challenges with the user's best results. */
-export function ChallengesDialog({ onClose }: { readonly onClose: () => void }) {
+export function ChallengesDialog() {
+  const { raftarium: app } = useApp();
+  const onClose = () => app.toggleSheet(null);
   const { raftarium } = useApp();
   const { help } = useWords();
   const words = useScenarioWords();

@@ -23,7 +23,7 @@ export function JointConsensusReplayButton({ solvedAt }: { readonly solvedAt: nu
     raftarium.seekEvent(solvedAt);
     const { openRerunWithoutBug } = await loadBugLab();
     await openRerunWithoutBug(raftarium, raftarium.playhead().moment, joint.title);
-    raftarium.selectTab('subject');
+    raftarium.selectTab('story');
   }
   return (
     <div className="subject-actions">

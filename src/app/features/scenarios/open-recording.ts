@@ -5,7 +5,6 @@ import { RECORDING_LOADERS, type RecordingName } from '../../../teaching/scenari
 import type { Raftarium } from '../../store/store.js';
 import { retainTraceFiles } from '../share/stored-trace-files.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
-import { hasSidePanel } from '../../ui/side-panel.js';
 
 /** Opens a recorded run that comes with the page, at its beginning. Returns whether it was opened. */
 export async function openBundledRecording(
@@ -37,7 +36,6 @@ export async function openBundledRecording(
  * cancelled.
  */
 export function showRecordingDescription(raftarium: Raftarium, name: RecordingName): boolean {
-  const { store } = raftarium;
   if (!raftarium.run().isRecorded) return false;
   const title = inAllLanguages(scenarioWords, ({ recorded }) => recorded.descriptions[name].title);
   const watch = inAllLanguages(traceReportWords, (words) => words.watch[name]);
@@ -45,6 +43,5 @@ export function showRecordingDescription(raftarium: Raftarium, name: RecordingNa
   // Its messages take 300 ms.
   raftarium.setSpeed(1);
   // As in other scenarios, the description must not replace the log or reveal the ending in a lecture.
-  if (!hasSidePanel() || store.getState().presenting) raftarium.selectTab('log');
   return true;
 }

@@ -6,8 +6,7 @@ import {
   type ScenarioName,
 } from '../../../teaching/scenarios/scenario-names.js';
 import { RECORDING_NAMES } from '../../../teaching/scenarios/recordings.js';
-import { isEmbedded } from '../../ui/is-embedded.js';
-import { hasSidePanel } from '../../ui/side-panel.js';
+
 import { openRunDocument } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 
@@ -19,8 +18,7 @@ export function openScenario(raftarium: Raftarium, name: ScenarioName, autoplay:
   raftarium.showProblems(openRunDocument(raftarium, { ...scenario, subject }));
   // Shows the description only if it does not replace the log, and not in a lecture, where it would reveal the ending.
   // A challenge always needs it.
-  const showsDescription = hasSidePanel() && !raftarium.store.getState().presenting;
-  if (showsDescription || isBuiltInChallenge(name)) raftarium.selectTab('subject');
+  raftarium.selectTab('story');
   if (autoplay && !isBuiltInChallenge(name)) raftarium.play();
 }
 
@@ -30,7 +28,7 @@ export function openScenarioByName(raftarium: Raftarium, name: string, autoplay:
   if (match === undefined) {
     const nearest = findSimilarName(name, [...SCENARIO_NAMES, ...RECORDING_NAMES]);
     raftarium.showProblems([{ kind: 'unknown', path: formatUntrustedName(name), nearest }]);
-    raftarium.toggleSheet(isEmbedded() ? 'run' : 'scenarios');
+    raftarium.toggleSheet('scenarios');
     return false;
   }
   openScenario(raftarium, match, autoplay);

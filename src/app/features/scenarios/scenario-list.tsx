@@ -25,7 +25,7 @@ export function ScenarioList() {
   return (
     <div className="scenario-list">
       <div className="ways">
-        <button type="button" onClick={() => raftarium.setDialog('challenges')}>
+        <button type="button" onClick={() => raftarium.toggleSheet('challenges')}>
           <Flag size={16} aria-hidden="true" /> {words.challenges.title}
         </button>
         <button

@@ -17,7 +17,7 @@ export function showChallengeCardWhenSolved(raftarium: Raftarium, subject: RunSu
     if (!isSameRun) attempt = trackAttempt(raftarium, subject);
     const wasUnsolved = isSameRun && !wasSolved;
     wasSolved = attempt.isSolved();
-    if (wasSolved && wasUnsolved) raftarium.selectTab('subject');
+    if (wasSolved && wasUnsolved) raftarium.selectTab('story');
   });
 }
 

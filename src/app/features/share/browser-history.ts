@@ -1,9 +1,8 @@
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { DEFAULT_RUN_ORIGIN } from '../../store/default-run.js';
-import { visiblePanelTab, type RunPosition, type AppState } from '../../store/app-state.js';
+import { type RunPosition } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 
-import { hasSidePanel } from '../../ui/side-panel.js';
 import { lessonNameInUrl, scenarioNameInUrl } from './page-urls.js';
 import { openRunFromUrl } from './open-url.js';
 import { loadLesson } from '../lesson/lazy.js';
@@ -47,7 +46,7 @@ export function syncWithBrowserHistory(raftarium: Raftarium): void {
       if (isReturning || exited === null || isSameLesson(state.subject, exited.subject)) return;
       positionByRun.set(current.run, exited);
       pushEntry({ run: current.run + 1, isOver: false });
-    } else if (!current.isOver && layersDiffer(state, before) && topmostLayer(state) !== null) {
+    } else if (!current.isOver && state.sheet !== null && before.sheet === null) {
       pushEntry({ isOver: true });
     }
   });
@@ -64,7 +63,6 @@ export function syncWithBrowserHistory(raftarium: Raftarium): void {
     isReturning = false;
     const { subject } = store.getState();
     if (subject?.lesson !== undefined) (await loadLesson()).resumeLesson(raftarium, subject);
-    else if (visiblePanelTab(store.getState()) === 'subject') raftarium.selectTab('log');
   }
 
   window.addEventListener('popstate', ({ state }) => {
@@ -77,40 +75,12 @@ export function syncWithBrowserHistory(raftarium: Raftarium): void {
       return;
     }
     if (current.at > before.at) return;
-    const layer = topmostLayer(store.getState());
     // It was closed already, so this press is meant for the entry before.
-    if (layer === null) history.back();
-    else {
-      closeLayer(raftarium, layer);
-      if (topmostLayer(store.getState()) !== null) pushEntry({ isOver: true });
-    }
+    if (store.getState().sheet === null) history.back();
+    else raftarium.toggleSheet(null);
   });
 }
 
 /** True if two runs are parts of the same lesson. */
 const isSameLesson = (a: RunSubject | null, b: RunSubject | null) =>
   a?.lesson !== undefined && a.lesson.parts === b?.lesson?.parts;
-
-type Layer = 'dialog' | 'sheet' | 'tab' | 'view';
-
-const layersDiffer = (state: AppState, before: AppState) =>
-  (['dialog', 'sheet', 'tab', 'view'] as const).some((one) => state[one] !== before[one]);
-
-/** The topmost layer that covers the run or the log. A lesson and a side panel cover nothing. */
-function topmostLayer(state: AppState): Layer | null {
-  const { dialog, sheet, view, subject } = state;
-  if (dialog !== null) return 'dialog';
-  if (sheet !== null) return 'sheet';
-  const tab = visiblePanelTab(state);
-  const isLesson = tab === 'subject' && subject?.lesson !== undefined;
-  if (tab !== 'log' && !isLesson && !hasSidePanel()) return 'tab';
-  return view === 'cluster' ? null : 'view';
-}
-
-function closeLayer(raftarium: Raftarium, layer: Layer): void {
-  const { subject } = raftarium.store.getState();
-  if (layer === 'dialog') raftarium.setDialog(null);
-  else if (layer === 'sheet') raftarium.toggleSheet(null);
-  else if (layer === 'view') raftarium.showView('cluster');
-  else raftarium.selectTab(subject?.lesson === undefined ? 'log' : 'subject');
-}

@@ -8,7 +8,6 @@ import { openRunDocumentWithProgress } from '../../store/run-document.js';
 import type { Raftarium } from '../../store/store.js';
 import { loadTraceReport } from '../trace-report/lazy.js';
 import type { TraceInputFile } from '../../../external/traces/parse-trace.js';
-import { hasSidePanel } from '../../ui/side-panel.js';
 import { retainTraceFiles } from './stored-trace-files.js';
 import { rememberRemoteLessonUrl } from './remote-lesson.js';
 import { loadLesson } from '../lesson/lazy.js';
@@ -30,11 +29,10 @@ async function openParsedRun(
   const { subject } = result.value;
   const isLesson = await resumeIfLesson(raftarium);
   // Shows the file's description if there is a side panel for it, or if it states a challenge's goal.
-  if (!isLesson && subject !== undefined && (hasSidePanel() || subject.challenge !== undefined))
-    raftarium.selectTab('subject');
+  if (!isLesson && subject !== undefined) raftarium.selectTab('story');
   // Without a description, the edited lines are what the run is about.
   if (subject === undefined && Object.keys(raftarium.run().origin.edits ?? {}).length > 0)
-    raftarium.selectTab('code');
+    raftarium.selectTab('rules');
   const { ignored = [] } = result;
   const garbled = text === null ? null : findUndecodableCharacter(text);
   const lessonProblems =

@@ -2,7 +2,6 @@ import { RECORDING_NAMES } from '../../../teaching/scenarios/recordings.js';
 import { ATTACH_HASH_PREFIX } from '../../store/attached/url-hash.js';
 import type { Raftarium } from '../../store/store.js';
 import { isEmbedded } from '../../ui/is-embedded.js';
-import { hasSidePanel } from '../../ui/side-panel.js';
 import {
   PLAYLIST_HASH_PREFIX,
   remoteLessonUrl,
@@ -41,7 +40,7 @@ export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   if (isOpen && recording !== undefined)
     (await loadScenarios()).showRecordingDescription(raftarium, recording);
   // A run without an address was handed over by another tab, so its description is new.
-  if (isOpen && savedTab.url === '' && hasSidePanel()) raftarium.selectTab('subject');
+  if (isOpen && savedTab.url === '') raftarium.selectTab('story');
   const { hash } = window.location;
   if (isOpen && hash.startsWith(PLAYLIST_HASH_PREFIX))
     (await loadPresenter()).resumeLectureFromHash(raftarium, hash);

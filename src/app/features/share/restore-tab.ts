@@ -61,6 +61,6 @@ async function restoreTraceFiles(
   raftarium.goToBranch(run.branches[branch]?.id ?? 0);
   raftarium.seekEvent(events);
   // That tab shows the difference from the recorded run.
-  if (branch > 0) raftarium.selectTab('causes');
+  if (branch > 0) raftarium.selectTab('inspect');
   return true;
 }

@@ -6,8 +6,8 @@ import './state-machine-view-button.css';
 export function StateMachineViewButton() {
   const { raftarium } = useApp();
   return (
-    <button type="button" className="to-fold" onClick={() => raftarium.showView('fold')}>
-      <Table2 size="1.1em" aria-hidden="true" /> {useWords().view.names.fold}
+    <button type="button" className="to-fold" onClick={() => raftarium.showLogView('values')}>
+      <Table2 size="1.1em" aria-hidden="true" /> {useWords().logView.names.values}
     </button>
   );
 }

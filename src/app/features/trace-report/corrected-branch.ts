@@ -26,7 +26,7 @@ export function openCorrectedBranch(
   raftarium.goToBranch(id);
   // The branch starts with a command, followed by the event that replaces the step.
   raftarium.seekEvent(fork + 2);
-  raftarium.selectTab('causes');
+  raftarium.selectTab('inspect');
 }
 
 /** The event after which the branch with the correct step begins. */

@@ -14,20 +14,27 @@ import { MessageInspector, NodeInspector } from '../../features/inspector/lazy.j
 import { PseudocodePanel } from '../../features/pseudocode/lazy.js';
 import { CausesPanel } from '../../features/causes/lazy.js';
 
-const CONTENT_BY_TAB: Readonly<Record<Exclude<PanelTab, 'log'>, () => ReactNode>> = {
-  subject: SubjectTab,
-  tool: ToolTab,
-  state: SelectionTab,
-  causes: CausesTab,
+const CONTENT_BY_TAB: Readonly<Record<PanelTab, () => ReactNode>> = {
+  story: StoryTab,
+  inspect: InspectTab,
   votes: () => <VotesByTerm />,
-  events: EventFeed,
-  code: PseudocodePanel,
+  rules: PseudocodePanel,
 };
 
 /** The content of a tab. */
 export function PanelTabContent({ tab }: { readonly tab: keyof typeof CONTENT_BY_TAB }) {
   const Component = CONTENT_BY_TAB[tab];
   return <Component />;
+}
+
+function StoryTab() {
+  const hasSubject = useAppState((state) => state.subject !== null);
+  if (useActiveToolTab() !== null) return <ToolTab />;
+  return hasSubject ? <SubjectTab /> : <EventFeed />;
+}
+
+function InspectTab() {
+  return useAppState((state) => state.causalChain !== null) ? <CausesTab /> : <SelectionTab />;
 }
 
 /** The description of the run or, for a recorded run, its judgement. */

@@ -1,13 +1,13 @@
-import { ActionButtons } from '../../features/actions/action-buttons.js';
-import { ClientForm } from '../../features/client/client-form.js';
+import { ActionButtons } from './action-buttons.js';
+import { ClientForm } from '../client/client-form.js';
 import { useApp, useNodeIds, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
-import { FaultControls } from '../../features/faults/fault-controls.js';
-import { NodeFaultControls } from '../../features/faults/node-fault-controls.js';
-import { RequestStreamFields } from '../../features/faults/request-stream-fields.js';
+import { FaultControls } from '../faults/fault-controls.js';
+import { NodeFaultControls } from '../faults/node-fault-controls.js';
+import { RequestStreamFields } from '../faults/request-stream-fields.js';
 import { findServer } from '../../../core/simulation/world.js';
 
 /** All actions: a command, suggestions, and actions on nodes, links and timers. */
-export function ActionsSheet() {
+export function MoreActions() {
   const isLive = useIsLive();
   return (
     <div className="act-sheet">

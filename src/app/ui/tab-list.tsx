@@ -1,4 +1,5 @@
 import type { KeyboardEvent } from 'react';
+import './tab-list.css';
 
 interface Props<Name extends string> {
   readonly label: string;

@@ -1,0 +1,28 @@
+import { Suspense, useId } from 'react';
+import { LogPanel } from '../diagrams/log/log-panel.js';
+import { StateMachineView } from '../features/state-machine/lazy.js';
+import { useApp, useAppState, useWords } from '../ui/app-context.js';
+import { TabList } from '../ui/tab-list.js';
+
+const VIEWS = ['logs', 'values'] as const;
+
+/** The top of the right column: each server's log, or its values. */
+export function LogView() {
+  const words = useWords().logView;
+  const { raftarium } = useApp();
+  const id = useId();
+  const view = useAppState((state) => state.logView);
+  return (
+    <div className="log-view">
+      <TabList
+        label={words.title}
+        id={id}
+        controls={undefined}
+        tabs={VIEWS.map((name) => [name, words.names[name]])}
+        selected={view}
+        onSelect={(name) => raftarium.showLogView(name)}
+      />
+      <Suspense>{view === 'logs' ? <LogPanel /> : <StateMachineView />}</Suspense>
+    </div>
+  );
+}

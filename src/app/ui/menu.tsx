@@ -1,0 +1,71 @@
+import { Suspense, useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import './menu.css';
+
+/** In px, between a menu and its button or the edge of the window. */
+const GAP = 6;
+
+interface Props {
+  /** The menu's accessible name. */
+  readonly label: string;
+  /** The content of the button. */
+  readonly button: ReactNode;
+  /** The button's accessible name, if its content has none. */
+  readonly buttonLabel?: string;
+  readonly className?: string;
+  /** Rendered only while the menu is open. */
+  readonly children: (close: () => void) => ReactNode;
+}
+
+/** A button with a small menu beside it. Escape or a click elsewhere closes the menu. */
+export function MenuButton({ label, button, buttonLabel, className, children }: Props) {
+  const id = useId();
+  const anchor = useRef<HTMLButtonElement>(null);
+  const [menu, setMenu] = useState<HTMLElement | null>(null);
+  const [isOpen, setOpen] = useState(false);
+  useLayoutEffect(() => {
+    const { current: opener } = anchor;
+    if (!isOpen || menu === null || opener === null) return undefined;
+    const observer = new ResizeObserver(() => placeMenu(menu, opener));
+    observer.observe(menu);
+    return () => observer.disconnect();
+  }, [isOpen, menu]);
+  return (
+    <>
+      <button
+        type="button"
+        ref={anchor}
+        className={className}
+        aria-label={buttonLabel}
+        aria-expanded={isOpen}
+        popoverTarget={id}
+      >
+        {button}
+      </button>
+      <div
+        id={id}
+        ref={setMenu}
+        className="menu"
+        popover="auto"
+        role="group"
+        aria-label={label}
+        onBeforeToggle={({ newState, target }) => target === menu && setOpen(newState === 'open')}
+      >
+        <Suspense>{isOpen && children(() => menu?.hidePopover())}</Suspense>
+      </div>
+    </>
+  );
+}
+
+/** Opens towards the middle of the window, and stays inside it. */
+function placeMenu(menu: HTMLElement, button: HTMLElement): void {
+  const { clientWidth, clientHeight } = button.ownerDocument.documentElement;
+  const { left, right, top, bottom } = button.getBoundingClientRect();
+  const opensDown = top < clientHeight - bottom;
+  const x = left < clientWidth - right ? left : right - menu.offsetWidth;
+  Object.assign(menu.style, {
+    left: `${Math.max(GAP, Math.min(x, clientWidth - menu.offsetWidth - GAP))}px`,
+    top: opensDown ? `${bottom + GAP}px` : 'auto',
+    bottom: opensDown ? 'auto' : `${clientHeight - top + GAP}px`,
+    maxHeight: `${(opensDown ? clientHeight - bottom : top) - 2 * GAP}px`,
+  });
+}
