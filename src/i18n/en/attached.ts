@@ -1,33 +1,33 @@
 /** The dialog, bar and notices for real nodes. */
 export const enAttached = {
   dialog: {
-    title: 'Attach to real nodes',
+    title: 'Attach to real servers',
     intro:
-      'The nodes can also run as real processes, using the same code and talking over HTTP. Run “npm run cluster” to start three of them, then open the link it prints to watch them here.',
+      'The servers can also run as real processes, using the same code and talking over HTTP. Run “npm run cluster” to start three of them, then open the link it prints to watch them here.',
     label: 'Addresses',
-    note: 'One address is enough: each node knows the others.',
+    note: 'One address is enough: each server knows the others.',
     asks: 'These addresses come from a link and are not on this computer. The page connects to them only if you click “Attach”.',
     attach: 'Attach',
-    looking: 'Looking for the nodes …',
+    looking: 'Looking for the servers …',
     permission:
       'Your browser may now ask whether this page can access your device or local network. Choose “Allow” to attach.',
-    more: 'Attach to real nodes …',
+    more: 'Attach to real servers …',
   },
   problems: {
-    'no-address': 'Enter the address of a node, such as 127.0.0.1:7001.',
+    'no-address': 'Enter the address of a server, such as 127.0.0.1:7001.',
     'bad-address': (text: string) =>
       `“${text}” is not an address. Enter a host and port, such as 127.0.0.1:7001.`,
-    'too-many': (most: number) => `At most ${most} nodes can be shown.`,
+    'too-many': (most: number) => `At most ${most} servers can be shown.`,
     'nobody-answers': (origin: string) =>
-      `No reply. Are the nodes running, and do they allow this page (--cors ${origin})?`,
+      `No reply. Are the servers running, and do they allow this page (--cors ${origin})?`,
     'not-allowed':
-      'Your browser is blocking this page from reaching the nodes. Click the icon to the left of the page’s address, allow access to your device and local network, then try again.',
-    'no-node': (address: string) => `The server at ${address} is not a Raft node.`,
+      'Your browser is blocking this page from reaching the servers. Click the icon to the left of the page’s address, allow access to your device and local network, then try again.',
+    'no-node': (address: string) => `The server at ${address} is not a Raft server.`,
     'same-node': (id: string, a: string, b: string) => `${a} and ${b} both claim to be ${id}.`,
-    stranger: (address: string) => `The other nodes do not recognise ${address}.`,
+    stranger: (address: string) => `The other servers do not recognise ${address}.`,
   },
   bar: {
-    attached: 'Attached to real nodes',
+    attached: 'Attached to real servers',
     etcd: (version: string) => `A real etcd ${version}`,
     detach: 'Detach',
     detachNote: 'Back to the simulation, where you left it',
@@ -44,9 +44,9 @@ export const enAttached = {
     againTitle: 'The same faults, simulated',
     againNote: 'The simulation opens in a new tab, and this one stays attached.',
     againWatch: (leaders: string) =>
-      `These simulated nodes use etcd’s timer settings. After their first election, they get the same requests and faults as the real etcd, at the same intervals. ${leaders}`,
+      `These simulated servers use etcd’s timer settings. After their first election, they get the same requests and faults as the real etcd, at the same intervals. ${leaders}`,
     sameLeaders:
-      'Where needed, an election timer expires early, so that the same node leads in both runs when each fault occurs.',
+      'Where needed, an election timer expires early, so that the same server leads in both runs when each fault occurs.',
     otherLeader: (id: string, ms: string) =>
       `When the fault occurred at ${ms} ms, ${id} was the leader of the real etcd cluster. In the simulation it is not, so the runs diverge there.`,
     write: 'Write with etcdctl',
@@ -61,10 +61,10 @@ export const enAttached = {
       'To see snapshots, pass --snapshot-count 10 at startup. After a snapshot, a member still keeps up to 5,000 of the old entries until it restarts. So a lagging follower often gets entries instead of InstallSnapshot.',
   },
   share: {
-    link: 'Link to these nodes',
-    note: 'Anyone who can reach these addresses sees the same nodes.',
+    link: 'Link to these servers',
+    note: 'Anyone who can reach these addresses sees the same servers.',
     save: 'Save this run',
-    saveNote: 'Anyone can load the file into this page; the nodes aren’t needed.',
+    saveNote: 'Anyone can load the file into this page; the servers aren’t needed.',
   },
   notices: {
     title: 'Not possible',
@@ -74,18 +74,18 @@ export const enAttached = {
     'only-simulated':
       'This doesn’t work with real processes. Click “Detach” to return to the simulation.',
     'no-leader':
-      'There is no known leader to send this to. Choose a node, or wait for the election.',
+      'There is no known leader to send this to. Choose a server, or wait for the election.',
     'no-restart': (id: string) =>
       `A web page cannot start a process. Restart ${id} in its terminal.`,
     'no-faults': (id: string) => `${id} was started without --allow-faults.`,
     refused: (id: string) => `${id} rejected the request, so nothing was changed.`,
     unfinished: (id: string) =>
       `${id} did not complete the action in time. It may still take effect.`,
-    'capability-off': 'These nodes were started without that feature (--capabilities).',
+    'capability-off': 'These servers were started without that feature (--capabilities).',
     'no-tab':
       'Your browser did not open a new tab. Allow pop-ups and storage for this page, then try again.',
     mixed: (a: string, b: string) =>
-      `${a} and ${b} run with different features. Start all nodes with the same --capabilities.`,
+      `${a} and ${b} run with different features. Start all servers with the same --capabilities.`,
     'no-answer': (id: string) => `${id} cannot be reached, so nothing was done.`,
   },
   actions: {

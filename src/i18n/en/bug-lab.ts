@@ -40,7 +40,7 @@ export interface BugLabWords {
 
 export const enBugLab: BugLabWords = {
   title: 'Bug lab',
-  intro: 'Common bugs in Raft implementations. Each makes the nodes break one of Raft’s rules.',
+  intro: 'Common bugs in Raft implementations. Each makes the servers break one of Raft’s rules.',
   list: 'Bugs',
   groups: {
     first: 'The first five',
@@ -68,11 +68,11 @@ export const enBugLab: BugLabWords = {
     'vote-forgotten':
       'The vote is kept only in memory. A voter that crashes and restarts in the same term can vote again.',
     'term-forgotten':
-      'The term and the vote are kept only in memory. A crashed node restarts in term 0. Once it learns the current term, it can vote in that term again.',
+      'The term and the vote are kept only in memory. A crashed server restarts in term 0. Once it learns the current term, it can vote in that term again.',
     'half-is-majority':
-      'The code treats exactly half of the nodes as a majority. With four nodes, two pairs can each elect a leader.',
+      'The code treats exactly half of the servers as a majority. With four servers, two pairs can each elect a leader.',
     'no-up-to-date-check':
-      'A voter does not compare logs. So a node with an empty log can win and overwrite committed entries.',
+      'A voter does not compare logs. So a server with an empty log can win and overwrite committed entries.',
     'longer-log-wins':
       'Only the length of the logs is compared. So an old leader’s long log can beat a shorter log that holds newer, committed entries.',
     'later-term-wins':
@@ -82,19 +82,19 @@ export const enBugLab: BugLabWords = {
     'votes-counted-twice':
       'The candidate counts yes replies, not distinct voters. A reply that arrives twice counts twice.',
     'vote-freed-on-yielding':
-      'When a candidate steps down because another node has won the same term, it clears its vote and can vote again in that term. This bug alone does not produce a second leader: the nodes that elected the first one keep their votes.',
+      'When a candidate steps down because another server has won the same term, it clears its vote and can vote again in that term. This bug alone does not produce a second leader: the servers that elected the first one keep their votes.',
     'candidate-keeps-term':
       'A candidate starts an election without incrementing its term. It votes for itself even if it has already voted in that term, so one term can have two leaders.',
     'timeouts-not-random':
-      'Every election timeout is 150 ms. Nodes that time out together split the vote, time out together again, and so on.',
+      'Every election timeout is 150 ms. Servers that time out together split the vote, time out together again, and so on.',
     'heartbeats-do-not-count':
       'Only an AppendEntries with entries resets the election timer. When clients are quiet, followers keep starting elections even though the leader is healthy.',
     'old-terms-restart-timer':
       'An AppendEntries from an older term is rejected but still resets the election timer. So a stale leader can keep the others from electing a new one.',
     'refusals-restart-timer':
-      'A voter resets its election timer on every RequestVote, even if it denies the vote. So a candidate that cannot win delays the nodes that could.',
+      'A voter resets its election timer on every RequestVote, even if it denies the vote. So a candidate that cannot win delays the servers that could.',
     'log-forgotten':
-      'The log is kept only in memory. Suppose only two nodes have a committed entry. If one of them restarts, it can help elect a leader that lacks the entry.',
+      'The log is kept only in memory. Suppose only two servers have a committed entry. If one of them restarts, it can help elect a leader that lacks the entry.',
     'log-cut-on-stepping-down':
       'A leader that steps down deletes entries it has not committed itself. If an earlier leader committed them, copies of committed entries are lost.',
     'heartbeats-unchecked':
@@ -106,7 +106,7 @@ export const enBugLab: BugLabWords = {
     'appends-blindly':
       'Entries are always appended, even if the log already has them. If a request is resent, the follower stores them twice.',
     'commits-old-terms':
-      'A leader commits an entry from an older term as soon as a majority has it. But a node whose log ends in a later term can still win and overwrite that entry, as in Figure 8 of the paper.',
+      'A leader commits an entry from an older term as soon as a majority has it. But a server whose log ends in a later term can still win and overwrite that entry, as in Figure 8 of the paper.',
     'commits-own-tail':
       'The follower takes Figure 2’s “index of last new entry” to mean the end of its own log. So an empty heartbeat can make it commit entries that the leader never confirmed.',
     'commits-blindly':
@@ -128,9 +128,9 @@ export const enBugLab: BugLabWords = {
     'pre-vote-is-vote':
       'A yes to the pre-vote arrives after the real election has started, and counts as a vote. But its sender has promised nothing, and can still vote for another candidate.',
     'pre-vote-term-ignored':
-      'When a pre-vote reply carries a higher term, the node does not adopt it. If one node has the longer log and another the higher term, they reject each other’s pre-votes forever.',
+      'When a pre-vote reply carries a higher term, the server does not adopt it. If one server has the longer log and another the higher term, they reject each other’s pre-votes forever.',
     'pre-vote-restarts-timer':
-      'A node resets its election timer when it says yes to a pre-vote. So if one node keeps asking and never hears the replies, no other node starts an election.',
+      'A server resets its election timer when it says yes to a pre-vote. So if one server keeps asking and never hears the replies, no other server starts an election.',
     'sticky-without-check':
       'Followers ignore candidates while they hear from a leader, but the leader never checks for replies. If its followers’ replies are lost, it can neither commit nor be replaced.',
     'sticky-adopts-term':
@@ -156,21 +156,21 @@ export const enBugLab: BugLabWords = {
     'old-snapshot-installed':
       'A follower installs every snapshot that arrives, even a late copy of one it already has. It discards its log, including newer entries that the leader has already counted.',
     'restart-from-nothing':
-      'After a restart, a node takes lastApplied from its snapshot but starts with an empty state machine. The state saved in the snapshot is never restored.',
+      'After a restart, a server takes lastApplied from its snapshot but starts with an empty state machine. The state saved in the snapshot is never restored.',
     'snapshot-of-now':
-      'The snapshot holds the current state, but is labelled with an earlier index. A node that loads it applies some entries a second time.',
+      'The snapshot holds the current state, but is labelled with an earlier index. A server that loads it applies some entries a second time.',
     'sessions-of-the-leader':
-      'Only the leader remembers which commands each client has sent. The other nodes cannot recognise a retry, so they execute it again.',
+      'Only the leader remembers which commands each client has sent. The other servers cannot recognise a retry, so they execute it again.',
     'sessions-not-in-snapshot':
-      'The snapshot holds the data but not the sessions. A node that loads the snapshot executes a retried command that the others skip.',
+      'The snapshot holds the data but not the sessions. A server that loads the snapshot executes a retried command that the others skip.',
     'learner-counted':
       'Learners count towards the majority as if they were voters. So adding a learner with an empty log can raise the number of copies needed to commit.',
     'learner-refuses-vote':
-      'A node that thinks it is a learner denies every vote. But it may have been promoted without knowing it, and the cluster may need its vote to elect a leader.',
+      'A server that thinks it is a learner denies every vote. But it may have been promoted without knowing it, and the cluster may need its vote to elect a leader.',
     'learner-stands':
       'A learner that hears from no leader starts an election like any follower. Its higher term can depose a healthy leader.',
     'no-joint':
-      'The leader switches straight from the old members to the new ones. Nodes hear of the change at different times, so an old and a new majority can each elect a leader, as in Figure 10 of the paper.',
+      'The leader switches straight from the old members to the new ones. Servers hear of the change at different times, so an old and a new majority can each elect a leader, as in Figure 10 of the paper.',
     'one-majority':
       'During a change, the old and new members count as one big cluster. A majority of that cluster may leave out most of the old members, who can then elect their own leader.',
     'removed-leader-counts-itself':
@@ -184,7 +184,7 @@ export const enBugLab: BugLabWords = {
   restarts: 'Adding this bug starts a new cluster with the features it needs.',
   breaks: 'What breaks',
   symptoms: {
-    panic: 'A node crashes because of its own bug',
+    panic: 'A server crashes because of its own bug',
     elections: 'Liveness: election after election',
     leaderless: 'Liveness: no leader',
     stale: 'Liveness: a stale leader',
@@ -200,9 +200,9 @@ export const enBugLab: BugLabWords = {
   showIt: 'Show it',
   addToRun: 'Add it to my run',
   removeFromRun: 'Remove it',
-  where: 'Which nodes',
-  everywhere: 'all nodes',
-  on: (node) => (node === null ? 'All nodes have this bug.' : `${node} has this bug.`),
+  where: 'Which servers',
+  everywhere: 'all servers',
+  on: (node) => (node === null ? 'All servers have this bug.' : `${node} has this bug.`),
   rerunFixed: 'Fix it and run again',
   rerunFixedNote: 'Replays the same actions on a new branch, using correct Raft.',
   metrics: {
@@ -218,7 +218,7 @@ export const enBugLab: BugLabWords = {
       committed: 'Highest commitIndex',
       successors: 'Elections won after the first',
       repeated: 'Entries received a second time',
-      votes: 'Most votes by one node in one term',
+      votes: 'Most votes by one server in one term',
     },
   },
 };

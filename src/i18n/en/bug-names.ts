@@ -10,7 +10,7 @@ export const enBugNames: Readonly<Record<BugName, string>> = {
   'votes-for-anyone': 'votedFor never checked',
   'vote-forgotten': 'vote not on disk',
   'term-forgotten': 'term not on disk',
-  'half-is-majority': 'half the nodes count as a majority',
+  'half-is-majority': 'half the servers count as a majority',
   'no-up-to-date-check': 'no up-to-date check',
   'longer-log-wins': 'only the length of the logs compared',
   'later-term-wins': 'only the last term compared',

@@ -7,7 +7,7 @@ export const enCapabilities = {
   kinds: { minimal: 'Minimal', 'figure-2': 'Figure 2', etcd: 'As etcd runs it', own: 'My own' },
   default: 'default',
   notes: {
-    minimal: () => 'Unsafe: a node forgets everything when it restarts.',
+    minimal: () => 'Unsafe: a server forgets everything when it restarts.',
     'figure-2': () => 'Raft as summarised in the paper, with nothing added.',
     etcd: (count: number) => `Figure 2 plus ${count} additions, as in etcd (used by Kubernetes).`,
     own: (count: number) => `Figure 2 and ${count} ${count === 1 ? 'addition' : 'additions'}.`,
@@ -21,7 +21,7 @@ export const enCapabilities = {
   does: {
     'no-op': 'A new leader’s empty entry commits earlier entries.',
     'fast-backup': 'To repair a log, a leader backs up a term at a time.',
-    'pre-vote': 'Before an election, a node asks if it could win.',
+    'pre-vote': 'Before an election, a server asks if it could win.',
     'check-quorum': 'A leader that can’t reach a majority steps down.',
     transfer: 'A successor takes over without waiting for a timeout.',
     'read-index': 'Reads skip the log, but wait for a majority.',

@@ -81,7 +81,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'lease-reads': {
-    setup: 'Clients read x three times. Each message between nodes takes 20 ms.',
+    setup: 'Clients read x three times. Each message between servers takes 20 ms.',
     without: {
       name: 'Without lease reads',
       title: 'Without lease reads, each read takes 40 ms',
@@ -90,7 +90,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     with: {
       name: 'With lease reads',
       title: 'With lease reads, each read is answered at once',
-      why: 'A majority replied recently. If the clocks are accurate, no other node can be leader yet.',
+      why: 'A majority replied recently. If the clocks are accurate, no other server can be leader yet.',
     },
   },
   snapshots: {
@@ -98,7 +98,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     without: {
       name: 'Without snapshots',
       title: 'Without snapshots, the logs only grow',
-      why: 'Every node keeps 14 entries for one key. S3 needs all 14 to catch up.',
+      why: 'Every server keeps 14 entries for one key. S3 needs all 14 to catch up.',
     },
     with: {
       name: 'With snapshots',
@@ -147,19 +147,19 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
       why: 'S4 also needs votes from 2 of the 3 old members, and gets none.',
     },
     products:
-      'Here, as in the paper, a node uses a configuration as soon as it stores the entry. In etcd, a node waits until the entry is applied.',
+      'Here, as in the paper, a server uses a configuration as soon as it stores the entry. In etcd, a server waits until the entry is applied.',
   },
   'single-server': {
     setup: 'S1 can’t reach S2 or S3, and is asked to add both S4 and S5. Then a client writes.',
     without: {
       name: 'Without single-server changes',
       title: 'Without single-server changes, a write is lost',
-      why: 'S1 commits x = 1 on 3 of 5 nodes. S3 lacks the entry, but is elected by 2 of the 3 old members.',
+      why: 'S1 commits x = 1 on 3 of 5 servers. S3 lacks the entry, but is elected by 2 of the 3 old members.',
     },
     with: {
       name: 'With single-server changes',
       title: 'With single-server changes, no commit is lost',
-      why: 'S1 refuses to add both at once. With just S4 added, only 2 of 4 nodes get x = 1: too few to commit it.',
+      why: 'S1 refuses to add both at once. With just S4 added, only 2 of 4 servers get x = 1: too few to commit it.',
     },
     products: 'hashicorp/raft always changes membership this way.',
   },

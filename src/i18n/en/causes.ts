@@ -49,8 +49,8 @@ export const enCauses = {
     configuration: 'the configuration that lists the voters',
     'catch-up': 'the learners began to catch up',
     transfer: 'a leadership transfer was requested',
-    down: 'so the node is down by then',
-    paused: 'so the node is frozen by then',
+    down: 'so the server is down by then',
+    paused: 'so the server is frozen by then',
     loss: 'so the message is lost',
   } satisfies Record<CausalStateKind, string>,
   ends: {

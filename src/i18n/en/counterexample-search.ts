@@ -16,7 +16,7 @@ const violations: Readonly<Record<ModelViolation, string>> = {
   'state-machine-safety': 'State machines disagree at one index',
   'fresh-reads': 'A read returns old data',
   'exactly-once': 'A command is executed twice',
-  panic: 'A node crashes because of its own bug',
+  panic: 'A server crashes because of its own bug',
 };
 
 export type SearchActionWords = {
@@ -55,11 +55,11 @@ export const enCounterexampleSearch = {
   searching: 'Looking for a run that breaks Raft …',
   shorter: 'Looking for a shorter run …',
   progress: (count: number, nodes: number, runs: string) =>
-    `Nothing so far. Tried all runs of up to ${steps(count)} with ${nodes} nodes, and ${runs} random ones.`,
+    `Nothing so far. Tried all runs of up to ${steps(count)} with ${nodes} servers, and ${runs} random ones.`,
   broken: (violation: ModelViolation, count: number) =>
     `No. ${violations[violation]}, after ${steps(count)}.`,
   noneFound: (count: number, nodes: number, runs: string) =>
-    `No run of up to ${steps(count)} with ${nodes} nodes breaks a safety property, nor do ${runs} longer random runs. That is not a proof.`,
+    `No run of up to ${steps(count)} with ${nodes} servers breaks a safety property, nor do ${runs} longer random runs. That is not a proof.`,
   stopped: 'Stopped. Nothing found so far, but that is not a proof.',
   actions,
   reachable: (nodes: readonly string[]) =>
@@ -79,7 +79,7 @@ export const enCounterexampleSearch = {
   copy: 'Copy',
   copied: 'Copied',
   whatIsStep: 'What is a step?',
-  step: 'A step starts with an event on one node. Some of the nodes then exchange messages until none are in flight. Messages to the other nodes are lost. For some edits, the search also delays a message, duplicates one or cuts a step short. It tries these faults only in the shorter runs and the random ones. All clocks run at the same speed.',
+  step: 'A step starts with an event on one server. Some of the servers then exchange messages until none are in flight. Messages to the other servers are lost. For some edits, the search also delays a message, duplicates one or cuts a step short. It tries these faults only in the shorter runs and the random ones. All clocks run at the same speed.',
   cost: 'In 10 s with faults',
   costs: {
     committed: 'Entries committed',

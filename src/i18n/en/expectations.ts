@@ -14,7 +14,7 @@ const countFormatter = (one: string, many: string) => (value: CountOrRange) =>
   value === 1 ? `1 ${one}` : `${formatAmount(value)} ${many}`;
 const formatNodes = (on: NodeSelector): string => {
   if (typeof on !== 'number') return on.join(', ');
-  return on === 1 ? 'a node' : `${on} nodes`;
+  return on === 1 ? 'a server' : `${on} servers`;
 };
 
 /** Expectations of scenarios. */

@@ -1,13 +1,13 @@
 /** Controls that break nodes, links and timers. */
 export const enFaults = {
-  gone: 'Select a node or a message.',
+  gone: 'Select a server or a message.',
   breakIt: {
     links: 'Links',
     cut: 'Cut a link',
     partition: 'Partition',
     healAll: 'Heal all',
     nothingCut: 'No link is cut.',
-    noLinks: 'A single node has no links.',
+    noLinks: 'A single server has no links.',
     timers: 'Election timers',
     meet: 'Expire all at once',
     meetNote: 'They all run out together, which can split the vote.',
@@ -17,7 +17,7 @@ export const enFaults = {
     randomFaults: 'Random faults',
     strengths: { off: 'Off', light: 'Light', rough: 'Rough', storm: 'Storm' },
     randomFaultsNote:
-      'The run’s seed determines the faults. “Off” stops them, heals all links and restarts any crashed nodes.',
+      'The run’s seed determines the faults. “Off” stops them, heals all links and restarts any crashed servers.',
     hand: 'By hand',
     choose: 'Choose each event',
     handNote: 'Time stops, and you choose what happens next.',
@@ -39,7 +39,7 @@ export const enFaults = {
     beat: 'Heartbeat now',
     beatNote: 'Send a heartbeat without waiting for the timer.',
     askAgain: 'Ask again now',
-    askAgainNote: 'Resend the request to every node that has not replied.',
+    askAgainNote: 'Resend the request to every server that has not replied.',
     clock: 'Clock speed',
     rate: (rate: number) => `${RATES[rate] ?? rate}×`,
     clockAt: (rate: number) => `clock ${RATES[rate] ?? rate}×`,
@@ -70,11 +70,11 @@ export const enFaults = {
   },
 
   tool: {
-    cut: 'Press a link, or the nodes at its two ends, to cut or heal it.',
-    partition: 'Press a node to move it to the other group.',
+    cut: 'Press a link, or the servers at its two ends, to cut or heal it.',
+    partition: 'Press a server to move it to the other group.',
     done: 'Done',
     split: 'Split',
-    oneGroup: 'All nodes are in one group.',
+    oneGroup: 'All servers are in one group.',
     cancel: 'Cancel',
     inGroup: (id: string, group: number) => `${id} is in group ${group}.`,
     groups: (all: readonly (readonly string[])[]) => all.map((ids) => ids.join(', ')).join(' | '),
@@ -91,7 +91,7 @@ export const enFaults = {
     deliverThis: (message: string) => `Deliver: ${message}`,
     dropThis: (message: string) => `Drop: ${message}`,
     timers: 'Timers',
-    noTimers: 'No timer is running: restart or thaw a node.',
+    noTimers: 'No timer is running: restart or thaw a server.',
     runOut: 'Expire',
     kinds: {
       election: 'election timeout',

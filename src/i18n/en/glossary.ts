@@ -4,14 +4,14 @@ import type { GlossaryWords } from '../glossary-sources.js';
 export const enGlossary: GlossaryWords = {
   source: (cited) => cited,
   meanings: {
-    currentTerm: 'The latest term this node has seen. It never goes down.',
+    currentTerm: 'The latest term this server has seen. It never goes down.',
     votedFor:
-      'The candidate this node voted for in the current term. A node has one vote per term. It saves its term and vote before it replies or asks for votes.',
+      'The candidate this server voted for in the current term. A server has one vote per term. It saves its term and vote before it replies or asks for votes.',
     log: 'The entries, starting at index 1. Each holds a command and the term in which a leader received it.',
     commitIndex:
-      'The highest index that this node knows to be committed. It starts at 0, or at the snapshot’s last index, and never goes down while the node is running.',
+      'The highest index that this server knows to be committed. It starts at 0, or at the snapshot’s last index, and never goes down while the server is running.',
     lastApplied:
-      'The index of the last entry applied to this node’s state machine. After a restart, the node loads its snapshot, if any, then reapplies committed entries.',
+      'The index of the last entry applied to this server’s state machine. After a restart, the server loads its snapshot, if any, then reapplies committed entries.',
     nextIndex:
       'For each follower, the index of the next entry the leader will send. It starts just after the leader’s last entry, and each rejection lowers it.',
     matchIndex:
@@ -21,7 +21,7 @@ export const enGlossary: GlossaryWords = {
     heartbeat:
       'How long a leader waits before sending AppendEntries again, with or without entries. These messages keep the others from starting an election.',
     machine:
-      'The keys and values that result from applying the committed commands in log order. Two nodes that have applied the same entries have the same state.',
+      'The keys and values that result from applying the committed commands in log order. Two servers that have applied the same entries have the same state.',
 
     term: 'The sender’s term. A receiver in a lower term normally adopts the sender’s term and becomes a follower. A receiver in a higher term rejects the request.',
     candidateId: 'The candidate requesting the vote.',
@@ -47,7 +47,7 @@ export const enGlossary: GlossaryWords = {
     index: 'The position of the command’s entry in the log.',
     result: 'The state machine’s result when the entry was applied.',
     error: 'Why the command was not carried out here.',
-    leader: 'The node to ask instead.',
+    leader: 'The server to ask instead.',
     conflictTerm:
       'The term of the receiver’s entry at prevLogIndex. It lets the leader skip that term’s entries all at once.',
     conflictIndex: 'The index of the first entry from conflictTerm in the receiver’s log.',
@@ -59,9 +59,9 @@ export const enGlossary: GlossaryWords = {
     sequence: 'The client’s number for this command. A retry reuses that number.',
 
     committed:
-      'This node knows that the entry is committed. Correct Raft never loses such an entry. Nodes learn of a commit at different times.',
+      'This server knows that the entry is committed. Correct Raft never loses such an entry. Servers learn of a commit at different times.',
     stored:
-      'This node has the entry, but does not know whether it is committed. A later leader may still replace it.',
+      'This server has the entry, but does not know whether it is committed. A later leader may still replace it.',
     kept: 'The log is on disk, so it survives the crash. commitIndex and lastApplied are lost.',
     missing: 'This log has no entry at that index. If the leader has one, it will send a copy.',
 
@@ -81,7 +81,7 @@ export const enGlossary: GlossaryWords = {
     'figure-2':
       'Raft as in Figure 2 of the paper. currentTerm, votedFor and log survive a restart.',
     'memory-only':
-      'Unsafe: a node restarts with nothing, so it can vote twice in a term and forget committed entries.',
+      'Unsafe: a server restarts with nothing, so it can vote twice in a term and forget committed entries.',
     client:
       'Where the request goes. A follower forwards the request if it knows who the leader is.',
     nodes:
@@ -90,7 +90,7 @@ export const enGlossary: GlossaryWords = {
       'The range of random election timeouts, and the heartbeat interval. Messages must take far less time than the timeout, or elections can keep failing.',
     network:
       'How long messages take one way, and how many are lost. A bad network can slow or stall Raft, but never makes it unsafe.',
-    stream: 'Send requests at a steady rate, to the leader or to a node of your choice.',
+    stream: 'Send requests at a steady rate, to the leader or to a server of your choice.',
     faults:
       'Break the cluster: cut links, split the network, make timers expire together, or switch on random faults. Correct Raft stays safe through all of it.',
 

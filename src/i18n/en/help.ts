@@ -22,12 +22,12 @@ export const enHelp = {
 
   help: {
     intro:
-      'The nodes S1, S2, … run the Raft algorithm in your browser and talk over a simulated HTTP network.',
+      'The servers S1, S2, … run the Raft algorithm in your browser and talk over a simulated HTTP network.',
     covers:
       'By default, they follow Figure 2 of the Raft paper: elections, log replication and safety (§5). Under “This run” in the menu, you can add fast log backup (§5.3), membership changes (§6) and snapshots (§7). You can also add no-op entries, client sessions and reads that skip the log (all §8). Pre-vote, CheckQuorum, leadership transfer and learners come from Ongaro’s dissertation.',
     principles: [
       ['Colour', 'shows the term. Only red and yellow mean something else.'],
-      ['Shape', 'shows a node’s role or a message’s type.'],
+      ['Shape', 'shows a server’s role or a message’s type.'],
       ['Solid', 'lines are final; dashed ones can still change.'],
       ['Red', 'means no: rejected, lost or crashed.'],
       ['Yellow', 'marks your selection and its causes.'],
@@ -35,7 +35,7 @@ export const enHelp = {
     lessons: 'Take the lessons',
     touch: 'Touch',
     touchList: [
-      ['Tap a node, link or message', 'see its details'],
+      ['Tap a server, link or message', 'see its details'],
       ['Drag the timeline', 'move through the run'],
       ['Pinch the space-time diagram', 'zoom in and out'],
       ['Go back in the browser', 'close what is open, then return to your previous run'],
@@ -58,12 +58,12 @@ export const enHelp = {
       ['W', 'why this happened; press again for earlier causes, with Shift for later ones'],
       ['V', 'switch between cluster and space-time diagram'],
       ['− +', 'slower, faster'],
-      ['1–9', 'select a node'],
-      ['R', 'client request to the selected node, or to the leader'],
-      ['K', 'crash the selected node'],
-      ['U', 'restart the selected node'],
-      ['T', 'time out the selected node now'],
-      ['F', 'freeze or thaw the selected node'],
+      ['1–9', 'select a server'],
+      ['R', 'client request to the selected server, or to the leader'],
+      ['K', 'crash the selected server'],
+      ['U', 'restart the selected server'],
+      ['T', 'time out the selected server now'],
+      ['F', 'freeze or thaw the selected server'],
       ['X', 'cut or heal the selected link'],
       ['D L S N', 'drop, delay, duplicate, deliver the selected message'],
       ['G', 'predict: before each decision, say what will happen'],
@@ -72,7 +72,7 @@ export const enHelp = {
       ['P', 'presenter mode, on and off'],
       ['M', 'bug lab'],
       ['Shift N', 'new run with another seed'],
-      ['Tab', 'move through controls, nodes, messages and log cells'],
+      ['Tab', 'move through controls, servers, messages and log cells'],
       ['↑ ↓', 'from link to link'],
       ['Esc', 'close; return from a detour; clear the selection'],
       ['?', 'this help'],
@@ -85,7 +85,7 @@ export const enHelp = {
     capabilities: {
       title: 'What this cluster adds to Figure 2',
       noOp: 'No-op: an entry with no command, appended by a new leader. §8',
-      preVote: 'Pre-vote, dashed: before starting a new term, a node asks who would vote for it.',
+      preVote: 'Pre-vote, dashed: before starting a new term, a server asks who would vote for it.',
       crown:
         'The crown slowly empties while the leader waits for replies. It refills when a majority replies.',
       timeoutNow: 'TimeoutNow: the leader tells its successor to start an election now.',
@@ -114,7 +114,7 @@ export const enHelp = {
     timers: {
       title: 'Two timers',
       election:
-        'Election timeout: an arc that shrinks towards the mark. When it is gone, the node starts an election. §5.2',
+        'Election timeout: an arc that shrinks towards the mark. When it is gone, the server starts an election. §5.2',
       heartbeat: 'Heartbeat: ten beads, each a tenth of the interval. Only a leader has them. §5.2',
     },
     messages: {
@@ -146,7 +146,7 @@ export const enHelp = {
     },
     clients: {
       title: 'Clients',
-      note: 'Clients appear next to the node they contact. They have no colour, because they belong to no term.',
+      note: 'Clients appear next to the server they contact. They have no colour, because they belong to no term.',
       waits: 'is waiting',
       done: 'got its answer',
       refused: 'was rejected',
@@ -162,7 +162,7 @@ export const enHelp = {
     },
     time: {
       title: 'Timeline and space-time',
-      note: 'Each node has a lane. Its colour shows the term, and its thickness shows the role.',
+      note: 'Each server has a lane. Its colour shows the term, and its thickness shows the role.',
       marks: {
         request: 'client’s request',
         commit: 'commit',

@@ -1,5 +1,5 @@
 export const enInspector = {
-  empty: 'Select a node or a message.',
+  empty: 'Select a server or a message.',
   asKnown: (id: string) => `What ${id} knows`,
   asKnownNote: 'Its own state; for the others, only what their messages said',
   persistent: 'Persistent state',

@@ -97,7 +97,7 @@ export const enLesson = {
       duplicate: () => 'Duplicate a message',
       deliver: () => 'Deliver a message now',
       cluster: ({ nodes }) =>
-        nodes === 1 ? 'Start a single node' : `Start a ${nodes}-node cluster`,
+        nodes === 1 ? 'Start a single server' : `Start a ${nodes}-node cluster`,
       configure: () => 'Change the settings',
       weather: ({ strength }) =>
         strength === 0 ? 'Stop the random faults' : 'Start random faults',

@@ -65,8 +65,8 @@ export const enMessageDetails = {
   waiting: 'no reply yet',
   processing: 'waiting until the entry is committed',
   failures: {
-    'connection-refused': 'Connection refused: the node is down.',
-    'connection-reset': 'Connection reset: the node went down before it replied.',
+    'connection-refused': 'Connection refused: the server is down.',
+    'connection-reset': 'Connection reset: the server went down before it replied.',
     'timed-out': 'Timed out: no reply came in time.',
     'bad-answer': 'The reply was unreadable.',
   },

@@ -1,7 +1,7 @@
 /** The cluster as one node knows it. */
 export const enNodeKnowledge = {
   title: (id: string) => `The cluster as ${id} sees it.`,
-  why: 'You see this node’s state. For the others, you see only what they told it, and how long ago. Anything it cannot know is faded.',
+  why: 'You see this server’s state. For the others, you see only what they told it, and how long ago. Anything it cannot know is faded.',
   down: (id: string) => `${id} is down: it knows nothing.`,
   downWhy:
     'What it knew about the others was only in memory. After a restart, it knows only what is on its disk until it hears from the others.',

@@ -60,7 +60,7 @@ const refutationTexts = defineEnglishTexts<RefutationPhrase>()({
   'no-conflict': '{node} has no entry that conflicts with the request.',
   votes: '{count} of {size} votes is a majority.',
   fewer: '{node} has {votes} of the {needed} votes it needs.',
-  copies: '{count} of {size} nodes have entry {index}: a majority.',
+  copies: '{count} of {size} servers have entry {index}: a majority.',
   'own-term': 'The entry at index {index} is from {node}’s own term, {term}.',
   'no-higher': 'The reply’s term, {term}, is not higher than {node}’s own, {own}.',
   ...enCapabilityRefutations,
@@ -76,7 +76,7 @@ export const enPredict = {
   stop: 'Stop predicting',
   on: 'The run will pause and ask you to predict the next decision.',
   waits:
-    'The run will pause and ask you to predict the next decision. If every node already follows a leader, send a request or break something.',
+    'The run will pause and ask you to predict the next decision. If every server already follows a leader, send a request or break something.',
   score: (right: number, answers: number) => `${right} of ${answers} right`,
   show: 'Show it',
   goOn: 'Continue',

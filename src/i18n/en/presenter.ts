@@ -31,7 +31,7 @@ export const enPresenter = {
     whatItShows: 'What it shows',
     point: 'Summary of this scenario',
     cut: 'On the projector, click a link to cut or heal it.',
-    partition: 'On the projector, click the nodes to move, then click Split.',
+    partition: 'On the projector, click the servers to move, then click Split.',
     skip: (letter: string) => `Skip to (${letter})`,
     playOn: 'Or press Space: the run plays to that bookmark and pauses.',
     alone:

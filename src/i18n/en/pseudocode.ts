@@ -22,16 +22,16 @@ export const enPseudocode: PseudocodeWords = {
   ran: 'ran just now',
   edit: (line) => `Change: ${line}`,
   otherwise: 'not as written',
-  nothing: 'No node took a step in this event.',
+  nothing: 'No server took a step in this event.',
   at: (node, names) => `${node}: ${names.join(', ')}.`,
   procedures: {
     election: {
       name: 'Election timeout',
-      why: 'Timeouts are random, so usually one node times out first and wins before another election starts. If the vote is split, new random timeouts break the tie.',
+      why: 'Timeouts are random, so usually one server times out first and wins before another election starts. If the vote is split, new random timeouts break the tie.',
     },
     'request-vote': {
       name: 'RequestVote, receiver',
-      why: 'Each server has one vote per term, so two candidates cannot win the same term. Voters reject candidates whose logs are behind their own, so only a node with every committed entry can win.',
+      why: 'Each server has one vote per term, so two candidates cannot win the same term. Voters reject candidates whose logs are behind their own, so only a server with every committed entry can win.',
     },
     'vote-reply': {
       name: 'RequestVote, reply',
@@ -67,7 +67,7 @@ export const enPseudocode: PseudocodeWords = {
     },
     'pre-vote': {
       name: 'Pre-vote',
-      why: 'A node that is cut off keeps timing out. A pre-vote does not raise the node’s term, so the node cannot depose a healthy leader when it returns.',
+      why: 'A server that is cut off keeps timing out. A pre-vote does not raise the server’s term, so the server cannot depose a healthy leader when it returns.',
     },
     'check-quorum': {
       name: 'CheckQuorum',

@@ -24,7 +24,7 @@ type Captions = Readonly<
 const figure8 = {
   a: {
     title: 'S1 leads term 2 and has copied x = 2 to S2 only.',
-    why: '2 of 5 nodes is not a majority, so it is not committed.',
+    why: '2 of 5 servers is not a majority, so it is not committed.',
   },
   b: {
     title: 'S1 has crashed. S5 leads term 3 and stores x = 3 at the same index.',
@@ -58,13 +58,13 @@ export const enScenarios = {
   descriptions: {
     'first-election': {
       title: 'First election',
-      about: 'Three nodes, no leader. The first node to time out wins.',
+      about: 'Three servers, no leader. The first server to time out wins.',
       watch:
         'S3’s timer runs out first. S3 votes for itself, asks the others, and becomes leader as soon as it has two votes. From then on, its heartbeats keep resetting the others’ timers.',
     },
     'split-vote': {
       title: 'Split vote',
-      about: 'Four nodes, two candidates, two votes each.',
+      about: 'Four servers, two candidates, two votes each.',
       watch:
         'S1 and S2 start elections in the same term, and each gets two of four votes, so nobody can win term 1. The next timeouts are random, so the timers are unlikely to run out together again. S4 times out first and wins term 2.',
     },
@@ -76,7 +76,7 @@ export const enScenarios = {
     },
     'stale-candidate': {
       title: 'Stale candidate',
-      about: 'A node that missed two entries asks for votes.',
+      about: 'A server that missed two entries asks for votes.',
       watch:
         'S3 asks first. S1 and S2 deny it their votes, because their logs are more up to date (§5.4.1), but they adopt its higher term. The next candidate does have the entries.',
     },
@@ -88,21 +88,21 @@ export const enScenarios = {
     },
     'fast-clock': {
       title: 'Fast clock',
-      about: 'One node’s timers run three times as fast.',
+      about: 'One server’s timers run three times as fast.',
       watch:
         'S2’s election timeout is now shorter than the heartbeat interval, so it starts an election even though the leader is healthy. Once S2 is the leader, its heartbeats reach the others in time.',
     },
     'single-node': {
       title: 'A cluster of one',
-      about: 'One node is its own majority.',
+      about: 'One server is its own majority.',
       watch:
         'It needs only its own vote and its own copy, so it is elected and commits at once, without a single message. But what happens when it crashes?',
     },
     'nine-nodes': {
-      title: 'Nine nodes',
+      title: 'Nine servers',
       about: 'Five of nine are enough, until one of the five crashes.',
       watch:
-        'Four nodes crash, including the leader, and requests are still committed. Then a fifth crashes: SET z = 3 is stored on four nodes but not committed.',
+        'Four servers crash, including the leader, and requests are still committed. Then a fifth crashes: SET z = 3 is stored on four servers but not committed.',
     },
 
     replication: {
@@ -121,7 +121,7 @@ export const enScenarios = {
       title: 'A slow follower',
       about: 'The link to S1 takes 90 ms each way.',
       watch:
-        'A request is committed as soon as S2 has it: the leader does not wait for the slowest node. S1 gets each entry a little later, but its election timer never runs out.',
+        'A request is committed as soon as S2 has it: the leader does not wait for the slowest server. S1 gets each entry a little later, but its election timer never runs out.',
     },
     'conflicting-tail': {
       title: 'A conflicting tail is overwritten',
@@ -152,7 +152,7 @@ export const enScenarios = {
       title: 'Figure 8',
       about: 'An entry stored on a majority is overwritten, yet no safety property is violated.',
       watch:
-        'SET x = 2 is from term 2. In term 4, S1 gets it onto three of five nodes, but cannot commit it without an entry from term 4 (§5.4.2). Then S1 crashes. S5 is elected and overwrites SET x = 2.',
+        'SET x = 2 is from term 2. In term 4, S1 gets it onto three of five servers, but cannot commit it without an entry from term 4 (§5.4.2). Then S1 crashes. S5 is elected and overwrites SET x = 2.',
     },
     'figure-8-saved': {
       title: 'Figure 8, safe ending',
@@ -164,7 +164,7 @@ export const enScenarios = {
       title: 'Figure 8, without the rule',
       about: 'A buggy leader commits an entry from an old term by counting copies.',
       watch:
-        'With this bug, S1 treats SET x = 2 as committed once three nodes have it. Then S5 wins without that entry: Leader Completeness is violated, and the run stops.',
+        'With this bug, S1 treats SET x = 2 as committed once three servers have it. Then S5 wins without that entry: Leader Completeness is violated, and the run stops.',
     },
 
     'lost-heartbeats': {
@@ -181,7 +181,7 @@ export const enScenarios = {
     },
     partition: {
       title: 'Partition and heal',
-      about: 'Three nodes carry on; the other two cannot elect a leader.',
+      about: 'Three servers carry on; the other two cannot elect a leader.',
       watch:
         'The leader keeps a majority and commits SET y = 2. S1 and S2 keep starting elections. When the links are back, their higher term makes the leader step down, but they lack SET y = 2 and cannot win.',
     },
@@ -189,17 +189,17 @@ export const enScenarios = {
       title: 'Old leader in a minority',
       about: 'Two leaders, and a write that is never acknowledged.',
       watch:
-        'During the partition, S3 still leads term 1 but reaches only S4. So SET x = 2 is on just two of five nodes. The other three elect S2. When the links are back, SET x = 2 is overwritten, and the client gets an error.',
+        'During the partition, S3 still leads term 1 but reaches only S4. So SET x = 2 is on just two of five servers. The other three elect S2. When the links are back, SET x = 2 is overwritten, and the client gets an error.',
     },
     'even-split': {
       title: 'Two against two',
-      about: 'Four nodes in two halves: neither has a majority.',
+      about: 'Four servers in two halves: neither has a majority.',
       watch:
-        'While the network is split, S3 leads but cannot commit, and S1 and S2 cannot elect a leader. Once the network heals, S4 is elected. With four nodes, a majority is three, so the cluster tolerates no more failures than with three nodes.',
+        'While the network is split, S3 leads but cannot commit, and S1 and S2 cannot elect a leader. Once the network heals, S4 is elected. With four servers, a majority is three, so the cluster tolerates no more failures than with three servers.',
     },
     'term-inflation': {
       title: 'Term inflation',
-      about: 'An isolated node raises its term, then rejoins the others.',
+      about: 'An isolated server raises its term, then rejoins the others.',
       watch:
         'S1 hears from nobody and keeps starting elections, while the others are fine. When it is back, its higher term makes a healthy leader step down. Pre-vote would prevent that (dissertation, §9.6).',
     },
@@ -207,19 +207,19 @@ export const enScenarios = {
       title: 'A follower that cannot hear',
       about: 'It can still send, so it disrupts the others.',
       watch:
-        'No heartbeat reaches S1, so it starts an election, and its request makes S3 step down. The votes never reach S1, so it cannot win. Granting a vote resets a node’s timer, so no other node takes over. Once S1 can hear again, it is elected.',
+        'No heartbeat reaches S1, so it starts an election, and its request makes S3 step down. The votes never reach S1, so it cannot win. Granting a vote resets a server’s timer, so no other server takes over. Once S1 can hear again, it is elected.',
     },
     'deaf-leader': {
       title: 'A leader that cannot hear',
       about: 'Its heartbeats prevent an election, but nothing is committed.',
       watch:
-        'S3’s messages get through, but the replies never reach it. No node starts an election, and no entry is committed until the links are back. With CheckQuorum, S3 would notice the missing replies and step down.',
+        'S3’s messages get through, but the replies never reach it. No server starts an election, and no entry is committed until the links are back. With CheckQuorum, S3 would notice the missing replies and step down.',
     },
     'partial-mesh': {
       title: 'Partial mesh',
       about: 'S4 is connected only to S2, and S5 only to S3.',
       watch:
-        'No leader can reach both S4 and S5. A node that gets no heartbeats starts an election. It cannot win, but its higher term makes the leader step down. Terms rise and leaders change, but nothing unsafe happens. At 3,000 ms all links work again.',
+        'No leader can reach both S4 and S5. A server that gets no heartbeats starts an election. It cannot win, but its higher term makes the leader step down. Terms rise and leaders change, but nothing unsafe happens. At 3,000 ms all links work again.',
     },
     'frozen-leader': {
       title: 'Frozen leader',
@@ -231,43 +231,43 @@ export const enScenarios = {
       title: 'Storm',
       about: 'Random faults for three seconds, then none.',
       watch:
-        'Five nodes get a request every 150 ms and suffer all kinds of faults. Leaders come and go, and requests fail, but all five safety properties hold. At the end, one leader is left.',
+        'Five servers get a request every 150 ms and suffer all kinds of faults. Leaders come and go, and requests fail, but all five safety properties hold. At the end, one leader is left.',
     },
 
     'no-majority': {
       title: 'No majority',
       about: 'Three of five are down: nothing is committed until one is back.',
       watch:
-        'The leader keeps leading and stores SET y = 2, but only two of five nodes have it. The entry is committed once S4 is back and has it too.',
+        'The leader keeps leading and stores SET y = 2, but only two of five servers have it. The entry is committed once S4 is back and has it too.',
     },
     'restart-of-all': {
-      title: 'All nodes restart',
-      about: 'All three nodes crash at once. What do they remember?',
+      title: 'All servers restart',
+      about: 'All three servers crash at once. What do they remember?',
       watch:
         'Terms, votes and logs are on disk, but commitIndex is not. The new leader has the entries, but does not know that they are committed until it commits one from its own term (§5.4.2).',
     },
     'wiped-follower': {
       title: 'A wiped follower',
-      about: 'A node loses entries that it has confirmed.',
+      about: 'A server loses entries that it has confirmed.',
       watch:
         'S1 is back with an empty disk. Each time it rejects a request, the leader goes back one index, even past entries that S1 once confirmed. Until S1 has the whole log again, there is one fewer copy than the leader believes.',
     },
     'wiped-voter': {
       title: 'A wiped voter',
-      about: 'A node loses its disk, and a committed entry is lost.',
+      about: 'A server loses its disk, and a committed entry is lost.',
       watch:
-        'SET x = 5 is committed: S3 and S2 have it. Then S2 loses its disk, and S3 crashes. S2 has forgotten everything and votes for S1, which never had the entry. Raft assumes that a node never loses what it has saved.',
+        'SET x = 5 is committed: S3 and S2 have it. Then S2 loses its disk, and S3 crashes. S2 has forgotten everything and votes for S1, which never had the entry. Raft assumes that a server never loses what it has saved.',
     },
     'two-votes': {
       title: 'Two votes in one term',
-      about: 'With nothing saved to disk, a restarted node votes again.',
+      about: 'With nothing saved to disk, a restarted server votes again.',
       watch:
         'S3 votes for S1, crashes and forgets its vote. It restarts and votes for S2 in the same term. Now there are two leaders in one term. That is why votedFor must be on disk.',
     },
 
     'ask-anyone': {
       title: 'Ask anyone',
-      about: 'What if a client asks a node that is not the leader?',
+      about: 'What if a client asks a server that is not the leader?',
       watch:
         'At 100 ms there is no leader, so the client’s request is rejected with an error. Later, S1 and S2 forward requests to the leader. GET x goes through the log too, so it reads a committed value.',
     },
@@ -285,13 +285,13 @@ export const enScenarios = {
   challengeDescriptions: {
     'two-leaders': {
       title: 'Two leaders at once',
-      goal: 'Get two nodes to lead at the same time, in different terms.',
+      goal: 'Get two servers to lead at the same time, in different terms.',
       hint: 'A leader keeps leading until it hears of a higher term. Keep that news from reaching it.',
     },
     'three-splits': {
       title: 'Three split votes',
       goal: 'Split the vote in three elections in a row.',
-      hint: 'The vote can split when several nodes start elections at once. Make their timers run out together.',
+      hint: 'The vote can split when several servers start elections at once. Make their timers run out together.',
     },
     'lost-write': {
       title: 'A lost write',
@@ -300,38 +300,38 @@ export const enScenarios = {
     },
     'lost-and-found': {
       title: 'Lost and found',
-      goal: 'Get another request acknowledged, make a follower lose everything, then get SET x = 1 back on all three nodes.',
+      goal: 'Get another request acknowledged, make a follower lose everything, then get SET x = 1 back on all three servers.',
       hint: 'The follower cannot recover its data by itself. The leader resends the entries once it can reach that follower.',
     },
     'term-ten': {
       title: 'Term ten',
       goal: 'Get a leader in term 10 or later.',
-      hint: 'A node that hears from nobody keeps starting elections.',
+      hint: 'A server that hears from nobody keeps starting elections.',
     },
     'make-figure-8': {
       title: 'Your own Figure 8',
-      goal: 'SET x = 2, from term 2, is on S1 and S2. Get it onto three nodes, then get it deleted from all five.',
+      goal: 'SET x = 2, from term 2, is on S1 and S2. Get it onto three servers, then get it deleted from all five.',
       hint: 'S5’s last entry is from term 3. Don’t send any requests, and keep S5 isolated while the others replicate SET x = 2.',
     },
     'own-fault': {
       title: 'Crashed by its own code',
-      goal: 'This code does not check prevLogIndex against the length of the log. Use this bug to crash a node.',
+      goal: 'This code does not check prevLogIndex against the length of the log. Use this bug to crash a server.',
       hint: 'How can a follower’s log be shorter than its leader believes?',
     },
     'two-in-one-term': {
       title: 'Two leaders in one term',
-      goal: 'Here nodes do not save their votes to disk. Break Election Safety in five steps or fewer.',
-      hint: 'Here a node that votes, crashes and restarts can vote again in the same term. Keep the second candidate from hearing about the first.',
+      goal: 'Here servers do not save their votes to disk. Break Election Safety in five steps or fewer.',
+      hint: 'Here a server that votes, crashes and restarts can vote again in the same term. Keep the second candidate from hearing about the first.',
     },
     'missing-entry': {
       title: 'A leader without the entry',
       goal: 'Here voters do not compare logs. Break Leader Completeness.',
-      hint: 'Get a node that lacks a committed entry to win the next election.',
+      hint: 'Get a server that lacks a committed entry to win the next election.',
     },
     'two-answers': {
       title: 'Two entries at one index',
       goal: 'Here followers skip the consistency check for heartbeats. Break State Machine Safety.',
-      hint: 'Even an empty heartbeat carries leaderCommit. Get a leader to commit an entry, then to send a heartbeat to a node with a different entry at that index.',
+      hint: 'Even an empty heartbeat carries leaderCommit. Get a leader to commit an entry, then to send a heartbeat to a server with a different entry at that index.',
     },
     'change-the-members': {
       title: 'Two leaders by changing the members',
@@ -377,7 +377,7 @@ export const enScenarios = {
     'figure-8': {
       ...figure8,
       c: {
-        title: 'S1 is back, leads term 4 and has copied x = 2 to S3: 3 of 5 nodes have it.',
+        title: 'S1 is back, leads term 4 and has copied x = 2 to S3: 3 of 5 servers have it.',
         why: 'It is still not committed: it is from term 2, and S1 leads term 4.',
       },
       d: {
@@ -388,7 +388,7 @@ export const enScenarios = {
     'figure-8-saved': {
       ...figure8,
       c: {
-        title: 'S1 is back, leads term 4 and has copied x = 2 to S3: 3 of 5 nodes have it.',
+        title: 'S1 is back, leads term 4 and has copied x = 2 to S3: 3 of 5 servers have it.',
         why: 'It is still not committed: it is from term 2, and S1 leads term 4.',
       },
       e: {
@@ -399,7 +399,7 @@ export const enScenarios = {
     'figure-8-mistake': {
       ...figure8,
       c: {
-        title: '3 of 5 nodes have x = 2, and S1 commits it.',
+        title: '3 of 5 servers have x = 2, and S1 commits it.',
         why: 'That is the bug: correct Raft would wait until a majority has an entry from term 4.',
       },
     },
@@ -433,7 +433,7 @@ export const enScenarios = {
       `To lead, ${node} needs votes from ${needed} of ${voters.join(', ')}. It has ${count}.`,
     copies: ({ node, needed, voters, count }: MissingQuorum) =>
       `To commit the change, ${node} needs it on ${needed} of ${voters.join(', ')}. It knows of ${count}.`,
-    none: 'Right now, no node is waiting for the old or the new majority. Use the timeline to find a moment when one is.',
+    none: 'Right now, no server is waiting for the old or the new majority. Use the timeline to find a moment when one is.',
     back: 'Back to the direct switch',
   },
 

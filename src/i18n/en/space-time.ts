@@ -49,7 +49,7 @@ export const enSpaceTime = {
   sentenceLost: (from: string, to: string, word: string, sent: string) =>
     `${from} to ${to}: ${word}, from ${sent} ms, lost on the way`,
   lists: {
-    events: 'What the nodes do',
+    events: 'What the servers do',
     messages: 'Messages in this period',
     none: 'Nothing happens in this period.',
   },

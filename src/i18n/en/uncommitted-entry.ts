@@ -16,7 +16,7 @@ export const enUncommittedEntry = defineEnglishTexts<UncommittedEntryPhrase>()({
   'not-a-member': '{leader} has committed it, but sends nothing to {node}, which is not a member.',
   'needs-voters': '{leader} needs a majority of the voters.',
   'needs-both': '{leader} needs a majority of the old voters and a majority of the new.',
-  'must-be-on': 'To commit it, a leader needs it on {needed} of {nodes} nodes.',
+  'must-be-on': 'To commit it, a leader needs it on {needed} of {nodes} servers.',
   'own-copy': 'So far the leader, {leader}, counts only its own copy.',
   copies: 'So far the leader, {leader}, counts {copies} copies.',
   'committed-before': 'An earlier leader committed it, but {leader} cannot know that yet.',

@@ -70,7 +70,7 @@ const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${t
 /** The steps that led to the violation. */
 const stepTexts = defineEnglishTexts<ProofStepPhrase>()({
   'gets-bug': '{node} gets a bug: {mistake}.',
-  'all-get-bug': 'Every node gets a bug: {mistake}.',
+  'all-get-bug': 'Every server gets a bug: {mistake}.',
   votes: '{node} votes for {candidate} in term {term}.',
   'votes-again': '{node} votes again in term {term}, now for {candidate}.',
   wins: '{node} has {votes} of {nodes} votes and leads term {term}.',
@@ -87,7 +87,7 @@ const stepTexts = defineEnglishTexts<ProofStepPhrase>()({
   stores: '{node} stores {named} at index {index}.',
   replaces: '{node} replaces {old} with {named} at index {index}.',
   deletes: '{node} deletes {named} at index {index}.',
-  commits: '{node} commits {named}, which {copies} of {nodes} nodes have.',
+  commits: '{node} commits {named}, which {copies} of {nodes} servers have.',
   applies: '{node} applies {named} at index {index}.',
   'applies-nothing': '{node} applies index {index}, although it has no entry there.',
   ...enDiskLosses,
@@ -98,7 +98,7 @@ const TITLES: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': 'Why correct Raft never has two leaders in one term',
   'leader-completeness': 'Why a leader always has every committed entry',
   'log-matching': 'Why logs match up to a shared entry',
-  'state-machine-safety': 'Why no two nodes apply different entries at one index',
+  'state-machine-safety': 'Why no two servers apply different entries at one index',
   'fresh-reads': 'Why a read is never stale',
   'exactly-once': 'Why a retry is not executed again',
   'leader-append-only': 'Why a leader only appends',
@@ -106,16 +106,16 @@ const TITLES: Readonly<Record<SafetyProperty, string>> = {
 
 /** Why the property holds in Raft, and what went wrong here. */
 const argumentTexts = defineEnglishTexts<SafetyArgumentPhrase>()({
-  'majorities-share': 'Any two majorities of {size} nodes share a node.',
+  'majorities-share': 'Any two majorities of {size} servers share a server.',
   'voted-twice': 'Here both majorities include {nodes}, so {nodes} must have voted twice.',
   'counted-late':
     'Here both majorities include {nodes}, but one of the two votes from {nodes} was left over from an earlier term.',
   'too-few-voters':
-    'But {node} had votes from only {voters} of {size} nodes, which is not a majority.',
+    'But {node} had votes from only {voters} of {size} servers, which is not a majority.',
   'voters-have-it':
-    'Every committed entry is on a majority of the nodes, and it takes a majority to elect a leader. So any such majority includes a node with the entry, and that node never votes for a candidate whose log is behind its own.',
+    'Every committed entry is on a majority of the servers, and it takes a majority to elect a leader. So any such majority includes a server with the entry, and that server never votes for a candidate whose log is behind its own.',
   'too-few-copies':
-    'Here {node} committed the entry when only {copies} of {size} nodes had it. That is not a majority.',
+    'Here {node} committed the entry when only {copies} of {size} servers had it. That is not a majority.',
   'old-term':
     'Here {node} counted copies of an entry from an older term. A candidate that lacks the entry can still win if its log ends in a later term.',
   lost: 'Here {nodes} had the entry, but lost it before the vote.',
@@ -129,7 +129,7 @@ const argumentTexts = defineEnglishTexts<SafetyArgumentPhrase>()({
   'sessions-are-state':
     'Each client’s last sequence number is part of the replicated state, on every server and in every snapshot. So every server recognises a retried command.',
   'majorities-overlap':
-    'Raft changes the membership in steps, so any two majorities that could make decisions at the same time share a node.',
+    'Raft changes the membership in steps, so any two majorities that could make decisions at the same time share a server.',
   miscounted:
     'Here {node} won an election or committed an entry without the majorities that its configuration requires.',
   'other-voters':
@@ -141,7 +141,7 @@ const argumentTexts = defineEnglishTexts<SafetyArgumentPhrase>()({
   unconfirmed: 'Here {node} answered before a majority had confirmed its leadership.',
   'read-early': 'Here {node} accepted the read before it had committed an entry from its own term.',
   'accepts-from-none':
-    'A leader never accepts entries from another node. Its entries can be overwritten only after it steps down, and only by a later leader.',
+    'A leader never accepts entries from another server. Its entries can be overwritten only after it steps down, and only by a later leader.',
 });
 
 export const enViolationProof: ViolationProofWords = {
@@ -153,7 +153,7 @@ export const enViolationProof: ViolationProofWords = {
     formatPhrases(isDescribedByFact(step) ? enHeadlines : stepTexts, proofStepPhrases(step)),
   bug: (name) => `The bug: ${name}`,
   memoryOnly: 'The bug: everything is kept only in memory',
-  noBug: 'The code has no bug. Raft guarantees this property only if no node loses its disk.',
+  noBug: 'The code has no bug. Raft guarantees this property only if no server loses its disk.',
   noBugWithLeases:
     'The code has no bug. But leases are safe only with reliable clocks and timers, and Raft is safe only if no disk loses data.',
   edited: 'Your change to Figure 2',
@@ -163,7 +163,7 @@ export const enViolationProof: ViolationProofWords = {
   more: 'Evidence',
   close: 'Close the evidence',
   why: (property, gap, nodes) => ({
-    title: gap.kind === 'other-state' ? 'Why all nodes reach the same state' : TITLES[property],
+    title: gap.kind === 'other-state' ? 'Why all servers reach the same state' : TITLES[property],
     text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),
   }),
   majority: (leader) => `${leader}’s majority`,

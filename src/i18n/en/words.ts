@@ -41,7 +41,7 @@ export const en = {
     edited: (count: number) => (count === 1 ? '1 line changed' : `${count} lines changed`),
     skip: 'Skip to the controls',
     details: 'Details',
-    nodes: (count: number) => (count === 1 ? '1 node' : `${count} nodes`),
+    nodes: (count: number) => (count === 1 ? '1 server' : `${count} servers`),
     language: 'Language',
     themes: { title: 'Colours', light: 'Light', dark: 'Dark' },
     text: { title: 'Text size', smaller: 'Smaller text', larger: 'Larger text' },
@@ -78,7 +78,7 @@ export const en = {
   },
 
   settings: {
-    nodes: 'Nodes',
+    nodes: 'Servers',
     timeout: 'Timeout',
     network: 'Network',
     range: formatDurationRange,
@@ -88,7 +88,7 @@ export const en = {
 
   stage: {
     label: 'Cluster',
-    nodes: 'Nodes',
+    nodes: 'Servers',
     messages: 'Messages in flight',
     noMessages: 'No messages in flight.',
     electionTimer: 'ms election timer',
@@ -158,7 +158,7 @@ export const en = {
     title: 'Replicated log',
     committed: 'committed',
     stored: 'stored',
-    kept: 'on disk, node down',
+    kept: 'on disk, server down',
     missing: 'missing',
     index: 'index',
     commit: 'commit',
@@ -204,7 +204,7 @@ export const en = {
     /** Quiet periods pass faster. */
     speedOrMore: (speed: string) => `≥ ${speed}×`,
     time: 'Simulated time',
-    recordedTime: 'Time since the nodes were first seen',
+    recordedTime: 'Time since the servers were first seen',
     bookmarks: 'Bookmarks',
     bookmark: (letter: string, ms: string) => `Bookmark ${letter}, ${ms} ms`,
     timeline: 'The run so far',
@@ -240,7 +240,7 @@ export const en = {
     'by-hand': 'By hand',
     predict: 'Predict',
     members: 'Members',
-    node: 'Node',
+    node: 'Server',
     message: 'Message',
     link: 'Link',
     causes: 'Why',

@@ -41,11 +41,11 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'check-quorum': {
-    setup: '领导者 S1 还能发送消息，却收不到其他节点的消息。',
+    setup: '领导者 S1 还能发送消息，却收不到其他服务器的消息。',
     without: {
       name: '没有 CheckQuorum',
       title: '没有 CheckQuorum，集群陷入停滞',
-      why: '其他节点能收到 S1 的心跳，不会发起选举。没有条目能提交，客户端只能等待。',
+      why: '其他服务器能收到 S1 的心跳，不会发起选举。没有条目能提交，客户端只能等待。',
     },
     with: {
       name: '有了 CheckQuorum',
@@ -58,7 +58,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     without: {
       name: '没有领导权转移',
       title: '没有领导权转移，12 次写入有 5 次没有结果',
-      why: '其他节点要等到选举超时，集群有 183 毫秒没有领导者。',
+      why: '其他服务器要等到选举超时，集群有 183 毫秒没有领导者。',
     },
     with: {
       name: '有了领导权转移',
@@ -80,7 +80,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'lease-reads': {
-    setup: '客户端读了三次 x。节点之间每条消息要走 20 毫秒。',
+    setup: '客户端读了三次 x。服务器之间每条消息要走 20 毫秒。',
     without: {
       name: '没有租约读',
       title: '没有租约读，每次读取要等 40 毫秒',
@@ -89,7 +89,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     with: {
       name: '有了租约读',
       title: '有了租约读，每次读取都立即得到应答',
-      why: '只要各节点的时钟快慢相近，多数派应答后的一小段时间内就不会有别的节点当选。',
+      why: '只要各服务器的时钟快慢相近，多数派应答后的一小段时间内就不会有别的服务器当选。',
     },
   },
   snapshots: {
@@ -97,7 +97,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     without: {
       name: '没有快照',
       title: '没有快照，日志只增不减',
-      why: '只为保存一个值，各节点就要存 14 个条目，S3 也得全补上。',
+      why: '只为保存一个值，各服务器就要存 14 个条目，S3 也得全补上。',
     },
     with: {
       name: '有了快照',
@@ -123,7 +123,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     without: {
       name: '没有学习者',
       title: '没有学习者，写入要等 225 毫秒',
-      why: 'S4 立即成为投票成员，四个节点里要有三个确认才能提交。S4 收到条目之前，集群无法提交。',
+      why: 'S4 立即成为投票成员，四台服务器里要有三个确认才能提交。S4 收到条目之前，集群无法提交。',
     },
     with: {
       name: '有了学习者',
@@ -144,20 +144,20 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
       title: '有了联合共识，只有 S3 当选',
       why: 'S4 要当选，还需要两个旧成员的票，但三个旧成员都没投给它。',
     },
-    products: '这里和论文一样，集群配置一写入节点的日志就生效。在 etcd 中，配置应用之后才生效。',
+    products: '这里和论文一样，集群配置一写入服务器的日志就生效。在 etcd 中，配置应用之后才生效。',
   },
   'single-server': {
     setup: 'S1 联系不上 S2、S3，又被要求同时添加 S4 和 S5。随后客户端发来写请求。',
     without: {
-      name: '没有单节点变更',
-      title: '没有单节点变更，已确认的写入丢失',
-      why: '五个节点里有三个存有 x = 1，S1 就提交了它。S3 没有这个条目，却靠两个旧成员的票当选。',
+      name: '没有单服务器变更',
+      title: '没有单服务器变更，已确认的写入丢失',
+      why: '五台服务器里有三个存有 x = 1，S1 就提交了它。S3 没有这个条目，却靠两个旧成员的票当选。',
     },
     with: {
-      name: '有了单节点变更',
-      title: '有了单节点变更，已提交的条目不会丢失',
-      why: 'S1 拒绝一次添加两个节点。只添加 S4 时，四个节点里只有两个存有 x = 1，无法提交。',
+      name: '有了单服务器变更',
+      title: '有了单服务器变更，已提交的条目不会丢失',
+      why: 'S1 拒绝一次添加两台服务器。只添加 S4 时，四台服务器里只有两个存有 x = 1，无法提交。',
     },
-    products: 'hashicorp/raft 总是采用单节点变更。',
+    products: 'hashicorp/raft 总是采用单服务器变更。',
   },
 };

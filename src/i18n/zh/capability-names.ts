@@ -13,5 +13,5 @@ export const zhCapabilityNames: Readonly<Record<CapabilityName, string>> = {
   sessions: '客户端会话',
   learners: '学习者（Learner）',
   'joint-consensus': '联合共识',
-  'single-server': '单节点变更',
+  'single-server': '单服务器变更',
 };

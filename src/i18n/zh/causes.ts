@@ -46,8 +46,8 @@ export const zhCauses: CausesWords = {
     configuration: '计算多数派所依据的配置',
     'catch-up': '学习者开始补齐日志',
     transfer: '领导者开始转移领导权',
-    down: '因为节点已经宕机',
-    paused: '因为节点已经冻结',
+    down: '因为服务器已经宕机',
+    paused: '因为服务器已经冻结',
     loss: '所以消息丢失',
   },
   ends: {

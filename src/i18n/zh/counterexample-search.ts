@@ -9,7 +9,7 @@ const violations: Readonly<Record<ModelViolation, string>> = {
   'state-machine-safety': '各状态机在同一索引处出现分歧',
   'fresh-reads': '一次读取返回了旧数据',
   'exactly-once': '一条命令被执行了两次',
-  panic: '一个节点因自身的错误崩溃',
+  panic: '一台服务器因自身的错误崩溃',
 };
 
 const actions: SearchActionWords = {
@@ -40,14 +40,14 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   searching: '正在寻找违反安全性质的运行过程……',
   shorter: '正在寻找更短的运行……',
   progress: (count, nodes, runs) =>
-    `已检查 ${nodes} 个节点在 ${count} 步以内所有可能的运行过程，另外随机运行了 ${runs} 次，暂未发现问题。`,
+    `已检查 ${nodes} 台服务器在 ${count} 步以内所有可能的运行过程，另外随机运行了 ${runs} 次，暂未发现问题。`,
   broken: (violation, count) => `不安全。${count} 步之后，${violations[violation]}。`,
   noneFound: (count, nodes, runs) =>
-    `${nodes} 个节点在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次更长的随机运行，都没有违反安全性质。但这不是证明。`,
+    `${nodes} 台服务器在 ${count} 步以内所有可能的运行过程，以及 ${runs} 次更长的随机运行，都没有违反安全性质。但这不是证明。`,
   stopped: '已停止。目前没有发现问题，但这不能证明改动是安全的。',
   actions: actions,
   reachable: (nodes) =>
-    nodes.length === 0 ? '该节点与其他节点隔离。' : `${nodes.join('、')} 能与它通信。`,
+    nodes.length === 0 ? '该服务器与其他服务器隔离。' : `${nodes.join('、')} 能与它通信。`,
   fails: (trips) => `消息往返 ${trips} 次后，网络中断。`,
   delayed: '有一条消息被延迟。',
   doubled: '有一条消息重复了，多出的那条被延迟。',
@@ -62,7 +62,7 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   copy: '复制',
   copied: '已复制',
   whatIsStep: '什么是一步？',
-  step: '每一步从某个节点上的一个事件开始。随后只有部分节点能互相通信，发给其余节点的消息都会丢失。没有消息在途时，这一步结束。对某些改动，页面还会模拟消息迟到、重复或一步提前结束，但只在检查较短的运行过程和随机运行时这样做。所有时钟的快慢都相同。',
+  step: '每一步从某台服务器上的一个事件开始。随后只有部分服务器能互相通信，发给其余服务器的消息都会丢失。没有消息在途时，这一步结束。对某些改动，页面还会模拟消息迟到、重复或一步提前结束，但只在检查较短的运行过程和随机运行时这样做。所有时钟的快慢都相同。',
   cost: '带故障运行十秒',
   costs: { committed: '已提交的条目', leaderless: '没有领导者的时间', elections: '选举次数' },
   figure2: '改动前',

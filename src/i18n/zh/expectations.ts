@@ -11,7 +11,7 @@ const countFormatter = (what: string) => (value: CountOrRange) =>
   typeof value === 'number' ? `${what} ${value} 次` : `${what}${formatAmount(value)} 次`;
 const formatNodes = (on: NodeSelector): string => {
   if (typeof on !== 'number') return ` ${on.join('、')} `;
-  return on === 1 ? '某个节点' : ` ${on} 个节点`;
+  return on === 1 ? '某台服务器' : ` ${on} 台服务器`;
 };
 
 export const zhExpectations: ExpectationWords = {

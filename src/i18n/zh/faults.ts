@@ -1,14 +1,14 @@
 import type { FaultWords } from '../en/faults.js';
 
 export const zhFaults: FaultWords = {
-  gone: '选择一个节点或一条消息。',
+  gone: '选择一台服务器或一条消息。',
   breakIt: {
     links: '链路',
     cut: '切断链路',
     partition: '网络分区',
     healAll: '全部恢复',
     nothingCut: '没有链路被切断。',
-    noLinks: '只有一个节点，没有链路。',
+    noLinks: '只有一台服务器，没有链路。',
     timers: '选举计时器',
     meet: '同时到期',
     meetNote: '所有选举计时器同时到期，选票可能分裂。',
@@ -17,7 +17,7 @@ export const zhFaults: FaultWords = {
     noTimers: '没有正在运行的选举计时器。',
     randomFaults: '随机故障',
     strengths: { off: '关', light: '少量', rough: '较多', storm: '大量' },
-    randomFaultsNote: '故障由本次的随机种子决定。关闭随机故障后，链路全部恢复，宕机的节点重启。',
+    randomFaultsNote: '故障由本次的随机种子决定。关闭随机故障后，链路全部恢复，宕机的服务器重启。',
     hand: '手动',
     choose: '逐个选择事件',
     handNote: '时间停止，由你决定接下来发生什么。',
@@ -35,11 +35,11 @@ export const zhFaults: FaultWords = {
 
   node: {
     wipe: '清空磁盘',
-    wipeNote: '节点宕机，并丢失磁盘上的数据。Raft 不能容忍这种故障。',
+    wipeNote: '服务器宕机，并丢失磁盘上的数据。Raft 不能容忍这种故障。',
     beat: '立即发送心跳',
     beatNote: '不等计时器到期就发送心跳。',
     askAgain: '立即再次请求投票',
-    askAgainNote: '向还没有应答的节点再次请求投票。',
+    askAgainNote: '向还没有应答的服务器再次请求投票。',
     clock: '时钟速度',
     rate: (rate) => `${RATES[rate] ?? rate}×`,
     clockAt: (rate) => `时钟 ${RATES[rate] ?? rate}×`,
@@ -69,11 +69,11 @@ export const zhFaults: FaultWords = {
   },
 
   tool: {
-    cut: '点击链路，或先后点击它两端的节点，可切断或恢复链路。',
-    partition: '点击节点，把它移到另一组。',
+    cut: '点击链路，或先后点击它两端的服务器，可切断或恢复链路。',
+    partition: '点击服务器，把它移到另一组。',
     done: '完成',
     split: '分区',
-    oneGroup: '所有节点都在同一组。',
+    oneGroup: '所有服务器都在同一组。',
     cancel: '取消',
     inGroup: (id, group) => `${id} 在第 ${group} 组。`,
     groups: (all) => all.map((ids) => ids.join('、')).join(' | '),
@@ -90,7 +90,7 @@ export const zhFaults: FaultWords = {
     deliverThis: (message) => `送达：${message}`,
     dropThis: (message) => `丢弃：${message}`,
     timers: '计时器',
-    noTimers: '没有正在运行的计时器，请重启或解冻一个节点。',
+    noTimers: '没有正在运行的计时器，请重启或解冻一台服务器。',
     runOut: '到期',
     kinds: { election: '选举超时', heartbeat: '心跳计时器', retry: '再次请求投票' },
     runOutThis: (node, kind) => `立即到期：${node}，${kind}`,

@@ -1,9 +1,9 @@
 import type { InspectorWords } from '../en/inspector.js';
 
 export const zhInspector: InspectorWords = {
-  empty: '选择一个节点或一条消息。',
+  empty: '选择一台服务器或一条消息。',
   asKnown: (id) => `${id} 知道什么`,
-  asKnownNote: '自己的状态，以及从消息中得知的其他节点的状态',
+  asKnownNote: '自己的状态，以及从消息中得知的其他服务器的状态',
   persistent: '持久状态',
   persistentNote: '写入磁盘，宕机后仍在',
   persistentMemory: '这里只在内存中，宕机后丢失',
@@ -24,7 +24,7 @@ export const zhInspector: InspectorWords = {
   machineNote: '应用命令后的结果',
   machineEmpty: '尚未应用任何条目',
   none: '无',
-  panic: '该节点因自身代码出错而崩溃：',
+  panic: '该服务器因自身代码出错而崩溃：',
   offNotVoter: '未计时：非投票成员',
   onDisk: (index) => `已写入磁盘，到索引 ${index} 为止`,
 
@@ -57,7 +57,7 @@ export const zhInspector: InspectorWords = {
     title: '它采用的集群配置',
     from: (index, isCommitted) => `索引 ${index}，${isCommitted ? '已提交' : '已存储'}`,
     needs: (needed) => `需要 ${needed} 个`,
-    votes: '表示同意的节点：',
+    votes: '表示同意的服务器：',
     copies: (index) => `条目 ${index} 已确认的副本：`,
     outsider: '据它所知，它还不属于任何集群。',
     notVoter: '在这份配置中，它不是投票成员。',

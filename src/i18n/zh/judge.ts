@@ -42,13 +42,13 @@ const findings: DivergenceWords = {
   'term-ignored': ({ heard, term }, node) =>
     `${node} 得知已有任期 ${heard}，却仍留在任期 ${term}。它必须进入更高的任期，并转为跟随者。`,
   'role-kept': ({ role, term }, node) =>
-    `${node} 进入了任期 ${term}，却仍是${role === 'leader' ? '领导者' : '候选人'}。得知更高任期的节点必须转为跟随者。`,
+    `${node} 进入了任期 ${term}，却仍是${role === 'leader' ? '领导者' : '候选人'}。得知更高任期的服务器必须转为跟随者。`,
   'vote-unnoted': ({ candidate, votedFor }, node) =>
     `${node} 投票给${candidate === node ? '自己' : ` ${candidate}`}，之后 votedFor 却是 ${formatVote(votedFor)}。它在这个任期还可能再投一次票。`,
   'vote-changed': ({ term, from, to }, node) =>
     `${node} 在任期 ${term} 已投票给${from === node ? '自己' : ` ${from}`}，又在同一任期内把 votedFor 改为 ${formatVote(to)}，因此可能投出两票。`,
   'vote-kept': ({ term, votedFor }, node) =>
-    `${node} 进入任期 ${term}，却保留了旧任期的 votedFor（${votedFor}），因此在这个任期不能投给别的节点。`,
+    `${node} 进入任期 ${term}，却保留了旧任期的 votedFor（${votedFor}），因此在这个任期不能投给别的服务器。`,
   'term-unexplained': ({ before, since, explained, term }, node, formatPlace) =>
     `${node} 原来处于任期 ${before}（${formatPlace(since)}），现在处于任期 ${term}，但按这一步的记录，任期应是 ${explained}。${UNEXPLAINED}`,
   'log-unexplained': ({ index, since }, node, formatPlace) =>
@@ -60,7 +60,7 @@ const findings: DivergenceWords = {
   'candidate-goes-on': ({ leader, term }, node) =>
     `${node} 收到任期 ${term} 的领导者 ${leader} 的消息，却仍是这个任期的候选人。它应当转为跟随者。`,
   'timer-restarted': ({ by, term }, node) =>
-    `${node} 拒绝了 ${by} 在任期 ${term} 的请求，却仍重置了选举计时器。这样，无法当选的节点就可能一再推迟其他节点的选举。`,
+    `${node} 拒绝了 ${by} 在任期 ${term} 的请求，却仍重置了选举计时器。这样，无法当选的服务器就可能一再推迟其他服务器的选举。`,
   'timer-not-restarted': ({ why }, node) =>
     ({
       vote: `${node} 投出了票，却没有重置选举计时器。它可能很快就发起选举，与刚得到这一票的候选人竞争。`,
@@ -89,7 +89,7 @@ const findings: DivergenceWords = {
   'committed-beyond': ({ to, allowed }, node) =>
     `${node} 把 commitIndex 设为 ${to}。但收到的消息只能表明，到索引 ${allowed} 为止的条目与领导者的一致且已提交。`,
   'committed-by-few': ({ index, copies, needed }, node) =>
-    `${node} 提交了条目 ${index}，但只能确定 ${copies} 个节点存有该条目，而提交至少需要 ${needed} 个。`,
+    `${node} 提交了条目 ${index}，但只能确定 ${copies} 台服务器存有该条目，而提交至少需要 ${needed} 个。`,
   'committed-old-term': ({ index, entryTerm, term }, node) =>
     `${node} 是任期 ${term} 的领导者，仅凭副本数就提交了任期 ${entryTerm} 的条目 ${index}。这样的条目仍可能被覆盖（图 8），正确的 Raft 要等任期 ${term} 的条目提交时，才把它一并提交。`,
   'commit-lowered': ({ from, to }, node) =>
@@ -123,11 +123,11 @@ const findings: DivergenceWords = {
   'commit-misstated': ({ leaderCommit, commitIndex }, node) =>
     `${node} 发送的 leaderCommit 是 ${leaderCommit}，而它自己的 commitIndex 是 ${commitIndex}。`,
   'term-forgotten': ({ was, is }, node) =>
-    `${node} 原来处于任期 ${was}，重启后却处于任期 ${is}。节点必须先把 currentTerm 写入磁盘再应答。`,
+    `${node} 原来处于任期 ${was}，重启后却处于任期 ${is}。服务器必须先把 currentTerm 写入磁盘再应答。`,
   'vote-forgotten': ({ term, was, is }, node) =>
-    `${node} 在任期 ${term} 已投票给${was === node ? '自己' : ` ${was}`}，在同一任期重启后 votedFor 却是 ${formatVote(is)}。节点必须先把 votedFor 写入磁盘再应答。`,
+    `${node} 在任期 ${term} 已投票给${was === node ? '自己' : ` ${was}`}，在同一任期重启后 votedFor 却是 ${formatVote(is)}。服务器必须先把 votedFor 写入磁盘再应答。`,
   'log-forgotten': ({ was, is }, node) =>
-    `${node} 的日志原有 ${was} 个条目，重启后${is === 0 ? '一个也没有' : `有 ${is} 个，且与原来不同`}。节点必须先把日志写入磁盘再应答。`,
+    `${node} 的日志原有 ${was} 个条目，重启后${is === 0 ? '一个也没有' : `有 ${is} 个，且与原来不同`}。服务器必须先把日志写入磁盘再应答。`,
 };
 
 function formatSafetyViolation(
@@ -154,7 +154,7 @@ function formatSafetyViolation(
 }
 
 const UNJUDGED: Readonly<Record<UncheckedAspect, string>> = {
-  everything: '节点做了什么',
+  everything: '服务器做了什么',
   receivers: '对请求的应答',
   logs: '日志（§5.3、§5.4.1）',
   votes: '投票是否保留',

@@ -86,7 +86,7 @@ export const zhLesson: LessonWords = {
       delay: () => '延迟一条消息',
       duplicate: () => '重复发送一条消息',
       deliver: () => '立即送达一条消息',
-      cluster: ({ nodes }) => `启动 ${nodes} 个节点的集群`,
+      cluster: ({ nodes }) => `启动 ${nodes} 台服务器的集群`,
       configure: () => '更改设置',
       weather: ({ strength }) => (strength === 0 ? '停止随机故障' : '制造随机故障'),
       edit: ({ edits }) => (Object.keys(edits).length === 0 ? '恢复图 2' : '修改图 2'),

@@ -27,7 +27,7 @@ export const zhLog: LogWords = {
     tally: (counts) =>
       Array.from(counts, ([candidate, votes]) => `${candidate} ${votes} 票`).join('，'),
     split: '选票分裂',
-    over: '没有节点当选',
+    over: '没有服务器当选',
     cell: (voter, candidate, state) => `${voter} ${state} ${candidate}`,
     states: { granted: '投票给（尚未计入）', counted: '投票给', refused: '拒绝' },
     notVoted: (voter) => `${voter} 未投票`,

@@ -60,8 +60,8 @@ export const zhMessageDetails: MessageDetailsWords = {
   waiting: '尚无应答',
   processing: '等待条目提交',
   failures: {
-    'connection-refused': '连接被拒绝：节点已宕机，没有进程在监听。',
-    'connection-reset': '连接被重置：节点在应答之前宕机。',
+    'connection-refused': '连接被拒绝：服务器已宕机，没有进程在监听。',
+    'connection-reset': '连接被重置：服务器在应答之前宕机。',
     'timed-out': '超时：没有及时收到应答。',
     'bad-answer': '收到的应答无法解析。',
   },

@@ -2,10 +2,10 @@ import type { NodeKnowledgeWords } from '../en/node-knowledge.js';
 
 export const zhNodeKnowledge: NodeKnowledgeWords = {
   title: (id) => `${id} 所知道的集群`,
-  why: '该节点自己的状态完整显示。对其他节点，只显示它从消息中得知了什么、何时得知。它无从得知的内容以浅色显示。',
+  why: '该服务器自己的状态完整显示。对其他服务器，只显示它从消息中得知了什么、何时得知。它无从得知的内容以浅色显示。',
   down: (id) => `${id} 已宕机，什么也不知道`,
   downWhy:
-    '其他节点的情况，它只记在内存中。重启后，它只知道磁盘上的内容，收到新消息才能重新了解其他节点。',
+    '其他服务器的情况，它只记在内存中。重启后，它只知道磁盘上的内容，收到新消息才能重新了解其他服务器。',
   showAll: '显示全部',
   heard: (ms) => `${ms} 毫秒前收到消息`,
   now: '刚刚收到消息',
@@ -22,7 +22,7 @@ export const zhNodeKnowledge: NodeKnowledgeWords = {
     'timed-out': (ms) => `${ms} 毫秒前请求超时`,
   },
   unknown: '?',
-  others: '它对其他节点的了解',
+  others: '它对其他服务器的了解',
   asWhat: (role, term) => `${role}，任期 ${term}`,
   inTerm: (term) => `任期 ${term}`,
   votedFor: (id) => `投票给 ${id}`,

@@ -85,11 +85,11 @@ export const zhCapabilityOutcomes = {
 };
 
 const needsBothMajorities =
-  '选举和提交都要在新旧两组中分别过半数。同属两组的节点，在两边都计入（§6）。';
+  '选举和提交都要在新旧两组中分别过半数。同属两组的服务器，在两边都计入（§6）。';
 
 export const zhCapabilityReasons = {
   'commits-nothing': '领导者当前任期的条目复制到多数派后，更早的条目才随之提交（§5.4.2）。',
-  'keeps-leading': '领导者只需与多数派保持联系，不必联系上每个节点（博士论文 §6.2）。',
+  'keeps-leading': '领导者只需与多数派保持联系，不必联系上每台服务器（博士论文 §6.2）。',
   'read-waits':
     '应答读请求有两个条件：领导者提交过本任期的条目；它在读请求到达后发出的消息得到了多数派的应答（博士论文 §6.4）。',
   executes: '只要客户端会话里没有相同或更大的序列号，命令就会执行（博士论文 §6.3）。',
@@ -109,7 +109,7 @@ export const zhCapabilityRefutations = {
   'no-own-commit': '{node} 还没有提交过自己任期的条目。',
   'no-open-change': '据 {node} 所知，没有尚未完成的变更。',
   'small-change': '这次变更最多只增减一个投票成员。',
-  'only-single-server': '那条规则只适用于单节点变更，而这个集群没有采用这种方式。',
+  'only-single-server': '那条规则只适用于单服务器变更，而这个集群没有采用这种方式。',
   'no-recent-leader': '按 {node} 的记录，它最近没有收到领导者的消息。',
   'only-higher-term': '那条规则只适用于来自更高任期的请求。',
   invited: '这次选举是领导者要求发起的，不适用这条规则。',

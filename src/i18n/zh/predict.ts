@@ -55,7 +55,7 @@ const refutationTexts = defineChineseTexts<RefutationPhrase>()({
   'no-conflict': '{node} 没有与请求冲突的条目。',
   votes: '共 {size} 票，得到 {count} 票，已过半数。',
   fewer: '{node} 需要 {needed} 票，只有 {votes} 票。',
-  copies: '{size} 个节点中有 {count} 个存有索引 {index} 的条目，已过半数。',
+  copies: '{size} 台服务器中有 {count} 个存有索引 {index} 的条目，已过半数。',
   'own-term': '索引 {index} 的条目属于 {node} 自己的任期 {term}。',
   'no-higher': '应答的任期 {term} 不高于 {node} 自己的任期 {own}。',
   ...zhCapabilityRefutations,
@@ -65,12 +65,12 @@ const refutationTexts = defineChineseTexts<RefutationPhrase>()({
 
 export const zhPredict: PredictWords = {
   title: '先预测',
-  about: '每当有节点要做决定，运行会先暂停，让你预测结果。',
+  about: '每当有服务器要做决定，运行会先暂停，让你预测结果。',
   start: '预测接下来会发生什么',
   stop: '结束预测',
-  on: '下次有节点要做决定时，运行会暂停，让你来预测。',
+  on: '下次有服务器要做决定时，运行会暂停，让你来预测。',
   waits:
-    '下次有节点要做决定时，运行会暂停，让你来预测。如果集群已经稳定，请发送一个请求，或者制造一个故障。',
+    '下次有服务器要做决定时，运行会暂停，让你来预测。如果集群已经稳定，请发送一个请求，或者制造一个故障。',
   score: (right, answers) => `共 ${answers} 题，答对 ${right} 题`,
   show: '直接看结果',
   goOn: '继续',
@@ -110,7 +110,7 @@ export const zhPredict: PredictWords = {
     },
     commit: {
       commits: '提交。',
-      'too-few': '等待：已知存有该条目的节点还没有过半数。',
+      'too-few': '等待：已知存有该条目的服务器还没有过半数。',
       'earlier-term': '等待：多数派存有该条目，但它属于更早的任期。',
     },
     refusal: {

@@ -32,7 +32,7 @@ export const zhPresenter: PresenterWords = {
     whatItShows: '说明',
     point: '这个场景的小结',
     cut: '请在投影页面上点击链路，切断或恢复它。',
-    partition: '请在投影页面上点击要移动的节点，再确认分区。',
+    partition: '请在投影页面上点击要移动的服务器，再确认分区。',
     skip: (letter) => `跳到 (${letter})`,
     playOn: '也可以按空格键：播放到这个书签时会自动暂停。',
     alone: '投影页面正在加载或已关闭。页面恢复后，这个窗口可以继续使用。',

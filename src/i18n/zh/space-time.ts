@@ -49,7 +49,7 @@ export const zhSpaceTime: SpaceTimeWords = {
     `${from} 到 ${to}：${word}，${sent} 至 ${arrives} 毫秒`,
   sentenceLost: (from, to, word, sent) => `${from} 到 ${to}：${word}，${sent} 毫秒时发出，途中丢失`,
   lists: {
-    events: '节点的动作',
+    events: '服务器的动作',
     messages: '这段时间内的消息',
     none: '这段时间内什么也没有发生。',
   },

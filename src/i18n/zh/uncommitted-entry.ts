@@ -15,7 +15,7 @@ export const zhUncommittedEntry = defineChineseTexts<UncommittedEntryPhrase>()({
   'not-a-member': '{leader} 已经提交了它，但 {node} 不是成员，所以得不到通知。',
   'needs-voters': '{leader} 需要得到过半数投票成员的确认。',
   'needs-both': '{leader} 需要新旧两组都有过半数的成员确认。',
-  'must-be-on': '共 {nodes} 个节点，要有 {needed} 个存有该条目，领导者才能提交。',
+  'must-be-on': '共 {nodes} 台服务器，要有 {needed} 个存有该条目，领导者才能提交。',
   'own-copy': '领导者 {leader} 目前只确认了自己的一份副本。',
   copies: '领导者 {leader} 目前已确认 {copies} 份副本。',
   'committed-before': '该条目已由之前的领导者提交，但 {leader} 还无从得知。',

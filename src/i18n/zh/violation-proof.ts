@@ -22,11 +22,11 @@ const formatEntry = ({ command, term }: Entry) => `${shortCommand(command)} t${t
 /** The steps that led to the violation. */
 const stepTexts = defineChineseTexts<ProofStepPhrase>()({
   'gets-bug': '给 {node} 的代码加入错误：{mistake}。',
-  'all-get-bug': '给所有节点的代码加入错误：{mistake}。',
+  'all-get-bug': '给所有服务器的代码加入错误：{mistake}。',
   votes: '{node} 在任期 {term} 投票给 {candidate}。',
   'votes-again': '{node} 在任期 {term} 再次投票，这次投给 {candidate}。',
   wins: '{node} 得到 {votes} 票（共 {nodes} 票），当选任期 {term} 的领导者。',
-  'counts-too-many': '{node} 把 {voters} 个节点的投票计为 {votes} 票，当选任期 {term} 的领导者。',
+  'counts-too-many': '{node} 把 {voters} 台服务器的投票计为 {votes} 票，当选任期 {term} 的领导者。',
   crashes: '{node} 宕机。',
   restarts: '{node} 重启：任期 {term}，votedFor = {votedFor}，日志有 {entries} 个条目。',
   'restarts-with-snapshot':
@@ -37,7 +37,7 @@ const stepTexts = defineChineseTexts<ProofStepPhrase>()({
   stores: '{node} 在索引 {index} 存储 {named}。',
   replaces: '{node} 在索引 {index} 用 {named} 覆盖 {old}。',
   deletes: '{node} 删除索引 {index} 的 {named}。',
-  commits: '{node} 提交 {named}，此时 {nodes} 个节点中有 {copies} 个存有它。',
+  commits: '{node} 提交 {named}，此时 {nodes} 台服务器中有 {copies} 个存有它。',
   applies: '{node} 应用索引 {index} 的 {named}。',
   'applies-nothing': '{node} 应用到了索引 {index}，但它的日志在该处没有条目。',
   ...zhDiskLosses,
@@ -48,7 +48,7 @@ const TITLES: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': '为什么正确的 Raft 不会在一个任期选出两个领导者',
   'leader-completeness': '为什么领导者总是存有全部已提交的条目',
   'log-matching': '为什么两份日志只要有一个条目的索引和任期都相同，之前的部分就一致',
-  'state-machine-safety': '为什么两个节点不会在同一索引应用不同的条目',
+  'state-machine-safety': '为什么两台服务器不会在同一索引应用不同的条目',
   'fresh-reads': '为什么不会读到旧数据',
   'exactly-once': '为什么重试的命令不会重复执行',
   'leader-append-only': '为什么领导者只追加条目',
@@ -56,13 +56,14 @@ const TITLES: Readonly<Record<SafetyProperty, string>> = {
 
 /** Why the property holds in Raft, and what went wrong here. */
 const argumentTexts = defineChineseTexts<SafetyArgumentPhrase>()({
-  'majorities-share': '{size} 个节点的任意两个多数派至少有一个共同的节点。',
+  'majorities-share': '{size} 台服务器的任意两个多数派至少有一台共同的服务器。',
   'voted-twice': '两个多数派都包含 {nodes}，所以 {nodes} 必定投了两次票。',
   'counted-late': '两个多数派都计入了 {nodes}，但 {nodes} 在这个任期只投了一票，另一票是旧任期的。',
-  'too-few-voters': '但 {size} 个节点中只有 {voters} 个投票给 {node}，没有过半数。',
+  'too-few-voters': '但 {size} 台服务器中只有 {voters} 个投票给 {node}，没有过半数。',
   'voters-have-it':
-    '条目要复制到多数派才能提交，候选人要得到多数派的票才能当选。这两个多数派必有共同的节点。这个节点存有该条目，而且不会投票给日志比自己旧的候选人。',
-  'too-few-copies': '这里 {node} 提交该条目时，{size} 个节点中只有 {copies} 个存有它，没有过半数。',
+    '条目要复制到多数派才能提交，候选人要得到多数派的票才能当选。这两个多数派必有共同的服务器。这台服务器存有该条目，而且不会投票给日志比自己旧的候选人。',
+  'too-few-copies':
+    '这里 {node} 提交该条目时，{size} 台服务器中只有 {copies} 个存有它，没有过半数。',
   'old-term':
     '这里 {node} 仅凭副本数就提交了旧任期的条目。候选人即使缺少该条目，只要日志末尾的任期更高，仍可能当选。',
   lost: '这里 {nodes} 原本存有该条目，却在投票前丢失了它。',
@@ -74,18 +75,18 @@ const argumentTexts = defineChineseTexts<SafetyArgumentPhrase>()({
   'reads-are-confirmed':
     '领导者只要提交过自己任期的条目，就知道此前已提交的全部写入。如果收到读请求后，多数派仍承认它是领导者，就说明收到该请求时，还没有更高任期的领导者完成过写入。',
   'sessions-are-state':
-    '各客户端最新的序列号是状态机的一部分，每个节点、每份快照里都有。所以任何节点在应用命令时，都能识别出重试。',
-  'majorities-overlap': 'Raft 分步变更成员，保证任意两个能同时做决定的多数派都有共同的节点。',
+    '各客户端最新的序列号是状态机的一部分，每台服务器、每份快照里都有。所以任何服务器在应用命令时，都能识别出重试。',
+  'majorities-overlap': 'Raft 分步变更成员，保证任意两个能同时做决定的多数派都有共同的服务器。',
   miscounted: '这里 {node} 当选或提交条目时，按它自己的配置算还没凑齐多数派。',
   'other-voters':
-    '这里变更投票成员的方式违反了 Raft 的规则，所以 {nodes} 所依靠的多数派可能没有共同的节点。',
+    '这里变更投票成员的方式违反了 Raft 的规则，所以 {nodes} 所依靠的多数派可能没有共同的服务器。',
   'state-follows':
-    '状态必须完全由条目决定。所以快照里必须是执行完它涵盖的条目后的完整状态，包括会话。节点重启时要加载快照。',
+    '状态必须完全由条目决定。所以快照里必须是执行完它涵盖的条目后的完整状态，包括会话。服务器重启时要加载快照。',
   'by-lease': '这里 {node} 只凭租约就应答了。只有租约到期前没有新领导者当选，这样做才安全。',
   unconfirmed: '这里 {node} 没等多数派确认它仍是领导者，就应答了。',
   'read-early': '这里 {node} 还没有提交自己任期的条目，就接受了读请求。',
   'accepts-from-none':
-    '领导者不从其他节点接收条目。只有在它退位之后，更高任期的领导者才能覆盖它的条目。',
+    '领导者不从其他服务器接收条目。只有在它退位之后，更高任期的领导者才能覆盖它的条目。',
 });
 
 export const zhViolationProof: ViolationProofWords = {
@@ -109,7 +110,7 @@ export const zhViolationProof: ViolationProofWords = {
   more: '证据',
   close: '关闭证据',
   why: (property, gap, nodes) => ({
-    title: gap.kind === 'other-state' ? '为什么所有节点的状态都相同' : TITLES[property],
+    title: gap.kind === 'other-state' ? '为什么所有服务器的状态都相同' : TITLES[property],
     text: formatPhrases(argumentTexts, safetyArgumentPhrases(property, gap, nodes)),
   }),
   majority: (leader) => `${leader} 的多数派`,

@@ -1,6 +1,6 @@
 /** Used in headlines, and to explain why an entry is not committed. */
 export const zhVoterCounts = {
-  'of-nodes': '{size} 个节点中的 {count} 个',
+  'of-nodes': '{size} 台服务器中的 {count} 个',
   'of-voters': '{size} 个投票成员中的 {count} 个',
   'of-both': '{oldSize} 个旧成员中的 {oldCount} 个、{size} 个新成员中的 {count} 个',
   'confirmed-by': '{share}已确认存有条目 {index}。',

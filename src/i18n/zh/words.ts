@@ -42,7 +42,7 @@ export const zh: Words = {
     edited: (count) => `改动了 ${count} 行`,
     skip: '跳到播放控制',
     details: '详情',
-    nodes: (count) => `${count} 个节点`,
+    nodes: (count) => `${count} 台服务器`,
     language: '语言',
     themes: { title: '颜色', light: '浅色', dark: '深色' },
     text: { title: '文字大小', smaller: '缩小文字', larger: '放大文字' },
@@ -77,7 +77,7 @@ export const zh: Words = {
   },
 
   settings: {
-    nodes: '节点',
+    nodes: '服务器',
     timeout: '选举超时',
     network: '网络',
     range: formatDurationRange,
@@ -87,7 +87,7 @@ export const zh: Words = {
 
   stage: {
     label: '集群',
-    nodes: '节点',
+    nodes: '服务器',
     messages: '在途消息',
     noMessages: '没有在途消息。',
     electionTimer: 'ms 后选举超时',
@@ -151,10 +151,10 @@ export const zh: Words = {
   },
 
   log: {
-    title: '各节点的日志',
+    title: '各服务器的日志',
     committed: '已提交',
     stored: '已存储',
-    kept: '在宕机节点的磁盘上',
+    kept: '在宕机服务器的磁盘上',
     missing: '缺失',
     index: '索引',
     commit: '提交',
@@ -197,7 +197,7 @@ export const zh: Words = {
     speedValue: (speed) => `${speed}×`,
     speedOrMore: (speed) => `≥ ${speed}×`,
     time: '模拟时间',
-    recordedTime: '首次连上节点后经过的时间',
+    recordedTime: '首次连上服务器后经过的时间',
     bookmarks: '书签',
     bookmark: (letter, ms) => `书签 ${letter}，${ms} 毫秒`,
     timeline: '到目前为止的运行',
@@ -232,7 +232,7 @@ export const zh: Words = {
     'by-hand': '手动',
     predict: '预测',
     members: '成员',
-    node: '节点',
+    node: '服务器',
     message: '消息',
     link: '链路',
     causes: '为什么',

@@ -35,12 +35,12 @@ export const enBugAndRealNodeHeadlines = {
   'commits-beyond-wrong':
     'The leader’s commitIndex was {leaderCommit}, but its request confirms the log only up to index {vouched}. Correct Raft would not commit past that index.',
 
-  'no-line-edited': 'Every node follows Figure 2 again.',
-  'line-edited': 'Every node now follows Figure 2 with one line changed.',
-  'lines-edited': 'Every node now follows Figure 2 with {count} lines changed.',
-  'no-mistakes': 'The nodes no longer have any bugs.',
+  'no-line-edited': 'Every server follows Figure 2 again.',
+  'line-edited': 'Every server now follows Figure 2 with one line changed.',
+  'lines-edited': 'Every server now follows Figure 2 with {count} lines changed.',
+  'no-mistakes': 'The servers no longer have any bugs.',
   'no-mistake-in': '{node} no longer has a bug.',
-  'mistake-in-all': 'Every node now has a bug: {mistake}.',
+  'mistake-in-all': 'Every server now has a bug: {mistake}.',
   'mistake-in': '{node} now has a bug: {mistake}.',
 
   // Real nodes

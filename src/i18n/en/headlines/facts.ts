@@ -92,7 +92,7 @@ export const enFactHeadlines = {
   'waits-for-all':
     'It delays sending the entry: the others have not yet acknowledged earlier entries.',
   'waits-for-some':
-    'It delays sending the entry to {left} {left|node that has|nodes that have} not yet acknowledged earlier entries.',
+    'It delays sending the entry to {left} {left|server that has|servers that have} not yet acknowledged earlier entries.',
   'hears-from': '{node} hears from {follower}.',
   'match-grows': '{node} now records that {follower} has every entry up to index {matchIndex}.',
   'follower-said-so':
@@ -102,15 +102,15 @@ export const enFactHeadlines = {
   'gets-from': 'so it now gets them from {nextIndex} on.',
 
   // Commitment
-  commits: '{node} commits index {to}: by its count, {copies} of {clusterSize} nodes have it.',
-  'commits-alone': '{node} commits index {to}: it is the only node.',
+  commits: '{node} commits index {to}: by its count, {copies} of {clusterSize} servers have it.',
+  'commits-alone': '{node} commits index {to}: it is the only server.',
   'commits-all':
-    '{node} commits up to index {to}: by its count, {copies} of {clusterSize} nodes have that entry.',
+    '{node} commits up to index {to}: by its count, {copies} of {clusterSize} servers have that entry.',
   'majority-of-own-term': 'That is a majority, and the entry is from the leader’s own term,',
   applied: 'so it is applied.',
   'commits-earlier': 'so {range} {count|is|are} committed with it, even if from an earlier term.',
   'does-not-commit':
-    '{node} does not commit {command}, although by its count the entry is on {copies} of {clusterSize} {clusterSize|node|nodes}.',
+    '{node} does not commit {command}, although by its count the entry is on {copies} of {clusterSize} {clusterSize|server|servers}.',
   'from-earlier-term':
     'The entry is from term {term}, so {node} can commit it only along with one from its own term, {currentTerm}.',
   'learns-commit': '{node} learns that its leader has committed {range}.',
@@ -127,7 +127,7 @@ export const enFactHeadlines = {
   'disk-with-entries':
     'Its disk holds term {term} and {entries} {entries|entry|entries}; commitIndex was only in memory.',
   panicked: '{node} crashed: {message}.',
-  'own-error': 'The node’s own code threw this error.',
+  'own-error': 'The server’s own code threw this error.',
   'you-restarted': 'You restarted {node}.',
   'is-restarted': '{node} restarts.',
   'log-is-empty': 'Its log is empty.',
@@ -136,7 +136,7 @@ export const enFactHeadlines = {
   'you-wiped': 'You wiped {node}’s disk.',
   'is-wiped': '{node}’s disk is wiped.',
   'disk-gone': 'Its term, vote and log are gone.',
-  'not-survived': 'Raft assumes that a node never loses them.',
+  'not-survived': 'Raft assumes that a server never loses them.',
   'you-froze': 'You froze {node}.',
   'is-frozen': '{node} freezes.',
   'stands-still':
@@ -160,14 +160,14 @@ export const enFactHeadlines = {
   'one-timer-drawn': 'Only {nodes}’s election timer is running; it gets a new timeout.',
   'timers-spread': 'The election timers of {nodes} are set to run out one after the other.',
   'first-may-win':
-    'This gives one node a chance to win before another one times out. Random timeouts serve the same purpose.',
+    'This gives one server a chance to win before another one times out. Random timeouts serve the same purpose.',
 
   // Links and messages
   'you-cut-link': 'You cut the link {link}.',
   'link-is-cut': 'The link {link} is cut.',
   'you-healed-link': 'You healed the link {link}.',
   'link-is-healed': 'The link {link} is healed.',
-  'one-group': 'All nodes are in one group.',
+  'one-group': 'All servers are in one group.',
   'no-link-cut': 'All links are up.',
   'you-split-network': 'You split the network: {groups}.',
   'network-is-split': 'The network is split: {groups}.',
@@ -214,7 +214,7 @@ export const enFactHeadlines = {
   'answers-value': '{node} replies to the client: 200, index {index}, value {result}.',
   'answers-no-value': '{node} replies to the client: 200, index {index}, no value.',
   'client-finds-nothing': 'The client cannot reach {node}.',
-  'nobody-took': 'The node is down, so {command} was not received.',
+  'nobody-took': 'The server is down, so {command} was not received.',
   'client-gives-up': 'The client gives up on {command}.',
   'no-answer-in-time': 'No reply came in time.',
   'may-still-happen': 'The command may still be carried out.',
@@ -230,25 +230,25 @@ export const enFactHeadlines = {
   'stream-to-node': 'A client sends a request to {to} every {every} ms.',
 
   // The whole run
-  'another-cluster': 'A new cluster starts: {nodes} {nodes|node|nodes}, Figure 2.',
-  'another-cluster-in-memory': 'A new cluster starts: {nodes} {nodes|node|nodes}, memory only.',
-  'new-nodes': 'Its nodes know nothing of the previous cluster.',
+  'another-cluster': 'A new cluster starts: {nodes} {nodes|server|servers}, Figure 2.',
+  'another-cluster-in-memory': 'A new cluster starts: {nodes} {nodes|server|servers}, memory only.',
+  'new-nodes': 'Its servers know nothing of the previous cluster.',
   'old-cluster-stays': 'The old cluster stays in this run’s history.',
   'you-set':
     'You changed the settings: heartbeat {heartbeat} ms, timeout {timeout} ms, latency {latency} ms, {percent}% loss.',
   'is-set':
     'New settings: heartbeat {heartbeat} ms, timeout {timeout} ms, latency {latency} ms, {percent}% loss.',
-  fair: 'Random faults are off: every node is running and every link works.',
+  fair: 'Random faults are off: every server is running and every link works.',
   rough: 'Random faults are on, at strength {strength}.',
 
   // Refused actions
-  'no-such-node': 'There is no node {node}.',
+  'no-such-node': 'There is no server {node}.',
   'no-such-link': '{node} has no link to itself.',
   'node-down': '{node} is down.',
   'restart-first': 'Restart it first.',
   'node-up': '{node} is already running.',
   'no-leader': 'There is no leader to take the client’s request.',
-  'wait-or-choose': 'Wait for the election, or choose a node.',
+  'wait-or-choose': 'Wait for the election, or choose a server.',
   'leader-has-no-election-timer': '{node} is the leader: it has no election timer.',
   'not-a-command': 'That is not a command.',
   'no-such-message': 'That message is not in flight.',

@@ -7,7 +7,7 @@ export const enLeadershipHeadlines = {
   'tells-conflict':
     'It tells {leader} that its entries from term {ownTerm} begin at index {conflictIndex}, so {leader} can skip them all at once.',
   'extended-cluster':
-    'A new cluster starts: {nodes} {nodes|node|nodes}, with additions to Figure 2.',
+    'A new cluster starts: {nodes} {nodes|server|servers}, with additions to Figure 2.',
   'with-capabilities': 'It has {names}.',
 
   // Pre-vote
@@ -84,10 +84,10 @@ export const enLeadershipHeadlines = {
   'read-no-commit-in-term-wrong':
     'In correct Raft, the leader first commits an entry from its own term.',
   'read-has-yielded-wrong':
-    'It has told another node to take over: correct Raft would no longer trust its lease.',
+    'It has told another server to take over: correct Raft would no longer trust its lease.',
   'read-expired-wrong': 'In correct Raft, the lease would have expired by now.',
   'reads-locally': '{node} answers {command} from its own state.',
-  'may-be-stale': 'The answer may be stale, because no other node is consulted.',
+  'may-be-stale': 'The answer may be stale, because no other server is consulted.',
 
   'leads-already': '{node} is already the leader.',
 } as const;

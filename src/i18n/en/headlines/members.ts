@@ -31,9 +31,9 @@ export const enMembershipHeadlines = {
   'has-no-learners': '{node}’s configuration no longer has any learners.',
   'belongs-nowhere': '{node} no longer knows of any members.',
   'counts-at-once':
-    'In the paper, a node uses a configuration as soon as it stores the entry. etcd itself waits until the entry is applied.',
+    'In the paper, a server uses a configuration as soon as it stores the entry. etcd itself waits until the entry is applied.',
   'counts-once-applied':
-    'It has applied entry {index}, and etcd switches configurations at that point. In the paper, a node switches as soon as it stores the entry.',
+    'It has applied entry {index}, and etcd switches configurations at that point. In the paper, a server switches as soon as it stores the entry.',
   'configuration-deleted':
     'Its newer configuration was deleted from its log, so the earlier one is back in effect.',
   'switches-directly-wrong':
@@ -43,12 +43,12 @@ export const enMembershipHeadlines = {
   'refuses-change': '{node} refuses to change the membership.',
   'change-not-leader': 'Only a leader can do that.',
   'change-no-voters': 'A cluster needs at least one voter.',
-  'change-named-twice': 'A node is listed twice.',
+  'change-named-twice': 'A server is listed twice.',
   'change-unchanged': 'The cluster already has exactly those members.',
   'change-no-learners': 'Learners are not switched on in this cluster.',
   'change-fixed-voters':
     'To change the voters, the cluster needs joint consensus or single-server changes.',
-  'change-transferring': 'It is handing over leadership to another node.',
+  'change-transferring': 'It is handing over leadership to another server.',
   'change-under-way': 'The previous change must be committed first, and that takes a majority.',
   'change-too-many': 'It can add or remove only one voter at a time.',
   'change-no-commit-in-term':
@@ -80,5 +80,5 @@ export const enMembershipHeadlines = {
   'no-yes-from': '{node} is still asking {ids}.',
   'removed-campaigns': '{node} is no longer a voter, but keeps trying to get elected.',
   'lacks-removal': 'It doesn’t know it was removed: its log lacks the entry that says so.',
-  'too-few-voters': 'No running node can be elected.',
+  'too-few-voters': 'No running server can be elected.',
 } as const;

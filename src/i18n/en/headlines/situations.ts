@@ -1,13 +1,13 @@
 /** Texts about the state of a cluster without capabilities. */
 export const enSituationHeadlines = {
-  'one-node': 'One node, no leader yet.',
-  'three-nodes': 'Three nodes, no leader yet.',
-  nodes: '{nodes} nodes, no leader yet.',
+  'one-node': 'One server, no leader yet.',
+  'three-nodes': 'Three servers, no leader yet.',
+  nodes: '{nodes} servers, no leader yet.',
   'need-leader': 'They must all hold the same data, so they need a leader.',
   'timer-starts-election':
-    'A node starts an election if its timer runs out before it hears from a leader.',
+    'A server starts an election if its timer runs out before it hears from a leader.',
 
-  'no-majority': 'Too few nodes are running for a majority.',
+  'no-majority': 'Too few servers are running for a majority.',
   'up-and-needed':
     '{up} up, {needed} needed: no leader can be elected, and nothing can be committed.',
 
@@ -15,14 +15,14 @@ export const enSituationHeadlines = {
   'no-winner': 'No candidate can win term {term}: winning takes {needed} of {nodes} votes.',
   'one-left': '{candidate} is the only candidate left, and too few votes remain for it to win.',
   'votes-split': '{candidates} started elections in the same term, so the votes were split.',
-  'next-timer': 'The next node to time out starts a new election.',
+  'next-timer': 'The next server to time out starts a new election.',
 
   campaign: '{candidate} asks for votes in term {term}.',
   needs: 'It needs {needed} of {nodes} votes, including its own.',
-  'one-vote-each': 'Each node has one vote per term.',
+  'one-vote-each': 'Each server has one vote per term.',
   leaderless: 'There is no leader.',
 
-  replicating: '{command} must be on {needed} of {nodes} nodes.',
+  replicating: '{command} must be on {needed} of {nodes} servers.',
   'own-copy': 'So far the leader knows of one copy, its own.',
   copies: 'So far the leader knows of {copies} copies.',
   withheld: '{leader} cannot commit {command} yet, even though a majority of the servers have it.',
@@ -31,11 +31,11 @@ export const enSituationHeadlines = {
     'It is from term {entryTerm}. {leader} can commit it only together with an entry from its own term, {term}.',
 
   'is-leading': '{leader} leads term {term}.',
-  'only-node': 'It is the only node.',
+  'only-node': 'It is the only server.',
   'no-followers': 'Nobody follows it yet.',
   followers: '{followers} {count|follows|follow} it.',
   heartbeats: 'Its heartbeats show that it is still alive.',
   unheard: '{leader} leads term {term}, but cannot reach a majority.',
   'leader-frozen': 'It is frozen and sends nothing.',
-  hearers: 'Its messages reach {hearers} of {nodes} nodes, including itself.',
+  hearers: 'Its messages reach {hearers} of {nodes} servers, including itself.',
 } as const;

@@ -6,7 +6,7 @@ export const enSnapshotHeadlines = {
   'takes-snapshot': '{node} replaces {range} with a snapshot.',
   'snapshot-holds':
     'It saves the state, with lastIncludedIndex {lastIncludedIndex} and lastIncludedTerm {lastIncludedTerm}.',
-  'compacts-alone': 'Each node takes its own snapshots.',
+  'compacts-alone': 'Each server takes its own snapshots.',
   'sends-snapshot': '{node} sends {follower} its snapshot, up to index {lastIncludedIndex}.',
   'entry-is-gone':
     'Entry {nextIndex} is the next to send to {follower}, but {node}’s snapshot has replaced it.',

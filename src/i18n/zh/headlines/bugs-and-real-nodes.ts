@@ -24,12 +24,12 @@ export const zhBugAndRealNodeHeadlines = {
   'commits-beyond-wrong':
     '领导者的 commitIndex 是 {leaderCommit}，但请求只确认到索引 {vouched}；正确的 Raft 不会提交其后的条目。',
 
-  'no-line-edited': '所有节点都恢复按图 2 运行',
-  'line-edited': '图 2 有一行被改动，所有节点现在都照此运行',
-  'lines-edited': '图 2 有 {count} 行被改动，所有节点现在都照此运行',
-  'no-mistakes': '所有节点的代码里都不再有错误',
+  'no-line-edited': '所有服务器都恢复按图 2 运行',
+  'line-edited': '图 2 有一行被改动，所有服务器现在都照此运行',
+  'lines-edited': '图 2 有 {count} 行被改动，所有服务器现在都照此运行',
+  'no-mistakes': '所有服务器的代码里都不再有错误',
   'no-mistake-in': '{node} 的代码里不再有错误',
-  'mistake-in-all': '所有节点的代码里现在都有一个错误：{mistake}',
+  'mistake-in-all': '所有服务器的代码里现在都有一个错误：{mistake}',
   'mistake-in': '{node} 的代码里现在有一个错误：{mistake}',
 
   // Real nodes

@@ -5,11 +5,11 @@ export const zhLeadershipHeadlines = {
   'no-op-term-wrong': '它把条目的任期写成 {term}；正确的 Raft 会用领导者自己的任期。',
   'tells-conflict':
     '{node} 告诉 {leader}：自己的日志中，任期 {ownTerm} 的条目从索引 {conflictIndex} 开始。{leader} 因此可以一次跳过这些条目。',
-  'extended-cluster': '另一个集群开始运行：{nodes} 个节点，启用了图 2 之外的扩展',
+  'extended-cluster': '另一个集群开始运行：{nodes} 台服务器，启用了图 2 之外的扩展',
   'with-capabilities': '它启用了 {names}。',
 
   // Pre-vote
-  'asks-first': '{node} 询问其他节点：自己能否在任期 {term} 当选',
+  'asks-first': '{node} 询问其他服务器：自己能否在任期 {term} 当选',
   'stays-in-term': '得到过半数的支持之前，它仍处于任期 {currentTerm}。',
   'would-vote': '{node} 愿意在任期 {term} 投票给 {candidate}',
   'would-vote-because': '它最近没有收到领导者的消息，也认为 {candidate} 的日志够新。',
@@ -19,7 +19,7 @@ export const zhLeadershipHeadlines = {
   'would-not-vote-leads': '{node} 不愿投票给 {candidate}：{node} 自己就是领导者',
   'would-not-vote-hears': '{node} 不愿投票给 {candidate}：{node} {heard}',
   'would-not-vote-log': '{node} 不愿投票给 {candidate}：{node} 认为自己的日志较新',
-  'leader-is-active': '节点只要认为领导者可能还在工作，就不同意发起选举。',
+  'leader-is-active': '服务器只要认为领导者可能还在工作，就不同意发起选举。',
   'counts-support': '{voter} 愿意投票给 {node}：已得 {votes} 票支持，需要 {needed} 票',
   'hears-no-support': '{voter} 不愿投票给 {node}：仍是 {votes} 票支持，需要 {needed} 票',
   'asks-for-support-again': '{node} 再次询问 {from}：自己能否在任期 {term} 当选',
@@ -68,13 +68,13 @@ export const zhLeadershipHeadlines = {
   'can-read': '{node} 应答 {command}：{share}已确认它仍是领导者',
   'nothing-newer': '这说明，在读请求到达之后，多数派仍承认它是领导者。',
   'reads-by-lease': '{node} 立即应答 {command}：它的租约还剩 {left} 毫秒',
-  'nobody-else-until-then': '它假定时钟可靠，且租约期内不会有别的节点当选。',
-  'read-too-few-wrong': '确认的节点太少；正确的 Raft 会等待更多应答。',
+  'nobody-else-until-then': '它假定时钟可靠，且租约期内不会有别的服务器当选。',
+  'read-too-few-wrong': '确认的服务器太少；正确的 Raft 会等待更多应答。',
   'read-no-commit-in-term-wrong': '在正确的 Raft 中，领导者要先提交一个本任期的条目。',
-  'read-has-yielded-wrong': '它已通知别的节点接任；正确的 Raft 不会再使用租约。',
+  'read-has-yielded-wrong': '它已通知别的服务器接任；正确的 Raft 不会再使用租约。',
   'read-expired-wrong': '在正确的 Raft 中，租约这时已经到期。',
   'reads-locally': '{node} 根据本地状态应答 {command}',
-  'may-be-stale': '它没有询问其他节点，所以可能返回旧数据。',
+  'may-be-stale': '它没有询问其他服务器，所以可能返回旧数据。',
 
   'leads-already': '{node} 已经是领导者',
 } as const;

@@ -32,7 +32,7 @@ export const zhMembershipHeadlines = {
   'belongs-nowhere': '{node} 已不知道集群有哪些成员',
   'counts-at-once': '在论文中，配置一写入日志就生效；etcd 则要等条目应用后才生效。',
   'counts-once-applied':
-    '它应用了条目 {index}，而 etcd 正是在应用时切换配置。在论文中，节点一存储该条目就切换。',
+    '它应用了条目 {index}，而 etcd 正是在应用时切换配置。在论文中，服务器一存储该条目就切换。',
   'configuration-deleted': '较新的配置已从日志中删除，所以之前的配置重新生效。',
   'switches-directly-wrong': '它不经联合共识就变更了多个投票成员；正确的 Raft 不允许这样做。',
   'steps-down-removed': '{node} 退位：它已不是投票成员',
@@ -40,10 +40,10 @@ export const zhMembershipHeadlines = {
   'refuses-change': '{node} 拒绝变更成员',
   'change-not-leader': '只有领导者才能变更成员。',
   'change-no-voters': '集群至少需要一个投票成员。',
-  'change-named-twice': '名单里有重复的节点。',
+  'change-named-twice': '名单里有重复的服务器。',
   'change-unchanged': '新名单与现有成员相同。',
   'change-no-learners': '这个集群没有启用学习者。',
-  'change-fixed-voters': '变更投票成员需要启用联合共识或单节点变更。',
+  'change-fixed-voters': '变更投票成员需要启用联合共识或单服务器变更。',
   'change-transferring': '它正在转移领导权。',
   'change-under-way': '上一次变更要先得到多数派确认并提交。',
   'change-too-many': '一次只能添加或移除一个投票成员。',
@@ -74,5 +74,5 @@ export const zhMembershipHeadlines = {
   'no-yes-from': '{node} 还在询问 {ids}。',
   'removed-campaigns': '{node} 已不是投票成员，却还在争取当选',
   'lacks-removal': '它还不知道自己已被移除：日志里缺少记录这次变更的条目。',
-  'too-few-voters': '运行中的节点都无法当选',
+  'too-few-voters': '运行中的服务器都无法当选',
 } as const;

@@ -1,26 +1,27 @@
 /** Texts about the state of a cluster without capabilities. */
 export const zhSituationHeadlines = {
-  'one-node': '一个节点，还没有领导者',
-  'three-nodes': '三个节点，还没有领导者',
-  nodes: '{nodes} 个节点，还没有领导者',
+  'one-node': '一台服务器，还没有领导者',
+  'three-nodes': '三台服务器，还没有领导者',
+  nodes: '{nodes} 台服务器，还没有领导者',
   'need-leader': '它们要保存同样的数据，为此需要一个领导者。',
-  'timer-starts-election': '节点如果在选举计时器到期前没收到领导者的消息，就发起选举。',
+  'timer-starts-election': '服务器如果在选举计时器到期前没收到领导者的消息，就发起选举。',
 
-  'no-majority': '运行中的节点没有过半数',
-  'up-and-needed': '有 {up} 个节点在运行，至少需要 {needed} 个，所以选不出领导者，也无法提交条目。',
+  'no-majority': '运行中的服务器没有过半数',
+  'up-and-needed':
+    '有 {up} 台服务器在运行，至少需要 {needed} 个，所以选不出领导者，也无法提交条目。',
 
   split: '任期 {term} 选票分裂：共 {nodes} 票，没有候选人能得到 {needed} 票',
   'no-winner': '任期 {term} 没有候选人能当选：共 {nodes} 票，当选需要 {needed} 票',
   'one-left': '只有 {candidate} 还是候选人，而剩下的票已不够它当选。',
   'votes-split': '{candidates} 在同一任期发起选举，结果选票分裂。',
-  'next-timer': '选举计时器最先到期的节点会发起新的选举。',
+  'next-timer': '选举计时器最先到期的服务器会发起新的选举。',
 
   campaign: '{candidate} 在任期 {term} 请求投票',
   needs: '共 {nodes} 票，它需要 {needed} 票，包括自己的一票。',
-  'one-vote-each': '每个节点在一个任期内只能投一票。',
+  'one-vote-each': '每台服务器在一个任期内只能投一票。',
   leaderless: '当前没有领导者',
 
-  replicating: '共 {nodes} 个节点，{command} 需要存到其中 {needed} 个',
+  replicating: '共 {nodes} 台服务器，{command} 需要存到其中 {needed} 个',
   'own-copy': '领导者目前只知道自己存有这个条目。',
   copies: '领导者目前已确认 {copies} 份副本。',
   withheld: '多数派已存有 {command}，但 {leader} 还不能提交',
@@ -29,11 +30,11 @@ export const zhSituationHeadlines = {
     '它属于任期 {entryTerm}。{leader} 是任期 {term} 的领导者，只能把它和任期 {term} 的条目一起提交。',
 
   'is-leading': '{leader} 是任期 {term} 的领导者',
-  'only-node': '它是唯一的节点。',
+  'only-node': '它是唯一的服务器。',
   'no-followers': '它还没有跟随者。',
   followers: '{followers} 是它的跟随者。',
   heartbeats: '领导者定期发送心跳，表明自己仍在工作。',
   unheard: '{leader} 是任期 {term} 的领导者，但它的消息到不了多数派',
   'leader-frozen': '它已被冻结，不发送消息。',
-  hearers: '{nodes} 个节点中有 {hearers} 个能收到它的消息，包括它自己。',
+  hearers: '{nodes} 台服务器中有 {hearers} 个能收到它的消息，包括它自己。',
 } as const;

@@ -6,7 +6,7 @@ export const zhSnapshotHeadlines = {
   'takes-snapshot': '{node} 用快照取代{range} 的条目',
   'snapshot-holds':
     '快照存有状态，以及 lastIncludedIndex {lastIncludedIndex} 和 lastIncludedTerm {lastIncludedTerm}。',
-  'compacts-alone': '每个节点各自生成快照。',
+  'compacts-alone': '每台服务器各自生成快照。',
   'sends-snapshot': '{node} 把到索引 {lastIncludedIndex} 为止的快照发给 {follower}',
   'entry-is-gone': '接下来该给 {follower} 发条目 {nextIndex}，但该条目已被 {node} 的快照取代。',
   'sent-snapshot': '{leader} 发来了这个任期的 InstallSnapshot，只有领导者才会这样做。',

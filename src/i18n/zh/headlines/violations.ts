@@ -13,7 +13,7 @@ export const zhViolationHeadlines = {
     '违反的规则：条目一旦在某个任期提交，之后各任期的领导者都必须存有它。',
   'applied-different': '{nodes} 在同一索引应用了不同的条目',
   'rule-state-machine-safety':
-    '违反的规则：一旦有节点应用了某个索引处的条目，其他节点就不能在该索引处应用不同的条目。',
+    '违反的规则：一旦有服务器应用了某个索引处的条目，其他服务器就不能在该索引处应用不同的条目。',
 
   // Guarantees to clients
   'key-is': '{key} = {value}',
@@ -23,5 +23,5 @@ export const zhViolationHeadlines = {
   'executed-twice': '同一条命令执行了两次：索引 {first} 和索引 {index}',
   'rule-exactly-once': '违反的规则：带序列号的命令最多执行一次，无论客户端重试多少次。',
   'states-differ': '应用到索引 {index} 时，{a} 上是 {right}，而 {b} 上现在是 {wrong}',
-  'rule-same-state': '违反的规则：各节点应用相同的条目后，状态必须相同。',
+  'rule-same-state': '违反的规则：各服务器应用相同的条目后，状态必须相同。',
 } as const;
