@@ -1,6 +1,6 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
 
-const loadMembers = () => import('./index.js');
+export const loadMembers = () => import('./index.js');
 
 export const VoterSetTallies = lazyComponent(
   async () => (await loadMembers()).VoterSetTallies,

@@ -224,3 +224,12 @@ export function simulateQuorumGuess(raftarium: Raftarium, guess: QuorumGuess): v
   setMemberSelection(raftarium, { ...guess, isRunning: true });
   if (quizOutcome(question, chosen, raftarium.playhead().moment.world) === 'open') raftarium.play();
 }
+
+export function startAddServerDraft(raftarium: Raftarium): void {
+  openMembershipChangeForm(raftarium);
+}
+
+export function startRemoveServerDraft(raftarium: Raftarium, id: string): void {
+  openMembershipChangeForm(raftarium);
+  toggleSelectedMember(raftarium, id);
+}
