@@ -8,6 +8,7 @@ import { measureLinks } from './link-length.js';
 import { measurePage } from './page.js';
 import { reportProgress } from './progress.js';
 import { measureSearch } from './search.js';
+import { measureStartup } from './startup.js';
 import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
@@ -21,6 +22,7 @@ const groups: Readonly<
   link: measureLinks,
   traces: measureTraces,
   page: measurePage,
+  startup: measureStartup,
   strangers: measureDamagedInputs,
   http: measureHttp,
 };
