@@ -30,7 +30,6 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
     theme: 'light',
     language,
     text: 1,
-    details: false,
     letterKeys: true,
     skipQuiet: true,
     everyEvent: false,
@@ -39,8 +38,6 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
   if (kind === 'first') {
     raftarium.showGreetingAt(GREETING_TIME_MS);
     raftarium.play();
-  } else {
-    raftarium.setSubject({ name: null, title: null, watch: null, expect: null });
   }
   const { store } = raftarium;
   // Server rendering uses a store's initial state.

@@ -5,7 +5,6 @@ export const returningVisitorPreferences: Preferences = {
   theme: 'light',
   language: 'en',
   text: 1,
-  details: false,
   letterKeys: true,
   skipQuiet: true,
   everyEvent: false,

@@ -3,12 +3,16 @@ import type { Theme } from '../store/preferences.js';
 import { useApp, useWords, useAppState } from '../ui/app-context.js';
 
 export function AppearanceSettings() {
+  const { language, themes, text } = useWords().top;
   return (
-    <>
+    <div className="appearance">
+      <span aria-hidden="true">{language}</span>
       <LanguageSwitch />
+      <span aria-hidden="true">{themes.title}</span>
       <ThemeSwitch />
+      <span aria-hidden="true">{text.title}</span>
       <TextSizeSwitch />
-    </>
+    </div>
   );
 }
 

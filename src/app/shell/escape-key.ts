@@ -1,36 +1,29 @@
-import { isOnDetour, isScriptedRun } from '../store/detour.js';
+import type { AppState } from '../store/app-state.js';
+import { currentMode, type Mode } from '../store/modes.js';
 import type { Raftarium } from '../store/store.js';
+import { canExit } from './can-exit.js';
 
-/**
- * Escape: closes the dialog or sheet, or else returns from a detour, or else clears the selection and whatever else is
- * open. It never ends presenter mode, so one press too many does no harm in front of a class.
- */
+/** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */
+const BRIEF_MODES: ReadonlySet<Mode | null> = new Set(['sheet', 'tool', 'viewpoint', 'detour']);
+
+/** Escape does what Exit does, but first clears a selection or closes the phone's panel. */
 export function handleEscapeKey(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
-  const { selection, tool, causalChain, viewpoint, sheet } = state;
-  if (sheet !== null) {
-    raftarium.toggleSheet(null);
-    return;
+  if (hasSomethingToDismiss(state)) {
+    raftarium.select(null);
+    raftarium.highlightCauses(null);
+    raftarium.selectTab(state.baseTab);
+    raftarium.setPanelExpanded(false);
+  } else if (canExit(state) && (!state.presenting || BRIEF_MODES.has(currentMode(state)))) {
+    raftarium.exit();
   }
-  // Predictions and lessons are modes that Escape does not end, except for a prediction that suspends a lesson.
-  const dismissibleTool =
-    (tool?.name === 'predict' && !tool.suspendedLesson) || tool?.name === 'lesson' ? null : tool;
-  const hasNothingToDismiss = [selection, dismissibleTool, causalChain, viewpoint].every(
-    (item) => item === null,
-  );
-  // Clearing the cut tool must not undo the cut.
-  if (
-    isOnDetour(state) &&
-    (hasNothingToDismiss || (isScriptedRun(state) && dismissibleTool?.name !== 'cut'))
-  ) {
-    raftarium.endDetour();
-    return;
-  }
-  raftarium.select(null);
-  if (dismissibleTool !== null) raftarium.setTool(null);
-  raftarium.highlightCauses(null);
-  raftarium.setViewpoint(null);
-  // In a scripted run, the lesson or the log comes back once the details are dismissed.
-  const { tab, baseTab } = raftarium.store.getState();
-  if (isScriptedRun(state) && tab !== baseTab) raftarium.selectTab(baseTab);
+}
+
+function hasSomethingToDismiss(state: AppState): boolean {
+  const { selection, causalChain, isPanelExpanded, tool } = state;
+  if (state.sheet !== null) return false;
+  // The message that a question is about was not selected by the user.
+  const hasSelection =
+    selection !== null && !(tool?.name === 'predict' && selection.kind === 'message');
+  return hasSelection || causalChain !== null || isPanelExpanded;
 }

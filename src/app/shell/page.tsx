@@ -1,5 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { ActionBar } from '../features/actions/action-bar.js';
+import { isRunCovered } from '../store/modes.js';
 import { partsHiddenByLesson, useWords, useAppState } from '../ui/app-context.js';
 import { GlossaryTooltipLoader } from './glossary-tooltip-loader.js';
 import { HatchPattern } from '../ui/icons.js';
@@ -16,8 +17,7 @@ import { ActiveDialog } from './dialogs.js';
 /** The page for windows of any size: its regions, and the dialogs above them. `layout.css` positions them. */
 export function Page() {
   const nodes = useAppState((state) => state.moment.world.servers.length);
-  // Sheets open in the lecturer's window if there is one.
-  const sheet = useAppState((state) => (state.presenterWindow === null ? state.sheet : null));
+  const sheet = useAppState((state) => (isRunCovered(state) ? state.sheet : null));
   const isPanelExpanded = useAppState((state) => state.isPanelExpanded);
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   useApplyDocumentSettings();

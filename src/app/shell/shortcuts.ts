@@ -1,4 +1,5 @@
 import { findServer } from '../../core/simulation/world.js';
+import { isRunCovered } from '../store/modes.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/faults/toggle-link.js';
 import { playbackActionOf, type Player } from '../features/playback/player.js';
@@ -14,15 +15,20 @@ import { loadPredict } from '../features/predict/lazy.js';
 /** Distance of a step with Shift and an arrow key, in ms. */
 const SHIFT_ARROW_STEP_MS = 10;
 
+/** No other key may change the run behind a sheet. */
+const KEYS_IN_SHEETS: ReadonlySet<string> = new Set(['escape', '?', 'm', 'p', 'b', '.']);
+
 /** The action of a keyboard shortcut; null for a key without one, or if it does not apply now. */
 export function shortcutActionFor(
   raftarium: Raftarium,
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
 ): (() => void) | null {
-  const { selection, preferences, presenting, view, liveSource, lecture } =
-    raftarium.store.getState();
+  const state = raftarium.store.getState();
+  const { selection, preferences, presenting, view, liveSource, lecture } = state;
   const direction = shiftKey ? -1 : 1;
   const lowerKey = key.toLowerCase();
+  // A clicker closes the sheet with its next step.
+  if (isRunCovered(state) && !presenting && !KEYS_IN_SHEETS.has(lowerKey)) return null;
   const withSelectedNode = (action: (id: string) => void) =>
     selection?.kind === 'node' ? () => action(selection.id) : null;
   const withSelectedMessage = (action: (id: number) => void) =>
@@ -97,7 +103,7 @@ export function shortcutActionFor(
       return () =>
         void loadPredict().then((predicting) => predicting.togglePredictionMode(raftarium));
     case 'i':
-      return () => raftarium.selectTab('inspect');
+      return () => raftarium.selectTab(state.tab === 'inspect' ? 'story' : 'inspect');
     case 'p':
       return () => raftarium.setPresenting(!presenting);
     case 'm':
@@ -134,7 +140,6 @@ function digitAction(raftarium: Raftarium, digit: number): (() => void) | null {
   return id === undefined ? null : () => raftarium.select({ kind: 'node', id });
 }
 
-/** Submits the command field or, if the selected element has none, opens all actions. */
 function submitClientRequest(): void {
   const form = document.querySelector<HTMLFormElement>('.acts .client-form');
   form?.requestSubmit();

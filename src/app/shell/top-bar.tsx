@@ -1,48 +1,131 @@
+import { Menu } from 'lucide-react';
 import { Suspense } from 'react';
-import { AttachedStatusBar } from '../features/attached/lazy.js';
-import { ShareForm } from '../features/share/lazy.js';
-import { currentMode } from '../store/modes.js';
-import { useApp, useAppState, useIsLive, useWords } from '../ui/app-context.js';
+import { OpenFullPageLink } from '../features/embed/lazy.js';
+import { ShareMenu } from '../features/share/share-menu.js';
+import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { BrandLogo } from '../ui/icons.js';
+import { isEmbedded } from '../ui/is-embedded.js';
 import { MenuButton } from '../ui/menu.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { AppearanceSettings } from './appearance-settings.js';
-import { handleEscapeKey } from './escape-key.js';
+import { ModeBar } from './mode-bar.js';
 
-/** One door for each feature, and Exit. */
+/** One door for each feature, and Exit. `top-bar.css` moves the doors that do not fit into ☰. */
 export function TopBar() {
-  const { sheets, share, top } = useWords();
-  const { raftarium } = useApp();
-  const mode = useAppState(currentMode);
+  const presenting = useAppState((state) => state.presenting);
+  const kind = isEmbedded() ? 'in-frame' : presenting ? 'for-presenter' : 'with-doors';
   return (
-    <header className="bar">
+    <header className={`bar ${kind}`}>
       <SkipLink />
-      <p className="brand">
-        <BrandLogo /> <span>Raftarium</span>
-      </p>
-      <SheetToggleButton sheet="lessons">{sheets.lessons}</SheetToggleButton>
-      <SheetToggleButton sheet="scenarios">{sheets.scenarios}</SheetToggleButton>
-      <SheetToggleButton sheet="break-it">{sheets['break-it']}</SheetToggleButton>
-      <Suspense>{useIsLive() && <AttachedStatusBar />}</Suspense>
-      <span className="space" />
-      {mode !== null && (
-        <button type="button" className="exit" onClick={() => handleEscapeKey(raftarium)}>
-          {top.exit}
-        </button>
-      )}
-      <span className="space" />
-      <SheetToggleButton sheet="setup">{sheets.setup}</SheetToggleButton>
-      <MenuButton className="to-share" label={share.title} button={share.title}>
-        {() => <ShareForm />}
-      </MenuButton>
-      <button type="button" onClick={() => raftarium.setPresenting(true)}>
+      <div className="bar-start">
+        {!presenting && <HomeButton />}
+        {kind === 'with-doors' && <LearningDoors />}
+      </div>
+      <ModeBar />
+      <div className="bar-end">
+        {kind === 'with-doors' && (
+          <>
+            <ToolDoors />
+            <AppearanceMenu />
+          </>
+        )}
+        <Suspense>{kind === 'in-frame' && <OpenFullPageLink />}</Suspense>
+        {kind !== 'for-presenter' && <OverflowMenu />}
+      </div>
+    </header>
+  );
+}
+
+function HomeButton() {
+  const { raftarium } = useApp();
+  const { home } = useWords().top;
+  return (
+    <button
+      type="button"
+      className="brand"
+      aria-label={home}
+      title={home}
+      onClick={() => raftarium.exitAll()}
+    >
+      <BrandLogo /> <span>Raftarium</span>
+    </button>
+  );
+}
+
+function LearningDoors() {
+  const { sheets } = useWords();
+  return (['lessons', 'scenarios', 'break-it'] as const).map((sheet) => (
+    <SheetToggleButton key={sheet} sheet={sheet}>
+      {sheets[sheet]}
+    </SheetToggleButton>
+  ));
+}
+
+function ToolDoors() {
+  const { sheets, top } = useWords();
+  const { raftarium } = useApp();
+  const servers = useAppState((state) => state.moment.world.servers.length);
+  const presenting = useAppState((state) => state.presenting);
+  return (
+    <>
+      <SheetToggleButton sheet="setup">
+        {sheets.setup} <small>{top.nodes(servers)}</small>
+      </SheetToggleButton>
+      <ShareMenu />
+      <button
+        type="button"
+        className="to-present"
+        aria-pressed={isEmbedded() ? presenting : undefined}
+        onClick={() => raftarium.setPresenting(!presenting)}
+      >
         {top.presentWord}
       </button>
       <SheetToggleButton sheet="help">{sheets.help}</SheetToggleButton>
-      <MenuButton label={top.appearance} buttonLabel={top.appearance} button="Aa 中">
-        {() => <AppearanceSettings />}
-      </MenuButton>
-    </header>
+    </>
+  );
+}
+
+function AppearanceMenu() {
+  const { appearance } = useWords().top;
+  return (
+    <MenuButton
+      className="to-appearance"
+      label={appearance}
+      buttonLabel={`Aa 中: ${appearance}`}
+      button="Aa 中"
+    >
+      {() => <AppearanceSettings />}
+    </MenuButton>
+  );
+}
+
+function OverflowMenu() {
+  const { menu } = useWords().top;
+  return (
+    <MenuButton
+      className="to-menu icon"
+      label={menu}
+      buttonLabel={menu}
+      button={<Menu size="1.4em" aria-hidden="true" />}
+    >
+      {(close) => (
+        <>
+          {/* Share opens a menu of its own, which closes with this one. */}
+          <div
+            className="doors"
+            role="presentation"
+            onClick={({ target }) => {
+              if ((target as Element).closest('.doors > button:not(.to-share)') !== null) close();
+            }}
+          >
+            <LearningDoors />
+            <ToolDoors />
+          </div>
+          <hr />
+          <AppearanceSettings />
+        </>
+      )}
+    </MenuButton>
   );
 }
 

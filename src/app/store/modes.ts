@@ -1,16 +1,36 @@
 import type { AppState } from './app-state.js';
 import { isOnDetour } from './detour.js';
 
-/** Something that the page is in, and that Exit leaves. */
-export type Mode = 'sheet' | 'tool' | 'viewpoint' | 'detour' | 'live' | 'subject' | 'presenting';
+/** The test for each mode, from the innermost to the outermost. */
+const IS_ACTIVE = {
+  sheet: ({ sheet }) => sheet !== null,
+  tool: ({ tool }) => tool !== null && tool.name !== 'lesson' && !isPredicting(tool),
+  viewpoint: ({ viewpoint }) => viewpoint !== null,
+  detour: isOnDetour,
+  predict: ({ tool }) => isPredicting(tool),
+  presenting: ({ presenting }) => presenting,
+  live: ({ liveSource }) => liveSource !== null,
+  subject: ({ subject }) => subject !== null,
+} satisfies Record<string, (state: AppState) => boolean>;
+
+/** A state of the page that has a name in the top bar, and that Exit leaves. */
+export type Mode = keyof typeof IS_ACTIVE;
+
+const MODES = Object.keys(IS_ACTIVE) as readonly Mode[];
 
 /** The innermost mode, or null in free play. */
-export function currentMode(state: AppState): Mode | null {
-  if (state.sheet !== null) return 'sheet';
-  if (state.tool !== null && state.tool.name !== 'lesson') return 'tool';
-  if (state.viewpoint !== null) return 'viewpoint';
-  if (isOnDetour(state)) return 'detour';
-  if (state.liveSource !== null) return 'live';
-  if (state.presenting) return 'presenting';
-  return state.subject === null ? null : 'subject';
+export const currentMode = (state: AppState): Mode | null =>
+  MODES.find((mode) => IS_ACTIVE[mode](state)) ?? null;
+
+/** The number of modes between the page and free play. */
+export const modeDepth = (state: AppState): number =>
+  MODES.filter((mode) => IS_ACTIVE[mode](state)).length;
+
+/** A sheet in the lecturer's window does not cover the run. */
+export const isRunCovered = ({ sheet, presenterWindow }: AppState): boolean =>
+  sheet !== null && presenterWindow === null;
+
+/** Predicting outlasts a detour, unless it only interrupts a lesson. */
+function isPredicting(tool: AppState['tool']): boolean {
+  return tool?.name === 'predict' && tool.suspendedLesson === undefined;
 }

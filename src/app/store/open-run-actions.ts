@@ -9,8 +9,8 @@ import type { LiveSource } from './live-source.js';
 /** Actions that open another run or real nodes, and that return to the previous run. */
 export function createOpenRunActions(cursor: RunCursor) {
   const { getState: get, setState: set } = cursor.store;
-  /** The position that the user left when the visible run opened. */
-  let lastExitPosition: RunPosition | null = null;
+  /** The last run without a subject, as the user left it. */
+  let freePlay: { readonly position: RunPosition; readonly playing: boolean } | null = null;
   /** The position in the simulated run while real nodes are shown. */
   let suspendedPosition: RunPosition | null = null;
 
@@ -33,7 +33,8 @@ export function createOpenRunActions(cursor: RunCursor) {
    */
   function rememberCurrentRun(): void {
     const position = simulatedPosition();
-    lastExitPosition = position;
+    const playing = get().playing && suspendedPosition === null;
+    if (position.subject === null) freePlay = { position, playing };
     const hasUserActions = position.run.branches.some(({ actions }) => actions.length > 0);
     const isUsersRun = position.subject === null && position.playhead.moment.world.events > 0;
     const isLesson = position.subject?.lesson !== undefined;
@@ -43,9 +44,6 @@ export function createOpenRunActions(cursor: RunCursor) {
 
   return {
     simulatedPosition,
-
-    /** The position that the user left when the visible run opened; null for the first run. */
-    lastExitPosition: (): RunPosition | null => lastExitPosition,
 
     startNewRun(origin: Origin): void {
       const { liveSource } = get();
@@ -78,6 +76,19 @@ export function createOpenRunActions(cursor: RunCursor) {
       if (previousRun === null) return;
       set({ previousRun: null });
       this.restorePosition(previousRun);
+    },
+
+    /** Leaves a scenario, lesson or recording for the run that was open before. It plays on if it was playing. */
+    returnToFreePlay(): void {
+      const left = freePlay;
+      set({ lecture: null, tab: 'story', baseTab: 'story', isPanelExpanded: false });
+      if (left === null) {
+        set({ subject: null });
+        return;
+      }
+      this.restorePosition(left.position);
+      if (get().previousRun?.run === left.position.run) set({ previousRun: null });
+      set({ playing: left.playing });
     },
 
     /** Shows real nodes. The simulated run keeps its position. */

@@ -8,14 +8,12 @@ export interface Preferences {
   readonly language: Language;
   /** The factor by which text is enlarged. */
   readonly text: number;
-  /** True to open the details panel on pages wide enough for a side panel. */
-  readonly details: boolean;
   readonly letterKeys: boolean;
   /** True if time runs faster while no messages are in flight. */
   readonly skipQuiet: boolean;
   /** True if steps also stop at heartbeats and lost messages. */
   readonly everyEvent: boolean;
-  /** True to offer the lessons. Closing the offer ends this. */
+  /** True to open with the greeting and its offer of lesson 1. Accepting the offer ends this. */
   readonly newcomer: boolean;
 }
 
@@ -25,7 +23,7 @@ const STORAGE_KEY = 'raftarium.preferences';
 export function readPreferences(): Preferences {
   const stored = readStored();
   const prefersDark = window.matchMedia('(prefers-color-scheme: dark)').matches;
-  const { theme, language, text, details, letterKeys, skipQuiet, everyEvent, newcomer } = stored;
+  const { theme, language, text, letterKeys, skipQuiet, everyEvent, newcomer } = stored;
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : prefersDark ? 'dark' : 'light',
     language:
@@ -35,7 +33,6 @@ export function readPreferences(): Preferences {
           ? 'zh'
           : 'en',
     text: typeof text === 'number' && text >= 0.5 && text <= 3 ? text : 1,
-    details: details === true,
     letterKeys: letterKeys !== false,
     skipQuiet: skipQuiet !== false,
     everyEvent: everyEvent === true,

@@ -4,6 +4,7 @@ import { Run } from '../../core/history/run.js';
 import type { Origin } from '../../core/simulation/world.js';
 import { createCommandActions } from './command-actions.js';
 import { createBranchActions } from './branch-actions.js';
+import { createExitActions } from './exit-actions.js';
 import { createInitialState } from './initial-state.js';
 import { RunCursor } from './run-cursor.js';
 import { createViewActions } from './view-actions.js';
@@ -31,6 +32,14 @@ export function createRaftarium(
   const cursor = new RunCursor(store, run);
   const viewActions = createViewActions(store);
   const branchActions = createBranchActions(cursor, viewActions);
+  const actions = {
+    ...viewActions,
+    ...branchActions,
+    ...createPlaybackActions(cursor, viewActions, pausesAtBookmarks),
+    ...createSeekActions(cursor, viewActions, branchActions),
+    ...createCommandActions(cursor),
+    ...createOpenRunActions(cursor),
+  };
   return {
     store,
 
@@ -49,11 +58,7 @@ export function createRaftarium(
     /** The current branch, including events that are not published yet. */
     branch: (): Branch => cursor.latestBranch,
 
-    ...viewActions,
-    ...branchActions,
-    ...createPlaybackActions(cursor, viewActions, pausesAtBookmarks),
-    ...createSeekActions(cursor, viewActions, branchActions),
-    ...createCommandActions(cursor),
-    ...createOpenRunActions(cursor),
+    ...actions,
+    ...createExitActions(store, actions),
   };
 }

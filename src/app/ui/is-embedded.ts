@@ -3,7 +3,8 @@
  * touch the browser's storage: any site can embed it, and several frames can share a page.
  */
 export function isEmbedded(): boolean {
-  return window.parent !== window;
+  // The build draws the first view without a window.
+  return typeof window !== 'undefined' && window.parent !== window;
 }
 
 /** False for a frame that the reader is not using. It must neither take the focus nor scroll the page around it. */

@@ -35,6 +35,7 @@ export const en = {
 
   top: {
     exit: 'Exit',
+    home: 'Raftarium: back to free play',
     appearance: 'Language and appearance',
     lab: 'Bug lab',
     bugCount: (count: number) => `${count} bugs`,
@@ -56,6 +57,22 @@ export const en = {
     newRun: 'New run',
     newRunNote: 'Start again with another seed',
     seed: (seed: number) => `Seed ${seed}`,
+  },
+
+  /** The names beside Exit. */
+  modes: {
+    cut: 'Cut a link',
+    partition: 'Partition',
+    'by-hand': 'By hand',
+    members: 'Change the members',
+    predict: 'Predict',
+    viewpoint: (id: string) => `What ${id} knows`,
+    detour: 'Trying something',
+    live: 'Running servers',
+    scenario: 'Scenario',
+    challenge: 'Challenge',
+    lesson: 'Lesson',
+    recording: 'Recording',
   },
 
   client: {
@@ -122,7 +139,9 @@ export const en = {
   greeting: {
     title: 'Raft keeps the same data on several servers, even when one crashes.',
     now: enGreeting,
-    crash: (leader: string) => `Crash ${leader}`,
+    invitation: 'Crash the leader, and see what happens to the data.',
+    newToRaft: 'New to Raft?',
+    startLesson: 'Start lesson 1',
   },
 
   headline: {

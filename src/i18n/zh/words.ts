@@ -36,6 +36,7 @@ export const zh: Words = {
 
   top: {
     exit: '退出',
+    home: 'Raftarium：回到自由探索',
     appearance: '语言与外观',
     lab: '错误实验室',
     bugCount: (count) => `${count} 个错误`,
@@ -55,6 +56,21 @@ export const zh: Words = {
     newRun: '新建运行',
     newRunNote: '换一个随机种子重新开始',
     seed: (seed) => `种子 ${seed}`,
+  },
+
+  modes: {
+    cut: '切断链路',
+    partition: '网络分区',
+    'by-hand': '手动模式',
+    members: '变更成员',
+    predict: '预测',
+    viewpoint: (id) => `${id} 知道什么`,
+    detour: '正在尝试',
+    live: '真实服务器',
+    scenario: '场景',
+    challenge: '挑战',
+    lesson: '课程',
+    recording: '运行记录',
   },
 
   client: {
@@ -120,7 +136,9 @@ export const zh: Words = {
   greeting: {
     title: 'Raft 让多台服务器保存同样的数据，一台宕机也没关系',
     now: zhGreeting,
-    crash: (leader) => `让 ${leader} 宕机`,
+    invitation: '让领导者宕机，看看数据会怎样。',
+    newToRaft: '第一次接触 Raft？',
+    startLesson: '开始第 1 课',
   },
 
   headline: {

@@ -1,5 +1,4 @@
 import { Suspense } from 'react';
-import { isOnDetour } from '../../store/detour.js';
 import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js';
 import { predictionOf, type AppState } from '../../store/app-state.js';
 import { LiveActionErrorNotice } from '../../features/attached/lazy.js';
@@ -7,8 +6,6 @@ import { useIsRecorded, useWords, useAppState, useIsLive } from '../../ui/app-co
 import { NewcomerGreeting } from './newcomer-greeting.js';
 import { CurrentEventHeadline } from './event-headline.js';
 import { HeadlineOverride, type HeadlineKind } from './headline-overrides.js';
-import { EndDetourButton } from '../../features/presenter/lazy.js';
-import { ActiveBugBadge } from './active-bug-badge.js';
 
 /**
  * The headline: what is happening now, and why. Anything more urgent replaces it for a while, so nothing ever covers
@@ -31,16 +28,9 @@ export function HeadlineBar() {
         )}
       </Suspense>
       <Suspense>{useIsLive() && <LiveActionErrorNotice />}</Suspense>
-      <Suspense>{useAppState(isOnDetour) && <EndDetourButton />}</Suspense>
-      <Suspense>{useAppState(hasAlteredRules) && <ActiveBugBadge />}</Suspense>
     </section>
   );
 }
-
-/** True if any node departs from correct Raft. */
-const hasAlteredRules = ({ moment: { world } }: AppState) =>
-  world.preset === 'memory-only' ||
-  Object.keys({ ...world.oddities.mistakes, ...world.edits }).length > 0;
 
 /** The conditions are ordered by urgency. */
 function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {

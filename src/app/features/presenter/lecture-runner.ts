@@ -112,7 +112,11 @@ async function openItem(
   (direction === 1 ? setLecturePosition : showSummary)(raftarium, items, at);
   // A hash alone would lose the options before it, because the page has a base address.
   const { pathname, search } = window.location;
-  window.history.replaceState(null, '', `${pathname}${search}${formatPlaylistHash({ items, at })}`);
+  window.history.replaceState(
+    window.history.state,
+    '',
+    `${pathname}${search}${formatPlaylistHash({ items, at })}`,
+  );
 }
 
 /**

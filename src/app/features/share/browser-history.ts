@@ -1,86 +1,55 @@
-import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
-import { DEFAULT_RUN_ORIGIN } from '../../store/default-run.js';
-import { type RunPosition } from '../../store/app-state.js';
+import { modeDepth } from '../../store/modes.js';
 import type { Raftarium } from '../../store/store.js';
-
-import { lessonNameInUrl, scenarioNameInUrl } from './page-urls.js';
 import { openRunFromUrl } from './open-url.js';
-import { loadLesson } from '../lesson/lazy.js';
+import { scenarioNameInUrl } from './page-urls.js';
 
 /** The state stored with an entry in the browser's history. */
 interface HistoryEntry {
-  /** Increases with each entry, so the direction is known. */
+  /** The number of the page's own entries before this one. */
   readonly at: number;
-  /** The number of the run, in the order in which they were opened. */
-  readonly run: number;
-  /** True if a dialog, sheet, tab or view was opened over the run. Back closes that first. */
-  readonly isOver: boolean;
 }
 
 export const isOwnHistoryEntry = (state: unknown): state is HistoryEntry =>
-  typeof state === 'object' && state !== null && 'isOver' in state;
+  typeof state === 'object' && state !== null && 'at' in state;
 
-/** Makes the browser's Back close what is open, then return to the run before this one. Forward leads to it again. */
-export function syncWithBrowserHistory(raftarium: Raftarium): void {
+/**
+ * Makes the browser's Back do what Exit does, by keeping an entry for each mode. The mode in which the page opened has
+ * none, so Back returns to the page that linked to it. `updateAddress` corrects the address of an older entry.
+ */
+export function syncWithBrowserHistory(raftarium: Raftarium, updateAddress: () => void): void {
   const { store } = raftarium;
   const { history } = window;
-  const positionByRun = new Map<number, RunPosition>();
-  let run = raftarium.run();
-  let isReturning = false;
-  let current: HistoryEntry = isOwnHistoryEntry(history.state)
-    ? history.state
-    : { at: 0, run: 0, isOver: false };
-  history.replaceState(current, '');
+  let at = isOwnHistoryEntry(history.state) ? history.state.at : 0;
+  // A sheet can be opened before this module has loaded.
+  let initialDepth = Math.max(0, modeDepth({ ...store.getState(), sheet: null }) - at);
+  history.replaceState({ at }, '');
 
-  function pushEntry(changed: Partial<HistoryEntry>): void {
-    current = { ...current, ...changed, at: current.at + 1 };
-    // If the user typed a new URL, the browser has already added an entry.
-    if (isOwnHistoryEntry(history.state)) history.pushState(current, '');
-    else history.replaceState(current, '');
+  function addEntries(): void {
+    const depth = modeDepth(store.getState());
+    initialDepth = Math.min(initialDepth, depth);
+    while (at < depth - initialDepth) history.pushState({ at: ++at }, '');
   }
-
-  store.subscribe((state, before) => {
-    if (raftarium.run() !== run) {
-      run = raftarium.run();
-      const exited = raftarium.lastExitPosition();
-      if (isReturning || exited === null || isSameLesson(state.subject, exited.subject)) return;
-      positionByRun.set(current.run, exited);
-      pushEntry({ run: current.run + 1, isOver: false });
-    } else if (!current.isOver && state.sheet !== null && before.sheet === null) {
-      pushEntry({ isOver: true });
-    }
-  });
-
-  async function returnTo(runNumber: number): Promise<void> {
-    const position = positionByRun.get(runNumber);
-    isReturning = true;
-    if (position !== undefined) {
-      raftarium.restorePosition(position);
-    } else if (scenarioNameInUrl() !== null || lessonNameInUrl() !== null) {
-      await openRunFromUrl(raftarium);
-    } else if (store.getState().previousRun !== null) raftarium.returnToPreviousRun();
-    else raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
-    isReturning = false;
-    const { subject } = store.getState();
-    if (subject?.lesson !== undefined) (await loadLesson()).resumeLesson(raftarium, subject);
-  }
+  addEntries();
+  store.subscribe(addEntries);
 
   window.addEventListener('popstate', ({ state }) => {
-    if (!isOwnHistoryEntry(state)) return;
-    const before = current;
-    current = state;
-    if (current.run !== before.run) {
-      positionByRun.set(before.run, raftarium.simulatedPosition());
-      void returnTo(current.run);
+    const before = at;
+    // The user entered an address, for which the browser has added an entry.
+    if (!isOwnHistoryEntry(state)) {
+      at++;
+      // The mark waits, because `hashchange` only opens addresses without one.
+      window.addEventListener('hashchange', () => history.replaceState({ at }, ''), { once: true });
       return;
     }
-    if (current.at > before.at) return;
-    // It was closed already, so this press is meant for the entry before.
-    if (store.getState().sheet === null) history.back();
-    else raftarium.toggleSheet(null);
+    ({ at } = state);
+    if (at > before) {
+      if (scenarioNameInUrl() !== store.getState().subject?.name) void openRunFromUrl(raftarium);
+    } else if (modeDepth(store.getState()) === 0) {
+      // The mode was left in another way, so this press is meant for the entry before.
+      history.back();
+    } else {
+      raftarium.exit();
+      updateAddress();
+    }
   });
 }
-
-/** True if two runs are parts of the same lesson. */
-const isSameLesson = (a: RunSubject | null, b: RunSubject | null) =>
-  a?.lesson !== undefined && a.lesson.parts === b?.lesson?.parts;

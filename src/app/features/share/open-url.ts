@@ -61,11 +61,11 @@ export async function openRunFromUrl(
 ): Promise<boolean> {
   const { hash, pathname, search } = url;
   if (hash.startsWith(RUN_HASH_PREFIX)) {
-    window.history.replaceState(null, '', `${pathname}${search}`);
+    window.history.replaceState(window.history.state, '', `${pathname}${search}`);
     return openRunLink(raftarium, hash.slice(RUN_HASH_PREFIX.length));
   }
   if (hash.startsWith(TRACE_HASH_PREFIX)) {
-    window.history.replaceState(null, '', `${pathname}${search}`);
+    window.history.replaceState(window.history.state, '', `${pathname}${search}`);
     return openFilesFromUrls(
       raftarium,
       hash.slice(TRACE_HASH_PREFIX.length).split(',').map(decodeIfEncoded),

@@ -37,7 +37,11 @@ export async function createRunLink(document: ScenarioDocument): Promise<string 
  */
 export function syncRunWithBrowser(raftarium: Raftarium): void {
   listenForDropAndPaste(raftarium);
-  if (!isEmbedded()) syncWithBrowserHistory(raftarium);
+  const updateAddress = () => {
+    const isLesson = raftarium.store.getState().subject?.lesson !== undefined;
+    if (!isLesson || lessonNameInUrl() === null) showScenarioInUrl(raftarium);
+  };
+  if (!isEmbedded()) syncWithBrowserHistory(raftarium, updateAddress);
   window.addEventListener('hashchange', ({ newURL }) => {
     // Back and Forward lead to runs that the page still has.
     if (isOwnHistoryEntry(window.history.state)) return;
@@ -52,11 +56,12 @@ export function syncRunWithBrowser(raftarium: Raftarium): void {
   if (hasUnopenedLink) void openRunFromUrl(raftarium);
   if (isEmbedded()) return;
   if (lessonNameInUrl() === null) showScenarioInUrl(raftarium);
-  raftarium.store.subscribe(({ subject }, before) => {
+  raftarium.store.subscribe(({ subject, liveSource }, before) => {
     const subjectChanged = (['name', 'title'] as const).some(
       (field) => subject?.[field] !== before.subject?.[field],
     );
-    if (subjectChanged) showScenarioInUrl(raftarium);
+    const hasDetached = liveSource === null && before.liveSource !== null;
+    if (subjectChanged || hasDetached) showScenarioInUrl(raftarium);
   });
   window.addEventListener('pagehide', () => saveTab(raftarium));
   warnWhenStorageFull(raftarium);

@@ -55,12 +55,16 @@ export async function attachToCluster(
   raftarium.attachLiveSource(attachment);
   const { pathname, search } = window.location;
   const originList = [...knownOrigins, ...silentOrigins].join(',');
-  window.history.replaceState(null, '', `${pathname}${search}${ATTACH_HASH_PREFIX}${originList}`);
+  window.history.replaceState(
+    window.history.state,
+    '',
+    `${pathname}${search}${ATTACH_HASH_PREFIX}${originList}`,
+  );
   return null;
 }
 
 export function detachFromCluster(raftarium: Raftarium): void {
   const { pathname, search } = window.location;
-  window.history.replaceState(null, '', `${pathname}${search}`);
+  window.history.replaceState(window.history.state, '', `${pathname}${search}`);
   raftarium.detachLiveSource();
 }

@@ -1,8 +1,7 @@
-import { useApp, useWords, useAppState } from '../../ui/app-context.js';
-import { capitalizeName } from '../../ui/formatting.js';
-import './active-bug-badge.css';
+import { useApp, useWords, useAppState } from '../ui/app-context.js';
+import { capitalizeName } from '../ui/formatting.js';
 
-/** Shows the active bug or edit in red as a reminder. Clicking it opens the lab or the edited lines. */
+/** Shows the active bug or edit in red as a reminder. Clicking it opens Break it. */
 export function ActiveBugBadge() {
   const words = useWords();
   const { raftarium } = useApp();
@@ -13,8 +12,7 @@ export function ActiveBugBadge() {
     capitalizeName(words.bugNames[name]),
   );
   if (preset === 'memory-only') names.push(`${words.preset[preset]}: ${words.preset.unsafe}`);
-  const isEdited = names.length === 0 && editedLineCount > 0;
-  if (isEdited) names.push(words.top.edited(editedLineCount));
+  if (names.length === 0 && editedLineCount > 0) names.push(words.top.edited(editedLineCount));
   if (names.length === 0) return null;
   const fullText = names.join(', ');
   return (
@@ -22,7 +20,7 @@ export function ActiveBugBadge() {
       type="button"
       className="mistake-mark"
       title={fullText}
-      onClick={() => (isEdited ? raftarium.selectTab('rules') : raftarium.toggleSheet('break-it'))}
+      onClick={() => raftarium.toggleSheet('break-it')}
     >
       {names.length < 2 ? fullText : words.top.bugCount(names.length)}
     </button>

@@ -1,0 +1,60 @@
+import { X } from 'lucide-react';
+import { Suspense } from 'react';
+import { AttachedStatusBar } from '../features/attached/lazy.js';
+import { ScenarioTitle } from '../features/scenarios/lazy.js';
+import { currentMode } from '../store/modes.js';
+import { useApp, useAppState, useIsRecorded, useWords } from '../ui/app-context.js';
+import { branchDisplayName } from '../ui/branch-name.js';
+import { modeName } from '../ui/mode-name.js';
+import { ActiveBugBadge } from './active-bug-badge.js';
+import { canExit } from './can-exit.js';
+
+/** The middle of the top bar: the name of the sheet or mode, an active bug, and Exit. */
+export function ModeBar() {
+  const words = useWords();
+  const { raftarium } = useApp();
+  const mode = useAppState(currentMode);
+  const hasExit = useAppState(canExit);
+  return (
+    <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>
+      <ModeName />
+      <Suspense>{mode === 'live' && <AttachedStatusBar />}</Suspense>
+      <ActiveBugBadge />
+      {hasExit && (
+        <button
+          type="button"
+          className="exit"
+          aria-describedby="mode-name"
+          onClick={() => raftarium.exit()}
+        >
+          <X size="1em" aria-hidden="true" /> {words.top.exit}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function ModeName() {
+  const words = useWords();
+  const mode = useAppState(currentMode);
+  const name = useAppState((state) => modeName(state, words));
+  const hasSubject = useAppState(({ subject }) => subject !== null);
+  const branchName = useAppState(({ branch }) => branchDisplayName(branch, words));
+  const isRecorded = useIsRecorded();
+  if (mode === null) return null;
+  const showsTitle = hasSubject && (mode === 'subject' || mode === 'presenting');
+  return (
+    <p className="mode-name" id="mode-name">
+      {showsTitle || mode === 'detour' ? (
+        <span>{isRecorded && mode === 'subject' ? words.modes.recording : name} </span>
+      ) : (
+        <b>{name}</b>
+      )}
+      {mode === 'detour' && <b>{branchName}</b>}
+      {/* The title stays mounted in other modes, because it also names the browser's tab. */}
+      <b hidden={!showsTitle}>
+        <Suspense>{hasSubject && <ScenarioTitle />}</Suspense>
+      </b>
+    </p>
+  );
+}

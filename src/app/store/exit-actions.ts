@@ -1,0 +1,41 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { AppState } from './app-state.js';
+import type { BranchActions } from './branch-actions.js';
+import type { createCommandActions } from './command-actions.js';
+import { currentMode, modeDepth, type Mode } from './modes.js';
+import type { createOpenRunActions } from './open-run-actions.js';
+import type { ViewActions } from './view-actions.js';
+
+type Actions = ViewActions &
+  BranchActions &
+  ReturnType<typeof createCommandActions> &
+  ReturnType<typeof createOpenRunActions>;
+
+/** The one way out of every sheet and mode. */
+export function createExitActions({ getState: get }: StoreApi<AppState>, actions: Actions) {
+  const leave: Readonly<Record<Mode, () => void>> = {
+    sheet: () => actions.toggleSheet(null),
+    tool: () => actions.setTool(null),
+    viewpoint: () => actions.setViewpoint(null),
+    detour: () => actions.endDetour(),
+    predict: () => actions.setTool(null),
+    presenting: () => actions.setPresenting(false),
+    live: () => actions.detachLiveSource(),
+    subject: () => actions.returnToFreePlay(),
+  };
+
+  /** Leaves the innermost mode. Does nothing in free play. */
+  function exit(): void {
+    const mode = currentMode(get());
+    if (mode !== null) leave[mode]();
+  }
+
+  return {
+    exit,
+
+    /** Leaves every mode, back to free play. */
+    exitAll(): void {
+      for (let left = modeDepth(get()); left > 0; left--) exit();
+    },
+  };
+}
