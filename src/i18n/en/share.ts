@@ -1,5 +1,6 @@
 /** Links, files and embed code. */
 export const enShare = {
+  tabs: { link: 'Link', picture: 'Picture', clip: 'Clip', embed: 'Embed', file: 'File' },
   link: 'Link to this run',
   copy: 'Copy link',
   byHand: 'This page cannot use the clipboard. The text is selected, so you can copy it yourself.',

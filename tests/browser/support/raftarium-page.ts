@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { enClients } from '../../../src/i18n/en/clients.js';
 import { enLog } from '../../../src/i18n/en/log.js';
+import { enShare } from '../../../src/i18n/en/share.js';
 import { ANY_VALUE, textPattern } from '../../support/text-pattern.js';
 import { factPattern, words } from '../../support/words.js';
 
@@ -44,9 +45,12 @@ export class RaftariumPage {
   /** The clients on the stage, as text. */
   readonly clients: Locator;
   readonly help: Locator;
+  readonly exitButton: Locator;
+  /** The name of the sheet or mode, beside Exit. */
+  readonly modeName: Locator;
 
   constructor(page: Page) {
-    const { actions, client, headline, help, log, stage, playback } = words.page;
+    const { actions, client, headline, log, sheets, stage, playback, top } = words.page;
     this.page = page;
     this.headline = page.getByRole('heading', { level: 1 });
     this.headlineRegion = page.getByRole('region', { name: headline.label });
@@ -67,7 +71,9 @@ export class RaftariumPage {
     this.clients = this.cluster.getByRole('listitem').filter({
       hasText: textPattern(enClients.inWords(ANY_VALUE, ANY_VALUE, ANY_VALUE, ANY_VALUE)),
     });
-    this.help = page.getByRole('dialog', { name: help.title });
+    this.help = page.getByRole('region', { name: sheets.help, exact: true });
+    this.exitButton = page.getByRole('button', { name: top.exit, exact: true });
+    this.modeName = page.locator('.mode-name');
   }
 
   /** Opens the page with its run paused at the start; `/` opens it as for newcomers. */
@@ -199,16 +205,30 @@ export class RaftariumPage {
     return this.page.locator('.sheet');
   }
 
-  async openSetup(): Promise<Locator> {
-    const button = this.page.locator('.to-run:visible');
-    // On narrow pages, it is in the menu.
-    if ((await button.count()) === 0) await this.page.locator('.to-menu:visible').click();
+  /** Clicks a door of the top bar. On a narrow page, it is in ☰. */
+  async openDoor(
+    door: 'lessons' | 'scenarios' | 'break-it' | 'setup' | 'share' | 'present' | 'help',
+  ): Promise<void> {
+    const button = this.page.locator(`.bar .to-${door}:visible`);
+    if ((await button.count()) === 0) await this.page.locator('.to-menu').click();
     await button.click();
+  }
+
+  /** Opens a tab of the Share menu, and returns the menu. */
+  async openShare(tab: keyof typeof enShare.tabs = 'link'): Promise<Locator> {
+    const menu = this.page.getByRole('group', { name: words.page.share.title, exact: true });
+    if (!(await menu.isVisible())) await this.openDoor('share');
+    await menu.getByRole('tab', { name: enShare.tabs[tab] }).click();
+    return menu;
+  }
+
+  async openSetup(): Promise<Locator> {
+    await this.openDoor('setup');
     return this.sheet();
   }
 
   async openScenarioList(): Promise<Locator> {
-    await this.page.locator('.to-scenarios:visible').click();
+    await this.openDoor('scenarios');
     return this.sheet();
   }
 
@@ -228,12 +248,8 @@ export class RaftariumPage {
 
   /** Changes the language in the menu. */
   async switchLanguage(language: 'English' | '中文'): Promise<void> {
-    await this.page.locator('.to-menu:visible').click();
-    const button = this.page.getByRole('button', { name: language, exact: true });
-    await button.waitFor();
-    // The page redirects a click within 300 ms of a layout change to the control that was there before.
-    await this.page.waitForTimeout(400);
-    await button.click();
+    await this.page.locator('.to-appearance:visible, .to-menu:visible').click();
+    await this.page.getByRole('button', { name: language, exact: true }).click();
     // The language changes when its text has been fetched.
     await expect(this.page.locator('html')).toHaveAttribute(
       'lang',
