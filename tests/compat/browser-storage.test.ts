@@ -100,10 +100,11 @@ function leavePage(): readonly unknown[] {
 describe('localStorage', () => {
   it('holds the preferences in their released form', () => {
     const released = JSON.parse(
-      '{"theme":"dark","language":"zh","text":2,"details":true,"letterKeys":false,"skipQuiet":false,"everyEvent":true,"newcomer":false}',
-    ) as unknown;
+      '{"theme":"dark","language":"zh","text":2,"letterKeys":false,"skipQuiet":false,"everyEvent":true,"newcomer":false}',
+    ) as object;
     const defaults = readPreferences();
-    local.setItem('raftarium.preferences', JSON.stringify(released));
+    // Earlier releases also stored `details`, which is ignored.
+    local.setItem('raftarium.preferences', JSON.stringify({ ...released, details: true }));
     const restored = readPreferences();
     local.clear();
     writePreferences(restored, defaults);

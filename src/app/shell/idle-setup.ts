@@ -9,7 +9,6 @@ import { registerServiceWorker } from '../features/share/offline.js';
 import { enableScrollIntoView } from './scroll-into-view.js';
 import { installFocusRecovery } from './focus-recovery.js';
 import { enablePrintAtScreenSize } from './printing.js';
-import { installMisclickGuard } from './misclick-guard.js';
 import { loadShare } from '../features/share/lazy.js';
 import { loadEmbed } from '../features/embed/lazy.js';
 import { loadScenarios } from '../features/scenarios/lazy.js';
@@ -25,7 +24,6 @@ export async function finishSetupWhenIdle(
   startScreenReaderNarration(raftarium, announcer);
   installFocusRecovery();
   enableScrollIntoView();
-  installMisclickGuard(raftarium);
   watchChallenges(raftarium);
   if (!isEmbedded()) {
     enablePrintAtScreenSize();

@@ -1,5 +1,5 @@
 import { findServer } from '../../core/simulation/world.js';
-import { isRunCovered } from '../store/modes.js';
+import { isRunHeld } from '../store/modes.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/faults/toggle-link.js';
 import { playbackActionOf, type Player } from '../features/playback/player.js';
@@ -28,7 +28,7 @@ export function shortcutActionFor(
   const direction = shiftKey ? -1 : 1;
   const lowerKey = key.toLowerCase();
   // A clicker closes the sheet with its next step.
-  if (isRunCovered(state) && !presenting && !KEYS_IN_SHEETS.has(lowerKey)) return null;
+  if (isRunHeld(state) && !presenting && !KEYS_IN_SHEETS.has(lowerKey)) return null;
   const withSelectedNode = (action: (id: string) => void) =>
     selection?.kind === 'node' ? () => action(selection.id) : null;
   const withSelectedMessage = (action: (id: number) => void) =>

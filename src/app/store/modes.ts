@@ -30,6 +30,10 @@ export const modeDepth = (state: AppState): number =>
 export const isRunCovered = ({ sheet, presenterWindow }: AppState): boolean =>
   sheet !== null && presenterWindow === null;
 
+/** A sheet holds the run, except the lesson editor, which shows the run and its controls itself. */
+export const isRunHeld = (state: AppState): boolean =>
+  isRunCovered(state) && state.sheet !== 'make';
+
 /** Predicting outlasts a detour, unless it only interrupts a lesson. */
 function isPredicting(tool: AppState['tool']): boolean {
   return tool?.name === 'predict' && tool.suspendedLesson === undefined;

@@ -2,7 +2,7 @@ import type { Moment } from '../../core/history/moment.js';
 import type { RunCursor } from './run-cursor.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
 import { activeBookmarks, type ViewActions } from './view-actions.js';
-import { isRunCovered } from './modes.js';
+import { isRunHeld } from './modes.js';
 import { advancePlayhead } from './playhead.js';
 import { differOnlyInAnimatedParts, createRedrawThrottle } from './redraw-throttle.js';
 import { startTimeSlice } from './time-slicing.js';
@@ -37,7 +37,7 @@ export function createPlaybackActions(
     tick(realMs: number, now: number): void {
       const { playing: isPlaying, speed, preferences, followsLive, liveSource } = get();
       // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
-      if (!isPlaying || isRunCovered(get())) return;
+      if (!isPlaying || isRunHeld(get())) return;
       const { moments, visiblePlayhead } = cursor;
       const bookmarkTime = nextBookmarkTime();
       const end = Math.min(cursor.maxTime, bookmarkTime);

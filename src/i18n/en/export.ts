@@ -12,7 +12,6 @@ export const enExport = {
   copied: 'Copied. Paste it into a slide.',
   failed: 'The export failed in this browser.',
   clip: {
-    title: 'A clip',
     /** The period, speed, length and size of a clip, below the title. */
     range: (from: string, to: string) => `From ${from} to ${to} ms.`,
     length: (seconds: string, size: string | null) =>

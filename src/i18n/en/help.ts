@@ -21,6 +21,7 @@ export const enHelp = {
   },
 
   help: {
+    title: 'How to read this page',
     intro:
       'The servers S1, S2, … run the Raft algorithm in your browser and talk over a simulated HTTP network.',
     covers:
@@ -32,7 +33,6 @@ export const enHelp = {
       ['Red', 'means no: rejected, lost or crashed.'],
       ['Yellow', 'marks your selection and its causes.'],
     ] as readonly (readonly [string, string])[],
-    lessons: 'Take the lessons',
     touch: 'Touch',
     touchList: [
       ['Tap a server, link or message', 'see its details'],

@@ -5,24 +5,28 @@ export const enShare = {
   copy: 'Copy link',
   byHand: 'This page cannot use the clipboard. The text is selected, so you can copy it yourself.',
   copied: 'Copied. The link opens this run at this point.',
-  note: 'The link contains the whole run: its seed, your actions and the moment shown.',
+  note: 'The link contains the whole run, and opens it at this moment.',
   noLink: 'This run is too long for a link. Save it as a file.',
   frame: 'Code to embed this run',
   copyFrame: 'Copy code',
   copiedFrame: 'Copied. Paste it into the HTML of your page.',
   frameNote:
-    'Use this code to embed the run in a course page or in slides. It opens paused at this point. For large text on slides, switch to presenter mode before copying.',
+    'Use this code to embed the run in a course page or in slides. It opens paused at this point.',
   /** Shown in a frame, which may not be allowed to open a tab. */
   newTab: 'To open the whole page, copy this link and paste it into a new tab.',
   lesson: {
     note: 'The link opens this lesson at step 1, or wherever the recipient left off in their browser. It does not contain your answers.',
     copied: 'Copied. The link opens this lesson, but does not contain your answers.',
-    frameNote:
-      'Use this code to embed the lesson in a course page or in slides. For large text on slides, switch to presenter mode before copying.',
+    frameNote: 'Use this code to embed the lesson in a course page or in slides.',
   },
+  recording: {
+    note: 'The link opens this recording at its start, without your actions.',
+    copied: 'Copied. The link opens this recording at its start.',
+    frameNote: 'Use this code to embed the recording in a course page or in slides.',
+  },
+  forSlide: 'Large text, for a slide',
   /** The user's note, which is sent with the link. */
-  yourNote: 'Your note on this moment',
-  sayExample: 'S1 steps down here because …',
+  yourNote: 'Add a note on this moment',
   sendersNote: 'Note from the sender:',
   read: 'Dismiss',
   /** Opens the phone's own share menu. */
@@ -30,6 +34,9 @@ export const enShare = {
   /** For recorded runs. */
   ofFile:
     'This run comes from your own file and never leaves this page. To share it, send the file.',
+  bundled: 'This recording comes with the page, so there is no file to save. Share its link.',
+  fileNote:
+    'The file contains the whole run. To open it again, choose Scenarios, or drop it on the page.',
   save: 'Save as file',
   open: 'Open file',
   openOwn: 'Open your own run',

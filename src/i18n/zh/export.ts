@@ -12,7 +12,6 @@ export const zhExport: ExportWords = {
   copied: '已复制，可粘贴到幻灯片中。',
   failed: '这个浏览器无法生成这种文件。',
   clip: {
-    title: '短片',
     range: (from, to) => `从 ${from} 到 ${to} 毫秒。`,
     length: (seconds, size) => `${seconds} 秒，${size === null ? '大小 …' : `约 ${size} MB`}`,
     tooLong: (max) => `短片会超过 ${max} 秒的上限。请缩短片段，或提高速度。`,

@@ -123,8 +123,13 @@ describe('A lecture', () => {
   it('returns to the moment at which it left a scenario when stepping back', async () => {
     const raftarium = newPage();
     await openLectureFromHash(raftarium, LINK);
+    const { subject } = raftarium.store.getState();
+    let left: unknown;
+    const unsubscribe = raftarium.store.subscribe((state) => {
+      if (state.subject === subject) left = state.moment.world;
+    });
     await stepToAdjacentItem(raftarium, 1);
-    const left = raftarium.lastExitPosition()?.playhead.moment.world;
+    unsubscribe();
     await stepToAdjacentItem(raftarium, -1);
     expect(raftarium.playhead().moment.world).toEqual(left);
   });

@@ -8,10 +8,12 @@ import { formatFact, formatSituation } from '../../../i18n/headlines.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
 import { isOnDetour } from '../../store/detour.js';
+import { currentMode, modeDepth } from '../../store/modes.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
-import { predictionOf, activeToolTab, type AppState } from '../../store/app-state.js';
+import { predictionOf, type AppState } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { partsHiddenByLesson } from '../../ui/app-context.js';
+import { modeName } from '../../ui/mode-name.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { describeMessageInFlight } from '../stage/message-descriptions.js';
 import { pausedHeadline } from './headline-content.js';
@@ -83,20 +85,18 @@ export function describeSelectionChange(
   }
 }
 
-const isPanelOpen = (state: AppState) => state.isPanelExpanded;
-
 /** Only for shortcuts, because a control announces its own state. */
 export function describeShortcutEffects(
   now: AppState,
   before: AppState,
   words: ScreenReaderWords,
 ): readonly string[] {
-  const { aloud, top } = words;
+  const { aloud, tabs } = words;
   const { skipQuiet } = now.preferences;
   return [
     now.playing && !before.playing && now.tool?.name !== 'lesson' && aloud.playing,
     now.speed !== before.speed && aloud.speed(formatSpeed(now.speed)),
-    isPanelOpen(now) !== isPanelOpen(before) && aloud.state(top.details, isPanelOpen(now)),
+    now.tab !== before.tab && `${tabs[now.tab]}.`,
     skipQuiet !== before.preferences.skipQuiet && aloud.state(aloud.skipQuiet, skipQuiet),
     hasHighlight(before) && !hasHighlight(now) && aloud.none,
     now.timeWindow !== before.timeWindow &&
@@ -107,18 +107,26 @@ export function describeShortcutEffects(
   ].filter((sentence) => typeof sentence === 'string');
 }
 
-/** Changes whose control is gone afterwards, as in the menu, so that it cannot announce its state. */
+/** A new view, and the mode that the page has entered or left. */
 export function describeModeChanges(
   now: AppState,
   before: AppState,
-  { aloud, tabs, top, view }: ScreenReaderWords,
+  words: ScreenReaderWords,
 ): readonly string[] {
-  const tool = activeToolTab(before);
+  const { aloud, view } = words;
+  const [depth, depthBefore] = [modeDepth(now), modeDepth(before)];
   return [
     now.view !== before.view && `${view.names[now.view]}.`,
-    now.presenting !== before.presenting && aloud.state(top.present, now.presenting),
-    tool !== null && tool !== activeToolTab(now) && aloud.state(tabs[tool], false),
+    depth > depthBefore && isAnnounced(now) && aloud.state(modeName(now, words) ?? '', true),
+    depth < depthBefore && isAnnounced(before) && aloud.state(modeName(before, words) ?? '', false),
+    depth === 0 && depthBefore > 0 && before.subject !== null && aloud.freePlay,
   ].filter((sentence) => typeof sentence === 'string');
+}
+
+/** A sheet takes the focus, and a scenario and a detour have announcements of their own. */
+function isAnnounced(state: AppState): boolean {
+  const mode = currentMode(state);
+  return mode !== 'sheet' && mode !== 'subject' && mode !== 'detour';
 }
 
 const hasHighlight = ({ selection, causalChain }: AppState) =>

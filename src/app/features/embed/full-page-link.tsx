@@ -1,32 +1,61 @@
 import { ExternalLink } from 'lucide-react';
-import type { MouseEvent } from 'react';
-import { useApp, useWords } from '../../ui/app-context.js';
-import { toRunDocument } from '../../store/run-document.js';
-import { createRunLink } from '../share/run-persistence.js';
+import { useState, type MouseEvent } from 'react';
+import { shareWords } from '../../../i18n/catalogs/share.js';
+import { useApp, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { CopyableTextField } from '../../ui/copy-field.js';
 import { pageBaseUrl } from '../share/page-urls.js';
+import { createShareLink } from '../share/use-share-link.js';
 
 /** Opens the frame's run at the same moment, or its lesson, in a new tab. */
 export function OpenFullPageLink() {
-  const words = useWords().top;
+  const { wholePage } = useWords().top;
+  const words = useCatalogWords(shareWords);
   const { raftarium } = useApp();
+  // A sandbox can forbid new tabs. The link is then shown, to be copied.
+  const [blockedLink, setBlockedLink] = useState<string | null>(null);
   async function open(event: MouseEvent): Promise<void> {
     event.preventDefault();
-    const link = await createRunLink(toRunDocument(raftarium));
-    const tab = window.open(link ?? pageBaseUrl(), '_blank');
-    // A sandbox can forbid new tabs. The sheet has the same link, to be copied.
-    if (tab === null) document.querySelector<HTMLElement>('.to-share')?.click();
+    const link = (await createShareLink(raftarium)) ?? pageBaseUrl();
+    const tab = window.open(link, '_blank');
+    if (tab === null) setBlockedLink(link);
     else if (window.origin !== 'null') tab.opener = null;
   }
   return (
-    <a
-      className="to-whole"
-      href={pageBaseUrl()}
-      target="_blank"
-      rel="noopener"
-      title={words.wholePage}
-      onClick={(event) => void open(event)}
-    >
-      <ExternalLink size="1.25em" aria-hidden="true" /> <span>{words.wholePage}</span>
-    </a>
+    <>
+      <a
+        className="to-whole"
+        href={pageBaseUrl()}
+        target="_blank"
+        rel="noopener"
+        title={wholePage}
+        onClick={(event) => void open(event)}
+      >
+        <ExternalLink size="1.25em" aria-hidden="true" /> <span>{wholePage}</span>
+      </a>
+      {blockedLink !== null && (
+        <div
+          className="menu blocked-link"
+          popover="auto"
+          role="group"
+          aria-label={wholePage}
+          ref={showAsPopover}
+          onToggle={({ newState }) => newState === 'closed' && setBlockedLink(null)}
+        >
+          <p role="alert">{words.newTab}</p>
+          <CopyableTextField
+            label={words.link}
+            value={blockedLink}
+            getLatest={() => Promise.resolve(blockedLink)}
+            onCopied={() => setBlockedLink(null)}
+          >
+            {words.copy}
+          </CopyableTextField>
+        </div>
+      )}
+    </>
   );
+}
+
+function showAsPopover(element: HTMLElement | null): void {
+  element?.showPopover();
 }

@@ -32,7 +32,7 @@ export function formatSvg(
       `<clipPath id="clip-${i}">${formatTag('rect', { x: left, y: top, width: right - left, height: bottom - top })}</clipPath>`,
   );
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" style="font-feature-settings:'tnum'">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
     `<title>${escapeXml(title)}</title>`,
     ...(clipPaths.length > 0 ? [`<defs>${clipPaths.join('')}</defs>`] : []),
     ...body,

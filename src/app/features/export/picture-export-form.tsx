@@ -8,18 +8,42 @@ import { SelectField } from './select-field.js';
 import { ClipExportForm } from './clip-export-form.js';
 import { PICTURE_VIEWS, type PictureView } from './picture-content.js';
 import type { PictureOptions } from './offscreen-page.js';
+import { PicturePreview } from './picture-preview.js';
 import { exportFileName, downloadFile, renderPictureFile } from './picture-file.js';
 
-/**
- * Exports a picture of the current moment with the user's note, as a file or to the clipboard. Also contains the clip
- * form.
- */
-export function PictureExportForm({ note }: { readonly note: string }) {
+/** Exports a picture of the current moment with the user's note, or a clip. Both have the same options. */
+export function PictureExportForm({
+  kind,
+  note,
+}: {
+  readonly kind: 'picture' | 'clip';
+  readonly note: string;
+}) {
+  const [options, setOptions] = usePictureOptions();
+  return (
+    <>
+      <div className="row">
+        <PictureOptionFields options={options} onChange={setOptions} />
+      </div>
+      {kind === 'clip' ? (
+        <ClipExportForm options={options} />
+      ) : (
+        <PictureActions options={options} note={note} />
+      )}
+    </>
+  );
+}
+
+function PictureActions({
+  options,
+  note,
+}: {
+  readonly options: PictureOptions;
+  readonly note: string;
+}) {
   const words = useCatalogWords(exportWords);
   const { raftarium } = useApp();
-  const [options, setOptions] = usePictureOptions();
   const [status, setStatus] = useState('');
-  const [isClipFormOpen, setClipFormOpen] = useState(false);
 
   async function savePicture(format: 'svg' | 'png'): Promise<void> {
     const name = exportFileName(options, raftarium.playhead().time, format);
@@ -37,34 +61,25 @@ export function PictureExportForm({ note }: { readonly note: string }) {
   const reportingFailure = (action: () => Promise<void>) => () =>
     void action().catch(() => setStatus(words.failed));
   return (
-    <>
-      <section>
-        <h3>{words.title}</h3>
-        <div className="row">
-          <PictureOptionFields options={options} onChange={setOptions} />
-        </div>
-        <div className="row">
-          <button type="button" onClick={reportingFailure(() => savePicture('png'))}>
-            <Download size={16} /> {words.png}
+    <section>
+      <PicturePreview options={options} note={note} label={words.title} />
+      <div className="row">
+        <button type="button" onClick={reportingFailure(() => savePicture('png'))}>
+          <Download size={16} /> {words.png}
+        </button>
+        <button type="button" onClick={reportingFailure(() => savePicture('svg'))}>
+          <Download size={16} /> {words.svg}
+        </button>
+        {'ClipboardItem' in window && (
+          <button type="button" onClick={reportingFailure(copy)}>
+            <Copy size={16} /> {words.copy}
           </button>
-          <button type="button" onClick={reportingFailure(() => savePicture('svg'))}>
-            <Download size={16} /> {words.svg}
-          </button>
-          {'ClipboardItem' in window && (
-            <button type="button" onClick={reportingFailure(copy)}>
-              <Copy size={16} /> {words.copy}
-            </button>
-          )}
-        </div>
-        <p className="note" role="status">
-          {status || words.note}
-        </p>
-      </section>
-      <details onToggle={({ currentTarget }) => setClipFormOpen(currentTarget.open)}>
-        <summary>{words.clip.title}</summary>
-        {isClipFormOpen && <ClipExportForm options={options} />}
-      </details>
-    </>
+        )}
+      </div>
+      <p className="note" role="status">
+        {status || words.note}
+      </p>
+    </section>
   );
 }
 

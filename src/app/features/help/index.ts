@@ -1,2 +1,2 @@
-export { HelpDialog } from './help-dialog.js';
+export { HelpSheet } from './help-sheet.js';
 export { GlossaryTooltip } from './glossary-tooltip.js';

@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useRef, type ReactNode } from 'react';
 import { BugLabDialog } from '../../features/bug-lab/lazy.js';
 import { ClusterSetupForm } from '../../features/capabilities/lazy.js';
-import { HelpDialog } from '../../features/help/lazy.js';
+import { HelpSheet } from '../../features/help/lazy.js';
 import { LessonEditorSheet, LessonListSheet } from '../../features/lesson/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengesDialog, ScenarioList } from '../../features/scenarios/lazy.js';
@@ -19,7 +19,7 @@ const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   'break-it': BugLabDialog,
   challenges: ChallengesDialog,
   setup: ClusterSetupForm,
-  help: HelpDialog,
+  help: HelpSheet,
 };
 
 export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {

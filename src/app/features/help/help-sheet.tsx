@@ -1,22 +1,16 @@
-import { GraduationCap } from 'lucide-react';
 import { helpWords } from '../../../i18n/catalogs/help.js';
-import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { ModalDialog } from '../../ui/dialog.js';
-import { loadAndContinueCourse } from '../lesson/start-course.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { SymbolLegend } from './legend.js';
 import '../../ui/kbd.css';
 import '../../ui/check.css';
-import './help-dialog.css';
+import './help-sheet.css';
 
 /** Explains the page and its keyboard shortcuts. */
-export function HelpDialog() {
-  const { raftarium: app } = useApp();
-  const onClose = () => app.toggleSheet(null);
-  const { raftarium } = useApp();
-  const { help } = useWords();
+export function HelpSheet() {
   const words = useCatalogWords(helpWords);
   return (
-    <ModalDialog title={help.title} closeLabel={help.close} className="help" onClose={onClose}>
+    <div className="help">
+      <h2>{words.help.title}</h2>
       <p>{words.help.intro}</p>
       <p>{words.help.covers}</p>
       <div className="principles">
@@ -27,23 +21,13 @@ export function HelpDialog() {
             </div>
           ))}
         </dl>
-        <button
-          type="button"
-          className="primary"
-          onClick={() => {
-            onClose();
-            loadAndContinueCourse(raftarium);
-          }}
-        >
-          <GraduationCap size={17} aria-hidden="true" /> {words.help.lessons}
-        </button>
       </div>
 
       {window.matchMedia('(pointer: coarse)').matches && <TouchGestures words={words.help} />}
       <SymbolLegend words={words.legend} />
       <KeyboardShortcuts words={words.help} />
       <p className="note">{words.help.paper}</p>
-    </ModalDialog>
+    </div>
   );
 }
 

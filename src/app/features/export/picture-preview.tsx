@@ -1,0 +1,44 @@
+import { useEffect, useState } from 'react';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { PICTURE_SIZE_PX, type PictureOptions } from './offscreen-page.js';
+import { renderPictureFile } from './picture-file.js';
+
+/** The preview is drawn once the options and the moment have not changed for this long. */
+const PREVIEW_DELAY_MS = 100;
+
+/** The picture that would be saved. It is not redrawn while the run plays. */
+export function PicturePreview({
+  options: { subject, theme, language },
+  note,
+  label,
+}: {
+  readonly options: PictureOptions;
+  readonly note: string;
+  readonly label: string;
+}) {
+  const { raftarium } = useApp();
+  const pausedMoment = useAppState(({ playing, moment }) => (playing ? null : moment));
+  const [url, setUrl] = useState<string>();
+  useEffect(() => {
+    let isCurrent = true;
+    const draw = async () => {
+      const file = await renderPictureFile(raftarium, { subject, theme, language, note }, 'png');
+      if (isCurrent) setUrl(URL.createObjectURL(file));
+    };
+    // Saving reports its own failure.
+    const timer = setTimeout(() => void draw().catch(() => {}), PREVIEW_DELAY_MS);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [raftarium, subject, theme, language, note, pausedMoment]);
+  useEffect(() => (url === undefined ? undefined : () => URL.revokeObjectURL(url)), [url]);
+  return (
+    <div
+      className="picture-preview"
+      style={{ aspectRatio: PICTURE_SIZE_PX.width / PICTURE_SIZE_PX.height }}
+    >
+      {url !== undefined && <img src={url} alt={label} />}
+    </div>
+  );
+}

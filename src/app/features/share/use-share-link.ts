@@ -1,0 +1,48 @@
+import { useCallback, useEffect, useState } from 'react';
+import type { ScenarioDocument } from '../../../teaching/scenarios/scenario-document.js';
+import { toRunDocument } from '../../store/run-document.js';
+import type { Raftarium } from '../../store/store.js';
+import { useApp } from '../../ui/app-context.js';
+import { keepLatestResult } from '../../ui/latest-only.js';
+import { scenarioUrl } from './page-urls.js';
+import { createRunLink } from './run-persistence.js';
+
+interface ShareLink {
+  /** Undefined until the link is ready; null if the run has none. */
+  readonly link: string | null | undefined;
+  /** The link at this instant. While the run plays, `link` is only updated by this function. */
+  readonly latestLink: () => Promise<string | null>;
+}
+
+export function useShareLink(note: string): ShareLink {
+  const { raftarium } = useApp();
+  const [link, setLink] = useState<string | null>();
+  const [trackLatest] = useState(() => keepLatestResult<string | null>(setLink));
+  const latestLink = useCallback(
+    () => trackLatest(createShareLink(raftarium, note)),
+    [trackLatest, raftarium, note],
+  );
+  useEffect(() => {
+    void latestLink();
+    return raftarium.store.subscribe(({ playing, moment }, before) => {
+      if (!playing && (before.playing || moment !== before.moment)) void latestLink();
+    });
+  }, [latestLink, raftarium]);
+  return { link, latestLink };
+}
+
+/** Null for a run that is too long, and for a recording from the user's own files. */
+export async function createShareLink(raftarium: Raftarium, note = ''): Promise<string | null> {
+  const { liveSource, subject } = raftarium.store.getState();
+  // While the page is attached to real nodes, its address names them.
+  if (liveSource !== null) return window.location.href;
+  if (!raftarium.run().isRecorded) return createRunLink(documentWithNote(raftarium, note));
+  return subject?.recording === undefined ? null : scenarioUrl(subject.recording);
+}
+
+/** The current run with the user's note on this moment. */
+export function documentWithNote(raftarium: Raftarium, text: string): ScenarioDocument {
+  const { says: _, ...document } = toRunDocument(raftarium);
+  const says = text.trim();
+  return says === '' ? document : { ...document, says };
+}
