@@ -36,7 +36,7 @@ test('All parts of an animation frame show the same moment, at every speed', asy
     await page.evaluate(`raftarium.dispatch(${JSON.stringify(command)})`);
     raftarium.dispatch(command);
   }
-  await app.openTab('events');
+  await app.filterStory();
   await runClockUntil(() => app.feed.isVisible());
   await page.evaluate(recordFrames);
   for (let i = PLAYBACK_SPEEDS.indexOf(DEFAULT_PLAYBACK_SPEED); i > 0; i--)

@@ -86,7 +86,7 @@ test('A bug can be put into one node of the user’s run, is shown in red at the
   await bugCard.getByRole('button', { name: words.bugLab.addToRun }).click();
   await expect(bugBadge(page)).toHaveText(textPattern(bugTitle('log-from-zero')));
   await expect(bugBadge(page)).toHaveCSS('border-color', 'rgb(200, 16, 46)');
-  await app.openTab('events');
+  await app.filterStory();
   await expect(app.feed).toContainText(factPattern('mistake-in', { node: leader }));
 
   // Confirmations are one too low, so the entry is stored everywhere but never committed.
@@ -120,7 +120,7 @@ test('A node whose code throws goes down with its error, and the others keep run
   await page.evaluate('raftarium.seek(0)');
   await app.advance(400);
   await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
-  await app.openTab('events');
+  await app.filterStory();
   await expect(app.feed).toContainText(factPattern('panicked', { node: 'S3' }));
   await app.selectNode('S3');
   await expect(app.panel).toContainText(words.inspector.panic);
@@ -210,7 +210,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     await app.headlineRegion.getByRole('button', { name: words.violationProof.rerunFixed }).click();
 
     await expect(app.headlineRegion).not.toContainText(words.page.safety.violatedAt(''));
-    await app.openTab('causes');
+    await app.openTab('inspect');
     const verdict = page.getByRole('status').filter({ hasText: words.violationProof.rerun.title });
     await expect(verdict).toContainText(words.violationProof.rerun.holds('90'));
     await expect(verdict).toContainText(words.violationProof.rerun.instead('80'));
@@ -249,7 +249,7 @@ test('The bug of Figure 8 violates Leader Completeness, and the log marks the co
   );
   await expect(app.logRow('S2')).toContainText('t1 ≠ t2');
   await expect(app.logRow('S3')).not.toContainText('≠');
-  await app.openTab('causes');
+  await app.openTab('inspect');
   await expect(proof(page)).toContainText(/S1.*x=1 t1.*2.*3/);
   await expect(proof(page)).toContainText(
     words.violationProof.why('leader-completeness', { kind: 'old-term', node: 'S1' }, 3).text,
@@ -282,7 +282,7 @@ test('A violation by memory-only nodes does not recur when the run is repeated w
   );
   await app.headlineRegion.getByRole('button', { name: words.violationProof.rerunFixed }).click();
   await expect(app.headlineRegion).not.toContainText(words.page.safety.violatedAt(''));
-  await app.openTab('causes');
+  await app.openTab('inspect');
   const verdict = page.getByRole('status').filter({ hasText: words.violationProof.rerun.title });
   await expect(verdict).toContainText(
     factPattern('voted-for-another', { node: 'S3', candidate: 'S2', votedFor: 'S1', term: 1 }),

@@ -26,7 +26,7 @@ async function commitFirstEntry(app: RaftariumPage): Promise<void> {
 /** Presses Escape, leaves the tab, and checks that no highlight remains. */
 async function closeCauses(app: RaftariumPage): Promise<void> {
   await app.page.keyboard.press('Escape');
-  await app.openTab('node');
+  await app.openTab('inspect');
   await expect(
     app.page.locator('.lit-way, .lit-node, .lit-cells, .lit-time, .lit-number'),
   ).toHaveCount(0);
@@ -160,7 +160,7 @@ test.describe('Causes', () => {
     await commitFirstEntry(app);
     await app.stepUntilQuiet();
     await app.selectNode('S2');
-    await app.openTab('events');
+    await app.filterStory();
     await app.feed
       .getByRole('button', { name: factPattern('votes-for') })
       .last()

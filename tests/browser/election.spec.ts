@@ -128,7 +128,7 @@ test('Each event happens at the time that its timer or message showed', async ({
   // From time 0 to the first election, which is the shortest timer.
   await app.step();
   expect(await app.time()).toBe(Math.min(...timers));
-  await app.openTab('events');
+  await app.filterStory();
   await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)}`);
 
   // Then from message to message.

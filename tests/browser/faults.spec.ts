@@ -150,7 +150,7 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await app.commandField.blur();
   await app.stepUntil('sentence', clientReplyText(1, '5'));
   await expect(app.entries(frozen)).toHaveCount(0);
-  await app.openTab('events');
+  await app.filterStory();
   await expect(app.feed).toContainText(factPattern('is-held', { receiver: frozen }));
 
   await app.selectNode(frozen);
@@ -264,7 +264,7 @@ test('A selected message can be dropped, or delivered at once', async ({ app, pa
   ).toBeVisible();
   await page.keyboard.press('n');
   await expect(app.headline).toHaveText(factPattern('votes-for', { term: 1 }));
-  await app.openTab('events');
+  await app.filterStory();
   await expect(app.feed).toContainText(factPattern('you-delivered'));
   expect(await app.time()).toBe(time);
 });
@@ -310,7 +310,7 @@ test('Random faults occur while they are switched on, and switching them off rep
   await fields.getByRole('button', { name: words.faults.breakIt.strengths.storm }).click();
   await expect(app.headline).toHaveText(factPattern('rough'));
   await app.advance(3000);
-  await app.openTab('events');
+  await app.filterStory();
   await expect(app.feed).toContainText(
     new RegExp(
       (['is-frozen', 'crashes', 'link-is-cut', 'clock-runs-at'] as const)

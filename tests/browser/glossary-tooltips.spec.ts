@@ -8,7 +8,7 @@ test.describe('The tooltip of a Raft term', () => {
     page,
   }) => {
     await app.openPaused();
-    await app.openTab('node');
+    await app.openTab('inspect');
     const name = termButton(app.panel, 'votedFor');
     await name.hover();
     const tooltip = page.getByRole('tooltip');
@@ -44,7 +44,7 @@ test.describe('The tooltip of a Raft term', () => {
   test('is fully visible in the log and in the panel', async ({ app, page }) => {
     await app.openPaused();
     await app.advance(900);
-    await app.openTab('node');
+    await app.openTab('inspect');
     for (const [region, name] of [
       [app.log, new RegExp(`^${words.page.log.committed}`)],
       [app.panel, 'currentTerm'],
@@ -59,7 +59,7 @@ test.describe('The tooltip of a Raft term', () => {
 
   test('is the accessible description of the focused control', async ({ app, page }) => {
     await app.openPaused();
-    await app.openTab('node');
+    await app.openTab('inspect');
     for (const [region, name, description] of [
       [app.panel, 'currentTerm', /Figure 2, §5\.1$/],
       [app.panel, 'nextIndex[]', /Figure 2, §5\.3$/],
@@ -91,7 +91,7 @@ test.describe('The tooltip of a Raft term', () => {
 
   test('is in Chinese on a Chinese page', async ({ app, page }) => {
     await app.openPaused();
-    await app.openTab('node');
+    await app.openTab('inspect');
     await app.switchLanguage('中文');
     await page.getByRole('button', { name: 'votedFor' }).hover();
     await expect(page.getByRole('tooltip')).toHaveText(/图 2，§5\.2$/);

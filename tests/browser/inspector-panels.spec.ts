@@ -129,7 +129,7 @@ test.describe('The code panel', () => {
     await app.openEmptyRun();
     const state = page.getByRole('tab', { name: words.page.tabs.node });
     const code = page.getByRole('tab', { name: words.page.tabs.code });
-    await app.openTab('node');
+    await app.openTab('inspect');
     // After a click, the arrow keys of a clicker would step the run.
     await page.keyboard.press('Tab');
     await state.focus();
@@ -152,7 +152,7 @@ test.describe('The code panel', () => {
     page,
   }) => {
     await app.openEmptyRun();
-    await app.openTab('code');
+    await app.openTab('rules');
     await expect(app.panel.locator('.code-now')).toHaveText(words.pseudocode.nothing);
     await app.stepUntil('headline', factPattern('starts-election', { term: 1 }));
     const ran = app.panel.locator('mark');
@@ -206,7 +206,7 @@ test.describe('The feed', () => {
           await raftarium.advance(60);
         }
       })()`);
-    await app.openTab('events');
+    await app.filterStory();
     await expect(lines).toHaveCount(60);
     await app.feed.getByRole('button', { name: words.feed.older }).click();
     await expect(lines).toHaveCount(120);
@@ -223,7 +223,7 @@ test.describe('The feed', () => {
     await app.sendCommand('SET x = 5');
     await app.advance(200);
     await page.evaluate("raftarium.dispatch({ do: 'cut', from: 'S1', to: 'S2' })");
-    await app.openTab('events');
+    await app.filterStory();
     const topic = page.getByRole('combobox', { name: words.feed.topic });
     const node = page.getByRole('combobox', { name: words.feed.node });
 

@@ -96,7 +96,7 @@ test.describe('The page attached to a real cluster', () => {
     await page.keyboard.press((NODES.find((id) => id !== leader) ?? '').slice(1));
     await app.sendCommand('GET x');
     await expect(app.clients.last()).toContainText(`GET x: ${words.clients.done}`);
-    await app.openTab('events');
+    await app.filterStory();
     await expect(
       app.feed.getByRole('button', { name: factPattern('passes-on', { command: 'get x' }) }),
     ).toHaveCount(1);
@@ -158,7 +158,7 @@ test.describe('The page attached to a real cluster', () => {
       await expect(app.node(leader)).toHaveAccessibleName(
         textPattern(nodeName(ANY_VALUE, 'follower', ANY_VALUE)),
       );
-      await app.openTab('events');
+      await app.filterStory();
       await expect(
         app.feed.getByRole('button', { name: factPattern('seen-restarted') }),
       ).toHaveCount(1);

@@ -51,7 +51,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'follower', 1));
   await expect(app.entries(oldLeader)).toHaveCount(1);
   await app.stepUntil('headline', factPattern('learns-commit', { node: oldLeader }));
-  await app.openTab('events');
+  await app.filterStory();
   await expect(app.feed).toContainText(
     factPattern('stores', { node: oldLeader, range: singleIndexPhrase(2) }),
   );
@@ -111,6 +111,6 @@ test('A request times out when a majority is down, and the headline says why', a
   await page.getByRole('heading', { name: situationPattern('no-majority') }).waitFor();
   await app.step();
   await app.stepUntil('headline', factPattern('client-gives-up'));
-  await app.openTab('events');
+  await app.filterStory();
   await expect(app.feed).toContainText(factPattern('cannot-be-delivered'));
 });

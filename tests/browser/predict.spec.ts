@@ -166,7 +166,7 @@ test.describe('Prediction mode', () => {
       .click();
     // It plays, because the run had only stopped for a question.
     await expect(app.headline).toContainText('2');
-    await app.openTab('scenario');
+    await app.openTab('story');
     const card = page.getByRole('region', {
       name: words.scenarios.descriptions['figure-8-mistake'].title,
     });

@@ -118,7 +118,7 @@ test.describe('In a large window', () => {
     await expect(scenarioCard).toContainText(soFar(steps(1)));
     await app.selectNode('S3');
     await app.actions.getByRole('button', { name: words.page.actions.names.cutOff }).click();
-    await app.openTab('challenge');
+    await app.openTab('story');
     await expect(scenarioCard).toContainText(soFar(steps(2)));
     await app.advance(600);
     await expect(scenarioCard.locator('.done')).toHaveText(`${done(steps(2))} ${known(steps(1))}`);
@@ -152,7 +152,7 @@ test.describe('In a large window', () => {
     raftarium.dispatch({ do: 'kill', node: 'S1' });
   `);
     await app.advance(400);
-    await app.openTab('challenge');
+    await app.openTab('story');
     await page.getByRole('button', { name: joint.replay }).click();
     await expect(page.getByText(joint.missing.old)).toBeInViewport();
     await expect(page.getByText(joint.missing.new)).toHaveCount(0);

@@ -40,7 +40,7 @@ test.describe('Time travel', () => {
     await page.keyboard.press('c');
     await expect(app.headline).toHaveText(factPattern('commits', { to: 1 }));
     await page.keyboard.press('Shift+A');
-    await app.openTab('events');
+    await app.filterStory();
     await expect(app.feed.getByRole('button').first()).toContainText(
       factPattern('stores-command', { command: 'x=5', index: 1 }),
     );
@@ -55,7 +55,7 @@ test.describe('Time travel', () => {
   test('Clicking a line of the feed seeks to its event', async ({ app }) => {
     await app.openEmptyRun();
     await app.stepUntilLeader();
-    await app.openTab('events');
+    await app.filterStory();
     await app.advance(500);
     const line = app.feed.getByRole('button', { name: factPattern('wins', { term: 1 }) });
     await line.click();

@@ -13,6 +13,7 @@ import { createPlaybackActions } from './playback-actions.js';
 import type { Preferences } from './preferences.js';
 import type { AppState } from './app-state.js';
 import { createSeekActions } from './seek-actions.js';
+import { leaveInspectWhenDeselected } from './temporary-tab.js';
 import { createOpenRunActions } from './open-run-actions.js';
 
 export type Raftarium = ReturnType<typeof createRaftarium>;
@@ -29,6 +30,7 @@ export function createRaftarium(
 ) {
   const run = new Run(origin);
   const store = createStore<AppState>()(() => createInitialState(run, preferences));
+  leaveInspectWhenDeselected(store);
   const cursor = new RunCursor(store, run);
   const viewActions = createViewActions(store);
   const branchActions = createBranchActions(cursor, viewActions);

@@ -114,6 +114,7 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
     inspect(selection: DiagramSelection): void {
       const { tab, subject, selection: before } = get();
       this.select(selection);
+      set({ causalChain: null });
       const isFirstPress =
         selection.kind === 'node' && !(before?.kind === 'node' && before.id === selection.id);
       if (isFirstPress && tab === 'story' && subject !== null && hasChallengeGoal(subject)) return;

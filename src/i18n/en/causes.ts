@@ -3,9 +3,6 @@ import type { ChainEndReason } from '../../teaching/explain/causal-chain.js';
 
 /** The panel that traces an event back to its causes. */
 export const enCauses = {
-  hint: 'Select an event: a line in the list, a mark on the timeline or a cell in the log. Its causes light up.',
-  ask: 'Why did this happen?',
-  early: 'Nothing has happened yet.',
   summary: (steps: number, ms: string) =>
     steps === 0
       ? 'It has no earlier cause: it came from outside the cluster.'
@@ -16,7 +13,7 @@ export const enCauses = {
   previous: 'Previous cause',
   next: 'Next effect',
   place: (at: number, of: number) => `${at} of ${of}`,
-  close: 'Close',
+  close: 'Hide the causes',
   list: 'Its causes, newest first',
   /** Separates the headlines of one event. */
   between: ' ',

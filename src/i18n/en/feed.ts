@@ -1,17 +1,36 @@
-/** The list of events, and the names of the rules that it cites. */
+/** The Story's rows and filter, and the names of the rules that it cites. */
 export const enFeed = {
   title: 'What happened',
-  order: 'newest first',
   empty: 'Nothing has happened yet.',
-  goThere: 'Go there and highlight its causes',
+  time: (ms: string) => `${ms} ms`,
+  stopOf: (number: number, count: number) => `Stop ${number} of ${count}`,
+  /** Before the next stop's sentence. */
+  upNext: 'then: ',
+  lines: {
+    elected: (id: string, term: number) => `${id} is elected leader of term ${term}`,
+    withVotes: (votes: number, size: number) =>
+      `with ${votes} of ${size} ${size === 1 ? 'vote' : 'votes'}`,
+    requestCommitted: (request: string) => `${request} is committed`,
+    entriesCommitted: (first: number, last: number) =>
+      first === last ? `Entry ${last} is committed` : `Entries ${first} to ${last} are committed`,
+    copies: (count: number, size: number, amongVoters: boolean) =>
+      `${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} confirmed`,
+    requests: (count: number) => `Clients send ${count} requests`,
+    sentTo: (ids: readonly string[]) => `to ${ids.join(', ')}`,
+    snapshots: (count: number) => `${count} snapshots are taken`,
+    by: (ids: readonly string[]) => `by ${ids.join(', ')}`,
+    elections: (count: number) => `${count} elections start`,
+    lastElection: (id: string, term: number) => `the last by ${id}, in term ${term}`,
+  },
+  filter: 'Show',
+  filterIs: (name: string) => `Show: ${name}`,
+  scopes: { stops: 'Stops', main: 'Main events', all: 'All events' },
   node: 'Server',
-  allNodes: 'All servers',
   topic: 'Topic',
-  allTopics: 'All topics',
   topics: { elections: 'Elections', log: 'Log', clients: 'Clients', faults: 'Faults' },
   none: (searched: number) =>
     `Nothing like this in the last ${searched === 1 ? 'event' : `${searched} events`}.`,
-  older: 'Older',
+  older: 'Show earlier events',
   rules: {
     'all-servers-1': 'All servers, rule 1',
     'all-servers-2': 'All servers, rule 2',

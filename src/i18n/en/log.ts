@@ -22,6 +22,8 @@ export const enLog = {
     none: 'No election yet.',
     won: (id: string) => `${id} won`,
     count: (votes: number, of: number) => `${votes} of ${of}`,
+    wonWith: (votes: number, of: number, late: number) =>
+      `with ${votes} of ${of}${late > 0 ? `; ${late} more came later` : ''}`,
     rivals: '2 leaders',
     given: (votes: number) => (votes === 1 ? '1 vote' : `${votes} votes`),
     open: 'undecided',

@@ -73,7 +73,6 @@ export const enPredict = {
   title: 'Predict',
   about: 'The run pauses before each decision, and you say what will happen.',
   start: 'Predict what happens',
-  stop: 'Stop predicting',
   on: 'The run will pause and ask you to predict the next decision.',
   waits:
     'The run will pause and ask you to predict the next decision. If every server already follows a leader, send a request or break something.',

@@ -12,15 +12,15 @@ export interface PseudocodeWords {
   /** For lines where the node did something else. */
   readonly otherwise: string;
   readonly nothing: string;
-  /** For the pencil beside a line. */
-  readonly edit: (line: string) => string;
+  /** Before the text that replaces a part of a line in this run. */
+  readonly edited: string;
   readonly at: (node: string, names: readonly string[]) => string;
   readonly procedures: Readonly<Record<ProcedureId, ProcedureWords>>;
 }
 
 export const enPseudocode: PseudocodeWords = {
   ran: 'ran just now',
-  edit: (line) => `Change: ${line}`,
+  edited: 'edited',
   otherwise: 'not as written',
   nothing: 'No server took a step in this event.',
   at: (node, names) => `${node}: ${names.join(', ')}.`,

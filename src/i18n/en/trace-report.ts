@@ -20,7 +20,7 @@ export const enTraceReport = {
     right: 'What should have happened',
     /** Before further places with the same problem. */
     again: 'Same problem at:',
-    gaps: 'Not checked',
+    gaps: 'What this check leaves out',
   },
 };
 

@@ -252,20 +252,13 @@ export const en = {
     rules: 'Rules',
     title: 'Details',
     log: 'Log',
-    lesson: 'Lesson',
-    scenario: 'Scenario',
-    challenge: 'Challenge',
-    verdict: 'Verdict',
     'by-hand': 'By hand',
     predict: 'Predict',
     members: 'Members',
-    node: 'Server',
-    message: 'Message',
-    link: 'Link',
-    causes: 'Why',
     votes: 'Votes',
-    events: 'Events',
-    code: 'Code',
+    node: 'Server',
+    nothingSelected:
+      'Click a server, link or message to see its details. Click a log entry, or “Why?” after the headline, to see its causes.',
   },
 
   /** Current actions. An action can include the name of its node. */

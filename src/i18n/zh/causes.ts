@@ -1,9 +1,6 @@
 import type { CausesWords } from '../en/causes.js';
 
 export const zhCauses: CausesWords = {
-  hint: '选择一个事件（列表中的一行、时间线上的标记或日志中的一格），它的原因就会高亮。',
-  ask: '为什么会这样？',
-  early: '还没有发生任何事件。',
   summary: (steps, ms) =>
     steps === 0
       ? '这个事件来自集群之外，没有更早的原因。'
@@ -14,7 +11,7 @@ export const zhCauses: CausesWords = {
   previous: '上一个原因',
   next: '下一个结果',
   place: (at, of) => `${at} / ${of}`,
-  close: '关闭',
+  close: '隐藏原因',
   list: '原因，最新在上',
   between: '；',
   start: '运行开始。',

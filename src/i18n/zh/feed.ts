@@ -2,16 +2,35 @@ import type { FeedWords } from '../en/feed.js';
 
 export const zhFeed: FeedWords = {
   title: '发生了什么',
-  order: '最新在上',
   empty: '还没有发生任何事。',
-  goThere: '跳到这一刻，并高亮事件的原因',
+  time: (ms) => `${ms} 毫秒`,
+  stopOf: (number, count) => `第 ${number} 站，共 ${count} 站`,
+  upNext: '下一站：',
+  lines: {
+    elected: (id, term) => `${id} 当选任期 ${term} 的领导者`,
+    withVotes: (votes, size) => `获得 ${size} 票中的 ${votes} 票`,
+    requestCommitted: (request) => `${request} 已提交`,
+    entriesCommitted: (first, last) =>
+      first === last ? `条目 ${last} 已提交` : `条目 ${first} 到 ${last} 已提交`,
+    copies: (count, size, amongVoters) =>
+      amongVoters
+        ? `${size} 个投票成员中有 ${count} 个确认`
+        : `${size} 台服务器中有 ${count} 台确认`,
+    requests: (count) => `客户端发出 ${count} 个请求`,
+    sentTo: (ids) => `发往 ${ids.join('、')}`,
+    snapshots: (count) => `生成了 ${count} 个快照`,
+    by: (ids) => `由 ${ids.join('、')} 完成`,
+    elections: (count) => `先后发起 ${count} 次选举`,
+    lastElection: (id, term) => `最近一次由 ${id} 在任期 ${term} 发起`,
+  },
+  filter: '显示',
+  filterIs: (name) => `显示：${name}`,
+  scopes: { stops: '各站', main: '主要事件', all: '全部事件' },
   node: '哪台服务器',
-  allNodes: '所有服务器',
   topic: '哪类事件',
-  allTopics: '全部事件',
   topics: { elections: '选举', log: '日志', clients: '客户端', faults: '故障' },
   none: (searched) => `最近 ${searched} 个事件中没有这类事件。`,
-  older: '更早',
+  older: '显示更早的事件',
   rules: {
     'all-servers-1': '所有服务器规则 1',
     'all-servers-2': '所有服务器规则 2',

@@ -21,6 +21,8 @@ export const zhLog: LogWords = {
     none: '还没有选举。',
     won: (id) => `${id} 当选`,
     count: (votes, of) => `${votes} / ${of}`,
+    wonWith: (votes, of, late) =>
+      `得票 ${votes} / ${of}${late > 0 ? `，另有 ${late} 票随后到达` : ''}`,
     rivals: '2 个领导者',
     given: (votes) => `共 ${votes} 票`,
     open: '尚未决出',

@@ -1,7 +1,7 @@
 import type { PseudocodeWords } from '../en/pseudocode.js';
 
 export const zhPseudocode: PseudocodeWords = {
-  edit: (line) => `修改：${line}`,
+  edited: '已修改',
   ran: '刚刚执行',
   otherwise: '没有照此执行',
   nothing: '这个事件中没有服务器执行任何步骤。',

@@ -17,6 +17,6 @@ export const zhTraceReport: TraceReportWords = {
     clusterFrom: (number, line) => `${number}，从第 ${line} 行起`,
     right: '本应发生什么',
     again: '同样的问题还出现在：',
-    gaps: '未检查的内容',
+    gaps: '这次检查不包括什么',
   },
 };

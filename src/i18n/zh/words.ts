@@ -243,20 +243,13 @@ export const zh: Words = {
     rules: '规则',
     title: '详情',
     log: '日志',
-    lesson: '本课',
-    scenario: '场景',
-    challenge: '挑战',
-    verdict: '判定',
     'by-hand': '手动',
     predict: '预测',
     members: '成员',
-    node: '服务器',
-    message: '消息',
-    link: '链路',
-    causes: '为什么',
     votes: '投票',
-    events: '事件',
-    code: '代码',
+    node: '服务器',
+    nothingSelected:
+      '点击服务器、链路或消息，可以查看详情。点击日志条目或标题后的“为什么？”，可以查看原因。',
   },
 
   actions: {

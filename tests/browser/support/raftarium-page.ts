@@ -62,8 +62,7 @@ export class RaftariumPage {
     this.cluster = page.getByRole('region', { name: stage.label });
     this.panel = page.getByRole('tabpanel');
     this.log = page.getByRole('region', { name: log.title });
-    // In the space that the log leaves, or behind a tab.
-    this.votes = page.getByRole('region', { name: enLog.votes.title }).last();
+    this.votes = page.getByRole('region', { name: enLog.votes.title });
     this.feed = page.getByRole('log', { name: words.feed.title });
     this.actions = page.getByRole('region', { name: actions.title });
     this.commandField = this.actions.getByRole('textbox', { name: client.command });
@@ -258,10 +257,21 @@ export class RaftariumPage {
     await this.page.keyboard.press('Escape');
   }
 
-  /** Opens a tab of the panel. */
-  async openTab(tab: keyof typeof words.page.tabs): Promise<void> {
-    if ((await this.page.getByRole('tab').count()) === 0) await this.page.keyboard.press('i');
-    await this.page.getByRole('tab', { name: words.page.tabs[tab], exact: true }).click();
+  /** Opens a tab of the panel. On a narrow page, the panel is expanded first. */
+  async openTab(name: 'story' | 'inspect' | 'votes' | 'rules'): Promise<void> {
+    const tab = this.page.getByRole('tab', { name: words.page.tabs[name], exact: true });
+    if (!(await tab.isVisible())) await this.page.locator('.panel-line').click();
+    await tab.click();
+  }
+
+  /** Opens the Story, and chooses an item of its filter: all events by default, a server or a topic. */
+  async filterStory(name: string = words.feed.scopes.all): Promise<void> {
+    await this.openTab('story');
+    await this.page.locator('.story-filter').click();
+    await this.page
+      .getByRole('group', { name: words.feed.filter, exact: true })
+      .getByRole('button', { name, exact: true })
+      .click();
   }
 
   /** Steps through this number of events with the key. */
@@ -327,7 +337,7 @@ export class RaftariumPage {
 
   async selectNode(id: string): Promise<void> {
     await this.page.keyboard.press(id.slice(1));
-    await this.openTab('node');
+    await this.openTab('inspect');
     await expect(this.panel.getByRole('heading', { level: 2 })).toContainText(id);
   }
 }

@@ -1,10 +1,12 @@
-import { Fragment } from 'react';
+import { Fragment, useEffect, useRef } from 'react';
 import { countBallotsByCandidate, isSplitVote } from '../../../core/history/split-vote.js';
 import type { Ballot, TermVotes } from '../../../core/history/votes.js';
+import type { StoryEvent } from '../../../teaching/story/story-items.js';
 import { logWords } from '../../../i18n/catalogs/log.js';
 import { useNodeIds, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';
+import { useMainEvents } from '../../ui/use-story-items.js';
 import { rulesOf } from '../../../core/simulation/world.js';
 import { MajorityTallies } from './majority-tallies.js';
 import './vote-table.css';
@@ -13,7 +15,7 @@ import './vote-table.css';
 const MAX_TERMS = 30;
 
 /** The votes and the winner of each term. */
-export function VoteTable({ maxTerms = MAX_TERMS }: { readonly maxTerms?: number }) {
+export function VoteTable() {
   const words = useCatalogWords(logWords);
   const termName = useWords().term;
   const votes = useAppState((state) => state.moment.votes);
@@ -24,9 +26,17 @@ export function VoteTable({ maxTerms = MAX_TERMS }: { readonly maxTerms?: number
   const needed = useAppState(({ moment }) =>
     rulesOf(moment.world).majority(moment.world.servers.length),
   );
-  const shown = votes.slice(Math.max(1, votes.length - maxTerms + 1));
+  const mainEvents = useMainEvents();
+  const events = useAppState(({ moment }) => moment.feed.last()?.event ?? 0);
+  const shown = votes.slice(Math.max(1, votes.length - MAX_TERMS + 1));
+  const section = useRef<HTMLElement>(null);
+  // The newest term is the last row.
+  useEffect(() => {
+    const panel = section.current?.closest('.panel');
+    if (votes.length > 0) panel?.scrollTo({ top: panel.scrollHeight });
+  }, [votes.length]);
   return (
-    <section className="votes" aria-label={words.votes.title}>
+    <section className="votes" ref={section} aria-label={words.votes.title}>
       {shown.length === 0 ? (
         <p className="empty">{words.votes.none}</p>
       ) : (
@@ -64,6 +74,7 @@ export function VoteTable({ maxTerms = MAX_TERMS }: { readonly maxTerms?: number
                       votes={term}
                       nodes={ids.length}
                       needed={needed}
+                      winningVotes={winningVoteCount(mainEvents, events, term)}
                       isOpen={term.term === highestTerm}
                     />
                   </td>
@@ -135,14 +146,31 @@ function VoteCell({
   return granted.length > 1 ? <span className="twice">{icons}</span> : icons;
 }
 
+/** The number of votes at the moment of the win, as the headline gave it; 0 if it is unknown. */
+function winningVoteCount(
+  mainEvents: readonly StoryEvent[],
+  events: number,
+  { term, leader }: TermVotes,
+): number {
+  const win = mainEvents.findLast(
+    ({ event, fact }) =>
+      event <= events &&
+      fact.kind === 'became-leader' &&
+      fact.term === term &&
+      fact.node === leader,
+  )?.fact;
+  return win?.kind === 'became-leader' ? win.votes : 0;
+}
+
 interface OutcomeProps {
   readonly votes: TermVotes;
   readonly nodes: number;
   readonly needed: number;
+  readonly winningVotes: number;
   readonly isOpen: boolean;
 }
 
-function ElectionOutcome({ votes, nodes, needed, isOpen }: OutcomeProps) {
+function ElectionOutcome({ votes, nodes, needed, winningVotes, isOpen }: OutcomeProps) {
   const words = useCatalogWords(logWords);
   const { ballots, leader } = votes;
   const granted = ballots.filter(({ state }) => state !== 'refused');
@@ -161,12 +189,15 @@ function ElectionOutcome({ votes, nodes, needed, isOpen }: OutcomeProps) {
     );
   }
   if (leader !== null) {
+    const total = counted.get(leader) ?? 0;
     return (
       <>
         <b>{words.votes.won(leader)}</b>
         <span>
           {votes.voters?.[leader] === undefined &&
-            words.votes.count(counted.get(leader) ?? 0, nodes)}
+            (winningVotes === 0
+              ? words.votes.count(total, nodes)
+              : words.votes.wonWith(winningVotes, nodes, total - winningVotes))}
         </span>
       </>
     );

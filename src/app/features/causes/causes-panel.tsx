@@ -12,7 +12,7 @@ import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
-import { explainCurrentEvent, findAdjacentCause, seekAdjacentCause } from './explain-actions.js';
+import { findAdjacentCause, seekAdjacentCause } from './explain-actions.js';
 import { causeNumberOf } from './chain-queries.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import './causes.css';
@@ -21,29 +21,7 @@ import './causes.css';
 export function CausesPanel() {
   const words = useCatalogWords(causesWords);
   const chain = useCausalChain();
-  return chain === null ? (
-    <EmptyState words={words} />
-  ) : (
-    <CauseList key={chain.effect} chain={chain} words={words} />
-  );
-}
-
-/** Shown while nothing is explained. */
-function EmptyState({ words }: { readonly words: CausesWords }) {
-  const { raftarium } = useApp();
-  const hasNoEvents = useAppState((state) => state.moment.feed.length === 0);
-  return (
-    <div className="asking">
-      <p className="note">{words.hint}</p>
-      {hasNoEvents ? (
-        <p className="empty">{words.early}</p>
-      ) : (
-        <button type="button" onClick={() => explainCurrentEvent(raftarium)}>
-          {words.ask}
-        </button>
-      )}
-    </div>
-  );
+  return chain !== null && <CauseList key={chain.effect} chain={chain} words={words} />;
 }
 
 interface Props {
@@ -62,40 +40,42 @@ function CauseList({ chain, words }: Props) {
 
   return (
     <div className="causes-panel">
-      <p className="why" ref={text}>
-        {formatFact(facts, chain.fact).title}
-        <small>
-          {chain.steps.length === 1 && chain.steps[0]?.ends === 'far'
-            ? words.ends.far
-            : words.summary(steps.length - 1, formatMs(last.at - first.at))}
-        </small>
-      </p>
-      <div className="walk" role="group" aria-label={words.previous}>
-        <AdjacentCauseButton
-          chain={chain}
-          direction={-1}
-          words={words}
-          currentEvent={currentEvent}
-        />
-        <span className="place">
-          {currentIndex >= 0 && words.place(currentIndex + 1, steps.length)}
-        </span>
-        <AdjacentCauseButton
-          chain={chain}
-          direction={1}
-          words={words}
-          currentEvent={currentEvent}
-        />
-        <button
-          type="button"
-          className="icon"
-          aria-label={words.close}
-          title={words.close}
-          onClick={() => raftarium.highlightCauses(null)}
-        >
-          <X size={17} />
-        </button>
-      </div>
+      <header>
+        <p className="why" ref={text}>
+          {formatFact(facts, chain.fact).title}
+          <small>
+            {chain.steps.length === 1 && chain.steps[0]?.ends === 'far'
+              ? words.ends.far
+              : words.summary(steps.length - 1, formatMs(last.at - first.at))}
+          </small>
+        </p>
+        <div className="walk" role="group" aria-label={words.previous}>
+          <AdjacentCauseButton
+            chain={chain}
+            direction={-1}
+            words={words}
+            currentEvent={currentEvent}
+          />
+          <span className="place">
+            {currentIndex >= 0 && words.place(currentIndex + 1, steps.length)}
+          </span>
+          <AdjacentCauseButton
+            chain={chain}
+            direction={1}
+            words={words}
+            currentEvent={currentEvent}
+          />
+          <button
+            type="button"
+            className="icon"
+            aria-label={words.close}
+            title={words.close}
+            onClick={() => raftarium.highlightCauses(null)}
+          >
+            <X size={17} />
+          </button>
+        </div>
+      </header>
       <ol aria-label={words.list}>
         {steps.toReversed().map((step) => (
           <li key={step.event}>
@@ -123,19 +103,13 @@ function AdjacentCauseButton({
   return (
     <button
       type="button"
-      className={isBack ? '' : 'icon'}
-      aria-label={isBack ? undefined : words.next}
-      title={isBack ? undefined : words.next}
+      className="icon"
+      aria-label={isBack ? words.previous : words.next}
+      title={isBack ? words.previous : words.next}
       disabled={findAdjacentCause(chain, currentEvent, direction) === null}
       onClick={() => seekAdjacentCause(raftarium, chain, direction)}
     >
-      {isBack ? (
-        <>
-          <ArrowLeft size={17} /> {words.previous}
-        </>
-      ) : (
-        <ArrowRight size={17} />
-      )}
+      {isBack ? <ArrowLeft size={17} /> : <ArrowRight size={17} />}
     </button>
   );
 }

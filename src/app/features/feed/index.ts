@@ -1,3 +1,4 @@
 export { VoteTable } from '../../diagrams/log/vote-table.js';
-export { EventFeed } from './event-feed.js';
-export { RecentEventsList } from './recent-events.js';
+export { CurrentStoryItem } from './current-story-item.js';
+export { StoryFilterMenu } from './story-filter-menu.js';
+export { StoryList } from './story-list.js';

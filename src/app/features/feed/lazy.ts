@@ -2,9 +2,10 @@ import { lazyComponent } from '../../ui/lazy-component.js';
 
 const loadFeed = () => import('./index.js');
 
-export const EventFeed = lazyComponent(async () => (await loadFeed()).EventFeed);
-export const RecentEventsList = lazyComponent(
-  async () => (await loadFeed()).RecentEventsList,
+export const StoryList = lazyComponent(async () => (await loadFeed()).StoryList);
+export const StoryFilterMenu = lazyComponent(async () => (await loadFeed()).StoryFilterMenu, null);
+export const CurrentStoryItem = lazyComponent(
+  async () => (await loadFeed()).CurrentStoryItem,
   null,
 );
 export const VotesByTerm = lazyComponent(async () => (await loadFeed()).VoteTable);

@@ -8,8 +8,6 @@ import {
 import type { MessageDetailsWords } from '../../../i18n/en/message-details.js';
 import { formatFact } from '../../../i18n/headlines.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { ActionButtons } from '../actions/action-buttons.js';
-import { actionableSelection } from '../actions/available-actions.js';
 import { useWords } from '../../ui/app-context.js';
 import { messageVerbPhrase } from '../../diagrams/stage/message-descriptions.js';
 import { senderAndReceiver, messageLabelOf } from '../../diagrams/stage/message-labels.js';
@@ -22,8 +20,6 @@ import './inspector.css';
 /** One HTTP exchange: its result and the reason, the request, the reply, and what happens next. */
 export function MessageInspector({ exchange }: { readonly exchange: Exchange }) {
   const progress = useExchangeProgress(exchange);
-  const hasEnded = progress.status !== 'open';
-  const selection = actionableSelection({ kind: 'message', exchange: progress.exchange, hasEnded });
   const { from, to } = exchange;
   return (
     <>
@@ -31,22 +27,21 @@ export function MessageInspector({ exchange }: { readonly exchange: Exchange }) 
         <h2>
           {from} → {to}
         </h2>
-        {selection !== null && (
-          <div className="actions">
-            <ActionButtons selection={selection} />
-          </div>
-        )}
+        <Decision progress={progress} />
       </header>
-      <Decision progress={progress} />
-      <RequestSection progress={progress} />
-      {progress.status !== 'not-sent' && (
-        <section className="group">
-          <ReplySection progress={progress} />
-        </section>
-      )}
-      <ReceiverRuleChecklist progress={progress} />
-      <SenderReaction progress={progress} />
-      <CopyAsCurlButton key={exchange.id} exchange={exchange} />
+      <div className="inspector-columns of-message">
+        <RequestSection progress={progress} />
+        {progress.status !== 'not-sent' && (
+          <section className="group">
+            <ReplySection progress={progress} />
+          </section>
+        )}
+        <ReceiverRuleChecklist progress={progress} />
+        <div>
+          <SenderReaction progress={progress} />
+          <CopyAsCurlButton key={exchange.id} exchange={exchange} />
+        </div>
+      </div>
     </>
   );
 }

@@ -1,150 +1,138 @@
-import { Suspense, useEffect, useRef } from 'react';
+import { Suspense, useCallback } from 'react';
 import type { GlossaryId } from '../../../i18n/glossary-sources.js';
-import { shortCommand } from '../../../i18n/short-forms.js';
 import { inspectorWords } from '../../../i18n/catalogs/inspector.js';
+import type { InspectorWords } from '../../../i18n/en/inspector.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
-import {
-  isServerRunning,
-  wasNeverReached,
-  roleOrStatusOf,
-  type Server,
-} from '../../../core/server/server.js';
+import { isServerRunning, wasNeverReached, type Server } from '../../../core/server/server.js';
 import { findServer } from '../../../core/simulation/world.js';
-import { ActionButtons } from '../actions/action-buttons.js';
 import { useApp, useWords, useAppState, useIsLive, useCatalogWords } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
-import { TEXT_UPDATE_INTERVAL_MS, insertTextNode, skipUnchanged } from '../../ui/frame-loop.js';
-import { RoleIcon } from '../../ui/icons.js';
-import {
-  HEARTBEAT_BEAD_COUNT,
-  countFilledBeads,
-  remainingTimerFraction,
-  displayedTimerOf,
-  formatTimeLeft,
-} from '../../diagrams/stage/timer-display.js';
-import { termColorClass } from '../../ui/formatting.js';
+import { PlayheadText } from '../../ui/playhead-text.js';
+import { displayedTimerOf, formatTimeLeft } from '../../diagrams/stage/timer-display.js';
 import { SessionAndSnapshotSections, CapabilityStatusSections } from './capability-sections.js';
 import { InspectorField, InspectorSection, KeyValueList } from './inspector-section.js';
 import { loadNodeKnowledge, PeerKnowledgeList } from '../node-knowledge/lazy.js';
 import './inspector.css';
 
-/** A node's state in the order of Figure 2, its two timers, and the content of its state machine. */
+interface ServerProps {
+  readonly server: Server;
+}
+
+/** A server's state in the order of Figure 2, and the content of its state machine. */
 export function NodeInspector({ id }: { readonly id: NodeId }) {
-  const words = useWords();
-  const nodeWords = useCatalogWords(inspectorWords);
+  const { stage, tabs } = useWords();
+  const words = useCatalogWords(inspectorWords);
   const { server } = useAppState(
     (state) => ({ server: findServer(state.moment.world, id) }),
     arePropsEqualIgnoringTimers,
   );
-  const memoryOnly = useAppState((state) => state.moment.world.preset === 'memory-only');
-  const isLive = useIsLive();
-  if (server === undefined) return <p className="empty">{nodeWords.empty}</p>;
+  const isViewpoint = useAppState((state) => state.viewpoint?.node === id);
+  if (server === undefined) return <p className="empty">{tabs.nothingSelected}</p>;
   if (wasNeverReached(server)) {
     return (
-      <>
-        <NodeHeader server={server} />
-        <p className="empty">{words.stage.neverSeen}</p>
-      </>
+      <header className="inspector-head">
+        <h2>{id}</h2>
+        <p>{stage.neverSeen}</p>
+      </header>
     );
   }
-  const { node } = server;
-  const isStopped = !isServerRunning(server);
-  const lastEntry = node.log.last();
   return (
     <>
-      <NodeHeader server={server} />
-      <NodeViewToggle node={id} />
+      <NodeHeader server={server} isViewpoint={isViewpoint} />
+      <Suspense>{isViewpoint && <PeerKnowledgeList />}</Suspense>
       {server.panic !== null && (
         <p className="panic own">
-          {nodeWords.panic} <code>{server.panic}</code>
+          {words.panic} <code>{server.panic}</code>
         </p>
       )}
-      <CapabilityStatusSections server={server} />
-      <InspectorSection
-        title={nodeWords.persistent}
-        note={
-          memoryOnly
-            ? nodeWords.persistentMemory
-            : (isLive ? node.log.length : node.log.start) > 0
-              ? nodeWords.onDisk(node.log.length)
-              : nodeWords.persistentNote
-        }
-      >
-        <InspectorField field="currentTerm">{node.currentTerm}</InspectorField>
-        <InspectorField field="votedFor">{node.votedFor ?? nodeWords.none}</InspectorField>
-        <InspectorField field="log" list>
-          {nodeWords.entries(node.log.length - node.log.start)}
-          {lastEntry !== undefined && (
-            <span
-              className={`chip ${termColorClass(lastEntry.term)} ${isStopped ? 'kept' : node.commitIndex >= node.log.length ? 'committed' : 'stored'}`}
-            >
-              {shortCommand(lastEntry.command)} t{lastEntry.term}
-            </span>
-          )}
-        </InspectorField>
-      </InspectorSection>
-      <InspectorSection title={nodeWords.volatile} note={nodeWords.volatileNote}>
-        <InspectorField field="commitIndex">{isStopped ? '—' : node.commitIndex}</InspectorField>
-        <InspectorField field="lastApplied">{isStopped ? '—' : node.lastApplied}</InspectorField>
-      </InspectorSection>
-      <InspectorSection
-        title={nodeWords.leaders}
-        note={node.leadership === null ? nodeWords.notLeader : nodeWords.leadersNote}
-      >
-        <FollowerIndexes field="nextIndex" indexes={node.leadership?.nextIndex} />
-        <FollowerIndexes field="matchIndex" indexes={node.leadership?.matchIndex} />
-      </InspectorSection>
-      <TimersSection server={server} />
-      <InspectorSection
-        title={<GlossaryTerm field="machine">{nodeWords.machine}</GlossaryTerm>}
-        note={nodeWords.machineNote}
-      >
-        {Object.keys(server.machine).length === 0 ? (
-          <p className="note">{nodeWords.machineEmpty}</p>
-        ) : (
-          <KeyValueList machine={server.machine} />
-        )}
-      </InspectorSection>
-      <SessionAndSnapshotSections server={server} />
+      <div className="inspector-columns">
+        <StateSections server={server} />
+        <CapabilityStatusSections server={server} />
+        <SessionAndSnapshotSections server={server} />
+      </div>
     </>
   );
 }
 
-function NodeHeader({ server }: { readonly server: Server }) {
-  const words = useWords();
-  const role = roleOrStatusOf(server);
+function NodeHeader({ server, isViewpoint }: ServerProps & { readonly isViewpoint: boolean }) {
+  const words = useCatalogWords(inspectorWords);
+  const { raftarium } = useApp();
+  const { id, node } = server;
+  const lastContact = useCallback(
+    (time: number) => {
+      const heardAt = findServer(raftarium.visiblePlayhead().moment.world, id)?.node.leaderHeardAt;
+      return heardAt == null ? '' : words.heardAgo(Math.max(0, Math.floor(time - heardAt)));
+    },
+    [id, raftarium, words],
+  );
+  const isFollowing = server.status === 'up' && node.leadership === null && node.leaderId !== null;
+  const showKnowledge = async () => (await loadNodeKnowledge()).toggleNodeView(raftarium, id);
   return (
     <header className="inspector-head">
-      <h2>
-        {server.id} <RoleIcon role={role} /> <span className="role-name">{words.roles[role]}</span>
-      </h2>
-      <div className="actions">
-        <ActionButtons selection={{ kind: 'node', id: server.id }} />
-      </div>
+      <h2>{describeServer(server, words.titles)}</h2>
+      <p>{isFollowing && <PlayheadText text={lastContact} />}</p>
+      <button
+        type="button"
+        aria-pressed={isViewpoint}
+        title={words.asKnownNote}
+        onClick={() => void showKnowledge()}
+      >
+        {words.asKnown(id)}
+      </button>
     </header>
   );
 }
 
-/** Toggles the view of the cluster as this node knows it, and lists that knowledge. */
-function NodeViewToggle({ node }: { readonly node: NodeId }) {
-  const nodeWords = useCatalogWords(inspectorWords);
-  const { raftarium } = useApp();
-  const isOn = useAppState((state) => state.viewpoint?.node === node);
-  const toggle = async () => (await loadNodeKnowledge()).toggleNodeView(raftarium, node);
+function describeServer(server: Server, titles: InspectorWords['titles']): string {
+  const { id, node } = server;
+  if (!isServerRunning(server)) return titles.down(id);
+  if (server.status === 'paused') return titles.frozen(id);
+  if (node.leadership !== null) return titles.leads(id, node.currentTerm);
+  if (node.candidacy !== null) return titles.asks(id);
+  return node.leaderId === null ? titles.alone(id) : titles.follows(id, node.leaderId);
+}
+
+function StateSections({ server }: ServerProps) {
+  const words = useCatalogWords(inspectorWords);
+  const memoryOnly = useAppState((state) => state.moment.world.preset === 'memory-only');
+  const isLive = useIsLive();
+  const { node, machine } = server;
+  const { log, leadership } = node;
+  const isStopped = !isServerRunning(server);
   return (
     <>
-      <button
-        type="button"
-        className="look"
-        aria-pressed={isOn}
-        title={nodeWords.asKnownNote}
-        onClick={() => void toggle()}
+      <InspectorSection
+        title={memoryOnly ? words.persistentMemory : words.persistent}
+        note={
+          !memoryOnly && (isLive ? log.length : log.start) > 0 ? words.upTo(log.length) : undefined
+        }
       >
-        {nodeWords.asKnown(node)}
-      </button>
-      <Suspense>{isOn && <PeerKnowledgeList />}</Suspense>
+        <InspectorField field="currentTerm">{node.currentTerm}</InspectorField>
+        <InspectorField field="votedFor">{node.votedFor ?? words.none}</InspectorField>
+        <InspectorField field="log" list>
+          {words.entries(log.length - log.start)}
+        </InspectorField>
+      </InspectorSection>
+      <InspectorSection title={words.volatile}>
+        <InspectorField field="commitIndex">{isStopped ? '—' : node.commitIndex}</InspectorField>
+        <InspectorField field="lastApplied">{isStopped ? '—' : node.lastApplied}</InspectorField>
+        <TimerField server={server} />
+      </InspectorSection>
+      <InspectorSection title={<GlossaryTerm field="machine">{words.machine}</GlossaryTerm>}>
+        {Object.keys(machine).length === 0 ? (
+          <p className="note">{words.machineEmpty}</p>
+        ) : (
+          <KeyValueList machine={machine} />
+        )}
+      </InspectorSection>
+      {leadership !== null && (
+        <InspectorSection title={words.leaders} note={words.leadersNote}>
+          <FollowerIndexes field="nextIndex" indexes={leadership.nextIndex} />
+          <FollowerIndexes field="matchIndex" indexes={leadership.matchIndex} />
+        </InspectorSection>
+      )}
     </>
   );
 }
@@ -154,103 +142,42 @@ function FollowerIndexes({
   indexes,
 }: {
   readonly field: GlossaryId;
-  readonly indexes: Readonly<Record<NodeId, number>> | undefined;
+  readonly indexes: Readonly<Record<NodeId, number>>;
 }) {
   return (
     <InspectorField field={field} list>
-      {indexes === undefined
-        ? '—'
-        : Object.entries(indexes).map(([peer, index]) => (
-            <span key={peer} className="pair">
-              <small>{peer}</small> {index}
-            </span>
-          ))}
+      {Object.entries(indexes).map(([peer, index]) => (
+        <span key={peer} className="pair">
+          <small>{peer}</small> {index}
+        </span>
+      ))}
     </InspectorField>
   );
 }
 
-/** Both timers; a stopped one shows the reason. The frame loop updates the remaining time. */
-function TimersSection({ server }: { readonly server: Server }) {
-  const words = useWords();
-  const nodeWords = useCatalogWords(inspectorWords);
-  const { frames } = useApp();
-  const bar = useRef<HTMLElement>(null);
-  const beads = useRef<HTMLSpanElement>(null);
-  const remainingRef = useRef<HTMLElement>(null);
-  const durationRef = useRef<HTMLSpanElement>(null);
-  const { id, node, status } = server;
-  const isStopped = status !== 'up';
-  const isLeader = node.leadership !== null;
-  const { election, heartbeat, of, offLeader, offNotLeader } = nodeWords;
-  // A different timer needs new elements, without old content.
-  const runningTimer = isStopped ? null : isLeader ? 'heartbeat' : node.electionTimer && 'election';
-  useEffect(() => {
-    if (runningTimer === null || remainingRef.current === null || durationRef.current === null)
-      return undefined;
-    const [remainingText, durationText] = [
-      insertTextNode(remainingRef.current),
-      insertTextNode(durationRef.current),
-    ];
-    const writeBar = skipUnchanged((percent: number) => {
-      if (bar.current !== null) bar.current.style.backgroundSize = `${percent}% 100%`;
-    });
-    const writeBeads = skipUnchanged((count: number) => {
-      [...(beads.current?.children ?? [])].forEach((bead, i) => {
-        bead.classList.toggle('left', i < count);
-      });
-    });
-    const writeRemaining = skipUnchanged((ms: string) => {
-      remainingText.data = ms;
-    });
-    const writeDuration = skipUnchanged((ms: number) => {
-      durationText.data = of(ms);
-    });
-    return frames.add(({ moment, time }) => {
-      const currentNode = findServer(moment.world, id)?.node;
-      const timer = currentNode === undefined ? null : displayedTimerOf(currentNode);
-      if (timer === null) return;
-      const fraction = remainingTimerFraction(timer, time);
-      writeBar(Math.round(100 * fraction));
-      writeBeads(countFilledBeads(fraction));
-      writeRemaining(formatTimeLeft(timer, time));
-      writeDuration(timer.duration);
-    }, TEXT_UPDATE_INTERVAL_MS);
-  }, [frames, id, of, runningTimer]);
-  const stoppedText =
-    status === 'down' ? nodeWords.offDown : status === 'paused' ? words.stage.frozen : '—';
-  const remaining = (
-    <span className="left-of">
-      <b ref={remainingRef} /> <span ref={durationRef} />
-    </span>
+/** A leader's heartbeat timer, or another server's election timer. */
+function TimerField({ server: { id, node, status } }: ServerProps) {
+  const words = useCatalogWords(inspectorWords);
+  const { raftarium } = useApp();
+  // The server in the props does not change with its timers.
+  const timeLeft = useCallback(
+    (time: number) => {
+      const current = findServer(raftarium.visiblePlayhead().moment.world, id)?.node;
+      const timer = current === undefined ? null : displayedTimerOf(current);
+      return timer === null ? '—' : words.timeLeft(formatTimeLeft(timer, time), timer.duration);
+    },
+    [id, raftarium, words],
   );
+  const isLeader = node.leadership !== null;
+  const isIdle = !isLeader && node.electionTimer === null && !canLead(node);
   return (
-    <InspectorSection title={nodeWords.timers}>
-      <p className="timer-line">
-        <GlossaryTerm field="electionTimeout">{election}</GlossaryTerm>
-        <span className="timer-bar">{runningTimer === 'election' && <i ref={bar} />}</span>
-        <span className="value">
-          {isStopped
-            ? stoppedText
-            : isLeader
-              ? offLeader
-              : runningTimer === null
-                ? canLead(node)
-                  ? '—'
-                  : nodeWords.offNotVoter
-                : remaining}
-        </span>
-      </p>
-      <p className="timer-line">
-        <GlossaryTerm field="heartbeat">{heartbeat}</GlossaryTerm>
-        <span key={`${isLeader}`} className="timer-beads" ref={isLeader ? beads : null}>
-          {Array.from({ length: HEARTBEAT_BEAD_COUNT }, (_, i) => (
-            <i key={i} />
-          ))}
-        </span>
-        <span className="value">
-          {isStopped ? stoppedText : isLeader ? remaining : offNotLeader}
-        </span>
-      </p>
-    </InspectorSection>
+    <p className="field">
+      <GlossaryTerm field={isLeader ? 'heartbeat' : 'electionTimeout'}>
+        {isLeader ? words.heartbeat : words.election}
+      </GlossaryTerm>
+      <span>
+        {status !== 'up' ? '—' : isIdle ? words.offNotVoter : <PlayheadText text={timeLeft} />}
+      </span>
+    </p>
   );
 }

@@ -2,5 +2,6 @@ export { MembershipActionButtons, StartQuorumQuizButton } from './member-action-
 export { MembershipHeadline, MembershipPanel } from './members-panel.js';
 export { InlineQuorumQuiz } from './quorum-quiz.js';
 export { MembershipChangeSteps } from './change-steps.js';
+export { startQuorumQuiz } from './member-selection.js';
 export { VoterSetTallies } from './voter-set-tallies.js';
 export { startAddServerDraft, startRemoveServerDraft } from './member-selection.js';

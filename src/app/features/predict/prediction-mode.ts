@@ -4,6 +4,7 @@ import {
   type DecisionOutcome,
   type PredictionQuestion,
 } from '../../../teaching/explain/prediction-question.js';
+import { findQuorumQuiz } from '../../../teaching/explain/members/quorum-quiz.js';
 import {
   predictionOf,
   type PredictionState,
@@ -12,6 +13,7 @@ import {
   type PendingQuestion,
 } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
+import { loadMembers } from '../members/lazy.js';
 
 /** Turns prediction on or off. While it is on, the run pauses before each decision and asks for its outcome. */
 export function togglePredictionMode(raftarium: Raftarium): void {
@@ -92,6 +94,14 @@ function questionKey(question: PredictionQuestion): string {
   return [decision, outcome, request.term, from, index].join(' ');
 }
 
+/** During a joint change, the question is which servers are enough. The quiz takes the place of this tool. */
+async function askQuorumQuiz(raftarium: Raftarium): Promise<void> {
+  const { startQuorumQuiz } = await loadMembers();
+  const { tool, moment } = raftarium.store.getState();
+  const quiz = findQuorumQuiz(moment.world);
+  if (tool?.name === 'predict' && quiz !== null) startQuorumQuiz(raftarium, quiz);
+}
+
 function createPredictionTool(raftarium: Raftarium, prediction: PredictionState): Tool {
   const setPending = (pending: PendingQuestion) =>
     raftarium.setTool(createPredictionTool(raftarium, { ...prediction, pending }));
@@ -112,6 +122,10 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
         // Continuing without an answer shows it.
         if (pending.answer === null) setPending({ ...pending, answer: 'shown' });
         return 'after';
+      }
+      if (findQuorumQuiz(moment.world) !== null) {
+        void askQuorumQuiz(raftarium);
+        return 'before';
       }
       const after = raftarium.run().peek(raftarium.branch().id, moment);
       const question = predictionQuestionFor(moment.world, after.world);

@@ -103,9 +103,6 @@ function PredictionFooter({ pending }: { readonly pending: PendingQuestion | nul
       {score !== undefined && score.answerCount > 0 && (
         <span className="score">{words.score(score.correctCount, score.answerCount)}</span>
       )}
-      <button type="button" onClick={() => raftarium.setTool(null)}>
-        {words.stop}
-      </button>
     </footer>
   );
 }

@@ -1,10 +1,10 @@
-import { Pencil } from 'lucide-react';
-import { Suspense } from 'react';
+import {
+  EDITABLE_LINES,
+  type EditableLineName,
+  type LineEdits,
+} from '../../../core/edits/editable-lines.js';
 import type { LineMark, PseudocodeProcedure } from '../../../teaching/explain/pseudocode.js';
 import type { PseudocodeWords } from '../../../i18n/en/pseudocode.js';
-import type { PseudocodeEditorState } from './editor-state.js';
-import { PseudocodeLineEditor } from './line-editor.js';
-import { CounterexampleSearchPanel } from './search-panel.js';
 
 /** A procedure with a mark for each line; null for lines that did not run. */
 export interface MarkedProcedure {
@@ -15,35 +15,33 @@ export interface MarkedProcedure {
 
 interface Props {
   readonly marked: MarkedProcedure;
-  readonly words: PseudocodeWords['procedures'][PseudocodeProcedure['id']];
-  /** Announced with each marked line, and with lines that the node did not follow. */
-  readonly ran: string;
-  readonly otherwise: string;
-  readonly edit: PseudocodeWords['edit'];
-  readonly editor: PseudocodeEditorState;
+  readonly words: PseudocodeWords;
+  readonly edits: LineEdits;
 }
 
 /** A procedure: its name, the reason for it, and its lines. */
-export function ProcedureListing({
-  marked: { procedure, marks, ran },
-  words,
-  edit,
-  editor,
-  ...markLabels
-}: Props) {
+export function ProcedureListing({ marked: { procedure, marks, ran }, words, edits }: Props) {
+  const { name, why } = words.procedures[procedure.id];
   const titleId = `code-${procedure.id}`;
   return (
     <section className={ran ? 'ran' : undefined} aria-labelledby={titleId}>
-      <h3 id={titleId}>{words.name}</h3>
-      <p className="note">{words.why}</p>
+      <h3 id={titleId}>{name}</h3>
+      <p className="note">{why}</p>
       <ol className="listing" translate="no">
         <li>
           <code lang="en">{procedure.head}</code>
         </li>
-        {procedure.lines.map(({ text, depth }, i) => (
+        {procedure.lines.map(({ text, depth, editable = [] }, i) => (
           <li key={`${procedure.id} ${text} ${marks.length - i}`} className={`depth-${depth}`}>
-            <MarkedLine text={text} mark={marks[i] ?? null} {...markLabels} />
-            <LineEditing editor={editor} lineKey={`${procedure.id} ${text}`} label={edit(text)} />
+            <MarkedLine
+              text={text}
+              mark={marks[i] ?? null}
+              ran={words.ran}
+              otherwise={words.otherwise}
+            />
+            {editable.map((part) => (
+              <EditedPart key={part} part={part} edits={edits} words={words} />
+            ))}
           </li>
         ))}
       </ol>
@@ -51,48 +49,19 @@ export function ProcedureListing({
   );
 }
 
-/** A line's edit button, its fields, and the search for a counterexample. */
-function LineEditing({
-  editor,
-  lineKey,
-  label,
-}: {
-  readonly editor: PseudocodeEditorState;
-  readonly lineKey: string;
-  readonly label: string;
-}) {
-  const names = editor.editableLines.get(lineKey) ?? [];
-  if (names.length === 0) return null;
-  const isOpen = editor.openKey === lineKey;
+/** The text that this run uses in place of a part of the line, if it was edited. */
+function EditedPart({
+  part,
+  edits,
+  words,
+}: Omit<Props, 'marked'> & { readonly part: EditableLineName }) {
+  const text = edits[part];
+  if (text === undefined) return null;
   return (
-    <>
-      <button
-        type="button"
-        className="pencil"
-        aria-label={label}
-        aria-expanded={isOpen}
-        onClick={() => editor.select(lineKey, !isOpen)}
-      >
-        <Pencil size={14} />
-      </button>
-      <Suspense fallback={null}>
-        {names
-          .filter((name) => isOpen || editor.isEdited(name))
-          .map((name) => (
-            <PseudocodeLineEditor
-              key={name}
-              name={name}
-              isOpen={isOpen}
-              onOpen={() => editor.select(lineKey, true)}
-            />
-          ))}
-        {editor.searchPanelKey === lineKey && (
-          <CounterexampleSearchPanel
-            onSearch={() => editor.select(lineKey, !names.some(editor.isEdited))}
-          />
-        )}
-      </Suspense>
-    </>
+    <p className="edited-part">
+      <b>{words.edited}</b> <del lang="en">{EDITABLE_LINES[part].text}</del>{' '}
+      <ins lang="en">{text}</ins>
+    </p>
   );
 }
 
@@ -104,7 +73,7 @@ function MarkedLine({
 }: {
   readonly text: string;
   readonly mark: LineMark | null;
-} & Pick<Props, 'ran' | 'otherwise'>) {
+} & Pick<PseudocodeWords, 'ran' | 'otherwise'>) {
   if (mark === null) return <code lang="en">{text}</code>;
   return (
     <mark className={mark.asWritten ? undefined : 'otherwise'}>

@@ -4,7 +4,6 @@ import { markLineForFacts } from '../../../teaching/explain/pseudocode.js';
 import { pseudocodeWords } from '../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { usePseudocodeEditorState } from './editor-state.js';
 import { ProcedureListing, type MarkedProcedure } from './procedure-listing.js';
 import './pseudocode-panel.css';
 
@@ -21,9 +20,8 @@ export function PseudocodePanel() {
     return { procedure, marks, ran: marks.some((mark) => mark !== null) };
   });
   const executed = procedures.filter(({ ran }) => ran);
-  const editor = usePseudocodeEditorState(procedures.map(({ procedure }) => procedure));
-  // An edited line stays in view, whichever lines run.
-  const scrollTarget = editor.searchPanelKey === null ? executed[0]?.procedure.id : undefined;
+  const edits = useAppState((state) => state.moment.world.edits);
+  const scrollTarget = executed[0]?.procedure.id;
   const panel = useRef<HTMLDivElement>(null);
   const hasScrolled = useRef(false);
   const playing = useAppState((state) => state.playing);
@@ -50,15 +48,7 @@ export function PseudocodePanel() {
             )}
       </p>
       {procedures.map((marked) => (
-        <ProcedureListing
-          key={marked.procedure.id}
-          marked={marked}
-          words={words.procedures[marked.procedure.id]}
-          ran={words.ran}
-          otherwise={words.otherwise}
-          edit={words.edit}
-          editor={editor}
-        />
+        <ProcedureListing key={marked.procedure.id} marked={marked} words={words} edits={edits} />
       ))}
     </div>
   );
@@ -69,12 +59,10 @@ function scrollToProcedure(section: HTMLElement): void {
   const scroller = section.closest('.panel');
   const mark = section.querySelector('mark');
   if (scroller === null || mark === null) return;
-  const tabsHeight = scroller.querySelector('[role="tablist"]')?.clientHeight ?? 0;
   const outer = scroller.getBoundingClientRect();
-  const visibleHeight = outer.height - tabsHeight;
   const { top, bottom } = section.getBoundingClientRect();
-  if (top >= outer.top + tabsHeight && bottom <= outer.bottom) return;
+  if (top >= outer.top && bottom <= outer.bottom) return;
   const line = mark.getBoundingClientRect();
-  const fits = line.bottom - top < visibleHeight * (2 / 3);
-  scroller.scrollTop += (fits ? top : line.top - visibleHeight / 4) - outer.top - tabsHeight;
+  const fits = line.bottom - top < outer.height * (2 / 3);
+  scroller.scrollTop += (fits ? top : line.top - outer.height / 4) - outer.top;
 }

@@ -11,10 +11,23 @@ export interface StoredDetour {
   readonly branch: number;
   readonly events: number;
   readonly time: number;
-  readonly tab: PanelTab;
+  /** A `PanelTab`, or a name that an earlier release has stored. */
+  readonly tab: string;
   /** The lesson that was left, as a file, and the progress in it. */
   readonly lesson: readonly [file: string, taking: LessonProgress] | null;
 }
+
+const TAB_BY_STORED_NAME: ReadonlyMap<string, PanelTab> = new Map([
+  ['inspect', 'inspect'],
+  ['state', 'inspect'],
+  ['causes', 'inspect'],
+  ['votes', 'votes'],
+  ['rules', 'rules'],
+  ['code', 'rules'],
+]);
+
+export const panelTabFromStored = (name: string): PanelTab =>
+  TAB_BY_STORED_NAME.get(name) ?? 'story';
 
 export function detourToStore(raftarium: Raftarium): StoredDetour | null {
   const state = raftarium.store.getState();
@@ -42,7 +55,7 @@ export async function restoreStoredDetour(
   const branch = run.branches[branchIndex];
   if (branch === undefined || branch.tip.world.events < events) return;
   const playhead = { moment: run.at(branch.id, events), time };
-  raftarium.resumeDetour({ branch: branch.id, playhead, tab });
+  raftarium.resumeDetour({ branch: branch.id, playhead, tab: panelTabFromStored(tab) });
   if (lesson === null) return;
   const [file, progress] = lesson;
   const parsed = parseRunFile(file, file.length);

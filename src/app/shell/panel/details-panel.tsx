@@ -1,7 +1,14 @@
 import { Suspense, useId } from 'react';
+import { StoryFilterMenu, VotesByTerm } from '../../features/feed/lazy.js';
+import { PredictSwitch } from '../../features/predict/predict-switch.js';
+import { PseudocodePanel } from '../../features/pseudocode/lazy.js';
+import type { AppState } from '../../store/app-state.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { TabList } from '../../ui/tab-list.js';
-import { PanelTabContent } from './tab-content.js';
+import { InspectTab } from './inspect-tab.js';
+import { PanelLine } from './panel-line.js';
+import { storyHasChoices, StoryTab } from './story-tab.js';
+import { useStoryFilter } from './use-story-filter.js';
 
 const TABS = ['story', 'inspect', 'votes', 'rules'] as const;
 
@@ -11,29 +18,54 @@ export function DetailsPanel() {
   const id = useId();
   const words = useWords().tabs;
   const tab = useAppState((state) => state.tab);
+  const narrowForm = useAppState(narrowFormOf);
+  const { filter, isPicked, pick } = useStoryFilter();
   return (
-    <div className="details-panel">
-      <TabList
-        label={words.title}
-        id={id}
-        controls={`${id}-panel`}
-        tabs={TABS.map((name) => [name, words[name]])}
-        selected={tab}
-        onSelect={(name) => raftarium.selectTab(name)}
-      />
-      <section
-        // Each tab starts at the top.
-        key={tab}
-        className="panel"
-        role="tabpanel"
-        id={`${id}-panel`}
-        tabIndex={0}
-        aria-labelledby={`${id}-${tab}`}
-      >
-        <Suspense>
-          <PanelTabContent tab={tab} />
-        </Suspense>
-      </section>
+    <div className="details-panel" data-narrow={narrowForm}>
+      <PanelLine controls={`${id}-body`} />
+      <div className="panel-body" id={`${id}-body`}>
+        <div className="panel-head">
+          <TabList
+            label={words.title}
+            id={id}
+            controls={`${id}-panel`}
+            tabs={TABS.map((name) => [name, words[name]])}
+            selected={tab}
+            onSelect={(name) => raftarium.selectTab(name)}
+          />
+          {tab === 'story' && (
+            <div className="story-controls">
+              <Suspense>
+                <StoryFilterMenu filter={filter} onChange={pick} />
+              </Suspense>
+              <PredictSwitch />
+            </div>
+          )}
+        </div>
+        <section
+          // Each tab starts at the top.
+          key={tab}
+          className="panel"
+          role="tabpanel"
+          id={`${id}-panel`}
+          tabIndex={0}
+          aria-labelledby={`${id}-${tab}`}
+        >
+          <Suspense>
+            {tab === 'story' && <StoryTab filter={filter} isFilterPicked={isPicked} />}
+            {tab === 'inspect' && <InspectTab />}
+            {tab === 'votes' && <VotesByTerm />}
+            {tab === 'rules' && <PseudocodePanel />}
+          </Suspense>
+        </section>
+      </div>
     </div>
   );
+}
+
+/** On a narrow page, choices and causes appear without a tap, and leave the cluster in view. */
+function narrowFormOf(state: AppState): 'expanded' | 'inline' | 'line' {
+  if (state.isPanelExpanded) return 'expanded';
+  const isExplaining = state.tab === 'inspect' && state.causalChain !== null;
+  return isExplaining || storyHasChoices(state) ? 'inline' : 'line';
 }

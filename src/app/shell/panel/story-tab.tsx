@@ -1,0 +1,59 @@
+import { Suspense } from 'react';
+import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import type { StoryFilter } from '../../../teaching/story/story-filter.js';
+import { ManualModePanel } from '../../features/faults/lazy.js';
+import { StoryList } from '../../features/feed/lazy.js';
+import { LessonCard } from '../../features/lesson/lazy.js';
+import { MembershipPanel } from '../../features/members/lazy.js';
+import { PredictionPanel } from '../../features/predict/lazy.js';
+import { RunDescriptionCard } from '../../features/scenarios/lazy.js';
+import { TraceReportPanel } from '../../features/trace-report/lazy.js';
+import { activeToolTab, type AppState } from '../../store/app-state.js';
+import { useActiveToolTab, useAppState, useIsRecorded } from '../../ui/app-context.js';
+
+/** True if the Story asks the user to choose or to do something. */
+export function storyHasChoices(state: AppState): boolean {
+  const { subject } = state;
+  if (activeToolTab(state) !== null) return true;
+  return subject !== null && (subject.lesson !== undefined || hasChallengeGoal(subject));
+}
+
+interface Props {
+  readonly filter: StoryFilter;
+  /** True if the user has chosen the filter, and so wants to see the rows. */
+  readonly isFilterPicked: boolean;
+}
+
+/** The card of the current tool or subject, above the run's stops or events. */
+export function StoryTab({ filter, isFilterPicked }: Props) {
+  const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
+  const hasChoices = useAppState(storyHasChoices);
+  const isRecorded = useIsRecorded();
+  const hasTool = useActiveToolTab() !== null;
+  return (
+    <>
+      <StoryCard />
+      <Suspense>
+        {(!isLesson || isFilterPicked) && (
+          // Choices and a verdict must not scroll out of view.
+          <StoryList
+            filter={filter}
+            follows={!hasTool && (isFilterPicked || !(hasChoices || isRecorded))}
+          />
+        )}
+      </Suspense>
+    </>
+  );
+}
+
+function StoryCard() {
+  const tool = useActiveToolTab();
+  const subject = useAppState((state) => state.subject);
+  const isRecorded = useIsRecorded();
+  if (tool === 'members') return <MembershipPanel />;
+  if (tool === 'predict') return <PredictionPanel />;
+  if (tool === 'by-hand') return <ManualModePanel />;
+  if (subject === null) return null;
+  if (isRecorded) return <TraceReportPanel />;
+  return subject.lesson === undefined ? <RunDescriptionCard /> : <LessonCard />;
+}

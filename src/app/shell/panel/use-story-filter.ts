@@ -1,0 +1,23 @@
+import { useState } from 'react';
+import { effectiveStoryFilter, type StoryFilter } from '../../../teaching/story/story-filter.js';
+import type { AppState } from '../../store/app-state.js';
+import { useAppState, useNodeIds } from '../../ui/app-context.js';
+import { useStops } from '../../ui/use-story-items.js';
+
+interface StoryFilterState {
+  readonly filter: StoryFilter;
+  readonly isPicked: boolean;
+  readonly pick: (filter: StoryFilter) => void;
+}
+
+/** The user's choice lasts until another scenario or lesson opens. */
+export function useStoryFilter(): StoryFilterState {
+  const subject = useAppState((state) => state.subject);
+  const [choice, setChoice] = useState<{ filter: StoryFilter; subject: AppState['subject'] }>();
+  const picked = choice?.subject === subject ? choice.filter : null;
+  return {
+    filter: effectiveStoryFilter(picked, useStops().length > 0, useNodeIds()),
+    isPicked: picked !== null,
+    pick: (filter) => setChoice({ filter, subject }),
+  };
+}

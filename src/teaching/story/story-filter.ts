@@ -1,0 +1,24 @@
+import type { NodeId } from '../../core/raft/node.js';
+import type { FeedFilter } from '../explain/feed-filter.js';
+
+/** The lines that the Story shows. A server and a topic narrow `all`. */
+export interface StoryFilter extends FeedFilter {
+  readonly scope: 'stops' | 'main' | 'all';
+}
+
+export const filterOfScope = (scope: StoryFilter['scope']): StoryFilter => ({
+  scope,
+  node: null,
+  topic: null,
+});
+
+/** The user's choice as far as it fits the run. By default, a scenario shows its stops. */
+export function effectiveStoryFilter(
+  picked: StoryFilter | null,
+  hasStops: boolean,
+  nodes: readonly NodeId[],
+): StoryFilter {
+  if (picked === null || picked.scope === 'stops')
+    return filterOfScope(hasStops ? 'stops' : 'main');
+  return picked.node === null || nodes.includes(picked.node) ? picked : { ...picked, node: null };
+}
