@@ -36,14 +36,14 @@ export function comparisonScenarioDescriptions(
 ): Readonly<Record<ComparisonScenarioName, ScenarioDescription>> {
   const descriptions = Object.entries(words).flatMap(
     ([name, { setup, products, without: withoutIt, with: withIt }]) => {
-      const describe = ({ name: title, why }: HalfOutcome, about: string): ScenarioDescription => ({
+      const describe = ({ name: title, title: about, why }: HalfOutcome): ScenarioDescription => ({
         title,
         about,
         watch: `${setup}${space}${why}`,
       });
       return [
-        [`without-${name}`, describe(withoutIt, setup)],
-        [`with-${name}`, { ...describe(withIt, withIt.why), products }],
+        [`without-${name}`, describe(withoutIt)],
+        [`with-${name}`, { ...describe(withIt), products }],
       ];
     },
   );

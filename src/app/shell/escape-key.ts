@@ -4,7 +4,13 @@ import type { Raftarium } from '../store/store.js';
 import { canExit } from './can-exit.js';
 
 /** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */
-const BRIEF_MODES: ReadonlySet<Mode | null> = new Set(['sheet', 'tool', 'viewpoint', 'detour']);
+const BRIEF_MODES: ReadonlySet<Mode | null> = new Set([
+  'sheet',
+  'comparison',
+  'tool',
+  'viewpoint',
+  'detour',
+]);
 
 /** Escape does what Exit does, but first clears a selection or closes the phone's panel. */
 export function handleEscapeKey(raftarium: Raftarium): void {
@@ -21,7 +27,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
 
 function hasSomethingToDismiss(state: AppState): boolean {
   const { selection, causalChain, isPanelExpanded, tool } = state;
-  if (state.sheet !== null) return false;
+  if (state.sheet !== null || state.comparison !== null) return false;
   // The message that a question is about was not selected by the user.
   const hasSelection =
     selection !== null && !(tool?.name === 'predict' && selection.kind === 'message');

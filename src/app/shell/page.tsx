@@ -1,6 +1,7 @@
-import { useLayoutEffect } from 'react';
+import { Suspense, useLayoutEffect } from 'react';
 import { ActionBar } from '../features/actions/action-bar.js';
 import { isRunCovered } from '../store/modes.js';
+import { CapabilityComparison } from '../features/capabilities/lazy.js';
 import { partsHiddenByLesson, useWords, useAppState } from '../ui/app-context.js';
 import { GlossaryTooltipLoader } from './glossary-tooltip-loader.js';
 import { HatchPattern } from '../ui/icons.js';
@@ -18,6 +19,7 @@ import { ActiveDialog } from './dialogs.js';
 export function Page() {
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const sheet = useAppState((state) => (isRunCovered(state) ? state.sheet : null));
+  const comparison = useAppState((state) => state.comparison);
   const isPanelExpanded = useAppState((state) => state.isPanelExpanded);
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   useApplyDocumentSettings();
@@ -31,7 +33,7 @@ export function Page() {
         data-unexplained={hiddenParts}
       >
         <TopBar />
-        <main style={{ '--nodes': nodes }} inert={sheet !== null}>
+        <main style={{ '--nodes': nodes }} inert={sheet !== null || comparison !== null}>
           <HeadlineBar />
           <MainView />
           <ActionBar />
@@ -39,6 +41,11 @@ export function Page() {
           <DetailsPanel />
           <PlaybackBar />
         </main>
+        <Suspense>
+          {comparison !== null && sheet === null && (
+            <CapabilityComparison key={comparison} name={comparison} />
+          )}
+        </Suspense>
         {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
       </div>
       <ActiveDialog />

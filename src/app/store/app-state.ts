@@ -9,6 +9,7 @@ import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import type { Run } from '../../core/history/run.js';
 import type { NodeViewGetter } from '../../teaching/explain/node-view.js';
 import type { CausalChain } from '../../teaching/explain/causal-chain.js';
+import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { RunSubject } from '../../teaching/scenarios/scenario-document.js';
 import type { ClientReply } from '../../core/server/server.js';
@@ -189,6 +190,10 @@ export interface AppState {
   readonly playing: boolean;
   /** The visitor's first action ends the greeting. */
   readonly showsGreeting: boolean;
+  /** The opening moment of a scenario, at which its description is the headline. */
+  readonly describedMoment: Moment | null;
+  /** The capability whose comparison covers the run; null if there is none. */
+  readonly comparison: CapabilityName | null;
   /** The real processes on the page, or null for a simulated run. */
   readonly liveSource: LiveSource | null;
   /** True if the playhead stays at the latest event of the real nodes. */

@@ -15,6 +15,7 @@ type Actions = ViewActions &
 export function createExitActions({ getState: get }: StoreApi<AppState>, actions: Actions) {
   const leave: Readonly<Record<Mode, () => void>> = {
     sheet: () => actions.toggleSheet(null),
+    comparison: () => actions.setComparison(null),
     tool: () => actions.setTool(null),
     viewpoint: () => actions.setViewpoint(null),
     detour: () => actions.endDetour(),

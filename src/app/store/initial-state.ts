@@ -15,6 +15,8 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     logView: 'logs',
     playing: false,
     showsGreeting: false,
+    describedMoment: null,
+    comparison: null,
     liveSource: null,
     followsLive: false,
     speed: DEFAULT_PLAYBACK_SPEED,

@@ -4,6 +4,7 @@ import { isOnDetour } from './detour.js';
 /** The test for each mode, from the innermost to the outermost. */
 const IS_ACTIVE = {
   sheet: ({ sheet }) => sheet !== null,
+  comparison: ({ comparison }) => comparison !== null,
   tool: ({ tool }) => tool !== null && tool.name !== 'lesson' && !isPredicting(tool),
   viewpoint: ({ viewpoint }) => viewpoint !== null,
   detour: isOnDetour,

@@ -37,7 +37,7 @@ export function createPlaybackActions(
     tick(realMs: number, now: number): void {
       const { playing: isPlaying, speed, preferences, followsLive, liveSource } = get();
       // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
-      if (!isPlaying || isRunHeld(get())) return;
+      if (!isPlaying || isRunHeld(get()) || get().comparison !== null) return;
       const { moments, visiblePlayhead } = cursor;
       const bookmarkTime = nextBookmarkTime();
       const end = Math.min(cursor.maxTime, bookmarkTime);

@@ -134,6 +134,8 @@ export class RunCursor {
     this.store.setState({
       moment: playhead.moment,
       subject,
+      describedMoment: null,
+      comparison: null,
       showsGreeting: false,
       selection: null,
       causalChain: null,

@@ -64,6 +64,16 @@ export function createViewActions({ getState: get, setState: set }: StoreApi<App
       set({ subject });
     },
 
+    /** Makes the scenario's description the headline of the visible moment. */
+    showDescription(): void {
+      set({ describedMoment: get().moment });
+    },
+
+    /** Covers the run with a comparison; null uncovers it. The run waits meanwhile. */
+    setComparison(comparison: AppState['comparison']): void {
+      set({ comparison, sheet: null });
+    },
+
     /** Leaving the space-time diagram resets the zoom, which it shares with the timeline. */
     showView(view: MainViewName): void {
       const { view: before, timeWindow } = get();

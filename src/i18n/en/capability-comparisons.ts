@@ -18,13 +18,13 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
   'fast-backup': {
     setup: 'S3 has ten entries from term 2 that conflict with the new leader’s log.',
     without: {
-      name: 'Without fast backup',
-      title: 'Without fast backup, the leader goes back ten times',
+      name: 'Without fast log repair',
+      title: 'Without fast log repair, the leader goes back ten times',
       why: 'S1 tries one index after another. Repairing S3’s log takes 210 ms.',
     },
     with: {
-      name: 'With fast backup',
-      title: 'With fast backup, the leader goes back once',
+      name: 'With fast log repair',
+      title: 'With fast log repair, the leader goes back once',
       why: 'S3 tells the leader where its term 2 entries begin. Repairing its log takes 30 ms.',
     },
   },

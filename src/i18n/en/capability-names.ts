@@ -3,7 +3,7 @@ import type { CapabilityName } from '../../core/raft/capabilities.js';
 /** Written to fit inside a sentence. */
 export const enCapabilityNames: Readonly<Record<CapabilityName, string>> = {
   'no-op': 'no-op entries',
-  'fast-backup': 'fast log backup',
+  'fast-backup': 'fast log repair',
   'pre-vote': 'pre-vote',
   'check-quorum': 'CheckQuorum',
   transfer: 'leadership transfer',

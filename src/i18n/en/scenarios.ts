@@ -45,12 +45,61 @@ export const enScenarios = {
     members: 'Membership changes',
   },
 
+  gallery: {
+    search: 'Search the scenarios',
+    searchExample: 'Search, e.g. partition',
+    found: (count: number): string =>
+      count === 0 ? 'Nothing matches. Try fewer or shorter words.' : `${count} found`,
+    index: 'Sections',
+    byTopic: 'By topic',
+    count: (count: number) => (count === 1 ? '1 scenario' : `${count} scenarios`),
+    openFile: 'Open a file',
+    openRecording: 'Open a recording',
+    sections: { start: 'Start here', comparisons: 'With and without', real: 'Real systems' },
+    notes: {
+      start: 'Six short stories. In this order, they make a talk.',
+      comparisons: 'The same run twice, to show what a capability is for.',
+      real: 'The same picture, drawn from real processes.',
+    },
+    questions: {
+      'first-election': 'Who becomes leader, and why?',
+      replication: 'From the client to all three logs and back.',
+      'leader-crash': 'Who takes over? Is anything lost?',
+      'follower-lags': 'S2 misses three entries and comes back.',
+      'split-vote': 'Two votes each, and no leader.',
+      'figure-8': 'A majority is not always enough.',
+    },
+    snapshot: 'snapshot',
+    real: {
+      own: {
+        title: 'Check your own Raft',
+        about: 'Open a recording, and see whether it breaks a rule.',
+      },
+      connect: {
+        title: 'Connect to running servers',
+        about: 'Watch and control real processes, live.',
+      },
+    },
+  },
+
+  /** Beside the headline of a scenario. */
+  buttons: {
+    watch: 'Watch it',
+    stop: (number: number, count: number) => `Stop ${number} of ${count}`,
+    nextStop: 'Next stop',
+    playOn: 'Keep watching',
+    replay: 'Replay',
+    next: (title: string) => `Next: ${title}`,
+    comparison: 'Compare with and without',
+    /** From (d) of Figure 8 to (e), which is a different continuation. */
+    'other-ending': 'See (e)',
+  },
+
   recorded: {
-    title: 'Recorded from real systems',
     descriptions: {
       'real-etcd': {
         title: 'A real etcd loses its leader',
-        about: 'Three etcd 3.5 members, recorded message by message. Who takes over?',
+        about: 'Three etcd 3.5 servers, recorded message by message. Who takes over?',
       },
     },
   },
@@ -340,13 +389,9 @@ export const enScenarios = {
     },
   } satisfies Readonly<Record<ChallengeName, ChallengeDescription>>,
 
-  kept: 'Your own run is kept. The browser’s Back button takes you back to it.',
   card: {
-    scenario: 'Scenario',
-    challenge: 'Challenge',
     own: 'Your own scenario',
-    dismiss: 'Close',
-    expected: 'What to expect',
+    goals: 'Goals',
     since: 'time since the run began',
     when: {
       at: (ms: string) => `at ${ms} ms`,
@@ -354,12 +399,11 @@ export const enScenarios = {
       never: (ms: string) => `until ${ms} ms`,
       next: 'then',
     },
-    is: { open: 'still to come', met: 'as expected', missed: 'not in this branch' },
+    is: { open: 'still to come', met: 'reached', missed: 'not in this branch' },
     hint: 'Hint',
     notesHidden: 'The notes on what to watch for appear once you stop predicting.',
     ended: (ms: string) =>
       `Your action at ${ms} ms ended the script. From there on, you decide what happens.`,
-    compare: (title: string) => `Compare: ${title}`,
     again: 'Start again',
     steps: (count: number) => (count === 1 ? '1 step' : `${count} steps`),
     toResult: 'Solved! See your result',
@@ -418,8 +462,6 @@ export const enScenarios = {
       },
     },
   } as Captions,
-  /** The link from (d) of Figure 8 to (e), which is a different continuation. */
-  instead: 'See (e)',
 
   /** The membership challenge, replayed with joint consensus. */
   joint: {
@@ -441,7 +483,6 @@ export const enScenarios = {
     title: 'Challenges',
     intro:
       'Reach the goal by any means you have: requests, crashes, cut links, timers. Only actions count as steps; watching and moving through time are free.',
-    take: (title: string) => `Try “${title}”`,
     withBug: 'with a bug in the code',
     best: (steps: string, known: string) => `Your best: ${steps}. It can be done in ${known}.`,
     open: (known: string) => `It can be done in ${known}.`,

@@ -3,6 +3,9 @@ import { enHeadlines } from './headlines.js';
 import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';
 
+/** In the code, a section with D is in Ongaro's dissertation. */
+const nameSources = (sections: string) => sections.replaceAll('D§', 'thesis §');
+
 /** The text of the first screen; the rest is in `src/i18n/catalogs`. Other languages have the same structure. */
 export const en = {
   language: 'en' as 'en' | 'zh',
@@ -22,8 +25,8 @@ export const en = {
     unreachable: 'Unreachable',
   },
   term: (n: number) => `term ${n}`,
-  sections: (list: string) => list,
-  cited: (rule: string, list: string) => `${rule}, ${list}`,
+  sections: nameSources,
+  cited: (rule: string, list: string) => `${rule}, ${nameSources(list)}`,
   noTerm: 'no term yet',
   newCluster: 'new cluster',
 
@@ -67,6 +70,7 @@ export const en = {
     members: 'Change the members',
     predict: 'Predict',
     viewpoint: (id: string) => `What ${id} knows`,
+    comparison: 'With and without',
     detour: 'Trying something',
     live: 'Running servers',
     scenario: 'Scenario',
@@ -294,7 +298,6 @@ export const en = {
     lessons: 'Lessons',
     make: 'Make a lesson',
     run: 'This run',
-    madeOf: 'Setup',
     share: 'Share',
     act: 'Actions',
     time: 'Time',

@@ -17,13 +17,13 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
   'fast-backup': {
     setup: 'S3 有十个任期 2 的条目，与新领导者的日志冲突。',
     without: {
-      name: '没有快速回退',
-      title: '没有快速回退，领导者要回退十次',
+      name: '没有日志快速修复',
+      title: '没有日志快速修复，领导者要回退十次',
       why: 'S1 每次回退一个索引，修复 S3 的日志用了 210 毫秒。',
     },
     with: {
-      name: '有了快速回退',
-      title: '有了快速回退，领导者只回退一次',
+      name: '有了日志快速修复',
+      title: '有了日志快速修复，领导者只回退一次',
       why: 'S3 告诉领导者，任期 2 的条目从哪里开始。修复日志只用了 30 毫秒。',
     },
   },

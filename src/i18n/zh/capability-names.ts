@@ -3,7 +3,7 @@ import type { CapabilityName } from '../../core/raft/capabilities.js';
 /** Written to fit inside a sentence. */
 export const zhCapabilityNames: Readonly<Record<CapabilityName, string>> = {
   'no-op': '空操作条目（no-op）',
-  'fast-backup': '日志快速回退',
+  'fast-backup': '日志快速修复',
   'pre-vote': '预投票（PreVote）',
   'check-quorum': '多数派检查（CheckQuorum）',
   transfer: '领导权转移',

@@ -26,12 +26,52 @@ export const zhScenarios: ScenarioWords = {
     members: '成员变更',
   },
 
+  gallery: {
+    search: '搜索场景',
+    searchExample: '搜索，例如“分区”',
+    found: (count) => (count === 0 ? '没有找到。请换用更少或更短的词。' : `找到 ${count} 项`),
+    index: '目录',
+    byTopic: '按主题',
+    count: (count) => `${count} 个场景`,
+    openFile: '打开文件',
+    openRecording: '打开运行记录',
+    sections: { start: '从这里开始', comparisons: '开关对比', real: '真实系统' },
+    notes: {
+      start: '六个小故事，按顺序讲就是一堂课。',
+      comparisons: '同一次运行播放两遍，看看每项扩展有什么用。',
+      real: '同样的画面，数据来自真实进程。',
+    },
+    questions: {
+      'first-election': '谁会当选领导者？为什么？',
+      replication: '从客户端到三份日志，再回到客户端。',
+      'leader-crash': '谁来接任？会丢数据吗？',
+      'follower-lags': 'S2 错过三个条目后重新上线。',
+      'split-vote': '各得两票，无人当选。',
+      'figure-8': '存到多数派上也未必安全。',
+    },
+    snapshot: '快照',
+    real: {
+      own: { title: '检查你自己的 Raft', about: '打开一份运行记录，看它是否违反规则。' },
+      connect: { title: '连接运行中的服务器', about: '实时观察和控制真实进程。' },
+    },
+  },
+
+  buttons: {
+    watch: '开始观看',
+    stop: (number, count) => `第 ${number} 站，共 ${count} 站`,
+    nextStop: '下一站',
+    playOn: '继续观看',
+    replay: '重播',
+    next: (title) => `下一个：${title}`,
+    comparison: '对比开启和关闭',
+    'other-ending': '看 (e)',
+  },
+
   recorded: {
-    title: '真实系统的记录',
     descriptions: {
       'real-etcd': {
         title: '真实的 etcd 失去领导者',
-        about: '三个 etcd 3.5 成员的完整通信记录。谁会接任领导者？',
+        about: '三台 etcd 3.5 服务器的完整通信记录。谁会接任领导者？',
       },
     },
   },
@@ -320,13 +360,9 @@ export const zhScenarios: ScenarioWords = {
     },
   },
 
-  kept: '你之前的那次运行会保留，按浏览器的后退按钮就能回去。',
   card: {
-    scenario: '场景',
-    challenge: '挑战',
     own: '你自己的场景',
-    dismiss: '关闭',
-    expected: '预期的结果',
+    goals: '目标',
     since: '自运行开始计时',
     when: {
       at: (ms) => `${ms} 毫秒时`,
@@ -334,11 +370,10 @@ export const zhScenarios: ScenarioWords = {
       never: (ms) => `到 ${ms} 毫秒为止`,
       next: '随后',
     },
-    is: { open: '尚未发生', met: '符合预期', missed: '在这个分支上没有发生' },
+    is: { open: '尚未发生', met: '已达成', missed: '在这个分支上没有发生' },
     hint: '提示',
     notesHidden: '结束预测之后，这里会说明该留意什么。',
     ended: (ms) => `你在 ${ms} 毫秒时介入，预设的过程到此为止。此后发生什么，由你决定。`,
-    compare: (title) => `对比：${title}`,
     again: '重新开始',
     steps: (count) => `${count} 步`,
     toResult: '挑战成功！查看成绩',
@@ -355,7 +390,7 @@ export const zhScenarios: ScenarioWords = {
     'figure-8': {
       ...figure8,
       c: {
-        title: 'S1 重启后当选任期 4 的领导者，把 x = 2 复制到 S3：5 台服务器中有 3 个存有它',
+        title: 'S1 重启后当选任期 4 的领导者，把 x = 2 复制到 S3：5 台服务器中有 3 台存有它',
         why: 'x = 2 仍未提交：它来自任期 2，而 S1 是任期 4 的领导者。',
       },
       d: {
@@ -366,7 +401,7 @@ export const zhScenarios: ScenarioWords = {
     'figure-8-saved': {
       ...figure8,
       c: {
-        title: 'S1 重启后当选任期 4 的领导者，把 x = 2 复制到 S3：5 台服务器中有 3 个存有它',
+        title: 'S1 重启后当选任期 4 的领导者，把 x = 2 复制到 S3：5 台服务器中有 3 台存有它',
         why: 'x = 2 仍未提交：它来自任期 2，而 S1 是任期 4 的领导者。',
       },
       e: {
@@ -377,7 +412,7 @@ export const zhScenarios: ScenarioWords = {
     'figure-8-mistake': {
       ...figure8,
       c: {
-        title: '5 台服务器中有 3 个存有 x = 2，S1 就提交了它',
+        title: '5 台服务器中有 3 台存有 x = 2，S1 就提交了它',
         why: '错误就在这里。S1 是任期 4 的领导者，本应等多数派存有任期 4 的条目，再一并提交 x = 2。',
       },
     },
@@ -396,7 +431,6 @@ export const zhScenarios: ScenarioWords = {
       },
     },
   },
-  instead: '看 (e)',
 
   joint: {
     replay: '用联合共识重放',
@@ -414,7 +448,6 @@ export const zhScenarios: ScenarioWords = {
     title: '挑战',
     intro:
       '可以用任何操作达成目标：发送请求、让服务器宕机、断开链路、让计时器到期。每个操作算一步；观看、单步前进和后退都不算。',
-    take: (title) => `试试“${title}”`,
     withBug: '代码里有一个错误',
     best: (steps, known) => `你的最好成绩：${steps}。${known}即可完成。`,
     open: (known) => `${known}即可完成。`,

@@ -4,6 +4,9 @@ import { zhHeadlines } from './headlines.js';
 import { zhBugNames } from './bug-names.js';
 import { zhGreeting } from './greeting.js';
 
+const nameSources = (sections: string) =>
+  sections.replaceAll('D§', '博士论文 §').replaceAll(', ', '、');
+
 /** The paper's field names are not translated. */
 export const zh: Words = {
   language: 'zh',
@@ -23,8 +26,8 @@ export const zh: Words = {
     unreachable: '无法连接',
   },
   term: (n) => `任期 ${n}`,
-  sections: (list) => list.replaceAll(', ', '、'),
-  cited: (rule, list) => `${rule}，${list.replaceAll(', ', '、')}`,
+  sections: nameSources,
+  cited: (rule, list) => `${rule}，${nameSources(list)}`,
   noTerm: '尚无任期',
   newCluster: '新集群',
 
@@ -65,6 +68,7 @@ export const zh: Words = {
     members: '变更成员',
     predict: '预测',
     viewpoint: (id) => `${id} 知道什么`,
+    comparison: '开关对比',
     detour: '正在尝试',
     live: '真实服务器',
     scenario: '场景',
@@ -284,7 +288,6 @@ export const zh: Words = {
     lessons: '课程',
     make: '制作课程',
     run: '这次运行',
-    madeOf: '运行参数',
     share: '分享',
     act: '操作',
     time: '时间',

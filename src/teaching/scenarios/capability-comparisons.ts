@@ -2,7 +2,7 @@ import { CAPABILITY_NAMES, type CapabilityName } from '../../core/raft/capabilit
 import type { Origin } from '../../core/simulation/world.js';
 import { expectationDeadline } from './expectation.js';
 import { loadScenario } from './library.js';
-import type { ComparisonScenarioName, ScenarioName } from './scenario-names.js';
+import type { ScenarioName } from './scenario-names.js';
 
 /** One seed, played without a capability and with it. The difference shows between `from` and `to`, in ms. */
 export interface CapabilityComparisonRuns {
@@ -24,11 +24,9 @@ export function comparisonForCapability(capability: CapabilityName): CapabilityC
   };
 }
 
-/** The scenario with which this one is compared; null if there is none. */
-export function pairedScenarioOf(name: ScenarioName | null): ComparisonScenarioName | null {
-  for (const capability of CAPABILITY_NAMES) {
-    if (name === `without-${capability}`) return `with-${capability}`;
-    if (name === `with-${capability}`) return `without-${capability}`;
-  }
-  return null;
+/** The capability whose comparison has this scenario as one half; null if there is none. */
+export function comparedCapabilityOf(name: ScenarioName | null): CapabilityName | null {
+  return (
+    CAPABILITY_NAMES.find((one) => name === `without-${one}` || name === `with-${one}`) ?? null
+  );
 }

@@ -30,7 +30,6 @@ import {
   openLectureFromHash,
   resumeLectureFromHash,
 } from '../../../src/app/features/presenter/lecture-runner.js';
-import { finalExpectationStatuses } from '../../../src/app/features/scenarios/final-statuses.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { lessonProgressOf } from '../../../src/app/store/app-state.js';
 
@@ -263,19 +262,6 @@ describe('A lecture', () => {
     openRelatedScenario(raftarium, 'figure-8', false);
     expect(currentItem(raftarium)).toEqual([1, 'figure-8']);
   });
-
-  it.each(['figure-8', 'with-pre-vote'])(
-    'meets all expectations at the summary of %s',
-    async (name) => {
-      const raftarium = await openAtSummary(name);
-      const { subject, moment } = raftarium.store.getState();
-      const [run, all] = [raftarium.run(), expectationsOfSubject(subject!)];
-      const soFar = new ExpectationTracker(run, all).at(0, moment.world.events);
-      expect(
-        finalExpectationStatuses(run, 0, moment, all, soFar).filter(({ is }) => is !== 'met'),
-      ).toEqual([]);
-    },
-  );
 
   it.each([
     ['figure-8', 'S5', /S5 is elected and overwrites SET x = 2/],

@@ -231,18 +231,31 @@ export class RaftariumPage {
     return this.sheet();
   }
 
+  /** Opens the first card with this title: a scenario or a recording, which waits paused, or a comparison. */
   async openScenario(title: string): Promise<void> {
     const sheet = await this.openScenarioList();
-    await sheet.getByRole('button', { name: new RegExp(`^${title}`) }).click();
+    await sheet
+      .locator('.card')
+      .filter({ has: this.page.getByText(title, { exact: true }) })
+      .first()
+      .click();
     await expect(sheet).toBeHidden();
   }
 
+  /** Starts a new cluster with one choice in Setup, such as `Servers` and `5`. */
   async changeSetting(setting: string, value: string): Promise<void> {
     const sheet = await this.openSetup();
-    await sheet.getByRole('combobox', { name: setting }).selectOption(value);
-    await this.page.keyboard.press('Escape');
-    await this.page.keyboard.press('Escape');
-    await expect(sheet).toBeHidden();
+    await sheet
+      .getByRole('group', { name: setting })
+      .getByRole('button', { name: value, exact: true })
+      .click();
+    await this.confirmSetup();
+  }
+
+  /** Presses the black button of Setup, which starts a new cluster or applies the settings to this run. */
+  async confirmSetup(): Promise<void> {
+    await this.sheet().locator('.primary').click();
+    await expect(this.sheet()).toBeHidden();
   }
 
   /** Changes the language in the menu. */

@@ -10,7 +10,7 @@ import { CAPABILITY_NAMES, type CapabilityName } from '../../../src/core/raft/ca
 import { configurationOf } from '../../../src/core/raft/node.js';
 import {
   comparisonForCapability,
-  pairedScenarioOf,
+  comparedCapabilityOf,
 } from '../../../src/teaching/scenarios/capability-comparisons.js';
 import { loadScenario } from '../../../src/teaching/scenarios/library.js';
 import type {
@@ -63,8 +63,8 @@ describe('The two runs of a capability', () => {
     expect(loadScenario(`with-${name}`).from).toBe(from);
     expect(to).toBeGreaterThan(from);
     expect(withIt.capabilities).toContain(name);
-    expect(pairedScenarioOf(`with-${name}`)).toBe(`without-${name}`);
-    expect(pairedScenarioOf(`without-${name}`)).toBe(`with-${name}`);
+    expect(comparedCapabilityOf(`with-${name}`)).toBe(name);
+    expect(comparedCapabilityOf(`without-${name}`)).toBe(name);
   });
 
   it('pre-vote: show a rejected pre-vote, which Predict can ask about', () => {

@@ -2,6 +2,7 @@ import { Suspense } from 'react';
 import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js';
 import { predictionOf, type AppState } from '../../store/app-state.js';
 import { LiveActionErrorNotice } from '../../features/attached/lazy.js';
+import { ScenarioButtons } from '../../features/scenarios/lazy.js';
 import { useIsRecorded, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
 import { CurrentEventHeadline } from './event-headline.js';
@@ -15,6 +16,9 @@ export function HeadlineBar() {
   const { label } = useWords().headline;
   const name = useAppState(chooseHeadlineKind);
 
+  const followsScenario =
+    useAppState(({ subject }) => subject?.name != null) &&
+    ['description', 'caption', 'run'].includes(name);
   const isRecorded = useIsRecorded();
   return (
     <section className={`sentence by-${name}`} aria-label={label}>
@@ -27,6 +31,7 @@ export function HeadlineBar() {
           <HeadlineOverride name={name} />
         )}
       </Suspense>
+      <Suspense>{followsScenario && <ScenarioButtons />}</Suspense>
       <Suspense>{useIsLive() && <LiveActionErrorNotice />}</Suspense>
     </section>
   );
@@ -51,5 +56,6 @@ function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
   if (moment.safety.violations.length > 0) return 'broken';
   if (tool?.name === 'members') return 'members';
   if (slide === 'title') return 'sign';
+  if (state.describedMoment === moment && !state.playing && tool === null) return 'description';
   return showsGreeting ? 'greeting' : currentBookmark(state) === null ? 'run' : 'caption';
 }

@@ -2,7 +2,7 @@ import { useIsRecorded } from '../../ui/app-context.js';
 import { FaultToolInstructions } from '../../features/faults/lazy.js';
 import { ViolationHeadline } from '../../features/bug-lab/lazy.js';
 import { WrongStepHeadline } from '../../features/trace-report/lazy.js';
-import { BookmarkCaption } from '../../features/scenarios/lazy.js';
+import { BookmarkCaption, DescriptionHeadline } from '../../features/scenarios/lazy.js';
 import { CurrentEventHeadline } from './event-headline.js';
 import { MembershipHeadline } from '../../features/members/lazy.js';
 import { LoadProgressBanner, LoadNotesBanner, LoadProblemsBanner } from './load-banners.js';
@@ -22,6 +22,7 @@ const HEADLINE_COMPONENTS = {
   question: PredictionHeadline,
   sight: NodeViewHeadline,
   entry: UncommittedEntryHeadline,
+  description: DescriptionHeadline,
   caption: BookmarkCaption,
   sign: LectureSlideHeadline,
   members: MembershipHeadline,

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { expectationsOfSubject } from '../../../teaching/scenarios/library.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
-import { useExpectationStatuses } from '../scenarios/expectation-checklist.js';
+import { useExpectationStatuses } from '../scenarios/goal-checklist.js';
 import { useScenarioWords } from '../scenarios/words.js';
 
 /** In a challenge, a violation can be the goal or a step towards it. Once a goal is missed, this shows its children. */

@@ -1,4 +1,3 @@
-import { X } from 'lucide-react';
 import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Words } from '../../../i18n/en/words.js';
@@ -10,41 +9,34 @@ import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { headlineForMoment } from '../../diagrams/headline/headline-content.js';
 import { roleRangesInWindow } from '../../diagrams/space-time/node-lanes.js';
 import { PlaybackButtons } from '../playback/playback-buttons.js';
-import { playbackActionOf } from '../playback/player.js';
+import { captureKeys, isScreenBlack } from './comparison-keys.js';
 import { createAnimationLoop } from '../../ui/animation-loop.js';
 import { COMPARISON_SIDES, type PairedRuns, type ComparisonSide } from './paired-runs.js';
 
-interface Props {
-  readonly runs: PairedRuns;
-  readonly onClose: () => void;
-}
-
 /** Controls the shared clock of both runs, with the same buttons and keys as the page's playback bar. */
-export function ComparisonPlaybackControls({ runs, onClose }: Props) {
+export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns }) {
   const pageWords = useWords();
   const { playback } = pageWords;
   const words = useCatalogWords(capabilityWords);
   const playing = useStore(runs.clock, (state) => state.playing);
   const time = useStore(runs.clock, (state) => Math.floor(state.time));
   useEffect(() => (playing ? startFrameLoop(runs) : undefined), [runs, playing]);
-  const presenting = useAppState((state) => state.presenting);
-  const { root, announcer } = useApp();
+  const presenterWindow = useAppState((state) => state.presenterWindow);
+  const { raftarium, announcer } = useApp();
   useEffect(
     () => announceSteps(runs, announcer, pageWords, words),
     [runs, announcer, pageWords, words],
   );
   useEffect(
-    () => captureKeys({ runs, onClose }, presenting, root),
-    [runs, onClose, presenting, root],
+    () => captureKeys(runs, raftarium, presenterWindow),
+    [runs, raftarium, presenterWindow],
   );
   return (
-    <section className="transport of-difference" aria-label={playback.title}>
+    <section className="comparison-controls" aria-label={playback.title}>
       <PlaybackButtons playing={playing} toggle={runs.toggle} step={runs.step} />
-      <div className="clock">
-        <p role="timer" aria-label={playback.time}>
-          <b>{formatMs(time)}</b> ms
-        </p>
-      </div>
+      <p role="timer" aria-label={playback.time}>
+        <b>{formatMs(time)}</b> ms
+      </p>
       <div className="both-runs">
         {COMPARISON_SIDES.map((side) => (
           <LeaderBar key={side} runs={runs} side={side} />
@@ -59,9 +51,6 @@ export function ComparisonPlaybackControls({ runs, onClose }: Props) {
           onChange={(event) => runs.seek(event.target.valueAsNumber)}
         />
       </div>
-      <button type="button" className="foot-menu" aria-label={words.close} onClick={onClose}>
-        <X size="1.2em" aria-hidden="true" /> <span>{words.close}</span>
-      </button>
     </section>
   );
 }
@@ -114,9 +103,6 @@ const LeaderBar = memo(function LeaderBar({
   );
 });
 
-/** True while the presenter has blacked out the screen. The runs wait, and the next key only restores the screen. */
-const isScreenBlack = () => document.querySelector('dialog.black') !== null;
-
 function startFrameLoop(runs: PairedRuns): () => void {
   const loop = createAnimationLoop(
     () => runs.clock.getState().playing,
@@ -126,30 +112,4 @@ function startFrameLoop(runs: PairedRuns): () => void {
   );
   loop.request();
   return loop.cancel;
-}
-
-/**
- * Handles keys before the page does, so that none acts on the hidden run. The keys for the black screen still reach the
- * page.
- */
-function captureKeys({ runs, onClose }: Props, presenting: boolean, root: Element): () => void {
-  function onKeyDown(event: KeyboardEvent): void {
-    const { key, target, ctrlKey, metaKey, altKey } = event;
-    const targetMatches = (selector: string) =>
-      (target as Partial<Element>).matches?.(selector) === true;
-    if (ctrlKey || metaKey || altKey || key === 'Tab' || targetMatches('select, [type="number"]'))
-      return;
-    if (/^[b.]$/i.test(key) || isScreenBlack() || event.defaultPrevented) return;
-    event.stopPropagation();
-    if (key === ' ' && targetMatches('button, summary, [type="checkbox"]')) return;
-    const action = key === 'Escape' ? onClose : playbackActionOf(runs, key, presenting);
-    if (action === null) return;
-    event.preventDefault();
-    action();
-  }
-  const listening = new AbortController();
-  for (const view of [window, root.ownerDocument.defaultView]) {
-    view?.addEventListener('keydown', onKeyDown, { capture: true, signal: listening.signal });
-  }
-  return () => listening.abort();
 }

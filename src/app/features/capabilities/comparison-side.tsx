@@ -59,8 +59,7 @@ export function ComparisonSidePanel({ runs, name, side }: Props) {
   );
 
   function openAsScenario(): void {
-    app.raftarium.toggleSheet(null);
-    openScenario(app.raftarium, `${side}-${name}`, true);
+    openScenario(app.raftarium, `${side}-${name}`, !app.raftarium.store.getState().presenting);
   }
 
   return (

@@ -9,6 +9,6 @@ export const RaftVariantName = lazyComponent(
 export const CapabilityStage = lazyComponent(
   async () => (await loadCapabilities()).CapabilityStage,
 );
-export const ClusterSetupForm = lazyComponent(
-  async () => (await loadCapabilities()).ClusterSetupForm,
+export const CapabilityComparison = lazyComponent(
+  async () => (await import('./capability-comparison.js')).CapabilityComparison,
 );

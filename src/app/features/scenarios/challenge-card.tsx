@@ -16,7 +16,7 @@ import { openRunDocument } from '../../store/run-document.js';
 import { SubmitChallengeForm } from '../lesson/lazy.js';
 import { MembershipActionButtons } from '../members/lazy.js';
 import { loadBestChallengeScores, saveChallengeScore } from './challenge-scores.js';
-import { ExpectationChecklist, useExpectationStatuses } from './expectation-checklist.js';
+import { GoalChecklist, useExpectationStatuses } from './goal-checklist.js';
 import {
   JointConsensusReplayResult,
   JointConsensusReplayButton,
@@ -105,7 +105,7 @@ export function CustomChallengeCard({
     <>
       <ChallengeCard task={task} />
       {/* Its author may have several goals, and their text need not name them all. */}
-      {task.goals.length > 1 && <ExpectationChecklist expectations={task.goals} />}
+      {task.goals.length > 1 && <GoalChecklist expectations={task.goals} />}
     </>
   );
 }

@@ -1,15 +1,12 @@
-import { Suspense, useMemo } from 'react';
+import { Suspense } from 'react';
 import type { ScenarioDescription } from '../../../i18n/scenario-descriptions.js';
-import { pairedScenarioOf } from '../../../teaching/scenarios/capability-comparisons.js';
+import { comparedCapabilityOf } from '../../../teaching/scenarios/capability-comparisons.js';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
-import { expectationsOfSubject } from '../../../teaching/scenarios/library.js';
 import { isBuiltInChallenge } from '../../../teaching/scenarios/scenario-names.js';
 import { useApp, useActiveToolTab, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { StartQuorumQuizButton } from '../members/lazy.js';
-import { openRelatedScenario } from './open-related-scenario.js';
 import { BuiltInChallengeCard, CustomChallengeCard } from './challenge-card.js';
-import { ExpectationChecklist } from './expectation-checklist.js';
 import { openScenario } from './open-scenario.js';
 import { useScenarioWords, useRunTitle, useLocalizedText } from './words.js';
 
@@ -23,7 +20,6 @@ export function RunDescriptionCard() {
   const { name } = subject;
   return (
     <section className="subject" aria-label={title}>
-      <h2>{title}</h2>
       {isBuiltInChallenge(name) ? (
         <BuiltInChallengeCard name={name} />
       ) : subject.challenge !== undefined ? (
@@ -44,7 +40,6 @@ function ScenarioCard({ subject }: { readonly subject: RunSubject }) {
   const { name, watch } = subject;
   const story: ScenarioDescription | null =
     name === null || isBuiltInChallenge(name) ? null : descriptions[name];
-  const expected = useMemo(() => expectationsOfSubject(subject), [subject]);
   const whatToWatch = useLocalizedText(watch) ?? story?.watch;
   return (
     <>
@@ -57,28 +52,22 @@ function ScenarioCard({ subject }: { readonly subject: RunSubject }) {
       )}
       {whatToWatch !== undefined && <p>{whatToWatch}</p>}
       {story?.products !== undefined && <p className="note">{story.products}</p>}
-      <CounterpartButton name={name} />
+      <CompareButton name={name} />
       <ScriptInterruptedNote name={name} />
-      {expected.length > 0 && <ExpectationChecklist expectations={expected} />}
     </>
   );
 }
 
-/** Switches between the runs without and with a capability. */
-function CounterpartButton({ name }: Pick<RunSubject, 'name'>) {
+/** Leads from one half of a comparison to both. */
+function CompareButton({ name }: Pick<RunSubject, 'name'>) {
   const { raftarium } = useApp();
-  const { card, descriptions } = useScenarioWords();
-  const other = pairedScenarioOf(name);
-  if (other === null) return null;
+  const { buttons } = useScenarioWords();
+  const capability = comparedCapabilityOf(name);
+  if (capability === null) return null;
   return (
     <div className="subject-actions">
-      <button
-        type="button"
-        onClick={() =>
-          openRelatedScenario(raftarium, other, !raftarium.store.getState().presenting)
-        }
-      >
-        {card.compare(descriptions[other].title)}
+      <button type="button" onClick={() => raftarium.setComparison(capability)}>
+        {buttons.comparison}
       </button>
     </div>
   );

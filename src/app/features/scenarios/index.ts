@@ -2,8 +2,9 @@ import './scenarios.css';
 
 export { BookmarkCaption } from './bookmark-caption.js';
 export { RunDescriptionCard } from './description-card.js';
-export { ChallengesDialog } from './challenges-dialog.js';
-export { ScenarioList } from './scenario-list.js';
+export { DescriptionHeadline } from './description-headline.js';
+export { ScenarioButtons } from './scenario-buttons.js';
+export { ChallengeList } from './challenge-list.js';
 export { ScenarioTitle } from './words.js';
 export { openScenarioByName } from './open-scenario.js';
 export { showRecordingDescription, openBundledRecording } from './open-recording.js';

@@ -27,6 +27,7 @@ export async function openBundledRecording(
   void retainTraceFiles(raftarium, files);
   // Skips the silence before its first event.
   raftarium.seekEvent(1);
+  raftarium.showDescription();
   if (autoplay) raftarium.play();
   return true;
 }
@@ -42,6 +43,5 @@ export function showRecordingDescription(raftarium: Raftarium, name: RecordingNa
   raftarium.setSubject({ name: null, recording: name, title, watch, expect: null });
   // Its messages take 300 ms.
   raftarium.setSpeed(1);
-  // As in other scenarios, the description must not replace the log or reveal the ending in a lecture.
   return true;
 }

@@ -16,8 +16,7 @@ export function openScenario(raftarium: Raftarium, name: ScenarioName, autoplay:
   const marks = scenario.subject?.marks;
   const subject = { name, title: null, watch: null, expect: null, ...(marks && { marks }) };
   raftarium.showProblems(openRunDocument(raftarium, { ...scenario, subject }));
-  // Shows the description only if it does not replace the log, and not in a lecture, where it would reveal the ending.
-  // A challenge always needs it.
+  raftarium.showDescription();
   raftarium.selectTab('story');
   if (autoplay && !isBuiltInChallenge(name)) raftarium.play();
 }

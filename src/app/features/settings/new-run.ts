@@ -1,6 +1,8 @@
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import type { Raftarium } from '../../store/store.js';
 
+export const randomSeed = (): number => Math.floor(Math.random() * 1_000_000);
+
 /** The cluster and its settings stay the same, unless they came from a scenario. */
 export function startRunWithNewSeed(raftarium: Raftarium): void {
   const { moment, subject } = raftarium.store.getState();
@@ -12,5 +14,5 @@ export function startRunWithNewSeed(raftarium: Raftarium): void {
   };
   const keptSetup =
     subject === null ? { ...cluster, ...initialMembersOf(moment.world), settings } : {};
-  raftarium.startNewRun({ ...keptSetup, seed: Math.floor(Math.random() * 1_000_000) });
+  raftarium.startNewRun({ ...keptSetup, seed: randomSeed() });
 }

@@ -1,4 +1,5 @@
 import { useEffect, useId, useRef } from 'react';
+import { isInRange, type NumberRange } from '../../../core/simulation/settings.js';
 import type { SettingsWords } from '../../../i18n/en/settings.js';
 import { settingsWords } from '../../../i18n/catalogs/settings.js';
 import { useCatalogWords } from '../../ui/app-context.js';
@@ -7,8 +8,6 @@ import './number-field.css';
 export function useSettingsWords(): SettingsWords {
   return useCatalogWords(settingsWords);
 }
-
-type NumberRange = readonly [number, number];
 
 /** Two fields for a range in ms. */
 export function MinMaxFields({
@@ -46,18 +45,39 @@ export function MinMaxFields({
   );
 }
 
-interface NumberFieldProps {
+interface NumberInputProps {
+  readonly id?: string;
   readonly label: string;
-  readonly unit: string;
   readonly value: number;
   readonly limit: NumberRange;
+  /** Values in this range take effect while they are typed. */
+  readonly typingLimit?: NumberRange;
   readonly onChange: (value: number) => void;
 }
 
-/** An integer within limits. A value outside them is corrected when the field loses the focus. */
-export function NumberField({ label, unit, value, limit: [min, max], onChange }: NumberFieldProps) {
+export function NumberField({ unit, ...input }: NumberInputProps & { readonly unit: string }) {
   const words = useSettingsWords();
   const id = useId();
+  return (
+    <p className="number-field">
+      <label htmlFor={id}>{input.label}</label>
+      <span>
+        <NumberInput id={id} {...input} />
+        {unit} <small>{words.limits(...input.limit)}</small>
+      </span>
+    </p>
+  );
+}
+
+/** An integer within limits. A value outside them is corrected when the field loses the focus. */
+export function NumberInput({
+  id,
+  label,
+  value,
+  limit: [min, max],
+  typingLimit,
+  onChange,
+}: NumberInputProps) {
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (input.current !== null) input.current.value = `${value}`;
@@ -71,24 +91,23 @@ export function NumberField({ label, unit, value, limit: [min, max], onChange }:
     if (clamped !== value) onChange(clamped);
   }
   return (
-    <p className="number-field">
-      <label htmlFor={id}>{label}</label>
-      <span>
-        <input
-          id={id}
-          ref={input}
-          type="number"
-          min={min}
-          max={max}
-          step={1}
-          defaultValue={value}
-          onBlur={commit}
-          onKeyDown={(event) => {
-            if (event.key === 'Enter') commit();
-          }}
-        />
-        {unit} <small>{words.limits(min, max)}</small>
-      </span>
-    </p>
+    <input
+      id={id}
+      ref={input}
+      type="number"
+      aria-label={label}
+      min={min}
+      max={max}
+      step={1}
+      defaultValue={value}
+      onChange={({ target: { valueAsNumber: typed } }) => {
+        if (typingLimit && Number.isInteger(typed) && isInRange(typed, typingLimit))
+          onChange(typed);
+      }}
+      onBlur={commit}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter') commit();
+      }}
+    />
   );
 }

@@ -1,70 +1,143 @@
+import { Dices } from 'lucide-react';
+import type { ReactNode } from 'react';
 import {
   DEFAULT_SETTINGS,
   SETTING_LIMITS,
+  type NumberRange,
   type SimulationSettings,
 } from '../../../core/simulation/settings.js';
-import { useApp, useAppState } from '../../ui/app-context.js';
-import { NumberField, MinMaxFields, useSettingsWords } from './number-field.js';
-import { LatencyAndLossFields } from './latency-loss-fields.js';
+import { randomSeed } from './new-run.js';
+import { NumberInput, useSettingsWords } from './number-field.js';
+import type { DraftProps } from './setup-draft.js';
 
-function useConfigure() {
-  const { raftarium } = useApp();
-  return (settings: Partial<SimulationSettings>) =>
-    raftarium.dispatch({ do: 'configure', settings });
-}
+const SEED_LIMIT: NumberRange = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
 
-export function TimeoutFields() {
+/** The timers, the network and the seed of a draft. */
+export function TimingFields({ draft: { settings, seed }, onChange }: DraftProps) {
   const words = useSettingsWords();
-  const configure = useConfigure();
-  const { electionTimeout, heartbeatInterval } = useAppState(
-    (state) => state.moment.world.settings,
-  );
-  const [min, max] = electionTimeout;
+  const { electionTimeout, heartbeatInterval, latency, loss } = settings;
+  const configure = (changes: Partial<SimulationSettings>) =>
+    onChange({ settings: { ...settings, ...changes } });
+  const isDefault =
+    JSON.stringify({ ...settings, ...DEFAULT_SETTINGS }) === JSON.stringify(settings);
+  const lossLimit: NumberRange = [SETTING_LIMITS.loss[0] * 100, SETTING_LIMITS.loss[1] * 100];
   return (
-    <>
-      <MinMaxFields
-        from={words.electionMin}
-        to={words.electionMax}
-        value={electionTimeout}
-        limit={SETTING_LIMITS.electionTimeout}
-        onChange={(range) => configure({ electionTimeout: range })}
-      />
-      <NumberField
-        label={words.heartbeat}
-        unit={words.ms}
-        value={heartbeatInterval}
-        limit={SETTING_LIMITS.heartbeatInterval}
-        onChange={(value) => configure({ heartbeatInterval: value })}
-      />
-      {heartbeatInterval >= min && <p className="warning">{words.heartbeatTooSlow}</p>}
-      <p className="note">{words.timersNote}</p>
-      {(heartbeatInterval !== DEFAULT_SETTINGS.heartbeatInterval ||
-        min !== DEFAULT_SETTINGS.electionTimeout[0] ||
-        max !== DEFAULT_SETTINGS.electionTimeout[1]) && (
-        <button
-          type="button"
-          onClick={() =>
-            configure({
-              heartbeatInterval: DEFAULT_SETTINGS.heartbeatInterval,
-              electionTimeout: DEFAULT_SETTINGS.electionTimeout,
-            })
-          }
-        >
-          {words.reset}
-        </button>
+    <section className="setup-timing">
+      <header>
+        <h2>{words.timing}</h2>
+        {!isDefault && (
+          <button type="button" className="plain" onClick={() => configure(DEFAULT_SETTINGS)}>
+            {words.reset}
+          </button>
+        )}
+      </header>
+      <div className="row">
+        <Setting name={words.electionTimeout} field="timeout">
+          <RangeInputs
+            name={words.electionTimeout}
+            value={electionTimeout}
+            limit={SETTING_LIMITS.electionTimeout}
+            onChange={(range) => configure({ electionTimeout: range })}
+          />
+        </Setting>
+        <Setting name={words.heartbeat}>
+          <NumberInput
+            label={words.heartbeat}
+            value={heartbeatInterval}
+            limit={SETTING_LIMITS.heartbeatInterval}
+            typingLimit={SETTING_LIMITS.heartbeatInterval}
+            onChange={(value) => configure({ heartbeatInterval: value })}
+          />
+          {words.ms}
+        </Setting>
+        <Setting name={words.latency} field="network">
+          <RangeInputs
+            name={words.latency}
+            value={latency}
+            limit={SETTING_LIMITS.latency}
+            onChange={(range) => configure({ latency: range })}
+          />
+        </Setting>
+        <Setting name={words.loss}>
+          <NumberInput
+            label={words.loss}
+            value={Math.round(loss * 100)}
+            limit={lossLimit}
+            typingLimit={lossLimit}
+            onChange={(percent) => configure({ loss: percent / 100 })}
+          />
+          {words.percent}
+        </Setting>
+        <Setting name={words.seed}>
+          <NumberInput
+            label={words.seed}
+            value={seed}
+            limit={SEED_LIMIT}
+            typingLimit={SEED_LIMIT}
+            onChange={(value) => onChange({ seed: value })}
+          />
+          <button
+            type="button"
+            className="icon"
+            aria-label={words.otherSeed}
+            title={words.otherSeed}
+            onClick={() => onChange({ seed: randomSeed() })}
+          >
+            <Dices size="1.2em" aria-hidden="true" />
+          </button>
+        </Setting>
+      </div>
+      {heartbeatInterval >= electionTimeout[0] && (
+        <p className="warning">{words.heartbeatTooSlow}</p>
       )}
-    </>
+    </section>
   );
 }
 
-export function NetworkFields() {
+interface SettingProps {
+  readonly name: string;
+  /** The glossary entry that explains it. */
+  readonly field?: string;
+  readonly children: ReactNode;
+}
+
+function Setting({ name, field, children }: SettingProps) {
+  return (
+    <div className="setting">
+      <h3 data-field={field}>{name}</h3>
+      <p>{children}</p>
+    </div>
+  );
+}
+
+interface RangeProps {
+  readonly name: string;
+  readonly value: NumberRange;
+  readonly limit: NumberRange;
+  readonly onChange: (range: NumberRange) => void;
+}
+
+/** Each end moves the other one if necessary, but not while its number is half typed. */
+function RangeInputs({ name, value: [min, max], limit, onChange }: RangeProps) {
   const words = useSettingsWords();
-  const configure = useConfigure();
-  const { latency, loss } = useAppState((state) => state.moment.world.settings);
   return (
     <>
-      <LatencyAndLossFields quality={{ latency, loss }} onChange={configure} />
-      <p className="note">{words.latencyNote}</p>
+      <NumberInput
+        label={words.lowest(name)}
+        value={min}
+        limit={limit}
+        typingLimit={[limit[0], max]}
+        onChange={(value) => onChange([value, Math.max(value, max)])}
+      />
+      {words.to}
+      <NumberInput
+        label={words.highest(name)}
+        value={max}
+        limit={limit}
+        typingLimit={[min, limit[1]]}
+        onChange={(value) => onChange([Math.min(value, min), value])}
+      />
+      {words.ms}
     </>
   );
 }

@@ -1,10 +1,10 @@
 import { Suspense, useEffect, useRef, type ReactNode } from 'react';
 import { BugLabDialog } from '../../features/bug-lab/lazy.js';
-import { ClusterSetupForm } from '../../features/capabilities/lazy.js';
+import { ClusterSetupForm } from '../../features/settings/lazy.js';
 import { HelpSheet } from '../../features/help/lazy.js';
 import { LessonEditorSheet, LessonListSheet } from '../../features/lesson/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
-import { ChallengesDialog, ScenarioList } from '../../features/scenarios/lazy.js';
+import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useWords } from '../../ui/app-context.js';
@@ -15,9 +15,9 @@ const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   lessons: LessonListSheet,
   make: LessonEditorSheet,
   class: LecturePlaylistEditor,
-  scenarios: ScenarioList,
+  scenarios: ScenarioGallery,
   'break-it': BugLabDialog,
-  challenges: ChallengesDialog,
+  challenges: ChallengeList,
   setup: ClusterSetupForm,
   help: HelpSheet,
 };

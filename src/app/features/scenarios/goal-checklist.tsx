@@ -10,7 +10,6 @@ import type {
 import { ExpectationTracker } from '../../../teaching/scenarios/expectation-tracker.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
-import { finalExpectationStatuses } from './final-statuses.js';
 import { useScenarioWords } from './words.js';
 
 /** The status of each expectation at the playhead. The array keeps its identity while its content is unchanged. */
@@ -21,47 +20,17 @@ export function useExpectationStatuses(expectations: readonly Expectation[]): Ex
   return useAppState(({ branch, moment }) => tracker.at(branch.id, moment.world.events));
 }
 
-/**
- * A lecture's summary slide shows every final status, although some expectations are only due after the last event
- * shown.
- */
-function useDisplayedStatuses(expectations: readonly Expectation[]): ExpectationStatuses {
-  const { raftarium } = useApp();
-  const soFar = useExpectationStatuses(expectations);
-  const summaryMoment = useAppState((state) => {
-    const slide = state.lecture?.slideAt(state);
-    return slide === 'point' || slide === 'end' ? state.moment : null;
-  });
-  return useMemo(
-    () =>
-      summaryMoment
-        ? finalExpectationStatuses(
-            raftarium.run(),
-            raftarium.branch().id,
-            summaryMoment,
-            expectations,
-            soFar,
-          )
-        : soFar,
-    [expectations, summaryMoment, raftarium, soFar],
-  );
-}
-
 const ICONS = { open: Circle, met: Check, missed: X } as const;
 
 /**
- * The expectations of the run, checked off one by one. Those about things that must never happen come last, since
+ * The goals of a challenge, checked off one by one. Those about things that must never happen come last, since
  * they are decided last.
  */
-export function ExpectationChecklist({
-  expectations,
-}: {
-  readonly expectations: readonly Expectation[];
-}) {
+export function GoalChecklist({ expectations }: { readonly expectations: readonly Expectation[] }) {
   const { card } = useScenarioWords();
   const { safety } = useWords();
   const claims = useCatalogWords(expectationWords);
-  const statuses = useDisplayedStatuses(expectations);
+  const statuses = useExpectationStatuses(expectations);
   const titleId = useId();
   const lines = expectations
     .map((expectation, i) => ({ expectation, is: statuses[i]?.is ?? 'open' }))
@@ -69,7 +38,7 @@ export function ExpectationChecklist({
   return (
     <>
       <h3 id={titleId}>
-        {card.expected} <span className="note">{card.since}</span>
+        {card.goals} <span className="note">{card.since}</span>
       </h3>
       <ul className="expected" aria-labelledby={titleId}>
         {lines.map(({ expectation, is }) => {

@@ -1,0 +1,188 @@
+import { useState, type ReactNode } from 'react';
+import type { CapabilityName } from '../../../core/raft/capabilities.js';
+import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
+import { shareWords } from '../../../i18n/catalogs/share.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { capitalizeName, termColorClass } from '../../ui/formatting.js';
+import { isEmbedded } from '../../ui/is-embedded.js';
+import { OpenFileButton } from '../share/open-file-button.js';
+import { TraceRecorderDownloads } from '../share/recorder-downloads.js';
+import type { FirstScenarioName, RealSystem, StoryName } from './gallery-search.js';
+import { openBundledRecording } from './open-recording.js';
+import { openScenario } from './open-scenario.js';
+import { COMPARISON_THUMBNAILS, SCENARIO_THUMBNAILS, type Thumbnail } from './thumbnails.js';
+import { useScenarioWords } from './words.js';
+
+interface CardProps {
+  readonly title: string;
+  readonly onClick: () => void;
+  readonly isCurrent?: boolean;
+  readonly isExpanded?: boolean | undefined;
+  readonly children?: ReactNode;
+}
+
+function Card({ title, onClick, isCurrent, isExpanded, children }: CardProps) {
+  return (
+    <li>
+      <button
+        type="button"
+        className="card"
+        aria-current={isCurrent}
+        aria-expanded={isExpanded}
+        onClick={onClick}
+      >
+        <b>{title}</b> {children}
+      </button>
+    </li>
+  );
+}
+
+function ThumbnailStrip({ parts }: { readonly parts: Thumbnail }) {
+  const { snapshot } = useScenarioWords().gallery;
+  return (
+    <span className="thumbnail" aria-hidden="true">
+      {parts.map(({ kind, width, term = 0, label }, i) => (
+        // oxlint-disable-next-line react/no-array-index-key -- The parts never change.
+        <i key={i} className={termColorClass(term)} data-part={kind} style={{ flexGrow: width }}>
+          {kind === 'snapshot' ? snapshot : label}
+        </i>
+      ))}
+    </span>
+  );
+}
+
+function ScenarioCard({
+  name,
+  children,
+}: {
+  readonly name: StoryName;
+  readonly children: ReactNode;
+}) {
+  const { raftarium } = useApp();
+  const { title } = useScenarioWords().descriptions[name];
+  const isCurrent = useAppState(({ subject }) => subject?.name === name);
+  return (
+    <Card title={title} isCurrent={isCurrent} onClick={() => openScenario(raftarium, name, false)}>
+      {children}
+    </Card>
+  );
+}
+
+export function FirstScenarioCards({ names }: { readonly names: readonly FirstScenarioName[] }) {
+  const { questions } = useScenarioWords().gallery;
+  return (
+    <ul className="cards first-scenarios">
+      {names.map((name) => (
+        <ScenarioCard key={name} name={name}>
+          <ThumbnailStrip parts={SCENARIO_THUMBNAILS[name]} />
+          <span>{questions[name]}</span>
+        </ScenarioCard>
+      ))}
+    </ul>
+  );
+}
+
+export function TopicCards({ names }: { readonly names: readonly StoryName[] }) {
+  const { descriptions } = useScenarioWords();
+  return (
+    <ul className="cards">
+      {names.map((name) => (
+        <ScenarioCard key={name} name={name}>
+          <span>{descriptions[name].about}</span>
+        </ScenarioCard>
+      ))}
+    </ul>
+  );
+}
+
+/** One card for each capability. Those without a picture show only their names, unless they were searched for. */
+export function ComparisonCards({
+  names,
+  isSearching,
+}: {
+  readonly names: readonly CapabilityName[];
+  readonly isSearching: boolean;
+}) {
+  const { raftarium } = useApp();
+  const words = useCatalogWords(capabilityWords);
+  const card = (name: CapabilityName, children?: ReactNode) => (
+    <Card
+      key={name}
+      title={capitalizeName(words.names[name])}
+      onClick={() => raftarium.setComparison(name)}
+    >
+      {children}
+    </Card>
+  );
+  const large = names.filter((name) => isSearching || name in COMPARISON_THUMBNAILS);
+  const small = names.filter((name) => !large.includes(name));
+  return (
+    <>
+      <ul className="cards">
+        {large.map((name) => card(name, <ComparisonSummary name={name} />))}
+      </ul>
+      {small.length > 0 && <ul className="cards names-only">{small.map((name) => card(name))}</ul>}
+    </>
+  );
+}
+
+function ComparisonSummary({ name }: { readonly name: CapabilityName }) {
+  const { does, halves } = useCatalogWords(capabilityWords);
+  const thumbnails = COMPARISON_THUMBNAILS[name];
+  return (
+    <>
+      <span>{does[name]}</span>
+      {thumbnails !== undefined && (
+        <span className="thumbnail-pair" aria-hidden="true">
+          {halves.without} <ThumbnailStrip parts={thumbnails.without} />
+          {halves.with} <ThumbnailStrip parts={thumbnails.with} />
+        </span>
+      )}
+    </>
+  );
+}
+
+const reveal = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' });
+
+export function RealSystemCards({ names }: { readonly names: readonly RealSystem[] }) {
+  const { raftarium } = useApp();
+  const { gallery, recorded } = useScenarioWords();
+  const share = useCatalogWords(shareWords);
+  const [showsGuide, setShowsGuide] = useState(false);
+  function open(name: RealSystem): void {
+    if (name === 'own') return setShowsGuide(!showsGuide);
+    raftarium.toggleSheet(null);
+    if (name === 'connect') raftarium.setAttachOffer('');
+    else void openBundledRecording(raftarium, name, false);
+  }
+  return (
+    <>
+      <ul className="cards real-systems">
+        {names
+          .filter((name) => name !== 'connect' || !isEmbedded())
+          .map((name) => {
+            const { title, about } = { ...gallery.real, ...recorded.descriptions }[name];
+            return (
+              <Card
+                key={name}
+                title={title}
+                isExpanded={name === 'own' ? showsGuide : undefined}
+                onClick={() => open(name)}
+              >
+                <span>{about}</span>
+              </Card>
+            );
+          })}
+      </ul>
+      {showsGuide && names.includes('own') && (
+        <div className="own-raft" ref={reveal}>
+          <p>{share.guideNote}</p>
+          <div className="row">
+            <OpenFileButton>{gallery.openRecording}</OpenFileButton>
+            <TraceRecorderDownloads />
+          </div>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,63 @@
+import { ArrowRight, Undo2 } from 'lucide-react';
+import { useState } from 'react';
+import { capabilityWords } from '../../../i18n/catalogs/capabilities.js';
+import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { describeDraft } from './describe-draft.js';
+import { useSettingsWords } from './number-field.js';
+import { RaftKindFields } from './raft-kind-fields.js';
+import { ServerFields } from './server-fields.js';
+import { draftOf, originOf, settingsToApply, type SetupDraft } from './setup-draft.js';
+import { TimingFields } from './timing-fields.js';
+import './cluster-setup.css';
+
+/** A draft of the cluster: its size, its timing, and the kind of Raft that it runs. */
+export function ClusterSetupForm() {
+  const words = useSettingsWords();
+  const capabilityTexts = useCatalogWords(capabilityWords);
+  const { raftarium } = useApp();
+  const hasPreviousRun = useAppState(({ previousRun }) => previousRun !== null);
+  const [before] = useState(() => draftOf(raftarium.playhead().moment.world));
+  const [draft, setDraft] = useState(before);
+  const onChange = (changes: Partial<SetupDraft>) => setDraft((old) => ({ ...old, ...changes }));
+  const settings = settingsToApply(before, draft);
+  const closeAnd = (act: () => void) => () => {
+    raftarium.toggleSheet(null);
+    act();
+  };
+  return (
+    <div className="setup">
+      <header>
+        <div aria-live="polite">
+          <h1>{describeDraft(draft, words, capabilityTexts)}</h1>
+          <p>{settings === null ? words.draftNote : words.applyNote}</p>
+        </div>
+        <div className="row">
+          {hasPreviousRun && settings === null && (
+            <button type="button" onClick={closeAnd(() => raftarium.returnToPreviousRun())}>
+              <Undo2 size="1.1em" aria-hidden="true" /> {words.previous}
+            </button>
+          )}
+          {settings !== null && (
+            <button
+              type="button"
+              className="primary"
+              onClick={closeAnd(() => raftarium.dispatch({ do: 'configure', settings }))}
+            >
+              {words.apply}
+            </button>
+          )}
+          <button
+            type="button"
+            className={settings === null ? 'primary' : undefined}
+            onClick={closeAnd(() => raftarium.startNewRun(originOf(draft)))}
+          >
+            {words.start} <ArrowRight size="1.1em" aria-hidden="true" />
+          </button>
+        </div>
+      </header>
+      <ServerFields draft={draft} onChange={onChange} />
+      <TimingFields draft={draft} onChange={onChange} />
+      <RaftKindFields draft={draft} onChange={onChange} />
+    </div>
+  );
+}

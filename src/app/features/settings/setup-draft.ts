@@ -1,0 +1,80 @@
+import type { CapabilityName } from '../../../core/raft/capabilities.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import { initialMembersOf } from '../../../core/simulation/initial-members.js';
+import {
+  DEFAULT_ENTRIES_PER_SNAPSHOT,
+  type PresetName,
+  type SimulationSettings,
+} from '../../../core/simulation/settings.js';
+import type { Origin, World } from '../../../core/simulation/world.js';
+import { allowsMembershipChanges } from './restart-cluster.js';
+
+/** The choices in Setup. They have no effect until they are confirmed. */
+export interface SetupDraft {
+  readonly nodes: number;
+  readonly preset: PresetName;
+  readonly capabilities: readonly CapabilityName[];
+  /** Servers that start outside the cluster, and wait to be added. */
+  readonly outsiders: readonly NodeId[];
+  readonly seed: number;
+  readonly settings: SimulationSettings;
+}
+
+export interface DraftProps {
+  readonly draft: SetupDraft;
+  readonly onChange: (changes: Partial<SetupDraft>) => void;
+}
+
+export function draftOf(world: World): SetupDraft {
+  const { servers, preset, capabilities, seed, settings } = world;
+  const ids = servers.map(({ id }) => id);
+  const { members = ids } = initialMembersOf(world);
+  const outsiders = ids.filter((id) => !members.includes(id));
+  return { nodes: ids.length, preset, capabilities, outsiders, seed, settings };
+}
+
+export const serverIdsOf = ({ nodes }: SetupDraft): readonly NodeId[] =>
+  Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
+
+/** Servers only start outside if the cluster can add them later, and if a member is left. */
+export function votersOf(draft: SetupDraft): readonly NodeId[] {
+  const ids = serverIdsOf(draft);
+  const members = ids.filter((id) => !draft.outsiders.includes(id));
+  return allowsMembershipChanges(draft.capabilities) && members.length > 0 ? members : ids;
+}
+
+/** The number of voters that can fail while a majority remains. */
+export const toleratedFailures = (draft: SetupDraft): number =>
+  Math.floor((votersOf(draft).length - 1) / 2);
+
+export function originOf(draft: SetupDraft): Origin {
+  const { seed, nodes, preset, capabilities, settings } = draft;
+  const members = votersOf(draft);
+  // Without the two lists, earlier releases can still read the run.
+  return {
+    seed,
+    nodes,
+    preset,
+    settings,
+    ...(capabilities.length > 0 && { capabilities }),
+    ...(members.length < nodes && { members }),
+  };
+}
+
+/** The changed settings if the running cluster can take them; null if there are none, or if it needs a restart. */
+export function settingsToApply(
+  before: SetupDraft,
+  draft: SetupDraft,
+): Partial<SimulationSettings> | null {
+  const clusterOf = (one: SetupDraft) =>
+    [one.seed, one.nodes, one.preset, one.capabilities.toSorted(), votersOf(one)].join(';');
+  if (clusterOf(before) !== clusterOf(draft)) return null;
+  const old: Record<string, unknown> = {
+    snapshotAfter: DEFAULT_ENTRIES_PER_SNAPSHOT,
+    ...before.settings,
+  };
+  const changed = Object.entries(draft.settings).filter(
+    ([key, value]) => String(value) !== String(old[key]),
+  );
+  return changed.length === 0 ? null : Object.fromEntries(changed);
+}
