@@ -92,7 +92,7 @@ test('A challenge that violates several properties explains the one in the headl
   const { title, goal } = challengeDescriptions['change-the-members'];
   const list = await app.openScenarioList();
   await list.getByRole('button', { name: challenges.title }).click();
-  await page.getByRole('button', { name: challenges.take(title) }).click();
+  await page.getByRole('button', { name: title }).click();
   await expect(app.panel).toContainText(goal);
   await dispatch(app, { do: 'partition', groups: [['S2', 'S3']] });
   await dispatch(app, { do: 'reconfigure', voters: ['S1', 'S4', 'S5'] });

@@ -1,7 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { enScenarios } from '../../../src/i18n/en/scenarios.js';
-import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-tracker.js';
-import { expectationsOfSubject } from '../../../src/teaching/scenarios/library.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { currentBookmark } from '../../../src/app/store/view-actions.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/default-run.js';
