@@ -3,15 +3,9 @@ import { runInNewContext } from 'node:vm';
 import { Run } from '../src/core/history/run.js';
 import { CURRENT_LEADER, type SimulationCommand } from '../src/core/simulation/command.js';
 import { nextEventAt } from '../src/core/simulation/world.js';
-import { en } from '../src/i18n/en/words.js';
-import { drawTimeline } from '../src/app/diagrams/timeline/draw-timeline.js';
-import {
-  layOutTimeline,
-  createTimeScale,
-  timelineLengthFor,
-} from '../src/app/diagrams/timeline/timeline-layout.js';
+import { bandSegments } from '../src/app/diagrams/timeline/band-segments.js';
+import { createTimeScale, timelineLengthFor } from '../src/app/diagrams/timeline/timeline-layout.js';
 import { cpuTimeMicros, median, type Measurement } from './measurements.js';
-import { createStubCanvasContext } from './stub-canvas.js';
 
 /**
  * Measures time travel: the memory of a run, and the time to seek and to draw the timeline. The runs have 3 nodes and a
@@ -116,28 +110,13 @@ function percentile99(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length * 0.99)] ?? NaN;
 }
 
-/** Draws the whole run for a wide screen, with the playhead in the middle. The canvas itself does nothing. */
+/** Lays out the whole run's band of terms for a wide screen. */
 function measureDrawing(name: string, run: Run): Measurement {
   const { world, timeline } = run.branch(0).tip;
-  const size = { width: 1440, height: 130 };
-  const layout = layOutTimeline(size, 14, world.servers.length, 0);
-  const scale = createTimeScale([0, timelineLengthFor(world.time)], layout.left, size.width);
-  const pen = { context: createStubCanvasContext(), colour: () => '', fontFamily: '' };
-  const picture = {
-    timeline,
-    time: world.time / 2,
-    end: world.time,
-    overdrawPx: 0,
-    branchLines: [],
-    violationAt: null,
-    scale,
-    layout,
-    words: en,
-    ids: world.servers.map(({ id }) => id),
-  };
-  for (let i = 0; i < WARM_UP_FRAMES; i++) drawTimeline(pen, picture);
-  const times = Array.from({ length: MEASURED_FRAMES }, () =>
-    measureMs(() => drawTimeline(pen, picture)),
-  );
+  const edges = [0, 1440] as const;
+  const scale = createTimeScale([0, timelineLengthFor(world.time)], edges);
+  const layOutBand = () => bandSegments(timeline, scale, edges);
+  for (let i = 0; i < WARM_UP_FRAMES; i++) layOutBand();
+  const times = Array.from({ length: MEASURED_FRAMES }, () => measureMs(layOutBand));
   return { name: `${name}.timeline_ms`, value: median(times), unit: 'ms', atMost: 4 };
 }

@@ -11,7 +11,6 @@ import { enExpectations } from '../../src/i18n/en/expectations.js';
 import { enPseudocode } from '../../src/i18n/en/pseudocode.js';
 import { enFaults } from '../../src/i18n/en/faults.js';
 import { enGlossary } from '../../src/i18n/en/glossary.js';
-import { enPlayback } from '../../src/i18n/en/playback.js';
 import { enHelp } from '../../src/i18n/en/help.js';
 import { enJudge } from '../../src/i18n/en/judge.js';
 import { enBugLab } from '../../src/i18n/en/bug-lab.js';
@@ -66,7 +65,6 @@ export const words = {
   pseudocode: enPseudocode,
   faults: enFaults,
   glossary: enGlossary,
-  playback: enPlayback,
   help: enHelp,
   judge: enJudge,
   bugLab: enBugLab,

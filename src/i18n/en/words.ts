@@ -27,7 +27,6 @@ export const en = {
   term: (n: number) => `term ${n}`,
   sections: nameSources,
   cited: (rule: string, list: string) => `${rule}, ${nameSources(list)}`,
-  noTerm: 'no term yet',
   newCluster: 'new cluster',
 
   missing: {
@@ -223,18 +222,25 @@ export const en = {
     back: 'One event back',
     step: 'One event forward',
     speed: 'Speed',
-    speedValue: (speed: string) => `${speed}×`,
-    /** Quiet periods pass faster. */
-    speedOrMore: (speed: string) => `≥ ${speed}×`,
+    start: 'To the start',
+    /** `speed` is in simulated ms per real ms. */
+    speedName: (speed: number): string =>
+      speed === 1 ? 'real time' : speed < 1 ? `${Math.round(1 / speed)}× slower` : `${speed}× faster`,
+    slower: 'slower',
+    faster: 'faster',
+    skipQuiet: 'Skip quiet periods',
+    everyEvent: 'Step through heartbeats',
     time: 'Simulated time',
     recordedTime: 'Time since the servers were first seen',
-    bookmarks: 'Bookmarks',
-    bookmark: (letter: string, ms: string) => `Bookmark ${letter}, ${ms} ms`,
+    stops: 'Stops on the timeline',
+    stop: (n: number, name: string, ms: string) => `Stop ${n}: ${name}, at ${ms} ms`,
     timeline: 'The run so far',
-    marks: 'Marks on the timeline',
+    wholeRun: 'Whole run',
     timelineLabel: (ms: string, term: number, leader: string) =>
       `${ms} ms so far, term ${term}, ${leader === '' ? 'no leader' : `${leader} leads`}`,
     leads: (term: number, leader: string) => `term ${term} · ${leader} leads`,
+    election: (term: number) => `term ${term} · election`,
+    noLeader: 'no leader',
     hidden: 'Paused while the tab was hidden.',
     act: 'Act',
   },
@@ -245,6 +251,7 @@ export const en = {
 
   branches: {
     title: 'Branches',
+    count: (n: number): string => (n === 1 ? '1 branch' : `${n} branches`),
     first: 'First run',
     number: (n: number) => `Branch ${n}`,
   },

@@ -28,7 +28,6 @@ export const zh: Words = {
   term: (n) => `任期 ${n}`,
   sections: nameSources,
   cited: (rule, list) => `${rule}，${nameSources(list)}`,
-  noTerm: '尚无任期',
   newCluster: '新集群',
 
   missing: {
@@ -216,17 +215,24 @@ export const zh: Words = {
     back: '后退一个事件',
     step: '前进一个事件',
     speed: '速度',
-    speedValue: (speed) => `${speed}×`,
-    speedOrMore: (speed) => `≥ ${speed}×`,
+    start: '回到开头',
+    speedName: (speed) =>
+      speed === 1 ? '真实速度' : speed < 1 ? `放慢 ${Math.round(1 / speed)} 倍` : `${speed} 倍速`,
+    slower: '慢',
+    faster: '快',
+    skipQuiet: '跳过空闲时段',
+    everyEvent: '单步时不跳过心跳',
     time: '模拟时间',
     recordedTime: '首次连上服务器后经过的时间',
-    bookmarks: '书签',
-    bookmark: (letter, ms) => `书签 ${letter}，${ms} 毫秒`,
+    stops: '时间线上的停靠点',
+    stop: (n, name, ms) => `第 ${n} 站：${name}，${ms} 毫秒`,
     timeline: '到目前为止的运行',
-    marks: '时间线上的标记',
+    wholeRun: '整个运行',
     timelineLabel: (ms, term, leader) =>
       `已运行 ${ms} 毫秒，任期 ${term}，${leader === '' ? '没有领导者' : `领导者 ${leader}`}`,
     leads: (term, leader) => `任期 ${term} · 领导者 ${leader}`,
+    election: (term) => `任期 ${term} · 选举中`,
+    noLeader: '没有领导者',
     hidden: '标签页在后台时，这次运行暂停了。',
     act: '操作',
   },
@@ -237,6 +243,7 @@ export const zh: Words = {
 
   branches: {
     title: '分支',
+    count: (n) => `${n} 个分支`,
     first: '最初的运行',
     number: (n) => `分支 ${n}`,
   },

@@ -1,13 +1,22 @@
-import type { TimeWindow } from '../../store/app-state.js';
+import { lessonProgressOf, type AppState, type TimeWindow } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
+import { activeBookmarks } from '../../store/view-actions.js';
 import { timelineLengthFor } from './timeline-layout.js';
 
 /** Minimum length of the visible part, in ms. */
 const MIN_WINDOW_MS = 40;
 
-/** The visible part of the timeline: the user's choice, or the whole run with room to grow. */
-export function effectiveTimeWindow(zoomedWindow: TimeWindow | null, end: number): TimeWindow {
-  return zoomedWindow ?? [0, timelineLengthFor(end)];
+/** The length of the whole timeline in ms: the run so far, the stops that are still to come, and room to grow. */
+export function wholeRunLength({ branch, subject }: AppState, time: number): number {
+  // A lesson must not reveal what comes next.
+  const stops =
+    subject === null || subject.lesson !== undefined ? [] : activeBookmarks(subject, branch);
+  return timelineLengthFor(Math.max(time, branch.tip.world.time, ...stops.map(([, at]) => at)));
+}
+
+/** The band shows the run up to this time, in ms. A lesson must not reveal what comes next. */
+export function revealedEnd({ branch, moment, tool }: AppState): number {
+  return (lessonProgressOf(tool) === undefined ? branch.tip : moment).world.time;
 }
 
 /**
@@ -15,9 +24,8 @@ export function effectiveTimeWindow(zoomedWindow: TimeWindow | null, end: number
  * the playhead.
  */
 export function zoomTimeWindow(raftarium: Raftarium, factor: number, around?: number): void {
-  const { end, window } = currentWindow(raftarium);
+  const { fullLength, window } = currentWindow(raftarium);
   const [from, to] = window;
-  const fullLength = timelineLengthFor(end);
   const width = Math.max(MIN_WINDOW_MS, (to - from) * factor);
   if (width >= fullLength) {
     raftarium.setTimeWindow(null);
@@ -30,10 +38,10 @@ export function zoomTimeWindow(raftarium: Raftarium, factor: number, around?: nu
 
 /** Moves the visible part by a fraction of its length. */
 export function panTimeWindow(raftarium: Raftarium, fraction: number): void {
-  const { end, window } = currentWindow(raftarium);
+  const { fullLength, window } = currentWindow(raftarium);
   const width = window[1] - window[0];
-  if (width >= timelineLengthFor(end)) return;
-  raftarium.setTimeWindow(clampWindow(window[0] + fraction * width, width, timelineLengthFor(end)));
+  if (width >= fullLength) return;
+  raftarium.setTimeWindow(clampWindow(window[0] + fraction * width, width, fullLength));
 }
 
 /** Moves the window so that it contains a time, if it does not yet. Runs never begin before 0. */
@@ -51,11 +59,12 @@ export function branchEndTime(raftarium: Raftarium): number {
 }
 
 function currentWindow(raftarium: Raftarium): {
-  readonly end: number;
+  readonly fullLength: number;
   readonly window: TimeWindow;
 } {
-  const end = branchEndTime(raftarium);
-  return { end, window: effectiveTimeWindow(raftarium.store.getState().timeWindow, end) };
+  const state = raftarium.store.getState();
+  const fullLength = wholeRunLength(state, raftarium.playhead().time);
+  return { fullLength, window: state.timeWindow ?? [0, fullLength] };
 }
 
 function clampWindow(start: number, width: number, fullLength: number): TimeWindow {

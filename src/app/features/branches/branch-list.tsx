@@ -1,20 +1,24 @@
 import { ArrowRight, Scale, Trash2 } from 'lucide-react';
+import { useState } from 'react';
 import { branchesWords } from '../../../i18n/catalogs/branches.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { branchDisplayName } from '../../ui/branch-name.js';
 import { formatMs } from '../../ui/formatting.js';
+import { BranchComparison } from './branch-comparison.js';
 import './branch-list.css';
 
 /** The branches of the run, with buttons to rename, open, compare and delete them. */
-export function BranchList({ onCompare }: { readonly onCompare: (id: number) => void }) {
+export function BranchList() {
   const pageWords = useWords();
   const words = useCatalogWords(branchesWords);
   const { raftarium } = useApp();
   const branches = useAppState((state) => state.branches);
   const current = useAppState((state) => state.branch.id);
   const deleted = useAppState((state) => state.lastDeletedBranch);
+  const [compared, setCompared] = useState<number | null>(null);
+  const other = branches.find(({ id }) => id === compared && id !== current);
   return (
-    <>
+    <div className="branch-list">
       {deleted !== null && (
         <p className="row" role="status">
           {words.deleted(branchDisplayName(deleted, pageWords))}{' '}
@@ -60,7 +64,8 @@ export function BranchList({ onCompare }: { readonly onCompare: (id: number) => 
                   className="icon"
                   aria-label={words.compareWith(branchDisplayName(branch, pageWords))}
                   title={words.compareWith(branchDisplayName(branch, pageWords))}
-                  onClick={() => onCompare(branch.id)}
+                  aria-expanded={branch === other}
+ onClick={() => setCompared(branch === other ? null : branch.id)}
                 >
                   <Scale size={18} />
                 </button>
@@ -80,8 +85,8 @@ export function BranchList({ onCompare }: { readonly onCompare: (id: number) => 
           </li>
         ))}
       </ul>
-      <p className="note">{words.note}</p>
-    </>
+      {other === undefined ? <p className="note">{words.note}</p> : <BranchComparison otherBranchId={other.id} />}
+    </div>
   );
 }
 

@@ -5,7 +5,8 @@ import { formatFact } from '../../../i18n/headlines.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { useProofWords } from './words.js';
-import { BranchComparisonDialog } from '../branches/branch-comparison-dialog.js';
+import { MenuButton } from '../../ui/menu.js';
+import { BranchComparison } from '../branches/branch-comparison.js';
 import { AvoidedWrongStepNote } from '../trace-report/lazy.js';
 
 /** Shown on a branch that reruns another one without its bug: the first difference, and a link back. */
@@ -14,7 +15,6 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
   const { help } = useWords();
   const { raftarium } = useApp();
   const [isOpen, setOpen] = useState(true);
-  const [isComparing, setComparing] = useState(false);
   const endTime = useAppState((state) => state.branch.tip.world.time);
   const { isRecorded } = raftarium.run();
   if (!isOpen) return null;
@@ -58,21 +58,13 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
         <button type="button" className="primary" onClick={playFromFork}>
           {words.watch}
         </button>
-        <button type="button" onClick={() => setComparing(true)}>
-          {words.compare}
-        </button>
-        <button type="button" onClick={goBack}>
+        <MenuButton label={words.compare} button={words.compare}>
+{() => <BranchComparison otherBranchId={originalBranch} />}
+</MenuButton>
+<button type="button" onClick={goBack}>
           {words.back}
         </button>
       </div>
-      <Suspense>
-        {isComparing && (
-          <BranchComparisonDialog
-            otherBranchId={originalBranch}
-            onClose={() => setComparing(false)}
-          />
-        )}
-      </Suspense>
     </section>
   );
 }

@@ -9,4 +9,3 @@ export { CausesPanel } from './causes-panel.js';
 export { LogCauseHighlights } from './log-highlights.js';
 export { SpaceTimeCauseNumbers, SpaceTimeCauseHighlights } from './space-time-highlights.js';
 export { StageCauseHighlights, StageCauseNumbers } from './stage-highlights.js';
-export { TimelineCauseHighlights } from './timeline-highlights.js';

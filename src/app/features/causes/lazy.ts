@@ -18,10 +18,6 @@ export const SpaceTimeCauseNumbers = lazyComponent(
   async () => (await loadCauses()).SpaceTimeCauseNumbers,
   null,
 );
-export const TimelineCauseHighlights = lazyComponent(
-  async () => (await loadCauses()).TimelineCauseHighlights,
-  null,
-);
 export const StageCauseHighlights = lazyComponent(
   async () => (await loadCauses()).StageCauseHighlights,
   null,

@@ -1,7 +1,7 @@
 import { Clapperboard, Square } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { exportWords } from '../../../i18n/catalogs/export.js';
-import { formatSpeed, PLAYBACK_SPEEDS } from '../../store/playback-speeds.js';
+import { PLAYBACK_SPEEDS } from '../../store/playback-speeds.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
 import { branchEndTime } from '../../diagrams/timeline/time-window.js';
@@ -19,7 +19,7 @@ const MAX_CLIP_SECONDS = 60;
 export function ClipExportForm({ options }: { readonly options: PictureOptions }) {
   const { clip: words, saved, failed } = useCatalogWords(exportWords);
   const { raftarium } = useApp();
-  const { speed: speedWord, speedValue } = useWords().playback;
+  const { speed: speedWord, speedName } = useWords().playback;
   const [speed, setSpeed] = useState(() => raftarium.store.getState().speed);
   const [format, setFormat] = useState<ClipFormat>('gif');
   const { rate, ending } = CLIP_FORMATS[format];
@@ -90,7 +90,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
         <SelectField
           label={speedWord}
           value={`${speed}`}
-          options={PLAYBACK_SPEEDS.map((one) => [`${one}`, speedValue(formatSpeed(one))])}
+          options={PLAYBACK_SPEEDS.map((one) => [`${one}`, speedName(one)])}
           onChange={(one) => setSpeed(Number(one))}
         />
         <SelectField

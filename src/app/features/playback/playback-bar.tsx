@@ -1,39 +1,62 @@
-import { Suspense, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
+import { Timeline } from '../../diagrams/timeline/timeline.js';
 import { useApp, useWords, useAppState } from '../../ui/app-context.js';
-import { TimelineView } from '../../diagrams/timeline/timeline.js';
-import { PlaybackClock } from './playback-clock.js';
+import { BranchMenu } from '../branches/branch-menu.js';
+import { CurrentTime } from './current-time.js';
 import { PlaybackButtons } from './playback-buttons.js';
-import { ResetZoomButton } from '../../diagrams/timeline/reset-zoom-button.js';
+import { SpeedMenu } from './speed-menu.js';
+import { useTimelineItems } from './use-timeline-items.js';
 
-/**
- * Play, pause, single steps, the time and the timeline, at the bottom of the page. On a narrow page, the timeline is
- * above the rest. Children are placed at the end.
- */
-export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
+interface Props {
+  /** Takes the timeline's place, as a lesson's steps do. */
+  readonly track?: ReactNode;
+  /** Placed at the right end, which is under the thumb on a phone. */
+  readonly children?: ReactNode;
+}
+
+/** The bar at the bottom of the page. On a narrow page, the timeline is above the buttons. */
+export function PlaybackBar({ track, children }: Props) {
   const words = useWords().playback;
   const { raftarium } = useApp();
   const playing = useAppState((state) => state.playing);
   const atStart = useAppState(
     ({ moment, tool }) => moment.world.events === 0 && tool?.onStepBack === undefined,
   );
-  // The space-time diagram has its own button.
-  const isZoomed = useAppState(
-    ({ timeWindow, view }) => timeWindow !== null && view !== 'space-time',
-  );
-  // A canvas keeps its colours, so each theme needs a new one.
-  const theme = useAppState((state) => state.preferences.theme);
   return (
     <section className="transport" aria-label={words.title}>
       <PlaybackButtons
         playing={playing}
         isAtStart={atStart}
+        toStart={() => raftarium.seekStart()}
         toggle={() => raftarium.togglePlayback()}
         step={(direction) => raftarium.stepOver(direction)}
       />
-      <PlaybackClock />
-      <Suspense>{isZoomed && <ResetZoomButton />}</Suspense>
-      <TimelineView key={theme} />
-      <div className="foot-menu">{children}</div>
+      <div className="clock">
+        <CurrentTime />
+        <SpeedMenu />
+      </div>
+      <div className="transport-track">{track ?? <RunTrack />}</div>
+      <div className="transport-end">{children}</div>
     </section>
+  );
+}
+
+/** The timeline, and the buttons at its right end. */
+function RunTrack() {
+  const words = useWords().playback;
+  const { raftarium } = useApp();
+  const isZoomed = useAppState(({ timeWindow }) => timeWindow !== null);
+  return (
+    <>
+      <Timeline items={useTimelineItems()} />
+      <div className="timeline-buttons">
+        {isZoomed && (
+          <button type="button" onClick={() => raftarium.setTimeWindow(null)}>
+            {words.wholeRun}
+          </button>
+        )}
+        <BranchMenu />
+      </div>
+    </>
   );
 }

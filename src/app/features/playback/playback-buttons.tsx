@@ -1,26 +1,45 @@
-import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import { ChevronFirst, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useWords } from '../../ui/app-context.js';
 import type { Player } from './player.js';
-import { RoundIconButton } from './round-button.js';
 
-interface Props extends Pick<Player, 'toggle' | 'step'> {
+interface Props extends Pick<Player, 'toStart' | 'toggle' | 'step'> {
   readonly playing: boolean;
   readonly isAtStart?: boolean;
 }
 
-export function PlaybackButtons({ playing, isAtStart = false, toggle, step }: Props) {
+export function PlaybackButtons({ playing, isAtStart = false, toStart, toggle, step }: Props) {
   const words = useWords().playback;
   return (
     <div className="buttons">
-      <RoundIconButton label={words.back} disabled={isAtStart} onClick={() => step(-1)}>
+      <RoundButton className="to-start" label={words.start} disabled={isAtStart} onClick={toStart}>
+        <ChevronFirst />
+      </RoundButton>
+      <RoundButton label={words.back} disabled={isAtStart} onClick={() => step(-1)}>
         <ChevronLeft />
-      </RoundIconButton>
-      <RoundIconButton label={playing ? words.pause : words.play} onClick={toggle}>
+      </RoundButton>
+      <RoundButton className="play" label={playing ? words.pause : words.play} onClick={toggle}>
         {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
-      </RoundIconButton>
-      <RoundIconButton label={words.step} onClick={() => step(1)}>
+      </RoundButton>
+      <RoundButton label={words.step} onClick={() => step(1)}>
         <ChevronRight />
-      </RoundIconButton>
+      </RoundButton>
     </div>
+  );
+}
+
+function RoundButton({
+  label,
+  className = '',
+  ...props
+}: {
+  readonly label: string;
+  readonly className?: string;
+  readonly disabled?: boolean;
+  readonly onClick: () => void;
+  readonly children: ReactNode;
+}) {
+  return (
+    <button type="button" className={`round ${className}`} aria-label={label} title={label} {...props} />
   );
 }

@@ -49,7 +49,7 @@ function moveFocusIntoSheet(sheet: HTMLElement | null, { store }: Raftarium): ()
     // A lesson that is still being fetched takes the focus when it appears.
     const next =
       lessonProgressOf(tool) === undefined
-        ? document.querySelector('.transport .round:nth-child(2)')
+        ? document.querySelector('.transport .play')
         : (document.querySelector('.lesson-card .primary') ??
           document.querySelector('.lesson-card'));
     const target = newSubject === null || newSubject === subject ? previousFocus : next;

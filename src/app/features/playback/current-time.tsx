@@ -1,42 +1,13 @@
 import { useEffect, useRef } from 'react';
-import { formatSpeed, quietPeriodSpeed } from '../../store/playback-speeds.js';
-import { useApp, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import { useApp, useWords, useIsLive } from '../../ui/app-context.js';
 import { TEXT_UPDATE_INTERVAL_MS, insertTextNode, skipUnchanged } from '../../ui/frame-loop.js';
 import { formatMs } from '../../ui/formatting.js';
-import { MenuButton } from '../../ui/menu.js';
-import { PlaybackOptionsSheet } from './playback-options-sheet.js';
-
-/** The exact time and the speed. Clicking them opens the playback options. */
-export function PlaybackClock() {
-  const words = useWords().playback;
-  const speed = useAppState((state) => state.speed);
-  const skipsQuietPeriods = useAppState(
-    ({ preferences, speed: current }) =>
-      preferences.skipQuiet && quietPeriodSpeed(current) > current,
-  );
-  const describeSpeed = skipsQuietPeriods ? words.speedOrMore : words.speedValue;
-  return (
-    <div className="clock">
-      <CurrentTime />
-      <MenuButton
-        label={words.speed}
-        button={
-          <>
-            <span className="in-words">{words.speed}</span> {describeSpeed(formatSpeed(speed))}
-          </>
-        }
-      >
-        {() => <PlaybackOptionsSheet />}
-      </MenuButton>
-    </div>
-  );
-}
 
 /**
  * The frame loop updates the text, because it changes with the playhead. The layout only changes with the number of
  * digits.
  */
-function CurrentTime() {
+export function CurrentTime() {
   const words = useWords().playback;
   const { frames } = useApp();
   const time = useRef<HTMLElement>(null);

@@ -7,9 +7,8 @@ import { findAllLeaders, findServer } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { useApp, useWords, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { branchDisplayName } from '../../ui/branch-name.js';
-import { ModalDialog } from '../../ui/dialog.js';
 import { formatMs } from '../../ui/formatting.js';
-import './branch-comparison-dialog.css';
+import './branch-comparison.css';
 
 type CompareWords = BranchesWords['compare'];
 
@@ -17,13 +16,7 @@ type CompareWords = BranchesWords['compare'];
 const MAX_ENTRIES_SHOWN = 4;
 
 /** Two branches side by side at the playhead's time: where they diverge, and what differs. */
-export function BranchComparisonDialog({
-  otherBranchId: id,
-  onClose,
-}: {
-  readonly otherBranchId: number;
-  readonly onClose: () => void;
-}) {
+export function BranchComparison({ otherBranchId: id }: { readonly otherBranchId: number }) {
   const words = useWords();
   const compareWords = useCatalogWords(branchesWords).compare;
   const { raftarium } = useApp();
@@ -36,12 +29,8 @@ export function BranchComparisonDialog({
   const { events } = run.lastSharedMoment(currentBranch.id, id).world;
   const rows = comparisonRows(moment, otherMoment, words, compareWords);
   return (
-    <ModalDialog
-      title={compareWords.title}
-      closeLabel={words.help.close}
-      className="compare"
-      onClose={onClose}
-    >
+    <section className="branch-comparison" aria-label={compareWords.title}>
+      <h2>{compareWords.title}</h2>
       <p>{compareWords.parting(formatMs(run.divergenceTime(currentBranch.id, id)), events)}</p>
       {otherBranch.tip.world.time < time && (
         <p className="note">{compareWords.shorter(formatMs(otherBranch.tip.world.time))}</p>
@@ -65,7 +54,7 @@ export function BranchComparisonDialog({
         </tbody>
       </table>
       {rows.every((row) => row.current === row.other) && <p>{compareWords.same}</p>}
-    </ModalDialog>
+    </section>
   );
 }
 

@@ -1,0 +1,115 @@
+import type { RolePeriod, RunTimeline, TermPeriod } from '../../../core/history/timeline.js';
+import type { NodeId } from '../../../core/raft/node.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { estimateTextWidth, type HorizontalBounds, type TimeScale } from './timeline-layout.js';
+import { firstIndexAtOrAfter, visiblePixelSpans } from './visible-spans.js';
+
+/** A part of the band of terms, from `x` to `until` in px. */
+export type BandSegment = { readonly x: number; readonly until: number } & (
+  | { readonly kind: 'led'; readonly term: number; readonly leader: NodeId }
+  | { readonly kind: 'election'; readonly term: number }
+  | { readonly kind: 'leaderless'; readonly term: 0; readonly isNewCluster: boolean }
+);
+
+/** A narrower term is not divided into its election and the rest, in px. */
+const MIN_DIVIDED_PX = 4;
+
+/** The band from left to right, without gaps. The last segment reaches the right edge, as if nothing else happened. */
+export function bandSegments(
+  { termPeriods, lanes }: Pick<RunTimeline, 'termPeriods' | 'lanes'>,
+  scale: TimeScale,
+  edges: HorizontalBounds,
+): readonly BandSegment[] {
+  const spans = visiblePixelSpans(termPeriods, scale.invert(edges[1]), scale, edges, termPriority);
+  const segments: BandSegment[] = [];
+  for (const { item, x, until } of spans) {
+    const { term, leader } = item;
+    const isDivided = until - x >= MIN_DIVIDED_PX;
+    const winX = leader === null ? until : isDivided ? scale(winTime(lanes, item)) : x;
+    const ledFrom = Math.max(x, Math.min(until, winX));
+    const elections = isDivided && ledFrom > x ? electionSegments(lanes, scale, [x, ledFrom]) : [];
+    const isNewCluster = term === 0 && item.from > 0;
+    let drawnTo = x;
+    for (const election of [...elections, null]) {
+      const next = election?.x ?? ledFrom;
+      append(segments, { kind: 'leaderless', term: 0, isNewCluster, x: drawnTo, until: next });
+      if (election !== null) append(segments, election);
+      drawnTo = election?.until ?? ledFrom;
+    }
+    if (leader !== null) append(segments, { kind: 'led', term, leader, x: ledFrom, until });
+  }
+  return segments;
+}
+
+function termPriority({ leader }: TermPeriod): number {
+  return leader === null ? 0 : 1;
+}
+
+/** Skips an empty segment, and joins one that continues the last. */
+function append(segments: BandSegment[], segment: BandSegment): void {
+  if (segment.until <= segment.x) return;
+  const last = segments.at(-1);
+  const startsAnew = segment.kind === 'leaderless' ? segment.isNewCluster : segment.kind === 'led';
+  if (last?.kind === segment.kind && last.term === segment.term && !startsAnew) {
+    segments[segments.length - 1] = { ...last, until: segment.until };
+  } else segments.push(segment);
+}
+
+/** A term's period already names its leader during the election, so the win is read from the lanes. */
+function winTime(lanes: RunTimeline['lanes'], { from, term }: TermPeriod): number {
+  for (const lane of lanes) {
+    for (let i = firstIndexAtOrAfter(lane, from); i <= lane.length; i++) {
+      const period = lane.at(i);
+      if (period.term === term && period.role === 'leader') return period.from;
+      if (period.term > term || period.from > from) break;
+    }
+  }
+  return from;
+}
+
+/** The times at which a server is a candidate. Where they overlap, the later candidate's term shows. */
+function electionSegments(
+  lanes: RunTimeline['lanes'],
+  scale: TimeScale,
+  edges: HorizontalBounds,
+): readonly BandSegment[] {
+  const candidacies = lanes
+    .flatMap((lane) => visiblePixelSpans(lane, scale.invert(edges[1]), scale, edges, rolePriority))
+    .filter(({ item }) => item.role === 'candidate')
+    .toSorted((a, b) => a.x - b.x || a.item.term - b.item.term);
+  let reach = edges[0];
+  return candidacies.map(({ item: { term }, x, until }, i) => {
+    reach = Math.max(reach, until);
+    return { kind: 'election', term, x, until: Math.min(reach, candidacies[i + 1]?.x ?? reach) };
+  });
+}
+
+function rolePriority({ role }: RolePeriod): number {
+  return role === 'candidate' ? 1 : 0;
+}
+
+/** Space on either side of a segment's label, in em. */
+export const SEGMENT_PADDING_EM = 0.7;
+
+/** The longest label that fits between the segment's start and `end`, in px; null if none does. */
+export function segmentLabel(
+  segment: BandSegment,
+  end: number,
+  fontSize: number,
+  words: Words,
+): string | null {
+  const room = Math.min(segment.until, end) - segment.x - 2 * SEGMENT_PADDING_EM * fontSize;
+  if (room <= 0) return null;
+  return labelsOf(segment, words).find((text) => estimateTextWidth(text, fontSize) <= room) ?? null;
+}
+
+function labelsOf(segment: BandSegment, { playback, term, newCluster }: Words): readonly string[] {
+  switch (segment.kind) {
+    case 'led':
+      return [playback.leads(segment.term, segment.leader), term(segment.term)];
+    case 'election':
+      return [playback.election(segment.term), term(segment.term)];
+    case 'leaderless':
+      return [segment.isNewCluster ? newCluster : playback.noLeader];
+  }
+}

@@ -1,0 +1,167 @@
+import { bisector } from 'd3';
+import { formatMs } from '../../ui/formatting.js';
+import {
+  estimateTextWidth,
+  type HorizontalBounds,
+  type TimelineLayout,
+  type TimeScale,
+} from './timeline-layout.js';
+
+/** A main event of the run, or a stop of a scenario. */
+export interface TimelineItem {
+  /** In ms. */
+  readonly at: number;
+  readonly label: string;
+  /** Major events get their marks and labels before minor ones. */
+  readonly kind: 'stop' | 'crash' | 'major' | 'minor';
+  readonly onPress: () => void;
+}
+
+/** A text under the band, centred at `x` in px. */
+export interface PlacedText {
+  readonly text: string;
+  readonly x: number;
+}
+
+export interface PlacedItem {
+  readonly item: TimelineItem;
+  readonly x: number;
+  readonly label: PlacedText | null;
+}
+
+/* All of these are in em of the labels. */
+const MARK_WIDTH_EM = 0.75;
+const LABEL_GAP_EM = 0.5;
+const TICK_GAP_EM = 12;
+/** Width of a stop's button, in em and at least in px (WCAG 2.2, 2.5.8). */
+const STOP_WIDTH = { em: 1.6, px: 24 };
+
+const KINDS_BY_PRIORITY = ['crash', 'major', 'minor'] as const;
+
+/** Marks for the visible events, from left to right. Neither marks nor labels overlap; the less important ones go. */
+export function placeEvents(
+  items: readonly TimelineItem[],
+  scale: TimeScale,
+  layout: TimelineLayout,
+): readonly PlacedItem[] {
+  const marks = new Row(layout.width, 0);
+  const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
+  const radius = (MARK_WIDTH_EM * layout.fontSize) / 2;
+  const visible = itemsInView(items, scale);
+  return KINDS_BY_PRIORITY.flatMap((kind) =>
+    visible.flatMap((item) => {
+      if (item.kind !== kind) return [];
+      const x = scale(item.at);
+      if (marks.claim(x, radius, 0) === null) return [];
+      return [{ item, x, label: placeLabel(item.label, x, labels, layout) }];
+    }),
+  ).toSorted((a, b) => a.x - b.x);
+}
+
+/** Every visible stop, moved aside as far as its neighbours require. The current stop gets its label first. */
+export function placeStops(
+  stops: readonly TimelineItem[],
+  current: TimelineItem | undefined,
+  scale: TimeScale,
+  layout: TimelineLayout,
+): readonly PlacedItem[] {
+  const visible = itemsInView(stops, scale);
+  const positions = spreadWithoutOverlap(
+    visible.map(({ at }) => scale(at)),
+    layout.hasMarkRow ? stopWidth(layout) : MARK_WIDTH_EM * layout.fontSize,
+    layout.width,
+  );
+  const labels = new Row(layout.width, LABEL_GAP_EM * layout.fontSize);
+  const place = (item: TimelineItem): PlacedItem => {
+    const x = positions[visible.indexOf(item)] ?? 0;
+    return { item, x, label: placeLabel(item.label, x, labels, layout) };
+  };
+  const first = current !== undefined && visible.includes(current) ? place(current) : null;
+  return visible.map((item) => (item === first?.item ? first : place(item)));
+}
+
+export function stopWidth({ fontSize }: TimelineLayout): number {
+  return Math.max(STOP_WIDTH.px, STOP_WIDTH.em * fontSize);
+}
+
+/** Round times, where the labels of the items leave room for them. */
+export function placeTicks(
+  placed: readonly PlacedItem[],
+  scale: TimeScale,
+  { width, fontSize }: TimelineLayout,
+): readonly PlacedText[] {
+  const labels = new Row(width, 2 * LABEL_GAP_EM * fontSize);
+  const claim = ({ text, x }: PlacedText) =>
+    labels.claim(x, estimateTextWidth(text, fontSize) / 2, 0) !== null;
+  for (const { label } of placed) {
+    if (label !== null) labels.add(label.x, estimateTextWidth(label.text, fontSize) / 2);
+  }
+  return scale
+    .ticks(width / (TICK_GAP_EM * fontSize))
+    .map((time) => ({ text: `${formatMs(time)} ms`, x: scale(time) }))
+    .filter(claim);
+}
+
+const byTime = bisector(({ at }: TimelineItem) => at);
+
+function itemsInView(items: readonly TimelineItem[], scale: TimeScale): readonly TimelineItem[] {
+  const [from = 0, to = 0] = scale.domain();
+  return items.slice(byTime.left(items, from), byTime.right(items, to));
+}
+
+/** A label may move sideways as long as it stays under its mark. */
+function placeLabel(text: string, x: number, row: Row, layout: TimelineLayout): PlacedText | null {
+  if (!layout.hasMarkRow) return null;
+  const radius = estimateTextWidth(text, layout.fontSize) / 2;
+  const at = row.claim(x, radius, Math.max(0, radius - layout.fontSize / 2));
+  return at === null ? null : { text, x: at };
+}
+
+const byLeftEdge = bisector(([left]: HorizontalBounds) => left);
+
+/** Keeps track of the space that is taken in one line, in px. */
+class Row {
+  readonly #taken: HorizontalBounds[] = [];
+  readonly #width: number;
+  readonly #gap: number;
+
+  constructor(width: number, gap: number) {
+    this.#width = width;
+    this.#gap = gap;
+  }
+
+  add(x: number, radius: number): void {
+    const bounds: HorizontalBounds = [x - radius - this.#gap, x + radius + this.#gap];
+    this.#taken.splice(byLeftEdge.left(this.#taken, bounds[0]), 0, bounds);
+  }
+
+  /** Takes the free place nearest to `x`, and returns its middle; null if there is none within `maxShift`. */
+  claim(x: number, radius: number, maxShift: number): number | null {
+    const index = byLeftEdge.left(this.#taken, x);
+    const min = (this.#taken[index - 1]?.[1] ?? 0) + radius;
+    const max = (this.#taken[index]?.[0] ?? this.#width) - radius;
+    const at = Math.max(min, Math.min(max, x));
+    if (min > max || Math.abs(at - x) > maxShift) return null;
+    this.add(at, radius);
+    return at;
+  }
+}
+
+/**
+ * Positions items of equal width so that none overlap or pass the end. Each stays as close to its own place as the
+ * items before it allow. Places are in px, from left to right.
+ */
+export function spreadWithoutOverlap(
+  positions: readonly number[],
+  width: number,
+  end: number,
+): readonly number[] {
+  let free = -Infinity;
+  return positions
+    .map((wanted) => {
+      const at = Math.max(wanted, free);
+      free = at + width;
+      return at;
+    })
+    .map((at, i) => Math.min(at, end - width * (positions.length - i - 0.5)));
+}

@@ -1,0 +1,113 @@
+import { group } from 'd3';
+import { memo, useId } from 'react';
+import { useAppState, useWords } from '../../ui/app-context.js';
+import { termColorClass } from '../../ui/formatting.js';
+import { SEGMENT_PADDING_EM, segmentLabel, type BandSegment } from './band-segments.js';
+import { revealedEnd } from './time-window.js';
+import {
+  estimateTextWidth,
+  type HorizontalBounds,
+  type TimelineLayout,
+  type TimeScale,
+} from './timeline-layout.js';
+
+interface Props {
+  readonly segments: readonly BandSegment[];
+  readonly layout: Pick<TimelineLayout, 'bandTop' | 'bandHeight' | 'fontSize'>;
+}
+
+/** Height of the line under a term that has a leader, in px. */
+const LEADER_LINE_PX = 3;
+
+/** Grey without a leader, hatched during an election, and underlined with a leader. A long run needs no more elements. */
+export const TermBand = memo(function TermBand({ segments, layout }: Props) {
+  const id = useId();
+  const { bandTop, bandHeight } = layout;
+  return [...group(segments, ({ term }) => termColorClass(term))].map(([colour, ofColour]) => {
+    const pathOf = (kind: BandSegment['kind'], height = bandHeight) =>
+      ofColour
+        .filter((segment) => segment.kind === kind)
+        .map(({ x, until }) => rectPath(x, until, bandTop + bandHeight, height))
+        .join('');
+    return (
+      <g key={colour} className={`term-band ${colour}`}>
+        <pattern
+          id={id + colour}
+          width="4.5"
+          height="4.5"
+          patternUnits="userSpaceOnUse"
+          patternTransform="rotate(45)"
+        >
+          <rect width="1.2" height="4.5" />
+        </pattern>
+        <path className="leaderless" d={pathOf('leaderless')} />
+        <path className="tint" d={pathOf('election') + pathOf('led')} />
+        <path fill={`url(#${id}${colour})`} d={pathOf('election')} />
+        <path className="led" d={pathOf('led', LEADER_LINE_PX)} />
+      </g>
+    );
+  });
+});
+
+function rectPath(x: number, until: number, bottom: number, height: number): string {
+  return `M${x.toFixed(1)},${bottom}H${until.toFixed(1)}v${-height}H${x.toFixed(1)}Z`;
+}
+
+/** While the run grows, the labels are chosen again after this many px. */
+const LABEL_STEP_PX = 12;
+
+/** The words on the band. Each appears once its segment has grown long enough. */
+export function TermLabels({ segments, layout, scale }: Props & { readonly scale: TimeScale }) {
+  const words = useWords();
+  const { bandTop, bandHeight, fontSize } = layout;
+  const end = useAppState(
+    (state) => Math.floor(scale(revealedEnd(state)) / LABEL_STEP_PX) * LABEL_STEP_PX,
+  );
+  const violationAt = useAppState(({ branch }) => branch.tip.safety.violations[0]?.at ?? null);
+  const flag = violationFlagEdges(violationAt, words.playback.stopped, scale, fontSize);
+  const text = { y: bandTop + bandHeight / 2 - 1, dy: '0.36em' };
+  return (
+    <g className="term-labels">
+      {segments.map((segment) => {
+        const meetsFlag = flag !== null && flag[0] < segment.until && flag[1] > segment.x;
+        const label = segmentLabel(segment, meetsFlag ? Math.min(flag[0], end) : end, fontSize, words);
+        return (
+          label !== null && (
+            <text
+              key={segment.x}
+              className={`${segment.kind} ${termColorClass(segment.term)}`}
+              x={segment.x + SEGMENT_PADDING_EM * fontSize}
+              {...text}
+            >
+              {label}
+            </text>
+          )
+        );
+      })}
+      {flag !== null && (
+        <g className="violation-flag">
+          <rect x={flag[0]} y={bandTop} width={flag[1] - flag[0]} height={bandHeight} rx="3" />
+          <text x={(flag[0] + flag[1]) / 2} {...text}>
+            {words.playback.stopped}
+          </text>
+        </g>
+      )}
+    </g>
+  );
+}
+
+/** The flag stands after the violation or, if there is no room, before it. */
+function violationFlagEdges(
+  violationAt: number | null,
+  text: string,
+  scale: TimeScale,
+  fontSize: number,
+): HorizontalBounds | null {
+  const [left = 0, right = 0] = scale.range();
+  if (violationAt === null) return null;
+  const at = scale(violationAt);
+  if (at < left || at > right) return null;
+  const width = estimateTextWidth(text, fontSize) + fontSize;
+  const x = at + fontSize + width < right ? at + fontSize : at - fontSize - width;
+  return [x, x + width];
+}

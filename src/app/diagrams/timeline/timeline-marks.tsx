@@ -1,0 +1,96 @@
+import { memo } from 'react';
+import { useWords } from '../../ui/app-context.js';
+import { formatMs } from '../../ui/formatting.js';
+import {
+  stopWidth,
+  type PlacedItem,
+  type PlacedText,
+  type TimelineItem,
+} from './mark-placement.js';
+import type { TimelineLayout } from './timeline-layout.js';
+
+interface Props {
+  readonly placed: readonly PlacedItem[];
+  /** The last stop that the playhead has reached. */
+  readonly current: TimelineItem | undefined;
+  readonly layout: TimelineLayout;
+}
+
+/** The marks and labels under the band. On a low timeline, only stops show, as dots on its lower edge. */
+export const TimelineMarks = memo(function TimelineMarks({
+  placed,
+  ticks,
+  current,
+  layout: { bandTop, bandHeight, fontSize, hasMarkRow },
+}: Props & { readonly ticks: readonly PlacedText[] }) {
+  const bottom = bandTop + bandHeight;
+  const y = bottom + (hasMarkRow ? 0.85 * fontSize : 0);
+  const labelY = bottom + 2.55 * fontSize;
+  const radius = 0.3 * fontSize;
+  return (
+    <g className="timeline-marks">
+      {ticks.map(({ text, x }) => (
+        <g key={text} className="tick">
+          <path d={`M${x},${bottom}v${radius}`} />
+          <text x={x} y={labelY}>
+            {text}
+          </text>
+        </g>
+      ))}
+      {placed.map(({ item, x, label }) => (
+        <g key={x} className={item.kind === 'stop' ? stopState(item, current) : item.kind}>
+          {item.kind === 'crash' && <path d={crossPath(x, y, radius)} />}
+          {item.kind !== 'crash' && (item.kind !== 'stop' || !hasMarkRow) && (
+            <circle cx={x} cy={y} r={radius} />
+          )}
+          {label !== null && (
+            <text x={label.x} y={labelY}>
+              {label.text}
+            </text>
+          )}
+        </g>
+      ))}
+    </g>
+  );
+});
+
+/** The numbered stops of a scenario. `stops` includes those outside a zoomed window. */
+export function StopButtons({
+  stops,
+  placed,
+  current,
+  layout,
+}: Props & { readonly stops: readonly TimelineItem[] }) {
+  const words = useWords().playback;
+  const top = layout.bandTop + layout.bandHeight;
+  return (
+    <div className="timeline-stops" role="group" aria-label={words.stops}>
+      {placed.map(({ item, x }) => {
+        const number = stops.indexOf(item) + 1;
+        return (
+          <button
+            key={number}
+            type="button"
+            className={stopState(item, current)}
+            aria-label={words.stop(number, item.label, formatMs(item.at))}
+            aria-current={item === current}
+            title={item.label}
+            style={{ left: x, top, width: stopWidth(layout) }}
+            onClick={item.onPress}
+          >
+            <span>{number}</span>
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+function stopState(stop: TimelineItem, current: TimelineItem | undefined): string {
+  if (stop === current) return 'current';
+  return current === undefined || stop.at > current.at ? 'coming' : 'passed';
+}
+
+function crossPath(x: number, y: number, r: number): string {
+  return `M${x - r},${y - r}L${x + r},${y + r}M${x + r},${y - r}L${x - r},${y + r}`;
+}

@@ -1,0 +1,52 @@
+import { least } from 'd3';
+import { useRef, type DOMAttributes, type PointerEvent, type WheelEvent } from 'react';
+import { useApp } from '../../ui/app-context.js';
+import { pointerPositionIn } from '../../ui/css-zoom.js';
+import type { PlacedItem } from './mark-placement.js';
+import { panTimeWindow, zoomTimeWindow } from './time-window.js';
+import type { TimelineLayout, TimeScale } from './timeline-layout.js';
+
+/** A press within this many px of a mark's middle belongs to the mark, until it has moved as far. */
+const HIT_RADIUS_PX = 10;
+
+/** Press or drag to seek, turn the wheel to zoom, and double-click for the whole run. */
+export function useScrubbing(
+  scale: TimeScale,
+  { bandTop, bandHeight, hasMarkRow }: TimelineLayout,
+  marks: readonly PlacedItem[],
+): DOMAttributes<HTMLElement> {
+  const { raftarium } = useApp();
+  const pressed = useRef<PlacedItem | null>(null);
+  const locate = (event: PointerEvent | WheelEvent) =>
+    pointerPositionIn(event.currentTarget, event);
+  return {
+    onPointerDown(event) {
+      if (event.buttons !== 1) return;
+      const { x, y } = locate(event);
+      const isAtMarks = !hasMarkRow || y > bandTop + bandHeight;
+      const near = marks.filter((mark) => isAtMarks && Math.abs(mark.x - x) <= HIT_RADIUS_PX);
+      event.currentTarget.setPointerCapture(event.pointerId);
+      pressed.current = least(near, (mark) => Math.abs(mark.x - x)) ?? null;
+      if (pressed.current === null) raftarium.seekTime(scale.invert(x));
+    },
+    onPointerMove(event) {
+      if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
+      const { x } = locate(event);
+      if (pressed.current !== null && Math.abs(x - pressed.current.x) <= HIT_RADIUS_PX) return;
+      pressed.current = null;
+      raftarium.seekTime(scale.invert(x));
+    },
+    onPointerUp() {
+      pressed.current?.item.onPress();
+      pressed.current = null;
+    },
+    onWheel(event) {
+      if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
+        panTimeWindow(raftarium, Math.sign(event.deltaX + event.deltaY) * 0.15);
+      } else {
+        zoomTimeWindow(raftarium, event.deltaY > 0 ? 1.25 : 0.8, scale.invert(locate(event).x));
+      }
+    },
+    onDoubleClick: () => raftarium.setTimeWindow(null),
+  };
+}
