@@ -2,7 +2,7 @@
 export const enSpaceTime = {
   label: 'Space-time diagram',
   follow: 'Follow the playhead',
-  close: 'Back to the cluster',
+  partition: 'partition: messages end here',
   closer: 'Zoom in to see messages: use the mouse wheel or press ].',
   timer: {
     vote: 'vote: timer reset',

@@ -236,6 +236,24 @@ export const en = {
     stop: (n: number, name: string, ms: string) => `Stop ${n}: ${name}, at ${ms} ms`,
     timeline: 'The run so far',
     wholeRun: 'Whole run',
+    /** Labels under the timeline. */
+    marks: {
+      sent: (request: string) => `${request} sent`,
+      requests: (n: number) => `${n} requests`,
+      committed: (request: string) => `${request} committed`,
+      entriesCommitted: (first: number, last: number): string =>
+        first === last ? `entry ${last} committed` : `entries ${first}–${last} committed`,
+      election: (id: string) => `${id} asks for votes`,
+      elections: (n: number) => `${n} elections`,
+      elected: (id: string) => `${id} elected`,
+      crash: (id: string) => `${id} crashes`,
+      unreachable: (id: string) => `${id} unreachable`,
+      restart: (id: string) => `${id} restarts`,
+      snapshot: 'snapshot',
+      partition: 'partition',
+      cut: 'link cut',
+      heal: 'healed',
+    },
     timelineLabel: (ms: string, term: number, leader: string) =>
       `${ms} ms so far, term ${term}, ${leader === '' ? 'no leader' : `${leader} leads`}`,
     leads: (term: number, leader: string) => `term ${term} · ${leader} leads`,

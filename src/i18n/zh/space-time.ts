@@ -3,7 +3,7 @@ import type { SpaceTimeWords } from '../en/space-time.js';
 export const zhSpaceTime: SpaceTimeWords = {
   label: '时空图',
   follow: '跟随当前时刻',
-  close: '回到集群',
+  partition: '分区：消息到此为止',
   closer: '放大后才能看清消息：转动滚轮或按 ]。',
   timer: {
     vote: '投票：计时器重置',

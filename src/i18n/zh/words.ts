@@ -228,6 +228,23 @@ export const zh: Words = {
     stop: (n, name, ms) => `第 ${n} 站：${name}，${ms} 毫秒`,
     timeline: '到目前为止的运行',
     wholeRun: '整个运行',
+    marks: {
+      sent: (request) => `发送 ${request}`,
+      requests: (n) => `${n} 个请求`,
+      committed: (request) => `提交 ${request}`,
+      entriesCommitted: (first, last) =>
+        first === last ? `提交条目 ${last}` : `提交条目 ${first}–${last}`,
+      election: (id) => `${id} 请求投票`,
+      elections: (n) => `${n} 次选举`,
+      elected: (id) => `${id} 当选`,
+      crash: (id) => `${id} 宕机`,
+      unreachable: (id) => `${id} 连不上`,
+      restart: (id) => `${id} 重启`,
+      snapshot: '快照',
+      partition: '分区',
+      cut: '链路切断',
+      heal: '网络恢复',
+    },
     timelineLabel: (ms, term, leader) =>
       `已运行 ${ms} 毫秒，任期 ${term}，${leader === '' ? '没有领导者' : `领导者 ${leader}`}`,
     leads: (term, leader) => `任期 ${term} · 领导者 ${leader}`,

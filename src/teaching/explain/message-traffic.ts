@@ -1,6 +1,7 @@
 import type { NodeId, Timer } from '../../core/raft/node.js';
 import { isInFlight, type Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
+import { findPartitionGroups } from '../../core/simulation/partition-groups.js';
 import type { World } from '../../core/simulation/world.js';
 import type { Moment } from '../../core/history/moment.js';
 import { hasFactRole } from '../../core/history/fact-traits.js';
@@ -44,11 +45,19 @@ export type LaneEvent = { readonly at: number; readonly event: number; readonly 
   | { readonly kind: 'crash' | 'restart' | 'step-down' | 'read' | 'members' }
 );
 
+/** A period, in ms and within the window, in which the network was split into the same groups. */
+export interface PartitionSpan {
+  readonly from: number;
+  readonly to: number;
+  readonly groups: readonly (readonly NodeId[])[];
+}
+
 /** Messages and events in a window of a branch. Each list starts with the earliest. */
 export interface WindowTraffic {
   readonly flights: readonly MessageFlight[];
   readonly timers: readonly ElectionTimerSpan[];
   readonly events: readonly LaneEvent[];
+  readonly partitions: readonly PartitionSpan[];
 }
 
 /** Later events of the window are left out. */
@@ -83,7 +92,7 @@ export function collectTraffic(
     if (moment.world.time > to) break;
     recorder.record(moment.world);
   }
-  const traffic = recorder.traffic();
+  const traffic = recorder.traffic(to);
   cache.set(branch.tip, { from, to, traffic });
   return traffic;
 }
@@ -93,6 +102,9 @@ class TrafficRecorder {
   readonly #flights: MessageFlight[] = [];
   readonly #timers: ElectionTimerSpan[] = [];
   readonly #events: LaneEvent[] = [];
+  /** The groups after each change, including a single group for a connected cluster. */
+  readonly #groupings: Omit<PartitionSpan, 'to'>[];
+  #cuts: World['cuts'];
   /** The messages in flight, by exchange and direction. */
   #inFlight = new Map<string, MessageFlight>();
   #runningTimers: readonly (RunningTimer | null)[];
@@ -100,6 +112,8 @@ class TrafficRecorder {
 
   constructor(world: World, from: number) {
     this.#exchanges = world.exchanges;
+    this.#cuts = world.cuts;
+    this.#groupings = [{ from, groups: findPartitionGroups(world) }];
     this.#inFlight = flightsByKey(world);
     this.#runningTimers = world.servers.map(({ id, node }) =>
       runningTimer(id, node.electionTimer, from, null),
@@ -108,6 +122,7 @@ class TrafficRecorder {
 
   record(world: World): void {
     if (world.exchanges !== this.#exchanges) this.#recordFlights(world);
+    if (world.cuts !== this.#cuts) this.#recordGroups(world);
     this.#recordTimers(world);
     for (const fact of world.event.facts) {
       const event = toLaneEvent(fact, world);
@@ -115,7 +130,7 @@ class TrafficRecorder {
     }
   }
 
-  traffic(): WindowTraffic {
+  traffic(end: number): WindowTraffic {
     const openSpans = this.#runningTimers.flatMap((one) =>
       one === null ? [] : toSpan(one, Infinity),
     );
@@ -125,7 +140,17 @@ class TrafficRecorder {
       ),
       timers: [...this.#timers, ...openSpans].toSorted((a, b) => a.from - b.from),
       events: this.#events,
+      partitions: this.#groupings
+        .map((grouping, i) => ({ ...grouping, to: this.#groupings[i + 1]?.from ?? end }))
+        .filter(({ groups }) => groups.length > 1),
     };
+  }
+
+  #recordGroups(world: World): void {
+    this.#cuts = world.cuts;
+    const groups = findPartitionGroups(world);
+    if (groups.join('|') === this.#groupings.at(-1)?.groups.join('|')) return;
+    this.#groupings.push({ from: world.time, groups });
   }
 
   #recordFlights(world: World): void {

@@ -10,6 +10,7 @@ import type { Box, Point } from '../stage/geometry.js';
 import { isHeartbeat } from '../stage/message-glyphs.js';
 import { textWidthInChars } from '../../ui/text-width.js';
 import { hasPositiveReply } from '../stage/message-labels.js';
+import { fractionAtBand, partitionBands } from './partition-bands.js';
 import { glyphHalfWidth, shortMessageLabel } from './rpc-labels.js';
 import { CollisionMap, boxCenteredAt, pointAlongLine, type LineSegment } from './collision-map.js';
 import { timerWedgeShape, nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
@@ -43,6 +44,9 @@ export interface SpaceTimePlacement {
   readonly events: readonly PlacedEvent[];
   /** The reasons why election timers were set, below the lanes. */
   readonly timers: readonly PlacedLabel[];
+  /** The bands of partitions, and one label for all of them. */
+  readonly bands: readonly Box[];
+  readonly bandLabel: PlacedLabel | null;
 }
 
 /** Maximum number of messages that can be told apart. */
@@ -55,6 +59,15 @@ const CHAR_WIDTH_EM = 0.51;
 const BOLD_CHAR_WIDTH_EM = 0.545;
 /** Space around a label, in em. */
 const LABEL_PADDING_EM = 0.3;
+
+/** A refused or reset connection is not a message: nothing comes back from a crashed server. */
+export function withoutFailedReplies(traffic: WindowTraffic): WindowTraffic {
+  const flights = traffic.flights.filter(
+    ({ exchange: { phase, reply } }) =>
+      phase !== 'reply' || reply?.failure == null || reply.failure === 'bad-answer',
+  );
+  return { ...traffic, flights };
+}
 
 /** True if there are too many messages to draw without zooming in. */
 export function hasTooManyMessages({ flights }: WindowTraffic): boolean {
@@ -74,40 +87,56 @@ export function placeSpaceTimeElements(
   for (const y of layout.middles) {
     collisions.addBox(boxCenteredAt({ x: width / 2, y }, 3 * width, layout.thin + 2));
   }
+  const bands = partitionBands(traffic.partitions, layout, x);
+  const bandLabel = placeBandLabel(bands, words.spaceTime.partition, layout);
+  for (const box of bandLabel === null ? bands : [...bands, bandLabel]) collisions.addBox(box);
   const lines = shown.flatMap((flight) => {
-    const line = lineOf(flight, layout, x);
-    if (line === null) return [];
-    collisions.addLine(line);
-    return [{ flight, line }];
+    const drawn = lineOf(flight, bands, layout, x);
+    if (drawn === null) return [];
+    collisions.addLine(drawn.line);
+    return [{ flight, ...drawn }];
   });
   const marks = placeEventMarks(traffic.events, layout, x);
   for (const { box } of marks) collisions.addBox(box);
-  const glyphs = lines.map(({ flight, line }) => placeGlyph(flight, line, layout, collisions));
+  const glyphs = lines.map(({ flight, line, endsAtBand }) =>
+ endsAtBand ? null : placeGlyph(flight, line, layout, collisions));
   const events = marks.map(({ event, point }, i) => ({
     ...point,
     key: `${event.event} ${event.node} ${event.kind} ${i}`,
     event,
     label: placeEventLabel(marks, i, laneEventLabel(event, words), layout, collisions),
   }));
-  const flights = lines.map(({ flight, line }, i) => ({
-    key: messageKeyOf(flight.exchange),
-    flight,
-    line,
-    arrives: arrives(flight),
-    glyph: glyphs[i] ?? null,
-    label: placeMessageLabel(
-      shortMessageLabel(flight, words.spaceTime),
-      flight,
-      line,
-      glyphs[i] ?? null,
-      layout,
-      collisions,
-    ),
-  }));
+  // One label is enough for all lost messages, and a band has its own.
+  let isLossLabeled = false;
+  const flights = lines.map(({ flight, line, endsAtBand }, i) => {
+    const glyph = glyphs[i] ?? null;
+    const isSilent = endsAtBand || (flight.lost && isLossLabeled);
+    const text = isSilent ? '' : shortMessageLabel(flight, words.spaceTime);
+    const label = placeMessageLabel(text, flight, line, glyph, layout, collisions);
+    isLossLabeled ||= flight.lost && label !== null;
+    const key = messageKeyOf(flight.exchange);
+    return { key, flight, line, arrives: arrives(flight), glyph, label };
+  });
   const timers = traffic.timers.flatMap((timer) =>
     placeTimerLabel(timer, layout, x, words, collisions),
   );
-  return { flights, events, timers };
+  return { flights, events, timers, bands, bandLabel };
+}
+
+/** The label stands at the visible start of the first band that is long enough. */
+function placeBandLabel(
+  bands: readonly Box[],
+  text: string,
+  { em, width: pictureWidth }: SpaceTimeLayout,
+): PlacedLabel | null {
+  const [height, padding] = [LINE_HEIGHT_EM * em, 2 * LABEL_PADDING_EM * em];
+  const width = textWidthInChars(text) * CHAR_WIDTH_EM * em;
+  for (const band of bands) {
+    const x = Math.max(0, band.x) + padding;
+    if (x + width > Math.min(pictureWidth, band.x + band.width)) continue;
+    return { x, y: band.y + (band.height - height) / 2, width, height, text };
+  }
+  return null;
 }
 
 function arrives({ lost, endsAt, arrivesAt }: MessageFlight): boolean {
@@ -117,9 +146,10 @@ function arrives({ lost, endsAt, arrivesAt }: MessageFlight): boolean {
 /** The line between two lanes, in px, or null if an end has no lane. */
 function lineOf(
   flight: MessageFlight,
+  bands: readonly Box[],
   layout: SpaceTimeLayout,
   x: (time: number) => number,
-): LineSegment | null {
+): { readonly line: LineSegment; readonly endsAtBand: boolean } | null {
   const from = nodeLaneY(layout, flight.from);
   const to = nodeLaneY(layout, flight.to);
   if (from === null || to === null) return null;
@@ -128,11 +158,13 @@ function lineOf(
     from: { x: x(flight.sentAt), y: from + offset },
     to: { x: x(flight.arrivesAt), y: to - offset },
   };
-  if (arrives(flight)) return fullLine;
+  if (arrives(flight)) return { line: fullLine, endsAtBand: false };
   const fraction = (flight.endsAt - flight.sentAt) / (flight.arrivesAt - flight.sentAt || 1);
+  const atBand = flight.exchange.lost === 'cut' ? fractionAtBand(fullLine, bands) : null;
+  const end = Math.min(fraction, atBand ?? (flight.lost ? LOST_AT_FRACTION : 1));
   return {
-    from: fullLine.from,
-    to: pointAlongLine(fullLine, Math.min(fraction, flight.lost ? LOST_AT_FRACTION : 1)),
+    line: { from: fullLine.from, to: pointAlongLine(fullLine, end) },
+    endsAtBand: end === atBand,
   };
 }
 

@@ -40,11 +40,7 @@ export const MessageArrows = memo(function MessageArrows({
           {arrives ? (
             <path className="arrow" d={ARROWHEAD_PATH} transform={transformAtEnd(line)} />
           ) : (
-            <path
-              className="stop"
-              d={CROSS_PATH}
-              transform={`translate(${line.to.x},${line.to.y})`}
-            />
+<circle className="stop" cx={line.to.x} cy={line.to.y} r="2.5" />
           )}
         </g>
       ))}
@@ -86,7 +82,6 @@ export const MessageGlyphs = memo(function MessageGlyphs({
 });
 
 const ARROWHEAD_PATH = 'M0,0L-10,-4.5V4.5Z';
-const CROSS_PATH = 'M-6,-6L6,6M6,-6L-6,6';
 
 function flightClassNames(
   { exchange, lost }: MessageFlight,

@@ -1,4 +1,4 @@
-import { X } from 'lucide-react';
+import { scaleLinear } from 'd3';
 import { Suspense, useCallback, useMemo, useRef, useState } from 'react';
 import {
   messageKeyOf,
@@ -19,11 +19,11 @@ import { LaneEventMarkers } from './lane-events.js';
 import { usePanZoomHandlers } from './use-pan-zoom-handlers.js';
 import { SpaceTimeScreenReaderLists } from './screen-reader-lists.js';
 import { NodeLanes } from './node-lanes.js';
-import { layOutSpaceTime, pixelsPerMs, type SpaceTimeLayout } from './space-time-layout.js';
+import { layOutSpaceTime, type SpaceTimeLayout } from './space-time-layout.js';
 import { MessageGlyphs, MessageArrows } from './message-arrows.js';
 import { PAST_CLIP_WIDTH_FACTOR, usePlayheadAnimation } from './use-playhead-animation.js';
 import { LaneNames } from './lane-names.js';
-import { placeSpaceTimeElements, hasTooManyMessages } from './element-placement.js';
+import { placeSpaceTimeElements, hasTooManyMessages, withoutFailedReplies } from './element-placement.js';
 import { windowWithOverdraw, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
 import {
@@ -35,7 +35,7 @@ import './space-time-diagram.css';
 
 /** In a window longer than this, in ms, only the lanes are drawn. Other marks could not be told apart. */
 const MAX_DETAILED_WINDOW_MS = 4000;
-const NO_TRAFFIC: WindowTraffic = { flights: [], timers: [], events: [] };
+const NO_TRAFFIC: WindowTraffic = { flights: [], timers: [], events: [], partitions: [] };
 
 /**
  * The space-time diagram: a lane for each node, time from left to right, and messages as slanted lines between
@@ -61,7 +61,7 @@ export function SpaceTimeDiagram() {
   const drawn = useMemo(() => windowWithOverdraw(shown), [shown]);
   const tooLong = drawn[1] - drawn[0] > MAX_DETAILED_WINDOW_MS;
   const traffic = useMemo(
-    () => (tooLong ? NO_TRAFFIC : collectTraffic(raftarium.runSource(), branch, ...drawn)),
+    () => (tooLong ? NO_TRAFFIC : withoutFailedReplies(collectTraffic(raftarium.runSource(), branch, ...drawn))),
     [branch, drawn, raftarium, tooLong],
   );
   return (
@@ -70,22 +70,12 @@ export function SpaceTimeDiagram() {
       aria-label={words.spaceTime.label}
     >
       <header>
-        <h2>{words.view.names['space-time']}</h2>
-        <p>{(tooLong || hasTooManyMessages(traffic)) && words.spaceTime.closer}</p>
+        {(tooLong || hasTooManyMessages(traffic)) && <p>{words.spaceTime.closer}</p>}
         {zoomedWindow !== null && (
           <button type="button" onClick={() => raftarium.setTimeWindow(null)}>
             {words.spaceTime.follow}
           </button>
         )}
-        <button
-          type="button"
-          className="icon"
-          aria-label={words.spaceTime.close}
-          title={words.spaceTime.close}
-          onClick={() => raftarium.showView('cluster')}
-        >
-          <X size="1.3em" />
-        </button>
       </header>
       <div className="space-time-box" ref={box}>
         {size.width > 0 && (
@@ -138,14 +128,12 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
   );
   const gestures = usePanZoomHandlers(raftarium, layout);
 
-  const x = useMemo(() => {
-    const pxPerMs = pixelsPerMs(layout, shown);
-    return (time: number) => Math.round((time - shown[0]) * pxPerMs * 10) / 10;
-  }, [layout, shown]);
+  const x = useMemo(() => scaleLinear(shown, [0, width]), [shown, width]);
   const placement = useMemo(
     () => placeSpaceTimeElements(traffic, layout, x, words),
     [layout, traffic, words, x],
   );
+  const { bandLabel } = placement;
   const unknown = useMemo(() => messageKeysUnknownTo(nodeView, traffic), [nodeView, traffic]);
 
   const select = useCallback(
@@ -184,6 +172,14 @@ function DiagramBody({ layout, shown, drawn, traffic, renderTime, onRenderTime }
           </svg>
           <div className="past" ref={past} style={{ width: PAST_CLIP_WIDTH_FACTOR * width }}>
             <svg width={width} height={layout.height} aria-hidden="true" ref={lanes}>
+              {placement.bands.map((band) => (
+                <rect key={`${band.x} ${band.y}`} className="partition-band" {...band} />
+              ))}
+              {bandLabel !== null && (
+                <text className="partition-label" x={bandLabel.x} y={bandLabel.y} dy="1em">
+                  {bandLabel.text}
+                </text>
+              )}
               <NodeLanes
                 lanes={branch.tip.timeline.lanes}
                 timers={traffic.timers}

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { scaleLinear } from 'd3';
+import type { ScaleLinear } from 'd3';
 import type { TimeWindow } from '../../store/app-state.js';
 import { formatMs } from '../../ui/formatting.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
@@ -15,10 +15,10 @@ export const TimeAxis = memo(function TimeAxis({
 }: {
   readonly layout: SpaceTimeLayout;
   readonly window: TimeWindow;
-  readonly x: (time: number) => number;
+  readonly x: ScaleLinear<number, number>;
 }) {
   const count = Math.max(2, Math.floor((x(to) - x(from)) / (MIN_TICK_GAP_EM * layout.em)));
-  const ticks = scaleLinear([from, to], [0, 1]).ticks(count).filter(Number.isInteger);
+  const ticks = x.copy().domain([from, to]).ticks(count).filter(Number.isInteger);
   return (
     <g className="axis" aria-hidden="true">
       {ticks.map((tick) => (

@@ -74,14 +74,23 @@ function electionSegments(
   edges: HorizontalBounds,
 ): readonly BandSegment[] {
   const candidacies = lanes
-    .flatMap((lane) => visiblePixelSpans(lane, scale.invert(edges[1]), scale, edges, rolePriority))
-    .filter(({ item }) => item.role === 'candidate')
+    .flatMap((lane) =>
+      visiblePixelSpans(lane, scale.invert(edges[1]), scale, edges, rolePriority).filter(
+        ({ item }) => item.role === 'candidate' && !isPreVote(lane, item),
+      ),
+    )
     .toSorted((a, b) => a.x - b.x || a.item.term - b.item.term);
   let reach = edges[0];
   return candidacies.map(({ item: { term }, x, until }, i) => {
     reach = Math.max(reach, until);
     return { kind: 'election', term, x, until: Math.min(reach, candidacies[i + 1]?.x ?? reach) };
   });
+}
+
+/** An election begins a new term. A server that only asks for pre-votes stays in its own. */
+function isPreVote(lane: RunTimeline['lanes'][number], { from, term }: RolePeriod): boolean {
+  const before = firstIndexAtOrAfter(lane, from) - 1;
+  return before > 0 && lane.at(before).term === term;
 }
 
 function rolePriority({ role }: RolePeriod): number {

@@ -11,9 +11,10 @@ import {
 export interface TimelineItem {
   /** In ms. */
   readonly at: number;
+  /** Empty for a mark without words. */
   readonly label: string;
-  /** Major events get their marks and labels before minor ones. */
-  readonly kind: 'stop' | 'crash' | 'major' | 'minor';
+  /** Events get their marks and labels in this order. */
+  readonly kind: 'stop' | 'crash' | 'major' | 'medium' | 'minor';
   readonly onPress: () => void;
 }
 
@@ -36,7 +37,7 @@ const TICK_GAP_EM = 12;
 /** Width of a stop's button, in em and at least in px (WCAG 2.2, 2.5.8). */
 const STOP_WIDTH = { em: 1.6, px: 24 };
 
-const KINDS_BY_PRIORITY = ['crash', 'major', 'minor'] as const;
+const KINDS_BY_PRIORITY = ['crash', 'major', 'medium', 'minor'] as const;
 
 /** Marks for the visible events, from left to right. Neither marks nor labels overlap; the less important ones go. */
 export function placeEvents(
@@ -111,7 +112,7 @@ function itemsInView(items: readonly TimelineItem[], scale: TimeScale): readonly
 
 /** A label may move sideways as long as it stays under its mark. */
 function placeLabel(text: string, x: number, row: Row, layout: TimelineLayout): PlacedText | null {
-  if (!layout.hasMarkRow) return null;
+  if (!layout.hasMarkRow || text === '') return null;
   const radius = estimateTextWidth(text, layout.fontSize) / 2;
   const at = row.claim(x, radius, Math.max(0, radius - layout.fontSize / 2));
   return at === null ? null : { text, x: at };
