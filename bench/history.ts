@@ -4,7 +4,10 @@ import { Run } from '../src/core/history/run.js';
 import { CURRENT_LEADER, type SimulationCommand } from '../src/core/simulation/command.js';
 import { nextEventAt } from '../src/core/simulation/world.js';
 import { bandSegments } from '../src/app/diagrams/timeline/band-segments.js';
-import { createTimeScale, timelineLengthFor } from '../src/app/diagrams/timeline/timeline-layout.js';
+import {
+  createTimeScale,
+  timelineLengthFor,
+} from '../src/app/diagrams/timeline/timeline-layout.js';
 import { cpuTimeMicros, median, type Measurement } from './measurements.js';
 
 /**

@@ -161,18 +161,10 @@ export const enHelp = {
       note: 'The line below a row ends at commitIndex, and the diamond marks lastApplied. The leader’s matchIndex and nextIndex for each follower appear above that follower’s row.',
     },
     time: {
-      title: 'Timeline and space-time',
-      note: 'Each server has a lane. Its colour shows the term, and its thickness shows the role.',
-      marks: {
-        request: 'client’s request',
-        commit: 'commit',
-        election: 'election',
-        crash: 'crash',
-        restart: 'restart',
-        cut: 'link cut',
-      },
-      fuse: 'In the space-time diagram: the time left on an election timer. The line jumps up when the timer is reset.',
-      branch: 'another branch of the run',
+      title: 'Timeline and Space-time',
+      band: { leaderless: 'no leader', election: 'an election', led: 'a term with a leader' },
+      note: 'In Space-time, each server has a lane. Its colour shows the term, and its thickness shows the role.',
+      fuse: 'The time left on an election timer. The line jumps up when the timer is reset.',
     },
   },
 };

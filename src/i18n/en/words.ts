@@ -225,7 +225,11 @@ export const en = {
     start: 'To the start',
     /** `speed` is in simulated ms per real ms. */
     speedName: (speed: number): string =>
-      speed === 1 ? 'real time' : speed < 1 ? `${Math.round(1 / speed)}× slower` : `${speed}× faster`,
+      speed === 1
+        ? 'real time'
+        : speed < 1
+          ? `${Math.round(1 / speed)}× slower`
+          : `${speed}× faster`,
     slower: 'slower',
     faster: 'faster',
     skipQuiet: 'Skip quiet periods',

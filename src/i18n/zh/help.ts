@@ -156,17 +156,9 @@ export const zhHelp: HelpWords = {
     },
     time: {
       title: '时间线与时空图',
-      note: '每台服务器一行：颜色表示任期，粗细表示角色。',
-      marks: {
-        request: '客户端请求',
-        commit: '提交',
-        election: '选举',
-        crash: '宕机',
-        restart: '重启',
-        cut: '链路切断',
-      },
-      fuse: '时空图中的线：选举计时器的剩余时间。计时器重置时，这条线向上跳。',
-      branch: '这次运行的另一个分支',
+      band: { leaderless: '没有领导者', election: '正在选举', led: '有领导者的任期' },
+      note: '时空图中，每台服务器一行：颜色表示任期，粗细表示角色。',
+      fuse: '选举计时器的剩余时间。计时器重置时，这条线向上跳。',
     },
   },
 };

@@ -99,7 +99,8 @@ export function placeSpaceTimeElements(
   const marks = placeEventMarks(traffic.events, layout, x);
   for (const { box } of marks) collisions.addBox(box);
   const glyphs = lines.map(({ flight, line, endsAtBand }) =>
- endsAtBand ? null : placeGlyph(flight, line, layout, collisions));
+    endsAtBand ? null : placeGlyph(flight, line, layout, collisions),
+  );
   const events = marks.map(({ event, point }, i) => ({
     ...point,
     key: `${event.event} ${event.node} ${event.kind} ${i}`,

@@ -40,7 +40,7 @@ export const MessageArrows = memo(function MessageArrows({
           {arrives ? (
             <path className="arrow" d={ARROWHEAD_PATH} transform={transformAtEnd(line)} />
           ) : (
-<circle className="stop" cx={line.to.x} cy={line.to.y} r="2.5" />
+            <circle className="stop" cx={line.to.x} cy={line.to.y} r="2.5" />
           )}
         </g>
       ))}

@@ -23,7 +23,11 @@ import { layOutSpaceTime, type SpaceTimeLayout } from './space-time-layout.js';
 import { MessageGlyphs, MessageArrows } from './message-arrows.js';
 import { PAST_CLIP_WIDTH_FACTOR, usePlayheadAnimation } from './use-playhead-animation.js';
 import { LaneNames } from './lane-names.js';
-import { placeSpaceTimeElements, hasTooManyMessages, withoutFailedReplies } from './element-placement.js';
+import {
+  placeSpaceTimeElements,
+  hasTooManyMessages,
+  withoutFailedReplies,
+} from './element-placement.js';
 import { windowWithOverdraw, quantizeRenderTime, windowAroundPlayhead } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
 import {
@@ -61,7 +65,10 @@ export function SpaceTimeDiagram() {
   const drawn = useMemo(() => windowWithOverdraw(shown), [shown]);
   const tooLong = drawn[1] - drawn[0] > MAX_DETAILED_WINDOW_MS;
   const traffic = useMemo(
-    () => (tooLong ? NO_TRAFFIC : withoutFailedReplies(collectTraffic(raftarium.runSource(), branch, ...drawn))),
+    () =>
+      tooLong
+        ? NO_TRAFFIC
+        : withoutFailedReplies(collectTraffic(raftarium.runSource(), branch, ...drawn)),
     [branch, drawn, raftarium, tooLong],
   );
   return (

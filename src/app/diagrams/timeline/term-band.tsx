@@ -70,7 +70,12 @@ export function TermLabels({ segments, layout, scale }: Props & { readonly scale
     <g className="term-labels">
       {segments.map((segment) => {
         const meetsFlag = flag !== null && flag[0] < segment.until && flag[1] > segment.x;
-        const label = segmentLabel(segment, meetsFlag ? Math.min(flag[0], end) : end, fontSize, words);
+        const label = segmentLabel(
+          segment,
+          meetsFlag ? Math.min(flag[0], end) : end,
+          fontSize,
+          words,
+        );
         return (
           label !== null && (
             <text

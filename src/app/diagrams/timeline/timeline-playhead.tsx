@@ -29,7 +29,9 @@ export function TimelinePlayhead({
     const writer = (path: RefObject<SVGPathElement | null>, shape: (x: number) => string) =>
       skipUnchanged((x: number) => path.current?.setAttribute('d', shape(x)));
     const restOfBand = (x: number) =>
-      x >= right ? '' : `M${Math.max(left, x)},${bandTop}H${right}v${bandHeight}H${Math.max(left, x)}Z`;
+      x >= right
+        ? ''
+        : `M${Math.max(left, x)},${bandTop}H${right}v${bandHeight}H${Math.max(left, x)}Z`;
     const [writeVeil, writeCover] = [writer(veil, restOfBand), writer(cover, restOfBand)];
     const writePlayhead = writer(playhead, (x) =>
       x < left - 1 || x > right + 1 ? '' : playheadPath(x, bandTop, bandHeight, fontSize / 2),

@@ -72,9 +72,7 @@ function highestPriorityRange<T extends { readonly from: number }>(
   }
   return [
     best,
-    next < index + MAX_RANGES_PER_PIXEL
-      ? next
-      : firstIndexAtOrAfter(ranges, time, next) - 1,
+    next < index + MAX_RANGES_PER_PIXEL ? next : firstIndexAtOrAfter(ranges, time, next) - 1,
   ];
 }
 

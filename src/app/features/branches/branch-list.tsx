@@ -65,7 +65,7 @@ export function BranchList() {
                   aria-label={words.compareWith(branchDisplayName(branch, pageWords))}
                   title={words.compareWith(branchDisplayName(branch, pageWords))}
                   aria-expanded={branch === other}
- onClick={() => setCompared(branch === other ? null : branch.id)}
+                  onClick={() => setCompared(branch === other ? null : branch.id)}
                 >
                   <Scale size={18} />
                 </button>
@@ -85,7 +85,11 @@ export function BranchList() {
           </li>
         ))}
       </ul>
-      {other === undefined ? <p className="note">{words.note}</p> : <BranchComparison otherBranchId={other.id} />}
+      {other === undefined ? (
+        <p className="note">{words.note}</p>
+      ) : (
+        <BranchComparison otherBranchId={other.id} />
+      )}
     </div>
   );
 }

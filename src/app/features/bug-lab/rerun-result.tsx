@@ -59,9 +59,9 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
           {words.watch}
         </button>
         <MenuButton label={words.compare} button={words.compare}>
-{() => <BranchComparison otherBranchId={originalBranch} />}
-</MenuButton>
-<button type="button" onClick={goBack}>
+          {() => <BranchComparison otherBranchId={originalBranch} />}
+        </MenuButton>
+        <button type="button" onClick={goBack}>
           {words.back}
         </button>
       </div>

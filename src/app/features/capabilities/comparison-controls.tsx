@@ -33,7 +33,12 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
   );
   return (
     <section className="comparison-controls" aria-label={playback.title}>
-      <PlaybackButtons playing={playing} toStart={runs.toStart} toggle={runs.toggle} step={runs.step} />
+      <PlaybackButtons
+        playing={playing}
+        toStart={runs.toStart}
+        toggle={runs.toggle}
+        step={runs.step}
+      />
       <p role="timer" aria-label={playback.time}>
         <b>{formatMs(time)}</b> ms
       </p>

@@ -6,6 +6,9 @@ import type { Server } from '../../../core/server/server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords } from '../../ui/app-context.js';
 import { useTextSize } from '../../ui/use-text-size.js';
+import type { RolePeriod } from '../../../core/history/timeline.js';
+import type { BandSegment } from '../../diagrams/timeline/band-segments.js';
+import { TermBand } from '../../diagrams/timeline/term-band.js';
 import { NodeLanes } from '../../diagrams/space-time/node-lanes.js';
 
 import { FrozenNodeMark } from '../faults/frozen-mark.js';
@@ -182,13 +185,33 @@ export function LegendPartitionFigure() {
 }
 
 /** A branch as on the timeline. */
-export function LegendBranchFigure() {
+const SAMPLE_SIZE_PX = { width: 92, height: 16 };
+
+/** A part of the timeline's band. */
+export function LegendBandFigure({ kind }: { readonly kind: BandSegment['kind'] }) {
+  const sample = { x: 0, until: SAMPLE_SIZE_PX.width, leader: 'S1', isNewCluster: false };
   return (
-    <svg viewBox="0 0 44 14" width="3.1rem" height="1rem" aria-hidden="true">
-      <g fill="none" stroke="var(--ink3)" strokeWidth="1.2">
-        <path d="M1,2Q1,7 7,7H37" />
-        <circle cx="40" cy="7" r="3" />
-      </g>
+    <svg {...SAMPLE_SIZE_PX} aria-hidden="true">
+      <TermBand
+        segments={[
+          kind === 'leaderless' ? { ...sample, kind, term: 0 } : { ...sample, kind, term: 3 },
+        ]}
+        layout={{ bandTop: 0, bandHeight: SAMPLE_SIZE_PX.height, fontSize: 12 }}
+      />
+    </svg>
+  );
+}
+
+export function LegendLaneFigure({ role }: { readonly role: RolePeriod['role'] }) {
+  return (
+    <svg {...SAMPLE_SIZE_PX} aria-hidden="true">
+      <NodeLanes
+        lanes={[PersistentList.of([{ from: 0, term: 3, role }])]}
+        timers={[]}
+        layout={{ ...laneLayout, middles: [SAMPLE_SIZE_PX.height / 2] }}
+        window={[0, SAMPLE_SIZE_PX.width]}
+        x={(time) => time}
+      />
     </svg>
   );
 }

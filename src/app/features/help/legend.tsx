@@ -1,5 +1,4 @@
 import { Suspense } from 'react';
-import { TIMELINE_MARK_KINDS } from '../../../core/history/fact-traits.js';
 import type { HelpWords } from '../../../i18n/en/help.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
@@ -10,12 +9,12 @@ import { CellStateLegend } from '../../diagrams/log/log-legend.js';
 import { logLayoutCssVariables, layOutLog } from '../../diagrams/log/log-layout.js';
 import { inclusiveRange, LogRow } from '../../diagrams/log/log-row.js';
 import { messageLabelOf } from '../../diagrams/stage/message-labels.js';
-import { TimelineLaneSwatch, TimelineMarkSwatch } from './timeline-swatches.js';
 import {
-  LegendBranchFigure,
+  LegendBandFigure,
   LegendClientFigure,
   LegendCutLinkFigure,
   LegendElectionTimerFigure,
+  LegendLaneFigure,
   LegendMessageFigure,
   LegendNodeFigure,
   LegendOneWayCutFigure,
@@ -253,26 +252,22 @@ function TimelineSection({ words }: Props) {
   return (
     <section>
       <h3>{words.time.title}</h3>
+      <ul className="legend-row">
+        {(['leaderless', 'election', 'led'] as const).map((kind) => (
+          <li key={kind}>
+            <LegendBandFigure kind={kind} />
+            {words.time.band[kind]}
+          </li>
+        ))}
+      </ul>
       <p className="note">{words.time.note}</p>
       <ul className="legend-row">
         {(['follower', 'candidate', 'leader', 'down'] as const).map((role) => (
           <li key={role}>
-            <TimelineLaneSwatch role={role} />
+            <LegendLaneFigure role={role} />
             {names[role]}
           </li>
         ))}
-      </ul>
-      <ul className="legend-marks">
-        {TIMELINE_MARK_KINDS.map((kind) => (
-          <li key={kind}>
-            <TimelineMarkSwatch kind={kind} />
-            {words.time.marks[kind]}
-          </li>
-        ))}
-        <li>
-          <LegendBranchFigure />
-          {words.time.branch}
-        </li>
       </ul>
       <p className="fuse-line">
         <LegendElectionTimerFigure />

@@ -40,6 +40,12 @@ function RoundButton({
   readonly children: ReactNode;
 }) {
   return (
-    <button type="button" className={`round ${className}`} aria-label={label} title={label} {...props} />
+    <button
+      type="button"
+      className={`round ${className}`}
+      aria-label={label}
+      title={label}
+      {...props}
+    />
   );
 }

@@ -44,7 +44,9 @@ function SpeedSlider({ speed }: { readonly speed: number }) {
         value={PLAYBACK_SPEEDS.findIndex((option) => option === speed)}
         aria-label={words.speed}
         aria-valuetext={words.speedName(speed)}
-        onChange={({ target }) => raftarium.setSpeed(PLAYBACK_SPEEDS[target.valueAsNumber] ?? speed)}
+        onChange={({ target }) =>
+          raftarium.setSpeed(PLAYBACK_SPEEDS[target.valueAsNumber] ?? speed)
+        }
       />
       <small aria-hidden="true">{words.faster}</small>
     </div>
