@@ -69,7 +69,6 @@ test('Back closes the open sheet, then returns to the run before the scenario', 
   await app.openScenario(words.scenarios.descriptions['split-vote'].title);
   await expect(page).toHaveURL(/\/scenario\/split-vote\//);
   await page.locator('.to-act:visible').tap();
-  await expect(app.sheet().getByText(words.playback.below)).toBeVisible();
   await page.evaluate(() => history.back());
   await expect(app.sheet()).toBeHidden();
   await expect(page).toHaveURL(/\/scenario\/split-vote\//);

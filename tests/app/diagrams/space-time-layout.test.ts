@@ -17,6 +17,7 @@ import {
 import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
 import {
   placeSpaceTimeElements,
+  withoutFailedReplies,
   type SpaceTimePlacement,
 } from '../../../src/app/diagrams/space-time/element-placement.js';
 import {
@@ -26,8 +27,8 @@ import {
 
 /** Width, height and text size of the drawing, in px. */
 const SIZES = {
-  laptop: [1366, 400, 14],
-  beside: [860, 460, 14],
+  laptop: [700, 370, 14],
+  picture: [1366, 400, 14],
   projector: [1280, 480, 22],
   phone: [390, 420, 14],
   embed: [640, 250, 14],
@@ -87,7 +88,7 @@ function draw(
 ): Omit<Drawn, 'what'> {
   const window = windowAroundPlayhead(time, layout);
   const pxPerMs = pixelsPerMs(layout, window);
-  const traffic = collectTraffic(run, run.branch(0), ...window);
+  const traffic = withoutFailedReplies(collectTraffic(run, run.branch(0), ...window));
   const x = (at: number) => (at - window[0]) * pxPerMs;
   const words = { ...loadedWords(language), spaceTime: spaceTimeWords[language] };
   return { layout, picture: placeSpaceTimeElements(traffic, layout, x, words) };
@@ -195,5 +196,66 @@ describe('The visible time window', () => {
   it('is rendered at the playhead when paused, and in steps of 20 ms while playing', () => {
     expect(quantizeRenderTime(137.4, false)).toBe(137);
     expect(quantizeRenderTime(137.4, true)).toBe(120);
+  });
+});
+
+type Agenda = NonNullable<ConstructorParameters<typeof Run>[0]['agenda']>;
+
+/** Five servers on a laptop, drawn at a time in ms. */
+function drawFive(agenda: Agenda, time: number): Omit<Drawn, 'what'> {
+  const run = new Run({ seed: 7, nodes: 5, agenda });
+  let moment = run.at(0, 0);
+  while (run.nextAt(0, moment) < 1500) moment = run.next(0, moment);
+  const ids = moment.world.servers.map(({ id }) => id);
+  return draw(run, layOutSpaceTime(ids, { width: 700, height: 370 }, 14), 'en', time);
+}
+
+describe('Faults in the space-time diagram', () => {
+  it.each([
+    {
+      groups: [
+        ['S1', 'S2'],
+        ['S3', 'S4', 'S5'],
+      ],
+      bandCount: 1,
+    },
+    {
+      groups: [
+        ['S2', 'S4'],
+        ['S1', 'S3', 'S5'],
+      ],
+      bandCount: 4,
+    },
+  ])(
+    'end messages at the bands of the partition $groups, with one label',
+    ({ groups, bandCount }) => {
+      const { bands, bandLabel, flights } = drawFive(
+        [{ at: 400, command: { do: 'partition', groups } }],
+        700,
+      ).picture;
+      const lost = flights.filter(({ flight }) => flight.lost);
+      expect(bands).toHaveLength(bandCount);
+      expect(bandLabel).not.toBeNull();
+      expect(lost.length).toBeGreaterThan(2);
+      const edges = bands.flatMap(({ y, height }) => [y, y + height]);
+      for (const { line, label } of lost) {
+        expect(Math.min(...edges.map((y) => Math.abs(y - line.to.y)))).toBeLessThan(0.01);
+        expect(label).toBeNull();
+      }
+    },
+  );
+
+  it('label only one of the messages that are lost by chance', () => {
+    const counts = pictures().map(
+      ({ picture }) =>
+        picture.flights.filter(({ flight, label }) => flight.lost && label !== null).length,
+    );
+    expect(Math.max(...counts)).toBe(1);
+  });
+
+  it('show messages to a crashed server, and none from it', () => {
+    const { flights } = drawFive([{ at: 0, command: { do: 'kill', node: 'S2' } }], 700).picture;
+    expect(flights.some(({ flight, arrives }) => flight.to === 'S2' && arrives)).toBe(true);
+    expect(flights.filter(({ flight }) => flight.from === 'S2')).toEqual([]);
   });
 });

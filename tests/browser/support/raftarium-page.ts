@@ -28,7 +28,7 @@ export class RaftariumPage {
   /** The headline with its explanation, or anything that replaces it. */
   readonly headlineRegion: Locator;
   readonly clock: Locator;
-  /** Opens the sheet with the speed, the jumps and the branches. */
+  /** Opens the speed menu. */
   readonly speedButton: Locator;
   readonly playButton: Locator;
   readonly pauseButton: Locator;
@@ -197,6 +197,19 @@ export class RaftariumPage {
 
   async step(): Promise<void> {
     await this.page.keyboard.press('ArrowRight');
+  }
+
+  /** A scenario's stop on the timeline, by its letter. */
+  stop(letter: string): Locator {
+    return this.page.getByRole('button', {
+      name: textPattern(words.page.playback.stop(ANY_VALUE, `(${letter})`, ANY_VALUE)),
+    });
+  }
+
+  /** Opens the menu at the timeline's right end, and returns it. */
+  async openBranches(): Promise<Locator> {
+    await this.page.getByRole('button', { name: /^\d+ branch(es)?$/ }).click();
+    return this.page.getByRole('group', { name: words.page.branches.title });
   }
 
   /** The open sheet. */

@@ -114,7 +114,7 @@ describe('the flights of a window', () => {
     const copies = flights.filter(({ exchange }) => exchange.id > leg.id);
     expect(copies.some(({ exchange }) => exchange.to === leg.to)).toBe(true);
     const worlds = worldsOf(run, branch, pausedAt - 5, pausedAt + 100);
-    expect(sorted(flightKeys({ flights, timers: [], events: [] }))).toEqual(
+    expect(sorted(flightKeys({ flights, timers: [], events: [], partitions: [] }))).toEqual(
       sorted(worlds.flatMap(messageKeysOf)),
     );
   });

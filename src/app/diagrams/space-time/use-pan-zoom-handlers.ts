@@ -1,12 +1,7 @@
 import { useRef, type PointerEvent, type WheelEvent } from 'react';
 import type { TimeWindow } from '../../store/app-state.js';
 import type { Raftarium } from '../../store/store.js';
-import {
-  branchEndTime,
-  panTimeWindow,
-  effectiveTimeWindow,
-  zoomTimeWindow,
-} from '../timeline/time-window.js';
+import { panTimeWindow, wholeRunLength, zoomTimeWindow } from '../timeline/time-window.js';
 import { pointerPositionIn } from '../../ui/css-zoom.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
 import { windowAroundPlayhead } from './visible-window.js';
@@ -132,6 +127,8 @@ function zoomWithinRun(raftarium: Raftarium, factor: number, around: number): vo
   const before = raftarium.store.getState().timeWindow;
   zoomTimeWindow(raftarium, factor, around);
   if (before === null || raftarium.store.getState().timeWindow !== null) return;
-  const end = branchEndTime(raftarium);
-  raftarium.setTimeWindow(effectiveTimeWindow(null, end));
+  raftarium.setTimeWindow([
+    0,
+    wholeRunLength(raftarium.store.getState(), raftarium.playhead().time),
+  ]);
 }

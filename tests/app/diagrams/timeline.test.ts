@@ -1,0 +1,268 @@
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { bandSegments, segmentLabel } from '../../../src/app/diagrams/timeline/band-segments.js';
+import {
+  placeEvents,
+  placeStops,
+  placeTicks,
+  stopWidth,
+  type PlacedText,
+  type TimelineItem,
+} from '../../../src/app/diagrams/timeline/mark-placement.js';
+import {
+  createTimeScale,
+  estimateTextWidth,
+  layOutTimeline,
+} from '../../../src/app/diagrams/timeline/timeline-layout.js';
+import { visiblePixelSpans } from '../../../src/app/diagrams/timeline/visible-spans.js';
+import { eventMarkLabel } from '../../../src/app/features/playback/mark-labels.js';
+import { Run } from '../../../src/core/history/run.js';
+import type { RolePeriod } from '../../../src/core/history/timeline.js';
+import { CURRENT_LEADER } from '../../../src/core/simulation/command.js';
+import { findAllLeaders } from '../../../src/core/simulation/world.js';
+import { PersistentList } from '../../../src/core/util/persistent-list.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
+
+const roleRange = (from: number, term: number, role: RolePeriod['role']): RolePeriod => ({
+  from,
+  term,
+  role,
+});
+
+const upTo = (end: number) => Array.from({ length: end }, (_, i) => i);
+
+function rolePriority({ role }: RolePeriod): number {
+  return ['follower', 'down', 'candidate', 'leader'].indexOf(role);
+}
+
+const END_MS = 3000;
+
+function playedRun(origin: ConstructorParameters<typeof Run>[0]): Run {
+  const run = new Run(origin);
+  let moment = run.at(0, 0);
+  while (run.nextAt(0, moment) < END_MS) moment = run.next(0, moment);
+  return run;
+}
+
+/** Each server crashes for a while, so the run has times without a leader. */
+const runWithCrashes = (seed: number) =>
+  playedRun({
+    seed,
+    agenda: ['S1', 'S2', 'S3'].flatMap((node, i) => [
+      { at: 500 + 800 * i, command: { do: 'kill', node } },
+      { at: 1100 + 800 * i, command: { do: 'restart', node } },
+    ]),
+  });
+
+/** One px for each ms. */
+const segmentsOf = (run: Run) =>
+  bandSegments(run.branch(0).tip.timeline, createTimeScale([0, END_MS], [0, END_MS]), [0, END_MS]);
+
+describe('The band of terms', () => {
+  it('shows no leader, an election and then its winner', () => {
+    const segments = segmentsOf(playedRun({ seed: 1 }));
+    expect(
+      segments.map((segment) => segmentLabel({ ...segment, until: Infinity }, Infinity, 12, en)),
+    ).toEqual(['no leader', 'term 1 · election', expect.stringMatching(/^term 1 · S\d leads$/)]);
+  });
+
+  it('has no gaps, and says what was true at each time', () => {
+    for (const seed of upTo(20)) {
+      const run = runWithCrashes(seed);
+      const segments = segmentsOf(run);
+      expect(segments.map(({ x }) => x)).toEqual([
+        0,
+        ...segments.slice(0, -1).map(({ until }) => until),
+      ]);
+      for (const segment of segments.filter(({ x, until }) => until - x > 4)) {
+        for (const time of [segment.x + 2, segment.until - 2]) {
+          const { world } = run.atTime(0, time);
+          const leaders = findAllLeaders(world).map(({ id, node }) => [id, node.currentTerm]);
+          expect(leaders, `seed ${seed}, ${time} ms`).toEqual(
+            segment.kind === 'led' ? [[segment.leader, segment.term]] : [],
+          );
+        }
+      }
+    }
+  });
+
+  it('shortens a label, and leaves it out if the run has not made room for it yet', () => {
+    const segment = { kind: 'led', term: 2, leader: 'S1', x: 0, until: 500 } as const;
+    expect([500, 80, 30].map((end) => segmentLabel(segment, end, 12, en))).toEqual([
+      'term 2 · S1 leads',
+      'term 2',
+      null,
+    ]);
+  });
+
+  it('has at most one segment for each pixel, however long the run is', () => {
+    const terms = upTo(100_000);
+    const termPeriods = PersistentList.of(
+      terms.map((term) => ({ from: term, term, leader: 'S1' })),
+    );
+    const lanes = [PersistentList.of(terms.map((term) => roleRange(term, term, 'leader')))];
+    const scale = createTimeScale([0, terms.length], [0, 1000]);
+    expect(bandSegments({ termPeriods, lanes }, scale, [0, 1000]).length).toBeLessThan(1002);
+  });
+});
+
+describe('The visible spans of a lane', () => {
+  const scale = createTimeScale([0, 1000], [0, 1000]);
+  it('follow each other without a gap, from edge to edge, however many there are', () => {
+    fc.assert(
+      fc.property(
+        fc.array(fc.integer({ min: 1, max: 4000 }), { maxLength: 300 }),
+        fc.nat(900),
+        fc.integer({ min: 10, max: 100 }),
+        (gaps, from, width) => {
+          let at = 0;
+          const begins = [0, ...gaps.map((gap) => (at += gap / 100))];
+          const lane = PersistentList.of(begins.map((begin, i) => roleRange(begin, i, 'follower')));
+          const edges = [from, from + width] as const;
+          const spans = visiblePixelSpans(lane, 1000, scale, edges, rolePriority);
+          expect(spans[0]?.x).toBe(from);
+          expect(spans.at(-1)?.until).toBe(Math.min(1000, from + width));
+          spans.slice(1).forEach(({ x }, i) => expect(x).toBe(spans[i]?.until));
+          expect(spans.length).toBeLessThan(width + 2);
+          for (const { item, x, until } of spans) {
+            if (until - x <= 1) continue;
+            // Anything wider than a pixel is drawn from beginning to end, to within one pixel.
+            expect(item.from).toBeLessThan(x + 1);
+            expect(lane.length === item.term + 1 || lane.at(item.term + 2).from > x).toBe(true);
+          }
+        },
+      ),
+      // The last pixel is incomplete.
+      { examples: [[[1011, 990, 1], 9, 12]] },
+    );
+  });
+
+  it('show the role with the highest priority when several share a pixel', () => {
+    const lane = PersistentList.of([
+      roleRange(0, 0, 'follower'),
+      roleRange(500.2, 1, 'candidate'),
+      roleRange(500.4, 1, 'leader'),
+      roleRange(500.6, 2, 'follower'),
+    ]);
+    const roles = visiblePixelSpans(lane, 1000, scale, [0, 1000], rolePriority).map(
+      ({ item }) => item.role,
+    );
+    expect(roles).toEqual(['follower', 'leader', 'follower']);
+  });
+
+  it('are found without reading every range that shares a pixel', () => {
+    let read = 0;
+    const lane = PersistentList.of(
+      upTo(100_000).map((from) => ({
+        get from() {
+          read++;
+          return from;
+        },
+        term: from,
+        role: 'follower' as const,
+      })),
+    );
+    const spans = visiblePixelSpans(
+      lane,
+      100_000,
+      createTimeScale([0, 100_000], [0, 100]),
+      [0, 100],
+      rolePriority,
+    );
+    expect(spans.length).toBeGreaterThan(95);
+    expect(read).toBeLessThan(100 * 100);
+  });
+});
+
+const layout = layOutTimeline({ width: 1000, height: 71 }, 14);
+const wholeRun = createTimeScale([0, END_MS], layout.edges);
+
+const itemAt = (at: number, kind: TimelineItem['kind'], label: string): TimelineItem => ({
+  at,
+  kind,
+  label,
+  onPress() {},
+});
+
+const anyItems = (kinds: readonly TimelineItem['kind'][], maxLength: number) =>
+  fc
+    .array(fc.tuple(fc.nat(END_MS), fc.constantFrom(...kinds), fc.string({ maxLength: 24 })), {
+      maxLength,
+      size: 'max',
+    })
+    .map((items) => items.map((item) => itemAt(...item)).toSorted((a, b) => a.at - b.at));
+
+function expectNoOverlap(labels: readonly PlacedText[]): void {
+  let free = 0;
+  for (const { text, x } of labels.toSorted((a, b) => a.x - b.x)) {
+    const radius = estimateTextWidth(text, layout.fontSize) / 2;
+    expect(x - radius).toBeGreaterThan(free - 0.01);
+    free = x + radius;
+  }
+  expect(free).toBeLessThan(layout.width + 0.01);
+}
+
+describe('The marks under the band', () => {
+  it('have labels that overlap neither each other, the times nor an edge', () => {
+    fc.assert(
+      fc.property(anyItems(['crash', 'major', 'medium', 'minor'], 80), (items) => {
+        const placed = placeEvents(items, wholeRun, layout);
+        expectNoOverlap([
+          ...placed.flatMap(({ label }) => label ?? []),
+          ...placeTicks(placed, wholeRun, layout),
+        ]);
+      }),
+    );
+  });
+
+  it('keep a crash and its label among thousands of requests', () => {
+    const items = upTo(END_MS).map((at) =>
+      at === 1234 ? itemAt(at, 'crash', 'S1 crashes') : itemAt(at, 'minor', 'x=1 sent'),
+    );
+    const placed = placeEvents(items, wholeRun, layout);
+    expect(placed.length).toBeLessThan(120);
+    expect(placed.map(({ label }) => label?.text)).toContain('S1 crashes');
+  });
+
+  it('include every stop, with room to press it, and always label the current one', () => {
+    fc.assert(
+      fc.property(anyItems(['stop'], 12), fc.nat(11), (stops, index) => {
+        const placed = placeStops(stops, stops[index], wholeRun, layout);
+        expect(placed.map(({ item }) => item)).toEqual(stops);
+        for (const [i, { x }] of placed.entries()) {
+          expect(x - (placed[i - 1]?.x ?? -Infinity)).toBeGreaterThan(stopWidth(layout) - 0.01);
+        }
+        expect(placed[index]?.label?.text ?? '').toBe(stops[index]?.label ?? '');
+        expectNoOverlap(placed.flatMap(({ label }) => label ?? []));
+      }),
+    );
+  });
+
+  it('name the server, the request or the entries of each main event', () => {
+    const request = (at: number) =>
+      ({ at, command: { do: 'request', to: CURRENT_LEADER, command: `SET x = ${at}` } }) as const;
+    const run = playedRun({
+      seed: 1,
+      agenda: [
+        request(500),
+        { at: 700, command: { do: 'kill', node: 'S1' } },
+        { at: 750, command: { do: 'restart', node: 'S1' } },
+        ...[1500, 1700, 1900].map(request),
+      ],
+    });
+    const leader = findAllLeaders(run.atTime(0, 500).world)[0]?.id;
+    const labels = mainEventsOf(run.branch(0).tip.feed).items.map((event) =>
+      eventMarkLabel(event, en.playback.marks),
+    );
+    expect(labels.slice(0, 6)).toEqual([
+      `${leader} asks for votes`,
+      `${leader} elected`,
+      'x=500 sent',
+      'x=500 committed',
+      'S1 crashes',
+      'S1 restarts',
+    ]);
+    expect(labels.at(-1)).toBe('entries 2–4 committed');
+  });
+});
