@@ -61,12 +61,7 @@ async function startApp(): Promise<void> {
   if (preferences.newcomer && !isEmbedded() && !hasRunToOpen() && !hasRunOptions)
     raftarium.showGreetingAt(GREETING_TIME_MS);
 
-  const runOpened = openSavedRun(raftarium).then((hasOpenedRun) => {
-    // With `?parts=`, the panel stays closed unless a lesson needs it.
-    const isLesson = raftarium.store.getState().subject?.lesson !== undefined;
-    if (urlOptions.hiddenParts.length > 0 && !isLesson) raftarium.selectTab('story');
-    return hasOpenedRun;
-  });
+  const runOpened = openSavedRun(raftarium);
   await waitForRunOrProgress(runOpened, raftarium);
   const announcer = createAnnouncer();
   renderPage(raftarium, announcer, urlOptions.hiddenParts);
@@ -108,7 +103,7 @@ function renderPage(
 ): void {
   const root = document.getElementById('root');
   if (root === null) return;
-  root.dataset['without'] = hiddenParts.join(' ');
+  if (hiddenParts.length > 0) root.dataset['without'] = hiddenParts.join(' ');
   const page = (
     <StrictMode>
       <AppProvider

@@ -1,5 +1,7 @@
 import { Suspense, useLayoutEffect } from 'react';
 import { ActionBar } from '../features/actions/action-bar.js';
+import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
+import type { AppState } from '../store/app-state.js';
 import { isRunCovered } from '../store/modes.js';
 import { CapabilityComparison } from '../features/capabilities/lazy.js';
 import { partsHiddenByLesson, useWords, useAppState } from '../ui/app-context.js';
@@ -21,6 +23,7 @@ export function Page() {
   const sheet = useAppState((state) => (isRunCovered(state) ? state.sheet : null));
   const comparison = useAppState((state) => state.comparison);
   const isPanelExpanded = useAppState((state) => state.isPanelExpanded);
+  const isIdle = useAppState(isPanelIdle);
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   useApplyDocumentSettings();
   return (
@@ -29,7 +32,9 @@ export function Page() {
       <GlossaryTooltipLoader />
       <AriaLiveRegion />
       <div
-        className={isPanelExpanded ? 'page panel-expanded' : 'page'}
+        className={['page', isPanelExpanded && 'panel-expanded', isIdle && 'panel-idle']
+          .filter(Boolean)
+          .join(' ')}
         data-unexplained={hiddenParts}
       >
         <TopBar />
@@ -51,6 +56,11 @@ export function Page() {
       <ActiveDialog />
     </>
   );
+}
+
+/** True if the panel holds nothing that the user asked for or must answer. */
+function isPanelIdle({ tab, tool, subject }: AppState): boolean {
+  return tab === 'story' && tool === null && (subject === null || !hasChallengeGoal(subject));
 }
 
 /** Settings for the whole document: theme, language and text size. */

@@ -158,12 +158,14 @@ describe('The screen reader', () => {
     ['Chinese', zh],
   ])('announces the effect of each keyboard shortcut, in %s', (_, words) => {
     const raftarium = runWithLeader();
-    const { aloud, view, top } = words;
+    const { aloud, view, top, tabs, modes } = words;
     const changes: readonly (readonly [() => void, string])[] = [
       [() => raftarium.setSpeed(1), aloud.speed('1')],
       [() => raftarium.showView('space-time'), `${view.names['space-time']}.`],
-      [() => raftarium.selectTab('inspect'), aloud.state(top.details, true)],
-      [() => raftarium.selectTab('story'), aloud.state(top.details, false)],
+      [() => raftarium.selectTab('inspect'), `${tabs.inspect}.`],
+      [() => raftarium.selectTab('story'), `${tabs.story}.`],
+      [() => raftarium.setTool({ name: 'by-hand' }), aloud.state(modes['by-hand'], true)],
+      [() => raftarium.exit(), aloud.state(modes['by-hand'], false)],
       [() => raftarium.setPresenting(true), aloud.state(top.present, true)],
       [
         () => raftarium.updatePreferences({ skipQuiet: false }),

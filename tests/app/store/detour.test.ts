@@ -35,7 +35,7 @@ const step = (raftarium: Raftarium, times: number, direction: 1 | -1 = 1) => {
 
 describe('A detour', () => {
   const exits = {
-    Escape: (raftarium: Raftarium) => handleEscapeKey(raftarium),
+    Exit: (raftarium: Raftarium) => raftarium.exit(),
     'a step back past its start': (raftarium: Raftarium) => {
       while (raftarium.branch().parent !== null) raftarium.stepOver(-1);
     },

@@ -23,7 +23,8 @@ export function PicturePreview({
     let isCurrent = true;
     const draw = async () => {
       const file = await renderPictureFile(raftarium, { subject, theme, language, note }, 'png');
-      if (isCurrent) setUrl(URL.createObjectURL(file));
+      const dataUrl = await readAsDataUrl(file);
+      if (isCurrent) setUrl(dataUrl);
     };
     // Saving reports its own failure.
     const timer = setTimeout(() => void draw().catch(() => {}), PREVIEW_DELAY_MS);
@@ -32,7 +33,6 @@ export function PicturePreview({
       clearTimeout(timer);
     };
   }, [raftarium, subject, theme, language, note, pausedMoment]);
-  useEffect(() => (url === undefined ? undefined : () => URL.revokeObjectURL(url)), [url]);
   return (
     <div
       className="picture-preview"
@@ -41,4 +41,14 @@ export function PicturePreview({
       {url !== undefined && <img src={url} alt={label} />}
     </div>
   );
+}
+
+/** The page's security policy allows images from `data:` addresses, but not from `blob:`. */
+function readAsDataUrl(file: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.addEventListener('load', () => resolve(reader.result as string));
+    reader.addEventListener('error', () => reject(new Error('no picture')));
+    reader.readAsDataURL(file);
+  });
 }
