@@ -173,7 +173,7 @@ describe('sessionStorage', () => {
   });
 });
 
-it('history.state has the released fields', () => {
+it('history.state keeps the released field `at`', () => {
   openPage();
-  expect(JSON.stringify(window.history.state)).toBe('{"at":0,"run":0,"isOver":false}');
+  expect(JSON.stringify(window.history.state)).toBe('{"at":0}');
 });

@@ -4,13 +4,7 @@ import type { Raftarium } from '../store/store.js';
 import { canExit } from './can-exit.js';
 
 /** Some clickers send Escape. In front of a class, it leaves only these modes, so the lecture is never lost. */
-const BRIEF_MODES: ReadonlySet<Mode | null> = new Set([
-  'sheet',
-  'comparison',
-  'tool',
-  'viewpoint',
-  'detour',
-]);
+const BRIEF_MODES: ReadonlySet<Mode | null> = new Set(['sheet', 'tool', 'viewpoint', 'detour']);
 
 /** Escape does what Exit does, but first clears a selection or closes the phone's panel. */
 export function handleEscapeKey(raftarium: Raftarium): void {

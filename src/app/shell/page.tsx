@@ -22,7 +22,6 @@ export function Page() {
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const sheet = useAppState((state) => (isRunCovered(state) ? state.sheet : null));
   const comparison = useAppState((state) => state.comparison);
-  const isPanelExpanded = useAppState((state) => state.isPanelExpanded);
   const isIdle = useAppState(isPanelIdle);
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   useApplyDocumentSettings();
@@ -31,12 +30,7 @@ export function Page() {
       <HatchPattern />
       <GlossaryTooltipLoader />
       <AriaLiveRegion />
-      <div
-        className={['page', isPanelExpanded && 'panel-expanded', isIdle && 'panel-idle']
-          .filter(Boolean)
-          .join(' ')}
-        data-unexplained={hiddenParts}
-      >
+      <div className={isIdle ? 'page panel-idle' : 'page'} data-unexplained={hiddenParts}>
         <TopBar />
         <main style={{ '--nodes': nodes }} inert={sheet !== null || comparison !== null}>
           <HeadlineBar />

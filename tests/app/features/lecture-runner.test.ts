@@ -107,7 +107,7 @@ describe('A lecture', () => {
     const raftarium = newPage();
     expect(await openLectureFromHash(raftarium, LINK)).toBe(true);
     const { presenting, playing, tab } = raftarium.store.getState();
-    expect([presenting, playing, tab]).toEqual([true, false, 'log']);
+    expect([presenting, playing, tab]).toEqual([true, false, 'story']);
     expect(currentItem(raftarium)).toEqual([0, 'replication']);
     await stepToAdjacentItem(raftarium, 1);
     expect(currentItem(raftarium)).toEqual([1, 'leader']);
