@@ -20,7 +20,6 @@ import {
 import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
 import { PresenterNotes } from '../features/presenter/presenter-notes.js';
 import { isAtScenarioBoundary } from '../features/presenter/lecture-runner.js';
-import { EndDetourButton } from '../features/presenter/end-detour-button.js';
 import { lessonProgressOf } from '../store/app-state.js';
 import './presenter-window.css';
 
@@ -135,7 +134,6 @@ function NowAndNext() {
   }
   return (
     <header>
-      {isInDetour && <EndDetourButton isAlone />}
       {isLesson && <h1>{isOver ? end : <ScenarioTitle />}</h1>}
       {!isLesson && (
         <>
@@ -157,9 +155,7 @@ function NowAndNext() {
           )}
         </p>
       )}
-      {(tool === 'cut' || tool === 'partition') && (
-        <p className="desk-tool">{presenterWindow[tool]}</p>
-      )}
+      {tool === 'partition' && <p className="desk-tool">{presenterWindow[tool]}</p>}
       {!playing && !isInDetour && <NextBookmarkButton />}
     </header>
   );

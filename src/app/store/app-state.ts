@@ -114,6 +114,7 @@ export type SheetName =
   | 'lessons'
   | 'make'
   | 'class'
+  | 'results'
   | 'scenarios'
   | 'break-it'
   | 'challenges'

@@ -5,6 +5,7 @@ import type { Words } from '../../i18n/en/words.js';
 import { hiddenPagePartsAt, type PagePart } from '../../teaching/scenarios/hidden-page-parts.js';
 import type { World } from '../../core/simulation/world.js';
 import { lessonProgressOf, activeToolTab, type AppState } from '../store/app-state.js';
+import { isOnDetour } from '../store/detour.js';
 import type { Raftarium } from '../store/store.js';
 import type { ScreenReaderAnnouncer } from './screen-reader-announcer.js';
 import { areWorldsEqualIgnoringTimers } from '../store/equal-ignoring-timers.js';
@@ -76,13 +77,20 @@ export function useScreenReaderState(): AppState {
   return useSyncExternalStore(subscribe, store.getState, store.getState);
 }
 
-/** A lesson hides the parts that it has not explained yet. Opening one of them shows the whole page. */
-export function partsHiddenByLesson({ subject, tool, tab }: AppState): readonly PagePart[] {
+/** A lesson hides the parts that it has not explained yet. Another tab, or the lesson editor, shows the whole page. */
+export function partsHiddenByLesson({ subject, tool, tab, sheet }: AppState): readonly PagePart[] {
   const taking = lessonProgressOf(tool);
   if (subject?.lesson === undefined || taking === undefined) return [];
   const parts = hiddenPagePartsAt(subject.lesson, taking.step);
-  const isOpen = tab !== 'story' && parts.includes('details');
-  return isOpen ? [] : parts;
+  return tab !== 'story' || sheet === 'make' ? [] : parts;
+}
+
+/** True if a lesson's text replaces the run's own headlines. On a detour they return, once terms are explained. */
+export function isNarratedByLesson(state: AppState): boolean {
+  const hidden = partsHiddenByLesson(state);
+  return isOnDetour(state)
+    ? hidden.includes('terms') && !state.presenting
+    : hidden.includes('details');
 }
 
 /** True if the page shows real processes instead of its own run. */

@@ -4,11 +4,11 @@ const times = (count: number) => (count === 1 ? 'once' : count === 2 ? 'twice' :
 
 /** Text around lessons, whose own text is in their files. */
 export const enLesson = {
-  step: (at: number, of: number) => `step ${at} of ${of}`,
-  back: 'Back',
-  next: 'Next',
-  toNext: (title: string) => `Next lesson: ${title}`,
-  toList: 'All lessons, and the test',
+  step: (at: number, of: number) => `Step ${at} of ${of}`,
+  steps: 'Steps',
+  next: 'Next step',
+  toNext: 'Next lesson',
+  toList: 'All lessons',
   yours: 'your answer is wrong',
   theRight: 'the correct answer is',
   correction: 'Correct answer: ',
@@ -17,16 +17,15 @@ export const enLesson = {
   field: 'Write your answer in the text field, then press Compare.',
   finished: 'Finished.',
   isRight: 'correct',
-  runs: 'Watch.',
   /** Instead of the result of a step whose end never comes. */
   lost: 'There is a mistake in this lesson: the run never reaches the end of this step. Please tell your teacher.',
-  away: 'You have left the lesson. Try anything you like.',
-  comeBack: 'Back to the lesson',
-  leave: 'Leave',
+  away: 'You are on your own branch now, so try anything you like. Exit takes you back to the lesson.',
+  otherBranch: 'This branch is not part of the lesson.',
+  resume: 'Continue the lesson',
   inWords: 'Explain it in your own words.',
   compare: 'Compare',
   didYouMention: 'Did you mention this?',
-  left: (at: number, of: number) => `at step ${at} of ${of}`,
+  stoppedAt: (at: number, of: number) => `You stopped at step ${at} of ${of}.`,
   done: 'done',
   unknown: 'I don’t know',
   startOver: 'Start over',
@@ -43,12 +42,18 @@ export const enLesson = {
   goOn: 'Continue',
   /** The lesson that explains a question of a test. */
   helps: (number: number, title: string) => `Lesson ${number}: ${title}`,
-  tests: 'Tests: take one before the course and one after to see what you have learned',
-  optional: 'Optional: beyond Figure 2',
+  groups: {
+    course: {
+      title: 'The course',
+      note: 'About five minutes each. You need no knowledge of Raft.',
+    },
+    optional: { title: 'Beyond Figure 2', note: 'Optional.' },
+    tests: { title: 'Tests', note: 'See what you have learned.' },
+  },
+  forTeachers: 'For teachers',
   make: {
-    open: 'Turn this run into a lesson',
     intro:
-      'Your lesson keeps everything you did in this run. Pick a moment on the timeline, then describe what the student should see, do or answer there. Your lesson exists only in this tab. To keep or share it, make a link or a file.',
+      'Your lesson keeps everything you did in this run. Pick a moment on the timeline below, then describe what the student should see, do or answer there. Your lesson exists only in this tab. To keep or share it, make a link or a file.',
     title: 'Title',
     watch: 'What it is about',
     mark: 'Bookmark this moment',
@@ -89,15 +94,15 @@ export const enLesson = {
       spread: () => 'Let the election timers expire one at a time',
       cut: ({ from, to }) => `Cut the link from ${from} to ${to}`,
       heal: ({ from, to }) => `Repair the link from ${from} to ${to}`,
-      partition: () => 'Split the network',
-      'heal-all': () => 'Repair all links',
+      partition: () => 'Partition the network',
+      'heal-all': () => 'Heal the network',
       link: ({ from, to }) => `Change the link from ${from} to ${to}`,
       drop: () => 'Drop a message',
       delay: () => 'Delay a message',
       duplicate: () => 'Duplicate a message',
       deliver: () => 'Deliver a message now',
       cluster: ({ nodes }) =>
-        nodes === 1 ? 'Start a single server' : `Start a ${nodes}-node cluster`,
+        nodes === 1 ? 'Start a single server' : `Start a cluster of ${nodes} servers`,
       configure: () => 'Change the settings',
       weather: ({ strength }) =>
         strength === 0 ? 'Stop the random faults' : 'Start random faults',
@@ -120,7 +125,8 @@ export const enLesson = {
     tooLong: 'This run is too long to submit this way.',
   },
   check: {
-    title: 'Check a class’s results',
+    intro:
+      'At the end of a lesson, test or challenge, each student gets a line of text to send you. Paste those lines here, or the whole e-mails. Nothing leaves this page.',
     lines: 'Paste all submitted lines here.',
     none: 'There are no results in this text. Each result begins with “R1.”',
     /** `start` is the beginning of the submitted line. */

@@ -1,11 +1,5 @@
 /** Presenter mode. */
 export const enPresenter = {
-  detour: {
-    aside: 'This is a new branch.',
-    toRun: 'Back to the original',
-    toLesson: 'Back to the lesson',
-    note: (time: string) => `You left the original run at ${time} ms. Both branches are kept.`,
-  },
   plan: {
     intro:
       'Choose lessons and scenarios, and put them in order. The link opens the first one in presenter mode, and your clicker moves from one to the next.',
@@ -30,7 +24,6 @@ export const enPresenter = {
     answer: 'Answer',
     whatItShows: 'What it shows',
     point: 'Summary of this scenario',
-    cut: 'On the projector, click a link to cut or heal it.',
     partition: 'On the projector, click the servers to move, then click Split.',
     skip: (letter: string) => `Skip to (${letter})`,
     playOn: 'Or press Space: the run plays to that bookmark and pauses.',
@@ -39,7 +32,6 @@ export const enPresenter = {
     order: 'This class',
   },
   end: 'End of class',
-  stopPresenting: 'Stop presenting',
   black: 'Black screen. Press any key to return.',
 };
 

@@ -2,10 +2,10 @@ import type { LessonWords } from '../en/lesson.js';
 
 export const zhLesson: LessonWords = {
   step: (at, of) => `第 ${at} 步，共 ${of} 步`,
-  back: '上一步',
+  steps: '步骤',
   next: '下一步',
-  toNext: (title) => `下一课：${title}`,
-  toList: '全部课程和测验',
+  toNext: '下一课',
+  toList: '全部课程',
   yours: '你的答案不对',
   theRight: '正确答案是',
   correction: '正确答案：',
@@ -14,15 +14,14 @@ export const zhLesson: LessonWords = {
   field: '请在文本框中写下答案，然后按“对照”。',
   finished: '已完成。',
   isRight: '正确',
-  runs: '请看运行过程。',
   lost: '这节课有错误，这一步无法完成。请告诉老师。',
-  away: '你已离开课程，可以随意尝试。',
-  comeBack: '回到课程',
-  leave: '离开',
+  away: '你现在在自己的分支上，可以随意尝试。按“退出”即可回到课程。',
+  otherBranch: '这个分支不属于课程。',
+  resume: '继续学习',
   inWords: '用自己的话解释。',
   compare: '对照',
   didYouMention: '你提到这些要点了吗？',
-  left: (at, of) => `学到第 ${at} 步，共 ${of} 步`,
+  stoppedAt: (at, of) => `已学到第 ${at} 步，共 ${of} 步。`,
   done: '已学完',
   unknown: '我不知道',
   startOver: '重新开始',
@@ -34,12 +33,15 @@ export const zhLesson: LessonWords = {
   start: '开始',
   goOn: '继续',
   helps: (number, title) => `第 ${number} 课：${title}`,
-  tests: '测验：课前课后各做一份，看看学到了什么',
-  optional: '选学：图 2 之外',
+  groups: {
+    course: { title: '基础课程', note: '每课约五分钟，不需要事先了解 Raft。' },
+    optional: { title: '图 2 之外', note: '选学。' },
+    tests: { title: '测验', note: '看看学到了什么。' },
+  },
+  forTeachers: '教师工具',
   make: {
-    open: '把这次运行做成课程',
     intro:
-      '课程会保留你在这次运行中的全部操作。请在时间线上选一个时刻，再写下学生这时该看什么、做什么、回答什么。课程只保存在这个标签页里。要发给别人或以后再用，请生成链接或存成文件。',
+      '课程会保留你在这次运行中的全部操作。请在下方的时间线上选一个时刻，再写下学生这时该看什么、做什么、回答什么。课程只保存在这个标签页里。要发给别人或以后再用，请生成链接或存成文件。',
     title: '标题',
     watch: '内容简介',
     mark: '为这一刻加书签',
@@ -106,7 +108,8 @@ export const zhLesson: LessonWords = {
     tooLong: '这次运行太长，无法用这种方式上交。',
   },
   check: {
-    title: '查看全班的结果',
+    intro:
+      '做完课程、测验或挑战后，每位学生会得到一行文字发给你。把这些文字或整封邮件粘贴到这里即可，内容不会离开这个页面。',
     lines: '把学生交来的结果都粘贴到这里，每人一行。',
     none: '这段文字里没有结果。每份结果都以“R1.”开头。',
     damaged: (at, who, start) =>

@@ -2,12 +2,6 @@ import type { PresenterWords } from '../en/presenter.js';
 
 /** Presenter mode. */
 export const zhPresenter: PresenterWords = {
-  detour: {
-    aside: '这是新的分支',
-    toRun: '回到原来的运行',
-    toLesson: '回到课程',
-    note: (time) => `你的操作在 ${time} 毫秒处产生了新分支。新旧两个分支都会保留。`,
-  },
   plan: {
     intro: '选择课程和场景，并排好顺序。打开链接即从第一项开始演示，可用翻页笔逐项切换。',
     what: '课程或场景',
@@ -31,7 +25,6 @@ export const zhPresenter: PresenterWords = {
     answer: '答案',
     whatItShows: '说明',
     point: '这个场景的小结',
-    cut: '请在投影页面上点击链路，切断或恢复它。',
     partition: '请在投影页面上点击要移动的服务器，再确认分区。',
     skip: (letter) => `跳到 (${letter})`,
     playOn: '也可以按空格键：播放到这个书签时会自动暂停。',
@@ -39,6 +32,5 @@ export const zhPresenter: PresenterWords = {
     order: '这堂课',
   },
   end: '这堂课到此结束',
-  stopPresenting: '退出演示',
   black: '黑屏。按任意键返回。',
 };

@@ -38,7 +38,6 @@ import {
 import {
   performLessonAction,
   answerLessonQuestion,
-  returnToLessonRun,
   activeLessonStep,
   openLessonStep,
 } from '../../../src/app/features/lesson/lesson-runner.js';
@@ -152,7 +151,7 @@ describe('A lesson', () => {
     for (let now = 0; now < 5000; now += 16) raftarium.tick(16, now);
     expect(worldOf(raftarium).time).toBeGreaterThan(left.time);
     expect(toRunDocument(raftarium).subject).toBeUndefined();
-    returnToLessonRun(raftarium);
+    raftarium.endDetour();
     playUntilStopped(raftarium);
     expect(worldOf(raftarium)).toEqual(left);
     expect(activeStep(raftarium).phase).toBe('acts');

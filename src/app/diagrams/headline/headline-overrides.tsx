@@ -10,6 +10,7 @@ import { SenderNoteHeadline } from '../../features/share/lazy.js';
 import { PredictionHeadline } from '../../features/predict/lazy.js';
 import { NodeViewHeadline } from '../../features/node-knowledge/lazy.js';
 import { UncommittedEntryHeadline } from '../../features/causes/lazy.js';
+import { LessonHeadline } from '../../features/lesson/lazy.js';
 import { LectureSlideHeadline } from '../../features/presenter/lazy.js';
 
 const HEADLINE_COMPONENTS = {
@@ -26,6 +27,7 @@ const HEADLINE_COMPONENTS = {
   caption: BookmarkCaption,
   sign: LectureSlideHeadline,
   members: MembershipHeadline,
+  lesson: LessonHeadline,
   run: CurrentEventHeadline,
 };
 

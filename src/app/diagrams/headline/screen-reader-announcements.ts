@@ -7,12 +7,11 @@ import type { Words } from '../../../i18n/en/words.js';
 import { formatFact, formatSituation } from '../../../i18n/headlines.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { linkName, findServer } from '../../../core/simulation/world.js';
-import { isOnDetour } from '../../store/detour.js';
 import { currentMode, modeDepth } from '../../store/modes.js';
 import { formatSpeed } from '../../store/playback-speeds.js';
 import { predictionOf, type AppState } from '../../store/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
-import { partsHiddenByLesson } from '../../ui/app-context.js';
+import { isNarratedByLesson } from '../../ui/app-context.js';
 import { modeName } from '../../ui/mode-name.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { describeMessageInFlight } from '../stage/message-descriptions.js';
@@ -43,10 +42,6 @@ export function describeMomentChange(now: AppState, before: AppState, words: Wor
   const sentences = [title, ...describeNewSplitVote(moment, before, words)];
   return words.headline.at(formatMs(moment.world.time), sentences);
 }
-
-/** True if a lesson's text replaces the run's own headlines. */
-const isNarratedByLesson = (state: AppState) =>
-  partsHiddenByLesson(state).includes('details') && !isOnDetour(state);
 
 /** False for a command that a scenario planned. */
 const isAtUserAction = ({ branch, moment }: AppState) =>

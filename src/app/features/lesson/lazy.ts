@@ -3,6 +3,12 @@ import { lazyComponent } from '../../ui/lazy-component.js';
 export const loadLesson = () => import('./index.js');
 
 export const LessonCard = lazyComponent(async () => (await loadLesson()).LessonCard);
+export const LessonControls = lazyComponent(async () => (await loadLesson()).LessonControls, null);
+export const LessonHeadline = lazyComponent(async () => (await loadLesson()).LessonHeadline);
+export const LessonStepTrack = lazyComponent(
+  async () => (await loadLesson()).LessonStepTrack,
+  null,
+);
 export const SubmitChallengeForm = lazyComponent(
   async () => (await loadLesson()).SubmitChallengeForm,
 );
@@ -11,3 +17,6 @@ export const WarnIfLessonHasProblems = lazyComponent(
   async () => (await loadLesson()).WarnIfLessonHasProblems,
 );
 export const LessonListSheet = lazyComponent(async () => (await loadLesson()).LessonListSheet);
+export const StudentResultsChecker = lazyComponent(
+  async () => (await loadLesson()).StudentResultsChecker,
+);

@@ -1,82 +1,52 @@
-import { useLayoutEffect, useRef } from 'react';
-import { ActionButtons } from '../actions/action-buttons.js';
-import { partsHiddenByLesson, useAppState } from '../../ui/app-context.js';
-import { mayTakeFocus } from '../../ui/is-embedded.js';
-import { LessonDetourPrompt, ResumeLessonButton } from './return-prompts.js';
-import { LessonHeader } from './lesson-header.js';
+import { useEffect } from 'react';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
+import { isOnDetour } from '../../store/detour.js';
 import { LessonStepContent } from './lesson-step.js';
-import { activeLessonStep, type ActiveLessonStep } from './lesson-runner.js';
-import { useLocalizer } from './words.js';
-import '../../ui/kbd.css';
+import { useActiveStep } from './use-active-step.js';
+import { useLessonFocus } from './use-lesson-focus.js';
+import { useLessonWords, useLocalizer } from './words.js';
 import './lesson.css';
+import './lesson-layout.css';
 import './hidden-parts.css';
 
-/** The current step of a lesson, and the buttons to move through it. */
+/** The current step of a lesson, in the Story panel. */
 export function LessonCard() {
   const subject = useAppState((state) => state.subject);
-  const current = useAppState(activeLessonStep, looksSame);
+  const current = useActiveStep();
   const localize = useLocalizer();
-  const card = useAutoFocusRef();
+  useLessonFocus();
   if (subject?.lesson === undefined) return null;
-  const title = localize(subject.title ?? '');
   return (
     <section
-      className={`lesson-card ${subject.lesson.test ? 'test' : ''}`}
-      aria-label={title}
-      ref={card}
+      className={subject.lesson.test ? 'lesson-card test' : 'lesson-card'}
+      aria-label={localize(subject.title ?? '')}
       tabIndex={-1}
     >
       {current === null ? (
-        <ResumeLessonButton subject={subject} />
+        <p>{localize(subject.watch ?? '')}</p>
+      ) : current.phase === 'away' ? (
+        <DetourNote />
       ) : (
-        <>
-          <LessonHeader current={current} subject={subject} title={title} />
-          {current.phase === 'away' ? (
-            <LessonDetourPrompt />
-          ) : (
-            <LessonStepContent current={current} subject={subject} />
-          )}
-          <BeginnerActions />
-        </>
+        <LessonStepContent current={current} subject={subject} />
       )}
     </section>
   );
 }
 
-/**
- * If the focus is nowhere else, it goes to the button to press next. With a question, or while the run continues, it
- * goes to the step itself, from which the space bar continues.
- */
-function useAutoFocusRef() {
-  const card = useRef<HTMLElement>(null);
-  useLayoutEffect(() => {
-    if (!mayTakeFocus()) return;
-    const { activeElement } = document;
-    if (activeElement?.matches('body, main') !== true && activeElement !== card.current) return;
-    const next = card.current?.querySelector<HTMLElement>('.primary') ?? card.current;
-    next?.focus({ preventScroll: true });
-  });
-  return card;
-}
-
-/** Compares only the parts of a step that are rendered. */
-function looksSame(before: ActiveLessonStep | null, now: ActiveLessonStep | null): boolean {
+/** Shown while the learner tries something on a branch. The run plays meanwhile. */
+function DetourNote() {
+  const words = useLessonWords();
+  const { raftarium } = useApp();
+  const presenting = useAppState((state) => state.presenting);
+  const canExit = useAppState(isOnDetour);
+  useEffect(() => {
+    // A lecturer steps through the detour instead.
+    if (!presenting) raftarium.play();
+  }, [presenting, raftarium]);
   return (
-    before?.taking === now?.taking && before?.phase === now?.phase && before?.lesson === now?.lesson
-  );
-}
-
-/** Actions that a learner can try before the full list is available. */
-const BEGINNER_ACTIONS = ['crash', 'restart', 'cutOff'] as const;
-
-function BeginnerActions() {
-  const selection = useAppState((state) =>
-    partsHiddenByLesson(state).includes('acts') ? state.selection : null,
-  );
-  if (selection?.kind !== 'node') return null;
-  return (
-    <div className="trying">
-      <b>{selection.id}</b> <ActionButtons selection={selection} only={BEGINNER_ACTIONS} />
-    </div>
+    <p className="away" ref={useAnnouncedRef<HTMLParagraphElement>()}>
+      {canExit ? words.away : words.otherBranch}
+    </p>
   );
 }

@@ -12,6 +12,11 @@ import type {
 } from '../../../teaching/scenarios/lesson-steps.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
+import { MenuButton } from '../../ui/menu.js';
+import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
+import { Stage } from '../../diagrams/stage/stage.js';
+import { PlaybackBar } from '../playback/playback-bar.js';
+import { ShareForm } from '../share/lazy.js';
 import {
   addStepAtPlayhead,
   editableDescription,
@@ -25,12 +30,33 @@ import {
 } from './lesson-editing.js';
 import { locateLessonStep } from './step-lookup.js';
 import { openLessonStep } from './lesson-runner.js';
+import './lesson-editor.css';
 
 /**
  * Turns a run into a scenario, with a title and bookmarks, or into a lesson, with steps. The result is shared like
  * any run.
  */
 export function LessonEditorSheet() {
+  return (
+    <div className="lesson-editor">
+      <LessonFields />
+      <MomentPreview />
+      <PlaybackBar />
+    </div>
+  );
+}
+
+/** The sheet covers the page, so it shows the chosen moment itself. */
+function MomentPreview() {
+  return (
+    <div className="moment-preview" inert>
+      <p>{useHeadlineContent().title}</p>
+      <Stage />
+    </div>
+  );
+}
+
+function LessonFields() {
   const { raftarium } = useApp();
   const words = useCatalogWords(lessonWords).make;
   const subject = useAppState((state) => state.subject);
@@ -114,9 +140,9 @@ export function LessonEditorSheet() {
             </button>
           </>
         )}
-        <button type="button" onClick={() => raftarium.toggleSheet(null)}>
-          {words.share}
-        </button>
+        <MenuButton label={words.share} button={words.share}>
+          {() => <ShareForm />}
+        </MenuButton>
       </p>
     </div>
   );

@@ -1,7 +1,7 @@
-import { use } from 'react';
+import { ArrowRight, Check } from 'lucide-react';
+import { use, useId, useState } from 'react';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { useApp, useWords } from '../../ui/app-context.js';
-import { StudentResultsChecker } from './results-checker.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 import { countLessonSteps } from './step-lookup.js';
 import { loadLessonProgress, lessonIdOf } from './progress-storage.js';
@@ -14,103 +14,131 @@ import {
   loadCourseTests,
 } from './syllabus.js';
 import { useLessonWords, useLocalizer } from './words.js';
+import '../../ui/gallery.css';
+import './lesson-list.css';
 
-/** The lessons of the course with the learner's progress, and the tests. The next lesson has the start button. */
+const GROUPS = ['course', 'optional', 'tests'] as const;
+
+type LessonGroup = (typeof GROUPS)[number];
+
+const TEACHER_SHEETS = ['class', 'make', 'results'] as const;
+
+/** The lessons and tests with the learner's progress, and the sheets for teachers. */
 export function LessonListSheet() {
-  const { raftarium } = useApp();
   const words = useLessonWords();
-  const { sheets } = useWords();
-  const dueTest = findDueTest(use(loadCourseLessons()), use(loadCourseTests()));
+  const id = useId();
+  const [chosenGroup, setChosenGroup] = useState<LessonGroup>('course');
+  const lessons = use(loadCourseLessons());
+  const tests = use(loadCourseTests());
+  const next = firstUnfinishedLesson(lessons) ?? findDueTest(lessons, tests);
+  const subjectsByGroup: Readonly<Record<LessonGroup, readonly RunSubject[]>> = {
+    course: lessons.filter((subject) => !isOptionalLesson(subject)),
+    optional: lessons.filter(isOptionalLesson),
+    tests,
+  };
   return (
-    <div className="lesson-list">
-      <LessonButtons optional={false} />
-      <TestButtons dueTest={dueTest} />
-      <section>
-        <h3>{words.optional}</h3>
-        <LessonButtons optional />
-      </section>
-      <p>
-        <button type="button" onClick={() => raftarium.toggleSheet('make')}>
-          {words.make.open}
-        </button>{' '}
-        <button type="button" onClick={() => raftarium.toggleSheet('class')}>
-          {sheets.class}
-        </button>
-      </p>
-      <StudentResultsChecker />
+    <div className="gallery lesson-list">
+      <div className="gallery-index">
+        {GROUPS.map((group) => (
+          <button
+            key={group}
+            type="button"
+            className="index-item to-group"
+            aria-current={group === chosenGroup}
+            onClick={({ currentTarget }) => {
+              setChosenGroup(group);
+              const section = currentTarget.ownerDocument.getElementById(`${id}${group}`);
+              section?.scrollIntoView();
+              section?.querySelector('button')?.focus({ preventScroll: true });
+            }}
+          >
+            {words.groups[group].title} <small>{subjectsByGroup[group].length}</small>
+          </button>
+        ))}
+        <TeacherLinks />
+      </div>
+      <div className="gallery-sections">
+        {GROUPS.map((group) => (
+          <section key={group} id={`${id}${group}`}>
+            <header>
+              <h2>{words.groups[group].title}</h2>
+              <p className="note">{words.groups[group].note}</p>
+            </header>
+            <ul className="cards">
+              {subjectsByGroup[group].map((subject) => (
+                <li key={lessonIdOf(subject)}>
+                  <LessonButton
+                    subject={subject}
+                    number={group === 'tests' ? null : lessons.indexOf(subject) + 1}
+                    isNext={subject === next}
+                  />
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
+      </div>
     </div>
   );
 }
 
-function LessonButtons({ optional }: { readonly optional: boolean }) {
+function TeacherLinks() {
   const { raftarium } = useApp();
-  const words = useLessonWords();
-  const localize = useLocalizer();
-  const lessons = use(loadCourseLessons());
-  const next = firstUnfinishedLesson(lessons);
+  const { sheets } = useWords();
   return (
-    <ul>
-      {lessons.map(
-        (subject, i) =>
-          isOptionalLesson(subject) === optional && (
-            <li key={lessonIdOf(subject)}>
-              <button
-                type="button"
-                className={subject === next ? 'next' : undefined}
-                onClick={() => continueOrRestartLesson(raftarium, subject)}
-              >
-                {subject === next && (
-                  <em>{loadLessonProgress(subject).step > 0 ? words.goOn : words.start}</em>
-                )}
-                <b>
-                  {i + 1}. {localize(subject.title ?? '')}
-                </b>{' '}
-                <span>
-                  {subject.watch !== null && localize(subject.watch)}{' '}
-                  <ProgressNote subject={subject} />
-                </span>
-              </button>
-            </li>
-          ),
-      )}
-    </ul>
+    <>
+      <h3>{useLessonWords().forTeachers}</h3>
+      {TEACHER_SHEETS.map((sheet) => (
+        <button
+          key={sheet}
+          type="button"
+          className="index-item"
+          onClick={() => raftarium.toggleSheet(sheet)}
+        >
+          {sheets[sheet]} <ArrowRight size="1em" aria-hidden="true" />
+        </button>
+      ))}
+    </>
   );
 }
 
-function TestButtons({ dueTest }: { readonly dueTest: RunSubject | undefined }) {
+function LessonButton({
+  subject,
+  number,
+  isNext,
+}: {
+  readonly subject: RunSubject;
+  /** Null for a test. */
+  readonly number: number | null;
+  readonly isNext: boolean;
+}) {
   const { raftarium } = useApp();
   const words = useLessonWords();
   const localize = useLocalizer();
+  const { step } = loadLessonProgress(subject);
+  const isFinished = isLessonFinished(subject);
   return (
-    <section>
-      <h3>{words.tests}</h3>
-      <p className="row">
-        {use(loadCourseTests()).map((subject) => (
-          <button
-            key={lessonIdOf(subject)}
-            type="button"
-            className={subject === dueTest ? 'primary' : undefined}
-            onClick={() => continueOrRestartLesson(raftarium, subject)}
-          >
-            {localize(subject.title ?? '')} <ProgressNote subject={subject} />
-          </button>
-        ))}
-      </p>
-    </section>
-  );
-}
-
-function ProgressNote({ subject }: { readonly subject: RunSubject }) {
-  const words = useLessonWords();
-  const lastStep = loadLessonProgress(subject).step;
-  if (subject.lesson === undefined || lastStep === 0) return null;
-  return (
-    <i>
-      (
-      {isLessonFinished(subject)
-        ? words.done
-        : words.left(lastStep + 1, countLessonSteps(subject.lesson))}
-      )
-    </i>
+    <button
+      type="button"
+      className={isNext ? 'card next' : 'card'}
+      onClick={() => continueOrRestartLesson(raftarium, subject)}
+    >
+      {isFinished ? (
+        <i className="finished">
+          <Check size="1em" role="img" aria-label={words.done} />
+        </i>
+      ) : (
+        number !== null && <i>{number}</i>
+      )}{' '}
+      <b>{localize(subject.title ?? '')}</b>{' '}
+      {isNext && <em>{step > 0 ? words.goOn : words.start}</em>}{' '}
+      <span>
+        {localize(subject.watch ?? '')}{' '}
+        {step > 0 &&
+          !isFinished &&
+          subject.lesson !== undefined &&
+          words.stoppedAt(step + 1, countLessonSteps(subject.lesson))}
+      </span>
+    </button>
   );
 }

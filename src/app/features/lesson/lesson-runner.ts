@@ -8,7 +8,6 @@ import {
 } from '../../../teaching/scenarios/scenario-document.js';
 import { hiddenPagePartsAt } from '../../../teaching/scenarios/hidden-page-parts.js';
 import { openRunDocument } from '../../store/run-document.js';
-import { isOnDetour } from '../../store/detour.js';
 import {
   lessonProgressOf,
   type AppState,
@@ -126,22 +125,7 @@ export function performLessonAction(raftarium: Raftarium): void {
   playIfStepNeedsIt(raftarium);
 }
 
-/** Returns to the moment where the learner left the lesson's run. */
-export function returnToLessonRun(raftarium: Raftarium): void {
-  const current = activeStepAtPlayhead(raftarium);
-  if (current === null) return;
-  if (isOnDetour(raftarium.store.getState())) {
-    raftarium.endDetour();
-    return;
-  }
-  const { path } = current.taking;
-  const { world } = raftarium.run().lastSharedMoment(path, raftarium.branch().id);
-  seekOnBranch(raftarium, path, world.events);
-  raftarium.selectTab('story');
-  playIfStepNeedsIt(raftarium);
-}
-
-/** True if another tab, a sheet or a node's view hides the lesson, so that the learner would miss a step. */
+/** True if another tab, a sheet or a server's view hides the lesson, so that the learner would miss a step. */
 function isLessonHidden({ store }: Raftarium): boolean {
   const { tab, sheet, viewpoint, presenterWindow } = store.getState();
   return tab !== 'story' || (sheet !== null && presenterWindow === null) || viewpoint !== null;
@@ -224,7 +208,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         digit > (current.step.answers?.length ?? 0)
       )
         return null;
-      // A number key pressed after the answer must not select a node.
+      // A number key pressed after the answer must not select a server.
       return () => {
         if (current.phase === 'asks') answerLessonQuestion(raftarium, digit - 1);
       };

@@ -1,12 +1,11 @@
-import { Suspense } from 'react';
+import { Suspense, useEffect, useRef } from 'react';
 import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
 import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useWords } from '../../ui/app-context.js';
+import { mayTakeFocus } from '../../ui/is-embedded.js';
 import { QuestionLogsFigure } from './question-logs.js';
-import { LessonFooter } from './lesson-footer.js';
 import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './submit-result.js';
-import { stepShowsFeedback, useScrollIntoViewRef } from './use-scroll-into-view.js';
 import { WrongAnswersReview } from './wrong-answers.js';
 import { countLessonSteps } from './step-lookup.js';
 import { resetLessonProgress } from './progress-storage.js';
@@ -27,7 +26,14 @@ export function LessonStepContent({
   const words = useLessonWords();
   const localize = useLocalizer();
   const text = useAnnouncedRef<HTMLDivElement>();
-  const end = useScrollIntoViewRef<HTMLDivElement>(stepShowsFeedback(current));
+  const end = useRef<HTMLDivElement>(null);
+  // A step is read from its start. Feedback on an answer, and the conclusion, appear at its end.
+  useEffect(() => {
+    if (!mayTakeFocus()) return;
+    if (phase === 'over' || taking.said[taking.step] !== undefined)
+      end.current?.scrollIntoView({ block: 'nearest' });
+    else end.current?.closest('.panel')?.scrollTo(0, 0);
+  }, [phase, taking]);
   const isDone = phase === 'over' && taking.step === countLessonSteps(current.lesson) - 1;
   return (
     <>
@@ -49,7 +55,6 @@ export function LessonStepContent({
       {taking.step === 0 && <UnsavedProgressWarning />}
       {isDone && <LessonSummary subject={subject} />}
       <div className="step-end" ref={end} />
-      <LessonFooter current={current} subject={subject} />
       {isDone && subject.lesson?.test === true && (
         <Suspense>
           <WrongAnswersReview subject={subject} />

@@ -9,7 +9,6 @@ import {
   QUESTION_SET_LOADERS,
   COURSE_TEST_LOADERS,
 } from '../../../teaching/scenarios/lessons.js';
-import { DEFAULT_RUN_ORIGIN } from '../../store/default-run.js';
 import type { Raftarium } from '../../store/store.js';
 import { countLessonSteps, cachedStepRanges } from './step-lookup.js';
 import { loadLessonProgress } from './progress-storage.js';
@@ -37,13 +36,6 @@ export const findCustomLessonProblems = ({ lesson }: RunSubject): readonly Lesso
 /** Returns to the step at which the learner left a lesson, even if it was the last one. */
 export function resumeLesson(raftarium: Raftarium, subject: RunSubject): void {
   openLessonStep(raftarium, subject, loadLessonProgress(subject).step);
-}
-
-/** Leaves a lesson for the user's own run. */
-export function leaveLesson(raftarium: Raftarium): void {
-  if (raftarium.store.getState().previousRun === null) raftarium.startNewRun(DEFAULT_RUN_ORIGIN);
-  else raftarium.returnToPreviousRun();
-  raftarium.selectTab('story');
 }
 
 /** For an unknown name, shows an error and returns false. */

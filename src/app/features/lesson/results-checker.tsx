@@ -22,6 +22,7 @@ import {
 import { formatCsv, type CsvCell } from './csv.js';
 import { loadCourseLessons, loadCourseTests } from './syllabus.js';
 import { useLessonWords, useLocalizer } from './words.js';
+import './results-checker.css';
 
 /** The result lines found in the teacher's pasted text. */
 interface ParsedResults {
@@ -76,8 +77,8 @@ export function StudentResultsChecker() {
   }, [text, raftarium]);
 
   return (
-    <details className="check-results">
-      <summary>{words.title}</summary>
+    <div className="check-results">
+      <p>{words.intro}</p>
       <textarea
         rows={4}
         value={text}
@@ -92,7 +93,7 @@ export function StudentResultsChecker() {
       </div>
       {text.trim() !== '' && submissions.length + damaged.length === 0 && <p>{words.none}</p>}
       {submissions.length > 0 && <ResultsTable parsed={parsed} />}
-    </details>
+    </div>
   );
 }
 
@@ -294,7 +295,7 @@ function FrequentWrongAnswers({ rows }: { readonly rows: readonly ResultRow[] })
   if (frequent.length === 0) return null;
   return (
     <>
-      <h3>{words.wrongAnswers}</h3>
+      <h2>{words.wrongAnswers}</h2>
       <ul>
         {frequent.map(([text, { length }]) => (
           <li key={text}>

@@ -5,17 +5,7 @@ export const loadPresenter = () => import('./index.js');
 export const LecturePlaylistEditor = lazyComponent(
   async () => (await loadPresenter()).LecturePlaylistEditor,
 );
-export const LecturePlaylistView = lazyComponent(
-  async () => (await loadPresenter()).LecturePlaylistView,
-);
-export const ExitPresenterButton = lazyComponent(
-  async () => (await loadPresenter()).ExitPresenterButton,
-  null,
-);
+export const LectureMenu = lazyComponent(async () => (await loadPresenter()).LectureMenu, null);
 export const LectureSlideHeadline = lazyComponent(
   async () => (await loadPresenter()).LectureSlideHeadline,
-);
-export const EndDetourButton = lazyComponent(
-  async () => (await loadPresenter()).EndDetourButton,
-  null,
 );

@@ -1,8 +1,10 @@
+import { ChevronDown } from 'lucide-react';
 import { presenterWords } from '../../../i18n/catalogs/presenter.js';
 import { useAppState, useCatalogWords } from '../../ui/app-context.js';
+import { MenuButton } from '../../ui/menu.js';
 import { ALL_PLAYLIST_ITEMS, playlistItemName } from './playlist.js';
 import { usePlaylistTitleLookup } from './use-playlist-titles.js';
-import './playlist-editor.css';
+import './playlist-view.css';
 
 /** The titles of the current lecture's items, in order. */
 function usePlaylistTitles(): readonly string[] {
@@ -14,7 +16,7 @@ function usePlaylistTitles(): readonly string[] {
 }
 
 /** The items of the lecture, with the current one marked. Pressing an item opens it. */
-export function LecturePlaylistView() {
+export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }) {
   const titles = usePlaylistTitles();
   const { presenterWindow } = useCatalogWords(presenterWords);
   const lecture = useAppState((state) => state.lecture);
@@ -28,13 +30,39 @@ export function LecturePlaylistView() {
           <button
             type="button"
             aria-current={i === lecture.at ? 'step' : undefined}
-            onClick={() => lecture.openItem(i)}
+            onClick={() => {
+              onOpen?.();
+              lecture.openItem(i);
+            }}
           >
             {i + 1}. {title}
           </button>
         </li>
       ))}
     </ol>
+  );
+}
+
+/** The current item of a class, in the top bar. Its menu skips to another item. */
+export function LectureMenu() {
+  const titles = usePlaylistTitles();
+  const { presenterWindow } = useCatalogWords(presenterWords);
+  const position = useAppState((state) => state.lecture?.at ?? 0);
+  return (
+    <MenuButton
+      className="lecture-name"
+      label={presenterWindow.order}
+      button={
+        <>
+          <small>
+            {position + 1}/{titles.length}
+          </small>{' '}
+          <b>{titles[position]}</b> <ChevronDown size="1em" aria-hidden="true" />
+        </>
+      }
+    >
+      {(close) => <LecturePlaylistView onOpen={close} />}
+    </MenuButton>
   );
 }
 

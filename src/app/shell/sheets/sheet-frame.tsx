@@ -2,7 +2,11 @@ import { Suspense, useEffect, useRef, type ReactNode } from 'react';
 import { BugLabDialog } from '../../features/bug-lab/lazy.js';
 import { ClusterSetupForm } from '../../features/settings/lazy.js';
 import { HelpSheet } from '../../features/help/lazy.js';
-import { LessonEditorSheet, LessonListSheet } from '../../features/lesson/lazy.js';
+import {
+  LessonEditorSheet,
+  LessonListSheet,
+  StudentResultsChecker,
+} from '../../features/lesson/lazy.js';
 import { LecturePlaylistEditor } from '../../features/presenter/lazy.js';
 import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/app-state.js';
@@ -15,6 +19,7 @@ const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => ReactNode>> = {
   lessons: LessonListSheet,
   make: LessonEditorSheet,
   class: LecturePlaylistEditor,
+  results: StudentResultsChecker,
   scenarios: ScenarioGallery,
   'break-it': BugLabDialog,
   challenges: ChallengeList,

@@ -1,0 +1,116 @@
+import { ArrowRight } from 'lucide-react';
+import { Suspense, use } from 'react';
+import { isOnDetour } from '../../store/detour.js';
+import type { RunSubject } from '../../../teaching/scenarios/scenario-document.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { MenuButton } from '../../ui/menu.js';
+import { ignoreDoubleClick } from './ignore-double-click.js';
+import { continueOrRestartLesson, resumeLesson } from './open-lesson.js';
+import { countLessonSteps } from './step-lookup.js';
+import { lessonIdOf } from './progress-storage.js';
+import { adjacentLesson, loadCourseLessons } from './syllabus.js';
+import { performLessonAction, openLessonStep, type ActiveLessonStep } from './lesson-runner.js';
+import { LessonStepTrack } from './step-track.js';
+import { useActiveStep } from './use-active-step.js';
+import { useLessonFocus } from './use-lesson-focus.js';
+import { useLessonWords, useLocalizer } from './words.js';
+
+/** Beside the headline: the number of the step, and the button for its action or for the next step. */
+export function LessonControls() {
+  const words = useLessonWords();
+  const { raftarium } = useApp();
+  const subject = useAppState((state) => state.subject);
+  const current = useActiveStep();
+  const canExit = useAppState(isOnDetour);
+  useLessonFocus();
+  if (subject === null || canExit) return null;
+  return (
+    <div className="headline-actions lesson-controls">
+      {current === null || current.phase === 'away' ? (
+        <button type="button" className="primary" onClick={() => resumeLesson(raftarium, subject)}>
+          {words.resume}
+        </button>
+      ) : (
+        <>
+          <MenuButton
+            className="step-number"
+            label={words.steps}
+            button={words.step(current.taking.step + 1, countLessonSteps(current.lesson))}
+          >
+            {(close) => <LessonStepTrack onOpen={close} />}
+          </MenuButton>
+          <ForwardButton current={current} subject={subject} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function ForwardButton({
+  current: { step, taking, lesson, phase },
+  subject,
+}: {
+  readonly current: ActiveLessonStep;
+  readonly subject: RunSubject;
+}) {
+  const words = useLessonWords();
+  const { raftarium } = useApp();
+  const localize = useLocalizer();
+  if (phase === 'acts' && step.do !== undefined)
+    return (
+      <button
+        type="button"
+        className="primary"
+        onClick={ignoreDoubleClick(() => performLessonAction(raftarium))}
+      >
+        {localize(step.do)}
+      </button>
+    );
+  const isOver = phase === 'over';
+  if (isOver && taking.step === countLessonSteps(lesson) - 1)
+    return (
+      <Suspense>
+        <NextLessonButton subject={subject} />
+      </Suspense>
+    );
+  return (
+    <button
+      // A new element, because a button that turns grey would keep the focus and swallow the keys.
+      key={phase}
+      type="button"
+      className={isOver && step.bet !== true ? 'primary' : undefined}
+      disabled={!isOver}
+      onClick={ignoreDoubleClick(() => openLessonStep(raftarium, subject, taking.step + 1))}
+    >
+      {words.next} <ArrowRight size="1em" aria-hidden="true" />
+    </button>
+  );
+}
+
+/**
+ * Opens the next lesson or, after the last, the list with the tests. A custom lesson ends with its result, so there the
+ * button is not the primary one.
+ */
+function NextLessonButton({ subject }: { readonly subject: RunSubject }) {
+  const { raftarium } = useApp();
+  const words = useLessonWords();
+  const lecture = useAppState((state) => (state.presenting ? state.lecture : null));
+  const course = use(loadCourseLessons());
+  const next = adjacentLesson(course, subject, 1);
+  const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(subject));
+  function openNext(): void {
+    if (lecture !== null) lecture.stepToItem(1);
+    else if (next === undefined) raftarium.toggleSheet('lessons');
+    else continueOrRestartLesson(raftarium, next);
+  }
+  return (
+    <button
+      type="button"
+      className={isCustomLesson ? undefined : 'primary'}
+      onClick={ignoreDoubleClick(openNext)}
+    >
+      {lecture !== null ? words.goOn : next === undefined ? words.toList : words.toNext}{' '}
+      <ArrowRight size="1em" aria-hidden="true" />
+    </button>
+  );
+}

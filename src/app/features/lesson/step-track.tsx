@@ -1,0 +1,38 @@
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { canGoToPreviousStep, openLessonStep } from './lesson-runner.js';
+import { furthestStepReached } from './progress-storage.js';
+import { countLessonSteps } from './step-lookup.js';
+import { useActiveStep } from './use-active-step.js';
+import { useLessonWords } from './words.js';
+import './step-track.css';
+
+/** A lesson's steps as numbers. The learner can return to any step that they have reached. */
+export function LessonStepTrack({ onOpen }: { readonly onOpen?: () => void }) {
+  const words = useLessonWords();
+  const { raftarium } = useApp();
+  const subject = useAppState((state) => state.subject);
+  const current = useActiveStep();
+  if (subject === null || current === null) return null;
+  const stepCount = countLessonSteps(current.lesson);
+  const reached = furthestStepReached(subject);
+  return (
+    <ol className="step-track" aria-label={words.steps}>
+      {Array.from({ length: stepCount }, (_, i) => (
+        <li key={i}>
+          <button
+            type="button"
+            aria-label={words.step(i + 1, stepCount)}
+            aria-current={i === current.taking.step ? 'step' : undefined}
+            disabled={i > reached || !canGoToPreviousStep(current)}
+            onClick={() => {
+              onOpen?.();
+              openLessonStep(raftarium, subject, i);
+            }}
+          >
+            <span>{i + 1}</span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,12 @@
+import { useAppState } from '../../ui/app-context.js';
+import { activeLessonStep, type ActiveLessonStep } from './lesson-runner.js';
+
+/** The current step, or null outside a lesson. It does not change with each event of the run. */
+export const useActiveStep = (): ActiveLessonStep | null =>
+  useAppState(activeLessonStep, looksSame);
+
+function looksSame(before: ActiveLessonStep | null, now: ActiveLessonStep | null): boolean {
+  return (
+    before?.taking === now?.taking && before?.phase === now?.phase && before?.lesson === now?.lesson
+  );
+}
