@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { Suspense } from 'react';
 import { AttachedStatusBar } from '../features/attached/lazy.js';
+import { LectureMenu } from '../features/presenter/lazy.js';
 import { ScenarioTitle } from '../features/scenarios/lazy.js';
 import { currentMode } from '../store/modes.js';
 import { useApp, useAppState, useIsRecorded, useWords } from '../ui/app-context.js';
@@ -14,10 +15,12 @@ export function ModeBar() {
   const words = useWords();
   const { raftarium } = useApp();
   const mode = useAppState(currentMode);
+  const isInClass = useAppState(({ lecture }) => lecture !== null) && mode === 'presenting';
   const hasExit = useAppState(canExit);
   return (
     <div className={mode === null ? 'mode-bar' : 'mode-bar in-mode'}>
       <ModeName />
+      <Suspense>{isInClass && <LectureMenu />}</Suspense>
       <Suspense>{mode === 'live' && <AttachedStatusBar />}</Suspense>
       <ActiveBugBadge />
       {hasExit && (

@@ -8,8 +8,9 @@ import { AppProvider, useApp, useWords, useAppState, useCatalogWords } from '../
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { ScenarioTitle } from '../features/scenarios/index.js';
 import { useScenarioWords } from '../features/scenarios/words.js';
-import { MoreActions } from '../features/actions/more-actions.js';
+import { ActionBar } from '../features/actions/action-bar.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
+import { ModeBar } from './mode-bar.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { PlaybackBar } from '../features/playback/playback-bar.js';
 import { currentBookmarkCaption, nextBookmarkAfter } from '../features/presenter/bookmarks.js';
@@ -22,6 +23,8 @@ import { PresenterNotes } from '../features/presenter/presenter-notes.js';
 import { isAtScenarioBoundary } from '../features/presenter/lecture-runner.js';
 import { lessonProgressOf } from '../store/app-state.js';
 import './presenter-window.css';
+
+const DESK_SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
 
 /**
  * The lecturer's popup: the controls, what comes next, and notes. It is a portal of the projector's page, so it needs
@@ -82,26 +85,27 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
     container &&
     createPortal(
       <AppProvider value={popupApp}>
-        <main className="desk">
-          <Suspense>
-            <NowAndNext />
-          </Suspense>
-          <PresenterNotes />
-          <Suspense>
-            {sheet === null ? (
-              <section className="sheet" aria-label={words.presenterWindow.actions}>
-                <h2>{words.presenterWindow.actions}</h2>
-                <MoreActions />
-              </section>
-            ) : (
-              <SheetFrame key={sheet} sheet={sheet} />
-            )}
-          </Suspense>
-        </main>
-        <PlaybackBar>
-          <SheetToggleButton sheet="setup">{sheets.setup}</SheetToggleButton>
-          <SheetToggleButton sheet="scenarios">{sheets.scenarios}</SheetToggleButton>
-        </PlaybackBar>
+        <div className="desk">
+          <header className="bar">
+            <div className="bar-start">
+              {DESK_SHEETS.map((name) => (
+                <SheetToggleButton key={name} sheet={name}>
+                  {sheets[name]}
+                </SheetToggleButton>
+              ))}
+            </div>
+            <ModeBar />
+          </header>
+          <main inert={sheet !== null}>
+            <Suspense>
+              <NowAndNext />
+            </Suspense>
+            <PresenterNotes />
+            <ActionBar />
+          </main>
+          {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
+          <PlaybackBar />
+        </div>
       </AppProvider>,
       container,
     )
@@ -133,7 +137,7 @@ function NowAndNext() {
     return nextCaption ?? headlineForMoment(moment, pageWords).title;
   }
   return (
-    <header>
+    <header className="now-and-next">
       {isLesson && <h1>{isOver ? end : <ScenarioTitle />}</h1>}
       {!isLesson && (
         <>

@@ -1,6 +1,7 @@
 import { Menu } from 'lucide-react';
 import { Suspense } from 'react';
 import { OpenFullPageLink } from '../features/embed/lazy.js';
+import { openPresenterWindow } from '../features/presenter/window-lifecycle.js';
 import { ShareMenu } from '../features/share/share-menu.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { BrandLogo } from '../ui/icons.js';
@@ -29,6 +30,7 @@ export function TopBar() {
             <AppearanceMenu />
           </>
         )}
+        {kind === 'for-presenter' && <PresenterWindowButton />}
         <Suspense>{kind === 'in-frame' && <OpenFullPageLink />}</Suspense>
         {kind !== 'for-presenter' && <OverflowMenu />}
       </div>
@@ -82,6 +84,15 @@ function ToolDoors() {
       </button>
       <SheetToggleButton sheet="help">{sheets.help}</SheetToggleButton>
     </>
+  );
+}
+
+function PresenterWindowButton() {
+  const { raftarium } = useApp();
+  return (
+    <button type="button" className="to-desk" onClick={() => openPresenterWindow(raftarium)}>
+      {useWords().top.presenterWindow}
+    </button>
   );
 }
 

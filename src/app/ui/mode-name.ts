@@ -1,4 +1,5 @@
 import type { Words } from '../../i18n/en/words.js';
+import { LESSON_NAMES } from '../../teaching/scenarios/lessons.js';
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../store/app-state.js';
 import { currentMode } from '../store/modes.js';
@@ -18,10 +19,15 @@ export function modeName(state: AppState, { modes, sheets, top }: Words): string
     case 'presenting':
       return top.present;
     case 'subject':
-      if (subject?.lesson !== undefined) return modes.lesson;
+      if (subject?.lesson !== undefined) return lessonKind(subject.lesson.name, modes);
       if (subject !== null && hasChallengeGoal(subject)) return modes.challenge;
       return subject?.recording === undefined ? modes.scenario : modes.recording;
     default:
       return mode && modes[mode];
   }
+}
+
+function lessonKind(name: string | null | undefined, modes: Words['modes']): string {
+  const index = LESSON_NAMES.findIndex((one) => one === name);
+  return index < 0 ? modes.lesson : modes.numberedLesson(index + 1);
 }

@@ -61,7 +61,6 @@ export const enLesson = {
     begin: 'Add steps',
     add: 'Add a step up to this moment',
     take: 'Try it',
-    share: 'Share it',
     faulty: 'Students would notice these mistakes in your lesson:',
     shareAnyway: 'Share it anyway',
     step: (number: number, ms: string) => `Step ${number}, up to ${ms} ms`,

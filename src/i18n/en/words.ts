@@ -75,6 +75,7 @@ export const en = {
     scenario: 'Scenario',
     challenge: 'Challenge',
     lesson: 'Lesson',
+    numberedLesson: (number: number) => `Lesson ${number}`,
     recording: 'Recording',
   },
 

@@ -49,7 +49,6 @@ export const zhLesson: LessonWords = {
     begin: '分步讲解',
     add: '再加一步，到这一刻为止',
     take: '试学一遍',
-    share: '分享',
     faulty: '这节课有以下错误，学生上课时会遇到：',
     shareAnyway: '仍然分享',
     step: (number, ms) => `第 ${number} 步，到 ${ms} 毫秒为止`,

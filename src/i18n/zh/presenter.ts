@@ -19,7 +19,6 @@ export const zhPresenter: PresenterWords = {
     title: '教师窗口 · Raftarium',
     now: '当前',
     next: '接下来',
-    actions: '操作',
     notes: '备注',
     question: '问题',
     answer: '答案',

@@ -73,6 +73,7 @@ export const zh: Words = {
     scenario: '场景',
     challenge: '挑战',
     lesson: '课程',
+    numberedLesson: (number) => `第 ${number} 课`,
     recording: '运行记录',
   },
 

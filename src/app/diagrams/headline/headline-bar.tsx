@@ -3,7 +3,13 @@ import { currentBookmark, visibleSenderNote } from '../../store/view-actions.js'
 import { predictionOf, type AppState } from '../../store/app-state.js';
 import { LiveActionErrorNotice } from '../../features/attached/lazy.js';
 import { ScenarioButtons } from '../../features/scenarios/lazy.js';
-import { isNarratedByLesson, useIsRecorded, useWords, useAppState, useIsLive } from '../../ui/app-context.js';
+import {
+  isNarratedByLesson,
+  useIsRecorded,
+  useWords,
+  useAppState,
+  useIsLive,
+} from '../../ui/app-context.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
 import { CurrentEventHeadline } from './event-headline.js';
 import { HeadlineOverride, type HeadlineKind } from './headline-overrides.js';
@@ -51,7 +57,13 @@ function chooseHeadlineKind(state: AppState): HeadlineKind | 'greeting' {
   if (visibleSenderNote(state) !== null) return 'remark';
   const slide = state.lecture?.slideAt(state);
   if (slide === 'end' || slide === 'point') return 'sign';
-  if (isNarratedByLesson(state) && tool?.name === 'lesson' && viewpoint === null && causalChain === null) return 'lesson';
+  if (
+    isNarratedByLesson(state) &&
+    tool?.name === 'lesson' &&
+    viewpoint === null &&
+    causalChain === null
+  )
+    return 'lesson';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
   if (tool?.name === 'cut' || tool?.name === 'partition') return 'tool';
   const pending = predictionOf(tool)?.pending;

@@ -12,11 +12,10 @@ import type {
 } from '../../../teaching/scenarios/lesson-steps.js';
 import { useApp, useAppState, useCatalogWords } from '../../ui/app-context.js';
 import { formatMs } from '../../ui/formatting.js';
-import { MenuButton } from '../../ui/menu.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { Stage } from '../../diagrams/stage/stage.js';
 import { PlaybackBar } from '../playback/playback-bar.js';
-import { ShareForm } from '../share/lazy.js';
+import { ShareMenu } from '../share/share-menu.js';
 import {
   addStepAtPlayhead,
   editableDescription,
@@ -140,9 +139,7 @@ function LessonFields() {
             </button>
           </>
         )}
-        <MenuButton label={words.share} button={words.share}>
-          {() => <ShareForm />}
-        </MenuButton>
+        <ShareMenu />
       </p>
     </div>
   );

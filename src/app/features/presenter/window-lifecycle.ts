@@ -18,7 +18,7 @@ export function keepPresenterWindowForReload({ document: page }: Window, note: s
   try {
     sessionStorage.setItem(WINDOW_NAME, 'open');
   } catch {
-    // Then the menu connects the window again.
+    // Then the top bar's button connects the window again.
   }
 }
 
