@@ -1,7 +1,6 @@
 /** The table of votes, and the marks that capabilities add to the logs. */
 export const enLog = {
   snapshot: 'snapshot',
-  values: (count: number) => `${count} ${count === 1 ? 'value' : 'values'}`,
   opens: (node: string, index: number, term: number) =>
     `${node}, snapshot up to index ${index}, term ${term}: show its values`,
   numbered: (command: string, client: string, sequence: number) =>
@@ -15,7 +14,6 @@ export const enLog = {
   handsOver: (to: string) => `transfer to ${to}`,
   conflict: (term: number) => `all from term ${term}`,
   skips: (count: number) => `back ${count} in one step`,
-  onDisk: (index: number) => `on disk up to index ${index}`,
   votes: {
     title: 'Votes by term',
     outcome: 'Outcome',

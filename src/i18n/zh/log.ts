@@ -2,7 +2,6 @@ import type { LogWords } from '../en/log.js';
 
 export const zhLog: LogWords = {
   snapshot: '快照',
-  values: (count) => `${count} 个值`,
   opens: (node, index, term) => `${node}，快照，到索引 ${index}，任期 ${term}：查看其中的值`,
   numbered: (command, client, sequence) => `${command}（${client}，序列号 ${sequence}）`,
   skipped: (command) => `${command}，因重复而跳过`,
@@ -14,7 +13,6 @@ export const zhLog: LogWords = {
   handsOver: (to) => `正在转移给 ${to}`,
   conflict: (term) => `都属于任期 ${term}`,
   skips: (count) => `一次回退 ${count} 个条目`,
-  onDisk: (index) => `索引 ${index} 及之前的内容已写入磁盘`,
   votes: {
     title: '各任期投票',
     outcome: '结果',

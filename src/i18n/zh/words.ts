@@ -176,11 +176,13 @@ export const zh: Words = {
     title: '各服务器的日志',
     committed: '已提交',
     stored: '已存储',
-    kept: '在宕机服务器的磁盘上',
-    missing: '缺失',
-    index: '索引',
+    kept: '服务器宕机',
+    fromTerm: (term) => `t${term} = 来自任期 ${term}`,
+    term: '任期',
+    voted: '投给',
+    behind: (entries) => `落后 ${entries} 条`,
+    fold: (from, to) => `条目 ${from} 到 ${to}，已折叠：展开`,
     commit: '提交',
-    applied: '应用',
     match: 'match',
     next: 'next',
     empty: '还没有条目。',
@@ -193,7 +195,8 @@ export const zh: Words = {
   },
 
   safety: {
-    hold: (properties) => `${properties} 条安全性质都成立`,
+    title: '安全性质',
+    hold: '安全性质都成立',
     broken: (properties) => `已违反：${properties.join('、')}`,
     properties: {
       'election-safety': '选举安全性',

@@ -14,7 +14,7 @@ const DIRECTIONS: Readonly<Record<string, readonly [across: number, down: number
 export function focusAdjacentCell(event: KeyboardEvent<HTMLElement>): void {
   const direction = DIRECTIONS[event.key];
   if (direction === undefined || event.shiftKey) return;
-  const rows = [...event.currentTarget.querySelectorAll('.log-row, .log-key')].map((row) => [
+  const rows = [...event.currentTarget.querySelectorAll('.log-row, .log-key ul')].map((row) => [
     ...row.querySelectorAll<HTMLElement>('.cell[tabindex], .explained'),
   ]);
   const focused = event.target as HTMLElement;

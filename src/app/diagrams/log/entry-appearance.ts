@@ -10,7 +10,7 @@ import {
 } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
 import type { Server } from '../../../core/server/server.js';
-import { appliedEntriesOf } from './applied-entries.js';
+import { skippedEntriesOf } from './skipped-entries.js';
 
 /** An entry's CSS class, its text in the cell, and its description for screen readers. */
 export interface EntryAppearance {
@@ -25,7 +25,7 @@ export function entryAppearancesOf(
   words: LogWords,
 ): (index: number) => EntryAppearance {
   const { node } = server;
-  const { isSkipped } = appliedEntriesOf(server, moment);
+  const isSkipped = skippedEntriesOf(server, moment);
   return (index) => {
     const { command, session, configuration } = node.log.at(index);
     const text = shortCommand(command);
@@ -45,12 +45,12 @@ export function entryAppearancesOf(
       const before = candidates.find((item) => membersOf(item).length > 0);
       const change = formatMembershipChange(before ?? configuration, configuration, words);
       return {
-        className: change.includes(' ') ? 'worded members-entry' : 'members-entry',
+        className: 'worded members-entry',
         text: change,
         description: command,
       };
     }
-    if (command === '') return { className: 'no-op', text, description: text };
+    if (command === '') return { className: 'worded no-op', text, description: text };
     const description = session
       ? words.numbered(command, session.client, session.sequence)
       : command;

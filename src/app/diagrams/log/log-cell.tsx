@@ -5,27 +5,50 @@ import { isServerRunning, type Server } from '../../../core/server/server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { buttonPressProps } from '../space-time/press-props.js';
 import { termColorClass } from '../../ui/formatting.js';
+import { textWidthInChars } from '../../ui/text-width.js';
 import type { EntryAppearance } from './entry-appearance.js';
 import { loadCauses } from '../../features/causes/lazy.js';
+
+export type CellState = keyof Words['log']['states'];
+
+/** The room in a cell. */
+export interface CellRoom {
+  readonly widthEm: number;
+  readonly isTall: boolean;
+}
 
 interface Props {
   readonly node: string;
   readonly entry: Entry;
   readonly index: number;
-  readonly state: keyof Words['log']['states'];
+  readonly state: CellState;
+  readonly room: CellRoom;
   readonly appearance?: EntryAppearance | undefined;
 }
 
-export function logCellState(server: Server, index: number): Props['state'] {
+export function logCellState(server: Server, index: number): CellState {
   if (server.status === 'down') return 'kept';
   if (!isServerRunning(server)) return 'seen';
   return index <= server.node.commitIndex ? 'committed' : 'stored';
 }
 
+/* In em: a character of the smallest text, and the narrowest cell of each form. */
+const CHAR_EM = 0.5;
+const MIN_WIDTH_EM = { beside: 4.25, above: 2, term: 1.6 } as const;
+
+/** The CSS class for a cell's form: the request beside the term, above it, the term alone, or only its number. */
+export function cellFormOf(text: string, { widthEm, isTall }: CellRoom): string {
+  const textEm = textWidthInChars(text) * CHAR_EM;
+  if (widthEm >= MIN_WIDTH_EM.beside) return isTall && textEm + 2.6 > widthEm ? 'above' : 'beside';
+  if (isTall && widthEm >= Math.max(MIN_WIDTH_EM.above, textEm + 0.4)) return 'above';
+  return widthEm >= MIN_WIDTH_EM.term ? 'term-only' : 'term-only number-only';
+}
+
 /** An entry in a log. Pressing it highlights its causes. */
-export function LogCell({ node, entry, index, state, appearance }: Props) {
+export function LogCell({ node, entry, index, state, room, appearance }: Props) {
   const words = useWords();
   const { raftarium } = useApp();
+  const text = appearance?.text ?? shortCommand(entry.command);
   const label = words.log.cell(
     index,
     appearance?.description ?? entry.command,
@@ -37,7 +60,7 @@ export function LogCell({ node, entry, index, state, appearance }: Props) {
   });
   return (
     <span
-      className={`cell ${state} ${termColorClass(entry.term)} ${appearance?.className ?? ''}`}
+      className={`cell ${state} ${termColorClass(entry.term)} ${cellFormOf(text, room)} ${appearance?.className ?? ''}`}
       role="button"
       tabIndex={-1}
       aria-label={words.log.cellOf(node, label)}
@@ -46,10 +69,10 @@ export function LogCell({ node, entry, index, state, appearance }: Props) {
     >
       {entry.term < 0 ? (
         // Only the position of this entry is known.
-        <code>?</code>
+        <b>?</b>
       ) : (
         <>
-          <code>{appearance?.text ?? shortCommand(entry.command)}</code>
+          <code>{text}</code>
           <small>
             <i>t</i>
             {entry.term}

@@ -1,41 +1,23 @@
-import { Check, X } from 'lucide-react';
-import { Suspense } from 'react';
-import { checkedProperties } from '../../../core/safety/safety-state.js';
-import { useWords, useAppState, useUnrecordedFields } from '../../ui/app-context.js';
+import { findLeader } from '../../../core/simulation/world.js';
+import { logWords } from '../../../i18n/catalogs/log.js';
+import { useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { termColorClass } from '../../ui/formatting.js';
 import { GlossaryTerm } from '../../ui/glossary-term.js';
-import { StateMachineViewButton } from '../../features/state-machine/lazy.js';
 
-const CELL_STATES = ['committed', 'stored', 'kept', 'missing'] as const;
+const CELL_STATES = ['committed', 'stored', 'kept'] as const;
 
-/** A line below the logs that explains the cells and shows whether the safety properties hold. */
-export function LogLegend({ empty }: { readonly empty: boolean }) {
-  const { log } = useWords();
-  const unrecordedFields = useUnrecordedFields();
-  const hasSnapshots = useAppState(({ moment }) => moment.world.capabilities.includes('snapshots'));
-  return (
-    <div className="log-key">
-      {empty ? (
-        <p className="empty">{unrecordedFields.has('log') ? log.contentsUnknown : log.empty}</p>
-      ) : (
-        <CellStateLegend tabIndex={-1} />
-      )}
-      {!unrecordedFields.has('promises') && <SafetyStatus />}
-      <Suspense>{hasSnapshots && <StateMachineViewButton />}</Suspense>
-    </div>
-  );
-}
-
-/** Explains the cells. Items that do not fit are left out. */
+/** Explains the cells, in the colour of the newest entry. Items that do not fit are left out. */
 export function CellStateLegend({ tabIndex = 0 }: { readonly tabIndex?: number }) {
   const { log } = useWords();
-  const isAnyNodeDown = useAppState(({ moment }) =>
-    moment.world.servers.some(({ status }) => status === 'down'),
-  );
-  // The rarest kind of cell needs its explanation most.
-  const states = isAnyNodeDown ? [...new Set(['kept', ...CELL_STATES] as const)] : CELL_STATES;
+  const { snapshot } = useCatalogWords(logWords);
+  const term = useAppState(({ moment: { world } }) => {
+    const entries = (findLeader(world) ?? world.servers[0])?.node.log;
+    return entries?.has(entries.length) ? Math.max(1, entries.at(entries.length).term) : 1;
+  });
+  const hasSnapshots = useAppState(({ moment }) => moment.world.capabilities.includes('snapshots'));
   return (
-    <ul>
-      {states.map((state) => (
+    <ul className={termColorClass(term)}>
+      {CELL_STATES.map((state) => (
         <li key={state}>
           <i className={`swatch ${state}`} />
           <GlossaryTerm field={state} tabIndex={tabIndex}>
@@ -43,27 +25,12 @@ export function CellStateLegend({ tabIndex = 0 }: { readonly tabIndex?: number }
           </GlossaryTerm>
         </li>
       ))}
+      {hasSnapshots && (
+        <li>
+          <i className="swatch snapshot" /> {snapshot}
+        </li>
+      )}
+      <li>{log.fromTerm(term)}</li>
     </ul>
-  );
-}
-
-/** The safety properties of Figure 3, and those that capabilities add, as one item. Pointing at it shows their names. */
-function SafetyStatus() {
-  const { safety } = useWords();
-  const violations = useAppState((state) => state.moment.safety.violations);
-  const properties = checkedProperties(useAppState(({ moment }) => moment.world.capabilities));
-  const broken = properties.filter((name) => violations.some(({ property }) => property === name));
-  const holds = broken.length === 0;
-  const Icon = holds ? Check : X;
-  return (
-    <p
-      className={`promises ${holds ? '' : 'broken'}`}
-      title={properties.map((name) => safety.properties[name]).join('\n')}
-    >
-      <Icon aria-hidden="true" />{' '}
-      {holds
-        ? safety.hold(properties.length)
-        : safety.broken(broken.map((name) => safety.properties[name]))}
-    </p>
   );
 }

@@ -1,161 +1,123 @@
 import { memo, Suspense, type ReactNode } from 'react';
+import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { isServerRunning, roleOrStatusOf, type Server } from '../../../core/server/server.js';
-import { useWords, useUnrecordedFields } from '../../ui/app-context.js';
+import { useAppState, useWords, useUnrecordedFields } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/equal-ignoring-timers.js';
+import { termColorClass } from '../../ui/formatting.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
-import { LogCell, logCellState } from './log-cell.js';
-import type { EntryAppearance } from './entry-appearance.js';
+import { ConflictingEntryMark } from '../../features/bug-lab/lazy.js';
 import { LogCauseHighlights } from '../../features/causes/lazy.js';
+import type { LogColumns } from './log-columns.js';
+import { LogEntries } from './log-entries.js';
+import {
+  BehindNote,
+  ConflictRangeBracket,
+  MatchAndNextIndexMarks,
+  TransferNote,
+} from './row-annotations.js';
 
-export function inclusiveRange(first: number, last: number): readonly number[] {
-  return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
-}
-
-/** The parts that capabilities add to a row. */
-export interface LogRowExtras {
-  readonly appearanceOf?: (index: number) => EntryAppearance;
-  /** The word for a node that is not a voter. */
-  readonly memberLabel?: string;
-  /** Drawn before the cells, as a snapshot is. */
-  readonly underlay?: ReactNode;
-}
-
-interface RowProps extends LogRowExtras {
+export interface LogRowProps {
   readonly server: Server;
-  /** The leader whose knowledge about this follower is shown above the row. */
+  /** The leader whose matchIndex and nextIndex for this follower are shown above the row. */
   readonly leader: Server | null;
-  readonly first: number;
-  readonly last: number;
-  /** Width of a column, in px. */
-  readonly cell: number;
-  /** Drawn over the cells. */
-  readonly children?: ReactNode;
+  readonly columns: LogColumns;
+  readonly isTall: boolean;
+  readonly onOpenFold?: (index: number) => void;
 }
 
-/** One node's log: its entries, how far they are committed and applied, and what the leader knows about them. */
-export const LogRow = memo(function LogRow(props: RowProps) {
-  const { server, leader, first, last, cell, children, appearanceOf, memberLabel, underlay } =
-    props;
+interface Props extends LogRowProps {
+  /** The number of entries that the log is said to be behind; 0 for no such note. */
+  readonly behind?: number;
+  readonly violation?: SafetyViolation | undefined;
+}
+
+/** One server's persistent state, as in Figure 2, and its commitIndex. */
+export const LogRow = memo(function LogRow(props: Props) {
+  const { server, leader, columns, isTall, onOpenFold, behind = 0, violation } = props;
   const words = useWords();
   const { id, node } = server;
-  const isStopped = !isServerRunning(server);
   const role = roleOrStatusOf(server);
-  const { log, commitIndex, lastApplied } = node;
+  const { log, commitIndex } = node;
   const causalChain = useCausalChain();
-  const unrecordedFields = useUnrecordedFields();
+  const unrecorded = useUnrecordedFields();
+  const isSelected = useAppState(({ selection }) => selection?.kind === 'node' && selection.id === id);
+  const hasMarks = leader?.node.leadership?.nextIndex[id] !== undefined && !unrecorded.has('nextIndex');
+  const transferTo = isServerRunning(server) ? node.leadership?.beyond?.transfer?.to : undefined;
+  const isMarked = hasMarks || transferTo !== undefined;
   return (
     <li
-      className={`log-row ${role} ${memberLabel === undefined ? '' : 'apart'}`}
+      className={`log-row ${role} ${isSelected ? 'selected' : ''} ${isMarked ? 'marked' : ''}`}
       aria-label={words.log.row(id, words.roles[role], log.length - log.start, commitIndex)}
     >
-      <div className="log-name">
-        <RoleIcon role={role} />
-        <b>
-          {id}
-          {memberLabel && <small>{memberLabel}</small>}
-        </b>
-      </div>
+      <RowHeading
+        server={server}
+        isTermKnown={!unrecorded.has('currentTerm')}
+        isVoteKnown={!unrecorded.has('votedFor')}
+      />
       <div className="log-cells">
         <Suspense>
-          {causalChain !== null && (
-            <LogCauseHighlights
-              trail={causalChain}
-              node={id}
-              first={first}
-              last={last}
-              cell={cell}
-            />
-          )}
+          {causalChain !== null && <LogCauseHighlights trail={causalChain} node={id} columns={columns} />}
         </Suspense>
-        {underlay}
-        {inclusiveRange(Math.max(first, log.start + 1), last).map((index) => (
-          <span key={index} style={{ left: (index - 1) * cell, width: cell }}>
-            {index > log.length ? (
-              <i className="missing-dot" />
-            ) : (
-              <LogCell
-                node={id}
-                entry={log.at(index)}
-                index={index}
-                state={logCellState(server, index)}
-                appearance={appearanceOf?.(index)}
-              />
-            )}
-          </span>
-        ))}
-        {!isStopped && (
-          <CommitIndexLine commitIndex={commitIndex} lastApplied={lastApplied} cell={cell} />
-        )}
-        {leader?.node.leadership?.nextIndex[id] !== undefined &&
-          !unrecordedFields.has('nextIndex') && (
-            <MatchAndNextIndexMarks leader={leader} follower={id} cell={cell} />
-          )}
-        {children}
+        <LogEntries
+          {...{ server, columns, isTall, onOpenFold }}
+          renderMissing={({ from }) => from > log.length + behind && <i className="missing-dot" />}
+        />
+        {behind > 0 && <BehindNote length={log.length} behind={behind} columns={columns} />}
+        {hasMarks && <MatchAndNextIndexMarks leader={leader} follower={id} columns={columns} />}
+        {hasMarks && <ConflictRangeBracket follower={id} columns={columns} />}
+        {transferTo !== undefined && <TransferNote to={transferTo} />}
+        <Suspense>
+          {violation && <ConflictingEntryMark node={id} violation={violation} columns={columns} />}
+        </Suspense>
       </div>
       <div className="log-ends">
-        {isStopped ? <small>—</small> : unrecordedFields.has('commitIndex') ? '?' : commitIndex}
+        {!isServerRunning(server) ? <small>–</small> : unrecorded.has('commitIndex') ? '?' : commitIndex}
       </div>
     </li>
   );
-}, arePropsEqualIgnoringTimers);
+}, areRowsEqual);
 
-/** A line from index 1 to commitIndex, with a diamond at lastApplied. */
-export function CommitIndexLine({
-  commitIndex,
-  lastApplied,
-  cell,
+function areRowsEqual(before: Props, after: Props): boolean {
+  return arePropsEqualIgnoringTimers(
+    { ...before, columns: before.columns.key },
+    { ...after, columns: after.columns.key },
+  );
+}
+
+/** The start of a row: role, name, term and vote. */
+export function RowHeading({
+  server,
+  isTermKnown,
+  isVoteKnown,
 }: {
-  readonly commitIndex: number;
-  readonly lastApplied: number;
-  readonly cell: number;
-}) {
-  if (commitIndex === 0) return null;
+  readonly server: Server;
+  readonly isTermKnown: boolean;
+  readonly isVoteKnown: boolean;
+}): ReactNode {
+  const { log } = useWords();
+  const { currentTerm, votedFor } = server.node;
+  const color = termColorClass(currentTerm);
   return (
     <>
-      <i className="commit-rule" style={{ width: commitIndex * cell }} />
-      {lastApplied > 0 && <i className="applied-mark" style={{ left: lastApplied * cell }} />}
+      <ServerName server={server} />
+      <div className={`log-term ${color}`}>
+        <span className="log-label">{log.term} </span>
+        {isTermKnown ? currentTerm : '?'}
+      </div>
+      <div className={`log-vote ${color}`}>
+        <span className="log-label">{log.voted} </span>
+        {votedFor !== null ? <b>{votedFor}</b> : isVoteKnown ? '–' : '?'}
+      </div>
     </>
   );
 }
 
-/** The leader's knowledge of a follower: the last index known to match, if any, and the next one to send. */
-export function MatchAndNextIndexMarks({
-  leader,
-  follower,
-  cell,
-}: {
-  readonly leader: Server;
-  readonly follower: string;
-  readonly cell: number;
-}) {
-  const words = useWords();
-  const match = leader.node.leadership?.matchIndex[follower] ?? 0;
-  const next = leader.node.leadership?.nextIndex[follower] ?? 1;
-  const columnStyle = (index: number) => ({ left: (index - 1) * cell, width: cell });
+export function ServerName({ server }: { readonly server: Server }) {
   return (
-    <>
-      {match > 0 && (
-        <span className="log-mark" style={columnStyle(match)}>
-          <Triangle filled /> <span>{words.log.match}</span>
-        </span>
-      )}
-      <span className="log-mark" style={columnStyle(next)}>
-        <Triangle filled={false} /> <span>{words.log.next}</span>
-      </span>
-    </>
-  );
-}
-
-function Triangle({ filled }: { readonly filled: boolean }) {
-  return (
-    <svg viewBox="-6 -5 12 10" aria-hidden="true">
-      <path
-        d="M-4.5,-3.5H4.5L0,4Z"
-        fill={filled ? 'currentColor' : 'none'}
-        stroke="currentColor"
-        strokeWidth="1.5"
-      />
-    </svg>
+    <div className="log-name">
+      <RoleIcon role={roleOrStatusOf(server)} />
+      <b>{server.id}</b>
+    </div>
   );
 }

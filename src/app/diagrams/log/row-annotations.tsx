@@ -1,56 +1,99 @@
-import { HardDrive } from 'lucide-react';
 import { logWords } from '../../../i18n/catalogs/log.js';
-import { configurationOf } from '../../../core/raft/node.js';
-import { nodesWithEntry } from '../../../core/raft/quorum.js';
-import { isServerRunning, type Server } from '../../../core/server/server.js';
-import { rulesOf, type World } from '../../../core/simulation/world.js';
-import { useAppState, useCatalogWords } from '../../ui/app-context.js';
-import { MajorityTallies } from './majority-tallies.js';
+import type { Server } from '../../../core/server/server.js';
+import type { World } from '../../../core/simulation/world.js';
+import { useAppState, useCatalogWords, useWords } from '../../ui/app-context.js';
+import { useTextSize } from '../../ui/use-text-size.js';
+import { boxOf, type LogColumns } from './log-columns.js';
 
-interface Props {
-  readonly server: Server;
-  /** The right edge of an index's column, in px. */
-  readonly x: (index: number) => number;
+interface FollowerProps {
+  readonly follower: string;
+  readonly columns: LogColumns;
 }
 
-/** After a leader's last entry: that it is handing over, or the copies of that entry while the members change. */
-export function LeaderRowNote({ server, x }: Props) {
-  const words = useCatalogWords(logWords);
-  const { leadership, log, commitIndex } = server.node;
-  if (leadership === null || !isServerRunning(server)) return null;
-  const to = leadership.beyond?.transfer?.to;
-  const style = { left: x(log.length) };
-  if (to !== undefined) {
-    return (
-      <div className="log-note closed" style={style}>
-        {words.handsOver(to)}
-      </div>
-    );
-  }
-  if (log.configured === null || log.length <= commitIndex) return null;
+/** The narrowest gap that has room for words, in em. */
+const BEHIND_WORDS_EM = 4.2;
+
+/** Spans the entries that a short log lacks. */
+export function BehindNote({
+  length,
+  behind,
+  columns,
+}: {
+  readonly length: number;
+  readonly behind: number;
+  readonly columns: LogColumns;
+}) {
+  const text = useWords().log.behind(behind);
+  const box = boxOf(columns, { from: length + 1, to: length + behind });
+  const fits = box.width >= BEHIND_WORDS_EM * useTextSize();
   return (
-    <div className="log-note" style={style}>
-      <MajorityTallies
-        voters={configurationOf(server.node).voters}
-        counted={nodesWithEntry(server.node, log.length)}
-        singleSetLabel={words.votes.count}
-        ariaLabel={(...tally) => words.tally(log.length, ...tally)}
-      />
-    </div>
+    <p className="log-behind" style={box} title={text}>
+      {fits ? text : `−${behind}`}
+    </p>
   );
 }
 
-/** A bracket around the entries that one rejection covers, while it is on its way and when the leader reads it. */
-export function ConflictRangeBracket({ server: { id }, x }: Props) {
+/** The room that "match" needs to the left of its triangle, and "next" to the right of its own, in em. */
+const MARK_LABEL_EM = 2.8;
+
+/** The leader's knowledge of a follower: the last index known to match, if any, and the next one to send. */
+export function MatchAndNextIndexMarks({
+  leader,
+  follower,
+  columns,
+}: FollowerProps & { readonly leader: Server }) {
+  const words = useWords().log;
+  const em = useTextSize();
+  const match = leader.node.leadership?.matchIndex[follower] ?? 0;
+  const next = leader.node.leadership?.nextIndex[follower] ?? 1;
+  const middleOf = (index: number) => (columns.x(index - 1) + columns.x(index)) / 2;
+  // After a full row, the next index has no column.
+  const isPastEnd = next > (columns.ranges.at(-1)?.to ?? 0);
+  return (
+    <>
+      {match > 0 && (
+        <p className="log-mark of-match" style={{ left: middleOf(match) }} title={`matchIndex ${match}`}>
+          {middleOf(match) > (MARK_LABEL_EM / 2) * em && <span>{words.match}</span>}
+          <MarkTriangle filled />
+        </p>
+      )}
+      <p className="log-mark" style={{ left: middleOf(next) + (isPastEnd ? em / 2 : 0) }} title={`nextIndex ${next}`}>
+        <MarkTriangle filled={false} />
+        <span>{words.next}</span>
+      </p>
+    </>
+  );
+}
+
+function MarkTriangle({ filled }: { readonly filled: boolean }) {
+  return (
+    <svg viewBox="-6 -5 12 10" aria-hidden="true">
+      <path
+        d="M-4.5,-3.5H4.5L0,4Z"
+        fill={filled ? 'currentColor' : 'var(--bg)'}
+        stroke="currentColor"
+        strokeWidth="1.5"
+      />
+    </svg>
+  );
+}
+
+/** Above the row of a leader that is handing over. */
+export function TransferNote({ to }: { readonly to: string }) {
+  return <p className="log-note">{useCatalogWords(logWords).handsOver(to)}</p>;
+}
+
+/** A bracket around the entries that one rejection covers, while it is in flight and when the leader reads it. */
+export function ConflictRangeBracket({ follower, columns }: FollowerProps) {
   const words = useCatalogWords(logWords);
   const conflict = useAppState(
-    ({ moment }) => findConflictRange(moment.world, id),
+    ({ moment }) => findConflictRange(moment.world, follower),
     (a, b) => JSON.stringify(a) === JSON.stringify(b),
   );
   if (conflict === null) return null;
   const { from, to, term } = conflict;
   return (
-    <div className="skipped-term" style={{ left: x(from - 1), width: x(to) - x(from - 1) }}>
+    <div className="skipped-term" style={boxOf(columns, conflict)}>
       <b>{term === null ? words.skips(to - from + 1) : words.conflict(term)}</b>
     </div>
   );
@@ -78,24 +121,3 @@ function findConflictRange({ event, exchanges }: World, id: string) {
   return null;
 }
 
-/** A line under everything that survives a crash: for real processes, and where snapshots change what a disk holds. */
-export function PersistedEntriesLine({ server: { id, node }, x }: Props) {
-  const label = useCatalogWords(logWords).onDisk(node.log.length);
-  const isShown = useAppState(
-    ({ liveSource, moment: { world } }) =>
-      (liveSource !== null || world.capabilities.includes('snapshots')) &&
-      rulesOf(world, id).stateAfterCrash(node).log.length === node.log.length,
-  );
-  if (!isShown || node.log.length === 0) return null;
-  return (
-    <i
-      className="disk-line"
-      style={{ width: x(node.log.length) }}
-      role="img"
-      aria-label={label}
-      title={label}
-    >
-      <HardDrive />
-    </i>
-  );
-}

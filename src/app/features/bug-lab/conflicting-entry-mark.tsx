@@ -4,19 +4,24 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { SafetyViolation } from '../../../core/safety/check-safety.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useAppState } from '../../ui/app-context.js';
+import { useTextSize } from '../../ui/use-text-size.js';
+import { boxOf, type LogColumns } from '../../diagrams/log/log-columns.js';
 import { useProofWords } from './words.js';
 import './conflicting-entry-mark.css';
 
 interface Props {
   readonly node: NodeId;
   readonly violation: SafetyViolation;
-  /** Width of a column, in px. */
-  readonly cell: number;
+  readonly columns: LogColumns;
 }
 
+/** Width of a character of the label, in em. */
+const CHAR_EM = 0.6;
+
 /** Frames two entries that contradict each other, and shows the correct entry on the wrong one. */
-export function ConflictingEntryMark({ node, violation, cell }: Props) {
+export function ConflictingEntryMark({ node, violation, columns }: Props) {
   const words = useProofWords();
+  const em = useTextSize();
   const moment = useAppState((state) => state.moment);
   const proof = buildViolationProof(moment, violation);
   if (proof?.kind !== 'entries' || (node !== proof.holder && node !== proof.other)) return null;
@@ -28,12 +33,16 @@ export function ConflictingEntryMark({ node, violation, cell }: Props) {
       : entry.term === instead.term
         ? `${shortCommand(entry.command)} ≠ ${shortCommand(instead.command)}`
         : `t${entry.term} ≠ t${instead.term}`;
+  const box = boxOf(columns, { from: index, to: index });
+  const [end, rowWidth] = [columns.x(Math.max(length, index)), columns.x(Infinity)];
+  const labelWidth = (label.length * CHAR_EM + 1) * em;
+  // The label stands after the log if there is room, and otherwise beside the entry. It never leaves the cells.
+  const left =
+    [end, box.left - labelWidth].find((x) => x >= 0 && x + labelWidth <= rowWidth) ??
+    Math.max(0, Math.min(box.left + box.width, rowWidth - labelWidth));
   return (
-    <span className="conflict" style={{ left: (index - 1) * cell, width: cell }}>
-      {/* Drawn behind everything else in its row. */}
-      {node === other && (
-        <b style={{ left: (Math.max(length, index) - index + 1) * cell }}>{label}</b>
-      )}
+    <span className="conflict" style={box}>
+      {node === other && <b style={{ left: left - box.left }}>{label}</b>}
     </span>
   );
 }

@@ -1,7 +1,8 @@
 import { useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { useElementSize } from '../../ui/use-element-size.js';
-import { createLogIndexScale, type LogIndexScale } from '../state-machine/log-scale.js';
-import { LogStrip } from '../state-machine/log-strip.js';
+import { layOutColumns, type LogColumns } from '../../diagrams/log/log-columns.js';
+import { LogEntries } from '../../diagrams/log/log-entries.js';
+import { outlineLogs } from '../../diagrams/log/log-outline.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 
 interface Props {
@@ -10,10 +11,10 @@ interface Props {
   readonly columns: number;
 }
 
-const MAX_SNAPSHOT_WIDTH_EM = 4.4;
+const MAX_SNAPSHOT_WIDTH_EM = 4.8;
 
 /** Narrows the snapshot, so that it takes less space than the entries it replaces. */
-function withCompactSnapshot(scale: LogIndexScale, start: number, em: number): LogIndexScale {
+function withCompactSnapshot(scale: LogColumns, start: number, em: number): LogColumns {
   const { x } = scale;
   const saved = Math.max(0, x(start) - MAX_SNAPSHOT_WIDTH_EM * em);
   return saved === 0
@@ -25,13 +26,13 @@ function withCompactSnapshot(scale: LogIndexScale, start: number, em: number): L
 export function ComparisonLogs({ layout: { middles, pitch, em }, columns }: Props) {
   const { servers } = useWorldIgnoringTimers();
   const [box, { width }] = useElementSize<HTMLDivElement>();
-  const scale = createLogIndexScale(columns, 0, width, em);
+  const scale = layOutColumns({ ...outlineLogs(servers, []), length: columns, compacted: 0 }, width, em);
   const cell = Math.min(1.6 * em, pitch - 1);
   return (
-    <div className="one-line" ref={box} style={{ '--cell': `${cell}px` }}>
+    <div inert ref={box} style={{ '--cell': `${cell}px` }}>
       {servers.map((server, i) => (
         <div key={server.id} className="log-cells" style={{ top: (middles[i] ?? 0) - cell / 2 }}>
-          <LogStrip server={server} scale={withCompactSnapshot(scale, server.node.log.start, em)} />
+          <LogEntries server={server} isTall={false} columns={withCompactSnapshot(scale, server.node.log.start, em)} />
         </div>
       ))}
     </div>

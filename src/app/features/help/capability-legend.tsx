@@ -10,7 +10,6 @@ import { LegendMessageFigure, LegendNodeFigure } from './legend-figures.js';
 import type { CapabilitySymbol } from './capability-symbols.js';
 import { SAMPLE_CAPABILITY_MESSAGES, SAMPLE_NON_VOTER, SAMPLE_SNAPSHOT } from './legend-samples.js';
 import '../capabilities/stage/capability-stage.css';
-import '../../diagrams/log/capability-rows.css';
 
 const FIGURES: Readonly<Record<CapabilitySymbol, ReactNode>> = {
   noOp: <EntryFigure kind="no-op" text="no-op" />,

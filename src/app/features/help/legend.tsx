@@ -4,10 +4,13 @@ import type { Exchange } from '../../../core/simulation/exchange.js';
 import { useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { useTextSize } from '../../ui/use-text-size.js';
-import { LogIndexAxis } from '../../diagrams/log/index-axis.js';
+import { LogAxis } from '../../diagrams/log/log-axis.js';
+import { layOutColumns } from '../../diagrams/log/log-columns.js';
 import { CellStateLegend } from '../../diagrams/log/log-legend.js';
-import { logLayoutCssVariables, layOutLog } from '../../diagrams/log/log-layout.js';
-import { inclusiveRange, LogRow } from '../../diagrams/log/log-row.js';
+import { outlineLogs } from '../../diagrams/log/log-outline.js';
+import { layOutRows, rowCssVariables } from '../../diagrams/log/row-layout.js';
+import { useElementSize } from '../../ui/use-element-size.js';
+import { LogRow } from '../../diagrams/log/log-row.js';
 import { messageLabelOf } from '../../diagrams/stage/message-labels.js';
 import {
   LegendBandFigure,
@@ -203,43 +206,29 @@ function TermsSection({ words }: Props) {
   );
 }
 
-/** Width at which the longest log is fully visible, in em. */
-const LOG_WIDTH_EM = 38;
-const MAX_LOG_LENGTH = Math.max(...SAMPLE_LOG_SERVERS.map(({ node }) => node.log.length));
-
 function LogSection({ words }: Props) {
   const [leader = null] = SAMPLE_LOG_SERVERS;
-  const textSize = useTextSize();
-  const layout = layOutLog({ width: LOG_WIDTH_EM * textSize, height: Infinity }, textSize, {
-    nodes: SAMPLE_LOG_SERVERS.length,
-    entries: MAX_LOG_LENGTH,
-    minVisible: MAX_LOG_LENGTH,
-  });
-  const { name, column } = layout;
+  const em = useTextSize();
+  const [track, { width }] = useElementSize<HTMLDivElement>();
+  const columns = layOutColumns(outlineLogs(SAMPLE_LOG_SERVERS, []), width, em);
   return (
     <section>
       <h3>{words.log.title}</h3>
-      <div className="legend-log" tabIndex={0} role="group" aria-label={words.log.title}>
+      <div className="log marks-above" style={rowCssVariables(layOutRows(3.8 * em, em, 1))}>
+        <LogAxis columns={columns} trackRef={track} />
+        <ul inert>
+          {SAMPLE_LOG_SERVERS.map((server) => (
+            <LogRow
+              key={server.id}
+              server={server}
+              leader={server === leader ? null : leader}
+              columns={columns}
+              isTall
+            />
+          ))}
+        </ul>
         <div className="log-key">
           <CellStateLegend />
-        </div>
-        <div
-          className="log-sheet"
-          style={{ width: LOG_WIDTH_EM * textSize, ...logLayoutCssVariables(layout) }}
-        >
-          <LogIndexAxis first={1} last={layout.columns} nameWidth={name} columnWidth={column} />
-          <ul inert>
-            {SAMPLE_LOG_SERVERS.map((server) => (
-              <LogRow
-                key={server.id}
-                server={server}
-                leader={server === leader ? null : leader}
-                first={1}
-                last={layout.columns}
-                cell={column}
-              />
-            ))}
-          </ul>
         </div>
       </div>
       <p className="note">{words.log.note}</p>

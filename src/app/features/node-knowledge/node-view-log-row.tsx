@@ -1,120 +1,81 @@
 import type { PeerKnowledge } from '../../../teaching/explain/knowledge-from-messages.js';
 import type { NodeView } from '../../../teaching/explain/node-view.js';
 import { shortCommand } from '../../../i18n/short-forms.js';
-import type { Entry } from '../../../core/raft/node.js';
-import { roleOrStatusOf, type Server } from '../../../core/server/server.js';
+import { roleOrStatusOf } from '../../../core/server/server.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { useWords } from '../../ui/app-context.js';
-import { RoleIcon } from '../../ui/icons.js';
-import { LogCell } from '../../diagrams/log/log-cell.js';
-import {
-  CommitIndexLine,
-  MatchAndNextIndexMarks,
-  inclusiveRange,
-} from '../../diagrams/log/log-row.js';
-import { termColorClass } from '../../ui/formatting.js';
-import { SnapshotBlock } from '../../diagrams/log/snapshot-block.js';
+import { cellFormOf, type CellRoom } from '../../diagrams/log/log-cell.js';
+import type { IndexRange } from '../../diagrams/log/log-columns.js';
+import { LogEntries } from '../../diagrams/log/log-entries.js';
+import { RowHeading, type LogRowProps } from '../../diagrams/log/log-row.js';
+import { MatchAndNextIndexMarks } from '../../diagrams/log/row-annotations.js';
 import { describeKnownPeerState, useNodeViewWords } from './describe-peer.js';
-import '../../diagrams/log/capability-rows.css';
 import './node-view.css';
 
-interface Props {
+interface Props extends LogRowProps {
   readonly known: PeerKnowledge;
   readonly view: NodeView;
-  /** The real state of the node. */
-  readonly server: Server;
-  /** The viewing node if it is the leader, which knows how far this follower's log matches. */
-  readonly leader: Server | null;
-  readonly first: number;
-  readonly last: number;
-  readonly cell: number;
 }
 
-/** Another node's log as far as it is known. Unknown entries are pale. */
-export function NodeViewLogRow({ known, view, server, leader, first, last, cell }: Props) {
+/** Another server's row as far as it is known. Unknown entries are pale. */
+export function NodeViewLogRow({ known, view, server, leader, columns, isTall, onOpenFold }: Props) {
   const pageWords = useWords();
   const words = useNodeViewWords();
   const { id } = server;
   const knownServer = findServer(view.world, id) ?? server;
   return (
     <li
-      className={`log-row ${roleOrStatusOf(knownServer)}`}
+      className={`log-row ${roleOrStatusOf(knownServer)} ${leader === null ? '' : 'marked'}`}
       aria-label={words.row(id, describeKnownPeerState(known, words, pageWords) || words.never)}
     >
-      <div className="log-name">
-        <RoleIcon role={roleOrStatusOf(knownServer)} />
-        <b>{id}</b>
-      </div>
+      <RowHeading server={knownServer} isTermKnown={knownServer.node.currentTerm > 0} isVoteKnown={false} />
       <div className="log-cells">
-        {inclusiveRange(first, last).map((index) => (
-          <span key={index} style={{ left: (index - 1) * cell, width: cell }}>
-            <KnownCell known={known} server={server} index={index} />
-          </span>
-        ))}
-        {known.log.start >= first && (
-          <SnapshotBlock log={known.log} x={(index) => index * cell} from={first - 1} />
-        )}
-        <CommitIndexLine
-          commitIndex={Math.min(known.commitIndex ?? 0, known.log.length)}
-          lastApplied={0}
-          cell={cell}
+        <LogEntries
+          {...{ server, columns, isTall, onOpenFold }}
+          log={known.log}
+          stateAt={(index) => (index <= (known.commitIndex ?? 0) ? 'committed' : 'stored')}
+          renderMissing={(column, widthEm) => (
+            <UnknownEntries {...{ known, server, column }} room={{ widthEm, isTall }} />
+          )}
         />
-        {leader !== null && <MatchAndNextIndexMarks leader={leader} follower={id} cell={cell} />}
+        {leader?.node.leadership?.nextIndex[id] !== undefined && (
+          <MatchAndNextIndexMarks leader={leader} follower={id} columns={columns} />
+        )}
       </div>
       <div className="log-ends">{known.commitIndex ?? words.unknown}</div>
     </li>
   );
 }
 
-/** A known entry, a known position with an unknown entry, or an entry that the viewing node cannot know. */
-function KnownCell({
-  known: { log, reaches, commitIndex },
-  server,
-  index,
-}: Pick<Props, 'known' | 'server'> & { readonly index: number }) {
+/** A known position with an unknown entry, or entries that the viewing server cannot know. */
+function UnknownEntries({
+  known: { reaches },
+  server: { node },
+  column: { from, to },
+  room,
+}: Pick<Props, 'known' | 'server'> & { readonly column: IndexRange; readonly room: CellRoom }) {
   const words = useNodeViewWords();
-  const { id, node } = server;
-  if (log.has(index)) {
+  if (reaches !== null && from <= reaches.index) {
     return (
-      <LogCell
-        node={id}
-        entry={log.at(index)}
-        index={index}
-        state={index <= (commitIndex ?? 0) ? 'committed' : 'stored'}
-      />
-    );
-  }
-  if (index <= log.start) return null;
-  if (reaches !== null && index <= reaches.index) {
-    return (
-      <span
-        className="cell unseen"
-        role="img"
-        aria-label={words.cell(index)}
-        title={words.cell(index)}
-      >
+      <span className="cell unseen" role="img" aria-label={words.cell(from)} title={words.cell(from)}>
         {words.unknown}
       </span>
     );
   }
-  if (index <= node.log.start)
+  if (from > node.log.length) return <i className="missing-dot" />;
+  if (from < to || !node.log.has(from)) {
     return (
       <span className="cell stored pale" aria-hidden="true">
         …
       </span>
     );
-  return index > node.log.length ? (
-    <i className="missing-dot" />
-  ) : (
-    <UnknownEntry entry={node.log.at(index)} />
-  );
-}
-
-function UnknownEntry({ entry }: { readonly entry: Entry }) {
+  }
+  const { command, term } = node.log.at(from);
+  const text = shortCommand(command);
   return (
-    <span className={`cell stored pale ${termColorClass(entry.term)}`} aria-hidden="true">
-      <code>{shortCommand(entry.command)}</code>
-      <small>t{entry.term}</small>
+    <span className={`cell stored pale ${cellFormOf(text, room)}`} aria-hidden="true">
+      <code>{text}</code>
+      <small>t{term}</small>
     </span>
   );
 }

@@ -1,11 +1,3 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
 
-const loadStateMachine = () => import('./index.js');
-
-export const StateMachineView = lazyComponent(
-  async () => (await loadStateMachine()).StateMachineView,
-);
-export const StateMachineViewButton = lazyComponent(
-  async () => (await loadStateMachine()).StateMachineViewButton,
-  null,
-);
+export const ValuesView = lazyComponent(async () => (await import('./values-view.js')).ValuesView);

@@ -1,0 +1,44 @@
+import type { Ref } from 'react';
+import { useWords } from '../../ui/app-context.js';
+import { useTextSize } from '../../ui/use-text-size.js';
+import { boxOf, type LogColumns } from './log-columns.js';
+
+/** Width of a digit, in em. */
+const DIGIT_EM = 0.55;
+
+interface Props {
+  readonly columns: LogColumns;
+  /** Receives the element that is as wide as the cells of a row. */
+  readonly trackRef?: Ref<HTMLDivElement>;
+}
+
+/** The headings above the rows. An index that is too wide for its column keeps its last digits. */
+export function LogAxis({ columns, trackRef }: Props) {
+  const { log } = useWords();
+  const em = useTextSize();
+  return (
+    <div className="log-axis" aria-hidden="true">
+      <span />
+      <span className="log-term" data-field="currentTerm">
+        {log.term}
+      </span>
+      <span className="log-vote" data-field="votedFor">
+        {log.voted}
+      </span>
+      <div ref={trackRef}>
+        {columns.ranges.map(({ from, to }) => {
+          const box = boxOf(columns, { from, to });
+          const labels = from === to ? [`${to}`, `…${`${to}`.slice(-2)}`] : [`${from}–${to}`, `…${to}`];
+          return (
+            <span key={from} className="log-index" style={box}>
+              {labels.find((label) => label.length * DIGIT_EM * em <= box.width)}
+            </span>
+          );
+        })}
+      </div>
+      <span className="log-ends" data-field="commitIndex">
+        {log.commit}
+      </span>
+    </div>
+  );
+}

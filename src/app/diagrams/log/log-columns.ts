@@ -1,0 +1,124 @@
+import { bisector, pairs, range, scaleBand, sort, sum } from 'd3';
+
+export interface IndexRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The columns that all rows share. A column with more than one index is a fold. */
+export interface LogColumns {
+  readonly ranges: readonly IndexRange[];
+  /** The right edge of an index, in px. The indexes of a fold share its width. */
+  readonly x: (index: number) => number;
+  /** Equal for equal layouts, so that a row can skip rendering. */
+  readonly key: string;
+}
+
+/** The parts of the logs that matter when not everything fits. */
+export interface LogOutline {
+  /** Length of the longest log. */
+  readonly length: number;
+  /** No log has an entry up to this index, because snapshots replace them all. */
+  readonly compacted: number;
+  /** Indexes that are never folded. */
+  readonly pinned: readonly number[];
+  /** Indexes after which a fold should end if there is room, the most important first. */
+  readonly breaks: readonly number[];
+}
+
+/** Widths of a cell in em. At the usual text size, `min` is the 24 px that WCAG 2.5.8 asks of a target. */
+export const CELL_WIDTH_EM = { max: 6.4, besideFolds: 2.3, min: 1.72, figure: 1.15 } as const;
+/** The paper's Figure 7 has 12 indexes. It is only recognizable whole, so a log of that length may shrink further. */
+const FIGURE_LENGTH = 12;
+/** Widths in cells, enough for the labels. */
+const SLOTS = { fold: 2, snapshot: 3 } as const;
+/** A narrow page gives up the wider cells before it has fewer slots than this. */
+const MIN_SLOTS = 9;
+
+/**
+ * Fits the logs into `width` px: cells shrink first, then runs of entries fold. `opened` is the first index of the fold
+ * that the user opened. The cost depends on the width, not on the length of the logs.
+ */
+export function layOutColumns(
+  outline: LogOutline,
+  width: number,
+  em: number,
+  opened: number | null = null,
+): LogColumns {
+  const { length, compacted } = outline;
+  const countFitting = (cellEm: number) => Math.floor(width / em / cellEm);
+  const tightest = countFitting(CELL_WIDTH_EM.min);
+  if (length <= Math.max(tightest, Math.min(FIGURE_LENGTH, countFitting(CELL_WIDTH_EM.figure)))) {
+    const count = Math.max(1, length, Math.round(width / em / CELL_WIDTH_EM.max));
+    return placeColumns(range(1, count + 1).map(singleIndex), () => 1, width);
+  }
+  const capacity =
+    opened === null
+      ? Math.max(countFitting(CELL_WIDTH_EM.besideFolds), Math.min(MIN_SLOTS, tightest))
+      : tightest;
+  const slotsOf = ({ from, to }: IndexRange) =>
+    Math.min(to - from + 1, to <= compacted ? SLOTS.snapshot : SLOTS.fold);
+  const ranges = foldToFit(outline, opened, capacity, slotsOf);
+  // If even the pinned entries are too many, the folds give up their labels.
+  return placeColumns(ranges, sum(ranges, slotsOf) > Math.max(tightest, FIGURE_LENGTH) ? () => 1 : slotsOf, width);
+}
+
+const singleIndex = (index: number): IndexRange => ({ from: index, to: index });
+
+/** Starts with the entries that must be visible, and adds detail while there is room. */
+function foldToFit(
+  { length, compacted, pinned, breaks }: LogOutline,
+  opened: number | null,
+  capacity: number,
+  slotsOf: (column: IndexRange) => number,
+): readonly IndexRange[] {
+  const rangesBetween = (edges: readonly number[]): readonly IndexRange[] =>
+    pairs(
+      sort(new Set([0, compacted, length, ...edges.filter((i) => i > compacted && i < length)])),
+      (before, to) => ({ from: before + 1, to }),
+    );
+  const required = [...pinned, ...(opened === null ? [] : [opened, opened + 1])];
+  let edges = required.flatMap((index) => [index - 1, index]);
+  const wanted = [
+    ...(opened === null ? [] : range(opened + 2, opened + capacity)),
+    ...breaks,
+    ...range(length - 1, length - capacity, -1),
+  ];
+  for (const edge of wanted) {
+    if (sum(rangesBetween([...edges, edge]), slotsOf) <= capacity) edges = [...edges, edge];
+  }
+  // A fold of two entries would be as wide as the entries themselves.
+  return rangesBetween(edges).flatMap((column) =>
+    column.to === column.from + 1 && column.to > compacted
+      ? [singleIndex(column.from), singleIndex(column.to)]
+      : column,
+  );
+}
+
+function placeColumns(
+  ranges: readonly IndexRange[],
+  slotsOf: (column: IndexRange) => number,
+  width: number,
+): LogColumns {
+  const slots = ranges.flatMap((column) => range(slotsOf(column)).map((i) => column.from + i));
+  const band = scaleBand(slots, [0, width]);
+  const byEnd = bisector(({ to }: IndexRange) => to);
+  return {
+    ranges,
+    key: `${width} ${slots.join()} ${ranges.map(({ to }) => to).join()}`,
+    x(index) {
+      const column = ranges[byEnd.left(ranges, index)];
+      if (column === undefined) return width;
+      const share = Math.max(0, index - column.from + 1) / (column.to - column.from + 1);
+      return (band(column.from) ?? 0) + share * slotsOf(column) * band.step();
+    },
+  };
+}
+
+/** The position of some indexes in their row, in px. */
+export function boxOf(
+  { x }: Pick<LogColumns, 'x'>,
+  { from, to }: IndexRange,
+): { readonly left: number; readonly width: number } {
+  return { left: x(from - 1), width: x(to) - x(from - 1) };
+}

@@ -1,0 +1,40 @@
+import type { Log } from '../../../core/raft/log.js';
+import { useWords } from '../../ui/app-context.js';
+import { termColorClass } from '../../ui/formatting.js';
+import { buttonPressProps } from '../space-time/press-props.js';
+import type { CellState } from './log-cell.js';
+import type { IndexRange } from './log-columns.js';
+
+interface Props extends IndexRange {
+  readonly node: string;
+  readonly log: Log;
+  /** The state of the last entry, so a fold only looks committed if all of it is. */
+  readonly state: CellState;
+  readonly widthEm: number;
+  readonly onOpen: ((index: number) => void) | undefined;
+}
+
+/** Average width of a character of the label, in em. */
+const CHAR_EM = 0.47;
+
+/** A run of entries in one box. It is grey if they are from several terms. */
+export function LogFold({ node, log, from, to, state, widthEm, onOpen }: Props) {
+  const words = useWords().log;
+  const [first, last] = [log.at(from).term, log.at(to).term];
+  const count = to - from + 1;
+  const terms = first === last ? `t${last}` : `t${first}–${last}`;
+  const texts = first < 0 ? [`${count} × ?`] : [`${count} × ${terms}`, `${count}×${terms}`, `${count}×`];
+  const label = words.fold(from, to);
+  return (
+    <span
+      className={`cell fold ${state} ${termColorClass(first === last ? last : 0)}`}
+      role="button"
+      tabIndex={-1}
+      aria-label={words.cellOf(node, label)}
+      title={label}
+      {...buttonPressProps(() => onOpen?.(from))}
+    >
+      <small>{texts.find((text) => text.length * CHAR_EM + 0.6 <= widthEm) ?? '…'}</small>
+    </span>
+  );
+}

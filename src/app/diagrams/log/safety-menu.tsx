@@ -1,0 +1,29 @@
+import { Check, X } from 'lucide-react';
+import { checkedProperties } from '../../../core/safety/safety-state.js';
+import { useAppState, useWords } from '../../ui/app-context.js';
+import { MenuButton } from '../../ui/menu.js';
+import { SafetyPropertyList } from '../../features/safety/lazy.js';
+
+/** Says whether the safety properties of Figure 3, and those that capabilities add, have held. Opens their list. */
+export function SafetyMenu() {
+  const { safety } = useWords();
+  const violations = useAppState((state) => state.moment.safety.violations);
+  const properties = checkedProperties(useAppState(({ moment }) => moment.world.capabilities));
+  const broken = properties.filter((name) => violations.some(({ property }) => property === name));
+  const holds = broken.length === 0;
+  const Icon = holds ? Check : X;
+  return (
+    <MenuButton
+      label={safety.title}
+      className={holds ? 'promises' : 'promises broken'}
+      button={
+        <>
+          <Icon aria-hidden="true" />
+          <span>{holds ? safety.hold : safety.broken(broken.map((name) => safety.properties[name]))}</span>
+        </>
+      }
+    >
+      {() => <SafetyPropertyList properties={properties} broken={broken} />}
+    </MenuButton>
+  );
+}

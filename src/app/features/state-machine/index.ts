@@ -1,2 +1,0 @@
-export { StateMachineView } from './state-machine-view.js';
-export { StateMachineViewButton } from './state-machine-view-button.js';

@@ -1,0 +1,105 @@
+import { useMemo, useState } from 'react';
+import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
+import type { Server } from '../../../core/server/server.js';
+import { findLeader, findServer, rulesOf, type World } from '../../../core/simulation/world.js';
+import { useApp, useCatalogWords, useIsLive, useIsRecorded } from '../../ui/app-context.js';
+import { MenuButton } from '../../ui/menu.js';
+import { restartClusterWith } from '../settings/restart-cluster.js';
+import { indexNeedingSnapshot, worldAfterSnapshot } from './snapshot-preview.js';
+import { SnapshotContents } from './state-contents.js';
+
+interface Props {
+  readonly world: World;
+  /** The server that the form offers first. */
+  readonly initialId: string;
+}
+
+/** Takes a snapshot, or switches snapshots on. Real and recorded servers decide that for themselves. */
+export function SnapshotControls({ world, initialId }: Props) {
+  const words = useCatalogWords(stateMachineWords);
+  const { raftarium } = useApp();
+  if ([useIsLive(), useIsRecorded()].includes(true)) return null;
+  if (!rulesOf(world).compacts()) {
+    const capabilities = [...world.capabilities, 'snapshots' as const];
+    return (
+      <footer>
+        <p>{words.off}</p>
+        <button type="button" onClick={() => restartClusterWith(raftarium, { preset: 'figure-2', capabilities })}>
+          {words.switchOn}
+        </button>
+      </footer>
+    );
+  }
+  return (
+    <footer>
+      <p>{words.idea}</p>
+      <MenuButton label={words.take} button={words.take}>
+        {(close) => <SnapshotForm world={world} initialId={initialId} onDone={close} />}
+      </MenuButton>
+    </footer>
+  );
+}
+
+/** Previews a snapshot. Nothing changes until it is taken. */
+function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: () => void }) {
+  const words = useCatalogWords(stateMachineWords);
+  const { raftarium } = useApp();
+  const [id, setId] = useState(initialId);
+  const [chosenIndex, setChosenIndex] = useState(Infinity);
+  const server = findServer(world, id) ?? (world.servers[0] as Server);
+  const { log, lastApplied } = server.node;
+  const [first, last] = [log.start + 1, Math.min(lastApplied, log.length)];
+  const isPossible = server.status === 'up' && first <= last;
+  const index = Math.min(last, Math.max(first, chosenIndex));
+  const preview = useMemo(
+    () => (isPossible ? worldAfterSnapshot(world, server, index) : world),
+    [index, isPossible, server, world],
+  );
+  const snapshot = findServer(preview, server.id)?.node.log.snapshot;
+
+  function take(): void {
+    raftarium.dispatch({ do: 'compact', node: server.id, index });
+    onDone();
+  }
+
+  return (
+    <div className="snapshot-form">
+      <label>
+        {words.server}
+        <select value={server.id} onChange={({ target }) => setId(target.value)}>
+          {world.servers.map((option) => (
+            <option key={option.id}>{option.id}</option>
+          ))}
+        </select>
+      </label>
+      {isPossible ? (
+        <>
+          <label>
+            {words.lastEntry}
+            <input
+              type="range"
+              min={first}
+              max={last}
+              value={index}
+              onChange={({ target }) => setChosenIndex(target.valueAsNumber)}
+            />
+          </label>
+          <div role="status">
+            <p>{words.wouldDrop(server.id, first, index)}</p>
+            {snapshot && <SnapshotContents snapshot={snapshot} />}
+            {server.id === findLeader(world)?.id &&
+              preview.servers.map((follower) => {
+                const lacking = indexNeedingSnapshot(follower, preview);
+                return lacking !== null && <p key={follower.id}>{words.wouldNeed(follower.id, lacking)}</p>;
+              })}
+          </div>
+          <button type="button" className="primary" onClick={take}>
+            {words.takeUpTo(index)}
+          </button>
+        </>
+      ) : (
+        <p role="status">{server.status === 'up' ? words.nothing(server.id) : words.notRunning(server.id)}</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+import { useEffect, useMemo, useRef } from 'react';
+import { stateMachineWords } from '../../../i18n/catalogs/state-machine.js';
+import { lastOpaqueEntryIndex } from '../../../external/trace-replay/opaque-etcd-commands.js';
+import type { Server } from '../../../core/server/server.js';
+import { findLeader, findServer } from '../../../core/simulation/world.js';
+import {
+  useAppState,
+  useCatalogWords,
+  useIsRecorded,
+  useUnrecordedFields,
+  useWorldIgnoringTimers,
+} from '../../ui/app-context.js';
+import { useNodeView } from '../../ui/use-node-view.js';
+import { ServerName } from '../../diagrams/log/log-row.js';
+import { SnapshotControls } from './snapshot-controls.js';
+import { isSnapshotContentUnknown, SnapshotContents, StateContents } from './state-contents.js';
+import './values-view.css';
+
+/** Each server's state machine. The selected server, or else the leader, also shows its snapshot. */
+export function ValuesView() {
+  const words = useCatalogWords(stateMachineWords);
+  const world = useWorldIgnoringTimers();
+  const selectedId = useAppState(({ selection }) => (selection?.kind === 'node' ? selection.id : ''));
+  const viewer = useNodeView()?.knowledge.node;
+  const shownId = (findServer(world, selectedId) ?? findLeader(world) ?? world.servers[0])?.id;
+  const list = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // Pressing a snapshot opens this view, and removes the element that had the focus.
+    const page = list.current?.ownerDocument;
+    if (page?.activeElement === page?.body) list.current?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <section className="values-view" aria-label={words.name}>
+      <header aria-hidden="true">
+        <span>{words.heading}</span>
+        <span data-field="lastApplied">{words.applied}</span>
+      </header>
+      <div ref={list} role="group" aria-label={words.heading} tabIndex={0}>
+        <ul>
+          {world.servers
+            .filter(({ id }) => id === (viewer ?? id))
+            .map((server) => (
+              <ValuesRow
+                key={server.id}
+                server={server}
+                isSelected={server.id === selectedId}
+                showsSnapshot={server.id === shownId}
+              />
+            ))}
+        </ul>
+      </div>
+      <SnapshotControls world={world} initialId={shownId ?? ''} />
+    </section>
+  );
+}
+
+interface RowProps {
+  readonly server: Server;
+  readonly isSelected: boolean;
+  readonly showsSnapshot: boolean;
+}
+
+function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
+  const words = useCatalogWords(stateMachineWords);
+  const { log, lastApplied } = server.node;
+  const isRecorded = useIsRecorded();
+  const isUnrecorded = useUnrecordedFields().has('log');
+  const lastOpaque = useMemo(
+    () => (isRecorded ? lastOpaqueEntryIndex(log, lastApplied) : 0),
+    [isRecorded, log, lastApplied],
+  );
+  const isDown = server.status === 'down';
+  return (
+    <li className={isSelected ? 'selected' : undefined} aria-label={words.row(server.id)}>
+      <ServerName server={server} />
+      <div>
+        <p className="state-contents">
+          {isDown ? (
+            <small>{words.down}</small>
+          ) : isUnrecorded || isSnapshotContentUnknown(log.snapshot) ? (
+            <small>{words.unknownValues}</small>
+          ) : (
+            <StateContents state={server} />
+          )}
+          {showsSnapshot && lastOpaque > 0 && <small>{words.unfollowed(lastOpaque)}</small>}
+        </p>
+        {showsSnapshot && log.snapshot !== null && <SnapshotContents snapshot={log.snapshot} />}
+      </div>
+      <b>
+        <span className="log-label">{words.applied} </span>
+        {isDown ? '–' : lastApplied}
+      </b>
+    </li>
+  );
+}
