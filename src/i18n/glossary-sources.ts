@@ -42,7 +42,6 @@ export const GLOSSARY_SOURCES = {
   committed: '§5.3',
   stored: '§5.3',
   kept: 'Figure 2',
-  missing: '§5.3',
 
   // Safety properties
   'election-safety': 'Figure 3, §5.2',

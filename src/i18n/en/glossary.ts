@@ -63,7 +63,6 @@ export const enGlossary: GlossaryWords = {
     stored:
       'This server has the entry, but does not know whether it is committed. A later leader may still replace it.',
     kept: 'The log is on disk, so it survives the crash. commitIndex and lastApplied are lost.',
-    missing: 'This log has no entry at that index. If the leader has one, it will send a copy.',
 
     'election-safety': 'At most one leader can be elected in a given term.',
     'leader-append-only':

@@ -158,7 +158,7 @@ export const enHelp = {
     },
     log: {
       title: 'Log',
-      note: 'The line below a row ends at commitIndex, and the diamond marks lastApplied. The leader’s matchIndex and nextIndex for each follower appear above that follower’s row.',
+      note: 'Each row shows a server’s term, vote and log, and ends with its commitIndex. The leader’s matchIndex and nextIndex appear above a follower’s row during a repair, or while the leader is selected. Long logs fold: click a fold to open it.',
     },
     time: {
       title: 'Timeline and Space-time',

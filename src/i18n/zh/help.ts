@@ -152,7 +152,7 @@ export const zhHelp: HelpWords = {
     },
     log: {
       title: '日志',
-      note: '每行下方的横线到 commitIndex 为止，菱形表示 lastApplied。每个跟随者的日志上方，标有领导者为它记录的 matchIndex 和 nextIndex。',
+      note: '每行显示一台服务器的任期、投票和日志，行末是它的 commitIndex。修复日志期间，或选中领导者时，跟随者那一行的上方会标出 matchIndex 和 nextIndex。较长的日志会折叠，点击即可展开。',
     },
     time: {
       title: '时间线与时空图',

@@ -1,130 +1,189 @@
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { Log } from '../../../src/core/raft/log.js';
 import { createServer, type Server } from '../../../src/core/server/server.js';
+import { findServer } from '../../../src/core/simulation/world.js';
 import {
-  layOutLog,
-  logScrollLeftFor,
-  measureLogs,
-} from '../../../src/app/diagrams/log/log-layout.js';
+  boxOf,
+  CELL_WIDTH_EM,
+  layOutColumns,
+  type LogColumns,
+} from '../../../src/app/diagrams/log/log-columns.js';
+import { outlineLogs } from '../../../src/app/diagrams/log/log-outline.js';
+import { isRepairing } from '../../../src/app/diagrams/log/log-repair.js';
+import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
+import { applyUserCommand, playFor } from '../../support/moments.js';
 
-/** The smallest letters in text sizes: 12 px at a text size of 14. */
-const MIN_FONT_EM = 0.865;
-
-/** Any box from half a phone to a wall, in px, with any text size and cluster. */
-const rooms = fc.record({
-  width: fc.integer({ min: 400, max: 2000 }),
-  height: fc.integer({ min: 60, max: 1200 }),
-  text: fc.integer({ min: 14, max: 33 }),
-  nodes: fc.integer({ min: 1, max: 9 }),
-  entries: fc.nat(40),
-  minVisible: fc.nat(40),
-});
-type Room = typeof rooms extends fc.Arbitrary<infer Value> ? Value : never;
-
-const laidOut = ({ width, height, text, ...contents }: Room) =>
-  layOutLog({ width, height }, text, contents);
+const EM = 14;
+/** The room for cells, in px. */
+const WIDTH = { laptop: 450, phone: 214 };
 
 /** A log with one entry for each of these terms. */
-function withLog(...terms: readonly number[]): Server {
+function withLog(terms: readonly number[]): Server {
   const server = createServer('S1', []);
   const log = Log.of(terms.map((term) => ({ term, command: 'SET x = 1' })));
   return { ...server, node: { ...server.node, log } };
 }
 
-describe('The log’s layout', () => {
-  it('scrolls to the newest entries, or back to those that the headline mentions', () => {
-    const five = { column: 10, columns: 5 };
-    expect(logScrollLeftFor(null, 3, five)).toBe(0);
-    expect(logScrollLeftFor(null, 12, five)).toBe(70);
-    expect(logScrollLeftFor({ from: 9, to: 10 }, 12, five)).toBe(70);
-    expect(logScrollLeftFor({ from: 2, to: 3 }, 12, five)).toBe(10);
-    // If there is not enough room, the last entries are shown.
-    expect(logScrollLeftFor({ from: 1, to: 7 }, 12, five)).toBe(20);
+const repeat = (term: number, count: number) => Array.from({ length: count }, () => term);
+const foldsOf = ({ ranges }: LogColumns) => ranges.filter(({ from, to }) => from < to);
+const isUnfolded = ({ ranges }: LogColumns, index: number) =>
+  ranges.some(({ from, to }) => from === index && to === index);
+
+/** Any logs, in any room from a phone to a wall. */
+const cases = fc
+  .oneof(fc.integer({ min: 1, max: 60 }), fc.integer({ min: 1, max: 100_000 }))
+  .chain((length) => {
+    const indexes = fc.array(fc.integer({ min: 1, max: length }), { maxLength: 14 });
+    return fc.record({
+      outline: fc.record({
+        length: fc.constant(length),
+        compacted: fc.oneof(fc.constant(0), fc.nat(length)),
+        pinned: indexes,
+        breaks: indexes,
+      }),
+      width: fc.integer({ min: 150, max: 1200 }),
+      em: fc.integer({ min: 14, max: 33 }),
+    });
   });
 
-  it('fits its box, unless the rows have their minimum height and scroll', () => {
+describe('The columns of the logs', () => {
+  it('hold every index once, in order, and fill the width exactly', () => {
     fc.assert(
-      fc.property(rooms, (room) => {
-        const { height, rest, key, row, name, ends, column, columns } = laidOut(room);
-        expect(name + ends + columns * column).toBeLessThanOrEqual(room.width + 0.01);
-        const below = key ? 2 * room.text + rest : 0;
-        const fits = height + below <= room.height + 0.01;
-        expect(fits || (row === 1.75 * room.text && !key)).toBe(true);
+      fc.property(cases, ({ outline, width, em }) => {
+        const columns = layOutColumns(outline, width, em);
+        const { ranges, x } = columns;
+        expect(ranges.map(({ from }) => from)).toEqual([
+          1,
+          ...ranges.slice(0, -1).map(({ to }) => to + 1),
+        ]);
+        expect(ranges.at(-1)?.to).toBeGreaterThanOrEqual(outline.length);
+        expect(x(0)).toBeCloseTo(0);
+        expect(x(ranges.at(-1)?.to ?? 0)).toBeCloseTo(width);
+        for (const column of ranges) expect(boxOf(columns, column).width).toBeGreaterThan(0);
       }),
     );
   });
 
-  it('fits marks, cells and the commit line into each row, with room for legible text', () => {
+  it('never fold a pinned entry', () => {
     fc.assert(
-      fc.property(rooms, (room) => {
-        const { row, marks, cell, rule, column } = laidOut(room);
-        expect(marks + cell + rule).toBeLessThan(row);
-        expect(marks === 0 || marks >= MIN_FONT_EM * room.text).toBe(true);
-        expect(cell).toBeGreaterThan(1.2 * MIN_FONT_EM * room.text);
-        // A term has at most two digits, each slightly wider than half its height.
-        expect(column).toBeGreaterThan(1.5 * MIN_FONT_EM * room.text);
+      fc.property(cases, fc.option(fc.nat(60)), ({ outline, width, em }, opened) => {
+        const columns = layOutColumns(outline, width, em, opened);
+        const pinned = outline.pinned.filter((index) => index > outline.compacted);
+        expect(pinned.filter((index) => !isUnfolded(columns, index))).toEqual([]);
       }),
     );
   });
 
-  it('drops the legend first, then the marks, then the commit line, as the height shrinks', () => {
-    for (let nodes = 1; nodes <= 9; nodes++) {
-      const visibleParts = Array.from({ length: 600 }, (_, i) => {
-        const size = { width: 600, height: 1200 - 2 * i };
-        const { rest, key, marks, rule } = layOutLog(size, 14, {
-          nodes,
-          entries: 3,
-          minVisible: 0,
-        });
-        return [rest > 0, key, marks > 0, rule > 0].filter(Boolean).length;
-      });
-      expect(visibleParts).toEqual(visibleParts.toSorted((a, b) => b - a));
-      expect(new Set(visibleParts)).toEqual(new Set([4, 3, 2, 1, 0]));
-    }
-  });
-
-  it('keeps its heights when the number of entries changes', () => {
+  it('fold only when the cells cannot shrink further', () => {
     fc.assert(
-      fc.property(rooms, fc.nat(40), (room, entries) => {
-        const { row, cell, rest } = laidOut(room);
-        expect(laidOut({ ...room, entries })).toMatchObject({ row, cell, rest });
+      fc.property(cases, ({ outline, width, em }) => {
+        const fits = outline.length * CELL_WIDTH_EM.min * em < width;
+        expect(fits && foldsOf(layOutColumns(outline, width, em)).length > 0).toBe(false);
       }),
     );
   });
 
-  it('fits all twelve columns and seven rows of Figure 7 on a laptop, a projector and a phone', () => {
-    const [leader, ...others] = [
-      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
-      [1, 1, 1, 4, 4, 5, 5, 6, 6],
-      [1, 1, 1, 4],
-      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
-      [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
-      [1, 1, 1, 4, 4, 4, 4],
-      [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
-    ].map((terms) => withLog(...terms));
-    const lengths = measureLogs([leader as Server, ...others]);
-    expect(lengths).toEqual({ entries: 12, minVisible: 9 });
-    for (const [width, height, text] of [
-      [628, 444, 14],
-      [528, 590, 14],
-      [627, 484, 22],
-      [390, 240, 14],
-    ] as const) {
-      const { columns, height: usedHeight } = layOutLog({ width, height }, text, {
-        nodes: 7,
-        ...lengths,
-      });
-      expect(columns).toBeGreaterThanOrEqual(12);
-      expect(usedHeight).toBeLessThanOrEqual(height);
-    }
+  it('keep cells large enough to press, unless too many entries are pinned', () => {
+    fc.assert(
+      fc.property(cases, ({ outline }) => {
+        const pinned = outline.pinned.slice(0, 4);
+        const columns = layOutColumns({ ...outline, pinned }, WIDTH.laptop, EM);
+        for (const column of columns.ranges)
+          expect(boxOf(columns, column).width).toBeGreaterThanOrEqual(24);
+      }),
+    );
   });
 
-  it('keeps wide columns when logs lag behind but do not conflict', () => {
-    const terms = Array.from({ length: 15 }, () => 1);
-    const lengths = measureLogs([withLog(...terms), withLog(1, 1), withLog()]);
-    expect(lengths).toEqual({ entries: 15, minVisible: 0 });
-    const { column } = layOutLog({ width: 628, height: 444 }, 14, { nodes: 3, ...lengths });
-    expect(column).toBeGreaterThan(6 * 14);
+  it('show the first entries of any fold that is opened', () => {
+    fc.assert(
+      fc.property(cases, ({ outline, width, em }) => {
+        for (const { from } of foldsOf(layOutColumns(outline, width, em))) {
+          const opened = layOutColumns(outline, width, em, from);
+          expect(
+            from <= outline.compacted || (isUnfolded(opened, from) && isUnfolded(opened, from + 1)),
+          ).toBe(true);
+        }
+      }),
+    );
   });
+
+  it.each(Object.entries(WIDTH))('show all of Figure 7 on a %s', (_, width) => {
+    const logs = [
+      '1114455666',
+      '111445566',
+      '1114',
+      '11144556666',
+      '111445566677',
+      '1114444',
+      '11122233333',
+    ];
+    const outline = outlineLogs(
+      logs.map((terms) => withLog(Array.from(terms, Number))),
+      [],
+    );
+    expect(foldsOf(layOutColumns(outline, width, EM))).toEqual([]);
+  });
+
+  it('keep entry 1, the newest two, the end of each log, the first conflict and a mentioned entry', () => {
+    const servers = [
+      [...repeat(1, 40), ...repeat(3, 160)],
+      [...repeat(1, 40), ...repeat(2, 21)],
+      repeat(1, 20),
+    ].map(withLog);
+    const columns = layOutColumns(outlineLogs(servers, [100]), WIDTH.phone, EM);
+    expect([1, 20, 41, 61, 100, 199, 200].filter((index) => !isUnfolded(columns, index))).toEqual(
+      [],
+    );
+  });
+
+  it('read only a few of 100,000 entries', () => {
+    const servers = [repeat(1, 100_000), repeat(1, 70_000)].map(withLog);
+    const at = vi.spyOn(Log.prototype, 'at');
+    const columns = layOutColumns(outlineLogs(servers, []), WIDTH.laptop, EM);
+    expect(at.mock.calls.length).toBeLessThan(200);
+    at.mockRestore();
+    expect(columns.ranges.length).toBeLessThan(20);
+  });
+});
+
+it('The rows of one to nine servers fit, and each cell fits in its row', () => {
+  fc.assert(
+    fc.property(
+      fc.integer({ min: 140, max: 900 }),
+      fc.integer({ min: 1, max: 9 }),
+      (height, servers) => {
+        const { row, cell } = layOutRows(height, EM, servers);
+        expect(row * servers).toBeLessThan(height + 0.01);
+        expect(cell).toBeLessThan(row);
+        expect(cell).toBeGreaterThan(12);
+      },
+    ),
+  );
+});
+
+it('A repair lasts from the restart of a follower that is behind until the leader knows that it has caught up', () => {
+  const server = ({ world }: Moment, id: string) => findServer(world, id) as Server;
+  const repaired = (now: Moment) =>
+    ['S2', 'S3'].filter((id) => isRepairing(server(now, 'S1'), server(now, id)));
+  let moment = playFor(
+    applyUserCommand(createFirstMoment({ seed: 1 }), { do: 'time-out', node: 'S1' }),
+    200,
+  );
+  moment = applyUserCommand(moment, { do: 'kill', node: 'S3' });
+  for (let i = 1; i <= 3; i++) {
+    moment = applyUserCommand(moment, { do: 'request', to: 'S1', command: `SET x = ${i}` });
+    for (; server(moment, 'S2').node.commitIndex < i; moment = nextMoment(moment))
+      expect(repaired(moment)).toEqual([]);
+  }
+  moment = applyUserCommand(moment, { do: 'restart', node: 'S3' });
+  for (
+    ;
+    server(moment, 'S1').node.leadership?.matchIndex['S3'] !== 3;
+    moment = nextMoment(moment)
+  ) {
+    expect(repaired(moment)).toEqual(['S3']);
+  }
+  expect(repaired(moment)).toEqual([]);
 });

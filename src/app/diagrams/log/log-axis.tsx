@@ -28,7 +28,8 @@ export function LogAxis({ columns, trackRef }: Props) {
       <div ref={trackRef}>
         {columns.ranges.map(({ from, to }) => {
           const box = boxOf(columns, { from, to });
-          const labels = from === to ? [`${to}`, `…${`${to}`.slice(-2)}`] : [`${from}–${to}`, `…${to}`];
+          const labels =
+            from === to ? [`${to}`, `…${`${to}`.slice(-2)}`] : [`${from}–${to}`, `…${to}`];
           return (
             <span key={from} className="log-index" style={box}>
               {labels.find((label) => label.length * DIGIT_EM * em <= box.width)}

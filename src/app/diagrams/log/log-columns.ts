@@ -60,7 +60,11 @@ export function layOutColumns(
     Math.min(to - from + 1, to <= compacted ? SLOTS.snapshot : SLOTS.fold);
   const ranges = foldToFit(outline, opened, capacity, slotsOf);
   // If even the pinned entries are too many, the folds give up their labels.
-  return placeColumns(ranges, sum(ranges, slotsOf) > Math.max(tightest, FIGURE_LENGTH) ? () => 1 : slotsOf, width);
+  return placeColumns(
+    ranges,
+    sum(ranges, slotsOf) > Math.max(tightest, FIGURE_LENGTH) ? () => 1 : slotsOf,
+    width,
+  );
 }
 
 const singleIndex = (index: number): IndexRange => ({ from: index, to: index });

@@ -23,7 +23,8 @@ export function LogFold({ node, log, from, to, state, widthEm, onOpen }: Props) 
   const [first, last] = [log.at(from).term, log.at(to).term];
   const count = to - from + 1;
   const terms = first === last ? `t${last}` : `t${first}–${last}`;
-  const texts = first < 0 ? [`${count} × ?`] : [`${count} × ${terms}`, `${count}×${terms}`, `${count}×`];
+  const texts =
+    first < 0 ? [`${count} × ?`] : [`${count} × ${terms}`, `${count}×${terms}`, `${count}×`];
   const label = words.fold(from, to);
   return (
     <span

@@ -29,7 +29,9 @@ export function outlineLogs(servers: readonly Server[], mentioned: readonly numb
     breaks: [
       ...logs.map(({ start }) => start),
       ...servers.map(({ node }) => node.commitIndex),
-      ...logs.flatMap(({ configured }) => (configured ? [configured.index - 1, configured.index] : [])),
+      ...logs.flatMap(({ configured }) =>
+        configured ? [configured.index - 1, configured.index] : [],
+      ),
       ...lastIndexesOfTerms(longest),
     ],
   };
@@ -50,7 +52,7 @@ export function firstConflictOf(a: Log, b: Log): number | null {
 /** The newest first. */
 function lastIndexesOfTerms(log: Log): readonly number[] {
   const indexes: number[] = [];
-  for (let last = log.length; last > log.start && indexes.length < MAX_TERM_BREAKS; ) {
+  for (let last = log.length; last > log.start && indexes.length < MAX_TERM_BREAKS;) {
     const { term } = log.at(last);
     last = binarySearch(log.start + 1, last, (i) => log.at(i).term === term) - 1;
     indexes.push(last);

@@ -44,7 +44,9 @@ export function LogPanel() {
   const violation = useAppState(({ moment }) => findViolationAt(moment, true));
   const unrecorded = useUnrecordedFields();
   const nodeView = useNodeView();
-  const selectedId = useAppState(({ selection }) => (selection?.kind === 'node' ? selection.id : ''));
+  const selectedId = useAppState(({ selection }) =>
+    selection?.kind === 'node' ? selection.id : '',
+  );
   // A lesson's text can refer to the marks at any time.
   const isLesson = useAppState((state) => state.subject?.lesson !== undefined);
   const leader = findLeader(world);
@@ -79,9 +81,20 @@ export function LogPanel() {
             {servers.map((server) => {
               const known = nodeView?.knowledge.others.find(({ id }) => id === server.id);
               const { isTall } = rows;
-              const props = { server, leader: markingLeaderOf(server), columns, isTall, onOpenFold };
+              const props = {
+                server,
+                leader: markingLeaderOf(server),
+                columns,
+                isTall,
+                onOpenFold,
+              };
               return nodeView === null || known === undefined ? (
-                <LogRow key={server.id} {...props} behind={entriesBehind(server)} violation={violation} />
+                <LogRow
+                  key={server.id}
+                  {...props}
+                  behind={entriesBehind(server)}
+                  violation={violation}
+                />
               ) : (
                 <NodeViewLogRow key={server.id} {...props} known={known} view={nodeView} />
               );

@@ -41,8 +41,11 @@ export const LogRow = memo(function LogRow(props: Props) {
   const { log, commitIndex } = node;
   const causalChain = useCausalChain();
   const unrecorded = useUnrecordedFields();
-  const isSelected = useAppState(({ selection }) => selection?.kind === 'node' && selection.id === id);
-  const hasMarks = leader?.node.leadership?.nextIndex[id] !== undefined && !unrecorded.has('nextIndex');
+  const isSelected = useAppState(
+    ({ selection }) => selection?.kind === 'node' && selection.id === id,
+  );
+  const hasMarks =
+    leader?.node.leadership?.nextIndex[id] !== undefined && !unrecorded.has('nextIndex');
   const transferTo = isServerRunning(server) ? node.leadership?.beyond?.transfer?.to : undefined;
   const isMarked = hasMarks || transferTo !== undefined;
   return (
@@ -57,7 +60,9 @@ export const LogRow = memo(function LogRow(props: Props) {
       />
       <div className="log-cells">
         <Suspense>
-          {causalChain !== null && <LogCauseHighlights trail={causalChain} node={id} columns={columns} />}
+          {causalChain !== null && (
+            <LogCauseHighlights trail={causalChain} node={id} columns={columns} />
+          )}
         </Suspense>
         <LogEntries
           {...{ server, columns, isTall, onOpenFold }}
@@ -72,7 +77,13 @@ export const LogRow = memo(function LogRow(props: Props) {
         </Suspense>
       </div>
       <div className="log-ends">
-        {!isServerRunning(server) ? <small>–</small> : unrecorded.has('commitIndex') ? '?' : commitIndex}
+        {!isServerRunning(server) ? (
+          <small>–</small>
+        ) : unrecorded.has('commitIndex') ? (
+          '?'
+        ) : (
+          commitIndex
+        )}
       </div>
     </li>
   );

@@ -52,12 +52,20 @@ export function MatchAndNextIndexMarks({
   return (
     <>
       {match > 0 && (
-        <p className="log-mark of-match" style={{ left: middleOf(match) }} title={`matchIndex ${match}`}>
+        <p
+          className="log-mark of-match"
+          style={{ left: middleOf(match) }}
+          title={`matchIndex ${match}`}
+        >
           {middleOf(match) > (MARK_LABEL_EM / 2) * em && <span>{words.match}</span>}
           <MarkTriangle filled />
         </p>
       )}
-      <p className="log-mark" style={{ left: middleOf(next) + (isPastEnd ? em / 2 : 0) }} title={`nextIndex ${next}`}>
+      <p
+        className="log-mark"
+        style={{ left: middleOf(next) + (isPastEnd ? em / 2 : 0) }}
+        title={`nextIndex ${next}`}
+      >
         <MarkTriangle filled={false} />
         <span>{words.next}</span>
       </p>
@@ -120,4 +128,3 @@ function findConflictRange({ event, exchanges }: World, id: string) {
   }
   return null;
 }
-

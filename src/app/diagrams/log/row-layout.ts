@@ -18,9 +18,12 @@ const MARKS_EM = 1.2;
 /** Shares `height` px among the servers. The result never depends on the logs, so rows keep their places. */
 export function layOutRows(height: number, em: number, servers: number): RowLayout {
   const row = Math.max(ROW_EM.min, Math.min(ROW_EM.max, height / em / servers));
-  const marks = row >= ROW_EM.marksAbove ? 'above' : row >= ROW_EM.squeezedMarks ? 'squeezed' : 'bare';
+  const marks =
+    row >= ROW_EM.marksAbove ? 'above' : row >= ROW_EM.squeezedMarks ? 'squeezed' : 'bare';
   const cell =
-    marks === 'above' ? Math.min(CELL_EM.max, row - MARKS_EM) : Math.min(CELL_EM.twoLines, row * 0.86);
+    marks === 'above'
+      ? Math.min(CELL_EM.max, row - MARKS_EM)
+      : Math.min(CELL_EM.twoLines, row * 0.86);
   return { row: row * em, cell: cell * em, marks, isTall: marks === 'above' };
 }
 

@@ -19,7 +19,9 @@ export function SafetyMenu() {
       button={
         <>
           <Icon aria-hidden="true" />
-          <span>{holds ? safety.hold : safety.broken(broken.map((name) => safety.properties[name]))}</span>
+          <span>
+            {holds ? safety.hold : safety.broken(broken.map((name) => safety.properties[name]))}
+          </span>
         </>
       }
     >

@@ -2,15 +2,16 @@ import type { Moment } from '../../../core/history/moment.js';
 import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import { replicatedStateAt } from '../../../core/server/checkpoints.js';
 import type { Server } from '../../../core/server/server.js';
-import {
-  executeEntry,
-} from '../../../core/server/replicated-state.js';
+import { executeEntry } from '../../../core/server/replicated-state.js';
 
 /**
  * Tells which entries a server skipped as duplicates. For a correct server, this follows from its log. One with a bug
  * may have done otherwise, so its facts decide.
  */
-export function skippedEntriesOf({ id, node }: Server, { world, feed }: Moment): (index: number) => boolean {
+export function skippedEntriesOf(
+  { id, node }: Server,
+  { world, feed }: Moment,
+): (index: number) => boolean {
   const { log, lastApplied } = node;
   const isAppliedWithSession = (index: number) =>
     index <= lastApplied && log.at(index).session !== undefined;
@@ -21,7 +22,8 @@ export function skippedEntriesOf({ id, node }: Server, { world, feed }: Moment):
         .skippedBy !== null;
   }
   let skipped: ReadonlySet<number> | undefined;
-  return (index) => isAppliedWithSession(index) && (skipped ??= skippedIndexesOf(feed, id)).has(index);
+  return (index) =>
+    isAppliedWithSession(index) && (skipped ??= skippedIndexesOf(feed, id)).has(index);
 }
 
 /** The indexes that a server has skipped since it last started. */

@@ -26,13 +26,21 @@ function withCompactSnapshot(scale: LogColumns, start: number, em: number): LogC
 export function ComparisonLogs({ layout: { middles, pitch, em }, columns }: Props) {
   const { servers } = useWorldIgnoringTimers();
   const [box, { width }] = useElementSize<HTMLDivElement>();
-  const scale = layOutColumns({ ...outlineLogs(servers, []), length: columns, compacted: 0 }, width, em);
+  const scale = layOutColumns(
+    { ...outlineLogs(servers, []), length: columns, compacted: 0 },
+    width,
+    em,
+  );
   const cell = Math.min(1.6 * em, pitch - 1);
   return (
     <div inert ref={box} style={{ '--cell': `${cell}px` }}>
       {servers.map((server, i) => (
         <div key={server.id} className="log-cells" style={{ top: (middles[i] ?? 0) - cell / 2 }}>
-          <LogEntries server={server} isTall={false} columns={withCompactSnapshot(scale, server.node.log.start, em)} />
+          <LogEntries
+            server={server}
+            isTall={false}
+            columns={withCompactSnapshot(scale, server.node.log.start, em)}
+          />
         </div>
       ))}
     </div>

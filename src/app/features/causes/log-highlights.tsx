@@ -17,5 +17,7 @@ export function LogCauseHighlights({
     .flatMap(({ facts }) => facts.flatMap((fact) => factTrait(fact, 'entries') ?? []))
     .filter((one) => one.node === node);
   const distinct = new Map(ranges.map((one) => [`${one.from} ${one.to}`, one]));
-  return [...distinct].map(([key, one]) => <i key={key} className="lit-cells" style={boxOf(columns, one)} />);
+  return [...distinct].map(([key, one]) => (
+    <i key={key} className="lit-cells" style={boxOf(columns, one)} />
+  ));
 }

@@ -59,7 +59,7 @@ export function CapabilityLegend({ shapes }: { readonly shapes: readonly Capabil
 
 function EntryFigure({ kind, text }: { readonly kind: string; readonly text: string }) {
   return (
-    <span className={`cell committed t3 ${kind}`}>
+    <span className={`cell committed beside t3 ${kind}`}>
       <code>{text}</code>
     </span>
   );

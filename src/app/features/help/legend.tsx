@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { Suspense } from 'react';
 import type { HelpWords } from '../../../i18n/en/help.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
@@ -195,7 +196,7 @@ function TermsSection({ words }: Props) {
     <section>
       <h3>{words.terms.title}</h3>
       <ul className="legend-row">
-        {inclusiveRange(1, 6).map((n) => (
+        {range(1, 7).map((n) => (
           <li key={n} className={`t${n} legend-term`}>
             {term(n)}
           </li>

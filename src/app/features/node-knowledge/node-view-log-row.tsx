@@ -18,7 +18,15 @@ interface Props extends LogRowProps {
 }
 
 /** Another server's row as far as it is known. Unknown entries are pale. */
-export function NodeViewLogRow({ known, view, server, leader, columns, isTall, onOpenFold }: Props) {
+export function NodeViewLogRow({
+  known,
+  view,
+  server,
+  leader,
+  columns,
+  isTall,
+  onOpenFold,
+}: Props) {
   const pageWords = useWords();
   const words = useNodeViewWords();
   const { id } = server;
@@ -28,7 +36,11 @@ export function NodeViewLogRow({ known, view, server, leader, columns, isTall, o
       className={`log-row ${roleOrStatusOf(knownServer)} ${leader === null ? '' : 'marked'}`}
       aria-label={words.row(id, describeKnownPeerState(known, words, pageWords) || words.never)}
     >
-      <RowHeading server={knownServer} isTermKnown={knownServer.node.currentTerm > 0} isVoteKnown={false} />
+      <RowHeading
+        server={knownServer}
+        isTermKnown={knownServer.node.currentTerm > 0}
+        isVoteKnown={false}
+      />
       <div className="log-cells">
         <LogEntries
           {...{ server, columns, isTall, onOpenFold }}
@@ -57,7 +69,12 @@ function UnknownEntries({
   const words = useNodeViewWords();
   if (reaches !== null && from <= reaches.index) {
     return (
-      <span className="cell unseen" role="img" aria-label={words.cell(from)} title={words.cell(from)}>
+      <span
+        className="cell unseen"
+        role="img"
+        aria-label={words.cell(from)}
+        title={words.cell(from)}
+      >
         {words.unknown}
       </span>
     );

@@ -24,7 +24,10 @@ export function SnapshotControls({ world, initialId }: Props) {
     return (
       <footer>
         <p>{words.off}</p>
-        <button type="button" onClick={() => restartClusterWith(raftarium, { preset: 'figure-2', capabilities })}>
+        <button
+          type="button"
+          onClick={() => restartClusterWith(raftarium, { preset: 'figure-2', capabilities })}
+        >
           {words.switchOn}
         </button>
       </footer>
@@ -90,7 +93,11 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
             {server.id === findLeader(world)?.id &&
               preview.servers.map((follower) => {
                 const lacking = indexNeedingSnapshot(follower, preview);
-                return lacking !== null && <p key={follower.id}>{words.wouldNeed(follower.id, lacking)}</p>;
+                return (
+                  lacking !== null && (
+                    <p key={follower.id}>{words.wouldNeed(follower.id, lacking)}</p>
+                  )
+                );
               })}
           </div>
           <button type="button" className="primary" onClick={take}>
@@ -98,7 +105,9 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
           </button>
         </>
       ) : (
-        <p role="status">{server.status === 'up' ? words.nothing(server.id) : words.notRunning(server.id)}</p>
+        <p role="status">
+          {server.status === 'up' ? words.nothing(server.id) : words.notRunning(server.id)}
+        </p>
       )}
     </div>
   );

@@ -15,7 +15,11 @@ export const isSnapshotContentUnknown = (snapshot: Snapshot | null): boolean =>
   snapshot !== null && (snapshot.data ?? EMPTY_REPLICATED_STATE) === EMPTY_REPLICATED_STATE;
 
 /** The values of a state machine, and its table of clients (D§6.3). */
-export function StateContents({ state: { machine, sessions } }: { readonly state: ReplicatedState }) {
+export function StateContents({
+  state: { machine, sessions },
+}: {
+  readonly state: ReplicatedState;
+}) {
   const words = useCatalogWords(stateMachineWords);
   const values = Object.entries(machine).toSorted(([a], [b]) => (a < b ? -1 : 1));
   const clients = Object.entries(sessions);

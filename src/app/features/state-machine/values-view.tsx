@@ -20,7 +20,9 @@ import './values-view.css';
 export function ValuesView() {
   const words = useCatalogWords(stateMachineWords);
   const world = useWorldIgnoringTimers();
-  const selectedId = useAppState(({ selection }) => (selection?.kind === 'node' ? selection.id : ''));
+  const selectedId = useAppState(({ selection }) =>
+    selection?.kind === 'node' ? selection.id : '',
+  );
   const viewer = useNodeView()?.knowledge.node;
   const shownId = (findServer(world, selectedId) ?? findLeader(world) ?? world.servers[0])?.id;
   const list = useRef<HTMLDivElement>(null);
