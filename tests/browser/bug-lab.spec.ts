@@ -198,7 +198,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     expect(await app.time()).toBe(45);
     await expect(app.node('S3')).toHaveAccessibleName(textPattern(nodeName('S3', 'down')));
     await expect(majorities).toHaveCount(0);
-    await expect(app.log).toContainText(words.page.safety.hold(5));
+    await expect(app.log).toContainText(words.page.safety.hold);
     await proof(page)
       .getByRole('button', { name: words.violationProof.goTo('90') })
       .click();
@@ -215,7 +215,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     await expect(verdict).toContainText(words.violationProof.rerun.holds('90'));
     await expect(verdict).toContainText(words.violationProof.rerun.instead('80'));
     expect(await app.time()).toBe(90);
-    await expect(app.log).toContainText(words.page.safety.hold(5));
+    await expect(app.log).toContainText(words.page.safety.hold);
     await expect(bugBadge(page)).toHaveCount(0);
     await expect(app.node('S2')).toHaveAccessibleName(nodeName('S2', 'candidate', 1));
 

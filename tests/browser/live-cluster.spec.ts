@@ -100,7 +100,7 @@ test.describe('The page attached to a real cluster', () => {
     await expect(
       app.feed.getByRole('button', { name: factPattern('passes-on', { command: 'get x' }) }),
     ).toHaveCount(1);
-    await expect(app.log).toContainText(words.page.safety.hold(5));
+    await expect(app.log).toContainText(words.page.safety.hold);
 
     await page
       .getByRole('button', { name: words.page.playback.pause, exact: true })

@@ -115,7 +115,7 @@ test.describe('Playback', () => {
     await expect.poll(() => app.time()).toBeGreaterThan(5000);
     await app.step();
     await app.speedButton.click();
-    await expect(app.log).toContainText(words.page.safety.hold(5));
+    await expect(app.log).toContainText(words.page.safety.hold);
   });
 
   test('A paused run requests no animation frames', async ({ app, page }) => {

@@ -54,7 +54,7 @@ test('The leader stores a request, replicates it and commits it, and the followe
     await app.selectNode(id);
     await expect(app.panel.getByRole('definition')).toHaveText('5');
   }
-  await expect(app.log).toContainText(words.page.safety.hold(5));
+  await expect(app.log).toContainText(words.page.safety.hold);
 });
 
 test('A follower forwards a request to the leader, and the client still gets its reply', async ({

@@ -12,7 +12,7 @@ test('A memory-only voter that forgets its vote elects a second leader, and the 
   const { leader, term, followers } = await app.stepUntilLeader();
   expect(term).toBe(1);
   await app.stepUntilQuiet();
-  await expect(app.log).toContainText(words.page.safety.hold(5));
+  await expect(app.log).toContainText(words.page.safety.hold);
 
   // The leader crashes. The two others restart, and forget the term and their votes.
   await app.selectNode(leader);

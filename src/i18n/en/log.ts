@@ -8,8 +8,6 @@ export const enLog = {
   skipped: (command: string) => `${command}, skipped as a duplicate`,
   joint: 'old+new',
   sets: { old: 'old', new: 'new' },
-  tally: (index: number, set: readonly string[], count: number, needed: number) =>
-    `Entry ${index}: confirmed on ${count} of ${set.join(', ')}; needs ${needed}`,
   parts: { learner: 'learner', outsider: 'outside' },
   handsOver: (to: string) => `transfer to ${to}`,
   conflict: (term: number) => `all from term ${term}`,

@@ -7,8 +7,6 @@ export const zhLog: LogWords = {
   skipped: (command) => `${command}，因重复而跳过`,
   joint: '旧+新',
   sets: { old: '旧', new: '新' },
-  tally: (index, set, count, needed) =>
-    `条目 ${index}：${set.join('、')} 中已确认 ${count} 份副本，需要 ${needed} 份`,
   parts: { learner: '学习者', outsider: '非成员' },
   handsOver: (to) => `正在转移给 ${to}`,
   conflict: (term) => `都属于任期 ${term}`,

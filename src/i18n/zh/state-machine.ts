@@ -1,13 +1,13 @@
 import type { StateMachineWords } from '../en/state-machine.js';
 
 export const zhStateMachine: StateMachineWords = {
-  name: '键值',
-  heading: '各服务器执行日志得到的键值',
+  name: '数据',
+  heading: '各服务器执行日志得到的数据',
   applied: '已应用',
-  row: (node) => `${node} 的键值`,
+  row: (node) => `${node} 的数据`,
   noValues: '没有任何值',
-  down: '已宕机：键值只保存在内存中',
-  unknownValues: '这次运行没有记录键值。',
+  down: '已宕机：数据只保存在内存中',
+  unknownValues: '这次运行没有记录数据。',
   unknown: '这次运行没有记录快照的内容。',
   unfollowed: (index) =>
     `etcd 中的值可能与此不同：这里不反映范围删除、事务和租约操作（如条目 ${index}）。`,
@@ -15,7 +15,8 @@ export const zhStateMachine: StateMachineWords = {
   members: (servers) => `成员：${servers}`,
   session: (client, sequence) => `${client} 的最新序列号：${sequence}`,
   snapshotUpTo: (index, term) => `快照，到条目 ${index}，任期 ${term}`,
-  off: '快照未开启。开启后会启动一个新集群。',
+  off: '快照未开启。',
+  startsNewCluster: '开启后会启动一个新集群，日志从空白开始。',
   switchOn: '开启快照',
   idea: '快照保留这些值，丢弃产生它们的条目。',
   take: '生成快照',

@@ -80,7 +80,8 @@ describe('The columns of the logs', () => {
     fc.assert(
       fc.property(cases, ({ outline, width, em }) => {
         const fits = outline.length * CELL_WIDTH_EM.min * em < width;
-        expect(fits && foldsOf(layOutColumns(outline, width, em)).length > 0).toBe(false);
+        const folds = foldsOf(layOutColumns(outline, width, em));
+        expect(fits && folds.some(({ to }) => to > outline.compacted)).toBe(false);
       }),
     );
   });

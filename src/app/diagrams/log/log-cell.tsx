@@ -41,6 +41,7 @@ export function cellFormOf(text: string, { widthEm, isTall }: CellRoom): string 
   const textEm = textWidthInChars(text) * CHAR_EM;
   if (widthEm >= MIN_WIDTH_EM.beside) return isTall && textEm + 2.6 > widthEm ? 'above' : 'beside';
   if (isTall && widthEm >= Math.max(MIN_WIDTH_EM.above, textEm + 0.4)) return 'above';
+  if (textEm + 1.9 <= widthEm) return 'beside small-text';
   return widthEm >= MIN_WIDTH_EM.term ? 'term-only' : 'term-only number-only';
 }
 

@@ -27,13 +27,14 @@ export interface LogOutline {
 }
 
 /** Widths of a cell in em. At the usual text size, `min` is the 24 px that WCAG 2.5.8 asks of a target. */
-export const CELL_WIDTH_EM = { max: 6.4, besideFolds: 2.3, min: 1.72, figure: 1.15 } as const;
+export const CELL_WIDTH_EM = { max: 6, besideFolds: 2.3, min: 1.72, figure: 1.15 } as const;
 /** The paper's Figure 7 has 12 indexes. It is only recognizable whole, so a log of that length may shrink further. */
 const FIGURE_LENGTH = 12;
 /** Widths in cells, enough for the labels. */
 const SLOTS = { fold: 2, snapshot: 3 } as const;
 /** A narrow page gives up the wider cells before it has fewer slots than this. */
 const MIN_SLOTS = 9;
+const MIN_COLUMNS = 3;
 
 /**
  * Fits the logs into `width` px: cells shrink first, then runs of entries fold. `opened` is the first index of the fold
@@ -48,16 +49,19 @@ export function layOutColumns(
   const { length, compacted } = outline;
   const countFitting = (cellEm: number) => Math.floor(width / em / cellEm);
   const tightest = countFitting(CELL_WIDTH_EM.min);
-  if (length <= Math.max(tightest, Math.min(FIGURE_LENGTH, countFitting(CELL_WIDTH_EM.figure)))) {
-    const count = Math.max(1, length, Math.round(width / em / CELL_WIDTH_EM.max));
-    return placeColumns(range(1, count + 1).map(singleIndex), () => 1, width);
+  const slotsOf = ({ from, to }: IndexRange) =>
+    Math.min(to - from + 1, to <= compacted ? SLOTS.snapshot : SLOTS.fold);
+  const snapshot = compacted > 0 ? [{ from: 1, to: compacted }] : [];
+  const needed = sum(snapshot, slotsOf) + length - compacted;
+  if (needed <= Math.max(tightest, Math.min(FIGURE_LENGTH, countFitting(CELL_WIDTH_EM.figure)))) {
+    const spare = Math.max(0, Math.max(MIN_COLUMNS, countFitting(CELL_WIDTH_EM.max)) - needed);
+    const cells = range(compacted + 1, length + spare + 1).map(singleIndex);
+    return placeColumns([...snapshot, ...cells], slotsOf, width);
   }
   const capacity =
     opened === null
       ? Math.max(countFitting(CELL_WIDTH_EM.besideFolds), Math.min(MIN_SLOTS, tightest))
       : tightest;
-  const slotsOf = ({ from, to }: IndexRange) =>
-    Math.min(to - from + 1, to <= compacted ? SLOTS.snapshot : SLOTS.fold);
   const ranges = foldToFit(outline, opened, capacity, slotsOf);
   // If even the pinned entries are too many, the folds give up their labels.
   return placeColumns(

@@ -17,12 +17,12 @@ export function SafetyMenu() {
       label={safety.title}
       className={holds ? 'promises' : 'promises broken'}
       button={
-        <>
+        <span>
           <Icon aria-hidden="true" />
           <span>
             {holds ? safety.hold : safety.broken(broken.map((name) => safety.properties[name]))}
           </span>
-        </>
+        </span>
       }
     >
       {() => <SafetyPropertyList properties={properties} broken={broken} />}

@@ -20,7 +20,7 @@ export function SafetyPropertyList({ properties, broken }: Props) {
         const Icon = isBroken ? X : Check;
         const title = safety.properties[name];
         return (
-          <li key={name} className={isBroken ? 'violated' : undefined}>
+          <li key={name} className={isBroken ? 'is-broken' : undefined}>
             <Icon size="1.1em" aria-hidden="true" />
             <p>
               <b>{isBroken ? safety.violatedAt(title) : title}</b> {meanings[name]}

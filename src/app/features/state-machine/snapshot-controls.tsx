@@ -17,29 +17,43 @@ interface Props {
 /** Takes a snapshot, or switches snapshots on. Real and recorded servers decide that for themselves. */
 export function SnapshotControls({ world, initialId }: Props) {
   const words = useCatalogWords(stateMachineWords);
-  const { raftarium } = useApp();
   if ([useIsLive(), useIsRecorded()].includes(true)) return null;
-  if (!rulesOf(world).compacts()) {
-    const capabilities = [...world.capabilities, 'snapshots' as const];
-    return (
-      <footer>
-        <p>{words.off}</p>
-        <button
-          type="button"
-          onClick={() => restartClusterWith(raftarium, { preset: 'figure-2', capabilities })}
-        >
-          {words.switchOn}
-        </button>
-      </footer>
-    );
-  }
+  const isOn = rulesOf(world).compacts();
   return (
     <footer>
-      <p>{words.idea}</p>
+      <p>{isOn ? words.idea : words.off}</p>
       <MenuButton label={words.take} button={words.take}>
-        {(close) => <SnapshotForm world={world} initialId={initialId} onDone={close} />}
+        {(close) =>
+          isOn ? (
+            <SnapshotForm world={world} initialId={initialId} onDone={close} />
+          ) : (
+            <SwitchOnOffer world={world} onDone={close} />
+          )
+        }
       </MenuButton>
     </footer>
+  );
+}
+
+function SwitchOnOffer({ world, onDone }: { readonly world: World; readonly onDone: () => void }) {
+  const words = useCatalogWords(stateMachineWords);
+  const { raftarium } = useApp();
+  function switchOn(): void {
+    restartClusterWith(raftarium, {
+      preset: 'figure-2',
+      capabilities: [...world.capabilities, 'snapshots'],
+    });
+    onDone();
+  }
+  return (
+    <div className="snapshot-form">
+      <p>
+        {words.off} {words.startsNewCluster}
+      </p>
+      <button type="button" className="primary" onClick={switchOn}>
+        {words.switchOn}
+      </button>
+    </div>
   );
 }
 
