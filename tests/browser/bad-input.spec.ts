@@ -82,56 +82,34 @@ test('The timing fields clamp values to their limits, keep ranges in order, and 
 }) => {
   await app.openEmptyRun();
   const sheet = await app.openSetup();
-  const fields = sheet.getByRole('group').filter({ hasText: words.page.settings.timeout });
-  const timeout = fields.locator('summary');
-  await timeout.click();
-  const from = fields.getByRole('spinbutton', { name: words.settings.electionMin });
-  const to = fields.getByRole('spinbutton', { name: 'to', exact: true });
-  const heartbeat = fields.getByRole('spinbutton', { name: words.settings.heartbeat });
+  const { electionTimeout, latency, lowest, highest } = words.settings;
+  const field = (name: string) => sheet.getByRole('spinbutton', { name });
+  const [from, to] = [field(lowest(electionTimeout)), field(highest(electionTimeout))];
+  const heartbeat = field(words.settings.heartbeat);
 
   await expectEntryBecomes(from, '3', '10');
-  await expect(timeout).toHaveText(`${words.page.settings.timeout} 10–300 ms`);
   await expectEntryBecomes(to, '99999', '60000');
-  await expect(timeout).toHaveText(`${words.page.settings.timeout} 10–60000 ms`);
   await expectEntryBecomes(from, '60001', '60000');
-  await expect(timeout).toHaveText(`${words.page.settings.timeout} 60 s`);
   await expectEntryBecomes(to, '250', '250');
-  await expect(timeout).toHaveText(`${words.page.settings.timeout} 250 ms`);
+  await expect(from).toHaveValue('250');
   await expectEntryBecomes(heartbeat, '-5', '10');
   await expectEntryBecomes(heartbeat, '1000000', '10000');
   await expectEntryBecomes(heartbeat, '', '10000');
-  await fields.getByRole('button', { name: words.settings.reset }).click();
-  await expect(timeout).toHaveText(`${words.page.settings.timeout} 150–300 ms`);
+  await sheet.getByRole('button', { name: words.settings.reset }).click();
+  await expect(from).toHaveValue('150');
+  await expect(to).toHaveValue('300');
   await expect(heartbeat).toHaveValue('100');
 
   // A heartbeat interval that is not below the election timeout is allowed, with a warning.
-  const warning = fields.getByText(words.settings.heartbeatTooSlow);
+  const warning = sheet.getByText(words.settings.heartbeatTooSlow);
   await expectEntryBecomes(heartbeat, '149', '149');
   await expect(warning).toHaveCount(0);
   await expectEntryBecomes(heartbeat, '150', '150');
-  await expect(warning).toHaveText(words.settings.heartbeatTooSlow);
+  await expect(warning).toBeVisible();
 
-  const networkFields = sheet.getByRole('group').filter({ hasText: words.page.settings.network });
-  const network = networkFields.locator('summary');
-  await network.click();
-  await expectEntryBecomes(
-    networkFields.getByRole('spinbutton', { name: words.settings.latencyMin }),
-    '0',
-    '1',
-  );
-  await expectEntryBecomes(
-    networkFields.getByRole('spinbutton', { name: 'to', exact: true }),
-    '700',
-    '500',
-  );
-  await expectEntryBecomes(
-    networkFields.getByRole('spinbutton', { name: words.settings.loss }),
-    '100',
-    '90',
-  );
-  await expect(network).toHaveText(
-    `${words.page.settings.network} 1–500 ms${words.page.settings.someLoss(90)}`,
-  );
+  await expectEntryBecomes(field(lowest(latency)), '0', '1');
+  await expectEntryBecomes(field(highest(latency)), '700', '500');
+  await expectEntryBecomes(field(words.settings.loss), '100', '90');
 });
 
 /** Enters a value, leaves the field, and checks the result. */

@@ -3,6 +3,7 @@ import { enCapabilityComparisons } from '../../src/i18n/en/capability-comparison
 import { enStateMachine as fold } from '../../src/i18n/en/state-machine.js';
 import { enLog as log } from '../../src/i18n/en/log.js';
 import { enCapabilities as which } from '../../src/i18n/en/capabilities.js';
+import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -11,20 +12,16 @@ test('Keys control an open comparison, and the user’s run stays unchanged', as
   page,
 }) => {
   await app.openPaused();
-  const sheet = await app.openSetup();
-  await sheet.getByRole('switch', { name: which.names['lease-reads'] }).click();
-  await expect(sheet.getByRole('switch', { checked: true })).toHaveCount(4);
   const events = await page.evaluate('raftarium.world().events');
 
-  const show = sheet.getByRole('button', { name: which.showMeOf('pre-vote') });
-  await show.press('Enter');
+  await app.openScenario('Pre-vote');
   await expect(app.headline).toHaveText(which.headline('pre-vote'));
   await page.keyboard.press('End');
   const [withoutHalf, withHalf] = [page.locator('.half').first(), page.locator('.half').last()];
   await expect(withoutHalf).toContainText(enCapabilityComparisons['pre-vote'].without.title);
   await expect(withoutHalf.locator('.node.leader')).toContainText('S2');
   await expect(withHalf.locator('.node.leader')).toContainText('S3');
-  await expectNoAxeViolations(page, 'a comparison', '.difference, .of-difference');
+  await expectNoAxeViolations(page, 'a comparison', '.comparison');
   await page.keyboard.press('Home');
   const start = await app.time();
   await page.keyboard.press('PageDown');
@@ -37,8 +34,29 @@ test('Keys control an open comparison, and the user’s run stays unchanged', as
 
   await page.keyboard.press('Escape');
   await expect(app.cluster).toBeVisible();
-  await expect(show).toBeFocused();
   expect(await page.evaluate('raftarium.world().events')).toBe(events);
+});
+
+test('In presenter mode, a clicker steps through a comparison, and its arrow opens one version', async ({
+  app,
+  page,
+}) => {
+  await app.open('/scenario/with-pre-vote/?play=no&present=yes');
+  await app.advance(2000);
+  await app.headlineRegion
+    .getByRole('button', { name: words.scenarios.buttons.comparison })
+    .click();
+  await expect(app.headline).toHaveText(which.headline('pre-vote'));
+  await expect(app.playButton).toBeVisible();
+  const start = await app.time();
+  await page.keyboard.press('ArrowDown');
+  expect(await app.time()).toBeGreaterThan(start);
+  await page.keyboard.press('PageUp');
+  expect(await app.time()).toBe(start);
+  const { title, name } = enCapabilityComparisons['pre-vote'].without;
+  await page.getByRole('button', { name: which.open(title) }).click();
+  await expect(app.cluster).toBeVisible();
+  await expect(page.getByRole('banner')).toContainText(name);
 });
 
 const centreOf = (element: Locator) =>

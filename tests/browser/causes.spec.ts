@@ -306,7 +306,7 @@ test.describe('The cluster as one node knows it', () => {
 
   test('works for nine nodes, and in the space-time diagram', async ({ app, page }) => {
     await app.openEmptyRun();
-    await app.changeSetting(words.page.settings.nodes, '9');
+    await app.changeSetting(words.settings.servers, '9');
     const { leader } = await app.stepUntilLeader();
     await app.advance(40);
     await app.selectNode(leader);

@@ -69,7 +69,7 @@ test('A saved clip is identical on a slower machine', async ({ app, page }) => {
   await page.getByRole('button', { name: words.page.share.title }).click();
   await page
     .getByRole('combobox', { name: words.export.subject })
-    .selectOption(words.page.settings.nodes);
+    .selectOption(words.settings.servers);
   await page.getByText(words.export.clip.title, { exact: true }).click();
   await page.getByRole('combobox', { name: words.page.playback.speed }).selectOption('1/20×');
   const clip = await downloadWith(page, words.export.clip.make);

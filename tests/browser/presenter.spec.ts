@@ -80,9 +80,7 @@ test('The presenter’s window has the controls, and the projector shows only th
   await presenterWindow.getByRole('button', { name: words.presenter.detour.toRun }).click();
   await expect(app.headline).toHaveText(headlineBeforeDetour);
   await presenterWindow.getByRole('button', { name: words.page.sheets.run }).click();
-  await presenterWindow
-    .getByRole('combobox', { name: words.page.settings.nodes })
-    .selectOption('4');
+  await presenterWindow.getByRole('combobox', { name: words.settings.servers }).selectOption('4');
   await expect(app.nodes()).toHaveCount(4);
   await expect(app.sheet()).toHaveCount(0);
   await presenterWindow.close();

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
-import { logCellName } from './support/accessible-names.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -10,45 +9,72 @@ const card = (page: Page, title: string) => page.getByRole('region', { name: tit
 test.describe('In a large window', () => {
   test.use({ viewport: { width: 1440, height: 900 } });
 
-  test('A scenario from the list opens at its start, and its expectations are ticked off', async ({
+  test('A scenario opens paused with its description, and ends with the next one', async ({
     app,
     page,
   }) => {
-    await app.openPaused();
-    await app.openScenario(words.scenarios.descriptions.replication.title);
-    await expect(page.getByRole('banner')).toContainText(
-      words.scenarios.descriptions.replication.title,
-    );
-    const scenarioCard = card(page, words.scenarios.descriptions.replication.title);
+    const { descriptions, buttons, card: said } = words.scenarios;
+    const { title, about, watch } = descriptions.replication;
+    await app.open('/');
+    await app.openScenario(title);
+    await expect(page.getByRole('banner')).toContainText(title);
+    await expect(app.headline).toHaveText(about);
+    await expect(app.playButton).toBeVisible();
     expect(await app.time()).toBe(285);
-    await expect(
-      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
-    ).toHaveCount(5);
-    await app.advance(55);
-    await expect(app.entry('S1', logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-    await expect(
-      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
-    ).toHaveCount(4);
-    await app.advance(100);
-    await expect(
-      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.met }),
-    ).toHaveCount(5);
+    await app.step();
+    await expect(app.headline).not.toHaveText(about);
+    await expect(card(page, title)).toContainText(watch);
 
     // On another branch, the card says that the scenario no longer applies.
     await page.keyboard.press('Home');
     await app.advance(10);
     await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S3' })`);
-    await app.advance(350);
-    await expect(
-      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.missed }),
-    ).not.toHaveCount(0);
-    await expect(scenarioCard).toContainText(words.scenarios.card.ended('10'));
+    await app.advance(1000);
+    await expect(card(page, title)).toContainText(said.ended('10'));
+    const next = page.getByRole('button', {
+      name: buttons.next(descriptions['leader-crash'].title),
+    });
+    await expect(next).toHaveCount(0);
+    await card(page, title).getByRole('button', { name: said.again }).click();
+    await expect(app.headline).toHaveText(about);
 
-    await scenarioCard.getByRole('button', { name: words.scenarios.card.again }).click();
-    await expect(scenarioCard).not.toContainText(words.scenarios.card.ended('10'));
-    await expect(
-      scenarioCard.getByRole('listitem').filter({ hasText: words.scenarios.card.is.open }),
-    ).toHaveCount(5);
+    await app.advance(1000);
+    await next.click();
+    await expect(app.headline).toHaveText(descriptions['leader-crash'].about);
+  });
+
+  test('Next stop leads through Figure 8, and then to its other ending', async ({ app, page }) => {
+    const { buttons, captions } = words.scenarios;
+    await app.open('/scenario/figure-8/?play=no');
+    for (const [i, letter] of ['a', 'b', 'c'].entries()) {
+      // The second press skips the rest of the way.
+      await page.getByRole('button', { name: buttons.nextStop }).click({ clickCount: 2 });
+      await expect(app.headline).toContainText(captions['figure-8']![letter]!.title);
+      await expect(app.headlineRegion).toContainText(buttons.stop(i + 1, 4));
+    }
+    await page.getByRole('button', { name: buttons.nextStop }).click({ clickCount: 2 });
+    await page.getByRole('button', { name: buttons['other-ending'] }).click();
+    await expect(page.getByRole('banner')).toContainText(
+      words.scenarios.descriptions['figure-8-saved'].title,
+    );
+  });
+
+  test('The gallery has a search, an index, and the downloads for recording a run', async ({
+    app,
+  }) => {
+    const { gallery, topics, recorded } = words.scenarios;
+    await app.openPaused();
+    const sheet = await app.openScenarioList();
+    await sheet.getByRole('navigation').getByRole('button', { name: topics.members }).click();
+    await expect(sheet.getByRole('heading', { name: topics.members })).toBeInViewport();
+    await sheet.getByRole('button', { name: gallery.real.own.title }).click();
+    await expect(sheet.locator('a[download]')).toHaveCount(2);
+    await sheet.getByRole('searchbox').fill('paxos');
+    await expect(sheet.getByText(gallery.found(0))).toBeVisible();
+    await sheet.getByRole('searchbox').fill('etcd');
+    await sheet.getByRole('button', { name: recorded.descriptions['real-etcd'].title }).click();
+    await expect(app.headline).toHaveText(recorded.descriptions['real-etcd'].about);
+    await expect(app.playButton).toBeVisible();
   });
 
   test('A scenario opens from a file, and each error in a bad file is reported with its location', async ({
@@ -65,7 +91,7 @@ test.describe('In a large window', () => {
       expect: [{ by: 250, leader: 'S3', term: 1 }],
     };
     const openFile = async (scenario: unknown) => {
-      await page.getByRole('button', { name: words.page.share.title }).click();
+      await app.openScenarioList();
       await page.locator('input[type="file"]').setInputFiles({
         name: 'mine.json',
         mimeType: 'application/json',
@@ -98,13 +124,13 @@ test.describe('In a large window', () => {
     page,
   }) => {
     await app.openPaused();
-    const list = await app.openScenarioList();
-    await list.getByRole('button', { name: words.scenarios.challenges.title }).click();
-    const challenges = page.getByRole('dialog', { name: words.scenarios.challenges.title });
+    await app.openDoor('break-it');
+    const challenges = app.sheet();
+    await challenges.getByRole('button', { name: words.scenarios.challenges.title }).click();
     const { title, hint } = words.scenarios.challengeDescriptions['two-leaders'];
     const { best, done, fewest, known, soFar, steps } = words.scenarios.card;
     const startButton = challenges.getByRole('button', {
-      name: words.scenarios.challenges.take(title),
+      name: title,
     });
     await startButton.click();
     await expect(challenges).toHaveCount(0);
@@ -116,9 +142,7 @@ test.describe('In a large window', () => {
     // A useless step counts too.
     await app.sendCommand('SET x = 5');
     await expect(scenarioCard).toContainText(soFar(steps(1)));
-    await app.selectNode('S3');
-    await app.actions.getByRole('button', { name: words.page.actions.names.cutOff }).click();
-    await app.openTab('story');
+    await page.evaluate(`raftarium.dispatch({ do: 'partition', groups: [['S3']] })`);
     await expect(scenarioCard).toContainText(soFar(steps(2)));
     await app.advance(600);
     await expect(scenarioCard.locator('.done')).toHaveText(`${done(steps(2))} ${known(steps(1))}`);
@@ -143,7 +167,7 @@ test.describe('In a large window', () => {
     const { joint } = words.scenarios;
     await app.open('/scenario/change-the-members/');
     await expect(
-      page.getByText(words.scenarios.challengeDescriptions['change-the-members'].goal),
+      app.panel.getByText(words.scenarios.challengeDescriptions['change-the-members'].goal),
     ).toBeVisible();
     await page.evaluate(`
     raftarium.dispatch({ do: 'partition', groups: [['S2', 'S3']] });
@@ -160,19 +184,19 @@ test.describe('In a large window', () => {
     await expect(page.getByRole('button', { name: joint.replay })).toBeVisible();
   });
 
-  test('The scenarios without and with a capability link to each other', async ({ app, page }) => {
-    await app.openPaused();
-    const { descriptions, card: said } = words.scenarios;
-    const [withoutCapability, withCapability] = [
-      descriptions['without-learners'],
-      descriptions['with-learners'],
-    ];
-    await app.openScenario(withoutCapability.title);
-    await page.evaluate('raftarium.pause()');
-    await page.getByRole('button', { name: said.compare(withCapability.title) }).click();
-    await expect(card(page, withCapability.title)).toContainText(withCapability.products!);
-    await page.getByRole('button', { name: said.compare(withoutCapability.title) }).click();
-    await expect(card(page, withoutCapability.title)).toContainText(withoutCapability.watch);
+  test('The address of a half opens it, and Compare opens its comparison until Exit', async ({
+    app,
+    page,
+  }) => {
+    const { title, products } = words.scenarios.descriptions['with-learners'];
+    await app.open('/scenario/with-learners/?play=no');
+    await expect(card(page, title)).toContainText(products!);
+    await card(page, title)
+      .getByRole('button', { name: words.scenarios.buttons.comparison })
+      .click();
+    await expect(page.locator('.half')).toHaveCount(2);
+    await page.getByRole('button', { name: words.page.top.exit }).click();
+    await expect(card(page, title)).toBeVisible();
   });
 
   test.describe('In Chinese', () => {
@@ -180,21 +204,17 @@ test.describe('In a large window', () => {
 
     test('the scenario list, the challenges and their cards pass axe', async ({ app, page }) => {
       await app.open();
-      const list = page.locator('.scenario-list');
-      const picker = page.locator('.to-scenarios');
-      await picker.click();
-      const scenarios = list.getByRole('listitem').getByRole('button');
-      await scenarios.first().waitFor();
-      await expectNoAxeViolations(page, 'list', '.sheet');
-      await scenarios.first().click();
+      const cards = (await app.openScenarioList()).locator('.card');
+      await cards.first().waitFor();
+      await expectNoAxeViolations(page, 'gallery', '.sheet');
+      await cards.first().click();
       await page.locator('.subject').waitFor();
       await expectNoAxeViolations(page, 'card', '.subject');
-      await picker.click();
-      await list.getByRole('button').first().click();
-      const challenges = page.getByRole('dialog');
-      await challenges.getByRole('button').nth(1).waitFor();
-      await expectNoAxeViolations(page, 'challenges', 'dialog');
-      await challenges.getByRole('button').nth(1).click();
+      await app.openDoor('break-it');
+      await app.sheet().getByRole('button', { name: '挑战' }).click();
+      await page.locator('.challenges').waitFor();
+      await expectNoAxeViolations(page, 'challenges', '.sheet');
+      await cards.nth(1).click();
       await page.locator('.subject .subject-actions').last().waitFor();
       await expectNoAxeViolations(page, 'challenge', '.subject');
     });
@@ -206,7 +226,7 @@ test('A user who leaves their run for a scenario can return to it as they left i
   page,
 }) => {
   await app.openPaused();
-  const back = page.getByRole('button', { name: words.share.back });
+  const back = page.getByRole('button', { name: words.settings.previous });
   await expect(back).toHaveCount(0);
   await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' })`);
   const seed = await page.evaluate('raftarium.world().seed');
@@ -226,46 +246,19 @@ test('A user who leaves their run for a scenario can return to it as they left i
   await expect(back).toHaveCount(0);
 });
 
-test('A scenario’s expectations show their times in ms, and are fully visible', async ({
-  app,
-  page,
-}) => {
-  await app.openPaused();
-  const list = await app.openScenarioList();
-  // The longest description.
-  await list
-    .getByRole('button', { name: new RegExp(`^${words.scenarios.descriptions['figure-7'].title}`) })
-    .click();
-  const expected = card(page, words.scenarios.descriptions['figure-7'].title).getByRole('list', {
-    name: `${words.scenarios.card.expected} ${words.scenarios.card.since}`,
-  });
-  const lines = expected.getByRole('listitem');
-  await expect(lines).toHaveCount(8);
-  await expect(lines.first()).toHaveText(
-    new RegExp(`^${words.scenarios.card.when.by('85')} .*${words.scenarios.card.is.open}$`),
-  );
-  await expect(lines.nth(1)).toHaveText(new RegExp(`^${words.scenarios.card.when.at('410')} S2`));
-  await expect(lines.first()).toBeInViewport({ ratio: 1 });
-  await expect(lines.last()).toBeInViewport({ ratio: 1 });
-});
-
-test('A challenge shows its goal, even where that hides the log', async ({ app, page }) => {
+test('On a phone, a challenge opens with its goal in view', async ({ app, page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await app.open('/scenario/two-leaders/');
-  const goal = page.getByText(words.scenarios.challengeDescriptions['two-leaders'].goal);
-  await expect(goal).toBeInViewport({ ratio: 1 });
+  await expect(app.headlineRegion).toContainText(
+    words.scenarios.challengeDescriptions['two-leaders'].goal,
+  );
   const own = { raftarium: 2, title: 'Own', challenge: { goal: 'Get two leaders.' } };
   const expected = [{ next: true, role: 'leader', on: 2 }];
-  await page.locator('.to-menu:visible').click();
-  await page.locator('.to-share:visible, .sheet button:has(.lucide-share-2)').first().click();
-  const [chooser] = await Promise.all([
-    page.waitForEvent('filechooser'),
-    page.getByRole('button', { name: words.share.open }).click(),
-  ]);
-  await chooser.setFiles({
+  const sheet = await app.openScenarioList();
+  await sheet.getByLabel(words.scenarios.gallery.openFile).setInputFiles({
     name: 'own.json',
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify({ ...own, seed: 1, expect: expected })),
   });
-  await expect(page.getByText(own.challenge.goal)).toBeInViewport({ ratio: 1 });
+  await expect(app.headlineRegion.getByText(own.challenge.goal)).toBeInViewport({ ratio: 1 });
 });

@@ -2,6 +2,7 @@ import { enLog } from '../../src/i18n/en/log.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
 import { clientReplyText, logCellName, nodeName } from './support/accessible-names.js';
+import { expectNoAxeViolations } from './support/axe.js';
 import { chooseMemoryOnly } from './support/memory-only.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -10,21 +11,20 @@ test('Memory only is labelled unsafe, and a new run keeps it and the node count 
   page,
 }) => {
   await app.openPaused();
-  const unsafe = app.headlineRegion.getByText(words.page.preset.unsafe);
+  const unsafe = page.getByRole('banner').getByText(words.page.preset.unsafe);
   expect(await app.seed()).toBe(1);
-  await app.changeSetting(words.page.settings.nodes, '5');
+  await app.changeSetting(words.settings.servers, '5');
   await expect(unsafe).toHaveCount(0);
   await chooseMemoryOnly(app);
   await expect(unsafe).toBeVisible();
   expect(await app.seed()).toBe(1);
   await app.step();
-  await (await app.openSetup()).getByRole('button', { name: words.page.top.newRun }).click();
+  await (await app.openSetup()).getByRole('button', { name: words.settings.otherSeed }).click();
+  await app.confirmSetup();
   expect(await app.seed()).not.toBe(1);
   await expect(app.nodes()).toHaveCount(5);
   expect(await page.evaluate('raftarium.world().preset')).toBe('memory-only');
   expect(await app.time()).toBe(0);
-  await page.keyboard.press('Escape');
-  await expect(app.sheet()).toBeHidden();
 });
 
 test('A memory-only node loses its log when it is killed', async ({ app, page }) => {
@@ -52,28 +52,37 @@ test('A memory-only node loses its log when it is killed', async ({ app, page })
   );
 });
 
-test('Changing the number of nodes starts another cluster, and the old one stays in the run’s past', async ({
+test('Setup is a draft: Exit leaves no trace, and a new cluster keeps the previous run', async ({
   app,
   page,
 }) => {
   await app.openEmptyRun();
   await app.stepUntilLeader();
-  const time = await app.time();
-  await app.changeSetting(words.page.settings.nodes, '5');
-  await expect(app.nodes()).toHaveCount(5);
-  expect(await app.time()).toBe(time);
-  await page.getByRole('button', { name: words.page.playback.back }).click();
+  const world = () => page.evaluate('JSON.stringify(raftarium.world())');
+  const before = await world();
+  const sheet = await app.openSetup();
+  await sheet.getByRole('button', { name: '5', exact: true }).click();
+  await sheet.getByRole('switch', { name: 'Lease reads' }).click();
+  await expect(sheet.getByRole('switch', { checked: true })).toHaveCount(4);
+  await expect(app.headline).toHaveText(
+    'Five servers, with lease reads. Any two of them may fail.',
+  );
+  await expectNoAxeViolations(page, 'Setup', '.sheet');
+  await page.getByRole('button', { name: words.page.top.exit }).click();
+  expect(await world()).toBe(before);
+
+  await app.changeSetting(words.settings.servers, '4');
+  await expect(app.nodes()).toHaveCount(4);
+  expect(await page.evaluate('raftarium.world().capabilities')).toEqual([]);
+  await (await app.openSetup()).getByRole('button', { name: words.settings.previous }).click();
   await expect(app.nodes()).toHaveCount(3);
-  await expect(app.headline).toContainText(factPattern('wins', { term: 1 }));
-  await page.getByRole('button', { name: words.page.playback.step }).click();
-  await expect(app.nodes()).toHaveCount(5);
+  expect(await world()).toBe(before);
 });
 
 test('A single node elects itself at once and commits alone', async ({ app }) => {
   await app.openEmptyRun(7);
-  await app.changeSetting(words.page.settings.nodes, '1');
+  await app.changeSetting(words.settings.servers, '1');
   await expect(app.nodes()).toHaveCount(1);
-  await expect(app.headline).toHaveText(factPattern('another-cluster', { nodes: 1 }));
   await app.stepUntil('headline', factPattern('wins', { node: 'S1', votes: 1, clusterSize: 1 }));
   await app.sendCommand('SET x = 5');
   await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
@@ -85,9 +94,8 @@ test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', as
   await app.openEmptyRun(7);
   const [nodes, needed] = [9, 5];
   expect(await app.time()).toBe(0);
-  await app.changeSetting(words.page.settings.nodes, `${nodes}`);
+  await app.changeSetting(words.settings.servers, `${nodes}`);
   await expect(app.nodes()).toHaveCount(nodes);
-  await expect(app.headline).toHaveText(factPattern('another-cluster', { nodes }));
   await expect(app.log.getByRole('listitem', { name: /^S\d, / })).toHaveCount(nodes);
 
   const { leader, term } = await app.stepUntilLeader();
@@ -114,26 +122,16 @@ test('A cluster of 9 elects a leader with 5 votes and commits with 5 copies', as
   await expect(app.headlineRegion).toContainText(clientReplyText(1, '5'));
 });
 
-test('Changed latency and loss appear in the setting’s summary, and apply to the next messages', async ({
-  app,
-  page,
-}) => {
+test('Changed latency and loss apply to the next messages of the same run', async ({ app }) => {
   await app.openEmptyRun();
-  const fields = (await app.openSetup())
-    .getByRole('group')
-    .filter({ hasText: words.page.settings.network });
-  const network = fields.locator('summary');
-  await expect(network).toHaveText(
-    `${words.page.settings.network} 10–25 ms${words.page.settings.noLoss}`,
-  );
-  await network.click();
-  await fields.getByRole('spinbutton', { name: 'to', exact: true }).fill('90');
-  await fields.getByRole('spinbutton', { name: words.settings.latencyMin }).fill('90');
-  await fields.getByRole('spinbutton', { name: words.settings.loss }).fill('20');
-  await page.keyboard.press('Enter');
-  await expect(network).toHaveText(
-    `${words.page.settings.network} 90 ms${words.page.settings.someLoss(20)}`,
-  );
+  await app.advance(20);
+  const sheet = await app.openSetup();
+  const { latency, lowest, highest, loss, apply } = words.settings;
+  await sheet.getByRole('spinbutton', { name: highest(latency) }).fill('90');
+  await sheet.getByRole('spinbutton', { name: lowest(latency) }).fill('90');
+  await sheet.getByRole('spinbutton', { name: loss }).fill('20');
+  await sheet.getByRole('button', { name: apply }).click();
+  expect(await app.time()).toBe(20);
 
   await app.stepUntil('headline', factPattern('starts-election'));
   await expect(app.inFlight()).toHaveCount(2);

@@ -256,7 +256,7 @@ test.describe('Sharing and saving', () => {
 
     await app.startNewRun(8);
     await page.getByRole('button', { name: words.page.share.title }).click();
-    const open = page.getByLabel(words.share.open);
+    const open = page.getByLabel(words.scenarios.gallery.openFile);
     await open.setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
     await expect(app.headline).toHaveText(sentence);
     expect(await app.seed()).toBe(7);

@@ -32,6 +32,11 @@ export function Page() {
       <AriaLiveRegion />
       <div className={isIdle ? 'page panel-idle' : 'page'} data-unexplained={hiddenParts}>
         <TopBar />
+        <Suspense>
+          {comparison !== null && sheet === null && (
+            <CapabilityComparison key={comparison} name={comparison} />
+          )}
+        </Suspense>
         <main style={{ '--nodes': nodes }} inert={sheet !== null || comparison !== null}>
           <HeadlineBar />
           <MainView />
@@ -40,11 +45,6 @@ export function Page() {
           <DetailsPanel />
           <PlaybackBar />
         </main>
-        <Suspense>
-          {comparison !== null && sheet === null && (
-            <CapabilityComparison key={comparison} name={comparison} />
-          )}
-        </Suspense>
         {sheet !== null && <SheetFrame key={sheet} sheet={sheet} />}
       </div>
       <ActiveDialog />

@@ -81,7 +81,7 @@ export async function openRunDocumentWithProgress(
 
 function showReplayedRun(
   raftarium: Raftarium,
-  { view: { speed, selected }, subject, says }: ScenarioDocument,
+  { view: { speed, selected, events }, subject, says }: ScenarioDocument,
   replayed: ReplayedRun | ValidationProblem,
 ): readonly ValidationProblem[] {
   if ('kind' in replayed) return [replayed];
@@ -89,6 +89,8 @@ function showReplayedRun(
   if (replayed.difference !== null) {
     raftarium.setLoadNotes({ ignored: [], difference: replayed.difference });
   }
+  const hasDescription = (subject?.challenge ?? subject?.watch) != null;
+  if (hasDescription && events === 0) raftarium.showDescription();
   raftarium.setSpeed(speed);
   raftarium.setSenderNote(says ?? null);
   raftarium.select(selected === null ? null : { kind: 'node', id: selected });

@@ -11,10 +11,6 @@ export const enCapabilities = {
       `Figure 2 plus ${count} capabilities, as in etcd (used by Kubernetes).`,
   },
   groups: { elections: 'Elections', log: 'The log', clients: 'Clients', members: 'Membership' },
-  /** After the number of nodes in the bar. */
-  inBar: (name: string) => `, ${name}`,
-  asEtcd: 'as etcd runs it',
-  additions: (count: number) => `${count} capabilities`,
   /** Each name as it stands inside a sentence. */
   names: enCapabilityNames,
   does: {

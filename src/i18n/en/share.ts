@@ -38,8 +38,6 @@ export const enShare = {
   fileNote:
     'The file contains the whole run. To open it again, choose Scenarios, or drop it on the page.',
   save: 'Save as file',
-  open: 'Open file',
-  openOwn: 'Open your own run',
   openNote:
     'Open a recording of your own Raft, or a saved run. You can also drop it on the page, or paste it.',
   recorder: 'Download recorder for Go',
@@ -48,8 +46,6 @@ export const enShare = {
   guide: 'Download guide: how to record a run',
   guideNote:
     'It takes five minutes to get your failing test onto this page. The guide is a text file with code for Go, Rust, Java, Python and TypeScript.',
-  /** Returns to the run that was replaced. */
-  back: 'Back to the previous run',
 };
 
 export type ShareWords = typeof enShare;

@@ -56,9 +56,6 @@ export const en = {
     menu: 'Menu',
     /** For the link from a frame to the page itself. */
     wholePage: 'Whole page',
-    newRun: 'New run',
-    newRunNote: 'Start again with another seed',
-    seed: (seed: number) => `Seed ${seed}`,
   },
 
   /** The names beside Exit. */
@@ -96,15 +93,6 @@ export const en = {
       extra: 'Use one key and one value, with no spaces in either: SET x = 5.',
     },
     down: (id: string) => `${id} is down and cannot take a request.`,
-  },
-
-  settings: {
-    nodes: 'Servers',
-    timeout: 'Timeout',
-    network: 'Network',
-    range: formatDurationRange,
-    noLoss: ', no loss',
-    someLoss: (percent: number) => `, ${percent}% loss`,
   },
 
   stage: {
@@ -320,6 +308,12 @@ export const en = {
     restart: (id: string) => `Restart ${id}`,
     crashLeader: (id: string) => `Crash ${id}, the leader`,
     cutOff: (id: string) => `Cut ${id} off`,
+  },
+
+  settings: {
+    range: formatDurationRange,
+    noLoss: ', no loss',
+    someLoss: (percent: number) => `, ${percent}% loss`,
   },
 
   sheets: {

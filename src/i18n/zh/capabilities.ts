@@ -14,9 +14,6 @@ export const zhCapabilities: CapabilityWords = {
     etcd: (count) => `图 2 加上 ${count} 项扩展，与 etcd（Kubernetes 的存储系统）一样。`,
   },
   groups: { elections: '选举', log: '日志', clients: '客户端', members: '成员变更' },
-  inBar: (name) => `，${name}`,
-  asEtcd: 'etcd 的做法',
-  additions: (count) => `${count} 项扩展`,
   names: zhCapabilityNames,
   does: {
     'no-op': '新领导者追加空操作条目，连带提交旧条目。',

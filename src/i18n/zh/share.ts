@@ -32,8 +32,6 @@ export const zhShare: ShareWords = {
   bundled: '这份记录是页面自带的，无需保存为文件。请分享它的链接。',
   fileNote: '文件包含整次运行。以后可以在“场景”中打开，或直接拖到页面上。',
   save: '保存为文件',
-  open: '打开文件',
-  openOwn: '打开你自己的运行记录',
   openNote:
     '可以打开你的 Raft 程序生成的记录，或之前保存的运行记录。也可以把文件拖到页面上，或直接粘贴内容。',
   recorder: '下载 Go 记录器',
@@ -41,5 +39,4 @@ export const zhShare: ShareWords = {
   guide: '下载指南：怎样记录一次运行',
   guideNote:
     '只需五分钟，就能把你没通过的测试导入本页查看。指南是英文文本文件，附 Go、Rust、Java、Python 和 TypeScript 代码。',
-  back: '回到之前的运行',
 };

@@ -55,9 +55,6 @@ export const zh: Words = {
     help: '帮助',
     menu: '菜单',
     wholePage: '完整页面',
-    newRun: '新建运行',
-    newRunNote: '换一个随机种子重新开始',
-    seed: (seed) => `种子 ${seed}`,
   },
 
   modes: {
@@ -94,15 +91,6 @@ export const zh: Words = {
       extra: '格式如 SET x = 5：只能有一个键和一个值，键和值本身不能含空格。',
     },
     down: (id) => `${id} 已宕机，无法接收请求。`,
-  },
-
-  settings: {
-    nodes: '服务器',
-    timeout: '选举超时',
-    network: '网络',
-    range: formatDurationRange,
-    noLoss: '，无丢包',
-    someLoss: (percent) => `，丢包 ${percent}%`,
   },
 
   stage: {
@@ -305,6 +293,12 @@ export const zh: Words = {
     restart: (id) => `重启 ${id}`,
     crashLeader: (id) => `让领导者 ${id} 宕机`,
     cutOff: (id) => `隔离 ${id}`,
+  },
+
+  settings: {
+    range: formatDurationRange,
+    noLoss: '，无丢包',
+    someLoss: (percent) => `，丢包 ${percent}%`,
   },
 
   sheets: {

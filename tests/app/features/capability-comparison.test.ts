@@ -60,6 +60,22 @@ it('Capabilities and initial members survive a new seed or cluster size while th
   });
 });
 
+it('A comparison holds the run until Exit, and ends when another run opens', () => {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  raftarium.play();
+  raftarium.setPresenting(true);
+  raftarium.setComparison('pre-vote');
+  raftarium.tick(100, 100);
+  expect(raftarium.playhead().time).toBe(0);
+  raftarium.exit();
+  expect(raftarium.store.getState()).toMatchObject({ comparison: null, presenting: true });
+  raftarium.tick(100, 200);
+  expect(raftarium.playhead().time).toBeGreaterThan(0);
+  raftarium.setComparison('pre-vote');
+  raftarium.startNewRun({ seed: 2 });
+  expect(raftarium.store.getState().comparison).toBeNull();
+});
+
 it.each(CAPABILITY_NAMES)(
   'Both compared runs for %s follow one clock, and end where their charts end',
   (name) => {

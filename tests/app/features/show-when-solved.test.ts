@@ -15,7 +15,7 @@ it('A challenge’s card comes to the front every time it is solved', () => {
     raftarium.dispatch({ do: 'time-out', node: 'S2' });
     expect(raftarium.store.getState().sheet).toBe('setup');
     raftarium.seekBy(100);
-    expect(raftarium.store.getState()).toMatchObject({ sheet: null, tab: 'subject' });
+    expect(raftarium.store.getState()).toMatchObject({ sheet: null, tab: 'story' });
     openRunDocument(raftarium, challenge);
   }
 });

@@ -5,7 +5,5 @@ import type { RaftariumPage } from './raftarium-page.js';
 export async function chooseMemoryOnly(app: RaftariumPage): Promise<void> {
   const sheet = await app.openSetup();
   await sheet.getByRole('button', { name: enCapabilities.kinds.minimal }).click();
-  await app.page.keyboard.press('Escape');
-  await app.page.keyboard.press('Escape');
-  await sheet.waitFor({ state: 'hidden' });
+  await app.confirmSetup();
 }

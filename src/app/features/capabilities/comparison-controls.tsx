@@ -32,7 +32,7 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
     [runs, raftarium, presenterWindow],
   );
   return (
-    <section className="comparison-controls" aria-label={playback.title}>
+    <section className="transport comparison-controls" aria-label={playback.title}>
       <PlaybackButtons
         playing={playing}
         toStart={runs.toStart}

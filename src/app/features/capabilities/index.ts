@@ -1,2 +1,1 @@
-export { RaftVariantName } from './raft-variant-name.js';
 export { CapabilityStage } from './stage/capability-stage.js';

@@ -2,10 +2,6 @@ import { lazyComponent } from '../../ui/lazy-component.js';
 
 export const loadCapabilities = () => import('./index.js');
 
-export const RaftVariantName = lazyComponent(
-  async () => (await loadCapabilities()).RaftVariantName,
-  null,
-);
 export const CapabilityStage = lazyComponent(
   async () => (await loadCapabilities()).CapabilityStage,
 );

@@ -1,16 +1,10 @@
-import { withCapabilities, type CapabilityName } from '../../../core/raft/capabilities.js';
-import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import { areValidMembers } from '../../../core/simulation/world.js';
 import type { Raftarium } from '../../store/store.js';
+import { allowsMembershipChanges } from './setup-draft.js';
 
 type ClusterOptions = Omit<Extract<SimulationCommand, { do: 'cluster' }>, 'do'>;
-
-export function allowsMembershipChanges(capabilities: readonly CapabilityName[]): boolean {
-  const rules = withCapabilities(FIGURE_2_RULES, capabilities);
-  return rules.changesVoters() !== null || rules.hasLearners();
-}
 
 /** Continues with a different cluster. The previous one stays in the history of the run. */
 export function restartClusterWith(raftarium: Raftarium, changes: Partial<ClusterOptions>): void {

@@ -1,7 +1,6 @@
 import { SETTING_LIMITS } from '../../../core/simulation/settings.js';
 import { useSettingsWords } from './number-field.js';
-import { allowsMembershipChanges } from './restart-cluster.js';
-import { serverIdsOf, votersOf, type DraftProps } from './setup-draft.js';
+import { allowsMembershipChanges, serverIdsOf, votersOf, type DraftProps } from './setup-draft.js';
 
 /** The number of servers, and which of them vote at first. */
 export function ServerFields({ draft, onChange }: DraftProps) {

@@ -1,5 +1,6 @@
-import type { CapabilityName } from '../../../core/raft/capabilities.js';
+import { withCapabilities, type CapabilityName } from '../../../core/raft/capabilities.js';
 import type { NodeId } from '../../../core/raft/node.js';
+import { FIGURE_2_RULES } from '../../../core/raft/rules.js';
 import { initialMembersOf } from '../../../core/simulation/initial-members.js';
 import {
   DEFAULT_ENTRIES_PER_SNAPSHOT,
@@ -7,7 +8,6 @@ import {
   type SimulationSettings,
 } from '../../../core/simulation/settings.js';
 import type { Origin, World } from '../../../core/simulation/world.js';
-import { allowsMembershipChanges } from './restart-cluster.js';
 
 /** The choices in Setup. They have no effect until they are confirmed. */
 export interface SetupDraft {
@@ -35,6 +35,11 @@ export function draftOf(world: World): SetupDraft {
 
 export const serverIdsOf = ({ nodes }: SetupDraft): readonly NodeId[] =>
   Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
+
+export function allowsMembershipChanges(capabilities: readonly CapabilityName[]): boolean {
+  const rules = withCapabilities(FIGURE_2_RULES, capabilities);
+  return rules.changesVoters() !== null || rules.hasLearners();
+}
 
 /** Servers only start outside if the cluster can add them later, and if a member is left. */
 export function votersOf(draft: SetupDraft): readonly NodeId[] {

@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest';
+import { describeDraft } from '../../../src/app/features/settings/describe-draft.js';
+import {
+  draftOf,
+  originOf,
+  settingsToApply,
+  toleratedFailures,
+  votersOf,
+  type SetupDraft,
+} from '../../../src/app/features/settings/setup-draft.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
+import { createWorld, findLeader } from '../../../src/core/simulation/world.js';
+import { enCapabilities } from '../../../src/i18n/en/capabilities.js';
+import { enSettings } from '../../../src/i18n/en/settings.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+
+const before = draftOf(createWorld({ seed: 1 }));
+const draft = (changes: Partial<SetupDraft>): SetupDraft => ({ ...before, ...changes });
+const withOutsiders = draft({ nodes: 5, capabilities: ETCD_CAPABILITIES, outsiders: ['S4', 'S5'] });
+
+function electsLeader(setup: SetupDraft, crashes: number): boolean {
+  const raftarium = createRaftarium(originOf(setup), returningVisitorPreferences);
+  for (const node of votersOf(setup).slice(0, crashes)) raftarium.dispatch({ do: 'kill', node });
+  raftarium.seekBy(3000);
+  return findLeader(raftarium.playhead().moment.world) != null;
+}
+
+describe('The headline of Setup', () => {
+  it.each([...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((nodes) => draft({ nodes })), withOutsiders])(
+    'names the most failures after which $nodes servers still elect a leader',
+    (setup) => {
+      const failures = toleratedFailures(setup);
+      expect([electsLeader(setup, failures), electsLeader(setup, failures + 1)]).toEqual([
+        true,
+        false,
+      ]);
+    },
+  );
+
+  it.each([
+    [
+      draft({ nodes: 5, capabilities: ['pre-vote'] }),
+      'Five servers, with pre-vote. Any two of them may fail.',
+    ],
+    [draft({ nodes: 2 }), 'Two servers, as in Figure 2. A majority needs both.'],
+    [withOutsiders, 'Five servers, as etcd runs Raft. Any one of the three voters may fail.'],
+    [
+      draft({ preset: 'memory-only' }),
+      'Three servers with no disk. Restarts can lose committed entries.',
+    ],
+  ])('describes draft %#', (setup, headline) => {
+    expect(describeDraft(setup, enSettings, enCapabilities)).toBe(headline);
+  });
+});
+
+it('Servers only start outside a cluster that can add them, and that has a member', () => {
+  expect(originOf(withOutsiders).members).toEqual(['S1', 'S2', 'S3']);
+  expect(draftOf(createWorld(originOf(withOutsiders)))).toEqual(withOutsiders);
+  expect(originOf({ ...withOutsiders, capabilities: [] })).not.toHaveProperty('members');
+  expect(originOf({ ...withOutsiders, nodes: 1, outsiders: ['S1'] })).not.toHaveProperty('members');
+});
+
+it('A running cluster takes the changed settings only if nothing else differs', () => {
+  const settings = { ...before.settings, loss: 0.2, latency: [10, 25] } as const;
+  expect(settingsToApply(before, before)).toBeNull();
+  expect(settingsToApply(before, draft({ settings }))).toEqual({ loss: 0.2 });
+  const others: Partial<SetupDraft>[] = [
+    { nodes: 4 },
+    { seed: 2 },
+    { preset: 'memory-only' },
+    { capabilities: ['no-op'] },
+  ];
+  for (const other of others)
+    expect(settingsToApply(before, draft({ settings, ...other }))).toBeNull();
+});
