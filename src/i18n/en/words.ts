@@ -312,8 +312,6 @@ export const en = {
 
   settings: {
     range: formatDurationRange,
-    noLoss: ', no loss',
-    someLoss: (percent: number) => `, ${percent}% loss`,
   },
 
   sheets: {

@@ -297,8 +297,6 @@ export const zh: Words = {
 
   settings: {
     range: formatDurationRange,
-    noLoss: '，无丢包',
-    someLoss: (percent) => `，丢包 ${percent}%`,
   },
 
   sheets: {
